@@ -33,6 +33,7 @@ pub(super) fn explain(all: &[Operation], blamed: &Operation, roster: Roster) -> 
         Case::done_twice,
         Case::seen_elsewhere,
         Case::misses_write,
+        Case::put_again,
         Case::refused_but_done,
         Case::version_used_twice,
     ];
@@ -93,16 +94,9 @@ impl Case<'_> {
     /// Finds an append that was called once, and that follows another text in the read than in an earlier read.
     fn seen_elsewhere(&self) -> Option<String> {
         let (read, _) = self.read()?;
-        let is_only = |text: &str| {
-            self.others
-                .iter()
-                .filter(|any| any.op.value().is_some_and(|value| value.as_str().contains(text)))
-                .count()
-                == 1
-        };
         self.others.iter().find_map(|write| {
             let Op::Append { value, .. } = &write.op else { return None };
-            let (ahead, _) = read.split_once(value.as_str()).filter(|_| is_only(value.as_str()))?;
+            let (ahead, _) = read.split_once(value.as_str()).filter(|_| self.is_written_once(value.as_str()))?;
             let earlier = self.others.iter().find(|other| match &other.returned {
                 Some((Reply::Value(Some(seen)), at)) if *at < self.answer.1 => {
                     seen.as_str().split_once(value.as_str()).is_some_and(|(ahead_then, _)| ahead_then != ahead)
@@ -112,6 +106,33 @@ impl Case<'_> {
             let (name, reader, (_, at)) = (self.name(write), self.name(earlier), earlier.returned.as_ref()?);
             Some(format!("The text of {name}, called at {}, stood at another place when {reader} returned at {at}: it took effect twice, or the servers differ", write.called))
         })
+    }
+
+    /// Finds a put that was called once, whose text begins both this read and an earlier one, which had more behind it than this one keeps.
+    fn put_again(&self) -> Option<String> {
+        let (read, _) = self.read()?;
+        let put = self.others.iter().find(|put| match &put.op {
+            Op::Put { value, .. } => read.starts_with(value.as_str()) && self.is_written_once(value.as_str()),
+            _ => false,
+        })?;
+        let text = put.op.value()?.as_str();
+        let earlier = self.others.iter().find(|other| match &other.returned {
+            Some((Reply::Value(Some(seen)), at)) if *at < self.blamed.called => {
+                seen.as_str().starts_with(text) && !read.starts_with(seen.as_str())
+            }
+            _ => false,
+        })?;
+        let (name, reader, (_, at)) = (self.name(put), self.name(earlier), earlier.returned.as_ref()?);
+        Some(format!(
+            "That lacks appends which followed {name}, called at {}, when {reader} returned at {at}: the put took effect twice, or the answer is stale",
+            put.called
+        ))
+    }
+
+    /// Returns true if exactly one operation writes this text.
+    fn is_written_once(&self, text: &str) -> bool {
+        let values = self.others.iter().filter_map(|any| any.op.value());
+        !text.is_empty() && values.filter(|value| value.as_str().contains(text)).count() == 1
     }
 
     /// Describes the last read that returned before the blamed operation was called, as a further sentence.
@@ -276,6 +297,10 @@ mod tests {
             (
                 &[append("a"), get("a"), get("az")],
                 "explains. Before it began, C2's “get x” returned “a” at 1.001 s",
+            ),
+            (
+                &[put("p"), (append("a").0, Reply::Maybe), get("pa"), get("p")],
+                "followed C1's “put x p”, called at 0.000 s, when C3's",
             ),
         ] {
             let why = explained(history);

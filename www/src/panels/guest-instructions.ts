@@ -52,7 +52,7 @@ const LABS: readonly GoLab[] = [
   {
     label: "Key/value service on Raft",
     noun: "key/value service",
-    source: "server.go in kvraft or kvraft1",
+    source: "server.go",
     program: "kvraft.wasm",
     ourFile: "shim-kvraft",
     next: `Your program takes the seats of the servers and their clients. ${SEATS}`,

@@ -95,7 +95,7 @@ export const mistakes = {
   "mr-panic": {
     edits: [["worker.go", "values := map[string][]string{}", "var values map[string][]string"]],
     test: "wc",
-    says: /W\d panicked at [\d.]+ s in worker\.go:66: assignment to entry in nil map/,
+    says: /W\d panicked at [\d.]+ s in worker\.go:67, called from worker\.go:33: assignment to entry in nil map/,
   },
   "mr-fatal": {
     edits: [["coordinator.go", LATE, '\t\tlog.Fatal("reported twice")\n']],
@@ -110,7 +110,7 @@ export const mistakes = {
   "mr-endless": {
     edits: [["coordinator.go", "c.maps.left > 0 {\n", "c.maps.left > 0 {\n\t\tfor c.maps.left > 0 {\n\t\t}\n"]],
     test: "wc",
-    says: /^The coordinator .* loop in coordinator\.go:5[45] that never waits/,
+    says: /^The coordinator .* loop that never waits, near coordinator\.go:5[234]\./,
   },
   "mr-unsuitable": {
     edits: [["coordinator.go", "nReduce int) *Coordinator", "nReduce int, _ bool) *Coordinator"]],

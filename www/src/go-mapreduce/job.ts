@@ -42,6 +42,9 @@ const MOMENTS: Readonly<Record<Moment["kind"], string>> = {
   report: "right before its report",
 };
 
+/** The microseconds after the removal of a file at which a process is asked whether it listens there now. */
+const PROBE_DELAY = 10;
+
 const FIRST_PID = 4000;
 
 export class Job implements World {
@@ -64,6 +67,8 @@ export class Job implements World {
   hasListened = false;
   /** Why our file cannot call the user's functions; null if it can. */
   refusal: string | null = null;
+  /** The names that the coordinator has removed. Before the workers start, it is asked again whether it listens at one of them. */
+  readonly #removed = new Set<string>();
   readonly #chance: Chance;
   readonly #faults: Faults | null;
   /** The number of each worker's calls of map and reduce that have not returned. */
@@ -79,8 +84,9 @@ export class Job implements World {
     for (const [file, contents] of this.inputs) this.folder.put(resolve(`${WORKING_DIRECTORY}/${file}`), contents);
     this.coordinator = new Member(this, "coordinator", FIRST_PID, this.#chance.bits());
     this.agenda.at(0, () => this.coordinator.start());
-    this.agenda.at(SECOND, () => {
+    this.agenda.at(SECOND - MILLISECOND, () => {
       for (const [kind, address] of USUAL_SOCKETS) this.#probe(this.coordinator, kind, address);
+      for (const name of this.#removed) this.#probe(this.coordinator, "unix", name);
     });
     for (let i = 0; i < setup.workers; i++)
       this.agenda.at(SECOND + this.#chance.between(1, 20 * MILLISECOND), () => this.#startWorker());
@@ -118,7 +124,11 @@ export class Job implements World {
   /** Lets a file operation take its time, and a fault come before it. */
   onOperation(member: Member, operation: Operation): void {
     const { kind, file } = operation;
-    const proceed = () => member.after(this.#chance.between(20, 200), () => this.#complete(member, operation));
+    // Go looks at a socket's directory before it listens. That must be over when the probe comes.
+    const isQuick =
+      kind === "stat" && file !== null && this.folder.has(file.path) && this.folder.find(file.path).isDirectory;
+    const proceed = () =>
+      member.after(isQuick ? 1 : this.#chance.between(20, 200), () => this.#complete(member, operation));
     const attempt = this.history.current(member.name);
     if (attempt && (kind === "write" || kind === "rename")) this.#pass(member, kind, attempt.phase, proceed);
     else if (!attempt && file && kind === "open to read" && member !== this.coordinator) {
@@ -160,7 +170,8 @@ export class Job implements World {
     member.complete(operation);
     if (file === null || (kind !== "unlink" && kind !== "rmdir")) return;
     if (!wasMissing) this.network.withdraw(file.name);
-    else this.#probe(member, "unix", file.name);
+    else member.after(PROBE_DELAY, () => this.#probe(member, "unix", file.name));
+    if (member === this.coordinator) this.#removed.add(file.name);
   }
 
   /** Asks a process whether the user's code listens at an address. If so, the record "listens" follows. */
@@ -169,6 +180,7 @@ export class Job implements World {
   }
 
   #publish(member: Member, kind: string, address: string): void {
+    if (this.network.sockets.has(address)) return;
     this.hasListened ||= member === this.coordinator;
     this.note(member, `listens on ${address}`);
     this.network.publish(member, kind, address);

@@ -198,7 +198,9 @@ export class Member implements Owner {
       const { isSpent, reason } = crashOf(error, process, names);
       if (!isSpent) return { kind: "panicked", at, verb: "broke down", details: `(${reason})` };
       const place = placeIn(lines?.trace(process.machine) ?? "", this.#ourFile);
-      return { kind: "looped", at, verb: "was stopped", details: `in a loop ${place && `${place} `}that never waits` };
+      // The compiler may give a loop's jump the line of a statement beside it.
+      const near = place.replace(/^in /, ", near ");
+      return { kind: "looped", at, verb: "was stopped", details: `in a loop that never waits${near}` };
     }
     return process.exitCode === null ? null : this.#explainExit(process.exitCode, at);
   }

@@ -4,7 +4,7 @@
 import { inSeconds, SECOND } from "./agenda.js";
 import { mapSequentially } from "./applications.js";
 import type { Phase } from "./faults.js";
-import { type Entry, type Opening, WORKING_DIRECTORY } from "./folder.js";
+import { type Entry, type Glimpse, type Opening, WORKING_DIRECTORY } from "./folder.js";
 import type { Attempt } from "./history.js";
 import { type Job, REDUCE_TASKS } from "./job.js";
 import type { Member } from "./member.js";
@@ -49,6 +49,7 @@ export function whyUnfinished(job: Job, isComplete: boolean): string {
     deadlock(job) ??
     (job.hasListened ? undefined : noSocket) ??
     (isComplete ? [complete, lostTask(job) ?? finishedTwice(job, "reduce")].join(" ").trimEnd() : undefined) ??
+    leftHalfWritten(job) ??
     failedWorker(job) ??
     lostTask(job) ??
     noWorkers(job) ??
@@ -131,14 +132,28 @@ function halfWrittenInput(job: Job, attempts: readonly Attempt[]): Cause {
     for (const { reader, writer, at, size } of job.folder.glimpses) {
       if (reader.by !== worker || at < from || at > to) continue;
       const read = `${worker} read ${shortPath(reader.path)} at ${inSeconds(at)}`;
-      if (size < writer.entry.fullest)
-        return `${read}, when it was half written: ${progressOf(job, writer, size, at)} ${RENAME}`;
+      if (size < writer.entry.fullest) return describeGlimpse(job, { reader, writer, at, size });
       const crash = job.history.attempts.find((other) => other.worker === writer.by && other.ending === "crashed");
       if (crash && crash.from <= writer.at && crash.to <= at)
         return `${read}, which ${writer.by} still had open for writing when it crashed at ${inSeconds(crash.to)}.`;
     }
   return undefined;
 }
+
+/** Finds a file that a worker has read although its writer ended halfway, and that is still in that state. */
+function leftHalfWritten(job: Job): Cause {
+  const glimpse = job.folder.glimpses.find(
+    ({ writer, size }) =>
+      writer.entry.writer === writer &&
+      size === writer.entry.size &&
+      size < writer.entry.fullest &&
+      endingOf(job, writer.by),
+  );
+  return glimpse && [describeGlimpse(job, glimpse), failedWorker(job)].join(" ").trimEnd();
+}
+
+const describeGlimpse = (job: Job, { reader, writer, at, size }: Glimpse): string =>
+  `${reader.by} read ${shortPath(reader.path)} at ${inSeconds(at)}, when it was half written: ${progressOf(job, writer, size, at)} ${RENAME}`;
 
 /** Looks at the last call of reduce for a key. `values` are those of a sequential run. */
 function wrongValues(job: Job, key: string, values: readonly string[]): Cause {

@@ -25,11 +25,13 @@ export interface Additions {
   readonly grow: Uint8Array;
   /** The function that decides whether a program without work left stops at a place. */
   readonly stops: Uint8Array;
+  /** Returns the function that is called in place of `callee` in the function being rewritten; undefined if the call stays as it is. */
+  readonly detour: (callee: number, functionIndex: number) => Uint8Array | undefined;
 }
 
 /**
- * Copies a function's body from `code` to `out` with two changes: each backward branch first uses up work, and `memory.size` and
- * `memory.grow` are replaced by the `additions`. `Nesting` tracks the open blocks, to find out where a branch leads.
+ * Copies a function's body from `code` to `out` with two changes: each backward branch first uses up work, and `memory.size`,
+ * `memory.grow` and a few calls are replaced by the `additions`. `Nesting` tracks the open blocks, to find out where a branch leads.
  */
 export function rewriteBody(code: Reader, functionIndex: number, additions: Additions, out: Writer): void {
   const { pages, grow } = additions;
@@ -98,6 +100,11 @@ export function rewriteBody(code: Reader, functionIndex: number, additions: Addi
         // A table has `count` labels and a default one. It uses up work if any of them leads backward.
         for (let count = code.number(); count >= 0; count--) target = nesting.targetOf(code.number()) ?? target;
         if (target !== null) spendBefore(start, target);
+        break;
+      }
+      case OP.call: {
+        const detour = additions.detour(code.number(), functionIndex);
+        if (detour) insert(start, [OP.call, ...detour], code.at);
         break;
       }
       case OP.callIndirect:

@@ -17,7 +17,7 @@ export function nameSection(sections: readonly Section[]): Uint8Array | null {
 }
 
 /** The name of each function by its number. A damaged section gives the names before the damage. */
-function functionNames(section: Uint8Array): Map<number, string> {
+export function functionNames(section: Uint8Array): Map<number, string> {
   const names = new Map<number, string>();
   try {
     const reader = new Reader(section);

@@ -19,6 +19,8 @@ export const OP = {
   localTee: 0x22,
   globalGet: 0x23,
   globalSet: 0x24,
+  i64Load: 0x29,
+  i64Store: 0x37,
   memorySize: 0x3f,
   memoryGrow: 0x40,
   i32Const: 0x41,
@@ -26,11 +28,15 @@ export const OP = {
   i32Eq: 0x46,
   i32LtU: 0x49,
   i32GtU: 0x4b,
+  i64Eq: 0x51,
+  i64Ne: 0x52,
   i64LtS: 0x53,
   i32Add: 0x6a,
   i32Sub: 0x6b,
   i32Or: 0x72,
+  i64Add: 0x7c,
   i64Sub: 0x7d,
+  i32WrapI64: 0xa7,
 } as const;
 
 /** The type of a block without a result, and the types of whole numbers. */

@@ -60,14 +60,14 @@ export class Lines {
 
   /**
    * Returns the stack trace of the goroutine that was stopped in a loop, in Go's own format. It starts at the place `stoppedAt`, and
-   * follows the return addresses on Go's stack for at most `MOST_FRAMES` frames.
+   * follows the return addresses on Go's stack for at most `mostFrames` frames.
    */
-  trace({ view, size, stoppedAt, stackPointer }: Machine): string {
+  trace({ view, size, stoppedAt, stackPointer }: Machine, mostFrames = MOST_FRAMES): string {
     const lines = ["goroutine 0 [running]:"];
     let [place, frame] = [stoppedAt, stackPointer()];
     for (
       let record = this.#records.get(place >>> 16);
-      record && lines.length <= MOST_FRAMES;
+      record && lines.length <= mostFrames;
       record = this.#records.get(place >>> 16)
     ) {
       const name = this.#stringAt(this.#uint32At(HEADER.names) + this.#uint32At(record + FUNCTION.name));

@@ -35,12 +35,13 @@ export class Machine {
   readonly #pages: WebAssembly.Global;
   readonly #work: WebAssembly.Global;
   readonly #stop: Record<keyof Rewritten["stop"], WebAssembly.Global>;
+  readonly #turn: Record<keyof Rewritten["turn"], WebAssembly.Global>;
 
   /**
    * Instantiates a rewritten module. The second argument has the export names of its globals: those that a snapshot saves, the work that is
-   * left, and those that say where an endless loop is stopped.
+   * left, those that say where an endless loop is stopped, and those by which goroutines take turns.
    */
-  constructor(module: WebAssembly.Module, { globals, work, stop }: Omit<Rewritten, "bytes">) {
+  constructor(module: WebAssembly.Module, { globals, work, stop, turn }: Omit<Rewritten, "bytes">) {
     // `callsFor` builds the functions that the Go program imports from its host.
     const { exports } = new WebAssembly.Instance(module, callsFor(this));
     // Returns the export `name`. Throws if it is missing or `hasType` refuses its type.
@@ -60,6 +61,13 @@ export class Machine {
       from: exported(stop.from, isGlobal),
       places: exported(stop.places, isGlobal),
       at: exported(stop.at, isGlobal),
+    };
+    this.#turn = {
+      left: exported(turn.left, isGlobal),
+      goroutine: exported(turn.goroutine, isGlobal),
+      caller: exported(turn.caller, isGlobal),
+      runner: exported(turn.runner, isGlobal),
+      barred: exported(turn.barred, isGlobal),
     };
     this.renewViews();
   }
@@ -84,6 +92,38 @@ export class Machine {
     this.#work.value = BigInt(bytes);
   }
 
+  /** How many times the program's work is still renewed, each time with a request to the running goroutine to give way. */
+  get turns(): number {
+    return this.#turn.left.value;
+  }
+
+  set turns(count: number) {
+    this.#turn.left.value = count;
+  }
+
+  /** Whether some goroutine, “the runner”, has come to the end of a turn, and has neither waited nor ended since. */
+  get hasRunner(): boolean {
+    return this.#turn.runner.value !== 0n;
+  }
+
+  /** Makes the program trap at the end of the runner's next turn. */
+  stopRunner(): void {
+    this.#turn.barred.value = this.#turn.runner.value;
+  }
+
+  /** Like `resume`, for an event that answers the running goroutine's call of the host. Returns as soon as the event is handled. */
+  answerCaller(): void {
+    const { caller, goroutine } = this.#turn;
+    // Another goroutine may have given way in the middle of its own event.
+    const outer = caller.value;
+    caller.value = goroutine.value;
+    try {
+      this.resume();
+    } finally {
+      caller.value = outer;
+    }
+  }
+
   /** Sets the range of code positions in which an endless loop is stopped at once. `load` resets the range to all code. */
   stopWithin({ from, to }: { readonly from: number; readonly to: number }): void {
     this.#stop.from.value = from;
@@ -106,6 +146,9 @@ export class Machine {
   /** Replaces the memory and the globals by saved ones, and clears what the last process left beyond them. */
   load({ image, globals }: Contents): void {
     this.stopWithin({ from: 0, to: 2 ** 31 });
+    this.turns = 0;
+    this.#turn.runner.value = 0n;
+    this.#turn.barred.value = 0n;
     const used = this.size;
     const size = sizeOf(image);
     const missing = size - this.#memory.buffer.byteLength;

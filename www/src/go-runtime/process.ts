@@ -5,6 +5,7 @@
 
 import { Files } from "./files.js";
 import type { Contents, Machine } from "./machine.js";
+import type { Pace } from "./pace.js";
 import { References } from "./references.js";
 import { type Caller, goSide, surroundings } from "./surroundings.js";
 import { type GoFunction, Thing, type Value } from "./values.js";
@@ -31,8 +32,6 @@ export interface Listener {
 interface State {
   /** Virtual time in nanoseconds. */
   now: number;
-  /** Nanoseconds that a unit of work takes. Zero is a computer that is infinitely fast. */
-  readonly pace: number;
   /** Nanoseconds by which this process's date is ahead. */
   skew: number;
   randomState: number;
@@ -64,16 +63,17 @@ export class Process implements Caller {
   /** The event that the program is to fetch. */
   inbox: Uint8Array | null = null;
   readonly #state: State;
-  /** The work that was left at the last look at the clock. */
-  #workLeft = 0;
+  /** Says how long work takes, and lets goroutines take turns. Without it the computer is infinitely fast. It is not saved. */
+  #pace: Pace | null = null;
   readonly #listener: Listener;
 
-  /** Creates a process on a machine that holds the program's initial memory. `pace`: virtual nanoseconds for each unit of work. */
-  static create(machine: Machine, seed: number, listener: Listener, pace = 0): Process {
-    const state = { now: 0, pace, skew: 0, randomState: seed, timer: null, timers: 0, exitCode: null };
+  /** Creates a process on a machine that holds the program's initial memory. */
+  static create(machine: Machine, seed: number, listener: Listener, pace: Pace | null = null): Process {
+    const state = { now: 0, skew: 0, randomState: seed, timer: null, timers: 0, exitCode: null };
     // The places of these values are part of `syscall/js`.
     const references = new References([Number.NaN, 0, null, true, false, surroundings(), goSide()]);
     const process = new Process(machine, state, references, new Files(), listener);
+    process.#pace = pace;
     // Each process's date is ahead by a random part of a millisecond, so that processes do not all read the same date.
     process.#state.skew = process.#nextRandom() % MILLISECOND;
     return process;
@@ -137,7 +137,6 @@ export class Process implements Caller {
   /** Sets how many bytes of code the program may execute in loops before it is stopped. */
   set workLeft(work: number) {
     this.machine.work = work;
-    this.#workLeft = work;
   }
 
   // ── Calls into the program ─────────────────────────────────────────────────────────────────────────────────────
@@ -187,14 +186,15 @@ export class Process implements Caller {
   /** Calls a function that the program has handed out, and returns its result. */
   callGo({ id }: GoFunction, args: readonly Value[]): Value {
     const event = new Thing({ id, this: null, args: [...args], result: undefined });
-    this.#sendEvent(event);
+    // The goroutines of a process with a pace may never all wait.
+    this.#sendEvent(event, this.#pace ? "answerCaller" : "resume");
     return event.members.get("result");
   }
 
-  /** Hands an event to Go's runtime, and runs the program until it waits again. */
-  #sendEvent(event: Thing): void {
+  /** Hands an event to Go's runtime, and runs the program with the machine's method `run`. */
+  #sendEvent(event: Thing, run: "resume" | "answerCaller" = "resume"): void {
     this.#goObject.members.set("_pendingEvent", event);
-    this.machine.resume();
+    this.machine[run]();
   }
 
   // ── Calls of the program ───────────────────────────────────────────────────────────────────────────────────────
@@ -206,11 +206,7 @@ export class Process implements Caller {
   readClock(): number {
     const state = this.#state;
     state.now += CLOCK_READ_NANOS;
-    if (state.pace > 0) {
-      const left = this.machine.work;
-      state.now += Math.floor((this.#workLeft - left) * state.pace);
-      this.#workLeft = left;
-    }
+    if (this.#pace) state.now += this.#pace.timeOfWork(state.now);
     return state.now;
   }
 

@@ -1,13 +1,16 @@
 // Rewrites a Go program's WebAssembly module, so that the host can save it, bound it and use its memory again:
 // - all its mutable globals are exported. With the memory, they are all that an idle Go program consists of;
 // - it counts its work (see `code.ts`), and the memory has an upper limit;
+// - its goroutines can be made to take turns (see `turns.ts`);
 // - it sees a memory size of its own. A WebAssembly memory cannot shrink, so a memory that served another process before may be larger than a
 //   new one. The program must not notice, since Go's behaviour depends on the size.
 // “Work” is the program's measure of executed code, by which an endless loop is stopped. A “place” is a code position where it can stop.
 
 import { Damaged, Reader, SECTION, type Section, sectionsOf, Writer } from "./binary.js";
 import { type Additions, rewriteBody, signed } from "./code.js";
+import { functionNames, nameSection } from "./crash.js";
 import { EMPTY, I32, I64, OP, skipOperands } from "./instructions.js";
+import { detoursOf, GOROUTINE, nextTurn, type TurnGlobals } from "./turns.js";
 
 export const PAGE = 65_536;
 const MOST_PAGES = (256 * 1024 * 1024) / PAGE;
@@ -30,6 +33,8 @@ export interface Rewritten {
   readonly work: string;
   /** The globals that say in how many places from which one on the program is stopped at once, and the one that says where it was stopped. */
   readonly stop: { readonly from: string; readonly places: string; readonly at: string };
+  /** The globals with the turns that are left and with the running goroutine, and three more that `TurnGlobals` explains. */
+  readonly turn: Readonly<Record<"left" | "goroutine" | "caller" | "runner" | "barred", string>>;
 }
 
 /** The name under which a global is exported. Go has no names with a space, so it is free. */
@@ -67,37 +72,63 @@ export function rewrite(bytes: Uint8Array): Rewritten {
   const typeCount = body(SECTION.type).number();
   const initialPages = readInitialPages(body(SECTION.memory));
   const mutable = mutableGlobals(body(SECTION.global));
-  // The five new globals get the numbers after the existing ones. See `Rewritten` for their meaning.
+  // The nine new globals get the numbers after the existing ones. See `Rewritten` for their meaning.
   const pages = body(SECTION.global).number();
   const [work, from, places, at] = [pages + 1, pages + 2, pages + 3, pages + 4];
+  const [turns, caller, runner, barred] = [pages + 5, pages + 6, pages + 7, pages + 8];
+  const turnGlobals = { work, turns, caller, runner, barred };
+  const names = functionNames(nameSection(sections) ?? new Uint8Array());
+  const detours = detoursOf(names, turnGlobals);
+  // The new functions get the numbers after the existing ones, in this order.
+  const added = [
+    growFunction(leb128(pages)),
+    stopsFunction(turnGlobals, from, places, at),
+    ...detours.map(({ body }) => body),
+  ];
+  const additions: Additions = {
+    work: leb128(work),
+    pages: leb128(pages),
+    grow: leb128(functionCount),
+    stops: leb128(functionCount + 1),
+    detour: (called, functionIndex) => {
+      const found = detours.findIndex(
+        ({ callee, from }) => callee === called && from.test(names.get(firstFunction + functionIndex) ?? ""),
+      );
+      return found < 0 ? undefined : leb128(functionCount + 2 + found);
+    },
+  };
 
   const changed = new Map<number, Uint8Array>([
-    // One new type, (i32) -> i32, and two new functions of that type: `growFunction` and `stopsFunction`.
+    // One new type, (i32) -> i32, which all new functions have.
     [SECTION.type, withItemsAppended(body(SECTION.type), 1, [0x60, 1, I32, 1, I32])],
-    [SECTION.function, withItemsAppended(body(SECTION.function), 2, [...leb128(typeCount), ...leb128(typeCount)])],
+    [
+      SECTION.function,
+      withItemsAppended(
+        body(SECTION.function),
+        added.length,
+        added.flatMap(() => [...leb128(typeCount)]),
+      ),
+    ],
     // One memory, which now has a maximum.
     [SECTION.memory, new Writer().append([1, 1]).number(initialPages).number(MOST_PAGES).written],
     [
       SECTION.global,
       withItemsAppended(
         body(SECTION.global),
-        5,
+        9,
         // Each global is its type, 1 for “mutable”, and its initial value.
         new Writer()
           .append([I32, 1, OP.i32Const, ...signed(initialPages), OP.end])
           .append([I64, 1, OP.i64Const, 0, OP.end])
-          .append([from, places, at].flatMap(() => [I32, 1, OP.i32Const, 0, OP.end])).written,
+          .append([from, places, at, turns].flatMap(() => [I32, 1, OP.i32Const, 0, OP.end]))
+          .append([caller, runner, barred].flatMap(() => [I64, 1, OP.i64Const, 0, OP.end])).written,
       ),
     ],
-    [SECTION.export, exportAll(body(SECTION.export), [...mutable, pages, work, from, places, at])],
     [
-      SECTION.code,
-      rewriteCode(
-        body(SECTION.code),
-        { work: leb128(work), pages: leb128(pages), grow: leb128(functionCount), stops: leb128(functionCount + 1) },
-        [growFunction(leb128(pages)), stopsFunction(work, from, places, at)],
-      ),
+      SECTION.export,
+      exportAll(body(SECTION.export), [...mutable, pages, work, from, places, at, turns, caller, runner, barred]),
     ],
+    [SECTION.code, rewriteCode(body(SECTION.code), additions, added)],
   ]);
 
   // The buffer has an eighth more room for the added code. The first 8 bytes are the module's magic number and version.
@@ -108,6 +139,13 @@ export function rewrite(bytes: Uint8Array): Rewritten {
     globals: [...mutable, pages].map(exportName),
     work: exportName(work),
     stop: { from: exportName(from), places: exportName(places), at: exportName(at) },
+    turn: {
+      left: exportName(turns),
+      goroutine: exportName(GOROUTINE),
+      caller: exportName(caller),
+      runner: exportName(runner),
+      barred: exportName(barred),
+    },
   };
 }
 
@@ -170,19 +208,31 @@ function rewriteCode(section: Reader, additions: Additions, more: readonly (read
 
 /**
  * Returns the body of a WebAssembly function that decides whether a program without work left stops at a code position. The parameters are
- * numbers of globals. The function stores the position in `at`, and returns true if it is among the `places` positions from `from` on, or
+ * numbers of globals. A program with a turn left goes on. Otherwise the function stores the position in `at`, and returns true if it is among the `places` positions from `from` on, or
  * if `EXTRA_WORK` more work is used up too. That is because a user's endless loop spends most of its time in Go's own loops.
  */
-function stopsFunction(work: number, from: number, places: number, at: number): readonly number[] {
+function stopsFunction(turnGlobals: TurnGlobals, from: number, places: number, at: number): readonly number[] {
   /** Encodes the instruction that reads the global with this number. */
   const get = (global: number) => [OP.globalGet, ...leb128(global)];
   return [
-    // No local variables. at = position
-    ...[0, OP.localGet, 0, OP.globalSet, ...leb128(at)],
+    // No local variables.
+    ...[0, ...nextTurn(turnGlobals)],
+    // at = position
+    ...[OP.localGet, 0, OP.globalSet, ...leb128(at)],
     // position - from < places, unsigned
     ...[OP.localGet, 0, ...get(from), OP.i32Sub, ...get(places), OP.i32LtU],
     // or work < -EXTRA_WORK
-    ...[...get(work), OP.i64Const, 0, OP.i64Const, ...signed(EXTRA_WORK), OP.i64Sub, OP.i64LtS, OP.i32Or, OP.end],
+    ...[
+      ...get(turnGlobals.work),
+      OP.i64Const,
+      0,
+      OP.i64Const,
+      ...signed(EXTRA_WORK),
+      OP.i64Sub,
+      OP.i64LtS,
+      OP.i32Or,
+      OP.end,
+    ],
   ];
 }
 

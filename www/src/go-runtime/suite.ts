@@ -1,11 +1,16 @@
 // Runs the tests in a student's program in virtual time: MIT's own tests, as they are. Each test gets a process of its own, so its result
 // depends on the seed only, and not on the tests before it. A test that crashes does not end the others.
 // A `Program` is the compiled test file, a machine is one WebAssembly instance of it, and a `Process` runs on a machine with a virtual
-// clock.
+// clock. A test that keeps the computer busy is slowed to save work (see `pace.ts`). If it then fails in a way that slowness can explain, it
+// runs again at full speed, and that run counts.
 
 import { crashOf } from "./crash.js";
+import { Pace } from "./pace.js";
 import { type Listener, Process } from "./process.js";
 import type { Program } from "./program.js";
+import { isOutOfMemory, isTimedOut, isUnchecked, isWrongAtAnySpeed, placeIn, reasonIn } from "./reason.js";
+
+export { reasonIn };
 
 export type Outcome = "passed" | "failed" | "skipped";
 
@@ -28,13 +33,12 @@ export interface SuiteOptions {
   readonly environment?: Readonly<Record<string, string>>;
 }
 
-/** The most work between two pauses. A test runs all servers in one process, and some let clients call without a pause. */
-const MOST_WORK = 10_000_000_000;
-/**
- * Nanoseconds that a unit of work takes, about as on a real computer. In some tests clients send one command after another, and if that took no
- * time, they would send many times as many.
- */
-const PACE = 0.5;
+/** Tests that measure speed, or do a fixed and large amount of work. Slowing the computer would make them fail and save nothing. */
+const NEEDS_FULL_SPEED = /Speed|^TestMem/;
+/** Tests of the single server's memory that make 100,000 clients. Each would take minutes, and no seed changes what it finds. */
+const TOO_LARGE = /^TestMem\w+ManyClients/;
+/** How many calls of an endless loop are shown. The student's own may be far below those of Go's encoder. */
+const MOST_FRAMES = 100;
 /** The virtual time after which a test has failed. The slowest of MIT's tests take about a minute. */
 const TIMEOUT = "5m";
 
@@ -42,7 +46,7 @@ const TIMEOUT = "5m";
 export function testsIn(program: Program): string[] {
   const lines: string[] = [];
   // The seed 1 is arbitrary, and the pattern `.` matches every test.
-  const run = new Run(program, 1, ["-test.list", "."], {}, (line) => lines.push(line));
+  const run = new Run(program, 1, ["-test.list", "."], {}, false, (line) => lines.push(line));
   while (!run.step());
   run.release();
   return lines.filter((line) => /^Test\w*$/.test(line));
@@ -55,6 +59,8 @@ export class Suite {
   readonly #options: SuiteOptions;
   #run: Run | null = null;
   #output: string[] = [];
+  /** Why the current test failed on the slowed computer; null in its first run. */
+  #doubt: string | null = null;
 
   constructor(program: Program, options: SuiteOptions) {
     this.#program = program;
@@ -83,25 +89,58 @@ export class Suite {
     this.#run?.release();
     this.#run = null;
     this.#output = [];
+    this.#doubt = null;
   }
 
   /** Takes one step of the named test, starting it if needed, and records its result when it ends. */
   #advance(name: string): void {
-    const { seed, environment = {}, onLine } = this.#options;
+    if (TOO_LARGE.test(name)) {
+      this.#say("skipped: its 100,000 clients take minutes here. Run it with “go test”.", name);
+      this.#record(name, "skipped");
+      return;
+    }
+    const { seed, environment = {} } = this.#options;
     this.#run ??= new Run(
       this.#program,
       seed,
       ["-test.v", "-test.timeout", TIMEOUT, "-test.run", `^${name}$`],
       environment,
-      (line) => {
-        this.#output.push(line);
-        onLine?.(line, name);
-      },
+      this.#doubt === null && !NEEDS_FULL_SPEED.test(name),
+      (line) => this.#say(line, name),
     );
-    if (!this.#run.step()) return;
-    const { exitCode, seconds } = this.#run;
-    this.results.push({ name, outcome: this.#outcome(name, exitCode), seconds, output: this.#output.join("\n") });
+    if (this.#run.step()) this.#finish(name, this.#run);
+  }
+
+  /** Records the result of the test `name`, whose run has ended, or prepares its second run. */
+  #finish(name: string, run: Run): void {
+    const output = this.#output.join("\n");
+    if (maySlownessExplain(run, output)) {
+      this.stop();
+      this.#doubt = reasonIn(output);
+      this.#say("note: the test failed on a slowed computer, and runs again at full speed", name);
+      return;
+    }
+    const obstacle = this.#obstacle(run, output);
+    if (obstacle !== null) this.#say(`skipped: ${obstacle}`, name);
+    this.#record(name, obstacle === null ? this.#outcome(name, run.exitCode) : "skipped");
+  }
+
+  /** Adds the result of the test `name`, and makes room for the next test. */
+  #record(name: string, outcome: Outcome): void {
+    this.results.push({ name, outcome, seconds: this.seconds, output: this.#output.join("\n") });
     this.stop();
+  }
+
+  /** Returns the limit of ours that has ended a run, as a sentence; null if there is none. Such a run says nothing about the program. */
+  #obstacle(run: Run, output: string): string | null {
+    if (run.exitCode === 0)
+      return isUnchecked(output)
+        ? "the test's check of linearizability ran out of time. All its other checks passed."
+        : null;
+    if (isOutOfMemory(output)) return "the test needs more memory than a program has here. Run it with “go test”.";
+    if (!run.pace.isTooCostly) return null;
+    const slowed = this.#doubt === null ? "" : ` On a slowed computer it ended with: ${this.#doubt}`;
+    return `the test computes too much to be finished here. Run it with “go test”.${slowed}`;
   }
 
   /** Decides from the exit code and the output whether the test `name` passed, failed or was skipped. */
@@ -109,10 +148,24 @@ export class Suite {
     if (exitCode !== 0) return "failed";
     return this.#output.some((line) => line.startsWith(`--- SKIP: ${name} `)) ? "skipped" : "passed";
   }
+
+  /** Adds a line to the output of the test `name`. */
+  #say(line: string, name: string): void {
+    this.#output.push(line);
+    this.#options.onLine?.(line, name);
+  }
+}
+
+/** Returns true if a run has failed, and might not have failed on a computer that was never slowed. */
+function maySlownessExplain({ exitCode, seconds, pace }: Run, output: string): boolean {
+  if (exitCode === 0 || pace.slowedAt === null || pace.isTooCostly || isWrongAtAnySpeed(output)) return false;
+  // A test that has got nowhere in its last minute, at full speed, is stuck.
+  return !(isTimedOut(output) && seconds - pace.slowedAt / 1e9 > 60);
 }
 
 /** One process of the test program, from its start to its exit. Its output is passed on line by line. */
 class Run implements Listener {
+  readonly pace: Pace;
   readonly #process: Process;
   readonly #program: Program;
   readonly #start: () => void;
@@ -124,19 +177,21 @@ class Run implements Listener {
 
   /**
    * Prepares a process on a machine that is reset to the state before any code ran (`program.birth`); the first `step` starts it.
-   * `args` are its command-line arguments.
+   * `args` are its command-line arguments. With `maySlow` the computer is slowed while the process keeps it busy.
    */
   constructor(
     program: Program,
     seed: number,
     args: readonly string[],
     environment: Readonly<Record<string, string>>,
+    maySlow: boolean,
     onLine: (line: string) => void,
   ) {
     const machine = program.takeMachine();
     machine.load(program.birth);
     this.#program = program;
-    this.#process = Process.create(machine, seed, this, PACE);
+    this.pace = new Pace(machine, maySlow);
+    this.#process = Process.create(machine, seed, this, this.pace);
     this.#start = () => this.#process.start(["raft.test", ...args], environment);
     this.#onLine = onLine;
   }
@@ -153,19 +208,25 @@ class Run implements Listener {
 
   /** Runs the process until it waits again: from its start, or from its next timer. Returns true if it has exited or crashed. */
   step(): boolean {
-    // Work counts the bytes of code executed in loops. A process that uses it up traps, which stops an endless loop.
     const process = this.#process;
-    process.workLeft = MOST_WORK;
     try {
       this.#advance();
     } catch (error) {
-      const { reason, functions } = crashOf(error, process, this.#program.names);
-      this.#flushOutput([`stopped: ${reason}. It was in`, ...functions.map((name) => `    ${name}`)]);
+      this.#flushOutput(this.#describeTrap(error));
       return true;
     }
     if (process.exitCode === null) return false;
     this.#flushOutput([]);
     return true;
+  }
+
+  /** Returns the lines that say why and where the process has trapped. The pace makes it trap in an endless loop. */
+  #describeTrap(error: unknown): string[] {
+    const { isSpent, reason, functions } = crashOf(error, this.#process, this.#program.names);
+    if (isSpent && this.pace.isTooCostly) return [];
+    const trace = isSpent ? this.#program.lines?.trace(this.#process.machine, MOST_FRAMES) : undefined;
+    if (trace) return [`stopped: a loop never waits${placeIn(trace)}`, ...trace.split("\n")];
+    return [`stopped: ${reason}. It was in`, ...functions.map((name) => `    ${name}`)];
   }
 
   /** Starts the process, or moves its clock to its next timer and wakes it. A process without a timer is told that it is deadlocked. */

@@ -8,6 +8,7 @@
 package pace
 
 import (
+	"bytes"
 	"fmt"
 	"os"
 	"sync"
@@ -17,15 +18,15 @@ import (
 
 // chatter starts two goroutines that wake each other for ever, as a client and a server do. It returns their count.
 func chatter() *int {
-	count, requests := 0, make(chan int)
+	count, requests := 0, make(chan []byte)
 	go func() {
 		for {
-			requests <- 1
+			requests <- bytes.ToUpper(bytes.Repeat([]byte("request"), 100))
 		}
 	}()
 	go func() {
-		for request := range requests {
-			count += request
+		for range requests {
+			count++
 		}
 	}()
 	return &count
@@ -55,11 +56,12 @@ func TestLoopThatOnlyLocksGivesWay(t *testing.T) {
 	}
 }
 
-// The slowed computer manages about a fifth of this count.
+// The slowed computer does not reach this count.
 func TestNeedsFastComputer(t *testing.T) {
 	count := chatter()
-	time.Sleep(500 * time.Millisecond)
-	if *count < 100000 {
+	time.Sleep(200 * time.Millisecond)
+	t.Log(*count)
+	if *count < 5000 {
 		t.Fatal("only", *count, "requests")
 	}
 }

@@ -1,0 +1,41 @@
+// Our Go programs under their own tests in virtual time, as `splitbrain test --own` runs them.
+
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { fileURLToPath } from "node:url";
+import { bugs } from "../shard-bugs.mjs";
+import { run, testsOf } from "../support/own.mjs";
+
+const build = (name) => execFileSync(process.execPath, [fileURLToPath(new URL("../build.mjs", import.meta.url)), name]);
+
+/** Returns the proof that a program passes all its tests on the seeds `first` to `last`. */
+const passes = (name, first, last) => ({
+  claim: `${name} passes its own tests on seeds ${first} to ${last}`,
+  run() {
+    build(name);
+    const tests = testsOf(name);
+    assert.notDeepEqual(tests, []);
+    for (let seed = first; seed <= last; seed++)
+      for (const test of tests) {
+        const { outcome, reason } = run(name, test, seed);
+        assert.equal(outcome, "passed", `${test}, seed ${seed}: ${reason}`);
+      }
+  },
+});
+
+/** Returns the proof that a test finds a mistake on one of the first three seeds. */
+const isFound = ([name, { test, says }]) => ({
+  claim: `the mistake ${name} fails ${test}`,
+  run() {
+    build(name);
+    const reasons = [1, 2, 3].map((seed) => run(name, test, seed).reason);
+    assert.match(reasons.join("\n"), says);
+  },
+});
+
+export default [
+  ...["raft", "kvsrv1", "kvraft", "kvraft1", "shardkv1"].flatMap((name) => [passes(name, 1, 10), passes(name, 11, 20)]),
+  passes("counted-clients", 1, 3),
+  passes("restless-clerk", 1, 3),
+  ...Object.entries(bugs).map(isFound),
+];

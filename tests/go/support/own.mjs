@@ -1,0 +1,34 @@
+// Runs the tests inside the programs of target/go, with the code that the page and the command use for `--own`.
+
+import { readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { build } from "esbuild";
+
+const contents = 'export { Program } from "./program.js"; export * from "./suite.js";';
+const resolveDir = fileURLToPath(new URL("../../../www/src/go-runtime", import.meta.url));
+const { outputFiles } = await build({ stdin: { contents, resolveDir }, bundle: true, format: "esm", write: false });
+const { Program, Suite, reasonIn, testsIn } = await import(
+  `data:text/javascript;base64,${Buffer.from(outputFiles[0].contents).toString("base64")}`
+);
+
+/** The program that was used last. Only one is kept, because each takes much memory. */
+let latest = { name: null, program: null };
+
+function read(name) {
+  if (latest.name !== name) {
+    const bytes = readFileSync(new URL(`../../../target/go/${name}.wasm`, import.meta.url));
+    latest = { name, program: Program.read(new Uint8Array(bytes)) };
+  }
+  return latest.program;
+}
+
+/** Returns the names of a program's tests. */
+export const testsOf = (name) => testsIn(read(name));
+
+/** Runs one test of a program. Returns its result, and the reason if it has not passed. */
+export function run(name, test, seed = 1) {
+  const suite = new Suite(read(name), { seed, tests: [test] });
+  while (!suite.step(1000));
+  const [result] = suite.results;
+  return { ...result, reason: result.outcome === "passed" ? "" : reasonIn(result.output) };
+}

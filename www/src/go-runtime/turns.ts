@@ -1,0 +1,120 @@
+// What lets the goroutines of a test take turns although they never all wait. Go's runtime for WebAssembly has no thread that interrupts a
+// goroutine, so the rewritten program does it: a “turn” is a fixed amount of work (see `code.ts`), and when one is used up, the running
+// goroutine is asked to give way. A process gets turns only from a `Pace`. Without them nothing in this file has any effect.
+//
+// The functions here return WebAssembly code. A Go function takes the block to resume at, and returns 1 if its goroutine was suspended. Its
+// caller pushes an 8-byte return address on Go's stack, which the function removes when it returns.
+
+import { Writer } from "./binary.js";
+import { signed } from "./code.js";
+import { EMPTY, OP } from "./instructions.js";
+
+/** The work in one turn. */
+export const TURN = 400_000;
+
+/** Go's globals with the stack pointer and with the address of the running goroutine. */
+const STACK_POINTER = 0;
+export const GOROUTINE = 2;
+/** Where a goroutine has the limit of its stack, and its thread. A thread begins with the address of the scheduler's own goroutine. */
+const STACK_LIMIT = 16;
+const THREAD = 48;
+/** The limit -1314 (`stackPreempt` in Go's runtime). It makes a goroutine give way at the next call of a function that checks its stack. */
+const GIVE_WAY = [OP.i64Const, 0, OP.i64Const, ...signed(1314), OP.i64Sub];
+
+/** The numbers of the globals that the rewritten module has for turns. */
+export interface TurnGlobals {
+  readonly work: number;
+  /** How many more turns the program may start. */
+  readonly turns: number;
+  /** The goroutine whose call of the host is answered at once; 0 if there is none. */
+  readonly caller: number;
+  /** A goroutine that has come to the end of a turn, and has neither waited nor ended since; 0 if none is known. */
+  readonly runner: number;
+  /** The goroutine that gets no further turn; 0 if there is none. */
+  readonly barred: number;
+}
+
+/** A new function that is called in place of one of Go's. */
+export interface Detour {
+  /** The number of Go's function. */
+  readonly callee: number;
+  /** Matches the names of the functions whose calls take the detour. */
+  readonly from: RegExp;
+  readonly body: readonly number[];
+}
+
+const withNumber = (op: number, number: number) => [op, ...new Writer().number(number).written];
+const get = (global: number) => withNumber(OP.globalGet, global);
+const set = (global: number) => withNumber(OP.globalSet, global);
+/** Calls a Go function from its start. */
+const call = (callee: number) => [OP.i32Const, 0, ...withNumber(OP.call, callee)];
+/** Replaces the 64-bit address on the operand stack by the 64 bits that are `offset` bytes behind it. */
+const load = (offset: number) => [OP.i32WrapI64, OP.i64Load, 3, offset];
+/** Adds 8 to Go's stack pointer or subtracts 8, by the instruction `op`. */
+const moveStack = (op: number) => [...get(STACK_POINTER), OP.i32Const, 8, op, ...set(STACK_POINTER)];
+
+/** Returns the code that starts the next turn, if there is one, and then returns 0 from the function that it is in. */
+export const nextTurn = ({ work, turns, runner, barred }: TurnGlobals): readonly number[] => [
+  ...[...get(turns), OP.if, EMPTY, ...get(GOROUTINE), ...get(barred), OP.i64Ne, OP.if, EMPTY],
+  ...[...get(turns), OP.i32Const, 1, OP.i32Sub, ...set(turns)],
+  ...[...get(work), OP.i64Const, ...signed(TURN), OP.i64Add, ...set(work)],
+  // The scheduler's own goroutine cannot give way.
+  ...[...get(GOROUTINE), ...get(GOROUTINE), ...load(THREAD), ...load(0), OP.i64Ne, OP.if, EMPTY],
+  ...[...get(GOROUTINE), OP.i32WrapI64, ...GIVE_WAY, OP.i64Store, 3, STACK_LIMIT],
+  ...[...get(runner), OP.i64Const, 0, OP.i64Eq, OP.if, EMPTY, ...get(GOROUTINE), ...set(runner), OP.end, OP.end],
+  ...[OP.i32Const, 0, OP.return, OP.end, OP.end],
+];
+
+/**
+ * Returns the detours of a program whose functions have these names. A call takes the first one that fits. A detour that needs a function
+ * without a name is left out.
+ */
+export function detoursOf(names: ReadonlyMap<number, string>, globals: TurnGlobals): Detour[] {
+  const numbers = new Map([...names].map(([number, name]) => [name, number]));
+  const detours: Detour[] = [];
+  const add = (name: string, from: RegExp, body: (callee: number) => readonly number[]) => {
+    const callee = numbers.get(name);
+    if (callee !== undefined) detours.push({ callee, from, body: body(callee) });
+  };
+  add("runtime.gopark", /^runtime\.handleEvent$/, (park) => parkUnlessCaller(park, globals));
+  // To wait for the garbage collector is no pause of the program's own.
+  add("runtime.gopark", /^(?!runtime\.gcParkAssist$)/, (park) => forgetRunnerAndCall(park, globals));
+  add("runtime.goexit1", /./, (exit) => forgetRunnerAndCall(exit, globals));
+  const giveWay = numbers.get("runtime.Gosched");
+  // `Mutex.Unlock` uses the first, and the labs' `killed` the second. Go uses neither where a goroutine must not give way.
+  if (giveWay !== undefined)
+    for (const name of ["sync_atomic.AddInt32", "sync_atomic.LoadInt32"])
+      add(name, /./, (callee) => callAndGiveWay(callee, giveWay, globals));
+  return detours;
+}
+
+/** Returns a function that calls `callee`, with which a goroutine waits or ends. That goroutine is then no longer the `runner`. */
+const forgetRunnerAndCall = (callee: number, { runner }: TurnGlobals): readonly number[] => [
+  // No local variables.
+  ...[0, ...get(GOROUTINE), ...get(runner), OP.i64Eq, OP.if, EMPTY, OP.i64Const, 0, ...set(runner), OP.end],
+  ...[...call(callee), OP.end],
+];
+
+/**
+ * Returns a function that parks a goroutine, unless it is the `caller`. The host answers a print or a use of a file with an event, and Go
+ * parks the goroutine that has handled an event until all others wait. Among clients that never wait, a print would never return.
+ */
+const parkUnlessCaller = (park: number, { caller }: TurnGlobals): readonly number[] => [
+  // No local variables.
+  ...[0, ...get(GOROUTINE), ...get(caller), OP.i64Eq, OP.if, EMPTY],
+  ...[...moveStack(OP.i32Add), OP.i32Const, 0, OP.return, OP.end],
+  ...[...call(park), OP.end],
+];
+
+/**
+ * Returns a function that calls `callee`, and then `giveWay` if the goroutine's turn is over. Atomic operations do not check the stack, so a
+ * loop that only locks, looks and unlocks would never give way.
+ */
+const callAndGiveWay = (callee: number, giveWay: number, { turns }: TurnGlobals): readonly number[] => [
+  // No local variables.
+  ...[0, ...call(callee), OP.if, EMPTY, OP.i32Const, 1, OP.return, OP.end],
+  ...[...get(turns), OP.if, EMPTY, ...get(GOROUTINE), ...load(STACK_LIMIT), ...GIVE_WAY, OP.i64Eq, OP.if, EMPTY],
+  // The return address is still there, and serves a second time.
+  ...[...moveStack(OP.i32Sub), ...call(giveWay), OP.return, OP.end, OP.end],
+  ...[OP.i32Const, 0, OP.end],
+];

@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
@@ -112,23 +112,13 @@ test("a file that is no such program is refused with a sentence, and the cluster
 });
 
 /** Returns the file that the command line writes when a version of our Raft fails. */
-function failureOf(name: string): string {
+function failureOf(name: string, tests = "basic agreement"): string {
   const [out, command] = [
     mkdtempSync(join(tmpdir(), "failures-")),
     join(import.meta.dirname, "../../web/pkg/cli/splitbrain.js"),
   ];
-  spawnSync(process.execPath, [
-    command,
-    "test",
-    program(name),
-    "--run",
-    "basic agreement",
-    "--seeds",
-    "1",
-    "--out",
-    out,
-  ]);
-  return join(out, "3B-basic-agreement-1.json");
+  spawnSync(process.execPath, [command, "test", program(name), "--run", tests, "--seeds", "1", "--out", out]);
+  return join(out, readdirSync(out).find((file) => file.endsWith(".json")) ?? "no failure");
 }
 
 /** Drops files on the ring, as from a folder. */
@@ -167,5 +157,32 @@ test("a panic has its line in the headline, and its whole trace at the server", 
     .getByRole("list", { name: "What it printed" })
     .getByText(/goroutine \d+ \[running\]/)
     .waitFor();
+  expect(await barriers(page)).toEqual([]);
+});
+
+test("a wrong answer of a service opens at the client that got it, which runs the user's clerk", async ({ arrive }) => {
+  const { page } = await Lab.at(await arrive());
+  await drop(page, failureOf("no-maybe", "worst moments"), program("no-maybe"));
+  await page
+    .getByText(/took effect but returned ErrVersion/)
+    .first()
+    .waitFor();
+  await page.getByRole("heading", { name: /^C\d got “(Get|Put) Err=/ }).waitFor();
+  await page.getByText("Your program runs as the servers and the clients of the cluster.").waitFor();
+  await page.getByRole("button", { name: /^C1/ }).first().click();
+  await page.getByText("Where it stands in your code").click();
+  await page.getByRole("list", { name: "Goroutines" }).or(page.getByText("None of its goroutines")).first().waitFor();
+});
+
+test("the file of a failed job runs its test again, and shows what happened", async ({ arrive }) => {
+  const { page } = await Lab.at(await arrive());
+  await drop(page, failureOf("mr-fatal", "worst moments"), program("mr-fatal"));
+  const failure = page.getByRole("group", { name: "A failure" });
+  await failure
+    .getByText(/log\.Fatal in \w+\.go:\d+/)
+    .first()
+    .waitFor();
+  await failure.getByText("What happened, in order").click();
+  await failure.locator("pre").getByText(/mr-/).waitFor();
   expect(await barriers(page)).toEqual([]);
 });

@@ -96,8 +96,14 @@ function textsOf({ folder, repository, hostFiles, replaced = {} }: Recipe): Map<
   const isModule = moduleOf(folder, repository) !== undefined;
   const texts = isModule ? new Map<string, string>() : withoutLocalImports(folder, replaced);
   const goPackage = packageIn(folder);
-  for (const [name, code] of Object.entries(hostFiles))
+  // Until 2020 the coordinator of MapReduce was called the master.
+  const hasMaster = goFilesIn(folder).some((name) =>
+    /^func MakeMaster\(/m.test(readFileSync(join(folder, name), "utf8")),
+  );
+  for (const [name, text] of Object.entries(hostFiles)) {
+    const code = hasMaster ? text.replace("= MakeCoordinator", "= MakeMaster") : text;
     texts.set(join(folder, name), goPackage ? code.replace(/^package \w+/m, `package ${goPackage}`) : code);
+  }
   return texts;
 }
 

@@ -17,8 +17,6 @@ export interface MapReduceResult {
   readonly verdict: "passed" | "failed";
   /** What went wrong, and its cause if one was seen; null if the test has passed. */
   readonly why: string | null;
-  /** Whether the program's functions do not have the course's form, so that every test fails in the same way. */
-  readonly isUnsuitable: boolean;
   /** The virtual time that the test took. */
   readonly seconds: number;
   /** What happened, in order of time. */
@@ -138,7 +136,6 @@ export function runMapReduceTest(program: Program, name: string, seed: number): 
     return {
       verdict: why === null ? "passed" : "failed",
       why,
-      isUnsuitable: job.refusal !== null,
       seconds,
       trace,
       attempts,

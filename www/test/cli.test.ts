@@ -8,11 +8,12 @@ import { performAll } from "../src/command-line-program/crew.js";
 import { plain } from "../src/command-line-program/keep.js";
 import { failedFirst } from "../src/command-line-program/last-failures.js";
 import { optionsOf } from "../src/command-line-program/options.js";
-import { type Result, reasonIn } from "../src/command-line-program/perform.js";
+import type { Result } from "../src/command-line-program/perform.js";
 import { line } from "../src/command-line-program/progress.js";
 import { summary } from "../src/command-line-program/summary.js";
 import { Tally } from "../src/command-line-program/tally.js";
 import { courseTests, ownTests, type Run, runsOf, type Test } from "../src/command-line-program/tests.js";
+import { reasonIn } from "../src/go-runtime/reason.js";
 import { failureLink, servedFailureIn } from "../src/view-model/failure-link.js";
 
 const options = (words = "") => optionsOf(["raft.wasm", ...words.split(" ").filter((word) => word !== "")]);

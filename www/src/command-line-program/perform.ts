@@ -3,7 +3,7 @@
 import { run, trial } from "splitbrain/extras";
 import { MAPREDUCE_TESTS, runMapReduceTest } from "../go-mapreduce/tests.js";
 import type { Program } from "../go-runtime/program.js";
-import { Suite } from "../go-runtime/suite.js";
+import { reasonIn, Suite } from "../go-runtime/suite.js";
 import { inWords } from "../parse-and-format/format.js";
 import type { Run, Test } from "./tests.js";
 
@@ -25,6 +25,8 @@ export interface Result {
   /** What the course's tester prints: seconds, servers, requests, bytes, and commands. Of other tests there are only the seconds. */
   readonly figures: readonly number[];
   readonly failure: Failure | null;
+  /** Why a skipped test has no verdict. */
+  readonly whySkipped?: string;
 }
 
 /** Simulated seconds under faults. Most broken programs fail much earlier. */
@@ -99,15 +101,8 @@ function runOwnTest(name: string, seed: number, program: Program): Result {
   const [result] = suite.results;
   if (result === undefined) throw new Error("a suite that is done has a result");
   const { outcome, seconds, output } = result;
+  if (outcome === "skipped") return { verdict: outcome, figures: [], failure: null, whySkipped: reasonIn(output) };
   const kept = { ending: "txt", text: `${output}\n` } as const;
   const failure = outcome === "failed" ? { why: reasonIn(output), at: seconds, kept } : null;
   return { verdict: outcome, figures: [seconds], failure };
-}
-
-/** Returns the line of a Go test's output that says why it failed: the crash message, or else the line before `--- FAIL`. */
-export function reasonIn(output: string): string {
-  const lines = output.split("\n").filter((line) => line.trim() !== "");
-  const crash = lines.find((line) => /^(panic|fatal error|stopped): /.test(line));
-  const verdict = lines.findIndex((line) => line.startsWith("--- FAIL"));
-  return (crash ?? lines[verdict - 1] ?? "The test failed without a word.").trim();
 }

@@ -54,14 +54,15 @@ function linesOfTest(tally: Tally): string[] {
 }
 
 /** Formats the result of a test without failures: “Passed” with the average figures, “Skipped” or “Unlucky”. */
-function verdictLine({ passed, skipped, unlucky, figures }: Tally): string {
-  if (passed === 0) return unlucky.length > 0 ? `Unlucky with ${listSeeds(unlucky)}` : "Skipped";
+function verdictLine({ passed, skipped, whySkipped, unlucky, figures }: Tally): string {
+  const reason = whySkipped ? `: ${whySkipped}` : "";
+  if (passed === 0) return unlucky.length > 0 ? `Unlucky with ${listSeeds(unlucky)}` : `Skipped${reason}`;
   const columns = figures.map((figure, i) => {
     const [width, digits] = COLUMNS[i] ?? [0, 0];
     return figure.toFixed(digits).padStart(width);
   });
   const notes = [
-    ...(skipped > 0 ? [`skipped with ${count(skipped, "seed")}`] : []),
+    ...(skipped > 0 ? [`skipped with ${count(skipped, "seed")}${reason}`] : []),
     ...(unlucky.length > 0 ? [`unlucky with ${listSeeds(unlucky)}`] : []),
   ];
   return `Passed -- ${columns.join(" ")}${notes.map((note) => `, ${note}`).join("")}`;

@@ -13,6 +13,8 @@ export class Tally {
   readonly failures: Reported[] = [];
   passed = 0;
   skipped = 0;
+  /** The reason for the first run that was skipped. */
+  whySkipped: string | undefined;
   /** The seeds of the runs that failed as a correct Raft can fail too. */
   readonly unlucky: number[] = [];
   #sums: readonly number[] = [];
@@ -30,13 +32,14 @@ export class Tally {
   }
 
   /** Counts the result of one run. `file` is the path at which a failed run was saved. */
-  add(seed: number, { verdict, figures, failure }: Result, file: string | null): void {
+  add(seed: number, { verdict, figures, failure, whySkipped }: Result, file: string | null): void {
     if (verdict === "passed") {
       this.passed++;
       this.#sums = figures.map((figure, i) => figure + (this.#sums[i] ?? 0));
     } else if (verdict === "skipped") this.skipped++;
     else if (verdict === "unlucky") this.unlucky.push(seed);
     else if (failure !== null) this.failures.push({ seed, at: failure.at, why: failure.why, file });
+    this.whySkipped ??= whySkipped;
     // Workers finish in any order.
     this.failures.sort((a, b) => a.seed - b.seed);
   }

@@ -2,6 +2,7 @@
 // here, so that a reload of the page does not ask for its file again.
 
 import { del, get, set } from "idb-keyval";
+import { reasonIn } from "../go-runtime/reason.js";
 import { count } from "../parse-and-format/format.js";
 import { refusalIn } from "../view-model/unsuitable.js";
 import { inYears } from "../view-model/years.js";
@@ -32,6 +33,13 @@ export interface Finding {
 export interface Tally {
   readonly passed: number;
   readonly findings: readonly Finding[];
+  /** Why a run of this test was skipped, if one was. */
+  readonly skipped?: string;
+}
+
+/** A run without a verdict, and the reason. */
+interface Skip {
+  readonly skipped: string;
 }
 
 /** How long a run under faults is, in virtual seconds. */
@@ -66,12 +74,13 @@ class GuestTests extends Search {
     const runWaitingTasks = async (extras: Extras) => {
       for (const task of waiting) {
         showProgress(task);
-        const finding = await runTask(extras, program, task);
+        const result = await runTask(extras, program, task);
+        const finding = result && "why" in result ? result : null;
         // A refusal is the sentence `Splitbrain cannot run this Raft: …`. Every other run would fail in the same way.
         const refusal = refusalIn(finding?.why ?? "");
         if (refusal) throw new Error(refusal);
         if (finding && this.findings.length === 0) onFirstFailure(finding);
-        this.#record(task, finding);
+        this.#record(task, result);
         done++;
         showProgress(task);
       }
@@ -87,15 +96,17 @@ class GuestTests extends Search {
     this.problem = null;
   }
 
-  /** Adds one run to the results of its test. `finding` is the failure; null if the run passed. */
-  #record({ name }: Task, finding: Finding | null) {
-    const { passed, findings } = this.tallies.get(name) ?? { passed: 0, findings: [] };
-    this.tallies.set(name, finding ? { passed, findings: [...findings, finding] } : { passed: passed + 1, findings });
+  /** Adds one run to the results of its test. `result` is null if the run passed. */
+  #record({ name }: Task, result: Finding | Skip | null) {
+    const tally = this.tallies.get(name) ?? { passed: 0, findings: [] };
+    if (result === null) this.tallies.set(name, { ...tally, passed: tally.passed + 1 });
+    else
+      this.tallies.set(name, { ...tally, ...("why" in result ? { findings: [...tally.findings, result] } : result) });
   }
 }
 
 /** Runs one task in the worker `extras`, on the guest whose file name is `program`. Returns the failure; null if there is none. */
-async function runTask(extras: Extras, program: string, task: Task): Promise<Finding | null> {
+async function runTask(extras: Extras, program: string, task: Task): Promise<Finding | Skip | null> {
   const { kind, name, seed } = task;
   try {
     // `loadGuest` makes the guest the program of the simulated servers. The guest's own tests do not use those servers.
@@ -117,7 +128,9 @@ async function runTask(extras: Extras, program: string, task: Task): Promise<Fin
       }
       case "own": {
         const result = await extras.runGuestTest(name, seed);
-        return result?.outcome === "failed" ? { task, why: lastLine(result.output), output: result.output } : null;
+        if (result === undefined || result.outcome === "passed") return null;
+        const why = reasonIn(result.output);
+        return result.outcome === "skipped" ? { skipped: why } : { task, why, output: result.output };
       }
     }
   } catch (error) {
@@ -125,12 +138,6 @@ async function runTask(extras: Extras, program: string, task: Task): Promise<Fin
     if (!(error instanceof EngineLost) || error instanceof GivenUp || error instanceof Trapped) throw error;
     return { task, why: `The run was stopped: ${error.message}.` };
   }
-}
-
-/** Returns the reason for a Go test's failure: the last line of its output that is not a status line of `go test`. */
-function lastLine(output: string): string {
-  const lines = output.split("\n").filter((line) => line.trim() !== "" && !/^(---|FAIL|PASS|exit|=== )/.test(line));
-  return lines.at(-1)?.trim() ?? "It failed without a word.";
 }
 
 export const guestTests = new GuestTests();

@@ -441,8 +441,9 @@ export class GuestView extends LitElement {
         <tbody>${[...guestTests.tallies].map(
           ([
             name,
-            { passed, findings },
-          ]) => html`<tr><th scope="row">${title(name)}</th><td class=${findings.length === 0 ? "good" : ""}>${passed}</td>
+            { passed, findings, skipped },
+          ]) => html`<tr><th scope="row">${title(name)}${skipped ? html` <span class="soft">skipped: ${skipped}</span>` : nothing}</th>
+            <td class=${findings.length === 0 && passed > 0 ? "good" : ""}>${passed}</td>
             <td>${findings.map(
               (finding) =>
                 html`<button class="link" title=${finding.why} @click=${() => void this.#openFailedRun(finding)}>${finding.task.seed}</button> `,

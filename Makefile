@@ -139,7 +139,7 @@ $(OUT)/processes.ok: $(RUST)
 
 $(OUT)/sweep.ok: $(RUST)
 	@$(stage) "seeds of 20 simulated seconds: 2,000 under swarm faults; locks, versions, members, hand-overs, two-phase commit; 15,000 jobs" \
-		sh -ec 'for sweep in swarm:2000 locks:500 versions:200 members:100 endings:200 transactions:200 jobs:1000; do \
+		sh -ec 'for sweep in swarm:2000 locks:500 versions:200 members:100 endings:200 transactions:200 shards:300 jobs:1000; do \
 			cargo sweep --profile $${sweep%:*} --from 1 --count $${sweep#*:} --seconds 20; done'
 
 $(OUT)/prove.ok: $(RUST)

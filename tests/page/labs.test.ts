@@ -7,13 +7,13 @@ test("all of the course's tests run in the page and pass", async ({ arrive }) =>
   const { page } = lab;
   await lab.show("Labs");
   await page.getByRole("button", { name: "Run all" }).click();
-  await page.getByText(/of 77 passed/).waitFor({ timeout: 200_000 });
-  for (const suite of ["1", "2", "3A", "3B", "3C", "3D", "4A", "4B", "4C"]) {
+  await page.getByText(/of 100 passed/).waitFor({ timeout: 200_000 });
+  for (const suite of ["1", "2", "3A", "3B", "3C", "3D", "4A", "4B", "4C", "5A", "5B", "5C"]) {
     const table = page.getByRole("table", { name: `Tests of ${suite}` });
     const tests = (await table.getByRole("row").count()) - 1;
     expect(await table.getByRole("img", { name: "passed" }).count()).toBe(tests);
   }
-  await page.getByText("77 of 77 passed").waitFor();
+  await page.getByText("100 of 100 passed").waitFor();
 });
 
 for (const size of EVERY_SIZE) {

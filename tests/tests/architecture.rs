@@ -51,6 +51,10 @@ const SEEN_FROM_OUTSIDE: &[&str] = &[
     "scripted::Mistake",
     "scripted::Program",
     "scripted::State",
+    "shards::configuration",
+    "shards::message",
+    "shards::store",
+    "shards::view",
 ];
 
 /// The limit for the length of a file of code, in lines. A longer file contains a second subject.
@@ -159,7 +163,7 @@ fn a_room_imports_only_what_it_may() {
 
 #[test]
 fn a_checker_sees_a_protocol_only_from_outside() {
-    let protocols = ["raft", "kv", "mapreduce", "scripted"];
+    let protocols = ["raft", "kv", "mapreduce", "scripted", "shards"];
     for (name, code) in core_code().filter(|(name, _)| room(name) == "check") {
         for path in paths_from_the_root(&code) {
             let of_protocol = path.split("::").next().is_some_and(|first| protocols.contains(&first));

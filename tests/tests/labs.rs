@@ -98,6 +98,11 @@ fn lab_4c_a_service_with_versions_and_snapshots() {
     run("4C", 10);
 }
 
+#[test]
+fn lab_5_a_sharded_service() {
+    ["5A", "5B", "5C"].into_iter().for_each(|suite| run(suite, 2));
+}
+
 /// A rule, and a test that fails if the rule is off. The test is given by its function, or by its name if a function
 /// contains several tests.
 struct Noticed {

@@ -4,6 +4,7 @@ use crate::moment::Micros;
 use serde::Serialize;
 use splitbrain::cluster::member::{Member, Message};
 use splitbrain::node::{Message as _, NodeId};
+use splitbrain::protocols::shards;
 use splitbrain::protocols::{kv, scripted};
 use splitbrain::sim::World;
 use tsify::Tsify;
@@ -62,6 +63,7 @@ pub(crate) fn flights(world: &World<Member>) -> Vec<Flight> {
                 | Message::Scripted(scripted::Message::Request { .. } | scripted::Message::Answer { .. }) => {
                     ("disc", None)
                 }
+                Message::Shards(shards::Message::Request(_) | shards::Message::Answer(_)) => ("disc", None),
                 Message::MapReduce(_) => ("sheet", None),
                 _ => ("box", None),
             };

@@ -8,6 +8,7 @@ use crate::moment::{Micros, Moment};
 use crate::node::{self, Node};
 use crate::protocol::{self, ProtocolFrame};
 use crate::run::Run;
+use crate::shards::{self, ShardsFrame};
 use serde::Serialize;
 use splitbrain::base::chance::Ratio;
 use splitbrain::check::Property;
@@ -61,6 +62,10 @@ pub struct Frame {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
     pub protocol: Option<ProtocolFrame>,
+    /// The configurations and groups of a sharded service, if the cluster has one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    pub shards: Option<ShardsFrame>,
 }
 
 /// The members of the cluster. The other servers stand by.
@@ -147,6 +152,7 @@ pub(crate) fn frame(run: &Run) -> Frame {
         verdict: Verdict { holds: checked.saturating_sub(broken), broken },
         job: job::job(world, watch),
         protocol: protocol::frame(world, watch),
+        shards: shards::frame(world, watch),
     }
 }
 

@@ -15,7 +15,10 @@ export interface Config {
     clients: number;
     /** MapReduce workers, 0 to 32; with none there is no MapReduce at all. */
     workers: number;
-    /** Nodes of each further kind, by the kind's name: `{"participant": 3}`. */
+    /**
+     * Nodes of each further kind, by the kind's name: `{"participant": 3}`. A sharded service has `replica` (three for each group),
+     * `controller` and `user`. Only `splitbrain/extras` runs one.
+     */
     others?: Record<string, number>;
     /**
      * A protocol in JavaScript, and the number of nodes that run it, 1 to 25. The cluster then has no servers, clients and workers. With `quiet`
@@ -91,6 +94,7 @@ export type Action =
     | { do: "members"; node: NodeId; voters: NodeId[]; single?: boolean }
     | { do: "ask"; node: NodeId; what: string }
     | { do: "request"; node: NodeId; what: string; value: string }
+    | { do: "join" | "leave"; node: NodeId; group: number }
     | { do: "network"; mode: "reliable" | "unreliable" | "reordering" }
     | { do: "rule"; rule: string; on: boolean };
 

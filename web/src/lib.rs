@@ -16,6 +16,7 @@ pub mod client;
 pub mod operations;
 pub mod flight;
 pub mod job;
+pub mod shards;
 pub mod logs;
 pub mod told;
 pub mod checks;

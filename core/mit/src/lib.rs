@@ -57,6 +57,15 @@
 //! - *MIT's tester has tens of thousands of clients* in its test of memory, this crate a thousand lives of clients. Their puts must leave
 //!   nothing behind in the server's state machine. The log keeps them, because this lab takes no snapshots.
 //!
+//! # Lab 5
+//!
+//! The tests of 5A to 5C run only our sharded service, not a user's program. There are these differences:
+//!
+//! - *Groups and controllers exist from the beginning.* A group that has left joins again, and a restarted controller counts as a new one.
+//! - *One key is read while its group is down*, and must stay unanswered. MIT's tester reads all keys, and wants fewer than all answered.
+//! - *The test of deletion reads all keys eight times* instead of five, because a get takes less room in our logs.
+//! - *Users that work in parallel pause* for 20 ms times their number between two operations.
+//!
 //! # Lab 1
 //!
 //! The jobs read Moby Dick in eight files, where MIT's jobs read eight books, and write ten output files. The chapters
@@ -123,6 +132,8 @@ mod lab2;
 mod lab4a;
 mod lab4b;
 mod lab4c;
+mod sharded;
+mod lab5;
 mod jobs;
 mod lab1;
 #[cfg(test)]
@@ -136,6 +147,7 @@ use alloc::vec::Vec;
 use generic::Generic;
 use jobs::JobTester;
 use service::ServiceTester;
+use sharded::ShardTester;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::act::MitNetwork;
 use splitbrain::cluster::config;
@@ -154,7 +166,8 @@ const ELECTION_TIMEOUT: (Span, Span) = (Span::millis(300), Span::millis(600));
 const LIMIT: Span = Span::secs(120);
 
 /// The labs and parts of labs, in order. The first seven are those of the years until 2023, the others are new since 2025.
-pub const SUITES: [&str; 11] = ["1", "2A", "2B", "2C", "2D", "3A", "3B", "2", "4A", "4B", "4C"];
+pub const SUITES: [&str; 14] =
+    ["1", "2A", "2B", "2C", "2D", "3A", "3B", "2", "4A", "4B", "4C", "5A", "5B", "5C"];
 
 /// Options for a test run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -206,6 +219,8 @@ enum Program {
     Users { users: Generic, lab: ServiceLab },
     /// A MapReduce cluster with this number of workers and a job that runs this application.
     Jobs { workers: u16, app: fn() -> mapreduce::Program, program: fn(&mut JobTester) -> Try<()> },
+    /// A sharded key/value service of this size.
+    Shards { size: sharded::Size, program: fn(&mut ShardTester) -> Try<()> },
 }
 
 impl Test {
@@ -291,7 +306,7 @@ fn with_servers() -> impl Iterator<Item = &'static Test> {
 
 /// Returns the tests that are new since 2025.
 fn labs_since_2025() -> impl Iterator<Item = &'static Test> {
-    [lab2::TESTS, lab4a::TESTS, lab4b::TESTS, lab4c::TESTS].into_iter().flatten()
+    [lab2::TESTS, lab4a::TESTS, lab4b::TESTS, lab4c::TESTS, lab5::TESTS].into_iter().flatten()
 }
 
 /// Finds tests by the name that MIT's tester prints or by the name of their function. Part of the name is enough, and upper and
@@ -343,6 +358,9 @@ impl Test {
             Program::Service { clients, lab, program } => {
                 let tester = ServiceTester::new(self, (clients, lab), place, seed, options)?;
                 Ok(self.run_and_report(seed, tester, program))
+            }
+            Program::Shards { size, program } => {
+                Ok(self.run_and_report(seed, ShardTester::sharded(size, place, seed, options)?, program))
             }
             Program::Users { users, lab } => {
                 // One more client reads what the users have written.

@@ -17,6 +17,7 @@ pub mod raft;
 pub mod guest;
 pub mod goroutines;
 pub mod service;
+pub mod shards;
 pub mod mapreduce;
 pub mod liveness;
 pub mod stays;
@@ -162,6 +163,10 @@ properties! {
         "A leader that hands over soon steps down or takes commands again, also while faults last.";
     Claim "claim" Always "the protocol itself"
         "What the author of a protocol claims of it is true.";
+    OneGroupServes "one-group-serves" Always "6.5840 Lab 5A"
+        "At most one group serves a shard at a time.";
+    OneChangeWins "one-change-wins" Always "6.5840 Lab 5C"
+        "All controllers that move shards for the same number of a configuration move them to the same groups.";
 }
 
 impl Property {
@@ -192,6 +197,7 @@ impl Property {
                 | Property::CountersEqualSequential
                 | Property::NoTaskForgotten
                 | Property::Claim
+                | Property::OneGroupServes
         )
     }
 }

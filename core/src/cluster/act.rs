@@ -11,7 +11,7 @@ pub use super::mit::MitNetwork;
 use super::protocol;
 use super::roster::{Roster, in_charge};
 use super::rules::{AllRules, AnyRule};
-use super::tester;
+use super::{shards, tester};
 use crate::base::tagged::tagged;
 use crate::base::time::Span;
 use crate::node::NodeId;
@@ -21,6 +21,7 @@ use crate::protocols::kv::store::Service;
 use crate::protocols::kv::{self, Mix, Op, Text};
 use crate::protocols::mapreduce::{self, job::Job};
 use crate::protocols::raft::{self, members::Members};
+use crate::protocols::shards::controller;
 use crate::sim::{Action, Fault, World};
 use alloc::format;
 use alloc::string::String;
@@ -100,6 +101,10 @@ tagged! {
         Submit "submit" { job: Job }
         /// A rule is switched on or off, on every node.
         Rule "rule" { rule: String, on: bool }
+        /// A controller of a sharded service is asked to give a group its share of the shards.
+        Join "join" { node: NodeId, group: u8 }
+        /// A controller of a sharded service is asked to give the shards of a group to the other groups.
+        Leave "leave" { node: NodeId, group: u8 }
     }
     or
     /// A fault is injected or repaired.
@@ -125,6 +130,15 @@ impl Act {
         // Returns the action that gives `request` to the client `node`. Fails if that node is not a client.
         let call_client = |node: NodeId, request: Request| match roster.kind(node) {
             Some(Kind::Client) => Ok(vec![Action::Call(node, member::Request::Client(request))]),
+            Some(Kind::User) => match request {
+                Request::Lock { .. }
+                | Request::Unlock { .. }
+                | Request::Load { mix: Mix { locks: 1.., .. }, .. } => {
+                    Err("the users of a sharded service have no locks: they can get, and put at a version"
+                        .into())
+                }
+                request => Ok(vec![Action::Call(node, member::Request::User(request))]),
+            },
             _ => Err(format!(
                 "{} is not a client: this cluster has {} of them",
                 roster.name(node),
@@ -250,6 +264,8 @@ single_action(named_request(roster, node, &what)?)
                 job.check(&config.engine).map_err(|error| format!("{error}"))?;
                 single_action(Action::Call(coordinator, member::Request::Coordinator(mapreduce::Request::Submit(job))))
             }
+            Act::Join { node, group } => single_action(shards::change(config, node, group, controller::Request::Join)?),
+            Act::Leave { node, group } => single_action(shards::change(config, node, group, controller::Request::Leave)?),
             Act::Rule { rule, on } => {
 Ok(switch_rule(config, world, AnyRule::named(&rule)?, on))
             }

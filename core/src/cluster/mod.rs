@@ -3,7 +3,8 @@
 //!
 //! [`config`] describes how a cluster begins, and [`member`] lists the kinds of node. [`act`] has everything that a person can do to a
 //! cluster. [`watch`] runs the checkers after every step, and [`operations`] follows the operations of clients through the cluster.
-//! [`protocol`] adds what a cluster needs whose nodes a user has written, and [`shelf`] has such protocols of ours.
+//! [`protocol`] adds what a cluster needs whose nodes a user has written, and [`shelf`] has such protocols of ours. [`shards`] does the
+//! same for the sharded key/value service.
 //! [`tell`] describes steps in sentences, and [`diagram`] lists what happened at each node over time. [`scenario`] runs stories, which are also tests.
 
 pub mod config;
@@ -15,6 +16,7 @@ pub mod attempts;
 pub mod act;
 pub mod protocol;
 pub mod shelf;
+pub mod shards;
 mod mit;
 pub mod tester;
 pub mod watch;

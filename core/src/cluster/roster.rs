@@ -89,6 +89,10 @@ impl Roster {
         match kind.called() {
             Called::Letter(letter) => format!("{letter}{}", position + 1),
             Called::Names(names) => names.get(position).copied().unwrap_or_default().into(),
+            Called::Groups(letter, size) => {
+                let (group, place) = (position / usize::from(size), position % usize::from(size));
+                format!("{letter}{}{}", group + 1, char::from(b'a' + place as u8))
+            }
         }
     }
 
@@ -121,7 +125,7 @@ impl Kind {
 }
 
 impl Config {
-    /// Checks that [`Config::others`] has only known kinds, with at most 32 nodes of each.
+    /// Checks that [`Config::others`] has only known kinds, with at most 32 nodes of each, and that those of a sharded service fit together.
     pub fn check_others(&self) -> Result<(), String> {
         for (name, &count) in &self.others {
             if !Kind::others().any(|kind| kind.name() == name) {
@@ -135,7 +139,7 @@ impl Config {
                 return Err(format!("a cluster cannot have {count} nodes of the kind `{name}`: use 0 to 32"));
             }
         }
-        Ok(())
+        self.check_shards()
     }
 
     /// Returns the nodes of this cluster.

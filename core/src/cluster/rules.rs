@@ -4,7 +4,7 @@ use super::config::Config;
 use super::member::{Member, two_phase_commit};
 use crate::base::rules::{About, Rule as _};
 use crate::protocols::kv::server::Reads;
-use crate::protocols::{kv, mapreduce, raft};
+use crate::protocols::{kv, mapreduce, raft, shards};
 use crate::sim::World;
 use alloc::format;
 use alloc::string::String;
@@ -47,6 +47,7 @@ any_rule! {
     Kv "Key/value service" (kv::Rule);
     MapReduce "MapReduce" (mapreduce::Rule);
     TwoPhaseCommit "Two-phase commit" (two_phase_commit::Rule);
+    Shards "Sharded service" (shards::Rule);
 }
 
 impl AnyRule {

@@ -19,6 +19,7 @@ use super::operations::Operations;
 use super::protocol;
 use super::quorum::{durable, saved};
 use super::roster::Roster;
+use super::shards::Sharding;
 use super::tell::{Feats, News, tell};
 use crate::base::time::Time;
 use crate::check::claims::Claims;
@@ -35,9 +36,10 @@ use crate::protocols::raft::log::{Log, Term};
 use crate::protocols::raft::members::Members;
 use crate::protocols::raft::message::Message::VoteReply;
 use crate::protocols::raft::view::Role as RaftRole;
-use crate::protocols::scripted;
+use crate::protocols::{scripted, shards};
 use crate::sim::timeline::Subject;
 use crate::sim::{Action, Cause, Change, Deed, Step, World};
+use alloc::boxed::Box;
 use alloc::string::String;
 use alloc::vec::Vec;
 use serde::Serialize;
@@ -53,6 +55,8 @@ pub struct Watch {
     jobs: jobs::Checker,
     /// The checker of a user's protocol, if the cluster runs one. It is then the only checker.
     claims: Option<Claims>,
+    /// The observer of the sharded service, if the cluster has one.
+    sharding: Option<Box<Sharding>>,
     operations: Operations,
     losses: Losses,
     evidence: Evidence,
@@ -139,6 +143,11 @@ impl Watch {
         self.claims.as_ref().filter(|_| scripted::is_used())
     }
 
+    /// Returns the observer of the sharded service; none if the cluster has no such service.
+    pub fn sharding(&self) -> Option<&Sharding> {
+        self.sharding.as_deref().filter(|_| shards::IS_BUILT)
+    }
+
     /// Returns the clients' latest operations, and how far each has come.
     pub fn operations(&self) -> &Operations {
         &self.operations
@@ -181,6 +190,9 @@ impl Watch {
         match self.config.program {
             _ if self.claims.is_some() || property == Property::Claim => {
                 self.claims.is_some() && property == Property::Claim
+            }
+            _ if matches!(property, Property::OneGroupServes | Property::OneChangeWins) => {
+                self.sharding.is_some()
             }
             Some(_) => guest::JUDGED.contains(&property),
             None => property != Property::KeepsRunning,
@@ -285,6 +297,9 @@ impl Watch {
         let verdicts = &mut self.verdicts;
         // `judges` has the checkers that a kind of node supplies for itself.
         self.judges.observe(change, verdicts);
+        if let Some(sharding) = self.sharding.as_mut().filter(|_| shards::IS_BUILT) {
+            sharding.observe(change, verdicts);
+        }
         if let Some((before, after)) = views::<kv::Server>(change) {
             let (raft_before, raft_after) = (before.map(|view| &view.raft), after.map(|view| &view.raft));
             if self.config.program.is_some() {
@@ -478,6 +493,7 @@ impl Subject for Watch {
             service: service::Checker::new(config.service),
             jobs: jobs::Checker::new(config.engine.clone(), config.intermediate),
             claims: config.loaded().ok().flatten().as_ref().map(Claims::new),
+            sharding: Sharding::of(config).map(Box::new),
             operations: Operations::default(),
             losses: Losses::default(),
             evidence: Evidence::default(),

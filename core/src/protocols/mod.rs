@@ -5,3 +5,4 @@ pub mod raft;
 pub mod kv;
 pub mod mapreduce;
 pub mod scripted;
+pub mod shards;

@@ -54,6 +54,8 @@ enum Planned {
     Strike(Kind, Option<NodeId>, u32),
     /// The next transaction of two-phase commit.
     Transaction,
+    /// The next join or leave of a group of the sharded service.
+    Regrouping,
     /// All faults stop.
     Calm,
 }
@@ -74,6 +76,9 @@ impl Adversary {
         adversary.schedule_next_fault(plan, now);
         if plan.has_transactions {
             adversary.schedule(now, Planned::Transaction);
+        }
+        if plan.config.groups() > 0 {
+            adversary.schedule(now, Planned::Regrouping);
         }
         if let Some(at) = plan.calm_from {
             adversary.schedule(at, Planned::Calm);
@@ -142,6 +147,7 @@ impl Adversary {
                 Planned::PauseOver => self.choose_fault_timing(plan, now),
                 Planned::Strike(kind, actor, retries) => self.strike(plan, world, kind, actor, retries),
                 Planned::Transaction => self.plan_transaction(plan, now),
+                Planned::Regrouping => self.plan_regrouping(plan, now),
                 Planned::Calm => self.end_all_faults(plan, world),
             }
         }
@@ -168,6 +174,20 @@ impl Adversary {
         }
         let pause = self.dice.within(Span::millis(1), Span::millis(300));
         self.schedule(now + pause, Planned::Transaction);
+    }
+
+    /// Plans that each controller, in half of the cases, is asked now to let a random group join or leave. Also plans the next such time.
+    fn plan_regrouping(&mut self, plan: &Plan, now: Time) {
+        for node in plan.config.roster().all(NodeKind::Controller) {
+            let group = self.dice.between(1, plan.config.groups().into()) as u8;
+            let act =
+                if self.dice.happens(550) { Act::Join { node, group } } else { Act::Leave { node, group } };
+            if self.dice.happens(500) {
+                self.schedule(now, Planned::Do(act, None));
+            }
+        }
+        let pause = self.dice.within(Span::millis(50), Span::millis(900));
+        self.schedule(now + pause, Planned::Regrouping);
     }
 
     /// Schedules the choice of the next fault after a random pause. Does nothing once faults have stopped.
@@ -247,7 +267,8 @@ impl Adversary {
 
     /// Plans the start of a client's load within the next 20 ms. Does nothing for other nodes.
     pub(super) fn begin_load(&mut self, plan: &Plan, world: &World<Member>, node: NodeId) {
-        let place = plan.config.roster().clients().position(|client| client == node);
+        let roster = plan.config.roster();
+        let place = roster.clients().chain(roster.all(NodeKind::User)).position(|client| client == node);
         if let Some(&(every, mix)) = place.and_then(|place| plan.loads.get(place)) {
             let after = world.now() + self.dice.within(Span::ZERO, Span::millis(20));
             // `every` is the pause between two operations, and the mix says which keys and kinds of operation the client uses.

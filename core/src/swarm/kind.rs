@@ -10,6 +10,7 @@ use super::strike::{Acts, Strike};
 use crate::base::time::Span;
 use crate::cluster::member::View;
 use crate::cluster::{Kind as NodeKind, Member};
+use crate::protocols::shards::view::Task;
 use crate::sim::{Deed, Disk, Fault, FlightAction, Gate, Step, World};
 use alloc::vec;
 use serde::{Serialize, Serializer};
@@ -217,6 +218,24 @@ kinds! {
         when |step, _| step.change.as_ref().is_some_and(|change| {
             matches!(change.views(), (Some(View::Manager(_) | View::Participant(_)), None))
         });
+    CrashReplica "crash-replica"
+        "A replica of a sharded service lost its volatile state."
+        |strike| strike.crash(NodeKind::Replica),
+        when |step, _| matches!(crashed(step), Some(View::Replica(_)));
+    CrashController "crash-controller"
+        "A controller of a sharded service crashed while it was at work."
+        |strike| strike.crash(NodeKind::Controller),
+        when |step, _| matches!(crashed(step), Some(View::Controller(view)) if view.task != Task::Idle);
+    CrashUser "crash-user"
+        "A user of a sharded service forgot the operation it was waiting for."
+        |strike| strike.crash(NodeKind::User),
+        when |step, _| matches!(crashed(step), Some(View::User(view)) if view.pending.is_some());
+}
+
+/// Returns the last view of the node that crashed in this step, if one did.
+fn crashed(step: &Step<Member>) -> Option<&View> {
+    let (before, after) = step.change.as_ref()?.views();
+    before.filter(|_| after.is_none())
 }
 
 impl Kind {

@@ -163,7 +163,9 @@ impl Plan {
             keen: profile.keen,
             moments: profile.moments,
             spans: fault_durations(&config),
-            loads: (0..config.clients).map(|_| draw_load(dice, lock_dice, profile)).collect(),
+            loads: (0..config.clients + config.other("user"))
+                .map(|_| draw_load(dice, lock_dice, profile))
+                .collect(),
             has_jobs: has_mapreduce,
             has_transactions: profile.participants > 0,
             speeds: profile.speeds,
@@ -237,7 +239,7 @@ impl Plan {
 }
 
 /// Draws the faults that all links have from the start, and the servers' options: snapshots, pre-votes, reads and so on. Also copies the
-/// service and the participants of two-phase commit from the profile. `kinds` are the kinds of fault that are on in the plan.
+/// service, the participants of two-phase commit and the groups from the profile. `kinds` are the kinds of fault that are on in the plan.
 fn draw_settings(config: &mut Config, dice: &mut Dice, profile: &Profile, kinds: &[(Kind, u32)]) {
     // True if this kind of fault is on in the plan.
     let has = |kind| kinds.iter().any(|&(on, _)| on == kind);
@@ -262,6 +264,9 @@ fn draw_settings(config: &mut Config, dice: &mut Dice, profile: &Profile, kinds:
     config.service = profile.service;
     // `others` has the number of nodes of each further kind, by the kind's name.
     config.others.extend((profile.participants > 0).then(|| ("participant".into(), profile.participants)));
+    if profile.groups > 0 {
+        config.others = Config::sharded(profile.groups, 2, core::mem::take(&mut config.clients)).others;
+    }
 }
 
 /// Draws one client's pause between operations, and its mix of operations. The share of locks is drawn from `lock_dice`.

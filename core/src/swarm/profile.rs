@@ -2,11 +2,13 @@
 
 mod jobs;
 mod members;
+mod shards;
 mod transactions;
 mod versions;
 
 pub use jobs::{JOBS, STANDBYS, STRAGGLERS};
 pub use members::{ENDINGS, HASTY_CHANGES, MEMBERS};
+pub use shards::SHARDS;
 pub use transactions::TRANSACTIONS;
 pub use versions::{LOCKS, VERSIONS};
 
@@ -32,6 +34,8 @@ pub struct Profile {
     pub clients: (u32, u32),
     /// The number of participants of two-phase commit.
     pub participants: u16,
+    /// The number of groups of a sharded service. If there are any, the clients are its users, and there are two controllers.
+    pub groups: u8,
     /// In how many of a thousand seeds the cluster has MapReduce.
     pub mapreduce: u32,
     /// The fewest and the most workers in a cluster with MapReduce.
@@ -126,6 +130,7 @@ pub const ALL: &[&Profile] = &[
     &DEPOSED,
     &ENDINGS,
     &TRANSACTIONS,
+    &SHARDS,
 ];
 
 /// Latencies from those in a rack to those in a city. The election time-outs are proportional to them, so that much
@@ -144,6 +149,7 @@ pub const SWARM: Profile = Profile {
     locks: (0, 0),
     clients: (1, 5),
     participants: 0,
+    groups: 0,
     mapreduce: 500,
     workers: (2, 5),
     local: 500,
@@ -215,6 +221,7 @@ const SERVERS: Profile = Profile {
     locks: (0, 0),
     clients: (1, 2),
     participants: 0,
+    groups: 0,
     mapreduce: 0,
     workers: (2, 2),
     local: 0,

@@ -122,6 +122,7 @@ impl Proof {
             AnyRule::MapReduce(mapreduce::Rule::BackupTasks) => &profile::STRAGGLERS,
             AnyRule::MapReduce(mapreduce::Rule::KeptBeforeCounted) => &profile::STANDBYS,
             AnyRule::MapReduce(_) => &profile::JOBS,
+            AnyRule::Shards(_) => &profile::SHARDS,
             _ => &profile::SWARM,
         };
         let restated_by: &[Property] = match rule {

@@ -23,6 +23,18 @@ interface Setting<T = unknown> {
 const MS = 1000;
 const ON_OFF = { false: "off", true: "on" };
 
+/** The nodes of the sharded service that the dialog offers. Its one server keeps the configurations. */
+const SHARDED: Partial<Config> = {
+  servers: 1,
+  spares: 0,
+  clients: 0,
+  workers: 0,
+  service: "versions",
+  host: "service",
+  coordinator: "plain",
+  others: { replica: 9, controller: 2, user: 2 },
+};
+
 type Group = { readonly [K in keyof Config]?: Setting<Config[K]> };
 
 const GROUPS: readonly [Group, ...Group[]] = [
@@ -119,7 +131,7 @@ const GROUPS: readonly [Group, ...Group[]] = [
 function initialConfig(defaults: Config, last: Config | null): Config {
   // The engine leaves these out if they are as usual.
   const base: Config = { spares: 0, service: "sessions", ...structuredClone(defaults) };
-  if (!last || last.protocol || last.host === "tester") return base;
+  if (!last || last.protocol || last.others?.replica || last.host === "tester") return base;
   // A number above the form's maximum is not copied.
   const copied = GROUPS.flatMap((settings) => Object.entries(settings)).filter(([name, { max }]) => {
     const value = last[name as keyof Config];
@@ -156,7 +168,9 @@ export class NewRun extends Dialog {
         <details><summary>Network, disks, protocol and jobs</summary>${GROUPS.slice(1).map((group) => this.#drawGroup(group, config))}</details>
         <p class="soft">The same settings, seed and actions always give the same run. Share or save the current run if you want to keep it.
           For nodes that run a program of yours,
-          <button type="button" class="link" title="Opens the editor (l)" @click=${this.#openProtocolEditor}>write a protocol</button>.</p>
+          <button type="button" class="link" title="Opens the editor (l)" @click=${this.#openProtocolEditor}>write a protocol</button>.
+          For groups of servers that share the keys, open
+          <button type="button" class="link" title="Three groups, two controllers and two users, as in lab 5" @click=${this.#openSharded}>a sharded service</button>.</p>
         <div class="row end"><button
           type="button"
           title="Take the settings of the run on the stage"
@@ -216,6 +230,21 @@ export class NewRun extends Dialog {
   #openProtocolEditor() {
     this.close();
     send(this, "sb-write", null);
+  }
+
+  /** Closes the dialog, and opens a sharded service with the form's seed, network and timing. Its users get a steady load. */
+  async #openSharded() {
+    if (!this.config) return;
+    this.close();
+    const { program: _program, seating: _seating, ...settings } = this.config;
+    try {
+      await this.connection.open({ ...settings, ...SHARDED });
+    } catch {
+      // The connection has shown the error as a notice.
+      return;
+    }
+    const users = this.connection.view?.frame.nodes.filter(({ kind }) => kind === "user") ?? [];
+    await this.connection.act(...users.map(({ id }) => ({ do: "ask", node: id, what: "load" }) as const));
   }
 
   /** Puts a new random seed into the form. */

@@ -28,6 +28,9 @@ const PARTS: Readonly<Record<string, string>> = {
   "4A": "Replicated state machine",
   "4B": "Key/value service",
   "4C": "Key/value service with snapshots",
+  "5A": "Sharded service: moving shards",
+  "5B": "Sharded service: a failed controller",
+  "5C": "Sharded service: concurrent controllers",
 };
 
 /** Returns the heading of the last column of figures for the lab `suite`. */

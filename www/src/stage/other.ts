@@ -1,5 +1,5 @@
 // A node of a kind for which the page has no drawing. The engine says what to show: a role, a number for the colour, and fields.
-// The stage loads this file when a cluster has such nodes, or those of a user's protocol.
+// The stage loads this file when a cluster has such nodes, or those of a sharded service or of a user's protocol.
 
 import { type SVGTemplateResult, svg } from "lit";
 import type { Node } from "splitbrain";
@@ -9,6 +9,7 @@ import { hue } from "../style/palette.js";
 import { type Context, nodeButton } from "./context.js";
 
 export { PRESENTED_PROTOCOL, PROTOCOL } from "./protocol.js";
+export { drawShardNode, drawShards, layoutOfShards } from "./shards.js";
 
 /** The number of fields that have room beside a node. */
 const FIELDS = 3;

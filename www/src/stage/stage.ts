@@ -120,8 +120,18 @@ export class Stage extends LitElement {
       void this.#importDrawings("others", () => import("./other.js"));
       return null;
     }
-    const key = [this.width, height, this.small, !frame.protocol, ...Object.values(shape)].join();
-    if (this.#layout?.key !== key) this.#layout = { key, value: this.#look.layout(this.width, height, shape) };
+    const key = [
+      this.width,
+      height,
+      this.small,
+      !frame.protocol,
+      frame.shards?.groups.length,
+      ...Object.values(shape),
+    ].join();
+    if (this.#layout?.key !== key) {
+      const sharded = frame.shards && this.others?.layoutOfShards(this.width, height, frame);
+      this.#layout = { key, value: sharded ?? this.#look.layout(this.width, height, shape) };
+    }
     return {
       frame,
       // Whether a story's question is open, whose answer the drawing must not give away.
@@ -200,6 +210,7 @@ export class Stage extends LitElement {
         @pointerleave=${this.#onPointerLeave}
       >
         <svg viewBox="0 0 ${place.width} ${place.height}" role="group" aria-label="The cluster">
+          ${frame.shards ? this.others?.drawShards(context, frame.shards, (action) => void this.connection.act(action)) : nothing}
           <g role="group" aria-label="Links">
             ${drawLinks(
               context,
@@ -228,6 +239,7 @@ export class Stage extends LitElement {
   #drawNode(context: Context, node: Node) {
     const { at, cards } = context.layout;
     if (!at.has(node.id)) return nothing;
+    if (context.frame.shards) return this.others?.drawShardNode(context, node);
     // A `caller` is the client of a user's protocol.
     if (node.kind === "client" || node.kind === "caller") return this.#look.client(context, node);
     if (cards.has(node.id)) return drawCard(context, node);
@@ -344,7 +356,7 @@ export class Stage extends LitElement {
     const flight = context
       ? this.#messagePainter.at(context, at, event.pointerType === "mouse" ? undefined : FINGER)
       : undefined;
-    // The class `start` marks the button that starts a MapReduce job.
+    // The class `start` marks the buttons that start a MapReduce job, or a change of the groups.
     const onNode = targets.some((target) => target.hasAttribute("data-node") || target.classList.contains("start"));
     if (onNode) return;
     // Whether the press is on the line of a partition.

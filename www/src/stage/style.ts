@@ -371,6 +371,49 @@ export const stageStyle = css`
     stroke-width: 2;
   }
 
+  /* A sharded service: the boxes of its store and groups, its shards, and its Raft servers, of which only leaders are filled. */
+  .region {
+    fill: none;
+    stroke: var(--line);
+    stroke-width: 1.5;
+  }
+  .region.member {
+    fill: var(--fill);
+    fill-opacity: 0.07;
+    stroke: var(--edge);
+  }
+  .shard text {
+    text-anchor: middle;
+    font-weight: 600;
+  }
+  .shard rect {
+    fill: var(--line);
+    fill-opacity: 0.45;
+  }
+  .shard.served rect {
+    fill: var(--fill);
+    fill-opacity: 1;
+  }
+  .shard.served text {
+    fill: var(--on);
+  }
+  .shard.frozen rect {
+    fill: var(--card);
+    fill-opacity: 1;
+    stroke: var(--edge);
+    stroke-width: 2;
+    stroke-dasharray: 4 3;
+  }
+  .sharded:not(.leader) .body {
+    fill: var(--card);
+  }
+  .sharded.up:not(.leader) text {
+    fill: var(--ink);
+  }
+  .trouble {
+    fill: var(--hold);
+  }
+
   :host([narrow]) .box {
     position: relative;
     inset: auto;

@@ -14,8 +14,8 @@ export type Gate = "open" | "cut" | "hold";
 export const stateOf = (frame: Pick<Frame, "links">, from: NodeId, to: NodeId): Gate =>
   frame.links.find((link) => link.from === from && link.to === to)?.state ?? "open";
 
-/** Every pair of nodes on the ring once. */
-export function pairs(frame: Pick<Frame, "nodes">): Pair[] {
-  const ring = ringOf(frame).map((node) => node.id);
-  return ring.flatMap((a, i) => ring.slice(i + 1).map((b) => ({ a, b })));
+/** Every pair of nodes on the ring once. In a sharded service, every pair of replicas of one group. */
+export function pairs(frame: Pick<Frame, "nodes" | "shards">): Pair[] {
+  const sets = frame.shards?.groups.map(({ replicas }) => replicas) ?? [ringOf(frame).map((node) => node.id)];
+  return sets.flatMap((set) => set.flatMap((a, i) => set.slice(i + 1).map((b) => ({ a, b }))));
 }

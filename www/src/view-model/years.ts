@@ -26,6 +26,9 @@ const LABS: Readonly<Record<string, Partial<Record<Years, string>>>> = {
   "4A": { "since-2025": "4A" },
   "4B": { "since-2025": "4B" },
   "4C": { "since-2025": "4C" },
+  "5A": { "since-2025": "5A" },
+  "5B": { "since-2025": "5B" },
+  "5C": { "since-2025": "5C" },
 };
 
 /** Lists the labs of these years in order. `suite` is a lab's name in the engine, and `lab` its number in those years. */

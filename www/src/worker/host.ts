@@ -150,11 +150,12 @@ export class Host {
 
 /**
  * Loads the WebAssembly module for a configuration. Only the larger module, the extras, can run a user's own Raft (`config.program`, which
- * `loadGuest` registers) or a user's JavaScript protocol (`config.protocol`). `programs` is true if users' JavaScript may run.
+ * `loadGuest` registers), a user's JavaScript protocol (`config.protocol`) or a sharded service, which has replicas.
+ * `programs` is true if users' JavaScript may run.
  */
 async function engineFor(config: Partial<Config>, programs: boolean): Promise<{ Playground: typeof Playground }> {
   await Promise.all([loadEngine(), config.protocol && programs && allowPrograms()]);
-  if (!config.program && !config.protocol) return { Playground };
+  if (!config.program && !config.protocol && !config.others?.replica) return { Playground };
   await loadGuest();
   return loadExtras();
 }

@@ -13,6 +13,7 @@ pub mod store;
 pub mod worker;
 pub mod job;
 pub mod two_phase_commit;
+pub mod shards;
 mod scripted;
 mod wrap;
 
@@ -23,6 +24,7 @@ use crate::node::{self, Effect, FileOp, Files, Input, Node, NodeId, Outbox};
 use crate::protocols::scripted::{
     Client as Caller, Message as ScriptedMessage, Note as ScriptedNote, Scripted,
 };
+use crate::protocols::shards::{Controller, Message as ShardsMessage, Note as ShardsNote, Replica, User};
 use crate::protocols::{kv, mapreduce};
 use crate::sim::{Change, Step};
 use alloc::string::String;
@@ -52,6 +54,12 @@ kinds! {
     Scripted "node" (Scripted);
     /// The client of such nodes.
     Caller "caller" (Caller);
+    /// A Raft server in a group of the sharded key/value service.
+    Replica "replica" (Replica);
+    /// A controller, which moves shards between these groups.
+    Controller "controller" (Controller);
+    /// A client of the sharded service.
+    User "user" (User);
 }
 
 protocols! {
@@ -63,6 +71,8 @@ protocols! {
     TwoPhaseCommit(two_phase_commit::Message, two_phase_commit::Note);
     /// A protocol that a user has written.
     Scripted(ScriptedMessage, ScriptedNote);
+    /// The protocol of the sharded key/value service.
+    Shards(ShardsMessage, ShardsNote);
 }
 
 /// The error for an input that is meant for another kind of node.

@@ -110,6 +110,8 @@ pub enum Called {
     Letter(char),
     /// By a name for each: `the coordinator`, `the standby`.
     Names(&'static [&'static str]),
+    /// By a letter, the number of a group of this size, and a small letter for the place in that group: `G1a`, `G1b`.
+    Groups(char, u16),
 }
 
 /// The facts about a cluster from which [`Part::config`] builds a node's configuration.

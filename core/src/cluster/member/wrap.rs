@@ -53,6 +53,13 @@ pub(super) fn handle<P: Wrapped>(
     }
 }
 
+/// Returns the view of a node of the kind `P`.
+#[inline]
+pub(super) fn view<P: Wrapped>(part: &P) -> P::View {
+    assert!(P::can_exist(), "the node exists");
+    part.view()
+}
+
 /// Describes in one sentence what a node did in this step; none if the step gave it no input.
 pub(super) fn tell<P: Wrapped>(step: &Step<Member>, node: NodeId, names: Names<'_>) -> Option<Sentence> {
     if !P::can_exist() {
@@ -176,7 +183,7 @@ macro_rules! kinds {
             }
 
             fn view(&self) -> View {
-                match self { $(Member::$kind(part) => View::$kind(part.view()),)+ }
+                match self { $(Member::$kind(part) => View::$kind(wrap::view(part)),)+ }
             }
         }
 
@@ -224,7 +231,10 @@ macro_rules! kinds {
 
             /// Returns the configuration with which the node `id` boots.
             pub fn config(self, id: NodeId, setup: &Setup<'_>) -> MemberConfig {
-                match self { $(Kind::$kind => MemberConfig::$kind(<$node as Part>::config(id, setup)),)+ }
+                match self { $(Kind::$kind => {
+                    assert!(<$node>::can_exist(), "a configuration with such a node is refused");
+                    MemberConfig::$kind(<$node as Part>::config(id, setup))
+                })+ }
             }
 
             /// Describes in one sentence what a node of this kind did in this step; none if the step gave it no input.

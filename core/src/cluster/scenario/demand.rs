@@ -6,6 +6,7 @@
 use super::Word;
 use super::fact::{Fact, Many};
 use crate::cluster::member::words::join_with_and;
+use crate::protocols::shards::store::State;
 use alloc::format;
 use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;
@@ -115,6 +116,15 @@ fn clause(fact: &Fact, negated: bool, name: &dyn Fn(&Word) -> String) -> Option<
         Fact::JobDone => must("the job", "be done"),
         Fact::OutputEquals => must("the output", "equal that of a run without a cluster"),
         Fact::AllHold => must("all properties", "hold"),
+        Fact::Configuration(number) => must(&format!("configuration {number}"), "be the current one"),
+        Fact::Shard { group, shard, state } => {
+            let verb = match state {
+                State::Served => "serve",
+                State::Frozen => "have frozen",
+                State::Absent => "lack",
+            };
+            must(&format!("group {group}"), &format!("{verb} shard {shard}"))
+        }
         // A fact about a user's own protocol supplies its subject and verb phrase itself.
         Fact::Protocol(fact) => {
             let (who, what) = fact.demand(name);

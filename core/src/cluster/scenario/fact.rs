@@ -7,16 +7,21 @@ use super::Word;
 use super::flights::Flights;
 use super::protocol::ProtocolFact;
 use crate::check::Property;
+use crate::cluster::member::client::reply;
 use crate::cluster::member::words::Names;
 use crate::cluster::member::{Member, Note, View};
 use crate::cluster::quorum::{Quorum, durable};
 use crate::cluster::roster::{Roster, coordinator, in_charge, leader, server};
+use crate::cluster::shards::Sharding;
 use crate::cluster::watch::Watch;
 use crate::node::NodeId;
 use crate::protocols::kv::{Clerk, ClerkView, ServerView};
 use crate::protocols::mapreduce::{JobView, Stage, Task, TaskState};
 use crate::protocols::raft::members::Members;
 use crate::protocols::raft::{self, Role};
+use crate::protocols::shards::User;
+use crate::protocols::shards::store::State as ShardState;
+use crate::protocols::shards::view::UserView;
 use crate::sim::{Status, World};
 use alloc::boxed::Box;
 use alloc::collections::BTreeMap;
@@ -154,6 +159,17 @@ pub enum Fact {
     AllHold,
     /// A fact about the protocol that the nodes run.
     Protocol(ProtocolFact),
+    /// The current configuration of a sharded service has this number.
+    Configuration(u64),
+    /// A shard is in this state in a group.
+    Shard {
+        /// The group.
+        group: u8,
+        /// The shard.
+        shard: u8,
+        /// The state.
+        state: ShardState,
+    },
 }
 
 impl Fact {
@@ -294,6 +310,20 @@ impl Scene<'_> {
                 self.server(node)?.is_some_and(held)
             }
             Fact::Shows(node, role) => self.shown(node)?.is_some_and(|shown| shown == *role),
+            Fact::Waits(user) if let Some(view) = self.user(user)? => view.pending.is_some(),
+            Fact::Answer { client, answer } if let Some(view) = self.user(client)? => {
+                view.pending.is_none()
+                    && view.history.last().is_some_and(|last| reply(&last.reply) == *answer)
+            }
+            Fact::Configuration(number) => self.sharding()?.current().number == *number,
+            Fact::Shard { group, shard, state } => {
+                let groups = self.sharding()?.groups(self.world);
+                let slot = groups
+                    .iter()
+                    .find(|one| one.group == *group)
+                    .and_then(|one| one.shards.0.get(usize::from(*shard)));
+                slot.ok_or_else(|| format!("there is no shard {shard} in a group {group}"))?.state == *state
+            }
             Fact::Waits(client) => self.client(client)?.pending.is_some(),
             Fact::Holds { client, lock } => {
                 self.client(client)?.locks.iter().any(|one| one.key.as_str() == *lock && one.is_held())
@@ -442,6 +472,18 @@ impl Scene<'_> {
     fn client(&self, word: &Word) -> Result<&ClerkView, String> {
         let view = self.world.view((self.resolve)(word)?).and_then(View::of::<Clerk>);
         view.ok_or_else(|| format!("{} is not a running client", word.0))
+    }
+
+    /// Returns the view of a user of the sharded service; none if the node is down or of another kind.
+    fn user(&self, word: &Word) -> Result<Option<&UserView>, String> {
+        Ok(self.world.view((self.resolve)(word)?).and_then(View::of::<User>).map(|view| &**view))
+    }
+
+    /// Returns the observer of the sharded service. Fails if the cluster has no such service.
+    fn sharding(&self) -> Result<&Sharding, String> {
+        self.watch
+            .sharding()
+            .ok_or_else(|| "this cluster has no shards: give it `replicas` and `controllers`".into())
     }
 
     /// Returns the latest MapReduce job of the coordinator in charge; none if no coordinator is up, or it has no job.

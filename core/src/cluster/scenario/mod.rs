@@ -282,6 +282,10 @@ pub enum NodeDeed {
         what: String,
         value: String,
     },
+    /// A controller is asked to let this group join.
+    Join(u8),
+    /// A controller is asked to let this group leave.
+    Leave(u8),
 }
 
 /// An error in the text of a scenario.

@@ -559,6 +559,8 @@ fn node_act(node: NodeId, deed: NodeDeed) -> Act {
         }
         NodeDeed::Lock(key) => Act::Lock { client: node, key: key.as_str().into() },
         NodeDeed::Unlock(key) => Act::Unlock { client: node, key: key.as_str().into() },
+        NodeDeed::Join(group) => Act::Join { node, group },
+        NodeDeed::Leave(group) => Act::Leave { node, group },
         NodeDeed::Quiet => Act::Quiet { client: node },
         // `Please` is a named request to a built-in node, such as `begin`. `Request` goes to a node of a user's protocol.
         NodeDeed::Please(what) => Act::Ask { node, what },

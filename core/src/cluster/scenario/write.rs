@@ -367,6 +367,9 @@ impl Writer<'_> {
                 let (verb, who) = added.map(|who| ("add", who)).or_else(|| Some(("remove", removed()?)))?;
                 format!("{verb} {} by {}", name(who), name(node))
             }
+            Act::Join { node, group } | Act::Leave { node, group } => {
+                format!("{verb} {group} by {}", name(node))
+            }
             Act::Ask { node, what } => format!("ask {} {what}", name(node)),
             Act::Network { mode } => format!("network {}", variant_name(mode)),
             Act::Rule { rule, on } => format!("rule {rule} {}", if *on { "on" } else { "off" }),

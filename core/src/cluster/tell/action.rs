@@ -83,6 +83,9 @@ fn tell_configuration(name: &str, config: &MemberConfig) -> String {
     // A rule is switched for all nodes of a kind at once, and this sentence is about the last of them.
     let (who, keep) = match config {
         MemberConfig::Server(_) => ("the servers".into(), "keep"),
+        MemberConfig::Replica(_) | MemberConfig::Controller(_) | MemberConfig::User(_) => {
+            ("the nodes of the sharded service".into(), "keep")
+        }
         _ => (String::from(name), "keeps"),
     };
     let off = config.rules_off();

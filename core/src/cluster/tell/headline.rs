@@ -31,6 +31,15 @@ pub fn headline(world: &World<Member>, watch: &Watch) -> Headline {
     let now = Moment::of(world, watch);
     // The text of the first sentence whose condition holds now; empty if there is none.
     let first = |sentences: &[Sentence]| sentences.iter().find_map(|one| (one.say)(&now)).unwrap_or_default();
+    if let Some(sharding) = watch.sharding() {
+        let (text, hint) = super::shards::state(world, now.roster, sharding);
+        let hint = if now.last_violation().is_some() { first(HINTS) } else { hint.into() };
+        // With several groups and users there is always some step to tell, so only an important one replaces the state.
+        return match now.event.filter(|_| watch.news().event(world.now()).is_some()) {
+            Some(Event { text, section, step }) => Headline { text, hint, section, step: Some(step) },
+            None => Headline { text, hint, section: None, step: None },
+        };
+    }
     let (text, hint) = (first(HEADLINES), first(HINTS));
     let (section, step) = now.event.as_ref().map_or((None, None), |event| (event.section, Some(event.step)));
     Headline { text, hint, section, step }

@@ -6,6 +6,7 @@
 mod action;
 mod headline;
 mod moment;
+mod shards;
 mod news;
 mod feats;
 

@@ -184,6 +184,14 @@ pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
     Form::new("remove S4 by S1", "the leader S1 is asked to remove one member", |rest, _| {
         member(rest, false)
     }),
+    Form::new(
+        "join 2 by K1",
+        "the controller K1 is asked to give group 2 its share of the shards",
+        |rest, _| group_deed(rest, NodeDeed::Join),
+    ),
+    Form::new("leave 2 by K1", "it is asked to give the shards of group 2 to the other groups", |rest, _| {
+        group_deed(rest, NodeDeed::Leave)
+    }),
     Form::new("start S1 a", "a command is handed to a server, with `host tester`", |rest, _| {
         node_deed(rest, |command| Ok(NodeDeed::Start(command.into())))
     }),
@@ -328,6 +336,12 @@ fn cas(rest: &str, _: Loaded<'_>) -> DeedResult {
 fn member(rest: &str, added: bool) -> DeedResult {
     let (who, by) = rest.rsplit_once(" by ").ok_or(Wrong::Form)?;
     Ok(Deed::Member { by: word(by)?, who: word(who)?, added })
+}
+
+/// Parses a group and the controller that is asked to let it join or leave: `2 by K1`. `deed` makes the deed from the group.
+fn group_deed(rest: &str, deed: fn(u8) -> NodeDeed) -> DeedResult {
+    let (group, by) = rest.rsplit_once(" by ").ok_or(Wrong::Form)?;
+    Ok(Deed::Node(vec![word(by)?], deed(number(group)?)))
 }
 
 /// Parses the links that are put into this state: `S1 -> S2`.

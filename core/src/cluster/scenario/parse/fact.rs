@@ -10,6 +10,7 @@ use crate::cluster::scenario::fact::{Fact, Many};
 use crate::cluster::scenario::flights::{Which, kinds_of};
 use crate::cluster::scenario::notes;
 use crate::cluster::scenario::quotes::split_outside;
+use crate::protocols::shards::store::State as ShardState;
 use alloc::boxed::Box;
 use alloc::format;
 use alloc::string::String;
@@ -106,6 +107,24 @@ pub(in crate::cluster::scenario) const FORMS: &[FactForm] = &[
         let (node, lock) = text.split_once(" holds the lock ")?;
         Some(word(node).map(|client| Fact::Holds { client, lock: lock.into() }))
     }),
+    form("configuration 2 is current", "in the store of a sharded service", |text| {
+        let current = text.strip_prefix("configuration ")?.strip_suffix(" is current")?;
+        Some(number(current).map(Fact::Configuration))
+    }),
+    form(
+        "group 2 serves shard 11",
+        "it executes gets and puts on it; also `has frozen` and `lacks`",
+        |text| {
+            let (before, shard) = text.strip_prefix("group ")?.split_once(" shard ")?;
+            let (group, state) = match before.split_once(' ')? {
+                (group, "serves") => (group, ShardState::Served),
+                (group, "has frozen") => (group, ShardState::Frozen),
+                (group, "lacks") => (group, ShardState::Absent),
+                _ => return None,
+            };
+            Some(number(group).and_then(|group| Ok(Fact::Shard { group, shard: number(shard)?, state })))
+        },
+    ),
     form("election-safety is broken", "a check has failed", |text| {
         let name = text.strip_suffix(" is broken").filter(|name| !name.contains(' '))?;
         Some(property(name).map(Fact::Broken))

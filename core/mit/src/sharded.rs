@@ -1,0 +1,285 @@
+//! The tester of lab 5: it changes the groups of a sharded service through its controllers, and checks what its users read.
+//!
+//! All groups and controllers exist from the beginning. MIT's tester makes a new controller where this one restarts one, and a new group
+//! where this one takes a group that has left. The first user writes and reads the test's keys; the others work in parallel with the test.
+
+use super::history::{History, Operation, judge_history};
+use super::stage::{Lab, Stage, Try};
+use super::{Given, LIMIT};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+use splitbrain::base::time::{Span, Time};
+use splitbrain::cluster::member::{Output, View};
+use splitbrain::cluster::shards::Sharding;
+use splitbrain::cluster::{Act, Config, Kind, Member};
+use splitbrain::node::NodeId;
+use splitbrain::protocols::kv::{Op, Reply, Service, Text};
+use splitbrain::protocols::shards::configuration::{GROUP_SIZE, SHARDS, shard_of};
+use splitbrain::protocols::shards::view::Task;
+use splitbrain::protocols::shards::{Configuration, Controller, Group, Replica};
+use splitbrain::sim::{Deed, Fault, Status, World};
+
+/// The number of keys that the tests write.
+const KEYS: usize = 5 * SHARDS as usize;
+
+/// The size of a test's cluster.
+#[derive(Clone, Copy)]
+pub(super) struct Size {
+    pub(super) groups: Group,
+    pub(super) controllers: u16,
+    pub(super) users: u16,
+    /// The size of a replica's Raft state, in bytes, near which it takes a snapshot; none if it never takes one.
+    pub(super) max_raft_state: Option<u64>,
+}
+
+/// A running test of lab 5.
+pub(super) type ShardTester = Stage<Sharded>;
+
+/// What the tester of lab 5 remembers.
+#[derive(Default)]
+pub(super) struct Sharded {
+    history: History,
+    /// The keys that the test has written, each once, with their values.
+    pub(super) written: Vec<(Text, Text)>,
+}
+
+impl Lab for Sharded {
+    fn see(&mut self, world: &World<Member>) -> Result<(), String> {
+        for deed in &world.last_step().deeds {
+            if let Deed::Handed { node, output: Output::User(output) } = deed {
+                self.history.handed(*node, output, world.now())?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns none: users that work in parallel generate their operations themselves.
+    fn next_client(&self) -> Option<Time> {
+        None
+    }
+
+    fn ask_client(_: &mut ShardTester) -> Try<()> {
+        Ok(())
+    }
+
+    fn clients_have_ended(&self) -> bool {
+        true
+    }
+
+    fn commits(&self) -> u64 {
+        self.history.count()
+    }
+
+    /// Returns none, because MIT's tester prints no bytes in this lab.
+    fn bytes(&self, _: Option<u64>) -> Option<u64> {
+        None
+    }
+
+    fn judge(&self) -> Result<(), String> {
+        judge_history(&self.history, Service::Versions)
+    }
+
+    fn history(self) -> Vec<Operation> {
+        self.history.into_operations()
+    }
+}
+
+/// The cluster and its configurations.
+impl ShardTester {
+    /// Creates the tester and its cluster. All random numbers depend on `seed` and on `place`, the test's position among all tests.
+    pub(super) fn sharded(
+        size: Size,
+        place: u64,
+        seed: u64,
+        given: Given<'_>,
+    ) -> Result<ShardTester, String> {
+        let config = Config {
+            max_raft_state: size.max_raft_state,
+            ..Config::sharded(size.groups, size.controllers, size.users)
+        };
+        Stage::open(config, place, seed, given, Sharded::default())
+    }
+
+    /// Returns the nodes of a kind.
+    pub(super) fn nodes(&self, kind: Kind) -> Vec<NodeId> {
+        self.watch().roster().all(kind).collect()
+    }
+
+    /// Returns the replicas of a group.
+    fn replicas(&self, group: Group) -> Vec<NodeId> {
+        let size = usize::from(GROUP_SIZE);
+        self.nodes(Kind::Replica).into_iter().skip(size * usize::from(group - 1)).take(size).collect()
+    }
+
+    /// Returns the current configuration.
+    pub(super) fn current(&self) -> Configuration {
+        self.watch().sharding().map_or(Configuration::FIRST, Sharding::current)
+    }
+
+    /// Returns true if the current configuration gives a shard to this group.
+    pub(super) fn is_member(&self, group: Group) -> bool {
+        self.current().owners.contains(&group)
+    }
+
+    /// Crashes all replicas of a group.
+    pub(super) fn shut_down(&mut self, group: Group) -> Try<()> {
+        self.replicas(group).into_iter().try_for_each(|node| self.act(Fault::Crash { node }))
+    }
+
+    /// Restarts all replicas of a group.
+    pub(super) fn start_group(&mut self, group: Group) -> Try<()> {
+        self.replicas(group).into_iter().try_for_each(|node| self.act(Fault::Restart { node }))
+    }
+
+    /// Returns the size in bytes of the largest snapshot in a group.
+    pub(super) fn snapshot_size(&self, group: Group) -> u64 {
+        let size = |node| Some(self.world().view(node)?.of::<Replica>()?.raft.snapshot.as_ref()?.data.len());
+        self.replicas(group).into_iter().filter_map(size).max().unwrap_or_default()
+    }
+
+    /// Lets time pass until a condition is true. Fails with `what` did not happen, if that takes longer than `patience`.
+    pub(super) fn within(
+        &mut self,
+        patience: Span,
+        what: &str,
+        condition: impl Fn(&Self) -> bool,
+    ) -> Try<()> {
+        let happened = self.wait_until(self.now() + patience, condition)?;
+        self.expect(happened, || format!("{what} within {patience}"))
+    }
+}
+
+/// The controllers.
+impl ShardTester {
+    /// Returns a controller, counted from 0.
+    pub(super) fn controller(&self, position: usize) -> NodeId {
+        self.nodes(Kind::Controller)[position]
+    }
+
+    /// Returns true if a controller is running and has nothing left to do.
+    pub(super) fn is_idle(&self, controller: NodeId) -> bool {
+        self.world()
+            .view(controller)
+            .and_then(View::of::<Controller>)
+            .is_some_and(|view| view.task == Task::Idle)
+    }
+
+    /// Waits until a controller has nothing left to do.
+    pub(super) fn finish(&mut self, controller: NodeId, patience: Span) -> Try<()> {
+        self.settle()?;
+        self.within(patience, "a controller did not finish", |t| t.is_idle(controller))
+    }
+
+    /// Asks a controller to let a group leave if it is a member, or else join. Does not wait.
+    pub(super) fn toggle(&mut self, node: NodeId, group: Group) -> Try<()> {
+        self.act(if self.is_member(group) { Act::Leave { node, group } } else { Act::Join { node, group } })
+    }
+
+    /// Lets each of these groups join, or leave if it is a member, one after the other. Checks the configuration after each change.
+    pub(super) fn change(&mut self, controller: NodeId, groups: impl IntoIterator<Item = Group>) -> Try<()> {
+        groups.into_iter().try_for_each(|group| {
+            let (number, was_member) = (self.current().number, self.is_member(group));
+            self.toggle(controller, group)?;
+            self.finish(controller, LIMIT)?;
+            let is_changed = self.current().number == number + 1 && self.is_member(group) != was_member;
+            self.expect(is_changed, || {
+                format!("group {group} has not joined or left in configuration {}", number + 1)
+            })
+        })
+    }
+
+    /// Replaces a controller by a new one, which begins by finishing a change that is open. Does not wait.
+    pub(super) fn renew(&mut self, node: NodeId) -> Try<()> {
+        if self.world().status(node) == Status::Up {
+            self.act(Fault::Crash { node })?;
+        }
+        self.act(Fault::Restart { node })
+    }
+}
+
+/// The users.
+impl ShardTester {
+    /// Returns the reply to a user's last operation; none while it waits.
+    fn reply(&self, user: NodeId) -> Option<&Reply> {
+        self.lab.history.last(user)?.returned.as_ref().map(|(reply, _)| reply)
+    }
+
+    /// Lets the first user execute an operation, and returns the reply.
+    fn execute(&mut self, op: Op) -> Try<Option<Reply>> {
+        let user = self.nodes(Kind::User)[0];
+        self.settle()?;
+        self.act(Act::ask(user, op))?;
+        self.within(LIMIT, "an operation did not return", |t| t.reply(user).is_some())?;
+        Ok(self.reply(user).cloned())
+    }
+
+    /// Writes the test's keys, which lie in all shards, each with a value of `length` bytes.
+    pub(super) fn spread_puts(&mut self, length: usize) -> Try<()> {
+        (0..KEYS).try_for_each(|number| {
+            let (key, value) =
+                (Text::from(format!("key{number}")), Text::from(format!("{number:v<length$}")));
+            let reply = self.execute(Op::PutAt { key: key.clone(), value: value.clone(), version: 0 })?;
+            self.lab.written.push((key, value));
+            self.expect(matches!(reply, Some(Reply::Done | Reply::Maybe)), || {
+                "the first put of a key was refused".into()
+            })
+        })
+    }
+
+    /// Reads the written keys of the shards that `is_wanted` selects, and checks their values and versions. Returns their number.
+    pub(super) fn check_shards(&mut self, is_wanted: impl Fn(u8) -> bool) -> Try<u32> {
+        let mut count = 0;
+        for (key, value) in self.lab.written.clone().into_iter().filter(|(key, _)| is_wanted(shard_of(key))) {
+            let reply = self.execute(Op::Get { key: key.clone() })?;
+            self.expect(reply == Some(Reply::Versioned(value, 1)), || {
+                format!("a get of {key} did not find what was put")
+            })?;
+            count += 1;
+        }
+        Ok(count)
+    }
+
+    /// Reads all written keys, and checks their values and versions.
+    pub(super) fn check_keys(&mut self) -> Try<()> {
+        self.check_shards(|_| true).map(drop)
+    }
+
+    /// Checks that a key of this group cannot be read for two seconds while the group is down, and can be read after its restart.
+    pub(super) fn check_only_served_by(&mut self, group: Group) -> Try<()> {
+        let (client, current) = (self.nodes(Kind::User)[1], self.current());
+        let found = self.lab.written.iter().find(|(key, _)| current.owner(shard_of(key)) == group);
+        let Some((key, value)) = found.cloned() else {
+            return self.fail(|| format!("group {group} has no keys"));
+        };
+        self.shut_down(group)?;
+        self.act(Act::Get { client, key })?;
+        self.sleep(Span::secs(2))?;
+        self.expect(self.reply(client).is_none(), || {
+            format!("a key of group {group} was read while that group was down")
+        })?;
+        self.start_group(group)?;
+        let wanted = Reply::Versioned(value, 1);
+        self.within(LIMIT, "a restarted group did not return its key", |t| t.reply(client) == Some(&wanted))
+    }
+
+    /// Lets all users but the first get and put `keys` other keys while `meanwhile` runs, and for at least `span`.
+    pub(super) fn under_load(
+        &mut self,
+        keys: u32,
+        span: Span,
+        meanwhile: impl FnOnce(&mut Self) -> Try<()>,
+    ) -> Try<()> {
+        let (users, end) = (self.nodes(Kind::User).split_off(1), self.now() + span);
+        let every = Span::millis(20 * users.len() as u64);
+        for &client in &users {
+            self.act(Act::Load { client, every, keys, writes: 1_000, hot: 0, cas: 0, deletes: 0, locks: 0 })?;
+        }
+        meanwhile(self)?;
+        self.wait_until(end, |_| false)?;
+        users.iter().try_for_each(|&client| self.act(Act::Quiet { client }))?;
+        self.within(Span::secs(20), "the users were not answered", |t| {
+            users.iter().all(|&user| t.reply(user).is_some())
+        })
+    }
+}

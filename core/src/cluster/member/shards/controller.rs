@@ -1,0 +1,145 @@
+//! A controller as a part of a cluster. A `Turn` is one step of it; its views `before` and `after` are none if nothing changed.
+
+use super::{SECTION, counted, courier_config, courier_rules_off};
+use crate::cluster::config::Config as Cluster;
+use crate::cluster::member::part::{Ask, Called, Part, Setup, Shown, tell_routine};
+use crate::cluster::member::turn::Turn;
+use crate::cluster::member::words::{Names, Sentence, Topic};
+use crate::node::{Input, NodeId};
+use crate::protocols::shards::controller::Request;
+use crate::protocols::shards::view::{Change, ControllerView, Saving, Stage, Task};
+use crate::protocols::shards::{Config, Controller, IS_BUILT, Note};
+use alloc::format;
+use alloc::rc::Rc;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+impl Part for Controller {
+    const CALLED: Called = Called::Letter('K');
+    type Judge = ();
+
+    fn can_exist() -> bool {
+        IS_BUILT
+    }
+
+    fn count(cluster: &Cluster) -> u16 {
+        cluster.other("controller")
+    }
+
+    fn config(id: NodeId, setup: &Setup<'_>) -> Rc<Config> {
+        courier_config(id, setup)
+    }
+
+    fn rules_off(config: &Rc<Config>) -> Vec<&'static str> {
+        courier_rules_off(config)
+    }
+
+    fn asks() -> Vec<Ask<Request>> {
+        [Ask { name: "recover", title: "Finish an open change", request: Request::Recover }].into()
+    }
+
+    /// Returns the controller's state for the page. Its role is its task in a few words, such as `installing shard 3`.
+    fn show(view: &Rc<ControllerView>, _: Names<'_>) -> Option<Shown> {
+        let (role, change) = match view.task {
+            Task::Idle => ("idle".into(), None),
+            Task::Pause => ("pausing".into(), None),
+            Task::ReadCurrent | Task::ReadNext(..) => ("reading".into(), None),
+            Task::SaveFirst => ("saving current".into(), None),
+            Task::Reread(change, _) => ("reading".into(), Some(change)),
+            Task::Save(change, Saving::Next) => ("saving next".into(), Some(change)),
+            Task::Save(change, Saving::Current) => ("saving current".into(), Some(change)),
+            Task::Move(change, shard, Stage::Freeze) => (format!("freezing shard {shard}"), Some(change)),
+            Task::Move(change, shard, Stage::Install) => (format!("installing shard {shard}"), Some(change)),
+            Task::Move(change, shard, Stage::Delete) => (format!("deleting shard {shard}"), Some(change)),
+        };
+        let mut fields = Vec::from([("requests that wait".into(), format!("{}", view.wishes))]);
+        fields.extend(change.map(|change| ("new configuration".into(), format!("{}", change.to.text()))));
+        Some(Shown { role, number: change.map_or(0, |change| change.to.number), fields })
+    }
+
+    /// Describes the controller's step: a request to it, or the task that it has turned to.
+    fn tell(turn: &Turn<'_, Controller>, names: Names<'_>) -> Sentence {
+        let name = names.of(turn.node);
+        let tasks = turn
+            .both()
+            .map(|(before, after)| (before.task, after.task))
+            .filter(|(before, after)| before != after);
+        let text = match (&turn.input, tasks) {
+            (Input::Call { request: Request::Join(group), .. }, _) => {
+                format!("{name} was asked to let group {group} join.")
+            }
+            (Input::Call { request: Request::Leave(group), .. }, _) => {
+                format!("{name} was asked to let group {group} leave.")
+            }
+            (Input::Call { .. }, _) => format!("{name} was asked to finish any change that is open."),
+            (_, Some((before, after))) => match tell_task(turn, &name, before, after) {
+                Some(text) => text,
+                None => {
+                    return Sentence::plain(Topic::Quiet, format!("{name} is looking for an open change."));
+                }
+            },
+            (Input::Message { from, .. }, None) => return tell_routine(turn, names, *from),
+            (_, None) => {
+                return Sentence::plain(Topic::Quiet, format!("{name} has no answer yet, and keeps asking."));
+            }
+        };
+        Sentence::new(Topic::Client, SECTION, text)
+    }
+}
+
+/// Describes that the controller called `name` went from the task `before` to the task `after`; none if it only reads, or has nothing to do.
+fn tell_task(turn: &Turn<'_, Controller>, name: &str, before: Task, after: Task) -> Option<String> {
+    let moves = |change: Change| counted(change.from.moves_to(&change.to).count() as u64, "shard");
+    Some(match (before, after) {
+        (Task::Save(change, _), _) if turn.noted(Note::ChangeLost) => {
+            format!(
+                "{name}'s put of configuration {} met a later version, so it reads the configurations again.",
+                change.to.number
+            )
+        }
+        (Task::Save(change, _), Task::Reread(..)) => {
+            format!(
+                "{name}'s put of configuration {} met a later version, which it will overwrite.",
+                change.to.number
+            )
+        }
+        (Task::Save(change, Saving::Current), _) => {
+            format!("{name} has made configuration {} the current one.", change.to.number)
+        }
+        (_, Task::Save(change, Saving::Next)) => {
+            format!(
+                "{name} saves configuration {} as the next one: {} must move.",
+                change.to.number,
+                moves(change)
+            )
+        }
+        (_, Task::Save(change, Saving::Current)) => {
+            format!(
+                "{name} has moved {}, and saves configuration {} as the current one.",
+                moves(change),
+                change.to.number
+            )
+        }
+        (Task::ReadNext(..), Task::Move(change, shard, _)) => {
+            format!(
+                "{name} takes up the change to configuration {}, beginning with shard {shard}.",
+                change.to.number
+            )
+        }
+        (_, Task::Move(change, shard, stage)) => {
+            let (old, new) = (change.from.owner(shard), change.to.owner(shard));
+            match stage {
+                Stage::Freeze => format!("{name} asks group {old} to freeze shard {shard}."),
+                Stage::Install => format!("{name} asks group {new} to install shard {shard}."),
+                Stage::Delete => format!("{name} asks group {old} to delete shard {shard}."),
+            }
+        }
+        (_, Task::Pause) => format!("{name} has learned of a later configuration, and will read again."),
+        (_, Task::Idle) if turn.noted(Note::WishChangesNothing) => {
+            format!(
+                "{name} has nothing to change: the group has joined or left already, or it is the last one."
+            )
+        }
+        _ => return None,
+    })
+}

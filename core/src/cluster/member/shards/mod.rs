@@ -1,0 +1,101 @@
+//! The nodes of the sharded key/value service as parts of a cluster: how many there are, their configuration, and their words.
+//!
+//! `Config::others` has the numbers of the kinds `replica`, `controller` and `user`. The cluster's servers are the
+//! store of configurations.
+
+mod controller;
+mod replica;
+mod user;
+
+use super::part::{Part, Setup};
+use super::words::{Phrase, one};
+use super::{Message as AnyMessage, Misdirected, client};
+use crate::base::rules::Rule as _;
+use crate::base::time::Span;
+use crate::node::NodeId;
+use crate::protocols::kv::Clerk;
+use crate::protocols::shards::{Config, IS_BUILT, Message, Order, Outcome, Replica, Talk};
+use alloc::format;
+use alloc::rc::Rc;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// The part of the course that the sentences cite.
+const SECTION: &str = "6.5840 Lab 5";
+
+impl From<Talk> for AnyMessage {
+    fn from(talk: Talk) -> AnyMessage {
+        match talk {
+            Talk::Group(message) => AnyMessage::Shards(message),
+            Talk::Store(message) => AnyMessage::Kv(message),
+        }
+    }
+}
+
+impl TryFrom<AnyMessage> for Talk {
+    type Error = Misdirected;
+
+    fn try_from(message: AnyMessage) -> Result<Talk, Misdirected> {
+        match message {
+            AnyMessage::Shards(message) => Ok(Talk::Group(message)),
+            AnyMessage::Kv(message) => Ok(Talk::Store(message)),
+            _ => Err(Misdirected),
+        }
+    }
+}
+
+impl Phrase for Message {
+    /// Formats the message in one line, with its order or its outcome.
+    fn describe(&self) -> String {
+        match self {
+            _ if !IS_BUILT => String::new(),
+            Message::Raft(message) => format!("{}, term {}", one(self), message.term()),
+            Message::Request(command) => order(&command.order),
+            Message::Answer(answer) => match &answer.outcome {
+                Outcome::Reply(reply) => client::reply(reply),
+                Outcome::WrongGroup => "wrong group".into(),
+                Outcome::Frozen(keys) => format!("frozen, with {}", counted(keys.count(), "key")),
+                Outcome::Done => "done".into(),
+                Outcome::DoneBefore => "done before".into(),
+                Outcome::Outdated => "refused: there is a later configuration".into(),
+                Outcome::NotLeader(_) => "I do not lead".into(),
+                Outcome::Unknown => "I no longer lead, and the order may still be executed".into(),
+            },
+        }
+    }
+}
+
+/// Formats an order: `get x`, `freeze shard 3 for configuration 2`.
+fn order(order: &Order) -> String {
+    let (verb, shard, number) = match order {
+        Order::Do(op) => return client::op(op),
+        Order::Freeze { shard, number } => ("freeze", shard, number),
+        Order::Install { shard, number, .. } => ("install", shard, number),
+        Order::Delete { shard, number } => ("delete", shard, number),
+    };
+    format!("{verb} shard {shard} for configuration {number}")
+}
+
+/// Formats a number with its noun: `1 key`, `2 keys`.
+pub(crate) fn counted(count: u64, noun: &str) -> String {
+    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
+}
+
+/// Returns the configuration of a user or a controller.
+fn courier_config(id: NodeId, setup: &Setup<'_>) -> Rc<Config> {
+    let mut clerk = <Clerk as Part>::config(id, setup);
+    // A change takes dozens of requests in a row, so each waits only half as long as a client of the plain service.
+    clerk.retry = (Span(clerk.retry.0.0 / 2), clerk.retry.0);
+    Rc::new(Config { clerk, replicas: setup.all::<Replica>(), rules: setup.rules() })
+}
+
+/// Returns the names of the rules that are off for a user or a controller.
+fn courier_rules_off(config: &Config) -> Vec<&'static str> {
+    config
+        .clerk
+        .rules
+        .off()
+        .map(|rule| rule.name())
+        .chain(config.rules.off().map(|rule| rule.name()))
+        .collect()
+}

@@ -1,0 +1,180 @@
+//! A user: a client of the sharded service. It executes one get or put at a time, in the group that serves the key's shard.
+//!
+//! It takes the same requests and gives the same outputs as a client of the [key/value service](crate::protocols::kv::clerk), but has no
+//! locks. A *load* is a stream of random operations that it generates itself.
+
+use super::configuration::{CURRENT, Configuration, shard_of};
+use super::courier::{Config, Courier, Heard, Owner, Timer, stored};
+use super::message::{Order, Outcome, Talk};
+use super::view::{Pending, UserView};
+use super::{Note, Rule};
+use crate::base::chance::{Chance, Ratio};
+use crate::base::time::{Span, Time};
+use crate::node::{Files, Input, Node, Outbox};
+use crate::protocols::kv::clerk::{File, Incarnation, Output, Request};
+use crate::protocols::kv::history::{History, Returned};
+use crate::protocols::kv::view::Load;
+use crate::protocols::kv::{Op, Reply, Text};
+use alloc::boxed::Box;
+use alloc::collections::VecDeque;
+use alloc::format;
+use alloc::rc::Rc;
+
+/// A client of the sharded service. A crash loses its operations and its load, and it begins again with the first configuration.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct User {
+    courier: Box<Courier>,
+    configuration: Configuration,
+    pending: Option<Pending>,
+    queue: VecDeque<Op>,
+    history: History,
+    load: Option<Load>,
+}
+
+impl Owner for User {}
+
+impl Node for User {
+    type Config = Rc<Config>;
+    type Message = Talk;
+    type Timer = Timer;
+    type Request = Request;
+    type Output = Output;
+    type File = File;
+    type Content = Incarnation;
+    type View = Rc<UserView>;
+    type Note = Note;
+
+    fn boot(config: &Rc<Config>, durable: &Files<User>) -> User {
+        User {
+            courier: Box::new(Courier::boot(config, durable)),
+            configuration: Configuration::FIRST,
+            pending: None,
+            queue: VecDeque::new(),
+            history: History::default(),
+            load: None,
+        }
+    }
+
+    fn handle(&mut self, at: Time, input: Input<User>, out: &mut impl Outbox<User>) {
+        match input {
+            Input::Call { request: Request::Do(op), .. } => self.queue.push_back(op),
+            Input::Call { request: Request::Load { every, mix }, key } => {
+                self.load = Some(Load { every: every.max(Span(1)), mix, key, begun: 0 });
+                self.generate_operation();
+            }
+            Input::Call { request: Request::Quiet, .. } => self.load = None,
+            Input::Call { .. } => out.note(Note::NotAwaited),
+            Input::Timer(Timer::Load) => self.generate_operation(),
+            Input::Timer(Timer::Pause) => self.ask_group(out),
+            input => {
+                if let Some(heard) = self.courier.handle(at, input, out) {
+                    self.handle_heard(at, heard, out);
+                }
+            }
+        }
+        self.begin_next(at, out);
+    }
+
+    fn view(&self) -> Rc<UserView> {
+        let (pending, history) = (self.pending.clone(), self.history.clone());
+        Rc::new(UserView {
+            configuration: self.configuration,
+            pending,
+            history,
+            has_load: self.load.is_some(),
+        })
+    }
+}
+
+impl User {
+    /// Begins the first queued operation, unless one is pending.
+    fn begin_next(&mut self, at: Time, out: &mut impl Outbox<User>) {
+        if self.pending.is_none()
+            && let Some(op) = self.queue.pop_front()
+        {
+            out.output(Output::Called {
+                session: self.courier.session,
+                number: self.number(),
+                op: op.clone(),
+            });
+            self.pending = Some(Pending { op, since: at, attempts: 0, is_unsure: false });
+            self.ask_group(out);
+        }
+    }
+
+    /// Returns the number of the operation that is pending, or else of the next one.
+    fn number(&self) -> u64 {
+        self.history.count() + 1
+    }
+
+    /// Sends the pending operation to the group that serves its key, as far as this user knows.
+    fn ask_group(&mut self, out: &mut impl Outbox<User>) {
+        let Some(pending) = &mut self.pending else { return };
+        pending.attempts = pending.attempts.saturating_add(1);
+        let group = self.configuration.owner(shard_of(pending.op.key()));
+        self.courier.ask_group(group, Order::Do(pending.op.clone()), out);
+    }
+
+    /// Goes on with the pending operation after an answer of its group, or of the store of configurations.
+    fn handle_heard(&mut self, at: Time, heard: Heard, out: &mut impl Outbox<User>) {
+        let Some(pending) = &mut self.pending else { return };
+        match heard {
+            Heard::Group { outcome: Some(Outcome::Reply(reply)), is_unsure } => {
+                pending.is_unsure |= is_unsure;
+                self.finish(at, reply, out);
+            }
+            // A silent group may have left and been shut down, so the user reads the configuration then too.
+            Heard::Group { outcome, is_unsure } => {
+                let forgets = outcome.is_some() && !self.courier.config.rules.has(Rule::MaybeAcrossGroups);
+                pending.is_unsure = (pending.is_unsure || is_unsure) && !forgets;
+                self.courier.ask_store(at, Op::Get { key: CURRENT.into() }, out);
+            }
+            Heard::Store(reply) => {
+                let current = stored(&reply).0.unwrap_or(Configuration::FIRST);
+                let is_news = current != self.configuration;
+                self.configuration = current;
+                if is_news {
+                    self.ask_group(out);
+                } else {
+                    // The shard is still moving, or its group has no leader.
+                    let pause = self.courier.config.clerk.pause;
+                    out.set_timer(Timer::Pause, (pause, pause));
+                }
+            }
+        }
+    }
+
+    /// Ends the pending operation with its group's reply. A refused put becomes `Maybe` if an earlier request may have been executed.
+    fn finish(&mut self, at: Time, reply: Reply, out: &mut impl Outbox<User>) {
+        let Some(Pending { op, since, attempts, is_unsure }) = self.pending.take() else { return };
+        let reply = if is_unsure && !op.is_read() && reply != Reply::Done { Reply::Maybe } else { reply };
+        let (session, number) = (self.courier.session, self.number());
+        out.output(Output::Returned { session, number, op: op.clone(), reply: reply.clone() });
+        self.history.push(Returned { number, op, reply, called_at: since, returned_at: at, attempts });
+        if let Some(load) = self.load {
+            out.set_timer(Timer::Load, (load.every, load.every));
+        }
+    }
+
+    /// Queues the load's next operation if the user is idle: a put on the key that it has just read, or else a get of a random key.
+    fn generate_operation(&mut self) {
+        let value = format!("{}.{}", self.courier.session, self.number());
+        let Some(load) = self.load.as_mut().filter(|_| self.pending.is_none()) else { return };
+        let chance = Chance::new(load.key).key(load.begun);
+        load.begun += 1;
+        let just_read = self.history.last().filter(|last| last.op.is_read());
+        self.queue.push_back(
+            match just_read.filter(|_| chance.key(0).happens(Ratio::per_mille(load.mix.writes))) {
+                Some(read) => {
+                    let version = if let Reply::Versioned(_, version) = read.reply { version } else { 0 };
+                    Op::PutAt { key: read.op.key().clone(), value: value.into(), version }
+                }
+                None => {
+                    let is_hot = chance.key(1).happens(Ratio::per_mille(load.mix.hot));
+                    let number = if is_hot { 0 } else { chance.key(2).below(load.mix.keys) };
+                    Op::Get { key: Text::from(format!("k{number}")) }
+                }
+            },
+        );
+    }
+}

@@ -63,7 +63,7 @@ const SCENARIO_ONLY: [&str; 11] =
     ["open", "cut", "hold", "links", "drop", "duplicate", "corrupt", "deliver", "release", "delay", "hurry"];
 
 /// The description for users of each word that `allow` can name.
-const DESCRIPTIONS: [(&str, &str); 49] = [
+const DESCRIPTIONS: [(&str, &str); 51] = [
     (ANYTHING, "anything else"),
     ("crash", "crash a node"),
     ("restart", "restart a node"),
@@ -113,6 +113,8 @@ const DESCRIPTIONS: [(&str, &str); 49] = [
     ("speed", "change the speed of a worker"),
     ("submit", "begin a job"),
     ("rule", "switch a rule"),
+    ("join", "let a group join"),
+    ("leave", "let a group leave"),
 ];
 
 /// Returns the description of an act's word: `crash a node` for `crash`.

@@ -51,6 +51,8 @@ const ACTS: ReadonlyMap<string, Kind> = new Map([
     start: "give a server a command",
     snapshot: "take a snapshot",
     transfer: "hand the leadership over",
+    join: "let a group join",
+    leave: "let a group leave",
   }),
   ...actsAt("menu", {
     links: "change the quality of links",

@@ -18,6 +18,7 @@ import "./load.js";
 import type { LoadSliders } from "./load.js";
 import { onlyRaft } from "./only-raft.js";
 import { Panel } from "./panel.js";
+import { drawShardUsers } from "./shard-users.js";
 import { drawWay, wayStyle } from "./way.js";
 
 /** The number of operations, of all clients together, that the engine reports: at first, and after “More of them”. */
@@ -162,6 +163,7 @@ export class KeyValue extends Panel {
   override render() {
     // Nodes that run a user's own protocol have no key/value service.
     if (this.view.frame.protocol) return onlyRaft("Raft's key/value service");
+    if (this.view.frame.shards) return drawShardUsers(this.view.frame, (action) => void this.connection.act(action));
     const node = this.#client;
     if (!node)
       return html`<section><div class="empty"><p>This cluster has no clients. Start a new run with at least one.</p></div></section>`;

@@ -38,7 +38,8 @@ impl Node for User {
     type Message = Talk;
     type Timer = Timer;
     type Request = Request;
-    type Output = Output;
+    // Shared, so that the effects of other nodes need no more room.
+    type Output = Rc<Output>;
     type File = File;
     type Content = Incarnation;
     type View = Rc<UserView>;
@@ -92,11 +93,11 @@ impl User {
         if self.pending.is_none()
             && let Some(op) = self.queue.pop_front()
         {
-            out.output(Output::Called {
+            out.output(Rc::new(Output::Called {
                 session: self.courier.session,
                 number: self.number(),
                 op: op.clone(),
-            });
+            }));
             self.pending = Some(Pending { op, since: at, attempts: 0, is_unsure: false });
             self.ask_group(out);
         }
@@ -149,7 +150,7 @@ impl User {
         let Some(Pending { op, since, attempts, is_unsure }) = self.pending.take() else { return };
         let reply = if is_unsure && !op.is_read() && reply != Reply::Done { Reply::Maybe } else { reply };
         let (session, number) = (self.courier.session, self.number());
-        out.output(Output::Returned { session, number, op: op.clone(), reply: reply.clone() });
+        out.output(Rc::new(Output::Returned { session, number, op: op.clone(), reply: reply.clone() }));
         self.history.push(Returned { number, op, reply, called_at: since, returned_at: at, attempts });
         if let Some(load) = self.load {
             out.set_timer(Timer::Load, (load.every, load.every));

@@ -29,7 +29,7 @@ function drawUser(user: Node, act: (action: Action) => void) {
       <input name="version" size="6" inputmode="numeric" pattern="[0-9]{0,15}" placeholder="version" aria-label="Version of ${name}" />
       <button name="get">Get</button><button name="put">Put</button>
     </form>
-    <div class="row">${asks.map(
+    <p class="row">${asks.map(
       (ask) => html`<button @click=${() => act({ do: "ask", node: id, what: ask.name })}>${ask.title}</button>`,
-    )}</div></section>`;
+    )}</p></section>`;
 }

@@ -54,7 +54,7 @@ export function drawFirstScreen(view: View | null, { learn, test, write, play }:
     <h1>Break a real Raft cluster, and see why it survives.</h1>
     <p>Raft keeps several servers in agreement while some of them crash. ${
       view
-        ? `${view.config.servers} of them run in this tab. ${view.frame.headline}`
+        ? `${view.config.servers + (view.config.others?.replica ?? 0)} of them run in this tab. ${view.frame.headline}`
         : "A cluster is starting in this tab."
     }</p>
     ${choice("Learn Raft", "short lessons: see, predict, do", learn)}

@@ -25,7 +25,7 @@ export function drawShards(context: Context, shards: ShardsFrame, act: (action: 
   const row = { ...configurations, height: configurations.height / 2 - 3 };
   return svg`${drawRectangle(store, "region", 12)}
     <text class="bold" x=${n(store.x + PADDING + 2)} y=${n(store.y + 22)} font-size="13">Configurations
-      <tspan class="soft" font-weight="400">· the group of each shard</tspan></text>
+      <tspan class="soft" font-weight="400">· the groups of shards 0 to 11</tspan></text>
     ${drawConfiguration("current", shards.current, row)}
     ${drawConfiguration("next", shards.next, { ...row, y: row.y + configurations.height / 2 })}
     ${shards.groups.map((group, i) => {
@@ -34,7 +34,7 @@ export function drawShards(context: Context, shards: ShardsFrame, act: (action: 
     })}`;
 }
 
-/** Draws a configuration in one row: its name and number, then each shard in the colour of its group. */
+/** Draws a configuration in one row: its name and number, then the group of each shard. */
 function drawConfiguration(name: string, configuration: ShardConfiguration | null, row: Box): SVGTemplateResult {
   const labelWidth = row.width < 400 ? 62 : 80;
   const step = (row.width - labelWidth + 2) / SHARDS;
@@ -42,7 +42,7 @@ function drawConfiguration(name: string, configuration: ShardConfiguration | nul
   const label = configuration ? `${name} ${configuration.number}` : name;
   const owners = configuration?.owners.map((owner, shard) => {
     const box = { ...row, x: row.x + labelWidth + shard * step, width: step - 2 };
-    return drawTile(box, `h${hue(owner)} served`, String(shard), `Shard ${shard} belongs to group ${owner}`);
+    return drawTile(box, `h${hue(owner)} served`, String(owner), `Shard ${shard} belongs to group ${owner}`);
   });
   return svg`<text class="soft" x=${n(row.x)} y=${y} font-size="12">${label}</text>
     ${owners ?? svg`<text class="soft" x=${n(row.x + labelWidth)} y=${y} font-size="12">no change is open</text>`}`;

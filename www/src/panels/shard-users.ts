@@ -28,8 +28,8 @@ function drawUser(user: Node, act: (action: Action) => void) {
       <input name="value" size="6" placeholder="value" aria-label="Value of ${name}" />
       <input name="version" size="6" inputmode="numeric" pattern="[0-9]{0,15}" placeholder="version" aria-label="Version of ${name}" />
       <button name="get">Get</button><button name="put">Put</button>
-    </form>
-    <p class="row">${asks.map(
-      (ask) => html`<button @click=${() => act({ do: "ask", node: id, what: ask.name })}>${ask.title}</button>`,
-    )}</p></section>`;
+      ${asks.map(
+        (ask) =>
+          html`<button type="button" @click=${() => act({ do: "ask", node: id, what: ask.name })}>${ask.title}</button>`,
+      )}</form></section>`;
 }

@@ -126,7 +126,11 @@ fn guess_sort(method: &str, fields: &[Field], is_reply: bool) -> Sort {
         (false, method) if method.contains("vote") => Sort::VoteRequest,
         (true, method) if method.contains("vote") => {
             // Users name their fields freely. These are parts of the usual names, such as `VoteGranted`; "entr" below finds `Entries`.
-            if any_is_true(&["grant", "vote", "success", "ok"]) { Sort::Vote } else { Sort::RefusedVote }
+            if any_is_true(&["grant", "vote", "success", "ok"]) {
+                Sort::Vote
+            } else {
+                Sort::RefusedVote
+            }
         }
         (false, method) if method.contains("snapshot") => Sort::Snapshot,
         (true, method) if method.contains("snapshot") => Sort::SnapshotReply,

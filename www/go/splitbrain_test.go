@@ -346,8 +346,12 @@ func (s *splitbrain) call(peer, method string, args []byte, answer func(ok bool,
 	s.lastCall = number
 	// As in the labs, a call without a reply returns false after a moment. Slow links need a longer one.
 	patience := s.patience + time.Duration(rand.Int63n(int64(s.patience)))
-	if patience < 2*s.slowest {
-		patience = 2 * s.slowest
+	slowest := s.slowest
+	if s.state == nil && slowest > 2*s.patience {
+		slowest = 2 * s.patience // A client's reply is late mostly because the server had no majority, not because of the link.
+	}
+	if patience < 2*slowest {
+		patience = 2 * slowest
 	}
 	s.calls[number] = splitbrainCall{answer, time.AfterFunc(patience, func() { s.finish(number, false, nil) })}
 	s.send(splitbrainRequest, int64(to), number, 0, append([]byte(method+"\x00"), args...))

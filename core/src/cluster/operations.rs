@@ -19,6 +19,7 @@ use crate::protocols::kv::message::Outcome;
 use crate::protocols::kv::{self, Command, Op, Reply, ServerView, Session};
 use crate::protocols::raft::log::Link;
 use crate::protocols::raft::log::{Index, Log, Term};
+use crate::protocols::raft::{self, message::Sort};
 use crate::sim::{Change, Deed, Fate, World};
 use alloc::collections::VecDeque;
 use alloc::rc::Rc;
@@ -204,6 +205,12 @@ impl Operations {
                 if let Some(operation) = self.find(*session, *number) {
                     let done = matches!(outcome, Outcome::Done(_));
                     push_capped(&mut operation.answers, Answer { server: from, done, moment: now });
+                }
+            }
+            // A user's own `Clerk` has its own messages. Each of its calls is for the operation that it waits for.
+            kv::Message::Raft(raft::Message::Guest(call)) if call.sort == Sort::Call => {
+                if let Some(operation) = self.recent.iter_mut().rev().find(|one| one.session.client == from) {
+                    push_capped(&mut Rc::make_mut(operation).attempts, Station { node: to, moment: now });
                 }
             }
             kv::Message::Raft(_) => {}

@@ -34,7 +34,9 @@ impl History {
         programs: bool,
         #[wasm_bindgen(unchecked_param_type = "HistoryProgress")] progress: &Function,
     ) -> Result<History, JsValue> {
-        let script = read(script, &texts, programs)?;
+        let mut script = read(script, &texts, programs)?;
+        // A user's program in Go is not a part of the script. This run only goes forward, so it need not be able to rewind.
+        script.config.guests = script.config.program.as_ref().and_then(|_| crate::guest::guests(false));
         let saved = script.saved;
         let mut timeline = Timeline::from_script(script).map_err(|why| JsError::new(&why))?;
         // Collects the clients' operations from the steps, with no limit on their number.

@@ -84,8 +84,9 @@ export interface Start extends SavedRun {
   readonly place: Place;
 }
 
-/** Loads the interpreter into the worker if the run's user programs may run. Returns the bundled input texts that the run's jobs read. */
+/** Loads the user's lab in Go into the worker, and the interpreter if the run's user programs may run. Returns the bundled input texts that the run's jobs read. */
 export async function prepare(extras: Extras, { script, programs }: SavedRun): Promise<string[]> {
+  await extras.loadGuest();
   if (programs) await extras.allowPrograms();
   return (await textsIn(script)).map(({ text }) => text);
 }
@@ -109,7 +110,6 @@ export async function seek(run: Remote<Playground>, { at, step }: Place): Promis
 
 /** Returns the first difference between two branches, given as scripts; null if there is none. `programs`: their user programs may run. */
 export async function firstDifference(here: string, there: string, programs: boolean): Promise<Difference | null> {
-  await extras.loadGuest();
   // Both scripts are passed as one JSON list, so that `prepare` finds the input texts of both.
   return extras.difference(here, there, await prepare(extras, { script: `[${here},${there}]`, programs }), programs);
 }

@@ -316,6 +316,8 @@ export class GuestView extends LitElement {
       void storeGuest();
       if (this.#pendingRun && raftIn(this.#pendingRun)?.hash === guest.raft.hash) await this.#openRun(this.#pendingRun);
       else if (guest.can.serves) await this.#startRun();
+      // The stage must not go on showing the failure of another program beside this one's results.
+      else if (this.connection.view?.config.program) await this.connection.open(await this.connection.defaults());
     } catch (error) {
       guest.raft = before;
       this.problem = errorText(error);

@@ -44,7 +44,7 @@ export function headOf(record: TestRecord, tests: readonly LabTest[], operationC
     }
     ${
       record.test !== null && matchingTests.length === 0
-        ? html`<p class="soft said">There is no test of this name here. Labs has those of labs 1 to 4.</p>`
+        ? html`<p class="soft said">There is no test of this name here. Labs has those of labs 1 to 5.</p>`
         : nothing
     }</section>`;
 }

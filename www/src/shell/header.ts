@@ -146,13 +146,15 @@ const runSummary = ({ config }: View) =>
   html`<span class="shape"><span class="seed">seed <b class="mono">${config.seed}</b> · </span>${shape(config)}</span>`;
 
 /** Draws the button that says how many properties hold or are broken, and opens the Checks panel. */
-function verdictButton(bar: Bar, { frame }: View) {
+function verdictButton(bar: Bar, { frame, config }: View) {
   const { holds, broken } = frame.verdict;
   const bad = broken > 0;
   const n = bad ? broken : holds;
   const verb = bad ? "broken" : n === 1 ? "holds" : "hold";
+  // The answers of a user's own service are judged by its tests and under History, so they are not among these properties.
+  const ofWhat = config.seating?.service ? " of Raft" : "";
   return html`<button class="verdict ${bad ? "bad" : ""}" title="Open the checks" @click=${() => bar.showTab("checks")}>
-    <i aria-hidden="true">${bad ? "✕" : "✓"}</i> <span>${n}<span class="rest"> ${n === 1 ? "property" : "properties"}</span> ${verb}</span></button>`;
+    <i aria-hidden="true">${bad ? "✕" : "✓"}</i> <span>${n}<span class="rest"> ${n === 1 ? "property" : "properties"}${ofWhat}</span> ${verb}</span></button>`;
 }
 
 const newRunButton = ({ view, open }: Bar) =>

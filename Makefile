@@ -58,7 +58,7 @@ $(CLI): $(PAGE_SETUP) $(PAGE_SOURCES) tools/serve.mjs
 	@echo "▸ the command line"
 	@$(BIN)/vite build www --config www/cli.config.ts
 
-$(GO): $(call files,tests/go www/go) | $(NPM)
+$(GO): $(call files,tests/go www/go) tools/versions.sh | $(NPM)
 	@tools/setup.sh go
 	@echo "▸ our labs in Go, as WebAssembly"
 	@node tests/go/build.mjs

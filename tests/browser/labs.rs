@@ -16,7 +16,7 @@ async fn every_test_of_the_course_ends_as_it_does_natively() {
         reports.push(test.run(1, &Options::default()).expect("every rule is kept").report);
         breathe().await;
     }
-    assert_eq!((reports.len(), NATIVE.lines().count()), (95, 95));
+    assert_eq!((reports.len(), NATIVE.lines().count()), (118, 118));
     for (report, native) in reports.iter().zip(NATIVE.lines()) {
         assert!(report.passed(), "{report:?}");
         assert_eq!(serde_json::to_string(report).expect("a plain value"), native);

@@ -107,6 +107,16 @@ export const habits = {
       ["// A Clerk is", "var clients int64\n\n// A Clerk is"],
     ],
   },
+  "registered-type": {
+    what: "A request holds a type that only StartKVServer registers. The course's clerks share the servers' process.",
+    ...sessionsClerk,
+    find: "args := PutAppendArgs{op, key, value, ck.last}",
+    replace: `args := struct {
+		Op, Key, Value string
+		Id             RequestId
+		Hint           interface{}
+	}{op, key, value, ck.last, Op{}}`,
+  },
   "restless-clerk": {
     what: "A clerk never sleeps between two attempts.",
     ...sessionsClerk,

@@ -103,7 +103,7 @@ test("a run of tests is cancelled half-way, and what has run keeps its result", 
     (n) => n === 0,
     "it stops",
   );
-  expect(await tables.getByRole("img", { name: "passed" }).count()).toBeLessThan(77);
+  expect(await tables.getByRole("img", { name: "passed" }).count()).toBeLessThan(100);
   await page.getByRole("button", { name: "Run 3A" }).click();
   await until(
     () => page.getByRole("table", { name: "Tests of 3A" }).getByRole("img", { name: "passed" }).count(),

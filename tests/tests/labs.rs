@@ -259,7 +259,7 @@ fn what_cannot_be_meant_is_refused_with_a_hint() {
         (&["--test", "gravity"], "no test has `gravity` in its name: cargo labs --list"),
         (&["--without", "gravity"], "there is no rule `gravity`"),
         (&["--count", "0"], "--count at least 1"),
-        (&["--script"], "--script writes down one test, and 102 are meant"),
+        (&["--script"], "--script writes down one test, and 125 are meant"),
         (&["--loud"], "--loud"),
     ] {
         let output = labs(args);

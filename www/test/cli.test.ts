@@ -19,7 +19,7 @@ import { failureLink, servedFailureIn } from "../src/view-model/failure-link.js"
 const options = (words = "") => optionsOf(["raft.wasm", ...words.split(" ").filter((word) => word !== "")]);
 
 test.each([
-  ["", ["2A", "2B", "2C", "2D"]],
+  ["", ["1", "2", "2A", "2B", "2C", "2D", "3A", "3B", "4B", "4C"]],
   ["--suite 3A,3b", ["2A", "2B"]],
   ["--suite 2C", ["2C"]],
   ["--suite 2A --year 2023", ["2A"]],
@@ -43,7 +43,7 @@ test.each([
   [["a.wasm", "--seeds", "0"], /a range/],
   [["a.wasm", "--jobs", "none"], /--jobs is a whole number/],
   [["a.wasm", "--suite", "5A"], /Choose from 1, 2, 3A, 3B, 3C, 3D, 4A, 4B, 4C/],
-  [["a.wasm", "--suite", "3A", "--year", "2022"], /Choose from 2A, 2B, 2C, 2D/],
+  [["a.wasm", "--suite", "3C", "--year", "2022"], /Choose from 1, 2, 2A, 2B, 2C, 2D, 3A, 3B/],
   [["a.wasm", "--run", "("], /no regular expression/],
 ])("%j is refused with the reason", (words, reason) => {
   expect(() => optionsOf(words)).toThrow(reason);
@@ -59,7 +59,13 @@ const known = [
 test.each([
   [
     "",
-    ["Test (3A): initial election", "Test (3B): basic agreement", "Test (3C): churn", "Faults at the worst moments"],
+    [
+      "Test (3A): initial election",
+      "Test (3B): basic agreement",
+      "Test (3C): churn",
+      "Test: one client (4A)",
+      "Faults at the worst moments",
+    ],
   ],
   ["--year 2023 --suite 2A", ["Test (2A): initial election"]],
   ["--no-adversary --run churn", ["Test (3C): churn"]],

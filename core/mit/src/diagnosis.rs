@@ -31,8 +31,9 @@ pub(super) fn explain(all: &[Operation], blamed: &Operation, roster: Roster) -> 
     let case = Case { blamed, answer, others: all.iter().filter(is_related).collect(), roster };
     let mistakes = [
         Case::done_twice,
-        Case::seen_elsewhere,
+        Case::has_other_version,
         Case::misses_write,
+        Case::seen_elsewhere,
         Case::put_again,
         Case::refused_but_done,
         Case::version_used_twice,
@@ -88,7 +89,11 @@ impl Case<'_> {
             }
             _ => false,
         })?;
-        Some(format!("{}, called at {}, took effect twice", self.name(twice), twice.called))
+        // If an earlier append had the same text, the put in between may have been lost instead.
+        let is_ambiguous = self.others.iter().filter(|other| other.op == twice.op).count()
+            > recent.filter(|other| other.op == twice.op).count();
+        let otherwise = if is_ambiguous { ", or the put before it is lost" } else { "" };
+        Some(format!("{}, called at {}, took effect twice{otherwise}", self.name(twice), twice.called))
     }
 
     /// Finds an append that was called once, and that follows another text in the read than in an earlier read.
@@ -104,7 +109,7 @@ impl Case<'_> {
                 _ => false,
             })?;
             let (name, reader, (_, at)) = (self.name(write), self.name(earlier), earlier.returned.as_ref()?);
-            Some(format!("The text of {name}, called at {}, stood at another place when {reader} returned at {at}: it took effect twice, or the servers differ", write.called))
+            Some(format!("The text of {name}, called at {}, stood at another place when {reader} returned at {at}: it took effect twice, or a write before it is lost, or the servers differ", write.called))
         })
     }
 
@@ -141,6 +146,23 @@ impl Case<'_> {
         let timed = reads.filter_map(|read| Some((read.returned.as_ref()?.1, read)));
         let (at, read) = timed.filter(|(at, _)| *at < self.blamed.called).max_by_key(|(at, _)| *at)?;
         Some(format!(". Before it began, {} returned {} at {at}", self.name(read), result(read)))
+    }
+
+    /// Finds the only put whose value the read has, if the read does not have the version after that put's.
+    fn has_other_version(&self) -> Option<String> {
+        let (read, version) = self.read()?;
+        let mut puts = self.others.iter().filter_map(|put| match &put.op {
+            Op::PutAt { value, version, .. } if !read.is_empty() && value.as_str() == read => {
+                Some((put, version.saturating_add(1)))
+            }
+            _ => None,
+        });
+        let (put, expected) =
+            puts.next().filter(|&(_, expected)| expected != version && puts.next().is_none())?;
+        Some(format!(
+            "That is the value of {}, but with version {version} in place of {expected}",
+            self.name(put)
+        ))
     }
 
     /// Finds a write that was confirmed before the read began, and that the read does not show.
@@ -302,6 +324,8 @@ mod tests {
                 &[put("p"), (append("a").0, Reply::Maybe), get("pa"), get("p")],
                 "followed C1's “put x p”, called at 0.000 s, when C3's",
             ),
+            (&[put_at("a", 0, Reply::Done), get("a")], "but with version 0 in place of 1"),
+            (&[append("a"), put(""), append("a"), get("aa")], "twice, or the put before it is lost"),
         ] {
             let why = explained(history);
             assert!(why.contains(told), "{why}");

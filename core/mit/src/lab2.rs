@@ -4,7 +4,7 @@
 //! A *user* is a loop that runs in parallel with the test and calls operations through one client of the service.
 //! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
 
-use super::service::ServiceTester;
+use super::service::{MOST_TRIES, ServiceTester};
 use super::stage::Try;
 use super::user::{Work, Written};
 use super::{ServiceLab, Test, putter};
@@ -175,6 +175,9 @@ fn unreliable_puts(t: &mut ServiceTester) -> Try<()> {
             }
             tries += 1;
             maybes += 1;
+            t.expect(tries < MOST_TRIES, || {
+                format!("{tries} puts in a row at version {version} returned “maybe”")
+            })?;
         }
         expect(t, get("k"), &Reply::Versioned("0".into(), version + 1))?;
     }

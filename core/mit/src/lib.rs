@@ -168,8 +168,11 @@ const ELECTION_TIMEOUT: (Span, Span) = (Span::millis(300), Span::millis(600));
 const LIMIT: Span = Span::secs(120);
 
 /// The labs and parts of labs, in order. The first seven are those of the years until 2023, the others are new since 2025.
-pub const SUITES: [&str; 14] =
-    ["1", "2A", "2B", "2C", "2D", "3A", "3B", "2", "4A", "4B", "4C", "5A", "5B", "5C"];
+pub const ALL_SUITES: &[&str] =
+    &["1", "2A", "2B", "2C", "2D", "3A", "3B", "2", "4A", "4B", "4C", "5A", "5B", "5C"];
+
+/// The labs of [`ALL_SUITES`] without lab 5. The length is a part of the type, so this list cannot grow.
+pub const SUITES: [&str; 11] = *ALL_SUITES.first_chunk().expect("there are more labs");
 
 /// Options for a test run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

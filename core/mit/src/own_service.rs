@@ -104,7 +104,7 @@ fn expect_progress(t: &mut ServiceTester) -> Try<()> {
     let enough = t.figures().commits + u64::from(USERS) + 2;
     let goes_on = t.wait_until(t.now() + PATIENCE, |t| t.figures().commits >= enough)?;
     t.expect(goes_on, || {
-        t.stalled(&format!("a majority is connected, but no client is answered for {PATIENCE}"))
+        t.stalled(&format!("a majority is connected, but hardly any operation is answered in {PATIENCE}"))
     })
 }
 

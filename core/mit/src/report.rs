@@ -71,7 +71,7 @@ pub struct Failure {
 pub struct Report {
     /// The name that MIT's tester prints, such as `wc test`, `Test (2A): initial election` or `Test: one client (3A)`.
     pub name: &'static str,
-    /// The lab or the part of a lab: one of [`SUITES`](crate::SUITES).
+    /// The lab or the part of a lab: one of [`ALL_SUITES`](crate::ALL_SUITES).
     pub suite: &'static str,
     /// The seed.
     pub seed: u64,

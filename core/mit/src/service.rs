@@ -25,6 +25,9 @@ use splitbrain::sim::{Deed, Fault, Gate, World};
 /// A running test of a key/value service.
 pub(super) type ServiceTester = Stage<Clients>;
 
+/// How often a test repeats a put that nobody else competes with before it fails.
+pub(super) const MOST_TRIES: u32 = 100;
+
 /// What the tester records besides the simulated world.
 pub(super) struct Clients {
     service: Service,
@@ -239,7 +242,8 @@ impl ServiceTester {
         if self.lab.service == Service::Sessions {
             return self.write(client, Op::Put { key: key.into(), value: value.into() });
         }
-        loop {
+        // A user's clerk may return at once without doing anything, and then no time passes.
+        for _ in 0..MOST_TRIES {
             let version = match self.call(client, Op::Get { key: key.into() })? {
                 Reply::Versioned(_, version) => version,
                 _ => 0,
@@ -250,6 +254,7 @@ impl ServiceTester {
                 return Ok(());
             }
         }
+        self.fail(|| format!("{} has put the key {key} {MOST_TRIES} times at the version that it read, and no put took effect", self.name(client)))
     }
 
     /// Returns `Some(true)` if the client holds the lock, `Some(false)` if it is still taking or releasing

@@ -235,7 +235,7 @@ fn figure_8_passes_and_fails_without_the_rule_that_it_is_about() {
 #[test]
 fn names_are_the_courses_and_no_two_are_the_same() {
     assert_eq!(
-        SUITES.map(|suite| all().filter(|test| test.suite == suite).count()),
+        ALL_SUITES.iter().map(|&suite| all().filter(|test| test.suite == suite).count()).collect::<Vec<_>>(),
         [7, 3, 10, 8, 7, 16, 9, 10, 7, 15, 10, 14, 2, 7]
     );
     for (place, test) in all().enumerate() {

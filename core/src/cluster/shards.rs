@@ -44,7 +44,7 @@ impl Config {
         Err(String::from(if [replicas, controllers, users] == [0; 3] {
             return Ok(());
         } else if !IS_BUILT {
-            "this module cannot run a sharded cluster: open it with `splitbrain/extras`"
+            "this module cannot run a sharded cluster: open it with `splitbrain/extras`, or in Rust with the feature `shards`"
         } else if replicas == 0 || replicas % GROUP_SIZE != 0 || controllers == 0 {
             "a sharded cluster needs a controller and groups of three replicas: use 3, 6 and so on up to 30 replicas"
         } else if self.servers == 0 || self.service != Service::Versions || self.host != Host::Service {

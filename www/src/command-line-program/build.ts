@@ -118,12 +118,15 @@ function withTrueNames(output: string, { folder, repository }: Recipe, { overlay
 }
 
 /** Turns the output of a build that failed into an error, which says whether the student's code is the cause. */
-function errorOf(output: string, { folder, hostFiles }: Recipe): NotBuilt {
+function errorOf(output: string, { folder, hostFiles, replaced = {} }: Recipe): NotBuilt {
   if (goFilesIn(folder).length === 0) return new NotBuilt(`The folder ${basename(folder)} has no Go files.`, false);
   if (MISSING_MODULE.test(output))
     return new NotBuilt(`${output}\nSplitbrain fetches nothing. Type “go mod download” beside go.mod, once.`, false);
   // An error begins with a place, as in `./raft.go:12:3: undefined: x`.
   const files = [...output.matchAll(/^\s*(\S+\.(?:go|mod)):\d+/gm)].map(([, path = ""]) => basename(path));
-  const isInCode = !LACKING.test(output) && files.some((name) => !Object.hasOwn(hostFiles, name));
+  // An error in our host file or in one of the staff's files is not the student's for certain.
+  const ofStaff = Object.keys(replaced).filter((path) => replaced[path] !== "");
+  const foreign = [...Object.keys(hostFiles), ...ofStaff.map((path) => basename(path))];
+  const isInCode = !LACKING.test(output) && files.some((name) => !foreign.includes(name));
   return new NotBuilt(output || "Go ended without a word.", isInCode);
 }

@@ -49,6 +49,9 @@ interface Performed extends Run {
 /** The name in the table of the class for a failure that names no property. */
 const OTHER_RULE = "a condition of the test";
 
+/** The reasons for a skipped test that may lie in the student's code. */
+const REACHED_A_LIMIT = /^the test (needs more memory|computes too much)/;
+
 /** Returns the marks of a submission, and writes the files of its failures into `folder`. Throws if `interrupted` aborts. */
 export async function examine(
   submission: Submission,
@@ -136,6 +139,9 @@ function markOfTest(test: Test, runs: readonly Performed[], { exam, folder }: Si
   // A seed is missing if the submission's time was over before its run ended.
   const last = first?.seed ?? to;
   if (runs.filter(({ seed }) => seed <= last).length < last - from + 1) return notJudged(test.title, outOfTime(exam));
+  // A limit of ours must not take a test out of the count: a program that reaches it in every hard test would get all points.
+  const stopped = runs.find(({ result }) => REACHED_A_LIMIT.test(result.whySkipped ?? ""))?.result.whySkipped;
+  if (!first && stopped) return notJudged(test.title, stopped);
   if (!first || !failure)
     return {
       test: test.title,
@@ -162,7 +168,12 @@ function marksOfItem({ choice }: Item, offer: Offer, marks: ReadonlyMap<string, 
     ({ name, title }): Mark => marks.get(name) ?? { test: title, verdict: "failed", why, rule: "a part is missing" },
   );
   if (ofItem.some(({ verdict }) => verdict !== "skipped")) return ofItem;
-  return [notJudged("Start", "The program has no test that this item of the rubric chooses, or skips them all.")];
+  return [
+    notJudged(
+      "Start",
+      "The program has no test that this item of the rubric chooses, or skips them all. Is --year right?",
+    ),
+  ];
 }
 
 /** Returns the mark of a test or a step that has no verdict, for the reason `why`. */

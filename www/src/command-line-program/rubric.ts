@@ -96,7 +96,9 @@ function itemOf({ name, lab: labName, points, suite, run = "", own, adversary = 
   const choice = choiceOf({ own: own || lab.suites.length === 0, year, suite, run, adversary });
   if (!choice.own && !choice.labs.some((chosen) => lab.suites.includes(chosen)))
     throw new Misuse(`“${suite}” is no part of the lab ${lab.name} in ${year}.`);
-  return { name, lab, points, choice };
+  // A program of another lab must not earn this item's points with the tests of its own lab.
+  const labs = choice.labs.filter((chosen) => lab.suites.includes(chosen));
+  return { name, lab, points, choice: { ...choice, labs } };
 }
 
 /** Returns the lab with this name. Throws `Misuse` if there is none. */

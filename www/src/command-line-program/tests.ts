@@ -21,8 +21,11 @@ export interface Run {
 
 const FAULTS: Test = { kind: "faults", name: "faults", title: "Faults at the worst moments" };
 
-/** The suites that random faults follow. Before Raft's persistence a server cannot survive a crash, so such faults would always fail. */
-const SURVIVE_CRASHES = ["2C", "3A", "3B", "2", "4B", "4C"];
+/**
+ * The suites that random faults follow. Before Raft's persistence a server cannot survive a crash, so such faults would always fail.
+ * A replicated service is also asked for snapshots then, so it gets them with its part on snapshots.
+ */
+const SURVIVE_CRASHES = ["2C", "2", "3B", "4C"];
 
 /** Returns the chosen tests among those that a program can take. */
 export function chosenTests({ ours, lacks, own }: Offer, choice: Choice): Test[] {

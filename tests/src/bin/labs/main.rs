@@ -99,9 +99,9 @@ fn script(args: &Args) -> Result<ExitCode, Failed> {
 fn of_suites(names: &str) -> Result<Vec<&'static Test>, String> {
     let mut tests = Vec::new();
     for name in names.split(',') {
-        let known = mit::SUITES.iter().any(|suite| suite.eq_ignore_ascii_case(name));
+        let known = mit::ALL_SUITES.iter().any(|suite| suite.eq_ignore_ascii_case(name));
         if !known {
-            return Err(format!("there is no suite `{name}`: there are {}", mit::SUITES.join(", ")));
+            return Err(format!("there is no suite `{name}`: there are {}", mit::ALL_SUITES.join(", ")));
         }
         tests.extend(mit::all().filter(|test| test.suite.eq_ignore_ascii_case(name)));
     }

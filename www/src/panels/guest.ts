@@ -458,8 +458,9 @@ export class GuestView extends LitElement {
   #drawFailure(finding: Finding, title: string) {
     const { why, rule, script, output, task } = finding;
     const help = rule && HELP[rule.name];
+    // The sentence about a job is whole already, and may begin with the name of a file.
     return html`<div class="finding" role="group" aria-label="A failure">
-      <p><strong>${sentence(why)}</strong></p>
+      <p><strong>${task.kind === "job" ? why : sentence(why)}</strong></p>
       ${rule ? html`<p class="soft">${rule.sentence} (${rule.citation})</p>` : nothing}
       <p class="soft">${title}, seed ${task.seed}. ${
         script

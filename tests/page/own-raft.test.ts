@@ -179,7 +179,7 @@ test("the file of a failed job runs its test again, and shows what happened", as
   await drop(page, failureOf("mr-fatal", "worst moments"), program("mr-fatal"));
   const failure = page.getByRole("group", { name: "A failure" });
   await failure
-    .getByText(/log\.Fatal in \w+\.go:\d+/)
+    .getByText(/^The coordinator called log\.Fatal at [\d.]+ s in coordinator\.go:\d+/)
     .first()
     .waitFor();
   await failure.getByText("What happened, in order").click();

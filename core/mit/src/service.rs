@@ -25,7 +25,7 @@ use splitbrain::sim::{Deed, Fault, Gate, World};
 /// A running test of a key/value service.
 pub(super) type ServiceTester = Stage<Clients>;
 
-/// How often a test repeats a put that nobody else competes with before it fails.
+/// A test fails after this many tries of one put. No other client writes that key, so a correct service needs only a few.
 pub(super) const MOST_TRIES: u32 = 100;
 
 /// What the tester records besides the simulated world.

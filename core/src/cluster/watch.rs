@@ -315,7 +315,8 @@ impl Watch {
                 self.service.observe_server(change.node, before, after, applied, verdicts);
             }
         } else if let Some((before, after)) = views::<kv::Clerk>(change) {
-            // The commands of a user's own service cannot be read, so its clients' history is judged instead, by whoever runs it.
+            // The commands of a user's own service cannot be read, so this checker has no model of its store. MIT's tester and the page's
+            // panel History judge the clients' answers instead.
             if !self.config.seating.service {
                 self.service.observe_clerk(change.node, before, after, verdicts);
             }

@@ -118,7 +118,7 @@ export class Host {
     const frame = engine.frame();
     const answer: Answer = { frame, done: true, fraction: 1 };
     if (changed) answer.changed = { config: engine.config(), script: engine.script() };
-    // The notable events that will follow if nobody acts.
+    // The notable events that will follow if the user does nothing more to the cluster.
     if (ask.ahead) answer.ahead = engine.ahead(frame.moment.at + HORIZON, AHEAD_BUDGET_MS);
     // Without `whole`, the page wants no data for its panels now.
     if (!ask.whole) return answer;

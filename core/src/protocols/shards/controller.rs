@@ -1,6 +1,7 @@
 //! A controller: it lets groups join and leave, by moving shards from one configuration to the next.
 //!
-//! It always begins by reading the current and the next configuration. If a change is open, it finishes that change, whoever began it.
+//! It always begins by reading the current and the next configuration. If a change is open, it finishes that change, even if another
+//! controller began it.
 //! Only then does it turn to its own *wishes*, the joins and leaves that it was asked for. So it need not know whether its own put of the
 //! next configuration was the one that won.
 

@@ -1,9 +1,8 @@
 // What the command line says of itself.
 
+import { BUILD } from "../go-runtime/refusal.js";
 import { LABS } from "./labs.js";
 import { DEFAULT, GRADING } from "./options.js";
-
-export const BUILD = "GOOS=js GOARCH=wasm go test -c -o raft.wasm";
 
 export const OVERVIEW = `Splitbrain: a distributed-systems laboratory
 

@@ -1,7 +1,7 @@
 // Runs one test with one seed on a student's program, and returns the result. A *script* is a saved run, as JSON.
 
 import { run, trial } from "splitbrain/extras";
-import { MAPREDUCE_TESTS, runMapReduceTest } from "../go-mapreduce/tests.js";
+import { runMapReduceTest } from "../go-mapreduce/tests.js";
 import type { Program } from "../go-runtime/program.js";
 import { reasonIn, Suite } from "../go-runtime/suite.js";
 import { inWords } from "../parse-and-format/format.js";
@@ -66,8 +66,7 @@ function ruleIn(why: string): string | undefined {
 
 /** Runs the test of MapReduce that has this title. The file of a failure names the program's `file`, and lets the page run the test again. */
 function runJob(title: string, seed: number, program: Program, file: { name: string; hash: string }): Result {
-  const name = MAPREDUCE_TESTS.find((test) => test.title === title)?.name ?? title;
-  const { verdict, why, seconds, trace } = runMapReduceTest(program, name, seed);
+  const { verdict, why, seconds, trace } = runMapReduceTest(program, title, seed);
   if (why === null) return { verdict, figures: [seconds], failure: null };
   const text = JSON.stringify({ config: { program: file }, job: { name: title, seed }, failure: { why, trace } });
   return { verdict, figures: [seconds], failure: { why, at: seconds, kept: { ending: "json", text } } };

@@ -2,6 +2,7 @@
 // is answered later, through its callback, so other processes run between two operations. A `Thing` is our stand-in for an object.
 
 import { OPEN, resolve } from "../go-runtime/files.js";
+import { OPEN_FLAGS } from "../go-runtime/surroundings.js";
 import { GoFunction, HostError, HostFunction, Thing, type Value } from "../go-runtime/values.js";
 import { type Entry, emptyEntry, type Folder, type Opening, WORKING_DIRECTORY, writes } from "./folder.js";
 
@@ -54,15 +55,7 @@ export class SystemCalls {
   /** The members of the global object that replace those of a process on its own. */
   globals(): Record<string, Thing> {
     const functions = Object.entries(this.#fileFunctions()).map(([name, act]) => [name, this.#deferred(name, act)]);
-    const constants = new Thing({
-      O_WRONLY: OPEN.write,
-      O_RDWR: OPEN.both,
-      O_CREAT: OPEN.create,
-      O_EXCL: OPEN.exclusive,
-      O_TRUNC: OPEN.empty,
-      O_APPEND: OPEN.append,
-      O_DIRECTORY: OPEN.directory,
-    });
+    const constants = new Thing(OPEN_FLAGS);
     return {
       fs: new Thing({ constants, ...Object.fromEntries(functions) }),
       path: new Thing({ resolve: new HostFunction((_, [path]) => this.#path(path)) }),

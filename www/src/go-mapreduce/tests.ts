@@ -123,9 +123,9 @@ const MOST_STEPS = 1_000_000;
 /** How long, and for how many steps, workers may go on after the coordinator's exit. It is longer than any stall. */
 const AFTERWARDS = { time: 30 * SECOND, steps: 20_000 };
 
-/** Runs one of `MAPREDUCE_TESTS` on a program that was built with mapreduce_test.go. All chance comes from the 32-bit `seed`. */
+/** Runs one of `MAPREDUCE_TESTS`, by its name or title, on a program built with mapreduce_test.go. All chance comes from the 32-bit `seed`. */
 export function runMapReduceTest(program: Program, name: string, seed: number): MapReduceResult {
-  const test = TESTS.find((test) => test.name === name);
+  const test = TESTS.find((test) => test.name === name || test.title === name);
   if (test === undefined)
     throw new RangeError(`Lab 1 has no test “${name}”. Its tests are ${TESTS.map(({ name }) => name).join(", ")}.`);
   const job = new Job(program, test, seed);

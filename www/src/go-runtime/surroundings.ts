@@ -97,16 +97,19 @@ const notImplemented = fsFunction(() => {
 /** The highest file descriptor of the standard streams: input, output and error. */
 const LAST_STANDARD_STREAM = 2;
 
+/** The flags of `open`, under the names by which Go reads them from `fs.constants`. */
+export const OPEN_FLAGS = {
+  O_WRONLY: OPEN.write,
+  O_RDWR: OPEN.both,
+  O_CREAT: OPEN.create,
+  O_EXCL: OPEN.exclusive,
+  O_TRUNC: OPEN.empty,
+  O_APPEND: OPEN.append,
+  O_DIRECTORY: OPEN.directory,
+};
+
 const fs = frozenObject({
-  constants: frozenObject({
-    O_WRONLY: OPEN.write,
-    O_RDWR: OPEN.both,
-    O_CREAT: OPEN.create,
-    O_EXCL: OPEN.exclusive,
-    O_TRUNC: OPEN.empty,
-    O_APPEND: OPEN.append,
-    O_DIRECTORY: OPEN.directory,
-  }),
+  constants: frozenObject(OPEN_FLAGS),
   open: fsFunction(({ files }, [path, flags]) => files.open(asString(path), asNumber(flags))),
   close: fsProcedure(({ files }, [handle]) => files.close(asNumber(handle))),
   read: fsFunction(({ files }, values) =>

@@ -48,9 +48,8 @@ export async function runGuestTest(test: string, seed: number) {
 
 /** Runs the test of MapReduce that has this title on the guest. Returns its result. */
 export async function runGuestJob(title: string, seed: number) {
-  const { MAPREDUCE_TESTS, runMapReduceTest } = await import("../go-mapreduce/tests.js");
-  const name = MAPREDUCE_TESTS.find((test) => test.title === title)?.name ?? title;
-  return runMapReduceTest(await readProgram(), name, seed);
+  const { runMapReduceTest } = await import("../go-mapreduce/tests.js");
+  return runMapReduceTest(await readProgram(), title, seed);
 }
 
 /**

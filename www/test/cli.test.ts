@@ -1,6 +1,9 @@
 /// <reference types="node" />
 // The command line: what it understands, and what it says.
 
+import { mkdtempSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import type { LabTest } from "splitbrain/extras";
 import { expect, test } from "vitest";
@@ -10,6 +13,7 @@ import { failedFirst } from "../src/command-line-program/last-failures.js";
 import { optionsOf } from "../src/command-line-program/options.js";
 import type { Result } from "../src/command-line-program/perform.js";
 import { line } from "../src/command-line-program/progress.js";
+import { rubricIn } from "../src/command-line-program/rubric.js";
 import { summary } from "../src/command-line-program/summary.js";
 import { Tally } from "../src/command-line-program/tally.js";
 import { courseTests, ownTests, type Run, runsOf, type Test } from "../src/command-line-program/tests.js";
@@ -173,4 +177,11 @@ test("a worker that crashes or hangs is replaced, and costs only its run", async
   const stopped = "The run was stopped after 2 seconds of real time.";
   expect(verdicts).toEqual(["passed", "no memory", stopped, "passed", "passed", "passed"]);
   expect(hired).toBeLessThanOrEqual(4);
+});
+
+test("an item of a rubric gives no points for the tests of another lab", () => {
+  const file = join(mkdtempSync(join(tmpdir(), "rubric-")), "rubric.json");
+  writeFileSync(file, JSON.stringify([{ name: "Service", lab: "kvraft", points: 100 }]));
+  const chosen = rubricIn(file, 2023).flatMap(({ choice }) => courseTests(known, choice));
+  expect(chosen.map(({ title }) => title)).toEqual(["Test: one client (3A)"]);
 });

@@ -123,7 +123,8 @@ test("in free play the headline is the subtitle, and the arrow keys step", async
   // Idle parts are away: no worker is shown without a job.
   expect(await page.locator("sb-present").getByRole("button", { name: /^W\d/ }).count()).toBe(0);
 
-  // Keys that would change the page behind it do nothing.
+  // Keys that would change the page behind it do nothing. The log panel is fetched late and adds a pressed button, so it is awaited first.
+  await page.locator("sb-logs [aria-pressed=true]").waitFor({ state: "attached" });
   const behind = () => page.locator("sb-page").locator("[aria-pressed=true], [aria-selected=true]").allTextContents();
   const before = await behind();
   for (const key of "d3fwe") await page.keyboard.press(key);

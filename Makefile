@@ -62,7 +62,6 @@ $(GO): $(call files,tests/go www/go) tools/versions.sh | $(NPM)
 	@tools/setup.sh go
 	@echo "▸ our labs in Go, as WebAssembly"
 	@node tests/go/build.mjs
-	@node tests/go/mapreduce-build.mjs mr mr-in-place mr-fatal
 	@touch $@
 
 $(DIST): $(WASM) $(GO) $(PAGE_SETUP) $(PAGE_SOURCES)

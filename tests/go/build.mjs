@@ -21,6 +21,7 @@ const ours = (file) => readFileSync(join(root, "www/go", file), "utf8");
 /** Returns the text of splitbrain_test.go for the package in a folder of src, or null if it gets none. */
 function hostFile(folder) {
   if (folder === "raft") return ours("splitbrain_test.go");
+  if (folder === "mr") return ours("mapreduce_test.go");
   const [, service] = /^(kvraft|kvsrv)1?$/.exec(folder) ?? [];
   return service ? serviceFile(service, ours("splitbrain_test.go"), ours("service.go.txt")) : null;
 }
@@ -52,11 +53,18 @@ function overlayOf(name) {
   if (program.find) replace[join(source, program.file)] = written(`${name}.go`, edited(program));
   const host = hostFile(program.folder);
   if (host) replace[join(source, program.folder, "splitbrain_test.go")] = written(`${name}.host.go`, host);
+  for (const [file, find, replacement] of program.edits ?? []) {
+    const path = join(source, program.folder, file);
+    const text = readFileSync(replace[path] ?? path, "utf8");
+    if (!text.includes(find)) throw new Error(`${file} has no ${JSON.stringify(find)}`);
+    replace[path] = written(`${name}-${file}`, text.replaceAll(find, replacement));
+  }
   return written(`${name}.json`, JSON.stringify({ Replace: replace }));
 }
 
-function build(name) {
-  const wasm = join(out, `${name}.wasm`);
+function compile(name, wasm) {
+  mkdirSync(out, { recursive: true });
+  const go = execFileSync(join(root, "tools/go.sh"), { encoding: "utf8" }).trim();
   // The command that users type, but without the paths of this machine, and without vet: that of older Go ignores
   // overlays.
   const options = ["-o", wasm, "-overlay", overlayOf(name), "-trimpath", "-vet=off"];
@@ -74,13 +82,13 @@ const sources = ["tests/go", "www/go"].flatMap((folder) =>
 );
 const newest = Math.max(...[...sources, join(root, "tools/versions.sh")].map(changed));
 
-const names = process.argv.length > 2 ? process.argv.slice(2) : usual;
-const unknown = names.filter((name) => !Object.hasOwn(programs, name));
-if (unknown.length > 0) {
-  console.error(`  unknown: ${unknown.join(", ")}; known: ${Object.keys(programs).join(", ")}`);
-  process.exit(1);
+/** Builds a program unless it is up to date, and returns the path of its file. */
+export function build(name) {
+  if (!Object.hasOwn(programs, name)) throw new Error(`unknown: ${name}; known: ${Object.keys(programs).join(", ")}`);
+  const wasm = join(out, `${name}.wasm`);
+  if (changed(wasm) < newest) compile(name, wasm);
+  return wasm;
 }
-const stale = names.filter((name) => changed(join(out, `${name}.wasm`)) < newest);
-const go = stale.length > 0 && execFileSync(join(root, "tools/go.sh"), { encoding: "utf8" }).trim();
-mkdirSync(out, { recursive: true });
-for (const name of stale) build(name);
+
+if (process.argv[1] === fileURLToPath(import.meta.url))
+  for (const name of process.argv.length > 2 ? process.argv.slice(2) : usual) build(name);

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { buildSync } from "esbuild";
-import { build } from "./mapreduce-build.mjs";
+import { build } from "./build.mjs";
 import { mistakes } from "./mapreduce-versions.mjs";
 
 const { outputFiles } = buildSync({
@@ -20,7 +20,7 @@ const code = Buffer.from(`${outputFiles[0].text}\n//# sourceURL=go-mapreduce.js`
 export const { MAPREDUCE_TESTS, Program, runMapReduceTest } = await import(`data:text/javascript;base64,${code}`);
 
 /** Builds a version if it is stale, and reads it. */
-export const read = (name) => Program.read(readFileSync(build([name])[0]));
+export const read = (name) => Program.read(readFileSync(build(name)));
 
 /** Throws unless the program passes these tests with the seeds from 1 to `seeds`. */
 export function assertPasses(program, seeds, tests = MAPREDUCE_TESTS.map(({ name }) => name)) {

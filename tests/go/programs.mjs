@@ -2,6 +2,7 @@
 
 import * as raft from "./bugs.mjs";
 import * as hidden from "./hidden-bugs.mjs";
+import * as mapreduce from "./mapreduce-versions.mjs";
 import * as service from "./service-bugs.mjs";
 import * as shard from "./shard-bugs.mjs";
 
@@ -13,6 +14,7 @@ import * as shard from "./shard-bugs.mjs";
  * @property {string} [find] A text that the file must have exactly once.
  * @property {string} [replace] The text that takes its place.
  * @property {[string, string][]} [more] More such pairs.
+ * @property {[string, string, string][]} [edits] A file of the package, a text in it, and what replaces that text everywhere.
  * @property {Record<string, string>} [files] Files that are replaced by others, or removed if the other is "".
  * @property {string} [line] A text in the line of the edited file that a failure must name.
  */
@@ -37,9 +39,15 @@ const rafts = Object.entries({
   2020: { ...raft.habits[2020], files: { "raft/raft_test.go": "" } },
 }).map(([name, version]) => [name, { folder: "raft", file: "raft/raft.go", ...version }]);
 
+/** Our MapReduce and its versions. */
+const jobs = Object.entries({ ...mapreduce.correct, ...mapreduce.mistakes }).map(([name, { edits }]) => [
+  name,
+  { folder: "mr", edits },
+]);
+
 /** @type {Record<string, Version>} */
 export const programs = {
-  ...Object.fromEntries(rafts),
+  ...Object.fromEntries([...rafts, ...jobs]),
   kvsrv1: { folder: "kvsrv1" },
   kvraft: { folder: "kvraft" },
   kvraft1: { folder: "kvraft1" },
@@ -61,4 +69,14 @@ export const programs = {
 };
 
 /** The names of the programs that `make test` and the page need. */
-export const usual = [...rafts.map(([name]) => name), "kvraft", "kvraft1", "pace", "no-sessions", "no-maybe"];
+export const usual = [
+  ...rafts.map(([name]) => name),
+  "kvraft",
+  "kvraft1",
+  "pace",
+  "no-sessions",
+  "no-maybe",
+  "mr",
+  "mr-in-place",
+  "mr-fatal",
+];

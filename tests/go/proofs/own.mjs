@@ -1,12 +1,9 @@
 // Our Go programs under their own tests in virtual time, as `splitbrain test --own` runs them.
 
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
-import { fileURLToPath } from "node:url";
+import { build } from "../build.mjs";
 import { bugs } from "../shard-bugs.mjs";
 import { run, testsOf } from "../support/own.mjs";
-
-const build = (name) => execFileSync(process.execPath, [fileURLToPath(new URL("../build.mjs", import.meta.url)), name]);
 
 /** Returns the proof that a program passes all its tests on the seeds `first` to `last`. */
 const passes = (name, first, last) => ({

@@ -4,11 +4,20 @@ import { barriers } from "./support/barriers.js";
 import { Lab, until } from "./support/lab.js";
 import { EVERY_SIZE, test } from "./support/visit.js";
 
+/** A moment after the first election, in microseconds. The keys begin there, so it decides which events they reach. */
+const MOMENT = 400_000;
+
 for (const size of EVERY_SIZE) {
   test(`the diagram shows an election, by pointer and by keyboard, and saves it (${size})`, async ({ arrive }) => {
     const page = await arrive({ size, colorScheme: size === "desk" ? "light" : "dark", hasTouch: size === "phone" });
     const lab = await Lab.at(page);
+    await until(
+      () => lab.now(),
+      (now) => now > MOMENT,
+      "the leader has sent its first heartbeats",
+    );
     await lab.pause();
+    await lab.goTo(MOMENT);
     await page.getByRole("group", { name: "Picture" }).getByRole("button", { name: "Diagram" }).click();
     const diagram = page.getByRole("application", { name: "Space-time diagram" });
     const told = page.locator("sb-diagram").getByRole("status");

@@ -187,6 +187,13 @@ export class Lab {
     await until(() => this.now(), rests, "the page comes to rest");
   }
 
+  /** Moves the slider of a paused run to a moment in microseconds. */
+  async goTo(at: number) {
+    await this.page.getByRole("slider", { name: "Time" }).fill(String(at));
+    await this.settled();
+    expect(await this.now()).toBe(at);
+  }
+
   /** Ten times real time; a test has no eyes to strain. */
   async fast() {
     const speed = this.page.getByRole("slider", { name: "Speed" });

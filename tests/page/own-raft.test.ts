@@ -25,7 +25,7 @@ for (const size of EVERY_SIZE) {
       };
       await until(() => button.evaluate(isSeen), Boolean, `“${name}” is in sight`);
     };
-    await page.getByRole("button", { name: "Test my own Raft" }).click();
+    await page.getByRole("button", { name: "Test my own lab" }).click();
     await inSight("Try one of ours, which has a bug");
     await page.getByRole("button", { name: "Try one of ours, which has a bug" }).click();
     await inSight("Look for trouble");
@@ -184,5 +184,8 @@ test("the file of a failed job runs its test again, and shows what happened", as
     .waitFor();
   await failure.getByText("What happened, in order").click();
   await failure.locator("pre").getByText(/mr-/).waitFor();
+  await failure.getByRole("searchbox").fill("w2 RENAME");
+  await failure.getByText(/^\d+ of [\d,]+ lines$/).waitFor();
+  for (const line of (await failure.locator("pre").innerText()).split("\n")) expect(line).toMatch(/W2.*rename/i);
   expect(await barriers(page)).toEqual([]);
 });

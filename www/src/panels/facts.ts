@@ -9,7 +9,7 @@ import { bytes, span } from "../parse-and-format/format.js";
 import { controls } from "../style/controls.js";
 import { driftName, rangeName } from "../view-model/faults.js";
 import { timersOf } from "../view-model/toggles.js";
-import { nameIn } from "../view-model/view.js";
+import { nameIn, nth } from "../view-model/view.js";
 import { Panel } from "./panel.js";
 
 /** How a leader keeps a follower up to date. */
@@ -199,7 +199,7 @@ export class Facts extends Panel {
   /** Draws a MapReduce worker's rows: its task, the number of finished tasks, and its activity. */
   #worker(node: Node) {
     const task = node.worker?.task;
-    return html`<dt>task</dt><dd>${task ? `${task.phase} ${task.number}, attempt ${task.attempt}` : "none"}</dd>
+    return html`<dt>task</dt><dd>${task ? `${task.phase} ${task.number}, attempt ${nth(task.attempt)}` : "none"}</dd>
       <dt>done since it started</dt><dd>${node.worker?.done ?? 0}</dd><dt>doing</dt><dd>${node.worker?.doing || "nothing"}</dd>`;
   }
 

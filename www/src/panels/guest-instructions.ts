@@ -75,7 +75,7 @@ export function drawInstructions(lab: GoLab, choose: (lab: GoLab) => void, fileC
   return html`<section>
     <h2>Test your own ${lab.noun}</h2>
     <p>It finds the crash, the split or the lost message that breaks what you wrote for the course's labs, in Go. Nothing leaves this computer.</p>
-    <label class="row" title="The lab that you want to test">Your lab <select
+    <label class="row" title="The lab that you want to test (arrow keys, or its first letter)">Your lab <select
       @change=${(event: Event) => choose(LABS[Number(textOf(event))] ?? lab)}>${LABS.map(
         (one, i) => html`<option value=${i} ?selected=${one === lab}>${one.label}</option>`,
       )}</select></label>

@@ -23,6 +23,7 @@ import { WITHOUT_SNAPSHOTS } from "../view-model/unsuitable.js";
 import { inYears, type Years } from "../view-model/years.js";
 import type { Abilities } from "../worker/contract.js";
 import { buildCommand, drawInstructions, type GoLab, RAFT_LAB } from "./guest-instructions.js";
+import "./printout.js";
 
 /** The runs under faults, with their name among the results. */
 const TROUBLE = { kind: "trial", name: "Faults at the worst moments" } as const;
@@ -143,13 +144,6 @@ export class GuestView extends LitElement {
       }
       .finding p {
         margin: 0 0 4px;
-      }
-      pre {
-        max-height: 260px;
-        overflow: auto;
-        font: 11.5px/1.5 var(--mono);
-        white-space: pre-wrap;
-        overflow-wrap: anywhere;
       }
       td,
       th {
@@ -473,7 +467,7 @@ export class GuestView extends LitElement {
           ? html`<p class="soft"><a href="learn/lost-entry.html#${help}" target="_blank">What usually causes this, and which lines to check</a></p>`
           : nothing
       }
-      ${output ? html`<details><summary>${task.kind === "job" ? "What happened, in order" : "Output"}</summary><pre tabindex="0">${output}</pre></details>` : nothing}
+      ${output ? html`<details><summary>${task.kind === "job" ? "What happened, in order" : "Output"}</summary><sb-printout .text=${output}></sb-printout></details>` : nothing}
     </div>`;
   }
 

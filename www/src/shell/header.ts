@@ -86,7 +86,7 @@ function simpleHeader(bar: Bar) {
       connection.story
         ? nothing
         : html`<button title="Short lessons that ask before they show (8)" @click=${() => bar.showTab("stories")}>Learn</button>
-            <button class="own" title="Run and judge the Raft that you wrote for the MIT labs (9)" @click=${() => bar.showTab("labs")}>Your Raft</button>
+            <button class="own" title="Run and judge what you wrote for the MIT labs (9)" @click=${() => bar.showTab("labs")}>Your lab</button>
             <button class="job" title="Write a protocol in JavaScript, or change Paxos (l)" @click=${bar.write}>Protocols</button>
             ${newRunButton(bar)}`
     }

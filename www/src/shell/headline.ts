@@ -45,7 +45,7 @@ interface WelcomeActions {
   play(): void;
 }
 
-/** Draws the welcome screen with its choices: learn Raft, test your own Raft, write a protocol, or play. */
+/** Draws the welcome screen with its choices: learn Raft, test your own lab, write a protocol, or play. */
 export function drawFirstScreen(view: View | null, { learn, test, write, play }: WelcomeActions) {
   /** Draws one choice of the welcome screen: a button with a name, and a line about `what` it leads to. */
   const choice = (name: string, what: string, open: () => void) =>
@@ -58,7 +58,7 @@ export function drawFirstScreen(view: View | null, { learn, test, write, play }:
         : "A cluster is starting in this tab."
     }</p>
     ${choice("Learn Raft", "short lessons: see, predict, do", learn)}
-    ${choice("Test my own Raft", "the one from your MIT 6.5840 lab, in Go", test)}
+    ${choice("Test my own lab", "your Raft, MapReduce or service of MIT 6.5840, in Go", test)}
     ${choice("Write a protocol", "Paxos, gossip or your own, in JavaScript", write)}
     ${choice("Just play", "crash a server, or cut the network", play)}
   </div>`;

@@ -80,7 +80,7 @@ const SIMPLE_VIEW_NAMES: Partial<Record<Tab, string>> = {
   kv: "Put a key",
   mapreduce: "Run a job",
   stories: "Learn",
-  labs: "Your Raft",
+  labs: "Your lab",
 };
 
 /** Wraps content in the side column. Only in the full application (`all`) is the column an ARIA landmark. */

@@ -4,7 +4,7 @@
 // A *branch* is one course of a run; acting in the past begins a new one. A *story* is a prepared run with paragraphs of text, and a *tale*
 // is a story that is open. The *companion* is a second engine that holds the other run. `here` is this run's view, and `there` the other's.
 
-import { html, LitElement, nothing } from "lit";
+import { html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { guard } from "lit/directives/guard.js";
 import type { Action, Branch } from "splitbrain";
@@ -14,8 +14,9 @@ import { firstDifference } from "../connection/extras.js";
 import { type Listed, listing } from "../connection/stories.js";
 import { textOf } from "../dom/dom.js";
 import { Resized } from "../dom/resized.js";
+import { Panel } from "../panels/panel.js";
 import { cut, errorText, seconds, sentence } from "../parse-and-format/format.js";
-import { controls, hues } from "../style/controls.js";
+import { hues } from "../style/controls.js";
 import type { Theme } from "../style/palette.js";
 import { headline, nodeOf, ringOf, type View } from "../view-model/view.js";
 import type { Highlight } from "../view-model/way.js";
@@ -39,11 +40,9 @@ interface Pair {
 }
 
 @customElement("sb-beside")
-export class Beside extends LitElement {
-  static override styles = [controls, hues, logsStyle, besideStyle];
+export class Beside extends Panel {
+  static override styles = [hues, logsStyle, besideStyle];
 
-  @property({ attribute: false }) connection!: Connection;
-  @property({ attribute: false }) view!: View;
   @property() theme: Theme = "light";
 
   /** The branch that the user has chosen for the other side, by its number, or the story, by its name. */

@@ -1,14 +1,13 @@
 // “Same faults, two protocols”: this run, and beside it the run that another protocol has under the same acts. Both go by one clock.
 // An act is something that the user did to the cluster, such as a crash. A claim is a property that a protocol states about itself.
 
-import { css, html, LitElement, nothing } from "lit";
+import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Check } from "splitbrain";
-import type { Connection } from "../connection/connection.js";
 import { ExtrasWorker } from "../connection/extras.js";
 import { GivenUp } from "../connection/watchdog.js";
+import { Panel } from "../panels/panel.js";
 import { count, errorText, seconds, sentence, span } from "../parse-and-format/format.js";
-import { controls } from "../style/controls.js";
 import type { Theme } from "../style/palette.js";
 import type { View } from "../view-model/view.js";
 import { Companion } from "./companion.js";
@@ -27,9 +26,8 @@ const REQUESTS = 6;
 const clientOf = ({ frame }: View) => frame.nodes.find(({ kind }) => kind === "caller")?.shown;
 
 @customElement("sb-two-protocols")
-export class TwoProtocols extends LitElement {
+export class TwoProtocols extends Panel {
   static override styles = [
-    controls,
     besideStyle,
     css`
       .bar {
@@ -83,8 +81,6 @@ export class TwoProtocols extends LitElement {
     `,
   ];
 
-  @property({ attribute: false }) connection!: Connection;
-  @property({ attribute: false }) view!: View;
   @property() theme: Theme = "light";
   /** The title of the protocol of this run. */
   @property() name = "This protocol";

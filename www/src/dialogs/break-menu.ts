@@ -1,12 +1,12 @@
 // The menu “Break something”: common faults, and the ways to repair them.
 
-import { css, html, LitElement, nothing } from "lit";
+import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Action, Frame, Node, NodeId } from "splitbrain";
 import type { Connection } from "../connection/connection.js";
 import { send } from "../dom/dom.js";
 import { indexAfterKey } from "../dom/focus.js";
-import { controls } from "../style/controls.js";
+import { Connected } from "../panels/panel.js";
 import { partOf } from "../view-model/members.js";
 import { nameIn, type View } from "../view-model/view.js";
 
@@ -281,79 +281,75 @@ export async function crashInWrite(connection: Connection, isWanted: (node: Node
 }
 
 @customElement("sb-break-menu")
-export class BreakMenu extends LitElement {
-  static override styles = [
-    controls,
-    css`
+export class BreakMenu extends Connected {
+  static override styles = css`
+    .list {
+      position: absolute;
+      right: 0;
+      top: calc(100% + 8px);
+      z-index: 20;
+      width: 900px;
+      max-width: calc(100vw - 20px);
+      max-height: calc(100dvh - 80px);
+      overflow: auto;
+      display: grid;
+      grid-template: auto 1fr / repeat(3, minmax(0, 1fr));
+      gap: 8px;
+      background: var(--card);
+      border: 1px solid var(--line);
+      border-radius: 12px;
+      padding: 10px;
+      box-shadow: 0 12px 40px rgb(0 0 0 / 0.22);
+    }
+    /* "Crash" and "Repair" share the first column; the longer lists have a column each. */
+    .list > :nth-child(2),
+    .list > :nth-child(3) {
+      grid-row: span 2;
+    }
+    .list > :nth-child(4) {
+      grid-column: 1;
+    }
+    .list button {
+      width: 100%;
+      display: grid;
+      justify-content: start;
+      justify-items: start;
+      gap: 0;
+      text-align: left;
+      border-color: transparent;
+      padding: 6px 10px;
+      white-space: normal;
+    }
+    .list button span {
+      font-size: 12px;
+      color: var(--soft);
+    }
+    .list h3 {
+      font-size: 12px;
+      color: var(--soft);
+      margin: 4px 10px;
+    }
+    @container (max-width: 760px) {
       .list {
-        position: absolute;
-        right: 0;
-        top: calc(100% + 8px);
-        z-index: 20;
-        width: 900px;
-        max-width: calc(100vw - 20px);
-        max-height: calc(100dvh - 80px);
-        overflow: auto;
-        display: grid;
-        grid-template: auto 1fr / repeat(3, minmax(0, 1fr));
-        gap: 8px;
-        background: var(--card);
-        border: 1px solid var(--line);
-        border-radius: 12px;
-        padding: 10px;
-        box-shadow: 0 12px 40px rgb(0 0 0 / 0.22);
-      }
-      /* "Crash" and "Repair" share the first column; the longer lists have a column each. */
-      .list > :nth-child(2),
-      .list > :nth-child(3) {
-        grid-row: span 2;
-      }
-      .list > :nth-child(4) {
-        grid-column: 1;
-      }
-      .list button {
-        width: 100%;
-        display: grid;
-        justify-content: start;
-        justify-items: start;
-        gap: 0;
-        text-align: left;
-        border-color: transparent;
-        padding: 6px 10px;
-        white-space: normal;
-      }
-      .list button span {
-        font-size: 12px;
-        color: var(--soft);
-      }
-      .list h3 {
-        font-size: 12px;
-        color: var(--soft);
-        margin: 4px 10px;
-      }
-      @container (max-width: 760px) {
-        .list {
-          position: fixed;
-          left: 10px;
-          right: 10px;
-          top: 112px;
-          max-height: calc(100dvh - 124px);
-          width: auto;
-          display: block;
-        }
-      }
-      /* In the page of an author it stays inside the element. */
-      :host([embedded]) .list {
-        position: absolute;
-        inset: 6px;
+        position: fixed;
+        left: 10px;
+        right: 10px;
+        top: 112px;
+        max-height: calc(100dvh - 124px);
         width: auto;
-        max-height: none;
-        box-shadow: none;
+        display: block;
       }
-    `,
-  ];
+    }
+    /* In the page of an author it stays inside the element. */
+    :host([embedded]) .list {
+      position: absolute;
+      inset: 6px;
+      width: auto;
+      max-height: none;
+      box-shadow: none;
+    }
+  `;
 
-  @property({ attribute: false }) connection!: Connection;
   @property({ attribute: false }) view: View | null = null;
   @state() private open = false;
 

@@ -13,19 +13,16 @@ const READ_FIRST_MS = 1_000;
 
 @customElement("sb-foreign")
 export class ConsentDialog extends Dialog {
-  static override styles = [
-    Dialog.styles,
-    css`
-      dialog {
-        width: min(720px, calc(100vw - 24px));
-      }
-      pre {
-        max-height: 340px;
-        white-space: pre-wrap;
-        overflow-wrap: anywhere;
-      }
-    `,
-  ];
+  static override styles = css`
+    dialog {
+      width: min(720px, calc(100vw - 24px));
+    }
+    pre {
+      max-height: 340px;
+      white-space: pre-wrap;
+      overflow-wrap: anywhere;
+    }
+  `;
 
   protected readonly heading = "This run holds code";
   @property({ attribute: false }) run!: NonNullable<Connection["foreign"]>;

@@ -1,69 +1,64 @@
 // The frame of every dialog: a native <dialog> with a heading and a close button. Enter does what the primary button says.
 
-import { type CSSResultGroup, css, html, LitElement, type TemplateResult } from "lit";
+import { type CSSResultGroup, css, html, type TemplateResult } from "lit";
 import { property, query, state } from "lit/decorators.js";
-import type { Connection } from "../connection/connection.js";
-import { controls } from "../style/controls.js";
+import { Connected } from "../panels/panel.js";
 import type { View } from "../view-model/view.js";
 
-export abstract class Dialog extends LitElement {
-  static override styles: CSSResultGroup = [
-    controls,
-    css`
-      dialog {
-        width: min(560px, (100vw - 24px) / var(--zoom, 1));
-        max-height: calc((100dvh - 32px) / var(--zoom, 1));
-        padding: 0;
-        color: var(--ink);
-        background: var(--card);
-        border: 1px solid var(--line);
-        border-radius: 14px;
-        box-shadow: 0 18px 60px rgb(0 0 0 / 0.28);
-        overflow: auto;
-        /* On a projector it is as large as the presentation behind it. */
-        --zoom: var(--presented, 1);
-        zoom: var(--zoom);
-      }
-      dialog::backdrop {
-        background: rgb(0 0 0 / 0.35);
-      }
-      .top {
-        padding: 16px 20px 0;
-      }
-      .top h2 {
-        font-size: 17px;
-        letter-spacing: -0.01em;
-        color: var(--ink);
-        outline: none;
-      }
-      .inside {
-        padding: 12px 20px 20px;
-        display: grid;
-        gap: 14px;
-      }
-      .inside p {
-        margin: 0;
-      }
-      .fields {
-        /* A field beside one with a longer label stays as high as the others, and in line with them. */
-        align-items: end;
-        grid-template-columns: repeat(auto-fill, minmax(150px, 1fr));
-      }
-      .pair {
-        display: grid;
-        grid-template-columns: 1fr 1fr;
-        gap: 6px;
-      }
-      .pair > * {
-        min-width: 0;
-      }
-      .end {
-        justify-content: flex-end;
-      }
-    `,
-  ];
+export abstract class Dialog extends Connected {
+  static override styles: CSSResultGroup = css`
+    dialog {
+      width: min(560px, (100vw - 24px) / var(--zoom, 1));
+      max-height: calc((100dvh - 32px) / var(--zoom, 1));
+      padding: 0;
+      color: var(--ink);
+      background: var(--card);
+      border: 1px solid var(--line);
+      border-radius: 14px;
+      box-shadow: 0 18px 60px rgb(0 0 0 / 0.28);
+      overflow: auto;
+      /* On a projector it is as large as the presentation behind it. */
+      --zoom: var(--presented, 1);
+      zoom: var(--zoom);
+    }
+    dialog::backdrop {
+      background: rgb(0 0 0 / 0.35);
+    }
+    .top {
+      padding: 16px 20px 0;
+    }
+    .top h2 {
+      font-size: 17px;
+      letter-spacing: -0.01em;
+      color: var(--ink);
+      outline: none;
+    }
+    .inside {
+      padding: 12px 20px 20px;
+      display: grid;
+      gap: 14px;
+    }
+    .inside p {
+      margin: 0;
+    }
+    .fields {
+      /* A field beside one with a longer label stays as high as the others, and in line with them. */
+      align-items: end;
+      grid-template-columns: repeat(auto-fill, minmax(150px, 1fr));
+    }
+    .pair {
+      display: grid;
+      grid-template-columns: 1fr 1fr;
+      gap: 6px;
+    }
+    .pair > * {
+      min-width: 0;
+    }
+    .end {
+      justify-content: flex-end;
+    }
+  `;
 
-  @property({ attribute: false }) connection!: Connection;
   @property({ attribute: false }) view: View | null = null;
   @state() protected open = false;
   @query("dialog") private dialog!: HTMLDialogElement | null;

@@ -1,6 +1,6 @@
 // The dialog that lists the page's keys, and what the signs on the stage mean.
 
-import { type CSSResultGroup, css, html } from "lit";
+import { css, html } from "lit";
 import { customElement } from "lit/decorators.js";
 import { Dialog } from "./dialog.js";
 
@@ -63,14 +63,11 @@ const SIGNS: readonly (readonly [string, string])[] = [
 
 @customElement("sb-keys")
 export class Keys extends Dialog {
-  static override styles: CSSResultGroup = [
-    Dialog.styles,
-    css`
-      th {
-        white-space: nowrap;
-      }
-    `,
-  ];
+  static override styles = css`
+    th {
+      white-space: nowrap;
+    }
+  `;
   protected readonly heading = "Keys and signs";
 
   /** Draws the tables of keys and signs. The keys for a protocol appear only if the run has one. */

@@ -1,19 +1,17 @@
 // The menu of a link between two servers. It opens at the point of the link that was clicked.
 
-import { css, html, LitElement, type PropertyValues } from "lit";
+import { css, html, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { NodeId } from "splitbrain";
-import type { Connection } from "../connection/connection.js";
+import { Panel } from "../panels/panel.js";
 import type { Point } from "../stage-geometry/geometry.js";
-import { controls } from "../style/controls.js";
 import type { Gate, Pair } from "../view-model/network.js";
-import { nameIn, type View } from "../view-model/view.js";
+import { nameIn } from "../view-model/view.js";
 import { linkTable, linkTableStyle } from "./link-table.js";
 
 @customElement("sb-link-menu")
-export class LinkMenu extends LitElement {
+export class LinkMenu extends Panel {
   static override styles = [
-    controls,
     linkTableStyle,
     css`
       :host {
@@ -44,8 +42,6 @@ export class LinkMenu extends LitElement {
     `,
   ];
 
-  @property({ attribute: false }) connection!: Connection;
-  @property({ attribute: false }) view!: View;
   @property({ attribute: false }) pair!: Pair;
   @property({ attribute: false }) at: Point = { x: 0, y: 0 };
 

@@ -1,6 +1,6 @@
 // The dialog that changes the members of the cluster: which servers vote, and how the cluster goes from the old ones to the new ones.
 
-import { type CSSResultGroup, css, html, nothing } from "lit";
+import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { Node, NodeId } from "splitbrain";
 import { isChecked } from "../dom/dom.js";
@@ -10,33 +10,30 @@ import { Dialog } from "./dialog.js";
 
 @customElement("sb-members")
 export class MembersDialog extends Dialog {
-  static override styles: CSSResultGroup = [
-    Dialog.styles,
-    css`
-      .servers {
-        display: grid;
-        grid-template-columns: repeat(auto-fill, minmax(150px, 1fr));
-        gap: 4px 14px;
-      }
-      .servers label,
-      .ways label {
-        display: flex;
-        align-items: center;
-        gap: 8px;
-        min-height: max(26px, var(--touch));
-      }
-      fieldset {
-        border: 0;
-        margin: 0;
-        padding: 0;
-      }
-      legend {
-        padding: 0;
-        margin-bottom: 4px;
-        color: var(--soft);
-      }
-    `,
-  ];
+  static override styles = css`
+    .servers {
+      display: grid;
+      grid-template-columns: repeat(auto-fill, minmax(150px, 1fr));
+      gap: 4px 14px;
+    }
+    .servers label,
+    .ways label {
+      display: flex;
+      align-items: center;
+      gap: 8px;
+      min-height: max(26px, var(--touch));
+    }
+    fieldset {
+      border: 0;
+      margin: 0;
+      padding: 0;
+    }
+    legend {
+      padding: 0;
+      margin-bottom: 4px;
+      color: var(--soft);
+    }
+  `;
   protected readonly heading = "Members of the cluster";
   /** The servers that are to vote. */
   @state() private chosen: ReadonlySet<NodeId> = new Set();

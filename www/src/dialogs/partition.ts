@@ -1,6 +1,6 @@
 // The dialog that partitions the cluster: each node goes to one side, or to none and then reaches all others.
 
-import { type CSSResultGroup, css, html, nothing } from "lit";
+import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { Node, NodeId } from "splitbrain";
 import { isChecked } from "../dom/dom.js";
@@ -11,33 +11,30 @@ const LETTERS = "ABCDEFGHI";
 
 @customElement("sb-partition")
 export class PartitionDialog extends Dialog {
-  static override styles: CSSResultGroup = [
-    Dialog.styles,
-    css`
-      table {
-        width: auto;
-      }
-      td,
-      th {
-        padding: 0;
-        height: max(30px, var(--touch));
-        min-width: 44px;
-        text-align: center;
-        vertical-align: middle;
-      }
-      tbody th {
-        text-align: left;
-        color: var(--ink);
-        padding-right: 18px;
-        white-space: nowrap;
-      }
-      label {
-        display: grid;
-        place-content: center;
-        height: 100%;
-      }
-    `,
-  ];
+  static override styles = css`
+    table {
+      width: auto;
+    }
+    td,
+    th {
+      padding: 0;
+      height: max(30px, var(--touch));
+      min-width: 44px;
+      text-align: center;
+      vertical-align: middle;
+    }
+    tbody th {
+      text-align: left;
+      color: var(--ink);
+      padding-right: 18px;
+      white-space: nowrap;
+    }
+    label {
+      display: grid;
+      place-content: center;
+      height: 100%;
+    }
+  `;
   /** The side of each node; nodes on no side are missing. */
   @state() private sides = new Map<NodeId, number>();
   @state() private count = 2;

@@ -1,6 +1,6 @@
 // The dialog that shares a run as a link, a QR code or a file, and opens files.
 
-import { type CSSResultGroup, css, html, nothing, type TemplateResult } from "lit";
+import { css, html, nothing, type TemplateResult } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import { copyOrShow, snippet } from "../dom/copy.js";
 import { download, fileOf, send } from "../dom/dom.js";
@@ -11,27 +11,24 @@ import { Dialog } from "./dialog.js";
 
 @customElement("sb-share")
 export class Share extends Dialog {
-  static override styles: CSSResultGroup = [
-    Dialog.styles,
-    css`
-      .link {
-        display: flex;
-        flex-wrap: wrap;
-        gap: 14px;
-      }
-      .link > :last-child {
-        flex: 1 1 220px;
-        display: grid;
-        gap: 10px;
-        align-content: start;
-      }
-      sb-qr {
-        flex: none;
-        width: 176px;
-        height: 176px;
-      }
-    `,
-  ];
+  static override styles = css`
+    .link {
+      display: flex;
+      flex-wrap: wrap;
+      gap: 14px;
+    }
+    .link > :last-child {
+      flex: 1 1 220px;
+      display: grid;
+      gap: 10px;
+      align-content: start;
+    }
+    sb-qr {
+      flex: none;
+      width: 176px;
+      height: 176px;
+    }
+  `;
 
   protected readonly heading = "Share this run";
   @state() private link: string | null = null;

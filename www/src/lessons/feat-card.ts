@@ -5,14 +5,12 @@ import { css, html } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import { send } from "../dom/dom.js";
 import { Panel } from "../panels/panel.js";
-import { controls } from "../style/controls.js";
 import { type Done, remember } from "./feats.js";
 import { cardStyle } from "./style.js";
 
 @customElement("sb-feat")
 export class FeatCard extends Panel {
   static override styles = [
-    controls,
     cardStyle,
     css`
       :host {

@@ -4,13 +4,12 @@
 // `judged.spent` counts the acts used, and `judged.due` is the time at which waiting solves the task. Each item of `goal.allowance` has an
 // act's keyword (`what`) and how often it is allowed (`most`; null for no limit). `goal.par` counts the acts of our solution.
 
-import { css, html, LitElement, nothing, type TemplateResult } from "lit";
+import { css, html, nothing, type TemplateResult } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { Judged, Goal as Task } from "splitbrain/extras";
-import type { Connection } from "../connection/connection.js";
 import { send } from "../dom/dom.js";
+import { Connected } from "../panels/panel.js";
 import { count, list, span } from "../parse-and-format/format.js";
-import { controls } from "../style/controls.js";
 import { kindOf, type Place } from "./acts.js";
 import type { OpenStory } from "./open-story.js";
 import { isLaboratory } from "./progress.js";
@@ -26,9 +25,8 @@ const ON_STAGE: Partial<Record<Place, string>> = {
 };
 
 @customElement("sb-goal")
-export class Goal extends LitElement {
+export class Goal extends Connected {
   static override styles = [
-    controls,
     cardStyle,
     css`
       .allowed {
@@ -67,7 +65,6 @@ export class Goal extends LitElement {
     `,
   ];
 
-  @property({ attribute: false }) connection!: Connection;
   @property({ attribute: false }) story!: OpenStory;
   @property({ attribute: false }) goal!: Task;
   @property({ attribute: false }) judged: Judged | null = null;

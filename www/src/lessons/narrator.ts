@@ -15,13 +15,11 @@ import { cardStyle } from "./style.js";
 import "./question.js";
 import { isNarrow, send } from "../dom/dom.js";
 import { Panel } from "../panels/panel.js";
-import { controls } from "../style/controls.js";
 import { isReached } from "../view-model/narration.js";
 
 @customElement("sb-narrator")
 export class Narrator extends Panel {
   static override styles = [
-    controls,
     cardStyle,
     css`
       :host {

@@ -1,20 +1,18 @@
 // The card of a question: it asks before the run gives the answer, and then compares the two.
 
-import { css, html, LitElement, nothing } from "lit";
+import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { ToldStep } from "splitbrain";
 import type { Question as Asked } from "splitbrain/extras";
-import type { Connection } from "../connection/connection.js";
 import { send } from "../dom/dom.js";
+import { Connected, Styled } from "../panels/panel.js";
 import { seconds } from "../parse-and-format/format.js";
-import { controls } from "../style/controls.js";
 import type { Answered, OpenStory } from "./open-story.js";
 import { cardStyle } from "./style.js";
 
 @customElement("sb-question")
-export class Question extends LitElement {
+export class Question extends Styled {
   static override styles = [
-    controls,
     cardStyle,
     css`
       fieldset {
@@ -86,9 +84,8 @@ export class Question extends LitElement {
 const drawExplanation = (why: string | null | undefined) => (why ? html`<span class="why">${why}</span>` : nothing);
 
 @customElement("sb-answer")
-export class Answer extends LitElement {
+export class Answer extends Connected {
   static override styles = [
-    controls,
     cardStyle,
     css`
       .why {
@@ -101,7 +98,6 @@ export class Answer extends LitElement {
     `,
   ];
 
-  @property({ attribute: false }) connection!: Connection;
   @property({ attribute: false }) given!: Answered;
   /** Whether to leave room for an exercise below. A right answer is then only confirmed, and a wrong one is not shown again. */
   @property({ type: Boolean }) brief = false;

@@ -13,7 +13,6 @@ import "../search/long-wait.js";
 import "../search/smaller.js";
 import { searchPanels } from "../search/panel.js";
 import { wordsFor } from "../search/words.js";
-import { controls } from "../style/controls.js";
 import { Panel } from "./panel.js";
 
 /** What was shown last. A reader who comes back to the panel finds it again. */
@@ -21,41 +20,38 @@ const shown = { searches: false };
 
 @customElement("sb-checks")
 export class Checks extends Panel {
-  static override styles = [
-    controls,
-    css`
-      li {
-        display: grid;
-        grid-template-columns: 22px minmax(0, 1fr);
-        padding: 9px 0;
-      }
-      li + li {
-        border-top: 1px solid var(--line);
-      }
-      .sign {
-        color: var(--good);
-        font-weight: 700;
-      }
-      .bad .sign,
-      .bad h3 {
-        color: var(--broken);
-      }
-      li > div {
-        overflow-wrap: anywhere;
-      }
-      h3 {
-        margin: 0;
-      }
-      p {
-        margin: 2px 0 0;
-        color: var(--soft);
-      }
-      .bad .where {
-        color: var(--ink);
-        margin: 6px 0;
-      }
-    `,
-  ];
+  static override styles = css`
+    li {
+      display: grid;
+      grid-template-columns: 22px minmax(0, 1fr);
+      padding: 9px 0;
+    }
+    li + li {
+      border-top: 1px solid var(--line);
+    }
+    .sign {
+      color: var(--good);
+      font-weight: 700;
+    }
+    .bad .sign,
+    .bad h3 {
+      color: var(--broken);
+    }
+    li > div {
+      overflow-wrap: anywhere;
+    }
+    h3 {
+      margin: 0;
+    }
+    p {
+      margin: 2px 0 0;
+      color: var(--soft);
+    }
+    .bad .where {
+      color: var(--ink);
+      margin: 6px 0;
+    }
+  `;
 
   /** Whether the search through the futures is shown, and not the properties of the run. */
   @state() private showsSearches = shown.searches;

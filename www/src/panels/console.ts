@@ -1,9 +1,8 @@
 // The console of a client: a line as in a shell, with history and completion. As long as it is empty, examples stand below it.
 
-import { css, html, LitElement, nothing } from "lit";
+import { css, html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { Node } from "splitbrain";
-import type { Connection } from "../connection/connection.js";
 import { textOf } from "../dom/dom.js";
 import {
   choicesFor,
@@ -14,7 +13,7 @@ import {
   warning,
 } from "../parse-and-format/command.js";
 import { cut } from "../parse-and-format/format.js";
-import { controls } from "../style/controls.js";
+import { Connected } from "./panel.js";
 
 /** The last lines, refused ones too, oldest first. They are kept for other runs. */
 const sentLines: string[] = [];
@@ -23,33 +22,29 @@ const REMEMBERED = 100;
 const OFFERED = 8;
 
 @customElement("sb-console")
-export class Console extends LitElement {
-  static override styles = [
-    controls,
-    css`
-      :host {
-        display: grid;
-        gap: 8px;
-      }
-      form {
-        gap: 8px;
-      }
-      .line {
-        display: grid;
-        grid-template-columns: 1fr auto;
-        gap: 8px;
-      }
-      .line input {
-        font-family: var(--mono);
-        width: 100%;
-      }
-      .hold {
-        margin: 0;
-      }
-    `,
-  ];
+export class Console extends Connected {
+  static override styles = css`
+    :host {
+      display: grid;
+      gap: 8px;
+    }
+    form {
+      gap: 8px;
+    }
+    .line {
+      display: grid;
+      grid-template-columns: 1fr auto;
+      gap: 8px;
+    }
+    .line input {
+      font-family: var(--mono);
+      width: 100%;
+    }
+    .hold {
+      margin: 0;
+    }
+  `;
 
-  @property({ attribute: false }) connection!: Connection;
   @property({ attribute: false }) node!: Node;
   /** The known keys, for completion. */
   @property({ attribute: false }) keys: readonly string[] = [];

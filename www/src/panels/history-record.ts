@@ -2,14 +2,14 @@
 // checks and notes in their order. All of it is somebody else's text and is shown as text.
 // A record is the file that a test of MIT's course writes. A note is one of its events: a fault, a check, or the student's own remark.
 
-import { css, html, LitElement, nothing } from "lit";
+import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { LabTest, TestNote, TestRecord } from "splitbrain/extras";
 import { mit } from "../connection/mit.js";
 import { send } from "../dom/dom.js";
 import { cut } from "../parse-and-format/format.js";
-import { controls } from "../style/controls.js";
 import { ourTests } from "../view-model/record.js";
+import { Styled } from "./panel.js";
 
 /**
  * Draws the name and the last failure of a recorded test, and a button that runs the test of that name among our `tests`. `operationCount`
@@ -65,32 +65,29 @@ const ROWS = 25;
 
 /** The notes of a record in their order: the tester's on the left, the student's beside them. */
 @customElement("sb-history-notes")
-export class HistoryNotes extends LitElement {
-  static override styles = [
-    controls,
-    css`
-      table {
-        table-layout: fixed;
-        width: 100%;
-      }
-      th:first-child {
-        width: 64px;
-      }
-      td {
-        vertical-align: top;
-        overflow-wrap: anywhere;
-      }
-      td button.link {
-        color: var(--ink);
-      }
-      td.fault button.link {
-        color: var(--hold);
-      }
-      .row {
-        margin-top: 8px;
-      }
-    `,
-  ];
+export class HistoryNotes extends Styled {
+  static override styles = css`
+    table {
+      table-layout: fixed;
+      width: 100%;
+    }
+    th:first-child {
+      width: 64px;
+    }
+    td {
+      vertical-align: top;
+      overflow-wrap: anywhere;
+    }
+    td button.link {
+      color: var(--ink);
+    }
+    td.fault button.link {
+      color: var(--hold);
+    }
+    .row {
+      margin-top: 8px;
+    }
+  `;
 
   @property({ attribute: false }) notes: readonly TestNote[] = [];
   @property({ attribute: false }) times: TestRecord["times"] = "exact";

@@ -1,16 +1,16 @@
 // Where a history comes from: this run, a sample, a file, or what is pasted.
 // A history is a list of client operations to check for linearizability. A model is the kind of object that they act on, such as a queue.
 
-import { css, html, LitElement, nothing, type PropertyValues } from "lit";
+import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { HistoryModel, HistoryOptions, TestRecord } from "splitbrain/extras";
 import { LONGEST, type Source } from "../connection/histories.js";
 import { textOf } from "../dom/dom.js";
 import { bytes, count, cut } from "../parse-and-format/format.js";
 import { chosenFiles, DROP_EVENTS, dropZone } from "../shell/drops.js";
-import { controls } from "../style/controls.js";
 import { COUNTER, HEALTHY, STALE } from "../view-model/samples.js";
 import { optionsOf, optionsStyle } from "./history-options.js";
+import { Styled } from "./panel.js";
 
 type Choice = HistoryModel | "any" | "own";
 
@@ -31,9 +31,8 @@ const MODELS: readonly { id: Choice; name: string }[] = [
 
 /** Sends `run` if this run is chosen, and `text` with any other source. */
 @customElement("sb-history-source")
-export class HistorySource extends LitElement {
+export class HistorySource extends Styled {
   static override styles = [
-    controls,
     optionsStyle,
     css`
       .drop,

@@ -11,7 +11,6 @@ import { type Form, historiesOf, type Source } from "../connection/histories.js"
 import { download, send, textOf } from "../dom/dom.js";
 import { count, cut, seconds, span, trim } from "../parse-and-format/format.js";
 import { statusOf } from "../search/panel.js";
-import { controls } from "../style/controls.js";
 import type { Theme } from "../style/palette.js";
 import { type Standings, standingsOf } from "../view-model/history.js";
 import { toggled, USUAL } from "../view-model/load.js";
@@ -48,7 +47,6 @@ const FILES: Readonly<Record<Form, { name: string; file: string; title: string }
 @customElement("sb-history")
 export class HistoryPanel extends Panel {
   static override styles = [
-    controls,
     wayStyle,
     css`
       summary {

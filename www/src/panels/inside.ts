@@ -1,52 +1,47 @@
 // Inside a server that runs the visitor's own Raft: what it printed, where it stands in the source code, and its state as Go prints it.
 
-import { css, html, LitElement, nothing, type PropertyValues } from "lit";
+import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { NodeId } from "splitbrain";
 import type { Inside, Printed } from "splitbrain/extras";
-import type { Connection } from "../connection/connection.js";
 import { seconds } from "../parse-and-format/format.js";
-import { controls } from "../style/controls.js";
+import { Connected } from "./panel.js";
 
 @customElement("sb-inside")
-export class InsideView extends LitElement {
-  static override styles = [
-    controls,
-    css`
-      ul {
-        margin: 6px 0;
-        padding: 0;
-        list-style: none;
-      }
-      li {
-        margin: 0 0 8px;
-      }
-      code,
-      pre {
-        font: 11.5px/1.5 var(--mono);
-        overflow-wrap: anywhere;
-      }
-      pre {
-        max-height: 200px;
-        overflow: auto;
-        white-space: pre-wrap;
-      }
-      .printed {
-        max-height: 260px;
-        overflow: auto;
-      }
-      .printed pre {
-        margin: 0;
-        max-height: none;
-        tab-size: 2;
-      }
-      .frame {
-        display: block;
-      }
-    `,
-  ];
+export class InsideView extends Connected {
+  static override styles = css`
+    ul {
+      margin: 6px 0;
+      padding: 0;
+      list-style: none;
+    }
+    li {
+      margin: 0 0 8px;
+    }
+    code,
+    pre {
+      font: 11.5px/1.5 var(--mono);
+      overflow-wrap: anywhere;
+    }
+    pre {
+      max-height: 200px;
+      overflow: auto;
+      white-space: pre-wrap;
+    }
+    .printed {
+      max-height: 260px;
+      overflow: auto;
+    }
+    .printed pre {
+      margin: 0;
+      max-height: none;
+      tab-size: 2;
+    }
+    .frame {
+      display: block;
+    }
+  `;
 
-  @property({ attribute: false }) connection!: Connection;
   @property({ type: Number }) node: NodeId = 0;
   /** The step that is shown; the server is asked again at another one. */
   @property({ type: Number }) step = 0;

@@ -15,7 +15,6 @@ import { span } from "../parse-and-format/format.js";
 import { NOT_FETCHED } from "../shell/load-later.js";
 import type { Selection } from "../stage/context.js";
 import { fate } from "../stage/flights.js";
-import { controls } from "../style/controls.js";
 import { type Deed, deedsTo, deedsToFlight, moreDeedsTo } from "../view-model/deeds.js";
 import { DISKS, DRIFTS, driftName, peersOf, rangeName, SLOWNESS } from "../view-model/faults.js";
 import { toggled, whyNoChange } from "../view-model/members.js";
@@ -39,7 +38,6 @@ const hasNoDisk = ({ kind }: Node) => kind === "client" || kind === "caller";
 @customElement("sb-inspector")
 export class Inspector extends Panel {
   static override styles = [
-    controls,
     linkTableStyle,
     css`
       section {

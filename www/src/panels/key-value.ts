@@ -8,7 +8,6 @@ import { live } from "lit/directives/live.js";
 import type { Node, Way } from "splitbrain";
 import { send } from "../dom/dom.js";
 import { cut, seconds, span } from "../parse-and-format/format.js";
-import { controls } from "../style/controls.js";
 import { toggled, USUAL } from "../view-model/load.js";
 import { nameIn } from "../view-model/view.js";
 import { type Highlight, highlightOf, isOperation, type OperationRef } from "../view-model/way.js";
@@ -30,7 +29,6 @@ const NEWEST = 12;
 @customElement("sb-key-value")
 export class KeyValue extends Panel {
   static override styles = [
-    controls,
     wayStyle,
     css`
       sb-console,

@@ -1,15 +1,14 @@
 // The sliders of the steady load: how many clients are under load, and what they do. Releasing a slider is an action of the run.
 // A client under load sends one operation after another by itself. A `Mix` is the load's settings: the pause, the keys and the shares.
 
-import { css, html, LitElement } from "lit";
+import { css, html } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Node } from "splitbrain";
-import type { Connection } from "../connection/connection.js";
 import { textOf } from "../dom/dom.js";
 import type { Service } from "../parse-and-format/command.js";
 import { count, span } from "../parse-and-format/format.js";
-import { controls } from "../style/controls.js";
 import { changed, inBrief, loaded, type Mix, mixOf, notchOf, PAUSES, percent, renewed } from "../view-model/load.js";
+import { Connected } from "./panel.js";
 
 interface Slider {
   readonly name: string;
@@ -39,28 +38,24 @@ const SHARES: readonly { field: keyof Mix; name: string; title: string; only?: S
 ];
 
 @customElement("sb-load")
-export class LoadSliders extends LitElement {
-  static override styles = [
-    controls,
-    css`
-      summary {
-        text-wrap: pretty;
-      }
-      .sliders {
-        display: grid;
-        grid-template-columns: max-content minmax(80px, 1fr) 72px;
-        gap: 4px 12px;
-        align-items: center;
-        margin-top: 10px;
-      }
-      input[type="range"] {
-        width: 100%;
-        min-width: 0;
-      }
-    `,
-  ];
+export class LoadSliders extends Connected {
+  static override styles = css`
+    summary {
+      text-wrap: pretty;
+    }
+    .sliders {
+      display: grid;
+      grid-template-columns: max-content minmax(80px, 1fr) 72px;
+      gap: 4px 12px;
+      align-items: center;
+      margin-top: 10px;
+    }
+    input[type="range"] {
+      width: 100%;
+      min-width: 0;
+    }
+  `;
 
-  @property({ attribute: false }) connection!: Connection;
   @property({ attribute: false }) clients: readonly Node[] = [];
   @property({ attribute: false }) service: Service = "sessions";
   /** The settings and the number of clients while a slider is moved; null once the run has them. */

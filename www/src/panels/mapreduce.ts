@@ -16,7 +16,6 @@ import {
   waitingView,
 } from "../mapreduce/progress.js";
 import { workersLook, workersView } from "../mapreduce/workers.js";
-import { controls } from "../style/controls.js";
 import type { Theme } from "../style/palette.js";
 import { fractionDone, keyOf } from "../view-model/jobs.js";
 import { isClaiming, isInCharge, type View } from "../view-model/view.js";
@@ -49,7 +48,6 @@ const hasVerdict = (job: Job | null) =>
 @customElement("sb-mapreduce")
 export class MapReduce extends Panel {
   static override styles = [
-    controls,
     progressLook,
     workersLook,
     css`

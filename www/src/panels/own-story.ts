@@ -11,7 +11,6 @@ import { snippet } from "../dom/copy.js";
 import { download, fileOf, textOf } from "../dom/dom.js";
 import { draft } from "../lessons/draft.js";
 import { decodeText } from "../parse-and-format/decode.js";
-import { controls } from "../style/controls.js";
 import { encode, LARGEST_SCRIPT, STORY } from "../view-model/share.js";
 import { Panel } from "./panel.js";
 
@@ -20,34 +19,31 @@ const withCode = (text: string) => text.split("`").map((part, i) => (i % 2 === 1
 
 @customElement("sb-own-story")
 export class OwnStory extends Panel {
-  static override styles = [
-    controls,
-    css`
-      section > * + * {
-        margin-top: 10px;
-      }
-      textarea {
-        width: 100%;
-        min-height: 240px;
-      }
-      dl {
-        grid-template-columns: minmax(0, 1fr);
-        gap: 2px;
-        margin: 0 0 10px;
-        font: inherit;
-      }
-      dt {
-        font: 12px / 1.5 var(--mono);
-        color: var(--ink);
-        overflow-wrap: anywhere;
-      }
-      dd {
-        margin: 0 0 6px;
-        font-size: 12.5px;
-        color: var(--soft);
-      }
-    `,
-  ];
+  static override styles = css`
+    section > * + * {
+      margin-top: 10px;
+    }
+    textarea {
+      width: 100%;
+      min-height: 240px;
+    }
+    dl {
+      grid-template-columns: minmax(0, 1fr);
+      gap: 2px;
+      margin: 0 0 10px;
+      font: inherit;
+    }
+    dt {
+      font: 12px / 1.5 var(--mono);
+      color: var(--ink);
+      overflow-wrap: anywhere;
+    }
+    dd {
+      margin: 0 0 6px;
+      font-size: 12.5px;
+      color: var(--soft);
+    }
+  `;
 
   @state() private forms: readonly Forms[] | null = null;
   @state() private editorState: "none" | "loading" | "loaded" | "failed" = "none";

@@ -1,11 +1,25 @@
-// The base of all panels: it has the connection to the engine and the view to draw.
+// The bases of the page's elements. Each adds one thing: the shared styles, the connection to the engine, and the view to draw.
 
-import { LitElement } from "lit";
+import { type CSSResultGroup, LitElement } from "lit";
 import { property } from "lit/decorators.js";
 import type { Connection } from "../connection/connection.js";
+import { controls } from "../style/controls.js";
 import type { View } from "../view-model/view.js";
 
-export abstract class Panel extends LitElement {
+/** An element with the styles of the page's controls. The `styles` of a subclass are added to those of its base, and do not replace them. */
+export abstract class Styled extends LitElement {
+  static override styles: CSSResultGroup = controls;
+
+  protected static override finalizeStyles(own: CSSResultGroup = []) {
+    // biome-ignore lint/complexity/noThisInStatic: Lit calls this method on each subclass, and `this` is that subclass.
+    return LitElement.finalizeStyles([Object.getPrototypeOf(this).elementStyles, own]);
+  }
+}
+
+export abstract class Connected extends Styled {
   @property({ attribute: false }) connection!: Connection;
+}
+
+export abstract class Panel extends Connected {
   @property({ attribute: false }) view!: View;
 }

@@ -6,7 +6,6 @@ import { customElement, property } from "lit/decorators.js";
 import type { Node } from "splitbrain";
 import { isNarrow, send } from "../dom/dom.js";
 import { cut } from "../parse-and-format/format.js";
-import { controls } from "../style/controls.js";
 import { ringOf } from "../view-model/view.js";
 import { Panel } from "./panel.js";
 
@@ -17,48 +16,45 @@ const MAX_OLD_VALUE_LENGTH = 80;
 
 @customElement("sb-protocol-node")
 export class ProtocolNode extends Panel {
-  static override styles = [
-    controls,
-    css`
-      :host {
-        display: grid;
-        grid-template-columns: minmax(0, 1fr);
-        gap: 12px;
-      }
-      form {
-        display: flex;
-        flex-wrap: wrap;
-        align-items: end;
-        gap: 8px;
-      }
-      .value {
-        flex: 1 1 140px;
-      }
-      input {
-        font-family: var(--mono);
-      }
-      h3 {
-        margin: 0 0 3px;
-        font-size: 12.5px;
-      }
-      h3 span {
-        font-weight: 400;
-      }
-      dl {
-        grid-template-columns: fit-content(55%) minmax(0, 1fr);
-      }
-      dt {
-        overflow-wrap: anywhere;
-      }
-      p {
-        margin: 0;
-        overflow-wrap: anywhere;
-      }
-      .was {
-        color: var(--accent);
-      }
-    `,
-  ];
+  static override styles = css`
+    :host {
+      display: grid;
+      grid-template-columns: minmax(0, 1fr);
+      gap: 12px;
+    }
+    form {
+      display: flex;
+      flex-wrap: wrap;
+      align-items: end;
+      gap: 8px;
+    }
+    .value {
+      flex: 1 1 140px;
+    }
+    input {
+      font-family: var(--mono);
+    }
+    h3 {
+      margin: 0 0 3px;
+      font-size: 12.5px;
+    }
+    h3 span {
+      font-weight: 400;
+    }
+    dl {
+      grid-template-columns: fit-content(55%) minmax(0, 1fr);
+    }
+    dt {
+      overflow-wrap: anywhere;
+    }
+    p {
+      margin: 0;
+      overflow-wrap: anywhere;
+    }
+    .was {
+      color: var(--accent);
+    }
+  `;
 
   @property({ attribute: false }) node!: Node;
   @property({ type: Boolean }) playing = false;

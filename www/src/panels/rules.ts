@@ -7,7 +7,6 @@ import { isChecked, textOf } from "../dom/dom.js";
 import { count, inWords } from "../parse-and-format/format.js";
 import type { HuntView } from "../search/hunt.js";
 import "../search/hunt.js";
-import { controls } from "../style/controls.js";
 import { onlyRaft } from "./only-raft.js";
 import { Panel } from "./panel.js";
 
@@ -20,59 +19,56 @@ const KINDS: readonly { kind: Rule["kind"]; name: string; consequence: string }[
 
 @customElement("sb-rules")
 export class Rules extends Panel {
-  static override styles = [
-    controls,
-    css`
-      .row + .row,
-      sb-hunt {
-        margin-top: 10px;
-      }
-      sb-hunt + .row {
-        margin-top: 14px;
-      }
-      label {
-        display: grid;
-        grid-template-columns: 30px minmax(0, 1fr) auto;
-        align-items: start;
-        gap: 2px 6px;
-        padding: 8px 0;
-        min-height: 44px;
-        cursor: pointer;
-      }
-      label + label {
-        border-top: 1px solid var(--line);
-      }
-      label input {
-        margin-top: 2px;
-      }
-      b {
-        font-weight: 600;
-      }
-      h2 {
-        font-size: 14px;
-        color: var(--ink);
-      }
-      h3 {
-        margin: 12px 0 2px;
-      }
-      h3 span {
-        font-weight: 400;
-      }
-      .meaning {
-        grid-column: 2 / 4;
-        text-wrap: pretty;
-      }
-      .find {
-        margin: 0 0 8px 36px;
-      }
-      .find + label {
-        border-top: 1px solid var(--line);
-      }
-      .off b {
-        color: var(--hold);
-      }
-    `,
-  ];
+  static override styles = css`
+    .row + .row,
+    sb-hunt {
+      margin-top: 10px;
+    }
+    sb-hunt + .row {
+      margin-top: 14px;
+    }
+    label {
+      display: grid;
+      grid-template-columns: 30px minmax(0, 1fr) auto;
+      align-items: start;
+      gap: 2px 6px;
+      padding: 8px 0;
+      min-height: 44px;
+      cursor: pointer;
+    }
+    label + label {
+      border-top: 1px solid var(--line);
+    }
+    label input {
+      margin-top: 2px;
+    }
+    b {
+      font-weight: 600;
+    }
+    h2 {
+      font-size: 14px;
+      color: var(--ink);
+    }
+    h3 {
+      margin: 12px 0 2px;
+    }
+    h3 span {
+      font-weight: 400;
+    }
+    .meaning {
+      grid-column: 2 / 4;
+      text-wrap: pretty;
+    }
+    .find {
+      margin: 0 0 8px 36px;
+    }
+    .find + label {
+      border-top: 1px solid var(--line);
+    }
+    .off b {
+      color: var(--hold);
+    }
+  `;
 
   @state() private searchText = "";
   @state() private kind: Rule["kind"] | null = null;

@@ -5,7 +5,6 @@ import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { ToldStep } from "splitbrain";
 import { count } from "../parse-and-format/format.js";
-import { controls } from "../style/controls.js";
 import { Panel } from "./panel.js";
 import { stepRow, stepStyle } from "./step-row.js";
 
@@ -39,7 +38,6 @@ const isNoted = ({ kind, notes }: ToldStep) => kind === "quiet" && notes.length 
 @customElement("sb-steps")
 export class Steps extends Panel {
   static override styles = [
-    controls,
     stepStyle,
     css`
       .small button {

@@ -13,7 +13,6 @@ import { managed } from "../lessons/feats.js";
 import { progress, saveProgress } from "../lessons/progress.js";
 import { watch } from "../lessons/quiz.js";
 import { count, errorText, inWords } from "../parse-and-format/format.js";
-import { controls } from "../style/controls.js";
 import "./own-story.js";
 import { Panel } from "./panel.js";
 
@@ -43,144 +42,141 @@ const TUTORIALS = [
 
 @customElement("sb-stories")
 export class Stories extends Panel {
-  static override styles = [
-    controls,
-    css`
-      summary {
-        display: flex;
-        align-items: center;
-        gap: 10px;
-        min-height: max(36px, var(--touch));
-        cursor: pointer;
-        font-size: 14px;
-        font-weight: 600;
-        border-radius: 6px;
-      }
-      summary::before {
-        content: "▸";
-        width: 1em;
-        color: var(--soft);
-      }
-      [open] > summary::before {
-        content: "▾";
-      }
-      summary span {
-        margin-left: auto;
-        font-weight: 400;
-        font-size: 12.5px;
-        color: var(--soft);
-      }
-      details + details {
-        border-top: 1px solid var(--line);
-      }
-      details > p {
-        margin: 0 0 6px 24px;
-        color: var(--soft);
-        font-size: 13px;
-        text-wrap: pretty;
-      }
-      .list {
-        margin-bottom: 10px;
-      }
-      .list button {
-        all: unset;
-        box-sizing: border-box;
-        display: grid;
-        grid-template-columns: 16px minmax(0, 1fr) auto;
-        gap: 0 8px;
-        align-items: baseline;
-        width: 100%;
-        min-height: max(34px, var(--touch));
-        padding: 7px 8px;
-        border-radius: 8px;
-        cursor: pointer;
-      }
-      .list button:hover {
-        background: var(--sunk);
-      }
-      .list button:focus-visible {
-        outline: 2px solid var(--accent);
-      }
-      .list [aria-current] {
-        font-weight: 600;
-      }
-      .mark {
-        color: var(--good);
-      }
-      [aria-current] .mark {
-        color: var(--accent);
-      }
-      .aside {
-        font-weight: 400;
-        font-size: 12.5px;
-        color: var(--soft);
-        white-space: nowrap;
-      }
-      .claim {
-        grid-column: 2 / 4;
-        font-weight: 400;
-        font-size: 12.5px;
-        color: var(--soft);
-        text-wrap: pretty;
-      }
-      .read {
-        margin: 12px 0;
-        color: var(--soft);
-      }
-      .read a {
-        color: var(--accent);
-      }
-      .read:not(.more) a {
-        font-weight: 600;
-      }
-      .more a {
-        display: flex;
-        align-items: center;
-        min-height: max(26px, var(--touch));
-      }
-      .answers {
-        display: block;
-        font: inherit;
-      }
-      .answers dt {
-        margin-top: 10px;
-        color: var(--ink);
-        font-weight: 600;
-      }
-      .answers dd {
-        color: var(--ink);
-        text-wrap: pretty;
-      }
-      .ideas li {
-        padding: 5px 8px 5px 1.6em;
-      }
-      .go {
-        width: 100%;
-        white-space: normal;
-        min-height: max(40px, var(--touch));
-      }
-      .quiz {
-        display: grid;
-        grid-template-columns: auto minmax(0, 1fr);
-        gap: 2px 10px;
-        align-items: center;
-        min-height: var(--touch);
-        color: var(--ink);
-      }
-      .quiz span {
-        grid-column: 2;
-        color: var(--soft);
-        font-size: 12.5px;
-      }
-      h2 {
-        font-size: 14px;
-        color: var(--ink);
-      }
-      input[type="search"] {
-        width: 100%;
-      }
-    `,
-  ];
+  static override styles = css`
+    summary {
+      display: flex;
+      align-items: center;
+      gap: 10px;
+      min-height: max(36px, var(--touch));
+      cursor: pointer;
+      font-size: 14px;
+      font-weight: 600;
+      border-radius: 6px;
+    }
+    summary::before {
+      content: "▸";
+      width: 1em;
+      color: var(--soft);
+    }
+    [open] > summary::before {
+      content: "▾";
+    }
+    summary span {
+      margin-left: auto;
+      font-weight: 400;
+      font-size: 12.5px;
+      color: var(--soft);
+    }
+    details + details {
+      border-top: 1px solid var(--line);
+    }
+    details > p {
+      margin: 0 0 6px 24px;
+      color: var(--soft);
+      font-size: 13px;
+      text-wrap: pretty;
+    }
+    .list {
+      margin-bottom: 10px;
+    }
+    .list button {
+      all: unset;
+      box-sizing: border-box;
+      display: grid;
+      grid-template-columns: 16px minmax(0, 1fr) auto;
+      gap: 0 8px;
+      align-items: baseline;
+      width: 100%;
+      min-height: max(34px, var(--touch));
+      padding: 7px 8px;
+      border-radius: 8px;
+      cursor: pointer;
+    }
+    .list button:hover {
+      background: var(--sunk);
+    }
+    .list button:focus-visible {
+      outline: 2px solid var(--accent);
+    }
+    .list [aria-current] {
+      font-weight: 600;
+    }
+    .mark {
+      color: var(--good);
+    }
+    [aria-current] .mark {
+      color: var(--accent);
+    }
+    .aside {
+      font-weight: 400;
+      font-size: 12.5px;
+      color: var(--soft);
+      white-space: nowrap;
+    }
+    .claim {
+      grid-column: 2 / 4;
+      font-weight: 400;
+      font-size: 12.5px;
+      color: var(--soft);
+      text-wrap: pretty;
+    }
+    .read {
+      margin: 12px 0;
+      color: var(--soft);
+    }
+    .read a {
+      color: var(--accent);
+    }
+    .read:not(.more) a {
+      font-weight: 600;
+    }
+    .more a {
+      display: flex;
+      align-items: center;
+      min-height: max(26px, var(--touch));
+    }
+    .answers {
+      display: block;
+      font: inherit;
+    }
+    .answers dt {
+      margin-top: 10px;
+      color: var(--ink);
+      font-weight: 600;
+    }
+    .answers dd {
+      color: var(--ink);
+      text-wrap: pretty;
+    }
+    .ideas li {
+      padding: 5px 8px 5px 1.6em;
+    }
+    .go {
+      width: 100%;
+      white-space: normal;
+      min-height: max(40px, var(--touch));
+    }
+    .quiz {
+      display: grid;
+      grid-template-columns: auto minmax(0, 1fr);
+      gap: 2px 10px;
+      align-items: center;
+      min-height: var(--touch);
+      color: var(--ink);
+    }
+    .quiz span {
+      grid-column: 2;
+      color: var(--soft);
+      font-size: 12.5px;
+    }
+    h2 {
+      font-size: 14px;
+      color: var(--ink);
+    }
+    input[type="search"] {
+      width: 100%;
+    }
+  `;
 
   @state() private listing: Listing | null = null;
   @state() private problem: string | null = null;

@@ -2,9 +2,8 @@
 // A story is a scripted run, told in scenes; it may ask the audience questions. The headline is a sentence on the latest event. A moment
 // is a point of the run: a time and a step. `view.opened` identifies the run.
 
-import { css, html, LitElement, nothing } from "lit";
+import { css, html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
-import type { Connection } from "../connection/connection.js";
 import type { Qr } from "../dialogs/qr.js";
 import { consume } from "../dom/focus.js";
 import type { OpenStory } from "../lessons/open-story.js";
@@ -12,10 +11,11 @@ import { inWords, seconds } from "../parse-and-format/format.js";
 import type { Theme } from "../style/palette.js";
 import { answeredAt, askedAt, isReached } from "../view-model/narration.js";
 import { encode, isReachable, LONGEST_ADDRESS, PREFIX } from "../view-model/share.js";
-import { headline, type View } from "../view-model/view.js";
+import { headline } from "../view-model/view.js";
 import "../dialogs/qr.js";
+import { Panel } from "../panels/panel.js";
 import type { Look, Selection } from "../stage/context.js";
-import { controls, hues } from "../style/controls.js";
+import { hues } from "../style/controls.js";
 import { layout } from "./layout.js";
 import { drawLogs, haveNews, logsStyle } from "./logs.js";
 import { drawLargeClient, drawLargeServer } from "./nodes.js";
@@ -38,9 +38,8 @@ interface Slide {
 const REST_MS = 500;
 
 @customElement("sb-present")
-export class Present extends LitElement {
+export class Present extends Panel {
   static override styles = [
-    controls,
     hues,
     logsStyle,
     css`
@@ -164,8 +163,6 @@ export class Present extends LitElement {
     `,
   ];
 
-  @property({ attribute: false }) connection!: Connection;
-  @property({ attribute: false }) view!: View;
   @property({ attribute: false }) selected: Selection = null;
   @property() theme: Theme = "light";
 

@@ -11,7 +11,6 @@ import type { Future, Share, Terms } from "splitbrain/extras";
 import { ExtrasWorker, openRun, type SavedRun, type Start, seek } from "../connection/extras.js";
 import { isChecked, textOf } from "../dom/dom.js";
 import { count, seconds } from "../parse-and-format/format.js";
-import { controls } from "../style/controls.js";
 import type { Place } from "../view-model/narration.js";
 import { decisive, type Found, found, type Outcome, outcomes, turningPoint, WAITS } from "../view-model/odds.js";
 import { nameIn } from "../view-model/view.js";
@@ -182,55 +181,52 @@ const futures = new Futures();
 
 @customElement("sb-futures")
 export class FuturesView extends SearchPanel {
-  static override styles = [
-    controls,
-    css`
-      fieldset {
-        border: 0;
-        padding: 0;
-        margin: 0 0 10px;
-        display: flex;
-        flex-wrap: wrap;
-        gap: 4px 16px;
-      }
-      fieldset label {
-        display: inline-flex;
-        align-items: center;
-        gap: 6px;
-        min-height: max(24px, var(--touch));
-      }
-      .row {
-        flex-wrap: wrap;
-        margin-bottom: 10px;
-      }
-      h3 {
-        margin: 14px 0 4px;
-      }
-      li {
-        display: grid;
-        grid-template-columns: minmax(0, 1fr) auto auto;
-        gap: 2px 12px;
-        align-items: baseline;
-        padding: 5px 0;
-        border-top: 1px solid var(--line);
-      }
-      .why {
-        grid-column: 1 / -1;
-        color: var(--soft);
-      }
-      .share {
-        font-variant-numeric: tabular-nums;
-        text-align: right;
-      }
-      li progress {
-        grid-column: 1 / -1;
-        height: 4px;
-      }
-      .bad progress {
-        --accent: var(--broken);
-      }
-    `,
-  ];
+  static override styles = css`
+    fieldset {
+      border: 0;
+      padding: 0;
+      margin: 0 0 10px;
+      display: flex;
+      flex-wrap: wrap;
+      gap: 4px 16px;
+    }
+    fieldset label {
+      display: inline-flex;
+      align-items: center;
+      gap: 6px;
+      min-height: max(24px, var(--touch));
+    }
+    .row {
+      flex-wrap: wrap;
+      margin-bottom: 10px;
+    }
+    h3 {
+      margin: 14px 0 4px;
+    }
+    li {
+      display: grid;
+      grid-template-columns: minmax(0, 1fr) auto auto;
+      gap: 2px 12px;
+      align-items: baseline;
+      padding: 5px 0;
+      border-top: 1px solid var(--line);
+    }
+    .why {
+      grid-column: 1 / -1;
+      color: var(--soft);
+    }
+    .share {
+      font-variant-numeric: tabular-nums;
+      text-align: right;
+    }
+    li progress {
+      grid-column: 1 / -1;
+      height: 4px;
+    }
+    .bad progress {
+      --accent: var(--broken);
+    }
+  `;
 
   @state() private troubles: ReadonlySet<Trouble> = new Set(TROUBLES.map(({ id }) => id));
   @state() private lasts = 5;
@@ -239,9 +235,7 @@ export class FuturesView extends SearchPanel {
   /** What happened in the step that made the failure likely. */
   @state() private decisiveStepText: string | null = null;
 
-  constructor() {
-    super(futures);
-  }
+  protected readonly searches = [futures];
 
   /** Draws the form of the search, its progress and its results, and the section about when a failure became likely. */
   override render() {

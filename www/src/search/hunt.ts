@@ -7,9 +7,8 @@ import type { HuntFind } from "splitbrain/extras";
 import { openRun, type Start } from "../connection/extras.js";
 import { SLICE_MS } from "../connection/search.js";
 import { count, seconds } from "../parse-and-format/format.js";
-import { controls } from "../style/controls.js";
 import type { Extras } from "../worker/contract.js";
-import { findingStyle, SearchPanel, searchPanels, statusOf } from "./panel.js";
+import { SearchPanel, searchPanels, statusOf } from "./panel.js";
 import { RunSearch } from "./run-search.js";
 import { shrinking } from "./smaller.js";
 import { givenUpInWords, wordsFor } from "./words.js";
@@ -64,27 +63,21 @@ const hunt = new Hunt();
 
 @customElement("sb-hunt")
 export class HuntView extends SearchPanel {
-  static override styles = [
-    controls,
-    findingStyle,
-    css`
-      :host([brief]) section {
-        padding: 0;
-        border: 0;
-      }
-      .finding p {
-        margin: 0;
-      }
-    `,
-  ];
+  static override styles = css`
+    :host([brief]) section {
+      padding: 0;
+      border: 0;
+    }
+    .finding p {
+      margin: 0;
+    }
+  `;
 
   /** Whether only the button and what was found are shown. */
   @property({ type: Boolean, reflect: true }) brief = false;
 
-  /** Subscribes the panel to the search, and to the minimizing (`shrinking`) of the run that it finds. */
-  constructor() {
-    super(hunt, shrinking);
-  }
+  /** The search, and the minimizing (`shrinking`) of the run that it finds. */
+  protected readonly searches = [hunt, shrinking];
 
   /** Draws the button that starts the search, its progress, and the failing run or that nothing broke. */
   override render() {

@@ -6,8 +6,7 @@ import type { WaitProgress } from "splitbrain/extras";
 import { openRun, type Start } from "../connection/extras.js";
 import { Search, SLICE_MS } from "../connection/search.js";
 import { count } from "../parse-and-format/format.js";
-import { controls } from "../style/controls.js";
-import { findingStyle, SearchPanel, searchPanels, statusOf } from "./panel.js";
+import { SearchPanel, searchPanels, statusOf } from "./panel.js";
 
 /** The number of runs that a search tries. */
 const RUNS = 3_000;
@@ -34,22 +33,16 @@ const longWait = new LongWait();
 
 @customElement("sb-long-wait")
 export class LongWaitView extends SearchPanel {
-  static override styles = [
-    controls,
-    findingStyle,
-    css`
-      input {
-        width: 6em;
-      }
-      .finding :is(p, ol) {
-        margin: 0 0 8px;
-      }
-    `,
-  ];
+  static override styles = css`
+    input {
+      width: 6em;
+    }
+    .finding :is(p, ol) {
+      margin: 0 0 8px;
+    }
+  `;
 
-  constructor() {
-    super(longWait);
-  }
+  protected readonly searches = [longWait];
 
   override render() {
     const { isRunning, limit, reached } = longWait;

@@ -8,8 +8,7 @@ import { prepare, type SavedRun } from "../connection/extras.js";
 import { SLICE_MS } from "../connection/search.js";
 import { isChecked, textOf } from "../dom/dom.js";
 import { count, seconds } from "../parse-and-format/format.js";
-import { controls } from "../style/controls.js";
-import { findingStyle, SearchPanel, searchPanels, statusOf } from "./panel.js";
+import { SearchPanel, searchPanels, statusOf } from "./panel.js";
 import { RunSearch } from "./run-search.js";
 import { wordsFor } from "./words.js";
 
@@ -58,24 +57,20 @@ const orders = new Orders();
 
 @customElement("sb-orders")
 export class OrdersView extends SearchPanel {
-  static override styles = [
-    controls,
-    findingStyle,
-    css`
-      .row,
-      .going,
-      .broken {
-        margin-top: 12px;
-      }
-      .answer {
-        margin: 12px 0 0;
-        text-wrap: pretty;
-      }
-      .answer strong {
-        color: var(--good);
-      }
-    `,
-  ];
+  static override styles = css`
+    .row,
+    .going,
+    .broken {
+      margin-top: 12px;
+    }
+    .answer {
+      margin: 12px 0 0;
+      text-wrap: pretty;
+    }
+    .answer strong {
+      color: var(--good);
+    }
+  `;
 
   @state() private quiet = true;
   @state() private limits: OrderLimits = { depth: 12, states: MOST_STATES, alarms: 2, losses: 0, crashes: 0 };
@@ -83,9 +78,7 @@ export class OrdersView extends SearchPanel {
   /** The answer is below the controls, so it is scrolled into view when the search ends. */
   #wasRunning = false;
 
-  constructor() {
-    super(orders);
-  }
+  protected readonly searches = [orders];
 
   /** Scrolls the result into view when the search has just ended. */
   protected override updated() {

@@ -9,20 +9,29 @@ import { RunSearch } from "./run-search.js";
 /** The searches under “Its futures” in the panel Checks. Each adds itself here when its file is imported. */
 export const searchPanels: ((checks: Panel) => TemplateResult)[] = [];
 
+/** The box around what a search has found. */
+export const findingStyle = css`
+  .finding {
+    border-left: 3px solid var(--broken);
+    padding: 2px 0 2px 10px;
+    margin: 12px 0 0;
+    text-wrap: pretty;
+  }
+`;
+
 /** The panel of a search from the moment shown. */
 export abstract class SearchPanel extends Panel {
-  readonly #searches: readonly Search[];
+  static override styles = findingStyle;
 
   /** The panel is redrawn whenever one of these searches changes. */
-  constructor(...searches: Search[]) {
-    super();
-    this.#searches = searches;
-    for (const search of searches) search.redraws(this);
-  }
+  protected abstract readonly searches: readonly Search[];
 
-  /** Lets each search drop its results if the open run now has another protocol than the one that it searched. */
+  /** Subscribes to the searches. Lets each drop its results if the open run now has another protocol than the one that it searched. */
   protected override willUpdate() {
-    for (const search of this.#searches) if (search instanceof RunSearch) search.follow(this.connection);
+    for (const search of this.searches) {
+      if (!this.hasUpdated) search.redraws(this);
+      if (search instanceof RunSearch) search.follow(this.connection);
+    }
   }
 
   /** Pauses the run, and returns the starting point for a search: the run's script, whether its programs may run, and the moment shown. */
@@ -64,13 +73,3 @@ export function statusOf(search: Search, options: StatusOptions) {
     <button title=${cancel} ?disabled=${isStopping} @click=${() => search.cancel()}>Cancel</button>
     <progress aria-label=${bar} max=${progress.of ?? nothing} value=${progress.done ?? nothing}></progress></div>`;
 }
-
-/** The box around what a search has found. */
-export const findingStyle = css`
-  .finding {
-    border-left: 3px solid var(--broken);
-    padding: 2px 0 2px 10px;
-    margin: 12px 0 0;
-    text-wrap: pretty;
-  }
-`;

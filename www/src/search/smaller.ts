@@ -1,13 +1,12 @@
 // Minimizes a run that breaks a property, and draws the progress, the result and its buttons. A *script* is a saved run, its *acts* are
 // its faults and requests, and *beats* are the sentences that describe what happens in it.
 
-import { css, html, LitElement, nothing } from "lit";
+import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { SmallRun } from "splitbrain/extras";
-import type { Connection } from "../connection/connection.js";
 import { SLICE_MS } from "../connection/search.js";
+import { Connected } from "../panels/panel.js";
 import { count } from "../parse-and-format/format.js";
-import { controls } from "../style/controls.js";
 import { protocolIn } from "../view-model/saved.js";
 import { encode, PREFIX, ShareError } from "../view-model/share.js";
 import { statusOf } from "./panel.js";
@@ -58,37 +57,33 @@ class Shrinking extends RunSearch {
 export const shrinking = new Shrinking();
 
 @customElement("sb-smaller")
-export class SmallerRun extends LitElement {
-  static override styles = [
-    controls,
-    css`
-      :host {
-        display: block;
-        margin-top: 8px;
-      }
-      p {
-        margin: 0;
-      }
-      ol {
-        margin: 8px 0;
-        padding-left: 24px;
-        list-style: decimal;
-        max-height: 320px;
-        overflow: auto;
-      }
-      li {
-        padding: 2px 0;
-      }
-      li:last-child {
-        color: var(--broken);
-      }
-      .row {
-        margin-top: 8px;
-      }
-    `,
-  ];
+export class SmallerRun extends Connected {
+  static override styles = css`
+    :host {
+      display: block;
+      margin-top: 8px;
+    }
+    p {
+      margin: 0;
+    }
+    ol {
+      margin: 8px 0;
+      padding-left: 24px;
+      list-style: decimal;
+      max-height: 320px;
+      overflow: auto;
+    }
+    li {
+      padding: 2px 0;
+    }
+    li:last-child {
+      color: var(--broken);
+    }
+    .row {
+      margin-top: 8px;
+    }
+  `;
 
-  @property({ attribute: false }) connection!: Connection;
   /** The name of the broken property. */
   @property() broken = "";
   /** The run; null for the one that is shown. */

@@ -308,7 +308,7 @@ export class Beside extends Panel {
         <button title="Go on with the other branch, and show this one beside it" @click=${this.#swap}>⇄ Swap</button>
         <button title="Draw chance anew from this moment on" @click=${this.#branchWithNewSeed}>Another future from here</button>
       </div>
-      ${this.problem ? html`<p class="problem" role="alert">${this.problem}</p>` : nothing}
+      ${this.problem ? html`<p class="problem hold" role="alert">${this.problem}</p>` : nothing}
       <div class="both ${here.frame.protocol ? "protocol" : ""}">
         ${this.#drawSide("This run", here, this.connection, what("here", here))}
         <div class="between">${
@@ -344,7 +344,7 @@ export class Beside extends Panel {
       >${sign}</button>`;
     return html`
       <div class="row small bar">${this.#drawChoice()} ${beat(-1, "Its previous beat", "◂")} ${beat(1, "Its next beat", "▸")}</div>
-      ${this.problem ? html`<p class="problem" role="alert">${this.problem}</p>` : nothing}
+      ${this.problem ? html`<p class="problem hold" role="alert">${this.problem}</p>` : nothing}
       <div class="both">
         ${this.#drawSide("This run", here, this.connection, html`<b>${headline(here).text}</b>`)}
         <div class="between"><span class="soft">one clock</span></div>

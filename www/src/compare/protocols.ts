@@ -172,7 +172,7 @@ export class TwoProtocols extends Panel {
           ${leftOut > 0 ? html`<span class="hold" role="status">· ${missing}</span>` : nothing}</p>
         <button title="Show only ${this.name} again" @click=${() => this.dispatchEvent(new CustomEvent("sb-close"))}>Close the comparison</button>
       </div>
-      ${this.problem ? html`<p class="problem" role="alert">${this.problem}</p>` : nothing}
+      ${this.problem ? html`<p class="problem hold" role="alert">${this.problem}</p>` : nothing}
       <div class="both">${this.#drawSide(this.name, here, null)} ${this.#drawSide(other.title, there, this.#engines?.companion ?? null)}</div>
       ${there ? this.#drawAnswers(here, there) : nothing}`;
   }

@@ -63,9 +63,7 @@ export const besideStyle = css`
     min-height: 84px;
     font-size: 13px;
   }
-  .what b {
-    display: block;
-  }
+  .what b,
   .what > span {
     display: block;
   }
@@ -81,7 +79,6 @@ export const besideStyle = css`
     gap: 6px;
     position: relative;
     width: 90px;
-    font-size: 12px;
   }
   .between::before {
     content: "";
@@ -103,7 +100,6 @@ export const besideStyle = css`
     border-color: var(--hold);
   }
   .problem {
-    color: var(--hold);
     margin: 0;
   }
   .logs {

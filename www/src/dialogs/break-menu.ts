@@ -320,13 +320,7 @@ export class BreakMenu extends Connected {
       padding: 6px 10px;
       white-space: normal;
     }
-    .list button span {
-      font-size: 12px;
-      color: var(--soft);
-    }
     .list h3 {
-      font-size: 12px;
-      color: var(--soft);
       margin: 4px 10px;
     }
     @container (max-width: 760px) {
@@ -384,11 +378,11 @@ export class BreakMenu extends Connected {
   /** Draws the open menu: the groups of faults, then the repairs. */
   #drawMenu(view: View) {
     const group = (name: string, items: unknown) =>
-      html`<div role="group" aria-label=${name}><h3 aria-hidden="true">${name}</h3>${items}</div>`;
+      html`<div role="group" aria-label=${name}><h3 class="fine" aria-hidden="true">${name}</h3>${items}</div>`;
     // Draws a menu item. It is disabled if `act` is null.
     const item = (label: string, hint: string, act: (() => void) | null) =>
       html`<button role="menuitem" tabindex="-1" aria-description=${hint} ?disabled=${act === null} @click=${act}>
-        ${label}<span aria-hidden="true">${hint}</span></button>`;
+        ${label}<span class="fine" aria-hidden="true">${hint}</span></button>`;
     // Draws a fault's item as it applies now: disabled if it is impossible, and with the node's name if it hits one node of a Raft run.
     const drawFaultItem = ({ label, hint, actions }: Item) => {
       const found = actions(view.frame);

@@ -23,11 +23,6 @@ export class MembersDialog extends Dialog {
       gap: 8px;
       min-height: max(26px, var(--touch));
     }
-    fieldset {
-      border: 0;
-      margin: 0;
-      padding: 0;
-    }
     legend {
       padding: 0;
       margin-bottom: 4px;

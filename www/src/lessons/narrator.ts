@@ -49,7 +49,6 @@ export class Narrator extends Panel {
         padding: 10px 14px 12px;
       }
       sb-question {
-        display: block;
         scroll-margin-bottom: 58px;
       }
       .dots {
@@ -82,9 +81,6 @@ export class Narrator extends Panel {
         line-height: 1.5;
         margin: 0 0 10px;
       }
-      .words.past {
-        color: var(--soft);
-      }
       sb-question,
       sb-goal,
       .take {
@@ -100,10 +96,6 @@ export class Narrator extends Panel {
       footer {
         position: sticky;
         bottom: -14px;
-        display: flex;
-        flex-wrap: wrap;
-        gap: 8px;
-        align-items: center;
         padding: 8px 0;
         background: var(--card);
       }
@@ -235,7 +227,7 @@ export class Narrator extends Panel {
       ${
         isWorkingOnTask || isSceneRead
           ? nothing
-          : html`<div class="words ${isSceneOver ? "past" : ""}" aria-live="polite">${scene?.paragraphs.map((one) => html`<p>${one}</p>`)}</div>`
+          : html`<div class="words ${isSceneOver ? "soft" : ""}" aria-live="polite">${scene?.paragraphs.map((one) => html`<p>${one}</p>`)}</div>`
       }
       ${asked ? html`<sb-question .story=${story} .question=${asked} .picked=${story.picked}></sb-question>` : nothing}
       ${
@@ -253,7 +245,7 @@ export class Narrator extends Panel {
           : nothing
       }
       ${isEnd && story.take ? html`<p class="take"><b>To take along</b>${story.take}</p>` : nothing}
-      ${isEnd || !isTask ? html`<footer>${isTask ? nothing : this.#beatButtons(story, sceneIndex)} ${isEnd ? this.#nextButtons(story) : nothing}</footer>` : nothing}
+      ${isEnd || !isTask ? html`<footer class="row">${isTask ? nothing : this.#beatButtons(story, sceneIndex)} ${isEnd ? this.#nextButtons(story) : nothing}</footer>` : nothing}
     </div>`;
   }
 
@@ -265,7 +257,7 @@ export class Narrator extends Panel {
     return html`<div role="region" aria-label="Quiz">
       ${asked ? html`<sb-question .story=${story} .question=${asked} .picked=${story.picked}></sb-question>` : nothing}
       ${answered ? html`<sb-answer .connection=${this.connection} .given=${answered}></sb-answer>` : nothing}
-      ${answered?.isKnown ? html`<footer><button class="primary" title="Let time go on" @click=${this.#playOn}>Play on</button></footer>` : nothing}</div>`;
+      ${answered?.isKnown ? html`<footer class="row"><button class="primary" title="Let time go on" @click=${this.#playOn}>Play on</button></footer>` : nothing}</div>`;
   }
 
   /** Opens the list of lessons, and closes the inspector, which would hide the list. */

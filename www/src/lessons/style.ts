@@ -33,9 +33,6 @@ export const cardStyle = css`
   label span {
     unicode-bidi: plaintext;
   }
-  label span {
-    flex: 1;
-  }
   .card > :last-child {
     margin-bottom: 0;
   }

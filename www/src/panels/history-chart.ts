@@ -23,10 +23,7 @@ export class HistoryChart extends BarChart {
         margin-top: 8px;
       }
       .row p {
-        margin: 0;
         flex: 1 1 180px;
-        font-size: 12px;
-        color: var(--soft);
       }
     `,
   ];
@@ -97,7 +94,7 @@ export class HistoryChart extends BarChart {
   override render() {
     return html`${this.gestures.surface("Operations over time", "ways")}
       <div class="row">${this.gestures.zoomButtons("The whole history")}
-        <p id="ways">Drag to move, pinch or Ctrl and wheel to zoom, ← → to walk from bar to bar, ↑ ↓ to change lanes.</p>
+        <p id="ways" class="fine">Drag to move, pinch or Ctrl and wheel to zoom, ← → to walk from bar to bar, ↑ ↓ to change lanes.</p>
       </div>`;
   }
 }

@@ -69,13 +69,11 @@ export class HistoryNotes extends Styled {
   static override styles = css`
     table {
       table-layout: fixed;
-      width: 100%;
     }
     th:first-child {
       width: 64px;
     }
     td {
-      vertical-align: top;
       overflow-wrap: anywhere;
     }
     td button.link {

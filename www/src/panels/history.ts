@@ -65,21 +65,17 @@ export class HistoryPanel extends Panel {
         text-wrap: pretty;
       }
       .said,
-      .hold {
+      .hold,
+      .chosen h3,
+      td.mono {
         overflow-wrap: anywhere;
       }
       .over-chart {
         justify-content: space-between;
         margin-bottom: 8px;
       }
-      .chosen h3 {
-        overflow-wrap: anywhere;
-      }
       .chosen p:last-child {
         margin: 0;
-      }
-      td.mono {
-        overflow-wrap: anywhere;
       }
       tr[aria-current] > :first-child {
         box-shadow:

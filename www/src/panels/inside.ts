@@ -12,8 +12,6 @@ export class InsideView extends Connected {
   static override styles = css`
     ul {
       margin: 6px 0;
-      padding: 0;
-      list-style: none;
     }
     li {
       margin: 0 0 8px;
@@ -25,7 +23,6 @@ export class InsideView extends Connected {
     }
     pre {
       max-height: 200px;
-      overflow: auto;
       white-space: pre-wrap;
     }
     .printed {
@@ -33,7 +30,6 @@ export class InsideView extends Connected {
       overflow: auto;
     }
     .printed pre {
-      margin: 0;
       max-height: none;
       tab-size: 2;
     }

@@ -45,17 +45,12 @@ export class Inspector extends Panel {
         grid-template-columns: minmax(0, 1fr);
         gap: 10px;
       }
-      h2 {
-        font-size: 14px;
-        color: var(--ink);
-      }
       p {
         margin: 0;
         text-wrap: pretty;
       }
       .note {
         font-size: 12.5px;
-        color: var(--hold);
       }
       .task button {
         min-height: max(36px, var(--touch));
@@ -103,7 +98,7 @@ export class Inspector extends Panel {
 
   /** Wraps `body` in the inspector's heading and close button. */
   #drawWithHeading(title: string, body: TemplateResult) {
-    return html`<section aria-label="Inspector"><div class="row small"><h2>${title}</h2>
+    return html`<section aria-label="Inspector"><div class="row small"><h2 class="title">${title}</h2>
       <button aria-label="Close the inspector" title="Deselect (Escape)" @click=${() => this.#select(null)}>✕</button></div>${body}</section>`;
   }
 
@@ -273,8 +268,8 @@ export class Inspector extends Panel {
     return html`<details><summary>Wipe its disk…</summary>
         ${
           kind === "node"
-            ? html`<p class="note">${name} crashes and loses what it keeps under disk(…) too. Few protocols survive this.</p>`
-            : html`<p class="note">${name} crashes and boots without its term, its vote and its log. Raft does not survive this:
+            ? html`<p class="note hold">${name} crashes and loses what it keeps under disk(…) too. Few protocols survive this.</p>`
+            : html`<p class="note hold">${name} crashes and boots without its term, its vote and its log. Raft does not survive this:
           it may vote twice in a term, and entries that it acknowledged may no longer be on a majority.
           A server that lost its disk should join as a new one.</p>`
         }
@@ -307,7 +302,7 @@ export class Inspector extends Panel {
     const lastIndex = node.server?.lastIndex ?? node.durable?.lastIndex;
     const leaderProgress = nodeOf(frame, frame.leader)?.server?.progress.find((one) => one.peer === node.id);
     if (lastIndex === undefined || !leaderProgress || leaderProgress.matchIndex <= lastIndex) return nothing;
-    return html`<p class="note">${node.name} acknowledged entries up to ${
+    return html`<p class="note hold">${node.name} acknowledged entries up to ${
       leaderProgress.matchIndex
     } and then lost them with its disk. The leader does not know that
       and sends only later entries, so ${node.name} stays behind until another server leads. Raft assumes that disks keep what was written (Figure 2).</p>`;

@@ -38,9 +38,7 @@ export class KeyValue extends Panel {
       td.mono {
         overflow-wrap: anywhere;
       }
-      td .soft {
-        white-space: nowrap;
-      }
+      td .soft,
       td:first-child {
         white-space: nowrap;
       }
@@ -54,9 +52,6 @@ export class KeyValue extends Panel {
       td button.link {
         color: var(--ink);
         text-align: left;
-      }
-      .again {
-        color: var(--hold);
       }
       .servers {
         display: grid;
@@ -293,7 +288,7 @@ export class KeyValue extends Panel {
               ? html`<span class="soft">(empty)</span>`
               : cut(reply, 80)
         }</td>
-        <td class="number ${way.attempts.length > 1 ? "again" : ""}">${way.attempts.length}</td>
+        <td class="number ${way.attempts.length > 1 ? "hold" : ""}">${way.attempts.length}</td>
         <td class="number">${way.returned ? span(way.returned.at - way.called.at) : "…"}</td>
         <td class="number">${index ?? "–"}</td></tr>
       ${open ? html`<tr class="follows"><td colspan="6">${drawWay(way, this.connection, this.view)}</td></tr>` : nothing}`;

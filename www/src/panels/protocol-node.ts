@@ -22,11 +22,8 @@ export class ProtocolNode extends Panel {
       grid-template-columns: minmax(0, 1fr);
       gap: 12px;
     }
-    form {
-      display: flex;
-      flex-wrap: wrap;
+    form.row {
       align-items: end;
-      gap: 8px;
     }
     .value {
       flex: 1 1 140px;
@@ -73,7 +70,7 @@ export class ProtocolNode extends Panel {
     const asks = nodes[0]?.asks ?? [];
     if (asks.length === 0) return nothing;
     const whom = this.node.kind === "caller" ? "a node" : this.node.name;
-    return html`<form aria-label="Ask ${whom}" @submit=${this.#sendRequest}>
+    return html`<form class="row" aria-label="Ask ${whom}" @submit=${this.#sendRequest}>
       <label class="field" title="The node that is asked first. Without an answer the client asks the next one" ?hidden=${nodes.length < 2}>Node
         <select name="node">${nodes.map(({ id, name }) => html`<option value=${id}>${name}</option>`)}</select></label>
       <label class="field" title="The name that the protocol has given to ask(…)">Request

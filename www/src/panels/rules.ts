@@ -36,7 +36,8 @@ export class Rules extends Panel {
       min-height: 44px;
       cursor: pointer;
     }
-    label + label {
+    label + label,
+    .find + label {
       border-top: 1px solid var(--line);
     }
     label input {
@@ -44,10 +45,6 @@ export class Rules extends Panel {
     }
     b {
       font-weight: 600;
-    }
-    h2 {
-      font-size: 14px;
-      color: var(--ink);
     }
     h3 {
       margin: 12px 0 2px;
@@ -61,9 +58,6 @@ export class Rules extends Panel {
     }
     .find {
       margin: 0 0 8px 36px;
-    }
-    .find + label {
-      border-top: 1px solid var(--line);
     }
     .off b {
       color: var(--hold);
@@ -114,7 +108,7 @@ export class Rules extends Panel {
       }
       ${[...new Set(found.map((rule) => rule.protocol))].map((protocol) => {
         const protocolRules = found.filter((rule) => rule.protocol === protocol);
-        return html`<section><h2>${protocol}</h2>${KINDS.map((kind) =>
+        return html`<section><h2 class="title">${protocol}</h2>${KINDS.map((kind) =>
           this.#group(
             kind,
             protocolRules.filter((rule) => rule.kind === kind.kind),

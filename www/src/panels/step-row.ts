@@ -13,11 +13,6 @@ export const stepStyle = css`
     font-size: 13px;
     align-items: baseline;
   }
-  .steps time {
-    font-family: var(--mono);
-    font-size: 12px;
-    color: var(--soft);
-  }
   .steps .said::first-letter {
     text-transform: uppercase;
   }
@@ -55,12 +50,9 @@ export interface StepOptions {
 export function stepRow(step: ToldStep, { why, go, detail = false, now = false }: StepOptions = {}): TemplateResult {
   // `changes` describes the state that the step changed, and `notes` are the reasons that the node gave for its decisions.
   const facts = detail ? [...step.changes, ...step.notes] : [];
+  const time = html`<time class="mono soft">${seconds(step.at)}</time>`;
   return html`<li class="${step.kind} ${now ? "now" : ""}" aria-current=${now ? "step" : nothing} data-step=${step.number}>
-    ${
-      go
-        ? html`<button class="link" title="Go to step ${step.number}" @click=${() => go(step)}><time>${seconds(step.at)}</time></button>`
-        : html`<time>${seconds(step.at)}</time>`
-    }
+    ${go ? html`<button class="link" title="Go to step ${step.number}" @click=${() => go(step)}>${time}</button>` : time}
     <span class="said">${step.text}</span>
     <span class="extra">${step.section ? html`<span class="soft">${step.section}</span>` : nothing}
       ${why ? html`<button class="link" @click=${() => why(step)}>why?<span class="hidden-text"> step ${step.number}</span></button>` : nothing}</span>

@@ -48,7 +48,6 @@ export class Stories extends Panel {
       align-items: center;
       gap: 10px;
       min-height: max(36px, var(--touch));
-      cursor: pointer;
       font-size: 14px;
       font-weight: 600;
       border-radius: 6px;
@@ -61,18 +60,22 @@ export class Stories extends Panel {
     [open] > summary::before {
       content: "▾";
     }
-    summary span {
-      margin-left: auto;
+    summary span,
+    .aside,
+    .claim,
+    .quiz span {
       font-weight: 400;
       font-size: 12.5px;
       color: var(--soft);
+    }
+    summary span {
+      margin-left: auto;
     }
     details + details {
       border-top: 1px solid var(--line);
     }
     details > p {
       margin: 0 0 6px 24px;
-      color: var(--soft);
       font-size: 13px;
       text-wrap: pretty;
     }
@@ -101,28 +104,18 @@ export class Stories extends Panel {
     .list [aria-current] {
       font-weight: 600;
     }
-    .mark {
-      color: var(--good);
-    }
     [aria-current] .mark {
       color: var(--accent);
     }
     .aside {
-      font-weight: 400;
-      font-size: 12.5px;
-      color: var(--soft);
       white-space: nowrap;
     }
     .claim {
       grid-column: 2 / 4;
-      font-weight: 400;
-      font-size: 12.5px;
-      color: var(--soft);
       text-wrap: pretty;
     }
     .read {
       margin: 12px 0;
-      color: var(--soft);
     }
     .read a {
       color: var(--accent);
@@ -166,12 +159,6 @@ export class Stories extends Panel {
     }
     .quiz span {
       grid-column: 2;
-      color: var(--soft);
-      font-size: 12.5px;
-    }
-    h2 {
-      font-size: 14px;
-      color: var(--ink);
     }
     input[type="search"] {
       width: 100%;
@@ -227,19 +214,19 @@ export class Stories extends Panel {
               >${begun ? "Go on" : "Begin the course"}: ${next.story.title}</button></p>`
             : html`<p class="soft" role="status">You have done the whole course. Each lesson can be opened again.</p>`
       }
-      <p class="read">Or read <a href="learn/${FIRST_TUTORIAL.file}.html">${FIRST_TUTORIAL.title}</a>, with clusters that follow the text.</p>
+      <p class="soft read">Or read <a href="learn/${FIRST_TUTORIAL.file}.html">${FIRST_TUTORIAL.title}</a>, with clusters that follow the text.</p>
       ${this.#drawFaq(stories)}
       ${chapters.map((chapter) => {
         const chapterLessons = allLessons.filter((lesson) => lesson.chapter === chapter);
         const finished = chapterLessons.filter(({ story }) => done.has(story.name)).length;
         return html`<details ?open=${chapter === (openLesson ?? next)?.chapter}>
           <summary>${chapter.title}<span>${finished === chapterLessons.length ? "✓ done" : `${finished} of ${chapterLessons.length}`}</span></summary>
-          <p>${chapter.about}</p>
+          <p class="soft">${chapter.about}</p>
           <ol class="list" aria-label="Lessons of ${chapter.title}">${chapterLessons.map(({ story }) =>
             this.#lesson(story, story === openLesson?.story),
           )}</ol></details>`;
       })}
-      <p class="read more">More to read: ${TUTORIALS.map(({ file, title }) => html`<a href="learn/${file}.html">${title}</a> `)}</p></section>`;
+      <p class="soft read more">More to read: ${TUTORIALS.map(({ file, title }) => html`<a href="learn/${file}.html">${title}</a> `)}</p></section>`;
   }
 
   /** Draws the button that opens a lesson, with its state and its duration or best score. */
@@ -255,7 +242,7 @@ export class Stories extends Panel {
       aria-busy=${this.opening === story.name}
       @click=${() => void this.#open(story)}
     >
-      <span class="mark">${mark}${done.has(story.name) ? html`<span class="hidden-text">done</span>` : nothing}</span><span>${kind}${story.title}</span>
+      <span class="mark good">${mark}${done.has(story.name) ? html`<span class="hidden-text">done</span>` : nothing}</span><span>${kind}${story.title}</span>
       <span class="aside">${
         this.opening === story.name ? "opening…" : acts ? `solved in ${count(acts, "act")}` : `${minutes(story)} min`
       }</span></button></li>`;
@@ -281,7 +268,7 @@ export class Stories extends Panel {
     const missing = feats.filter(({ name }) => !managed().has(name));
     return html`<section aria-label="Free play"><details>
       <summary>Free play<span>${feats.length - missing.length} of ${feats.length} things managed</span></summary>
-      <p>${missing.length > 0 ? "Can you bring this about? Do it in a run of your own, with every rule on." : "You have managed all of it."}</p>
+      <p class="soft">${missing.length > 0 ? "Can you bring this about? Do it in a run of your own, with every rule on." : "You have managed all of it."}</p>
       <ul class="list ideas" aria-label="Ideas for free play">${missing.map(
         ({ name, section, hint }) =>
           html`<li><b>${inWords(name)}</b> <span class="aside">${section}</span><div class="claim">${hint}</div></li>`,
@@ -310,7 +297,7 @@ export class Stories extends Panel {
       normalizeForSearch(`${heading(folderOf({ name }))} ${title} ${paper} ${claim} ${text}`).includes(searchText),
     );
     const folders = new Set([...HEADINGS.keys(), ...found.map(folderOf)]);
-    return html`<section><h2>More stories</h2>
+    return html`<section><h2 class="title">More stories</h2>
         <input type="search" aria-label="Search the stories" placeholder="Search ${stories.length} stories" .value=${this.searchText} @input=${(
           event: Event,
         ) => {
@@ -325,7 +312,7 @@ export class Stories extends Panel {
         const inFolder = found.filter((story) => folderOf(story) === folder);
         return inFolder.length === 0
           ? nothing
-          : html`<section><h2>${heading(folder)}</h2>
+          : html`<section><h2 class="title">${heading(folder)}</h2>
               <ul class="list" aria-label="Stories of ${heading(folder)}">${inFolder.map((story) => this.#drawStoryButton(story))}</ul></section>`;
       })}`;
   }
@@ -339,7 +326,7 @@ export class Stories extends Panel {
       aria-busy=${this.opening === story.name}
       @click=${() => void this.#open(story)}
     >
-      <span class="mark">${isOpen ? "▸" : ""}</span><span>${story.title}</span>
+      <span class="mark good">${isOpen ? "▸" : ""}</span><span>${story.title}</span>
       <span class="aside">${this.opening === story.name ? "opening…" : story.paper}</span><span class="claim">${story.claim}</span></button></li>`;
   }
 

@@ -64,10 +64,8 @@ export const logsStyle = css`
   th,
   td {
     padding: calc(0.12 * var(--u));
-    border: 0;
     font-size: inherit;
     text-align: center;
-    vertical-align: top;
   }
   tr > :first-child {
     width: calc(2 * var(--u));

@@ -78,7 +78,6 @@ export class Present extends Panel {
       }
       footer {
         min-height: calc(8 * var(--u));
-        box-sizing: border-box;
         padding: calc(0.9 * var(--u)) calc(2.8 * var(--u)) calc(0.5 * var(--u));
         display: grid;
         grid-template: 1fr auto auto / minmax(0, 1fr) auto;
@@ -108,18 +107,14 @@ export class Present extends Panel {
         flex-wrap: wrap;
         gap: 0 calc(1.4 * var(--u));
       }
-      .choices b {
+      footer b {
         color: #ffb27a;
       }
       .foot {
-        display: flex;
-        flex-wrap: wrap;
-        align-items: center;
         gap: 0 calc(0.8 * var(--u));
         color: #b9bec7;
       }
       .foot b {
-        color: #ffb27a;
         font-weight: 600;
       }
       button {
@@ -293,7 +288,7 @@ export class Present extends Panel {
       <footer>
         <p class="said ${subtitle.choices || subtitle.text.length > 150 ? "long" : ""}" aria-live="polite">${subtitle.text}</p>
         ${subtitle.choices ? html`<ol class="choices">${subtitle.choices.map((choice, i) => html`<li><b>${i + 1}</b> ${choice}</li>`)}</ol>` : nothing}
-        <div class="foot">
+        <div class="row foot">
           ${frame.rulesOff.length > 0 ? html`<b role="note">${frame.rulesOff.map(inWords).join(", ")} off: not the real protocol</b>` : nothing}
           <span>${caption || seconds(this.view.now)}</span>
           <button aria-label=${story ? "Previous beat" : "Step back"} title="← or Page Up" @click=${() => this.#go(-1)}>←</button>

@@ -183,8 +183,6 @@ const futures = new Futures();
 export class FuturesView extends SearchPanel {
   static override styles = css`
     fieldset {
-      border: 0;
-      padding: 0;
       margin: 0 0 10px;
       display: flex;
       flex-wrap: wrap;
@@ -197,7 +195,6 @@ export class FuturesView extends SearchPanel {
       min-height: max(24px, var(--touch));
     }
     .row {
-      flex-wrap: wrap;
       margin-bottom: 10px;
     }
     h3 {
@@ -213,7 +210,6 @@ export class FuturesView extends SearchPanel {
     }
     .why {
       grid-column: 1 / -1;
-      color: var(--soft);
     }
     .share {
       font-variant-numeric: tabular-nums;
@@ -366,7 +362,7 @@ export class FuturesView extends SearchPanel {
           ? html`<p role="status">${isRunning ? "Nothing so far." : `No future broke a ${words.property}. That is a good sign, and no proof.`}</p>`
           : html`<ul aria-label="Broken ${words.properties}">${broken.map(
               ({ property, why, share, seed }) =>
-                html`<li class="bad"><strong>${words.named(property)}</strong>${this.#shareWithExample(share, seed)}<span class="why">${why}</span></li>`,
+                html`<li class="bad"><strong>${words.named(property)}</strong>${this.#shareWithExample(share, seed)}<span class="why soft">${why}</span></li>`,
             )}</ul>`
       }
       ${

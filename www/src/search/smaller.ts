@@ -60,7 +60,6 @@ export const shrinking = new Shrinking();
 export class SmallerRun extends Connected {
   static override styles = css`
     :host {
-      display: block;
       margin-top: 8px;
     }
     p {

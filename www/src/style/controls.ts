@@ -30,6 +30,10 @@ export const controls = css`
     color: var(--soft);
     margin: 0 0 9px;
   }
+  h2.title {
+    font-size: 14px;
+    color: var(--ink);
+  }
   h3 {
     font-size: 13px;
     font-weight: 600;
@@ -120,6 +124,10 @@ export const controls = css`
   label {
     font-size: 13px;
   }
+  fieldset {
+    border: 0;
+  }
+  fieldset,
   ul,
   ol {
     list-style: none;
@@ -182,9 +190,6 @@ export const controls = css`
     min-width: 0;
   }
   .fields {
-    border: 0;
-    margin: 0;
-    padding: 0;
     min-width: 0;
     display: grid;
     grid-template-columns: repeat(auto-fill, minmax(min(120px, 100%), 1fr));

@@ -17,7 +17,6 @@ export const embeddedStyle = css`
   :host([embedded]) .layout {
     display: grid;
     grid-template: var(--rows, minmax(0, 3fr) minmax(0, 2fr)) auto auto / minmax(0, 1fr) auto;
-    box-sizing: border-box;
     height: 100%;
     border: 1px solid var(--line);
     border-radius: var(--radius, 10px);

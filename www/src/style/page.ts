@@ -50,7 +50,8 @@ export const pageStyle = css`
   .logo b {
     color: var(--accent);
   }
-  .speed {
+  .speed,
+  .facts {
     display: flex;
     align-items: center;
     gap: 10px;
@@ -58,9 +59,11 @@ export const pageStyle = css`
     color: var(--soft);
     white-space: nowrap;
   }
-  .speed b {
+  :is(.speed, .facts) b {
     color: var(--ink);
     font-weight: 600;
+  }
+  .speed b {
     display: inline-block;
     min-width: 42px;
   }
@@ -81,16 +84,7 @@ export const pageStyle = css`
     flex: 1;
   }
   .facts {
-    display: flex;
-    align-items: center;
     gap: 4px 14px;
-    font-size: 12px;
-    color: var(--soft);
-    white-space: nowrap;
-  }
-  .facts b {
-    color: var(--ink);
-    font-weight: 600;
   }
   .seed b {
     display: inline-block;
@@ -182,9 +176,6 @@ export const pageStyle = css`
   .say:has(.brand, .broken) p {
     margin-right: 216px;
   }
-  .say .broken {
-    color: var(--broken);
-  }
   .brand {
     color: var(--hold);
     font-weight: 600;
@@ -243,7 +234,8 @@ export const pageStyle = css`
     font-weight: 600;
     box-shadow: inset 0 -2px var(--accent);
   }
-  .tabs button:focus-visible {
+  .tabs button:focus-visible,
+  .panel:focus-visible {
     outline-offset: -2px;
   }
   .panel {
@@ -252,9 +244,6 @@ export const pageStyle = css`
     overflow: auto;
     /* Text for screen readers is positioned relative to the panel, so that it does not make the page scroll. */
     position: relative;
-  }
-  .panel:focus-visible {
-    outline-offset: -2px;
   }
   sb-inspector {
     flex: none;

@@ -8,9 +8,7 @@ export const smallStyle = css`
     --time: 56px;
   }
   /* A story's timeline has its lanes. */
-  :host([small]) .layout:has(sb-narrator) {
-    --time: 128px;
-  }
+  :host([small]) .layout:has(sb-narrator),
   :host([small]) .layout:has(sb-narrator) ~ .notice {
     --time: 128px;
   }

@@ -122,13 +122,10 @@ export class Page extends LitElement {
     }
   }
 
-  /** Pauses the run and stops listening. The engine stays, because the element may be inserted again. */
+  /** Pauses the run and stops listening to the window and the system. The engine stays, because the element may be inserted again. */
   override disconnectedCallback() {
     super.disconnectedCallback();
     this.#connection.pause();
-    this.removeEventListener("keydown", this.#onKeyDown);
-    this.removeEventListener("click", this.#onClick);
-    this.removeEventListener("fullscreenchange", this.#onFullscreenChange);
     this.#dark.removeEventListener("change", this.#readThemeAround);
     window.removeEventListener("pagehide", this.#saveRunForReload);
   }

@@ -68,6 +68,8 @@ export class OpenStory {
   branch = 0;
   /** The number of hints that the user has asked for. */
   hints = 0;
+  /** The index of the choice that is selected but not yet submitted; null if none is selected. */
+  picked: number | null = null;
   /** Whether a solution is shown. */
   shown = false;
   /** The latest verdict on the user's run; null before the task begins. */
@@ -80,7 +82,6 @@ export class OpenStory {
   readonly #script: string;
   /** The answers that were given, as places in the list of choices; null if a question was skipped. */
   readonly #answers = new Map<Question, number | null>();
-  #picked: number | null = null;
   /** The beginning of the scene in which the user changed the run; null if it was not changed. */
   #divergedAt: Place | null = null;
   #judging = false;
@@ -185,16 +186,11 @@ export class OpenStory {
     );
   }
 
-  /** The index of the choice that is selected but not yet submitted; null if none is selected. */
-  get picked(): number | null {
-    return this.#picked;
-  }
-
   // ── Going on ───────────────────────────────────────────────────────────────────────────────────────────────────
 
   /** Selects the choice with this index in the open question. `goOn` submits it. */
   pick(choice: number): void {
-    this.#picked = choice;
+    this.picked = choice;
     this.changed();
   }
 
@@ -207,8 +203,8 @@ export class OpenStory {
     if (!view || !this.isFollowed(view)) return false;
     const asked = this.asked(view);
     if (asked) {
-      this.#answers.set(asked, this.#picked);
-      this.#picked = null;
+      this.#answers.set(asked, this.picked);
+      this.picked = null;
       this.changed();
       // The moment shown already reveals the answer, so the run stays here while the user reads it.
       if (isReached(view.frame.moment, answeredAt(asked))) return true;
@@ -221,7 +217,7 @@ export class OpenStory {
 
   /** Plays on without answering the open question. */
   skip(): void {
-    this.#picked = null;
+    this.picked = null;
     this.goOn();
   }
 

@@ -81,17 +81,7 @@ export class Checks extends Panel {
     const { checks } = this.view;
     return html`<section>
       <h2>Checked after every step, from outside the protocol</h2>
-      <ul aria-label="Properties">
-        ${checks.map(
-          (check) => html`<li class=${check.holds ? "" : "bad"}>
-            <span class="sign" aria-hidden="true">${check.holds ? "✓" : "✕"}</span>
-            <div>
-              <h3>${inWords(check.name)} <span class="hidden-text">${check.holds ? "holds" : "is broken"}</span></h3>
-              <p>${check.sentence}</p>
-              ${this.#violation(check)}
-            </div></li>`,
-        )}
-      </ul>
+      <ul aria-label="Properties">${checks.map((check) => this.#row(check, inWords(check.name), check.sentence))}</ul>
       <p>To see a check fail, switch off a rule under
         <button
           class="link"
@@ -103,21 +93,29 @@ export class Checks extends Panel {
 
   /** Draws the claims of a user's protocol. One that must come true eventually says whether it is true now. */
   #claims() {
-    /** Draws one claim: whether it holds, is broken or is not true yet, with its line in the code and any violation. */
+    /** Draws one claim, with its line in the code. */
     const row = (check: Check) => {
       const { name, holds, citation, sentence, claim } = check;
+      if (!claim) return this.#row(check, name, sentence);
       // `soNow` says whether an `eventually` claim is true at this moment. It is null for other claims.
-      const isNotTrueYet = holds && claim?.soNow === false;
+      const isNotTrueYet = holds && claim.soNow === false;
       const due = `${isNotTrueYet ? "Not true yet" : "True now"}. It must be true ten seconds after the last fault and request.`;
-      return html`<li class=${holds ? "" : "bad"}>
-        <span class=${isNotTrueYet ? "soft" : "sign"} aria-hidden="true">${isNotTrueYet ? "…" : holds ? "✓" : "✕"}</span>
-        <div>
-          <h3>${name} <span class="hidden-text">${isNotTrueYet ? "is open" : holds ? "holds" : "is broken"}</span></h3>
-          <p>${claim ? html`<code>${citation}</code>, line ${claim.line}. ${holds && claim.soNow !== null ? due : nothing}` : sentence}</p>
-          ${this.#violation(check)}
-        </div></li>`;
+      const about = html`<code>${citation}</code>, line ${claim.line}. ${holds && claim.soNow !== null ? due : nothing}`;
+      return this.#row(check, name, about, isNotTrueYet);
     };
     return html`<section><h2>What the protocol claims</h2><ul aria-label="Claims">${this.view.checks.map(row)}</ul></section>`;
+  }
+
+  /** Draws a property or a claim: whether it holds, is broken or is not true yet, what it is `about`, and any violation. */
+  #row(check: Check, title: string, about: unknown, isNotTrueYet = false) {
+    const { holds } = check;
+    return html`<li class=${holds ? "" : "bad"}>
+      <span class=${isNotTrueYet ? "soft" : "sign"} aria-hidden="true">${isNotTrueYet ? "…" : holds ? "✓" : "✕"}</span>
+      <div>
+        <h3>${title} <span class="hidden-text">${isNotTrueYet ? "is open" : holds ? "holds" : "is broken"}</span></h3>
+        <p>${about}</p>
+        ${this.#violation(check)}
+      </div></li>`;
   }
 
   /** Draws where and why a property or a claim broke, with a button that goes to that step and one that shrinks the failing run. */

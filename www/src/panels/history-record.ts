@@ -9,6 +9,7 @@ import { mit } from "../connection/mit.js";
 import { send } from "../dom/dom.js";
 import { cut } from "../parse-and-format/format.js";
 import { ourTests } from "../view-model/record.js";
+import { drawPager, ROWS } from "./pager.js";
 import { Styled } from "./panel.js";
 
 /**
@@ -61,8 +62,6 @@ function signOf({ kind }: TestNote) {
   return kind === "passed" ? html`<span class="good" role="img" aria-label="passed">✓ </span>` : nothing;
 }
 
-const ROWS = 25;
-
 /** The notes of a record in their order: the tester's on the left, the student's beside them. */
 @customElement("sb-history-notes")
 export class HistoryNotes extends Styled {
@@ -105,21 +104,12 @@ export class HistoryNotes extends Styled {
   override render() {
     const { notes, page } = this;
     const first = page * ROWS;
-    const last = Math.max(0, Math.ceil(notes.length / ROWS) - 1);
-    /** Goes to the next page (1) or to the previous one (-1). */
-    const turn = (by: number) => {
-      this.page += by;
-    };
     return html`<table class="small" aria-label="Faults, checks and notes">
         <thead><tr><th scope="col">${this.times === "order" ? "order" : "when"}</th><th scope="col">the tester</th><th scope="col">your notes</th></tr></thead>
         <tbody>${notes.slice(first, first + ROWS).map((note, i) => this.#row(note, first + i))}</tbody></table>
-      ${
-        last > 0
-          ? html`<div class="row"><button title="Earlier notes" ?disabled=${page === 0} @click=${() => turn(-1)}>Earlier</button>
-            <span class="soft">${first + 1} to ${Math.min(notes.length, first + ROWS)} of ${notes.length.toLocaleString("en")}</span>
-            <button title="Later notes" ?disabled=${page >= last} @click=${() => turn(1)}>Later</button></div>`
-          : nothing
-      }
+      ${drawPager("notes", notes.length, page, (page) => {
+        this.page = page;
+      })}
       ${
         this.times === "estimated"
           ? html`<p class="fine row">The record keeps the order of these notes, not their times.

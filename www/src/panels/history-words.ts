@@ -5,7 +5,8 @@
 import { html, nothing, type TemplateResult } from "lit";
 import type { HistoryOperation, JudgedHistory } from "splitbrain/extras";
 import { count } from "../parse-and-format/format.js";
-import type { Standings } from "../view-model/history.js";
+import { isBad, type Standings } from "../view-model/history.js";
+import { drawPager, ROWS } from "./pager.js";
 
 type Named = (process: number) => string;
 
@@ -42,13 +43,17 @@ export function linearized(judged: JudgedHistory, operations: readonly HistoryOp
   }
 }
 
-interface Detailed {
+/** A history, and how its processes and its times are written. */
+interface Shown {
   readonly operations: readonly HistoryOperation[];
-  readonly place: number;
-  readonly judged: JudgedHistory | null;
   readonly standings: Standings;
   readonly name: Named;
   readonly when: (at: number) => string;
+}
+
+interface Detailed extends Shown {
+  readonly place: number;
+  readonly judged: JudgedHistory | null;
   /** Writes a length of time; null if the times of this history have no unit. */
   readonly length: ((time: number) => string) | null;
   readonly go: (at: number, step: number) => void;
@@ -100,22 +105,15 @@ function describePosition(
   }
 }
 
-const ROWS = 25;
-
-interface Tabled {
-  readonly operations: readonly HistoryOperation[];
-  readonly standings: Standings;
+interface Tabled extends Shown {
   readonly page: number;
   readonly chosen: number | null;
-  readonly name: Named;
-  readonly when: (at: number) => string;
   readonly turn: (page: number) => void;
   readonly choose: (place: number) => void;
 }
 
 /** Draws one page of the table of operations, in the order of their calls, with buttons that turn the page. */
 export function tableOf({ operations, standings, page, chosen, name, when, turn, choose }: Tabled) {
-  const last = Math.max(0, Math.ceil(operations.length / ROWS) - 1);
   const first = page * ROWS;
   return html`<div class="scroll"><table aria-label="Operations of the history">
       <thead><tr>
@@ -123,20 +121,13 @@ export function tableOf({ operations, standings, page, chosen, name, when, turn,
       </tr></thead>
       <tbody>${operations.slice(first, first + ROWS).map((operation, i) => {
         const place = first + i;
-        const standing = standings.standings[place];
-        const bad = standing === "blamed" || standing === "unplaced";
+        const bad = isBad(standings, place);
         return html`<tr aria-current=${place === chosen ? "true" : nothing}><td>${name(operation.process)}</td>
           <td class="mono"><button class="link" title="Show it above" @click=${() => choose(place)}>${operation.text}</button></td>
           <td>${when(operation.called)}</td><td>${operation.returned === null ? "never" : when(operation.returned)}</td>
           <td class=${bad ? "broken" : ""}>${bad ? "✕ nowhere" : (standings.numbers[place] ?? "–")}</td></tr>`;
       })}</tbody></table></div>
-    ${
-      last > 0
-        ? html`<div class="row"><button title="Earlier operations" ?disabled=${page === 0} @click=${() => turn(page - 1)}>Earlier</button>
-          <span class="soft">${first + 1} to ${Math.min(operations.length, first + ROWS)} of ${operations.length.toLocaleString("en")}</span>
-          <button title="Later operations" ?disabled=${page >= last} @click=${() => turn(page + 1)}>Later</button></div>`
-        : nothing
-    }`;
+    ${drawPager("operations", operations.length, page, turn)}`;
 }
 
 /** Names an operation's client: `C1`, or `process 1` if it has no name. `capitalize` is for the start of a sentence. */

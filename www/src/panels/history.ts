@@ -360,6 +360,7 @@ export class HistoryPanel extends Panel {
     // A key's `orders[0]` is its linearization, or the longest partial order if it has none.
     const order = this.keyIndex === null ? [] : (keys[this.keyIndex]?.orders[0] ?? []);
     const now = this.#isFromRun ? this.view.now : null;
+    const shown = { operations, standings, name: this.#processName, when };
     return html`<section>
       ${
         keys.length > 1 || failed
@@ -389,12 +390,9 @@ export class HistoryPanel extends Panel {
               note
                 ? noteOf(note, when)
                 : detailsOf({
-                    operations,
+                    ...shown,
                     place: this.chosen,
                     judged,
-                    standings,
-                    name: this.#processName,
-                    when,
                     length: this.#isTimed ? span : null,
                     go: (at, step) => this.connection.goTo(at, step),
                   })
@@ -411,12 +409,9 @@ export class HistoryPanel extends Panel {
         operations.length === 0
           ? nothing
           : html`<section><details><summary>As a table</summary>${tableOf({
-              operations,
-              standings,
+              ...shown,
               page: this.page,
               chosen: this.chosen,
-              name: this.#processName,
-              when,
               turn: (page) => {
                 this.page = page;
               },

@@ -18,7 +18,6 @@ export const usualBeside = ({ frame }: View): string | null =>
   frame.nodes.some(({ kind }) => kind === "participant") ? RAFT : null;
 
 export interface Tale {
-  readonly listed: Listed;
   readonly scenes: readonly Scene[];
   /** What is added to the time of this run to get that of the story. */
   readonly ahead: number;
@@ -33,7 +32,7 @@ export async function openTale(companion: Companion, listed: Listed, now: number
   const fault = companion.view?.marks.find(({ kind }) => kind === "fault");
   // `isReached` is true for a scene at or after the fault.
   const begin = all.find((scene) => fault && isReached(scene, fault)) ?? all[0] ?? story.end;
-  return { listed, scenes: all, ahead: begin.at - now };
+  return { scenes: all, ahead: begin.at - now };
 }
 
 /** Returns the story's next (1) or previous (-1) scene, seen from this run's time `now` in microseconds. */

@@ -79,6 +79,14 @@ export abstract class Dialog extends Connected {
     this.dialog?.close();
   }
 
+  /** Draws Cancel and the primary button `name`, which calls `act`. With an `obstacle` that button is disabled, and its tooltip says why. */
+  protected drawButtons(name: string, title: string, obstacle: string | null, act: () => void) {
+    return html`<div class="row end">
+      <button title="Change nothing (Escape)" @click=${() => this.close()}>Cancel</button>
+      <button class="primary" ?disabled=${obstacle !== null} title=${obstacle ?? title} @click=${act}>${name}</button>
+    </div>`;
+  }
+
   /** Handles the Enter key by clicking the primary button. A dialog overrides this if its button must not be pressed by accident. */
   protected enter(): void {
     this.renderRoot.querySelector<HTMLElement>(".inside .primary")?.click();

@@ -96,15 +96,7 @@ export class MembersDialog extends Dialog {
         obstacle ??
         `${nameIn(view.frame, leader)} begins the change. After it, ${majority} of ${this.chosen.size} members are a majority.`
       }</p>
-      <div class="row end">
-        <button title="Change nothing (Escape)" @click=${() => this.close()}>Cancel</button>
-        <button
-          class="primary"
-          ?disabled=${obstacle !== null}
-          title=${obstacle ?? "Ask the leader to change the members"}
-          @click=${() => this.#change(single)}
-        >Change the members</button>
-      </div>`;
+      ${this.drawButtons("Change the members", "Ask the leader to change the members", obstacle, () => this.#change(single))}`;
   }
 
   /** Adds a server to the chosen members, or removes it if `on` is false. */

@@ -110,7 +110,7 @@ export class PartitionDialog extends Dialog {
         this.sides = sides;
       }} /></label></td>`;
     const first = this.view?.frame.protocol ? "First node" : "Leader";
-    const groups = this.#groups;
+    const obstacle = this.#groups.length < 2 ? "At least two sides need a node" : null;
     const unassigned = nodes.filter((node) => !this.sides.has(node.id));
     return html`
       <div class="row" role="group" aria-label="Begin with">
@@ -140,15 +140,7 @@ export class PartitionDialog extends Dialog {
           ? ""
           : `On no side, so they reach every node: ${unassigned.map((node) => node.name).join(", ")}.`
       }</p>
-      <div class="row end">
-        <button title="Change nothing (Escape)" @click=${() => this.close()}>Cancel</button>
-        <button
-          class="primary"
-          ?disabled=${groups.length < 2}
-          title=${groups.length < 2 ? "At least two sides need a node" : "Cut every link between the sides"}
-          @click=${this.#applyPartition}
-        >Partition</button>
-      </div>`;
+      ${this.drawButtons("Partition", "Cut every link between the sides", obstacle, () => this.#applyPartition())}`;
   }
 
   /** The sorted nodes of each side that is not empty. */

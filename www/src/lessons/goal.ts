@@ -31,10 +31,7 @@ export class Goal extends Connected {
     css`
       .allowed {
         margin: 0 0 10px;
-        display: flex;
-        flex-wrap: wrap;
         gap: 6px 18px;
-        color: var(--soft);
         font-size: 13px;
       }
       .allowed li {
@@ -91,18 +88,12 @@ export class Goal extends Connected {
   /** Draws the buttons of an unsolved task: try again, play on, show a hint, start again, and watch the solution, as far as they apply. */
   #drawButtons(state: Judged["state"]) {
     const { goal, story, judged } = this;
+    const { view } = this.connection;
+    const isAttempting = state === "open" && !story.shown;
     return html`<div class="row">
+        ${state === "failed" || story.shown ? this.#againButton(story.shown ? "Try it yourself" : "Try again", "primary") : nothing}
         ${
-          state === "failed" || story.shown
-            ? html`<button
-                class="primary"
-                title="Go back to where the task begins"
-                @click=${() => void story.again()}
-              >${story.shown ? "Try it yourself" : "Try again"}</button>`
-            : nothing
-        }
-        ${
-          state === "open" && !story.shown && judged?.spent && !this.connection.playing
+          isAttempting && judged?.spent && !this.connection.playing
             ? html`<button class="primary" title="Let time go on (Space)" @click=${() => this.connection.play()}>See what happens</button>`
             : nothing
         }
@@ -114,13 +105,14 @@ export class Goal extends Connected {
               >Hint <span class="soft">${this.hints + 1} of ${goal.hints.length}</span></button>`
             : nothing
         }
-        ${
-          state === "open" && !story.shown && this.connection.view && story.hasBegun(this.connection.view)
-            ? html`<button title="Go back to where the task begins" @click=${() => void story.again()}>Start again</button>`
-            : nothing
-        }
+        ${isAttempting && view && story.hasBegun(view) ? this.#againButton("Start again") : nothing}
         ${story.shown ? nothing : html`<button title="Open a run that reaches the goal" @click=${() => void story.solve()}>Watch a solution</button>`}
       </div>`;
+  }
+
+  /** Draws a button that goes back to where the task begins. */
+  #againButton(name: string, look?: "primary") {
+    return html`<button class=${look ?? nothing} title="Go back to where the task begins" @click=${() => void this.story.again()}>${name}</button>`;
   }
 
   /** Draws the task's status line: how long to wait, what is still missing or, before the first act, where to click. */
@@ -146,15 +138,17 @@ export class Goal extends Connected {
   #drawAllowedActs() {
     const { allowance } = this.goal;
     const forbidden = allowance.filter(({ most }) => most === 0).map(({ what }) => what);
-    return html`<ul class="allowed" aria-label="Allowed acts"><li>You may</li>${allowance.map(({ what, most }, i) => {
-      if (most === 0) return nothing;
-      // `judged.done` counts the uses of each item of the allowance, in the same order.
-      const spent = this.judged?.done[i] ?? 0;
-      const left = most === null ? "as often as you like" : `${most - spent} of ${most} left`;
-      return html`<li title=${left}>${this.#drawActName(what)}
+    return html`<ul class="row soft allowed" aria-label="Allowed acts"><li>You may</li>${allowance.map(
+      ({ what, most }, i) => {
+        if (most === 0) return nothing;
+        // `judged.done` counts the uses of each item of the allowance, in the same order.
+        const spent = this.judged?.done[i] ?? 0;
+        const left = most === null ? "as often as you like" : `${most - spent} of ${most} left`;
+        return html`<li title=${left}>${this.#drawActName(what)}
         ${most !== null && most <= MAX_DOTS ? Array.from({ length: most }, (_, n) => html`<i class=${n < spent ? "spent" : ""}></i>`) : nothing}
         <span class=${most === null || most > MAX_DOTS ? "" : "hidden-text"}>${left}</span></li>`;
-    })}${forbidden.map((what) => html`<li>${what === "rule" ? "Rules stay on" : `You may not ${kindOf(what).name}`}</li>`)}</ul>`;
+      },
+    )}${forbidden.map((what) => html`<li>${what === "rule" ? "Rules stay on" : `You may not ${kindOf(what).name}`}</li>`)}</ul>`;
   }
 
   /** Draws the name of the allowed action `what`. If the action has a dialog, a panel or a shortcut, the name is a link to it. */
@@ -197,7 +191,7 @@ export class Goal extends Connected {
       }. ${comparison}</p>
       <div class="row">
         ${isLaboratory() ? html`<button title="A link that opens this run" @click=${() => send(this, "sb-share", null)}>Share your solution</button>` : nothing}
-        ${spent > par ? html`<button title="Go back to where the task begins" @click=${() => void this.story.again()}>Try with fewer</button>` : nothing}
+        ${spent > par ? this.#againButton("Try with fewer") : nothing}
       </div></div>`;
   }
 }

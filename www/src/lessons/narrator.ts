@@ -5,11 +5,12 @@
 import { css, html, nothing } from "lit";
 import { customElement } from "lit/decorators.js";
 import type { Action, Frame } from "splitbrain";
+import type { Question } from "splitbrain/extras";
 import { isOver } from "../view-model/jobs.js";
 import { nameIn } from "../view-model/view.js";
 import { openStory } from "./contents.js";
 import "./goal.js";
-import type { OpenStory } from "./open-story.js";
+import type { Answered, OpenStory } from "./open-story.js";
 import { finish, progress } from "./progress.js";
 import { cardStyle } from "./style.js";
 import "./question.js";
@@ -125,7 +126,6 @@ export class Narrator extends Panel {
   ];
 
   #story: OpenStory | null = null;
-  #host: HTMLElement | null = null;
   /** What the card showed when it was last brought into sight. */
   #contentKey: string | null = null;
   #wasOver = false;
@@ -133,13 +133,8 @@ export class Narrator extends Panel {
   /** Listens to the keys of the whole page around the card, so that the story's keys work wherever the focus is. */
   override connectedCallback() {
     super.connectedCallback();
-    this.#host = (this.getRootNode() as ShadowRoot).host as HTMLElement;
-    this.#host.addEventListener("keydown", this.#keys, { capture: true });
-  }
-
-  override disconnectedCallback() {
-    super.disconnectedCallback();
-    this.#host?.removeEventListener("keydown", this.#keys, { capture: true });
+    const page = (this.getRootNode() as ShadowRoot).host as HTMLElement;
+    page.addEventListener("keydown", this.#keys, { capture: true, signal: this.signal });
   }
 
   /** Subscribes to a newly opened story, so that the card is redrawn when the story's state changes. */
@@ -218,7 +213,7 @@ export class Narrator extends Panel {
     // `isReached(a, b)` is true if the moment `a` is at or after `b`. So the text is dimmed once playback has moved past its scene's
     // moment.
     const isSceneOver = playing && scene !== undefined && !isReached(scene, view.frame.moment) && !asked;
-    if (story.isQuiz) return this.#quiz(story);
+    if (story.isQuiz) return this.#quiz(story, asked, answered);
     return html`<div role="region" aria-label=${this.hasAttribute("embedded") ? `Story: ${story.title}` : "Story"}>
       <progress max=${story.scenes.length} .value=${sceneIndex + 1} aria-label="Beat" title="Beat ${sceneIndex + 1} of ${story.scenes.length}"></progress>
       ${this.#header(story)}
@@ -250,10 +245,7 @@ export class Narrator extends Panel {
   }
 
   /** Draws the card of a quiz: its question, then the answer and the button “Play on”. */
-  #quiz(story: OpenStory) {
-    const { view } = this;
-    const asked = story.asked(view);
-    const answered = story.answered(view);
+  #quiz(story: OpenStory, asked: Question | null, answered: Answered | null) {
     return html`<div role="region" aria-label="Quiz">
       ${asked ? html`<sb-question .story=${story} .question=${asked} .picked=${story.picked}></sb-question>` : nothing}
       ${answered ? html`<sb-answer .connection=${this.connection} .given=${answered}></sb-answer>` : nothing}

@@ -29,7 +29,6 @@ export class Question extends Styled {
         margin-bottom: 8px;
         border: 1px solid var(--line);
         border-radius: 8px;
-        color: var(--ink);
         font-size: 14px;
         cursor: pointer;
       }

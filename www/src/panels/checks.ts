@@ -11,9 +11,8 @@ import "../search/futures.js";
 import "../search/orders.js";
 import "../search/long-wait.js";
 import "../search/smaller.js";
-import { searchPanels } from "../search/panel.js";
 import { wordsFor } from "../search/words.js";
-import { Panel } from "./panel.js";
+import { drawEmpty, Panel } from "./panel.js";
 
 /** What was shown last. A reader who comes back to the panel finds it again. */
 const shown = { searches: false };
@@ -59,8 +58,7 @@ export class Checks extends Panel {
   /** Draws two buttons and the view that they choose: the checks of this run, or the searches for a future that breaks one. */
   override render() {
     const { checks } = this.view;
-    if (checks.length === 0)
-      return html`<section><div class="empty"><p>Checks start with the first step. Press Play.</p></div></section>`;
+    if (checks.length === 0) return drawEmpty("Checks start with the first step. Press Play.");
     // The nouns for the tooltips, which differ between Raft and a user's protocol (`frame.protocol`), whose properties are claims.
     const { property, properties } = wordsFor(this.view);
     /** Draws the button `name`, which switches to the searches if `searches` is true, and else to this run's checks. */
@@ -73,7 +71,16 @@ export class Checks extends Panel {
         ${viewButton(false, "This run", `The ${properties} of the run so far`)}
         ${viewButton(true, "Its futures", `Search the futures of this moment for one that breaks a ${property}`)}
       </section>
-      ${this.showsSearches ? searchPanels.map((draw) => draw(this)) : this.view.frame.protocol ? this.#claims() : this.#properties()}`;
+      ${this.showsSearches ? this.#searches() : this.view.frame.protocol ? this.#claims() : this.#properties()}`;
+  }
+
+  /** Draws the panel of each search. The search for a long wait knows only Raft's clients. */
+  #searches() {
+    const { connection, view } = this;
+    return html`<sb-hunt .connection=${connection} .view=${view}></sb-hunt>
+      <sb-futures .connection=${connection} .view=${view}></sb-futures>
+      <sb-orders .connection=${connection} .view=${view}></sb-orders>
+      ${view.frame.protocol ? nothing : html`<sb-long-wait .connection=${connection} .view=${view}></sb-long-wait>`}`;
   }
 
   /** Draws the list of checked properties. A broken one has its reason, and a button that goes to its step. */

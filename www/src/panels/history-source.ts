@@ -43,8 +43,6 @@ export class HistorySource extends Styled {
       textarea {
         width: 100%;
         min-height: 110px;
-        font-family: var(--mono);
-        font-size: 12px;
         margin: 6px 0;
       }
     `,
@@ -60,24 +58,14 @@ export class HistorySource extends Styled {
   @state() private error = "";
   @query("#pasted") private pasted!: HTMLTextAreaElement | null;
 
-  #listening = new AbortController();
-
   /** Makes the whole History panel accept dropped files. */
   override connectedCallback() {
     super.connectedCallback();
-    this.#listening = new AbortController();
-    const { signal } = this.#listening;
     const panel = (this.getRootNode() as ShadowRoot).host as HTMLElement;
     /** Returns the element that is highlighted while a file is dragged over the panel. */
     const box = () => this.renderRoot.querySelector(".drop");
     const zone = dropZone((files) => this.#openFiles(files), box);
-    for (const name of DROP_EVENTS) panel.addEventListener(name, zone, { signal });
-  }
-
-  /** Stops the History panel from accepting dropped files. */
-  override disconnectedCallback() {
-    super.disconnectedCallback();
-    this.#listening.abort();
+    for (const name of DROP_EVENTS) panel.addEventListener(name, zone, { signal: this.signal });
   }
 
   /** When another file or text is opened, sets the controls to the model, options and code with which it is checked. */
@@ -126,7 +114,7 @@ export class HistorySource extends Styled {
         ${this.model === "own" ? this.#editor() : nothing}
         ${optionsOf(this.options, this.#changeOptions, this.#onFilesChosen)}
         <details><summary>Paste one</summary>
-          <textarea id="pasted" aria-label="History as text" placeholder='{:process 0, :type :invoke, :f :write, :value 1}' spellcheck="false"></textarea>
+          <textarea class="mono" id="pasted" aria-label="History as text" placeholder='{:process 0, :type :invoke, :f :write, :value 1}' spellcheck="false"></textarea>
           <button title="Judge what is pasted" @click=${this.#openPasted}>Judge it</button></details>
         <p class="fine">Jepsen's events (EDN, JSON, CSV or its log), a line of JSON for each operation, etcd's <span class="mono">operations.json</span>,
           or the page <span class="mono">porcupine-*.html</span> that a failed test of MIT 6.5840 writes.
@@ -138,7 +126,7 @@ export class HistorySource extends Styled {
 
   /** Draws the text field for the user's own model in JavaScript, and the button that applies it. */
   #editor() {
-    return html`<textarea aria-label="Your model in JavaScript" title="It runs in this tab, without a network or a clock"
+    return html`<textarea class="mono" aria-label="Your model in JavaScript" title="It runs in this tab, without a network or a clock"
       rows="14" wrap="off" spellcheck="false" .value=${this.code} @input=${(event: Event) => {
         this.code = textOf(event);
       }}></textarea>

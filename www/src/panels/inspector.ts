@@ -134,6 +134,11 @@ export class Inspector extends Panel {
     >${name}${key ? html` <kbd aria-hidden="true">${key}</kbd>` : nothing}</button>`;
   }
 
+  /** Draws a row with the button of each deed. `targetName` names the node or message. The buttons of a task are larger. */
+  #deedRow(targetName: string, deeds: readonly Deed[], look: "small" | "task" = "small") {
+    return html`<div class="row ${look}" role="group" aria-label="Do to ${targetName}">${deeds.map((deed) => this.#deedButton(deed))}</div>`;
+  }
+
   /** Draws the buttons among `deeds` that the lesson's task allows, or why there are none. `targetName` names the node or message. */
   #drawAllowedButtons(targetName: string, deeds: readonly Deed[], allowed: Allowed) {
     const allowedDeeds = deeds.filter(({ actions }) => allowed.has(actions));
@@ -141,11 +146,7 @@ export class Inspector extends Panel {
     const hasRequestForm = this.view.frame.protocol && this.selected && "node" in this.selected && allowed.some("ask");
     const hasNothingToDo = allowedDeeds.length === 0 && !hasRequestForm;
     const reason = allowedDeeds.map(({ why, actions }) => why ?? allowed.refusal(actions)).find(Boolean);
-    return html`${
-      allowedDeeds.length > 0
-        ? html`<div class="row task" role="group" aria-label="Do to ${targetName}">${allowedDeeds.map((deed) => this.#deedButton(deed))}</div>`
-        : nothing
-    }
+    return html`${allowedDeeds.length > 0 ? this.#deedRow(targetName, allowedDeeds, "task") : nothing}
       ${reason || hasNothingToDo ? html`<p class="soft">${reason ?? `In this task nothing can be done to ${targetName}. ${allowed.may()}`}</p>` : nothing}`;
   }
 
@@ -204,11 +205,7 @@ export class Inspector extends Panel {
 
   /** Draws all action buttons for a node, when no lesson's task limits them. */
   #freePlayButtons(node: Node) {
-    return html`<div
-      class="row small"
-      role="group"
-      aria-label="Do to ${node.name}"
-    >${deedsTo(this.view.frame, node).map((deed) => this.#deedButton(deed))}</div>
+    return html`${this.#deedRow(node.name, deedsTo(this.view.frame, node))}
       <details><summary>More to do to ${node.name}</summary>${this.#drawMoreActions(node)}</details>`;
   }
 
@@ -359,11 +356,7 @@ export class Inspector extends Panel {
     const allowed = this.#allowed;
     return this.#drawWithHeading(
       `Message from ${nameIn(frame, flight.from)} to ${nameIn(frame, flight.to)}`,
-      html`${
-        allowed
-          ? this.#drawAllowedButtons("this message", deeds, allowed)
-          : html`<div class="row small" role="group" aria-label="Do to this message">${deeds.map((deed) => this.#deedButton(deed))}</div>`
-      }
+      html`${allowed ? this.#drawAllowedButtons("this message", deeds, allowed) : this.#deedRow("this message", deeds)}
         <dl>
           <dt>kind</dt><dd>${flight.kind}</dd>
           ${frame.protocol ? nothing : html`<dt>term</dt><dd>${flight.term ?? "–"}</dd>`}

@@ -16,7 +16,7 @@ import "./console.js";
 import "./load.js";
 import type { LoadSliders } from "./load.js";
 import { onlyRaft } from "./only-raft.js";
-import { Panel } from "./panel.js";
+import { drawEmpty, Panel } from "./panel.js";
 import { drawShardUsers } from "./shard-users.js";
 import { drawWay, wayStyle } from "./way.js";
 
@@ -158,8 +158,7 @@ export class KeyValue extends Panel {
     if (this.view.frame.protocol) return onlyRaft("Raft's key/value service");
     if (this.view.frame.shards) return drawShardUsers(this.view.frame, (action) => void this.connection.act(action));
     const node = this.#client;
-    if (!node)
-      return html`<section><div class="empty"><p>This cluster has no clients. Start a new run with at least one.</p></div></section>`;
+    if (!node) return drawEmpty("This cluster has no clients. Start a new run with at least one.");
     return html`${this.#console(node)}${this.#history(node)}${this.#stores()}`;
   }
 

@@ -22,7 +22,7 @@ import { isClaiming, isInCharge, type View } from "../view-model/view.js";
 // The stage draws a job with this file, which is then there without a network too.
 import "../stage/tiles.js";
 import { onlyRaft } from "./only-raft.js";
-import { Panel } from "./panel.js";
+import { drawEmpty, Panel } from "./panel.js";
 import "../mapreduce/chart.js";
 import "../mapreduce/files.js";
 import "../mapreduce/form.js";
@@ -96,8 +96,9 @@ export class MapReduce extends Panel {
     const { connection, view } = this;
     const { job, nodes } = view.frame;
     if (!nodes.some((node) => node.kind === "worker")) {
-      return html`<section><div class="empty">
-        <p>This cluster has no MapReduce workers. Start a new run (n) with some: four are enough to count the words of a book.</p></div></section>`;
+      return drawEmpty(
+        "This cluster has no MapReduce workers. Start a new run (n) with some: four are enough to count the words of a book.",
+      );
     }
     const wait = waitsFor(view);
     return html`${wait ? waitingView(wait, this.#actions) : nothing}${job ? this.#job(job) : wait ? nothing : this.#drawLostJob()}

@@ -29,7 +29,6 @@ export class OwnStory extends Panel {
     }
     dl {
       grid-template-columns: minmax(0, 1fr);
-      gap: 2px;
       margin: 0 0 10px;
       font: inherit;
     }

@@ -8,7 +8,7 @@ import { count, inWords } from "../parse-and-format/format.js";
 import type { HuntView } from "../search/hunt.js";
 import "../search/hunt.js";
 import { onlyRaft } from "./only-raft.js";
-import { Panel } from "./panel.js";
+import { drawEmpty, Panel } from "./panel.js";
 
 /** The kinds of rules, by what can happen without them. */
 const KINDS: readonly { kind: Rule["kind"]; name: string; consequence: string }[] = [
@@ -16,6 +16,8 @@ const KINDS: readonly { kind: Rule["kind"]; name: string; consequence: string }[
   { kind: "liveness", name: "Liveness", consequence: "without it the cluster may stop making progress" },
   { kind: "cost", name: "Cost", consequence: "without it the cluster needs more messages or time" },
 ];
+
+const NONE_FOUND = "No rule was found. Search for a word in its name or description, or for a section such as §5.4.";
 
 @customElement("sb-rules")
 export class Rules extends Panel {
@@ -72,8 +74,7 @@ export class Rules extends Panel {
     // Nodes that run a user's own protocol have no rules to switch off.
     if (this.view.frame.protocol) return onlyRaft("the rules of Raft and MapReduce");
     const { rules, frame } = this.view;
-    if (rules.length === 0)
-      return html`<section><div class="empty"><p>This engine has no rules to switch off.</p></div></section>`;
+    if (rules.length === 0) return drawEmpty("This engine has no rules to switch off.");
     const off = frame.rulesOff.length;
     const found = rules.filter((rule) => this.#matchesFilters(rule));
     return html`
@@ -100,12 +101,7 @@ export class Rules extends Panel {
           )}
         </div>
       </section>
-      ${
-        found.length === 0
-          ? html`<section><div class="empty">
-              <p>No rule was found. Search for a word in its name or description, or for a section such as §5.4.</p></div></section>`
-          : nothing
-      }
+      ${found.length === 0 ? drawEmpty(NONE_FOUND) : nothing}
       ${[...new Set(found.map((rule) => rule.protocol))].map((protocol) => {
         const protocolRules = found.filter((rule) => rule.protocol === protocol);
         return html`<section><h2 class="title">${protocol}</h2>${KINDS.map((kind) =>

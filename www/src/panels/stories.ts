@@ -138,7 +138,6 @@ export class Stories extends Panel {
       font-weight: 600;
     }
     .answers dd {
-      color: var(--ink);
       text-wrap: pretty;
     }
     .ideas li {
@@ -155,7 +154,6 @@ export class Stories extends Panel {
       gap: 2px 10px;
       align-items: center;
       min-height: var(--touch);
-      color: var(--ink);
     }
     .quiz span {
       grid-column: 2;
@@ -236,16 +234,11 @@ export class Stories extends Panel {
     const acts = done.get(story.name);
     const mark = isOpen ? "▸" : !done.has(story.name) ? "" : isChallenge(story) ? "★" : "✓";
     const kind = isChallenge(story) ? "Challenge: " : "";
-    return html`<li><button
-      title=${story.claim}
-      aria-current=${isOpen ? "step" : nothing}
-      aria-busy=${this.opening === story.name}
-      @click=${() => void this.#open(story)}
-    >
-      <span class="mark good">${mark}${done.has(story.name) ? html`<span class="hidden-text">done</span>` : nothing}</span><span>${kind}${story.title}</span>
+    const content = html`<span class="mark good">${mark}${done.has(story.name) ? html`<span class="hidden-text">done</span>` : nothing}</span><span>${kind}${story.title}</span>
       <span class="aside">${
         this.opening === story.name ? "opening…" : acts ? `solved in ${count(acts, "act")}` : `${minutes(story)} min`
-      }</span></button></li>`;
+      }</span>`;
+    return this.#listItem(story, story.claim, isOpen, content);
   }
 
   /** Draws the frequently asked questions, each with its answer and a link to a story. */
@@ -320,14 +313,15 @@ export class Stories extends Panel {
   /** Draws the button that opens a story in the list “More stories”. */
   #drawStoryButton(story: Listed) {
     const isOpen = this.connection.story?.context.listed === story;
-    return html`<li><button
-      title="Open this story as a run"
-      aria-current=${isOpen ? "step" : nothing}
-      aria-busy=${this.opening === story.name}
-      @click=${() => void this.#open(story)}
-    >
-      <span class="mark good">${isOpen ? "▸" : ""}</span><span>${story.title}</span>
-      <span class="aside">${this.opening === story.name ? "opening…" : story.paper}</span><span class="claim">${story.claim}</span></button></li>`;
+    const content = html`<span class="mark good">${isOpen ? "▸" : ""}</span><span>${story.title}</span>
+      <span class="aside">${this.opening === story.name ? "opening…" : story.paper}</span><span class="claim">${story.claim}</span>`;
+    return this.#listItem(story, "Open this story as a run", isOpen, content);
+  }
+
+  /** Draws an item of a list: a button with the tooltip `title` that opens the story. */
+  #listItem(story: Listed, title: string, isOpen: boolean, content: unknown) {
+    return html`<li><button title=${title} aria-current=${isOpen ? "step" : nothing} aria-busy=${this.opening === story.name}
+      @click=${() => void this.#open(story)}>${content}</button></li>`;
   }
 
   /** Opens a story, unless another one is being opened. A notice shows any error. */

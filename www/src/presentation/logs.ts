@@ -64,7 +64,6 @@ export const logsStyle = css`
   th,
   td {
     padding: calc(0.12 * var(--u));
-    font-size: inherit;
     text-align: center;
   }
   tr > :first-child {

@@ -178,8 +178,8 @@ export class Present extends Panel {
   /** Takes the keys before the page gets them, and keeps the page's dialogs enlarged to fit the window's size. */
   override connectedCallback() {
     super.connectedCallback();
-    window.addEventListener("keydown", this.#onKeyDown, { capture: true });
-    window.addEventListener("resize", this.#scaleDialogs);
+    window.addEventListener("keydown", this.#onKeyDown, { capture: true, signal: this.signal });
+    window.addEventListener("resize", this.#scaleDialogs, { signal: this.signal });
     this.#scaleDialogs();
   }
 
@@ -189,11 +189,9 @@ export class Present extends Panel {
     if (this.connection.logsFrom !== "latest") this.connection.showLogs("latest");
   }
 
-  /** Gives the keys back to the page, returns its dialogs to their usual size, and cancels the making of a link. */
+  /** Returns the page's dialogs to their usual size, and cancels the making of a link. */
   override disconnectedCallback() {
     super.disconnectedCallback();
-    window.removeEventListener("keydown", this.#onKeyDown, { capture: true });
-    window.removeEventListener("resize", this.#scaleDialogs);
     this.#page?.style.removeProperty("--presented");
     clearTimeout(this.#timer);
   }

@@ -16,7 +16,7 @@ import { decisive, type Found, found, type Outcome, outcomes, turningPoint, WAIT
 import { nameIn } from "../view-model/view.js";
 import type { Extras } from "../worker/contract.js";
 import { type Costs, costsOf, drawCosts } from "./costs.js";
-import { SearchPanel, searchPanels, statusOf } from "./panel.js";
+import { SearchPanel, statusOf } from "./panel.js";
 import { RunSearch } from "./run-search.js";
 import { givenUpInWords, wordsFor } from "./words.js";
 
@@ -182,10 +182,7 @@ const futures = new Futures();
 @customElement("sb-futures")
 export class FuturesView extends SearchPanel {
   static override styles = css`
-    fieldset {
-      margin: 0 0 10px;
-      display: flex;
-      flex-wrap: wrap;
+    fieldset.row {
       gap: 4px 16px;
     }
     fieldset label {
@@ -242,7 +239,7 @@ export class FuturesView extends SearchPanel {
       <p>The run can go on in many ways from this moment. Try some of them, with trouble at the worst moments, and see how they end.
         What is under way, such as ${isProtocol ? "a timer or a planned request" : "an election timer"}, stays as it is.
         ${isProtocol ? "Then the trouble ends, and each future goes on until all claims are judged." : nothing}</p>
-      <fieldset aria-label="What may go wrong">
+      <fieldset class="row" aria-label="What may go wrong">
         ${TROUBLES.map(
           ({ id, name, title }) =>
             html`<label title=${title}><input type="checkbox" .checked=${this.troubles.has(id)}
@@ -405,5 +402,3 @@ export class FuturesView extends SearchPanel {
     return this.openBranch(futures.script(seed), `Future ${seed} from ${seconds(futures.from?.place.at ?? 0)}`);
   }
 }
-
-searchPanels.push(({ connection, view }) => html`<sb-futures .connection=${connection} .view=${view}></sb-futures>`);

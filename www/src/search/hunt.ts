@@ -8,7 +8,7 @@ import { openRun, type Start } from "../connection/extras.js";
 import { SLICE_MS } from "../connection/search.js";
 import { count, seconds } from "../parse-and-format/format.js";
 import type { Extras } from "../worker/contract.js";
-import { SearchPanel, searchPanels, statusOf } from "./panel.js";
+import { SearchPanel, statusOf } from "./panel.js";
 import { RunSearch } from "./run-search.js";
 import { shrinking } from "./smaller.js";
 import { givenUpInWords, wordsFor } from "./words.js";
@@ -131,5 +131,3 @@ export class HuntView extends SearchPanel {
     if (hunt.found) await shrinking.begin(hunt.found.script, hunt.found.property);
   };
 }
-
-searchPanels.push(({ connection, view }) => html`<sb-hunt .connection=${connection} .view=${view}></sb-hunt>`);

@@ -6,7 +6,7 @@ import type { WaitProgress } from "splitbrain/extras";
 import { openRun, type Start } from "../connection/extras.js";
 import { Search, SLICE_MS } from "../connection/search.js";
 import { count } from "../parse-and-format/format.js";
-import { SearchPanel, searchPanels, statusOf } from "./panel.js";
+import { SearchPanel, statusOf } from "./panel.js";
 
 /** The number of runs that a search tries. */
 const RUNS = 3_000;
@@ -85,9 +85,3 @@ export class LongWaitView extends SearchPanel {
     this.renderRoot.querySelector(".finding")?.scrollIntoView({ block: "nearest" });
   }
 }
-
-searchPanels.push(
-  // The search knows only Raft's clients.
-  ({ connection, view }) =>
-    view.frame.protocol ? html`` : html`<sb-long-wait .connection=${connection} .view=${view}></sb-long-wait>`,
-);

@@ -8,7 +8,7 @@ import { prepare, type SavedRun } from "../connection/extras.js";
 import { SLICE_MS } from "../connection/search.js";
 import { isChecked, textOf } from "../dom/dom.js";
 import { count, seconds } from "../parse-and-format/format.js";
-import { SearchPanel, searchPanels, statusOf } from "./panel.js";
+import { SearchPanel, statusOf } from "./panel.js";
 import { RunSearch } from "./run-search.js";
 import { wordsFor } from "./words.js";
 
@@ -155,5 +155,3 @@ export class OrdersView extends SearchPanel {
     }</p>`;
   }
 }
-
-searchPanels.push(({ connection, view }) => html`<sb-orders .connection=${connection} .view=${view}></sb-orders>`);

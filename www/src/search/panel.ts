@@ -1,13 +1,10 @@
 // What the panels of all searches share. `hunt.ts` is a short example of a search with its panel.
 
-import { css, html, nothing, type TemplateResult } from "lit";
+import { css, html, nothing } from "lit";
 import type { Start } from "../connection/extras.js";
 import type { Search } from "../connection/search.js";
 import { Panel } from "../panels/panel.js";
 import { RunSearch } from "./run-search.js";
-
-/** The searches under “Its futures” in the panel Checks. Each adds itself here when its file is imported. */
-export const searchPanels: ((checks: Panel) => TemplateResult)[] = [];
 
 /** The box around what a search has found. */
 export const findingStyle = css`

@@ -141,9 +141,6 @@ export const controls = css`
     margin: 0;
     font: 12px/1.5 var(--mono);
   }
-  dt {
-    color: var(--soft);
-  }
   dd {
     margin: 0;
     overflow-wrap: anywhere;
@@ -168,6 +165,8 @@ export const controls = css`
     font-family: var(--mono);
     font-size: 12px;
   }
+  dt,
+  th,
   .soft {
     color: var(--soft);
   }
@@ -293,9 +292,6 @@ export const controls = css`
     padding: 4px 8px 4px 0;
     font-weight: 400;
     vertical-align: top;
-  }
-  th {
-    color: var(--soft);
   }
   summary {
     cursor: pointer;

@@ -421,8 +421,7 @@ export const pageStyle = css`
     /* A phone is no projector, and its theme is the system's. */
     header :is(.present, .theme),
     header .logo,
-    .space,
-    .speed .word {
+    .space {
       display: none;
     }
     .wide,

@@ -1,6 +1,6 @@
 // The dialog that partitions the cluster: each node goes to one side, or to none and then reaches all others.
 
-import { type CSSResultGroup, css, html, nothing } from "lit";
+import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { Node, NodeId } from "splitbrain";
 import { isChecked } from "../dom/dom.js";
@@ -11,33 +11,30 @@ const LETTERS = "ABCDEFGHI";
 
 @customElement("sb-partition")
 export class PartitionDialog extends Dialog {
-  static override styles: CSSResultGroup = [
-    Dialog.styles,
-    css`
-      table {
-        width: auto;
-      }
-      td,
-      th {
-        padding: 0;
-        height: max(30px, var(--touch));
-        min-width: 44px;
-        text-align: center;
-        vertical-align: middle;
-      }
-      tbody th {
-        text-align: left;
-        color: var(--ink);
-        padding-right: 18px;
-        white-space: nowrap;
-      }
-      label {
-        display: grid;
-        place-content: center;
-        height: 100%;
-      }
-    `,
-  ];
+  static override styles = css`
+    table {
+      width: auto;
+    }
+    td,
+    th {
+      padding: 0;
+      height: max(30px, var(--touch));
+      min-width: 44px;
+      text-align: center;
+      vertical-align: middle;
+    }
+    tbody th {
+      text-align: left;
+      color: var(--ink);
+      padding-right: 18px;
+      white-space: nowrap;
+    }
+    label {
+      display: grid;
+      place-content: center;
+      height: 100%;
+    }
+  `;
   /** The side of each node; nodes on no side are missing. */
   @state() private sides = new Map<NodeId, number>();
   @state() private count = 2;
@@ -113,7 +110,7 @@ export class PartitionDialog extends Dialog {
         this.sides = sides;
       }} /></label></td>`;
     const first = this.view?.frame.protocol ? "First node" : "Leader";
-    const groups = this.#groups;
+    const obstacle = this.#groups.length < 2 ? "At least two sides need a node" : null;
     const unassigned = nodes.filter((node) => !this.sides.has(node.id));
     return html`
       <div class="row" role="group" aria-label="Begin with">
@@ -143,15 +140,7 @@ export class PartitionDialog extends Dialog {
           ? ""
           : `On no side, so they reach every node: ${unassigned.map((node) => node.name).join(", ")}.`
       }</p>
-      <div class="row end">
-        <button title="Change nothing (Escape)" @click=${() => this.close()}>Cancel</button>
-        <button
-          class="primary"
-          ?disabled=${groups.length < 2}
-          title=${groups.length < 2 ? "At least two sides need a node" : "Cut every link between the sides"}
-          @click=${this.#applyPartition}
-        >Partition</button>
-      </div>`;
+      ${this.drawButtons("Partition", "Cut every link between the sides", obstacle, () => this.#applyPartition())}`;
   }
 
   /** The sorted nodes of each side that is not empty. */

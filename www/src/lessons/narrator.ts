@@ -5,23 +5,22 @@
 import { css, html, nothing } from "lit";
 import { customElement } from "lit/decorators.js";
 import type { Action, Frame } from "splitbrain";
+import type { Question } from "splitbrain/extras";
 import { isOver } from "../view-model/jobs.js";
 import { nameIn } from "../view-model/view.js";
 import { openStory } from "./contents.js";
 import "./goal.js";
-import type { OpenStory } from "./open-story.js";
+import type { Answered, OpenStory } from "./open-story.js";
 import { finish, progress } from "./progress.js";
 import { cardStyle } from "./style.js";
 import "./question.js";
 import { isNarrow, send } from "../dom/dom.js";
 import { Panel } from "../panels/panel.js";
-import { controls } from "../style/controls.js";
 import { isReached } from "../view-model/narration.js";
 
 @customElement("sb-narrator")
 export class Narrator extends Panel {
   static override styles = [
-    controls,
     cardStyle,
     css`
       :host {
@@ -51,7 +50,6 @@ export class Narrator extends Panel {
         padding: 10px 14px 12px;
       }
       sb-question {
-        display: block;
         scroll-margin-bottom: 58px;
       }
       .dots {
@@ -84,9 +82,6 @@ export class Narrator extends Panel {
         line-height: 1.5;
         margin: 0 0 10px;
       }
-      .words.past {
-        color: var(--soft);
-      }
       sb-question,
       sb-goal,
       .take {
@@ -102,10 +97,6 @@ export class Narrator extends Panel {
       footer {
         position: sticky;
         bottom: -14px;
-        display: flex;
-        flex-wrap: wrap;
-        gap: 8px;
-        align-items: center;
         padding: 8px 0;
         background: var(--card);
       }
@@ -135,7 +126,6 @@ export class Narrator extends Panel {
   ];
 
   #story: OpenStory | null = null;
-  #host: HTMLElement | null = null;
   /** What the card showed when it was last brought into sight. */
   #contentKey: string | null = null;
   #wasOver = false;
@@ -143,13 +133,8 @@ export class Narrator extends Panel {
   /** Listens to the keys of the whole page around the card, so that the story's keys work wherever the focus is. */
   override connectedCallback() {
     super.connectedCallback();
-    this.#host = (this.getRootNode() as ShadowRoot).host as HTMLElement;
-    this.#host.addEventListener("keydown", this.#keys, { capture: true });
-  }
-
-  override disconnectedCallback() {
-    super.disconnectedCallback();
-    this.#host?.removeEventListener("keydown", this.#keys, { capture: true });
+    const page = (this.getRootNode() as ShadowRoot).host as HTMLElement;
+    page.addEventListener("keydown", this.#keys, { capture: true, signal: this.signal });
   }
 
   /** Subscribes to a newly opened story, so that the card is redrawn when the story's state changes. */
@@ -228,7 +213,7 @@ export class Narrator extends Panel {
     // `isReached(a, b)` is true if the moment `a` is at or after `b`. So the text is dimmed once playback has moved past its scene's
     // moment.
     const isSceneOver = playing && scene !== undefined && !isReached(scene, view.frame.moment) && !asked;
-    if (story.isQuiz) return this.#quiz(story);
+    if (story.isQuiz) return this.#quiz(story, asked, answered);
     return html`<div role="region" aria-label=${this.hasAttribute("embedded") ? `Story: ${story.title}` : "Story"}>
       <progress max=${story.scenes.length} .value=${sceneIndex + 1} aria-label="Beat" title="Beat ${sceneIndex + 1} of ${story.scenes.length}"></progress>
       ${this.#header(story)}
@@ -237,7 +222,7 @@ export class Narrator extends Panel {
       ${
         isWorkingOnTask || isSceneRead
           ? nothing
-          : html`<div class="words ${isSceneOver ? "past" : ""}" aria-live="polite">${scene?.paragraphs.map((one) => html`<p>${one}</p>`)}</div>`
+          : html`<div class="words ${isSceneOver ? "soft" : ""}" aria-live="polite">${scene?.paragraphs.map((one) => html`<p>${one}</p>`)}</div>`
       }
       ${asked ? html`<sb-question .story=${story} .question=${asked} .picked=${story.picked}></sb-question>` : nothing}
       ${
@@ -255,19 +240,16 @@ export class Narrator extends Panel {
           : nothing
       }
       ${isEnd && story.take ? html`<p class="take"><b>To take along</b>${story.take}</p>` : nothing}
-      ${isEnd || !isTask ? html`<footer>${isTask ? nothing : this.#beatButtons(story, sceneIndex)} ${isEnd ? this.#nextButtons(story) : nothing}</footer>` : nothing}
+      ${isEnd || !isTask ? html`<footer class="row">${isTask ? nothing : this.#beatButtons(story, sceneIndex)} ${isEnd ? this.#nextButtons(story) : nothing}</footer>` : nothing}
     </div>`;
   }
 
   /** Draws the card of a quiz: its question, then the answer and the button “Play on”. */
-  #quiz(story: OpenStory) {
-    const { view } = this;
-    const asked = story.asked(view);
-    const answered = story.answered(view);
+  #quiz(story: OpenStory, asked: Question | null, answered: Answered | null) {
     return html`<div role="region" aria-label="Quiz">
       ${asked ? html`<sb-question .story=${story} .question=${asked} .picked=${story.picked}></sb-question>` : nothing}
       ${answered ? html`<sb-answer .connection=${this.connection} .given=${answered}></sb-answer>` : nothing}
-      ${answered?.isKnown ? html`<footer><button class="primary" title="Let time go on" @click=${this.#playOn}>Play on</button></footer>` : nothing}</div>`;
+      ${answered?.isKnown ? html`<footer class="row"><button class="primary" title="Let time go on" @click=${this.#playOn}>Play on</button></footer>` : nothing}</div>`;
   }
 
   /** Opens the list of lessons, and closes the inspector, which would hide the list. */

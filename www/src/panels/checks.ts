@@ -11,51 +11,46 @@ import "../search/futures.js";
 import "../search/orders.js";
 import "../search/long-wait.js";
 import "../search/smaller.js";
-import { searchPanels } from "../search/panel.js";
 import { wordsFor } from "../search/words.js";
-import { controls } from "../style/controls.js";
-import { Panel } from "./panel.js";
+import { drawEmpty, Panel } from "./panel.js";
 
 /** What was shown last. A reader who comes back to the panel finds it again. */
 const shown = { searches: false };
 
 @customElement("sb-checks")
 export class Checks extends Panel {
-  static override styles = [
-    controls,
-    css`
-      li {
-        display: grid;
-        grid-template-columns: 22px minmax(0, 1fr);
-        padding: 9px 0;
-      }
-      li + li {
-        border-top: 1px solid var(--line);
-      }
-      .sign {
-        color: var(--good);
-        font-weight: 700;
-      }
-      .bad .sign,
-      .bad h3 {
-        color: var(--broken);
-      }
-      li > div {
-        overflow-wrap: anywhere;
-      }
-      h3 {
-        margin: 0;
-      }
-      p {
-        margin: 2px 0 0;
-        color: var(--soft);
-      }
-      .bad .where {
-        color: var(--ink);
-        margin: 6px 0;
-      }
-    `,
-  ];
+  static override styles = css`
+    li {
+      display: grid;
+      grid-template-columns: 22px minmax(0, 1fr);
+      padding: 9px 0;
+    }
+    li + li {
+      border-top: 1px solid var(--line);
+    }
+    .sign {
+      color: var(--good);
+      font-weight: 700;
+    }
+    .bad .sign,
+    .bad h3 {
+      color: var(--broken);
+    }
+    li > div {
+      overflow-wrap: anywhere;
+    }
+    h3 {
+      margin: 0;
+    }
+    p {
+      margin: 2px 0 0;
+      color: var(--soft);
+    }
+    .bad .where {
+      color: var(--ink);
+      margin: 6px 0;
+    }
+  `;
 
   /** Whether the search through the futures is shown, and not the properties of the run. */
   @state() private showsSearches = shown.searches;
@@ -63,8 +58,7 @@ export class Checks extends Panel {
   /** Draws two buttons and the view that they choose: the checks of this run, or the searches for a future that breaks one. */
   override render() {
     const { checks } = this.view;
-    if (checks.length === 0)
-      return html`<section><div class="empty"><p>Checks start with the first step. Press Play.</p></div></section>`;
+    if (checks.length === 0) return drawEmpty("Checks start with the first step. Press Play.");
     // The nouns for the tooltips, which differ between Raft and a user's protocol (`frame.protocol`), whose properties are claims.
     const { property, properties } = wordsFor(this.view);
     /** Draws the button `name`, which switches to the searches if `searches` is true, and else to this run's checks. */
@@ -77,7 +71,16 @@ export class Checks extends Panel {
         ${viewButton(false, "This run", `The ${properties} of the run so far`)}
         ${viewButton(true, "Its futures", `Search the futures of this moment for one that breaks a ${property}`)}
       </section>
-      ${this.showsSearches ? searchPanels.map((draw) => draw(this)) : this.view.frame.protocol ? this.#claims() : this.#properties()}`;
+      ${this.showsSearches ? this.#searches() : this.view.frame.protocol ? this.#claims() : this.#properties()}`;
+  }
+
+  /** Draws the panel of each search. The search for a long wait knows only Raft's clients. */
+  #searches() {
+    const { connection, view } = this;
+    return html`<sb-hunt .connection=${connection} .view=${view}></sb-hunt>
+      <sb-futures .connection=${connection} .view=${view}></sb-futures>
+      <sb-orders .connection=${connection} .view=${view}></sb-orders>
+      ${view.frame.protocol ? nothing : html`<sb-long-wait .connection=${connection} .view=${view}></sb-long-wait>`}`;
   }
 
   /** Draws the list of checked properties. A broken one has its reason, and a button that goes to its step. */
@@ -85,17 +88,7 @@ export class Checks extends Panel {
     const { checks } = this.view;
     return html`<section>
       <h2>Checked after every step, from outside the protocol</h2>
-      <ul aria-label="Properties">
-        ${checks.map(
-          (check) => html`<li class=${check.holds ? "" : "bad"}>
-            <span class="sign" aria-hidden="true">${check.holds ? "✓" : "✕"}</span>
-            <div>
-              <h3>${inWords(check.name)} <span class="hidden-text">${check.holds ? "holds" : "is broken"}</span></h3>
-              <p>${check.sentence}</p>
-              ${this.#violation(check)}
-            </div></li>`,
-        )}
-      </ul>
+      <ul aria-label="Properties">${checks.map((check) => this.#row(check, inWords(check.name), check.sentence))}</ul>
       <p>To see a check fail, switch off a rule under
         <button
           class="link"
@@ -107,21 +100,29 @@ export class Checks extends Panel {
 
   /** Draws the claims of a user's protocol. One that must come true eventually says whether it is true now. */
   #claims() {
-    /** Draws one claim: whether it holds, is broken or is not true yet, with its line in the code and any violation. */
+    /** Draws one claim, with its line in the code. */
     const row = (check: Check) => {
       const { name, holds, citation, sentence, claim } = check;
+      if (!claim) return this.#row(check, name, sentence);
       // `soNow` says whether an `eventually` claim is true at this moment. It is null for other claims.
-      const isNotTrueYet = holds && claim?.soNow === false;
+      const isNotTrueYet = holds && claim.soNow === false;
       const due = `${isNotTrueYet ? "Not true yet" : "True now"}. It must be true ten seconds after the last fault and request.`;
-      return html`<li class=${holds ? "" : "bad"}>
-        <span class=${isNotTrueYet ? "soft" : "sign"} aria-hidden="true">${isNotTrueYet ? "…" : holds ? "✓" : "✕"}</span>
-        <div>
-          <h3>${name} <span class="hidden-text">${isNotTrueYet ? "is open" : holds ? "holds" : "is broken"}</span></h3>
-          <p>${claim ? html`<code>${citation}</code>, line ${claim.line}. ${holds && claim.soNow !== null ? due : nothing}` : sentence}</p>
-          ${this.#violation(check)}
-        </div></li>`;
+      const about = html`<code>${citation}</code>, line ${claim.line}. ${holds && claim.soNow !== null ? due : nothing}`;
+      return this.#row(check, name, about, isNotTrueYet);
     };
     return html`<section><h2>What the protocol claims</h2><ul aria-label="Claims">${this.view.checks.map(row)}</ul></section>`;
+  }
+
+  /** Draws a property or a claim: whether it holds, is broken or is not true yet, what it is `about`, and any violation. */
+  #row(check: Check, title: string, about: unknown, isNotTrueYet = false) {
+    const { holds } = check;
+    return html`<li class=${holds ? "" : "bad"}>
+      <span class=${isNotTrueYet ? "soft" : "sign"} aria-hidden="true">${isNotTrueYet ? "…" : holds ? "✓" : "✕"}</span>
+      <div>
+        <h3>${title} <span class="hidden-text">${isNotTrueYet ? "is open" : holds ? "holds" : "is broken"}</span></h3>
+        <p>${about}</p>
+        ${this.#violation(check)}
+      </div></li>`;
   }
 
   /** Draws where and why a property or a claim broke, with a button that goes to that step and one that shrinks the failing run. */

@@ -2,14 +2,15 @@
 // checks and notes in their order. All of it is somebody else's text and is shown as text.
 // A record is the file that a test of MIT's course writes. A note is one of its events: a fault, a check, or the student's own remark.
 
-import { css, html, LitElement, nothing } from "lit";
+import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { LabTest, TestNote, TestRecord } from "splitbrain/extras";
 import { mit } from "../connection/mit.js";
 import { send } from "../dom/dom.js";
 import { cut } from "../parse-and-format/format.js";
-import { controls } from "../style/controls.js";
 import { ourTests } from "../view-model/record.js";
+import { drawPager, ROWS } from "./pager.js";
+import { Styled } from "./panel.js";
 
 /**
  * Draws the name and the last failure of a recorded test, and a button that runs the test of that name among our `tests`. `operationCount`
@@ -61,36 +62,29 @@ function signOf({ kind }: TestNote) {
   return kind === "passed" ? html`<span class="good" role="img" aria-label="passed">✓ </span>` : nothing;
 }
 
-const ROWS = 25;
-
 /** The notes of a record in their order: the tester's on the left, the student's beside them. */
 @customElement("sb-history-notes")
-export class HistoryNotes extends LitElement {
-  static override styles = [
-    controls,
-    css`
-      table {
-        table-layout: fixed;
-        width: 100%;
-      }
-      th:first-child {
-        width: 64px;
-      }
-      td {
-        vertical-align: top;
-        overflow-wrap: anywhere;
-      }
-      td button.link {
-        color: var(--ink);
-      }
-      td.fault button.link {
-        color: var(--hold);
-      }
-      .row {
-        margin-top: 8px;
-      }
-    `,
-  ];
+export class HistoryNotes extends Styled {
+  static override styles = css`
+    table {
+      table-layout: fixed;
+    }
+    th:first-child {
+      width: 64px;
+    }
+    td {
+      overflow-wrap: anywhere;
+    }
+    td button.link {
+      color: var(--ink);
+    }
+    td.fault button.link {
+      color: var(--hold);
+    }
+    .row {
+      margin-top: 8px;
+    }
+  `;
 
   @property({ attribute: false }) notes: readonly TestNote[] = [];
   @property({ attribute: false }) times: TestRecord["times"] = "exact";
@@ -110,21 +104,12 @@ export class HistoryNotes extends LitElement {
   override render() {
     const { notes, page } = this;
     const first = page * ROWS;
-    const last = Math.max(0, Math.ceil(notes.length / ROWS) - 1);
-    /** Goes to the next page (1) or to the previous one (-1). */
-    const turn = (by: number) => {
-      this.page += by;
-    };
     return html`<table class="small" aria-label="Faults, checks and notes">
         <thead><tr><th scope="col">${this.times === "order" ? "order" : "when"}</th><th scope="col">the tester</th><th scope="col">your notes</th></tr></thead>
         <tbody>${notes.slice(first, first + ROWS).map((note, i) => this.#row(note, first + i))}</tbody></table>
-      ${
-        last > 0
-          ? html`<div class="row"><button title="Earlier notes" ?disabled=${page === 0} @click=${() => turn(-1)}>Earlier</button>
-            <span class="soft">${first + 1} to ${Math.min(notes.length, first + ROWS)} of ${notes.length.toLocaleString("en")}</span>
-            <button title="Later notes" ?disabled=${page >= last} @click=${() => turn(1)}>Later</button></div>`
-          : nothing
-      }
+      ${drawPager("notes", notes.length, page, (page) => {
+        this.page = page;
+      })}
       ${
         this.times === "estimated"
           ? html`<p class="fine row">The record keeps the order of these notes, not their times.

@@ -11,7 +11,6 @@ import { type Form, historiesOf, type Source } from "../connection/histories.js"
 import { download, send, textOf } from "../dom/dom.js";
 import { count, cut, seconds, span, trim } from "../parse-and-format/format.js";
 import { statusOf } from "../search/panel.js";
-import { controls } from "../style/controls.js";
 import type { Theme } from "../style/palette.js";
 import { type Standings, standingsOf } from "../view-model/history.js";
 import { toggled, USUAL } from "../view-model/load.js";
@@ -48,7 +47,6 @@ const FILES: Readonly<Record<Form, { name: string; file: string; title: string }
 @customElement("sb-history")
 export class HistoryPanel extends Panel {
   static override styles = [
-    controls,
     wayStyle,
     css`
       summary {
@@ -67,21 +65,17 @@ export class HistoryPanel extends Panel {
         text-wrap: pretty;
       }
       .said,
-      .hold {
+      .hold,
+      .chosen h3,
+      td.mono {
         overflow-wrap: anywhere;
       }
       .over-chart {
         justify-content: space-between;
         margin-bottom: 8px;
       }
-      .chosen h3 {
-        overflow-wrap: anywhere;
-      }
       .chosen p:last-child {
         margin: 0;
-      }
-      td.mono {
-        overflow-wrap: anywhere;
       }
       tr[aria-current] > :first-child {
         box-shadow:
@@ -366,6 +360,7 @@ export class HistoryPanel extends Panel {
     // A key's `orders[0]` is its linearization, or the longest partial order if it has none.
     const order = this.keyIndex === null ? [] : (keys[this.keyIndex]?.orders[0] ?? []);
     const now = this.#isFromRun ? this.view.now : null;
+    const shown = { operations, standings, name: this.#processName, when };
     return html`<section>
       ${
         keys.length > 1 || failed
@@ -395,12 +390,9 @@ export class HistoryPanel extends Panel {
               note
                 ? noteOf(note, when)
                 : detailsOf({
-                    operations,
+                    ...shown,
                     place: this.chosen,
                     judged,
-                    standings,
-                    name: this.#processName,
-                    when,
                     length: this.#isTimed ? span : null,
                     go: (at, step) => this.connection.goTo(at, step),
                   })
@@ -417,12 +409,9 @@ export class HistoryPanel extends Panel {
         operations.length === 0
           ? nothing
           : html`<section><details><summary>As a table</summary>${tableOf({
-              operations,
-              standings,
+              ...shown,
               page: this.page,
               chosen: this.chosen,
-              name: this.#processName,
-              when,
               turn: (page) => {
                 this.page = page;
               },

@@ -15,7 +15,6 @@ import { span } from "../parse-and-format/format.js";
 import { NOT_FETCHED } from "../shell/load-later.js";
 import type { Selection } from "../stage/context.js";
 import { fate } from "../stage/flights.js";
-import { controls } from "../style/controls.js";
 import { type Deed, deedsTo, deedsToFlight, moreDeedsTo } from "../view-model/deeds.js";
 import { DISKS, DRIFTS, driftName, peersOf, rangeName, SLOWNESS } from "../view-model/faults.js";
 import { toggled, whyNoChange } from "../view-model/members.js";
@@ -39,7 +38,6 @@ const hasNoDisk = ({ kind }: Node) => kind === "client" || kind === "caller";
 @customElement("sb-inspector")
 export class Inspector extends Panel {
   static override styles = [
-    controls,
     linkTableStyle,
     css`
       section {
@@ -47,17 +45,12 @@ export class Inspector extends Panel {
         grid-template-columns: minmax(0, 1fr);
         gap: 10px;
       }
-      h2 {
-        font-size: 14px;
-        color: var(--ink);
-      }
       p {
         margin: 0;
         text-wrap: pretty;
       }
       .note {
         font-size: 12.5px;
-        color: var(--hold);
       }
       .task button {
         min-height: max(36px, var(--touch));
@@ -105,7 +98,7 @@ export class Inspector extends Panel {
 
   /** Wraps `body` in the inspector's heading and close button. */
   #drawWithHeading(title: string, body: TemplateResult) {
-    return html`<section aria-label="Inspector"><div class="row small"><h2>${title}</h2>
+    return html`<section aria-label="Inspector"><div class="row small"><h2 class="title">${title}</h2>
       <button aria-label="Close the inspector" title="Deselect (Escape)" @click=${() => this.#select(null)}>✕</button></div>${body}</section>`;
   }
 
@@ -141,6 +134,11 @@ export class Inspector extends Panel {
     >${name}${key ? html` <kbd aria-hidden="true">${key}</kbd>` : nothing}</button>`;
   }
 
+  /** Draws a row with the button of each deed. `targetName` names the node or message. The buttons of a task are larger. */
+  #deedRow(targetName: string, deeds: readonly Deed[], look: "small" | "task" = "small") {
+    return html`<div class="row ${look}" role="group" aria-label="Do to ${targetName}">${deeds.map((deed) => this.#deedButton(deed))}</div>`;
+  }
+
   /** Draws the buttons among `deeds` that the lesson's task allows, or why there are none. `targetName` names the node or message. */
   #drawAllowedButtons(targetName: string, deeds: readonly Deed[], allowed: Allowed) {
     const allowedDeeds = deeds.filter(({ actions }) => allowed.has(actions));
@@ -148,11 +146,7 @@ export class Inspector extends Panel {
     const hasRequestForm = this.view.frame.protocol && this.selected && "node" in this.selected && allowed.some("ask");
     const hasNothingToDo = allowedDeeds.length === 0 && !hasRequestForm;
     const reason = allowedDeeds.map(({ why, actions }) => why ?? allowed.refusal(actions)).find(Boolean);
-    return html`${
-      allowedDeeds.length > 0
-        ? html`<div class="row task" role="group" aria-label="Do to ${targetName}">${allowedDeeds.map((deed) => this.#deedButton(deed))}</div>`
-        : nothing
-    }
+    return html`${allowedDeeds.length > 0 ? this.#deedRow(targetName, allowedDeeds, "task") : nothing}
       ${reason || hasNothingToDo ? html`<p class="soft">${reason ?? `In this task nothing can be done to ${targetName}. ${allowed.may()}`}</p>` : nothing}`;
   }
 
@@ -211,11 +205,7 @@ export class Inspector extends Panel {
 
   /** Draws all action buttons for a node, when no lesson's task limits them. */
   #freePlayButtons(node: Node) {
-    return html`<div
-      class="row small"
-      role="group"
-      aria-label="Do to ${node.name}"
-    >${deedsTo(this.view.frame, node).map((deed) => this.#deedButton(deed))}</div>
+    return html`${this.#deedRow(node.name, deedsTo(this.view.frame, node))}
       <details><summary>More to do to ${node.name}</summary>${this.#drawMoreActions(node)}</details>`;
   }
 
@@ -275,8 +265,8 @@ export class Inspector extends Panel {
     return html`<details><summary>Wipe its disk…</summary>
         ${
           kind === "node"
-            ? html`<p class="note">${name} crashes and loses what it keeps under disk(…) too. Few protocols survive this.</p>`
-            : html`<p class="note">${name} crashes and boots without its term, its vote and its log. Raft does not survive this:
+            ? html`<p class="note hold">${name} crashes and loses what it keeps under disk(…) too. Few protocols survive this.</p>`
+            : html`<p class="note hold">${name} crashes and boots without its term, its vote and its log. Raft does not survive this:
           it may vote twice in a term, and entries that it acknowledged may no longer be on a majority.
           A server that lost its disk should join as a new one.</p>`
         }
@@ -309,7 +299,7 @@ export class Inspector extends Panel {
     const lastIndex = node.server?.lastIndex ?? node.durable?.lastIndex;
     const leaderProgress = nodeOf(frame, frame.leader)?.server?.progress.find((one) => one.peer === node.id);
     if (lastIndex === undefined || !leaderProgress || leaderProgress.matchIndex <= lastIndex) return nothing;
-    return html`<p class="note">${node.name} acknowledged entries up to ${
+    return html`<p class="note hold">${node.name} acknowledged entries up to ${
       leaderProgress.matchIndex
     } and then lost them with its disk. The leader does not know that
       and sends only later entries, so ${node.name} stays behind until another server leads. Raft assumes that disks keep what was written (Figure 2).</p>`;
@@ -366,11 +356,7 @@ export class Inspector extends Panel {
     const allowed = this.#allowed;
     return this.#drawWithHeading(
       `Message from ${nameIn(frame, flight.from)} to ${nameIn(frame, flight.to)}`,
-      html`${
-        allowed
-          ? this.#drawAllowedButtons("this message", deeds, allowed)
-          : html`<div class="row small" role="group" aria-label="Do to this message">${deeds.map((deed) => this.#deedButton(deed))}</div>`
-      }
+      html`${allowed ? this.#drawAllowedButtons("this message", deeds, allowed) : this.#deedRow("this message", deeds)}
         <dl>
           <dt>kind</dt><dd>${flight.kind}</dd>
           ${frame.protocol ? nothing : html`<dt>term</dt><dd>${flight.term ?? "–"}</dd>`}

@@ -8,7 +8,6 @@ import { live } from "lit/directives/live.js";
 import type { Node, Way } from "splitbrain";
 import { send } from "../dom/dom.js";
 import { cut, seconds, span } from "../parse-and-format/format.js";
-import { controls } from "../style/controls.js";
 import { toggled, USUAL } from "../view-model/load.js";
 import { nameIn } from "../view-model/view.js";
 import { type Highlight, highlightOf, isOperation, type OperationRef } from "../view-model/way.js";
@@ -17,7 +16,7 @@ import "./console.js";
 import "./load.js";
 import type { LoadSliders } from "./load.js";
 import { onlyRaft } from "./only-raft.js";
-import { Panel } from "./panel.js";
+import { drawEmpty, Panel } from "./panel.js";
 import { drawShardUsers } from "./shard-users.js";
 import { drawWay, wayStyle } from "./way.js";
 
@@ -30,7 +29,6 @@ const NEWEST = 12;
 @customElement("sb-key-value")
 export class KeyValue extends Panel {
   static override styles = [
-    controls,
     wayStyle,
     css`
       sb-console,
@@ -40,9 +38,7 @@ export class KeyValue extends Panel {
       td.mono {
         overflow-wrap: anywhere;
       }
-      td .soft {
-        white-space: nowrap;
-      }
+      td .soft,
       td:first-child {
         white-space: nowrap;
       }
@@ -56,9 +52,6 @@ export class KeyValue extends Panel {
       td button.link {
         color: var(--ink);
         text-align: left;
-      }
-      .again {
-        color: var(--hold);
       }
       .servers {
         display: grid;
@@ -165,8 +158,7 @@ export class KeyValue extends Panel {
     if (this.view.frame.protocol) return onlyRaft("Raft's key/value service");
     if (this.view.frame.shards) return drawShardUsers(this.view.frame, (action) => void this.connection.act(action));
     const node = this.#client;
-    if (!node)
-      return html`<section><div class="empty"><p>This cluster has no clients. Start a new run with at least one.</p></div></section>`;
+    if (!node) return drawEmpty("This cluster has no clients. Start a new run with at least one.");
     return html`${this.#console(node)}${this.#history(node)}${this.#stores()}`;
   }
 
@@ -295,7 +287,7 @@ export class KeyValue extends Panel {
               ? html`<span class="soft">(empty)</span>`
               : cut(reply, 80)
         }</td>
-        <td class="number ${way.attempts.length > 1 ? "again" : ""}">${way.attempts.length}</td>
+        <td class="number ${way.attempts.length > 1 ? "hold" : ""}">${way.attempts.length}</td>
         <td class="number">${way.returned ? span(way.returned.at - way.called.at) : "…"}</td>
         <td class="number">${index ?? "–"}</td></tr>
       ${open ? html`<tr class="follows"><td colspan="6">${drawWay(way, this.connection, this.view)}</td></tr>` : nothing}`;

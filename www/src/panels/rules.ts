@@ -7,9 +7,8 @@ import { isChecked, textOf } from "../dom/dom.js";
 import { count, inWords } from "../parse-and-format/format.js";
 import type { HuntView } from "../search/hunt.js";
 import "../search/hunt.js";
-import { controls } from "../style/controls.js";
 import { onlyRaft } from "./only-raft.js";
-import { Panel } from "./panel.js";
+import { drawEmpty, Panel } from "./panel.js";
 
 /** The kinds of rules, by what can happen without them. */
 const KINDS: readonly { kind: Rule["kind"]; name: string; consequence: string }[] = [
@@ -18,61 +17,54 @@ const KINDS: readonly { kind: Rule["kind"]; name: string; consequence: string }[
   { kind: "cost", name: "Cost", consequence: "without it the cluster needs more messages or time" },
 ];
 
+const NONE_FOUND = "No rule was found. Search for a word in its name or description, or for a section such as §5.4.";
+
 @customElement("sb-rules")
 export class Rules extends Panel {
-  static override styles = [
-    controls,
-    css`
-      .row + .row,
-      sb-hunt {
-        margin-top: 10px;
-      }
-      sb-hunt + .row {
-        margin-top: 14px;
-      }
-      label {
-        display: grid;
-        grid-template-columns: 30px minmax(0, 1fr) auto;
-        align-items: start;
-        gap: 2px 6px;
-        padding: 8px 0;
-        min-height: 44px;
-        cursor: pointer;
-      }
-      label + label {
-        border-top: 1px solid var(--line);
-      }
-      label input {
-        margin-top: 2px;
-      }
-      b {
-        font-weight: 600;
-      }
-      h2 {
-        font-size: 14px;
-        color: var(--ink);
-      }
-      h3 {
-        margin: 12px 0 2px;
-      }
-      h3 span {
-        font-weight: 400;
-      }
-      .meaning {
-        grid-column: 2 / 4;
-        text-wrap: pretty;
-      }
-      .find {
-        margin: 0 0 8px 36px;
-      }
-      .find + label {
-        border-top: 1px solid var(--line);
-      }
-      .off b {
-        color: var(--hold);
-      }
-    `,
-  ];
+  static override styles = css`
+    .row + .row,
+    sb-hunt {
+      margin-top: 10px;
+    }
+    sb-hunt + .row {
+      margin-top: 14px;
+    }
+    label {
+      display: grid;
+      grid-template-columns: 30px minmax(0, 1fr) auto;
+      align-items: start;
+      gap: 2px 6px;
+      padding: 8px 0;
+      min-height: 44px;
+      cursor: pointer;
+    }
+    label + label,
+    .find + label {
+      border-top: 1px solid var(--line);
+    }
+    label input {
+      margin-top: 2px;
+    }
+    b {
+      font-weight: 600;
+    }
+    h3 {
+      margin: 12px 0 2px;
+    }
+    h3 span {
+      font-weight: 400;
+    }
+    .meaning {
+      grid-column: 2 / 4;
+      text-wrap: pretty;
+    }
+    .find {
+      margin: 0 0 8px 36px;
+    }
+    .off b {
+      color: var(--hold);
+    }
+  `;
 
   @state() private searchText = "";
   @state() private kind: Rule["kind"] | null = null;
@@ -82,8 +74,7 @@ export class Rules extends Panel {
     // Nodes that run a user's own protocol have no rules to switch off.
     if (this.view.frame.protocol) return onlyRaft("the rules of Raft and MapReduce");
     const { rules, frame } = this.view;
-    if (rules.length === 0)
-      return html`<section><div class="empty"><p>This engine has no rules to switch off.</p></div></section>`;
+    if (rules.length === 0) return drawEmpty("This engine has no rules to switch off.");
     const off = frame.rulesOff.length;
     const found = rules.filter((rule) => this.#matchesFilters(rule));
     return html`
@@ -110,15 +101,10 @@ export class Rules extends Panel {
           )}
         </div>
       </section>
-      ${
-        found.length === 0
-          ? html`<section><div class="empty">
-              <p>No rule was found. Search for a word in its name or description, or for a section such as §5.4.</p></div></section>`
-          : nothing
-      }
+      ${found.length === 0 ? drawEmpty(NONE_FOUND) : nothing}
       ${[...new Set(found.map((rule) => rule.protocol))].map((protocol) => {
         const protocolRules = found.filter((rule) => rule.protocol === protocol);
-        return html`<section><h2>${protocol}</h2>${KINDS.map((kind) =>
+        return html`<section><h2 class="title">${protocol}</h2>${KINDS.map((kind) =>
           this.#group(
             kind,
             protocolRules.filter((rule) => rule.kind === kind.kind),

@@ -13,7 +13,6 @@ import { managed } from "../lessons/feats.js";
 import { progress, saveProgress } from "../lessons/progress.js";
 import { watch } from "../lessons/quiz.js";
 import { count, errorText, inWords } from "../parse-and-format/format.js";
-import { controls } from "../style/controls.js";
 import "./own-story.js";
 import { Panel } from "./panel.js";
 
@@ -43,144 +42,126 @@ const TUTORIALS = [
 
 @customElement("sb-stories")
 export class Stories extends Panel {
-  static override styles = [
-    controls,
-    css`
-      summary {
-        display: flex;
-        align-items: center;
-        gap: 10px;
-        min-height: max(36px, var(--touch));
-        cursor: pointer;
-        font-size: 14px;
-        font-weight: 600;
-        border-radius: 6px;
-      }
-      summary::before {
-        content: "▸";
-        width: 1em;
-        color: var(--soft);
-      }
-      [open] > summary::before {
-        content: "▾";
-      }
-      summary span {
-        margin-left: auto;
-        font-weight: 400;
-        font-size: 12.5px;
-        color: var(--soft);
-      }
-      details + details {
-        border-top: 1px solid var(--line);
-      }
-      details > p {
-        margin: 0 0 6px 24px;
-        color: var(--soft);
-        font-size: 13px;
-        text-wrap: pretty;
-      }
-      .list {
-        margin-bottom: 10px;
-      }
-      .list button {
-        all: unset;
-        box-sizing: border-box;
-        display: grid;
-        grid-template-columns: 16px minmax(0, 1fr) auto;
-        gap: 0 8px;
-        align-items: baseline;
-        width: 100%;
-        min-height: max(34px, var(--touch));
-        padding: 7px 8px;
-        border-radius: 8px;
-        cursor: pointer;
-      }
-      .list button:hover {
-        background: var(--sunk);
-      }
-      .list button:focus-visible {
-        outline: 2px solid var(--accent);
-      }
-      .list [aria-current] {
-        font-weight: 600;
-      }
-      .mark {
-        color: var(--good);
-      }
-      [aria-current] .mark {
-        color: var(--accent);
-      }
-      .aside {
-        font-weight: 400;
-        font-size: 12.5px;
-        color: var(--soft);
-        white-space: nowrap;
-      }
-      .claim {
-        grid-column: 2 / 4;
-        font-weight: 400;
-        font-size: 12.5px;
-        color: var(--soft);
-        text-wrap: pretty;
-      }
-      .read {
-        margin: 12px 0;
-        color: var(--soft);
-      }
-      .read a {
-        color: var(--accent);
-      }
-      .read:not(.more) a {
-        font-weight: 600;
-      }
-      .more a {
-        display: flex;
-        align-items: center;
-        min-height: max(26px, var(--touch));
-      }
-      .answers {
-        display: block;
-        font: inherit;
-      }
-      .answers dt {
-        margin-top: 10px;
-        color: var(--ink);
-        font-weight: 600;
-      }
-      .answers dd {
-        color: var(--ink);
-        text-wrap: pretty;
-      }
-      .ideas li {
-        padding: 5px 8px 5px 1.6em;
-      }
-      .go {
-        width: 100%;
-        white-space: normal;
-        min-height: max(40px, var(--touch));
-      }
-      .quiz {
-        display: grid;
-        grid-template-columns: auto minmax(0, 1fr);
-        gap: 2px 10px;
-        align-items: center;
-        min-height: var(--touch);
-        color: var(--ink);
-      }
-      .quiz span {
-        grid-column: 2;
-        color: var(--soft);
-        font-size: 12.5px;
-      }
-      h2 {
-        font-size: 14px;
-        color: var(--ink);
-      }
-      input[type="search"] {
-        width: 100%;
-      }
-    `,
-  ];
+  static override styles = css`
+    summary {
+      display: flex;
+      align-items: center;
+      gap: 10px;
+      min-height: max(36px, var(--touch));
+      font-size: 14px;
+      font-weight: 600;
+      border-radius: 6px;
+    }
+    summary::before {
+      content: "▸";
+      width: 1em;
+      color: var(--soft);
+    }
+    [open] > summary::before {
+      content: "▾";
+    }
+    summary span,
+    .aside,
+    .claim,
+    .quiz span {
+      font-weight: 400;
+      font-size: 12.5px;
+      color: var(--soft);
+    }
+    summary span {
+      margin-left: auto;
+    }
+    details + details {
+      border-top: 1px solid var(--line);
+    }
+    details > p {
+      margin: 0 0 6px 24px;
+      font-size: 13px;
+      text-wrap: pretty;
+    }
+    .list {
+      margin-bottom: 10px;
+    }
+    .list button {
+      all: unset;
+      box-sizing: border-box;
+      display: grid;
+      grid-template-columns: 16px minmax(0, 1fr) auto;
+      gap: 0 8px;
+      align-items: baseline;
+      width: 100%;
+      min-height: max(34px, var(--touch));
+      padding: 7px 8px;
+      border-radius: 8px;
+      cursor: pointer;
+    }
+    .list button:hover {
+      background: var(--sunk);
+    }
+    .list button:focus-visible {
+      outline: 2px solid var(--accent);
+    }
+    .list [aria-current] {
+      font-weight: 600;
+    }
+    [aria-current] .mark {
+      color: var(--accent);
+    }
+    .aside {
+      white-space: nowrap;
+    }
+    .claim {
+      grid-column: 2 / 4;
+      text-wrap: pretty;
+    }
+    .read {
+      margin: 12px 0;
+    }
+    .read a {
+      color: var(--accent);
+    }
+    .read:not(.more) a {
+      font-weight: 600;
+    }
+    .more a {
+      display: flex;
+      align-items: center;
+      min-height: max(26px, var(--touch));
+    }
+    .answers {
+      display: block;
+      font: inherit;
+    }
+    .answers dt {
+      margin-top: 10px;
+      color: var(--ink);
+      font-weight: 600;
+    }
+    .answers dd {
+      text-wrap: pretty;
+    }
+    .ideas li {
+      padding: 5px 8px 5px 1.6em;
+    }
+    .go {
+      width: 100%;
+      white-space: normal;
+      min-height: max(40px, var(--touch));
+    }
+    .quiz {
+      display: grid;
+      grid-template-columns: auto minmax(0, 1fr);
+      gap: 2px 10px;
+      align-items: center;
+      min-height: var(--touch);
+    }
+    .quiz span {
+      grid-column: 2;
+    }
+    input[type="search"] {
+      width: 100%;
+    }
+  `;
 
   @state() private listing: Listing | null = null;
   @state() private problem: string | null = null;
@@ -231,19 +212,19 @@ export class Stories extends Panel {
               >${begun ? "Go on" : "Begin the course"}: ${next.story.title}</button></p>`
             : html`<p class="soft" role="status">You have done the whole course. Each lesson can be opened again.</p>`
       }
-      <p class="read">Or read <a href="learn/${FIRST_TUTORIAL.file}.html">${FIRST_TUTORIAL.title}</a>, with clusters that follow the text.</p>
+      <p class="soft read">Or read <a href="learn/${FIRST_TUTORIAL.file}.html">${FIRST_TUTORIAL.title}</a>, with clusters that follow the text.</p>
       ${this.#drawFaq(stories)}
       ${chapters.map((chapter) => {
         const chapterLessons = allLessons.filter((lesson) => lesson.chapter === chapter);
         const finished = chapterLessons.filter(({ story }) => done.has(story.name)).length;
         return html`<details ?open=${chapter === (openLesson ?? next)?.chapter}>
           <summary>${chapter.title}<span>${finished === chapterLessons.length ? "✓ done" : `${finished} of ${chapterLessons.length}`}</span></summary>
-          <p>${chapter.about}</p>
+          <p class="soft">${chapter.about}</p>
           <ol class="list" aria-label="Lessons of ${chapter.title}">${chapterLessons.map(({ story }) =>
             this.#lesson(story, story === openLesson?.story),
           )}</ol></details>`;
       })}
-      <p class="read more">More to read: ${TUTORIALS.map(({ file, title }) => html`<a href="learn/${file}.html">${title}</a> `)}</p></section>`;
+      <p class="soft read more">More to read: ${TUTORIALS.map(({ file, title }) => html`<a href="learn/${file}.html">${title}</a> `)}</p></section>`;
   }
 
   /** Draws the button that opens a lesson, with its state and its duration or best score. */
@@ -253,16 +234,11 @@ export class Stories extends Panel {
     const acts = done.get(story.name);
     const mark = isOpen ? "▸" : !done.has(story.name) ? "" : isChallenge(story) ? "★" : "✓";
     const kind = isChallenge(story) ? "Challenge: " : "";
-    return html`<li><button
-      title=${story.claim}
-      aria-current=${isOpen ? "step" : nothing}
-      aria-busy=${this.opening === story.name}
-      @click=${() => void this.#open(story)}
-    >
-      <span class="mark">${mark}${done.has(story.name) ? html`<span class="hidden-text">done</span>` : nothing}</span><span>${kind}${story.title}</span>
+    const content = html`<span class="mark good">${mark}${done.has(story.name) ? html`<span class="hidden-text">done</span>` : nothing}</span><span>${kind}${story.title}</span>
       <span class="aside">${
         this.opening === story.name ? "opening…" : acts ? `solved in ${count(acts, "act")}` : `${minutes(story)} min`
-      }</span></button></li>`;
+      }</span>`;
+    return this.#listItem(story, story.claim, isOpen, content);
   }
 
   /** Draws the frequently asked questions, each with its answer and a link to a story. */
@@ -285,7 +261,7 @@ export class Stories extends Panel {
     const missing = feats.filter(({ name }) => !managed().has(name));
     return html`<section aria-label="Free play"><details>
       <summary>Free play<span>${feats.length - missing.length} of ${feats.length} things managed</span></summary>
-      <p>${missing.length > 0 ? "Can you bring this about? Do it in a run of your own, with every rule on." : "You have managed all of it."}</p>
+      <p class="soft">${missing.length > 0 ? "Can you bring this about? Do it in a run of your own, with every rule on." : "You have managed all of it."}</p>
       <ul class="list ideas" aria-label="Ideas for free play">${missing.map(
         ({ name, section, hint }) =>
           html`<li><b>${inWords(name)}</b> <span class="aside">${section}</span><div class="claim">${hint}</div></li>`,
@@ -314,7 +290,7 @@ export class Stories extends Panel {
       normalizeForSearch(`${heading(folderOf({ name }))} ${title} ${paper} ${claim} ${text}`).includes(searchText),
     );
     const folders = new Set([...HEADINGS.keys(), ...found.map(folderOf)]);
-    return html`<section><h2>More stories</h2>
+    return html`<section><h2 class="title">More stories</h2>
         <input type="search" aria-label="Search the stories" placeholder="Search ${stories.length} stories" .value=${this.searchText} @input=${(
           event: Event,
         ) => {
@@ -329,7 +305,7 @@ export class Stories extends Panel {
         const inFolder = found.filter((story) => folderOf(story) === folder);
         return inFolder.length === 0
           ? nothing
-          : html`<section><h2>${heading(folder)}</h2>
+          : html`<section><h2 class="title">${heading(folder)}</h2>
               <ul class="list" aria-label="Stories of ${heading(folder)}">${inFolder.map((story) => this.#drawStoryButton(story))}</ul></section>`;
       })}`;
   }
@@ -337,14 +313,15 @@ export class Stories extends Panel {
   /** Draws the button that opens a story in the list “More stories”. */
   #drawStoryButton(story: Listed) {
     const isOpen = this.connection.story?.context.listed === story;
-    return html`<li><button
-      title="Open this story as a run"
-      aria-current=${isOpen ? "step" : nothing}
-      aria-busy=${this.opening === story.name}
-      @click=${() => void this.#open(story)}
-    >
-      <span class="mark">${isOpen ? "▸" : ""}</span><span>${story.title}</span>
-      <span class="aside">${this.opening === story.name ? "opening…" : story.paper}</span><span class="claim">${story.claim}</span></button></li>`;
+    const content = html`<span class="mark good">${isOpen ? "▸" : ""}</span><span>${story.title}</span>
+      <span class="aside">${this.opening === story.name ? "opening…" : story.paper}</span><span class="claim">${story.claim}</span>`;
+    return this.#listItem(story, "Open this story as a run", isOpen, content);
+  }
+
+  /** Draws an item of a list: a button with the tooltip `title` that opens the story. */
+  #listItem(story: Listed, title: string, isOpen: boolean, content: unknown) {
+    return html`<li><button title=${title} aria-current=${isOpen ? "step" : nothing} aria-busy=${this.opening === story.name}
+      @click=${() => void this.#open(story)}>${content}</button></li>`;
   }
 
   /** Opens a story, unless another one is being opened. A notice shows any error. */

@@ -2,9 +2,8 @@
 // A story is a scripted run, told in scenes; it may ask the audience questions. The headline is a sentence on the latest event. A moment
 // is a point of the run: a time and a step. `view.opened` identifies the run.
 
-import { css, html, LitElement, nothing } from "lit";
+import { css, html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
-import type { Connection } from "../connection/connection.js";
 import type { Qr } from "../dialogs/qr.js";
 import { consume } from "../dom/focus.js";
 import type { OpenStory } from "../lessons/open-story.js";
@@ -12,10 +11,11 @@ import { inWords, seconds } from "../parse-and-format/format.js";
 import type { Theme } from "../style/palette.js";
 import { answeredAt, askedAt, isReached } from "../view-model/narration.js";
 import { encode, isReachable, LONGEST_ADDRESS, PREFIX } from "../view-model/share.js";
-import { headline, type View } from "../view-model/view.js";
+import { headline } from "../view-model/view.js";
 import "../dialogs/qr.js";
+import { Panel } from "../panels/panel.js";
 import type { Look, Selection } from "../stage/context.js";
-import { controls, hues } from "../style/controls.js";
+import { hues } from "../style/controls.js";
 import { layout } from "./layout.js";
 import { drawLogs, haveNews, logsStyle } from "./logs.js";
 import { drawLargeClient, drawLargeServer } from "./nodes.js";
@@ -38,9 +38,8 @@ interface Slide {
 const REST_MS = 500;
 
 @customElement("sb-present")
-export class Present extends LitElement {
+export class Present extends Panel {
   static override styles = [
-    controls,
     hues,
     logsStyle,
     css`
@@ -79,7 +78,6 @@ export class Present extends LitElement {
       }
       footer {
         min-height: calc(8 * var(--u));
-        box-sizing: border-box;
         padding: calc(0.9 * var(--u)) calc(2.8 * var(--u)) calc(0.5 * var(--u));
         display: grid;
         grid-template: 1fr auto auto / minmax(0, 1fr) auto;
@@ -109,18 +107,14 @@ export class Present extends LitElement {
         flex-wrap: wrap;
         gap: 0 calc(1.4 * var(--u));
       }
-      .choices b {
+      footer b {
         color: #ffb27a;
       }
       .foot {
-        display: flex;
-        flex-wrap: wrap;
-        align-items: center;
         gap: 0 calc(0.8 * var(--u));
         color: #b9bec7;
       }
       .foot b {
-        color: #ffb27a;
         font-weight: 600;
       }
       button {
@@ -164,8 +158,6 @@ export class Present extends LitElement {
     `,
   ];
 
-  @property({ attribute: false }) connection!: Connection;
-  @property({ attribute: false }) view!: View;
   @property({ attribute: false }) selected: Selection = null;
   @property() theme: Theme = "light";
 
@@ -186,8 +178,8 @@ export class Present extends LitElement {
   /** Takes the keys before the page gets them, and keeps the page's dialogs enlarged to fit the window's size. */
   override connectedCallback() {
     super.connectedCallback();
-    window.addEventListener("keydown", this.#onKeyDown, { capture: true });
-    window.addEventListener("resize", this.#scaleDialogs);
+    window.addEventListener("keydown", this.#onKeyDown, { capture: true, signal: this.signal });
+    window.addEventListener("resize", this.#scaleDialogs, { signal: this.signal });
     this.#scaleDialogs();
   }
 
@@ -197,11 +189,9 @@ export class Present extends LitElement {
     if (this.connection.logsFrom !== "latest") this.connection.showLogs("latest");
   }
 
-  /** Gives the keys back to the page, returns its dialogs to their usual size, and cancels the making of a link. */
+  /** Returns the page's dialogs to their usual size, and cancels the making of a link. */
   override disconnectedCallback() {
     super.disconnectedCallback();
-    window.removeEventListener("keydown", this.#onKeyDown, { capture: true });
-    window.removeEventListener("resize", this.#scaleDialogs);
     this.#page?.style.removeProperty("--presented");
     clearTimeout(this.#timer);
   }
@@ -296,7 +286,7 @@ export class Present extends LitElement {
       <footer>
         <p class="said ${subtitle.choices || subtitle.text.length > 150 ? "long" : ""}" aria-live="polite">${subtitle.text}</p>
         ${subtitle.choices ? html`<ol class="choices">${subtitle.choices.map((choice, i) => html`<li><b>${i + 1}</b> ${choice}</li>`)}</ol>` : nothing}
-        <div class="foot">
+        <div class="row foot">
           ${frame.rulesOff.length > 0 ? html`<b role="note">${frame.rulesOff.map(inWords).join(", ")} off: not the real protocol</b>` : nothing}
           <span>${caption || seconds(this.view.now)}</span>
           <button aria-label=${story ? "Previous beat" : "Step back"} title="← or Page Up" @click=${() => this.#go(-1)}>←</button>

@@ -11,13 +11,12 @@ import type { Future, Share, Terms } from "splitbrain/extras";
 import { ExtrasWorker, openRun, type SavedRun, type Start, seek } from "../connection/extras.js";
 import { isChecked, textOf } from "../dom/dom.js";
 import { count, seconds } from "../parse-and-format/format.js";
-import { controls } from "../style/controls.js";
 import type { Place } from "../view-model/narration.js";
 import { decisive, type Found, found, type Outcome, outcomes, turningPoint, WAITS } from "../view-model/odds.js";
 import { nameIn } from "../view-model/view.js";
 import type { Extras } from "../worker/contract.js";
 import { type Costs, costsOf, drawCosts } from "./costs.js";
-import { SearchPanel, searchPanels, statusOf } from "./panel.js";
+import { SearchPanel, statusOf } from "./panel.js";
 import { RunSearch } from "./run-search.js";
 import { givenUpInWords, wordsFor } from "./words.js";
 
@@ -182,55 +181,45 @@ const futures = new Futures();
 
 @customElement("sb-futures")
 export class FuturesView extends SearchPanel {
-  static override styles = [
-    controls,
-    css`
-      fieldset {
-        border: 0;
-        padding: 0;
-        margin: 0 0 10px;
-        display: flex;
-        flex-wrap: wrap;
-        gap: 4px 16px;
-      }
-      fieldset label {
-        display: inline-flex;
-        align-items: center;
-        gap: 6px;
-        min-height: max(24px, var(--touch));
-      }
-      .row {
-        flex-wrap: wrap;
-        margin-bottom: 10px;
-      }
-      h3 {
-        margin: 14px 0 4px;
-      }
-      li {
-        display: grid;
-        grid-template-columns: minmax(0, 1fr) auto auto;
-        gap: 2px 12px;
-        align-items: baseline;
-        padding: 5px 0;
-        border-top: 1px solid var(--line);
-      }
-      .why {
-        grid-column: 1 / -1;
-        color: var(--soft);
-      }
-      .share {
-        font-variant-numeric: tabular-nums;
-        text-align: right;
-      }
-      li progress {
-        grid-column: 1 / -1;
-        height: 4px;
-      }
-      .bad progress {
-        --accent: var(--broken);
-      }
-    `,
-  ];
+  static override styles = css`
+    fieldset.row {
+      gap: 4px 16px;
+    }
+    fieldset label {
+      display: inline-flex;
+      align-items: center;
+      gap: 6px;
+      min-height: max(24px, var(--touch));
+    }
+    .row {
+      margin-bottom: 10px;
+    }
+    h3 {
+      margin: 14px 0 4px;
+    }
+    li {
+      display: grid;
+      grid-template-columns: minmax(0, 1fr) auto auto;
+      gap: 2px 12px;
+      align-items: baseline;
+      padding: 5px 0;
+      border-top: 1px solid var(--line);
+    }
+    .why {
+      grid-column: 1 / -1;
+    }
+    .share {
+      font-variant-numeric: tabular-nums;
+      text-align: right;
+    }
+    li progress {
+      grid-column: 1 / -1;
+      height: 4px;
+    }
+    .bad progress {
+      --accent: var(--broken);
+    }
+  `;
 
   @state() private troubles: ReadonlySet<Trouble> = new Set(TROUBLES.map(({ id }) => id));
   @state() private lasts = 5;
@@ -239,9 +228,7 @@ export class FuturesView extends SearchPanel {
   /** What happened in the step that made the failure likely. */
   @state() private decisiveStepText: string | null = null;
 
-  constructor() {
-    super(futures);
-  }
+  protected readonly searches = [futures];
 
   /** Draws the form of the search, its progress and its results, and the section about when a failure became likely. */
   override render() {
@@ -252,7 +239,7 @@ export class FuturesView extends SearchPanel {
       <p>The run can go on in many ways from this moment. Try some of them, with trouble at the worst moments, and see how they end.
         What is under way, such as ${isProtocol ? "a timer or a planned request" : "an election timer"}, stays as it is.
         ${isProtocol ? "Then the trouble ends, and each future goes on until all claims are judged." : nothing}</p>
-      <fieldset aria-label="What may go wrong">
+      <fieldset class="row" aria-label="What may go wrong">
         ${TROUBLES.map(
           ({ id, name, title }) =>
             html`<label title=${title}><input type="checkbox" .checked=${this.troubles.has(id)}
@@ -372,7 +359,7 @@ export class FuturesView extends SearchPanel {
           ? html`<p role="status">${isRunning ? "Nothing so far." : `No future broke a ${words.property}. That is a good sign, and no proof.`}</p>`
           : html`<ul aria-label="Broken ${words.properties}">${broken.map(
               ({ property, why, share, seed }) =>
-                html`<li class="bad"><strong>${words.named(property)}</strong>${this.#shareWithExample(share, seed)}<span class="why">${why}</span></li>`,
+                html`<li class="bad"><strong>${words.named(property)}</strong>${this.#shareWithExample(share, seed)}<span class="why soft">${why}</span></li>`,
             )}</ul>`
       }
       ${
@@ -415,5 +402,3 @@ export class FuturesView extends SearchPanel {
     return this.openBranch(futures.script(seed), `Future ${seed} from ${seconds(futures.from?.place.at ?? 0)}`);
   }
 }
-
-searchPanels.push(({ connection, view }) => html`<sb-futures .connection=${connection} .view=${view}></sb-futures>`);

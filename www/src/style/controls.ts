@@ -30,6 +30,10 @@ export const controls = css`
     color: var(--soft);
     margin: 0 0 9px;
   }
+  h2.title {
+    font-size: 14px;
+    color: var(--ink);
+  }
   h3 {
     font-size: 13px;
     font-weight: 600;
@@ -120,6 +124,10 @@ export const controls = css`
   label {
     font-size: 13px;
   }
+  fieldset {
+    border: 0;
+  }
+  fieldset,
   ul,
   ol {
     list-style: none;
@@ -132,9 +140,6 @@ export const controls = css`
     gap: 2px 12px;
     margin: 0;
     font: 12px/1.5 var(--mono);
-  }
-  dt {
-    color: var(--soft);
   }
   dd {
     margin: 0;
@@ -160,6 +165,8 @@ export const controls = css`
     font-family: var(--mono);
     font-size: 12px;
   }
+  dt,
+  th,
   .soft {
     color: var(--soft);
   }
@@ -182,9 +189,6 @@ export const controls = css`
     min-width: 0;
   }
   .fields {
-    border: 0;
-    margin: 0;
-    padding: 0;
     min-width: 0;
     display: grid;
     grid-template-columns: repeat(auto-fill, minmax(min(120px, 100%), 1fr));
@@ -288,9 +292,6 @@ export const controls = css`
     padding: 4px 8px 4px 0;
     font-weight: 400;
     vertical-align: top;
-  }
-  th {
-    color: var(--soft);
   }
   summary {
     cursor: pointer;

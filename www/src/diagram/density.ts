@@ -6,7 +6,7 @@ import type { DiagramCounts } from "splitbrain/extras";
 import { plain } from "../style/palette.js";
 import type { Events } from "./events.js";
 import type { Ink } from "./ink.js";
-import { across, along, gap, length, type Picture, point, type Scale } from "./picture.js";
+import { across, along, gap, length, type Picture, rectangle } from "./picture.js";
 
 /** Messages of rare kinds matter most, for instance votes. This many are drawn singly among a mass of others. */
 const MAX_RARE_MESSAGES = 120;
@@ -89,7 +89,7 @@ function drawBars(
   if (maxCount === 0) return;
   const start = along(scale, scale.from);
   const halfThickness = gap(scale) * 0.42;
-  const shades: [x: number, y: number, width: number, height: number][][] = Array.from({ length: SHADES }, () => []);
+  const shades: ReturnType<typeof rectangle>[][] = Array.from({ length: SHADES }, () => []);
   for (let lane = 0; lane < lanes.length; lane++) {
     const middle = across(scale, lane);
     // Neighbouring bars of the same shade become one rectangle. Shade 0 is not drawn.
@@ -98,39 +98,21 @@ function drawBars(
       const part = bar < bars ? count(lane, bar) / maxCount : 0;
       const shade = Math.ceil(Math.sqrt(part) * SHADES);
       if (shade === lastShade) continue;
-      if (lastShade > 0)
-        shades[lastShade - 1]?.push(
-          barRectangle(
-            scale,
-            start + firstBar * BAR_WIDTH,
-            (bar - firstBar) * BAR_WIDTH,
-            middle,
-            (halfThickness * lastShade) / SHADES,
-          ),
-        );
+      if (lastShade > 0) {
+        const half = (halfThickness * lastShade) / SHADES;
+        const [from, size] = [Math.round(start + firstBar * BAR_WIDTH), (bar - firstBar) * BAR_WIDTH];
+        const thickness = Math.max(1, Math.round(2 * half));
+        shades[lastShade - 1]?.push(rectangle(scale, from, Math.round(middle - half), size, thickness));
+      }
       [firstBar, lastShade] = [bar, shade];
     }
   }
   const alpha = ink.globalAlpha;
   ink.fillStyle = plain("soft", theme);
   shades.forEach((boxes, shade) => {
-    if (boxes.length === 0) return;
     ink.globalAlpha = alpha * (0.12 + (0.3 * (shade + 1)) / SHADES);
     // Single rectangles at whole pixels are drawn several times faster than a path of them.
     for (const one of boxes) ink.fillRect(...one);
   });
   ink.globalAlpha = alpha;
-}
-
-/** Returns x, y, width and height of a bar: `size` long from `start`, and `halfThickness` to each side of `lane`. All are in pixels. */
-function barRectangle(
-  scale: Scale,
-  start: number,
-  size: number,
-  lane: number,
-  halfThickness: number,
-): [number, number, number, number] {
-  const [x, y] = point(scale, Math.round(start), Math.round(lane - halfThickness));
-  const thickness = Math.max(1, Math.round(2 * halfThickness));
-  return scale.down ? [x, y, thickness, size] : [x, y, size, thickness];
 }

@@ -242,16 +242,14 @@ export class Diagram extends LitElement {
     const { step, at, way } = events.event(row);
     // An event is “astray” if it is a message that was lost or is still in flight. `way` is a message's route.
     const to = events.isAstray(row) ? (way?.to ?? null) : null;
-    if (this.chosen?.step === step && this.chosen.to === to) {
-      this.chosen = { step, to, by };
-      return;
-    }
-    const chosen = { step, to, by };
-    this.chosen = chosen;
+    const isChosen = () => this.chosen?.step === step && this.chosen.to === to;
+    const wasChosen = isChosen();
+    this.chosen = { step, to, by };
+    if (wasChosen) return;
     this.description = null;
     if (by !== "mouse" && this.timeWindow) this.timeWindow = revealed(this.timeWindow, at);
     void this.#source.tell(step, to).then((told) => {
-      if (this.chosen?.step === step && this.chosen.to === to) this.description = told && { ...told, at };
+      if (isChosen()) this.description = told && { ...told, at };
     });
   }
 

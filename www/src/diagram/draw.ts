@@ -9,7 +9,8 @@ import { drawCounts, drawDensity } from "./density.js";
 import type { Ink } from "./ink.js";
 import { drawLanes, drawMarks } from "./lanes.js";
 import { drawLit, drawMessages, drawPoints } from "./messages.js";
-import { across, along, gap, length, type Picture, point } from "./picture.js";
+import { across, along, gap, length, lineAcross, type Picture, point, rectangle } from "./picture.js";
+import { drawLines } from "./shapes.js";
 
 /** More events than this are not drawn one by one: their arrows would be a solid surface. */
 const MAX_SINGLE_EVENTS = 1_500;
@@ -52,11 +53,10 @@ function timeLabel(at: number, step: number, end: number): string {
 function fadeFuture(ink: Ink, { scale, theme, now }: Picture): void {
   if (now >= scale.to) return;
   const start = along(scale, Math.max(now, scale.from));
-  const [x, y] = point(scale, start, across(scale, -0.5));
-  const [right, bottom] = point(scale, along(scale, scale.to), across(scale, scale.lanes - 0.5));
+  const size = along(scale, scale.to) - start;
   ink.globalAlpha = 0.55;
   ink.fillStyle = plain("ground", theme);
-  ink.fillRect(x, y, right - x, bottom - y);
+  ink.fillRect(...rectangle(scale, start, across(scale, -0.5), size, gap(scale) * scale.lanes));
   ink.globalAlpha = 1;
 }
 
@@ -81,16 +81,9 @@ function drawAxis(ink: Ink, { scale, theme }: Picture): void {
   const tickTimes = ticks(Math.max(0, scale.from), scale.to, length(scale) / (scale.down ? 60 : 100));
   const step = (tickTimes[1] ?? scale.to) - (tickTimes[0] ?? 0);
   const [start, end] = [across(scale, -0.5), across(scale, scale.lanes - 0.5)];
-  ink.strokeStyle = plain("line", theme);
-  ink.lineWidth = 1;
-  ink.beginPath();
-  for (const at of tickTimes) {
-    const t = Math.round(along(scale, at)) + 0.5;
-    ink.moveTo(...point(scale, t, start));
-    ink.lineTo(...point(scale, t, end));
-  }
+  const grid = tickTimes.map((at) => lineAcross(scale, Math.round(along(scale, at)) + 0.5));
   ink.globalAlpha = 0.6;
-  ink.stroke();
+  drawLines(ink, grid, plain("line", theme), 1);
   ink.globalAlpha = 1;
   ink.fillStyle = plain("soft", theme);
   ink.textAlign = scale.down ? "right" : "center";
@@ -104,12 +97,5 @@ function drawAxis(ink: Ink, { scale, theme }: Picture): void {
 /** Draws a line across all lanes at the moment that the page shows. */
 function drawNow(ink: Ink, { scale, theme, now }: Picture): void {
   if (now < scale.from || now > scale.to) return;
-  const t = along(scale, now);
-  const [start, end] = [across(scale, -0.5), across(scale, scale.lanes - 0.5)];
-  ink.strokeStyle = plain("accent", theme);
-  ink.lineWidth = 2;
-  ink.beginPath();
-  ink.moveTo(...point(scale, t, start - Math.min(6, gap(scale))));
-  ink.lineTo(...point(scale, t, end));
-  ink.stroke();
+  drawLines(ink, [lineAcross(scale, along(scale, now), Math.min(6, gap(scale)))], plain("accent", theme), 2);
 }

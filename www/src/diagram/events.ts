@@ -36,14 +36,11 @@ const NO_NODE = 65_535;
 const orNull = (value: number | undefined) => (value === undefined || value < 0 ? null : value);
 
 export class Events {
-  readonly columns: DiagramEvents;
-  readonly words: DiagramWords;
-
   /** `columns` has an array for each field of the events, in order of time. `words` names the numbers in `what` and `kind`. */
-  constructor(columns: DiagramEvents, words: DiagramWords) {
-    this.columns = columns;
-    this.words = words;
-  }
+  constructor(
+    readonly columns: DiagramEvents,
+    readonly words: DiagramWords,
+  ) {}
 
   get length(): number {
     return this.columns.at.length;
@@ -97,23 +94,17 @@ export class Events {
   /** Returns the row of the step with this number; null if the step is not among these events. */
   ofStep(step: number | null): number | null {
     if (step === null) return null;
-    const { columns } = this;
-    // This is a binary search. It skips messages that did not arrive, because they carry the number of the earlier step that sent them.
-    let [low, high] = [0, this.length - 1];
-    while (low <= high) {
-      const middle = (low + high) >> 1;
-      let nextStepRow = middle;
-      while (nextStepRow <= high && this.isAstray(nextStepRow)) nextStepRow++;
-      if (nextStepRow > high) {
-        high = middle - 1;
-        continue;
-      }
-      const found = columns.step[nextStepRow] ?? 0;
-      if (found === step) return nextStepRow;
-      if (found < step) low = nextStepRow + 1;
-      else high = middle - 1;
-    }
-    return null;
+    const steps = this.columns.step;
+    // The search skips messages that did not arrive, because they carry the number of the earlier step that sent them.
+    const row = this.#stepRowFrom(bisect(steps, (_, i) => (steps[this.#stepRowFrom(i)] ?? step) >= step));
+    return steps[row] === step ? row : null;
+  }
+
+  /** Returns the first row from `place` on that is a step, or the number of events if there is none. */
+  #stepRowFrom(place: number): number {
+    let row = place;
+    while (row < this.length && this.isAstray(row)) row++;
+    return row;
   }
 
   /** Returns the row of a step or, with `to`, of the undelivered message that the step sent to that node; null if there is none. */
@@ -140,9 +131,8 @@ export class Events {
    * timer that ran out are not followed, because the timer would also have run out without this event.
    */
   effects(place: number): number[] {
-    const { step, what } = this.event(place);
-    if (what === "lose" || what === "fly") return [];
-    const steps = new Set([step]);
+    if (this.isAstray(place)) return [];
+    const steps = new Set([this.event(place).step]);
     const found: number[] = [];
     for (let next = place + 1; next < this.length && found.length < MOST_EFFECTS; next++) {
       if (!steps.has(this.columns.cause[next] ?? -1)) continue;

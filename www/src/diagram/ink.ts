@@ -4,22 +4,8 @@ import { n as rounded } from "../stage-geometry/geometry.js";
 
 type Canvas = CanvasRenderingContext2D;
 
-export type Ink = Pick<
-  Canvas,
-  | "arc"
-  | "beginPath"
-  | "closePath"
-  | "fill"
-  | "fillRect"
-  | "fillText"
-  | "lineTo"
-  | "measureText"
-  | "moveTo"
-  | "rect"
-  | "setLineDash"
-  | "stroke"
-> &
-  Pick<Canvas, "fillStyle" | "font" | "globalAlpha" | "lineWidth" | "strokeStyle" | "textAlign" | "textBaseline">;
+/** The members of a canvas that `SvgInk` has too. */
+export type Ink = Pick<Canvas, keyof Canvas & keyof SvgInk>;
 
 const ANCHORS: Record<CanvasTextAlign, string> = {
   left: "start",
@@ -33,8 +19,12 @@ const ANCHORS: Record<CanvasTextAlign, string> = {
 const escaped = (text: string) =>
   text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll('"', "&quot;");
 
+/** Returns the SVG path around a rectangle. */
+const rectanglePath = (x: number, y: number, width: number, height: number) =>
+  `M${rounded(x)} ${rounded(y)}h${rounded(width)}v${rounded(height)}h${rounded(-width)}Z`;
+
 /** Draws like a canvas, and writes down what it draws. */
-export class SvgInk implements Ink {
+export class SvgInk {
   fillStyle: Canvas["fillStyle"] = "#000";
   strokeStyle: Canvas["strokeStyle"] = "#000";
   font = "11px sans-serif";
@@ -66,7 +56,7 @@ export class SvgInk implements Ink {
     this.#path += "Z";
   }
   rect(x: number, y: number, width: number, height: number): void {
-    this.#path += `M${rounded(x)} ${rounded(y)}h${rounded(width)}v${rounded(height)}h${rounded(-width)}Z`;
+    this.#path += rectanglePath(x, y, width, height);
   }
   /** Adds a whole circle to the path. Unlike a canvas, it takes no angles. */
   arc(x: number, y: number, radius: number): void {
@@ -94,10 +84,7 @@ export class SvgInk implements Ink {
   fillRect(x: number, y: number, width: number, height: number): void {
     const style = `fill="${this.fillStyle}"${this.#opacity}`;
     if (style !== this.#rects.style) this.#flush();
-    this.#rects = {
-      style,
-      path: `${this.#rects.path}M${rounded(x)} ${rounded(y)}h${rounded(width)}v${rounded(height)}h${rounded(-width)}Z`,
-    };
+    this.#rects = { style, path: this.#rects.path + rectanglePath(x, y, width, height) };
   }
   /** Writes an SVG text. Of `font` it uses only the weight and the size, and it always centres the text vertically. */
   fillText(text: string, x: number, y: number): void {

@@ -9,7 +9,8 @@ import { edge, fill, plain } from "../style/palette.js";
 import { bisect } from "../view-model/bisect.js";
 import { lanesOf, type Stretch, shortMark } from "../view-model/lanes.js";
 import type { Ink } from "./ink.js";
-import { across, along, gap, type Picture, point } from "./picture.js";
+import { across, along, gap, lineAcross, type Picture, point, rectangle } from "./picture.js";
+import { drawCircle, drawLines, type Line, type Pixel } from "./shapes.js";
 
 const WIDTHS: Record<Stretch["role"], number> = { follower: 2, candidate: 5, leader: 9, down: 0 };
 
@@ -26,9 +27,7 @@ export function drawLanes(ink: Ink, picture: Picture): void {
     const fillLane = (from: number, to: number, width: number) => {
       const start = along(scale, Math.max(from, scale.from, 0));
       const size = along(scale, Math.min(to, knownUntil)) - start;
-      if (size <= 0) return;
-      if (scale.down) ink.fillRect(lane - width / 2, start, width, size);
-      else ink.fillRect(start, lane - width / 2, size, width);
+      if (size > 0) ink.fillRect(...rectangle(scale, start, lane - width / 2, size, width));
     };
     const down = outages.filter((outage) => outage.node === node);
     ink.fillStyle = plain("faint", theme);
@@ -49,14 +48,9 @@ export function drawLanes(ink: Ink, picture: Picture): void {
 
 /** Draws the dashed line of a node that is down between `from` and `to` (microseconds). `lane` is the line's position in pixels. */
 function drawDashedLane(ink: Ink, { scale, theme }: Picture, lane: number, from: number, to: number): void {
-  ink.strokeStyle = plain("soft", theme);
-  ink.lineWidth = 1.2;
-  ink.setLineDash([2, 5]);
-  ink.beginPath();
-  ink.moveTo(...point(scale, along(scale, Math.max(from, scale.from)), lane));
-  ink.lineTo(...point(scale, along(scale, Math.min(to, scale.to)), lane));
-  ink.stroke();
-  ink.setLineDash([]);
+  const start = point(scale, along(scale, Math.max(from, scale.from)), lane);
+  const end = point(scale, along(scale, Math.min(to, scale.to)), lane);
+  drawLines(ink, [[start, end]], plain("soft", theme), 1.2, [2, 5]);
 }
 
 /** Returns the marks from time `from` up to, but not including, `to` (microseconds). `marks` must be sorted by time. */
@@ -107,7 +101,7 @@ export function drawMarks(ink: Ink, picture: Picture): void {
       if (isOnLane && lane === undefined) continue;
       const [x, y] = point(scale, t, lane ?? across(scale, -0.5) - 8);
       if (isOnLane) {
-        drawElectionCircle(ink, picture, mark, x, y, 7 * size);
+        drawElectionCircle(ink, picture, mark, [x, y], 7 * size);
         ink.fillStyle = plain("ink", theme);
         const words = kind === "leader" ? `leads ${mark.term}` : `candidate ${mark.term}`;
         if (size > 0.7)
@@ -119,33 +113,16 @@ export function drawMarks(ink: Ink, picture: Picture): void {
 }
 
 /** Draws a circle in the colour of the mark's term: filled for a new leader, hollow for the start of an election. */
-function drawElectionCircle(
-  ink: Ink,
-  { theme }: Picture,
-  { kind, term }: Mark,
-  x: number,
-  y: number,
-  radius: number,
-): void {
-  ink.fillStyle = kind === "leader" ? fill(term, theme) : plain("ground", theme);
-  ink.strokeStyle = kind === "leader" ? plain("ink", theme) : edge(term, theme);
-  ink.lineWidth = 1.8;
-  ink.beginPath();
-  ink.arc(x, y, radius, 0, 2 * Math.PI);
-  ink.fill();
-  ink.stroke();
+function drawElectionCircle(ink: Ink, { theme }: Picture, { kind, term }: Mark, at: Pixel, radius: number): void {
+  if (kind === "leader") drawCircle(ink, at, radius, fill(term, theme), plain("ink", theme), 1.8);
+  else drawCircle(ink, at, radius, plain("ground", theme), edge(term, theme), 1.8);
 }
 
 /** Draws a fault, a job event or a broken property as a line across all lanes, at pixel `t` of the time axis. */
 function drawLineAcross(ink: Ink, { scale, theme }: Picture, mark: Mark, t: number): void {
-  ink.strokeStyle = plain(mark.kind === "violation" ? "broken" : mark.kind === "fault" ? "hold" : "accent", theme);
-  ink.lineWidth = mark.kind === "violation" ? 2 : 1.2;
-  ink.setLineDash(mark.kind === "violation" ? [] : [5, 4]);
-  ink.beginPath();
-  ink.moveTo(...point(scale, t, across(scale, -0.5) - (scale.down ? 0 : 16)));
-  ink.lineTo(...point(scale, t, across(scale, scale.lanes - 0.5)));
-  ink.stroke();
-  ink.setLineDash([]);
+  const line = lineAcross(scale, t, scale.down ? 0 : 16);
+  if (mark.kind === "violation") drawLines(ink, [line], plain("broken", theme), 2);
+  else drawLines(ink, [line], plain(mark.kind === "fault" ? "hold" : "accent", theme), 1.2, [5, 4]);
 }
 
 /**
@@ -155,16 +132,13 @@ function drawCommits(ink: Ink, picture: Picture, marks: readonly Mark[], lanes: 
   const { scale, theme } = picture;
   const halfLength = Math.min(9, gap(scale) / 2.4);
   let last = Number.NEGATIVE_INFINITY;
-  ink.strokeStyle = plain("good", theme);
-  ink.lineWidth = 2;
-  ink.beginPath();
+  const ticks: Line[] = [];
   for (const mark of marks) {
     if (mark.kind !== "commit" || mark.node === null) continue;
     const [t, lane] = [along(scale, mark.at), lanes.get(mark.node)];
     if (lane === undefined || t - last < 5) continue;
     last = t;
-    ink.moveTo(...point(scale, t, lane - halfLength));
-    ink.lineTo(...point(scale, t, lane + halfLength));
+    ticks.push([point(scale, t, lane - halfLength), point(scale, t, lane + halfLength)]);
   }
-  ink.stroke();
+  drawLines(ink, ticks, plain("good", theme), 2);
 }

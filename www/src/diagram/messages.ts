@@ -11,6 +11,7 @@ import { edge, fill, onFill, plain } from "../style/palette.js";
 import type { Event, Events } from "./events.js";
 import type { Ink } from "./ink.js";
 import { across, along, gap, laneAt, type Picture, point } from "./picture.js";
+import { drawCircle, drawLines, type Line, type Pixel, tracePolygon } from "./shapes.js";
 
 /** How long the way of a message seems to be whose link is cut, in microseconds. */
 const CUT_LINK_LATENCY = 12_000;
@@ -28,8 +29,8 @@ const NO_MESSAGE = 255;
 
 /** A message in view, in pixels. */
 interface Arrow {
-  readonly from: readonly [x: number, y: number];
-  readonly to: readonly [x: number, y: number];
+  readonly from: Pixel;
+  readonly to: Pixel;
   readonly arrives: boolean;
   readonly lost: boolean;
 }
@@ -66,18 +67,13 @@ export function drawMessages(ink: Ink, picture: Picture, events: Events, kinds: 
   }
   const alpha = ink.globalAlpha;
   for (const { arrows, colour, isHeartbeat } of styles.values()) {
-    ink.strokeStyle = ink.fillStyle = colour;
-    ink.lineWidth = isHeartbeat ? 1 : 1.5;
     ink.globalAlpha = alpha * (isHeartbeat ? 0.55 : 0.95) * (count > 1_500 ? 0.6 : 1);
-    drawShafts(ink, arrows);
-    if (count < 1_500) drawHeads(ink, arrows, isHeartbeat ? 5 : 7);
+    drawShafts(ink, arrows, colour, isHeartbeat ? 1 : 1.5);
+    if (count < 1_500) drawHeads(ink, arrows, colour, isHeartbeat ? 5 : 7);
   }
   ink.globalAlpha = alpha;
-  drawCrosses(
-    ink,
-    picture,
-    [...styles.values()].flatMap(({ arrows }) => arrows),
-  );
+  const all = [...styles.values()].flatMap(({ arrows }) => arrows);
+  drawCrosses(ink, picture, all);
   if (labelled.length > MAX_LABELS) return;
   // `named` is true for a user's protocol, whose messages show their names.
   if (picture.named) drawNames(ink, picture, labelled);
@@ -86,7 +82,7 @@ export function drawMessages(ink: Ink, picture: Picture, events: Events, kinds: 
 
 /** Draws the letter of each message on its arrow, unless it would cover an earlier letter. */
 function drawLetters(ink: Ink, picture: Picture, labelled: readonly { arrow: Arrow; event: Event }[]): void {
-  const taken: Point[] = [];
+  const taken: Pixel[] = [];
   for (const { arrow, event } of labelled) {
     const at = letterPosition(arrow);
     if (taken.some(([x, y]) => Math.hypot(x - at[0], y - at[1]) < 13)) continue;
@@ -133,17 +129,14 @@ function arrowOf({ scale, now }: Pick<Picture, "scale" | "now">, places: Places,
 }
 
 /** Draws the lines of the arrows, without their heads. */
-function drawShafts(ink: Ink, arrows: readonly Arrow[]): void {
-  ink.beginPath();
-  for (const { from, to } of arrows) {
-    ink.moveTo(...from);
-    ink.lineTo(...to);
-  }
-  ink.stroke();
+function drawShafts(ink: Ink, arrows: readonly Arrow[], colour: string, width: number): void {
+  const shafts = arrows.map(({ from, to }): Line => [from, to]);
+  drawLines(ink, shafts, colour, width);
 }
 
 /** Draws an arrowhead, `size` pixels long, for each message that arrives. Very short arrows get none. */
-function drawHeads(ink: Ink, arrows: readonly Arrow[], size: number): void {
+function drawHeads(ink: Ink, arrows: readonly Arrow[], colour: string, size: number): void {
+  ink.fillStyle = colour;
   ink.beginPath();
   for (const { from, to, arrives } of arrows) {
     if (!arrives) continue;
@@ -151,30 +144,31 @@ function drawHeads(ink: Ink, arrows: readonly Arrow[], size: number): void {
     const distance = Math.hypot(dx, dy);
     if (distance < 12) continue;
     const [ux, uy] = [(dx / distance) * size, (dy / distance) * size];
-    ink.moveTo(...to);
-    ink.lineTo(to[0] - ux - uy * 0.4, to[1] - uy + ux * 0.4);
-    ink.lineTo(to[0] - ux + uy * 0.4, to[1] - uy - ux * 0.4);
-    ink.closePath();
+    tracePolygon(
+      ink,
+      to,
+      [to[0] - ux - uy * 0.4, to[1] - uy + ux * 0.4],
+      [to[0] - ux + uy * 0.4, to[1] - uy - ux * 0.4],
+    );
   }
   ink.fill();
 }
 
 /** Draws a cross at the end of each arrow whose message was lost. */
 function drawCrosses(ink: Ink, { theme }: Picture, arrows: readonly Arrow[]): void {
-  ink.strokeStyle = plain("hold", theme);
-  ink.lineWidth = 1.8;
-  ink.beginPath();
-  for (const { to } of arrows.filter(({ lost }) => lost)) {
-    ink.moveTo(to[0] - 4, to[1] - 4);
-    ink.lineTo(to[0] + 4, to[1] + 4);
-    ink.moveTo(to[0] + 4, to[1] - 4);
-    ink.lineTo(to[0] - 4, to[1] + 4);
-  }
-  ink.stroke();
+  const crosses = arrows.flatMap(({ to, lost }) => (lost ? cross(to, 4) : []));
+  drawLines(ink, crosses, plain("hold", theme), 1.8);
 }
 
+/** Returns the two diagonal lines of a cross that reaches `r` pixels to each side of a point. */
+const cross = ([x, y]: Pixel, r: number): Line[] =>
+  [r, -r].map((dx) => [
+    [x - dx, y - r],
+    [x + dx, y + r],
+  ]);
+
 /** Returns the point for a message's letter, a little before the middle of its arrow. */
-const letterPosition = ({ from, to }: Arrow): Point => [
+const letterPosition = ({ from, to }: Arrow): Pixel => [
   from[0] + (to[0] - from[0]) * 0.42,
   from[1] + (to[1] - from[1]) * 0.42,
 ];
@@ -185,13 +179,8 @@ function drawLetter(ink: Ink, { theme }: Picture, arrow: Arrow, { way }: Event):
   if (!way || Math.hypot(to[0] - from[0], to[1] - from[1]) < 36) return;
   const [x, y] = letterPosition(arrow);
   const colour = way.term === null ? plain("soft", theme) : edge(way.term, theme);
-  ink.fillStyle = way.reply ? plain("ground", theme) : way.term === null ? plain("ink", theme) : fill(way.term, theme);
-  ink.strokeStyle = colour;
-  ink.lineWidth = 1.4;
-  ink.beginPath();
-  ink.arc(x, y, 7, 0, 2 * Math.PI);
-  ink.fill();
-  ink.stroke();
+  const inside = way.reply ? plain("ground", theme) : way.term === null ? plain("ink", theme) : fill(way.term, theme);
+  drawCircle(ink, [x, y], 7, inside, colour, 1.4);
   ink.font = `700 10px ${FONT}`;
   ink.textAlign = "center";
   ink.fillStyle = way.reply ? colour : way.term === null ? plain("ground", theme) : onFill(way.term, theme);
@@ -251,29 +240,13 @@ export function drawPoints(ink: Ink, picture: Picture, events: Events): void {
     const lane = node === null ? undefined : places.get(node);
     if (lane === undefined) continue;
     const [x, y] = point(scale, along(scale, at), lane);
+    if (what === "crash") drawLines(ink, cross([x, y], 6), plain("hold", theme), 3);
     ink.beginPath();
-    if (what === "alarm") {
-      ink.moveTo(x - r, y - r);
-      ink.lineTo(x + r, y - r);
-      ink.lineTo(x, y + r);
-      ink.closePath();
-    } else if (what === "write") ink.rect(x - r * 0.6, y - r * 0.6, r * 1.2, r * 1.2);
-    else if (what === "ask" || what === "start") {
-      ink.moveTo(x, y - r * 1.3);
-      ink.lineTo(x + r * 1.3, y);
-      ink.lineTo(x, y + r * 1.3);
-      ink.lineTo(x - r * 1.3, y);
-      ink.closePath();
-    } else if (what === "crash") {
-      ink.strokeStyle = plain("hold", theme);
-      ink.lineWidth = 3;
-      ink.moveTo(x - 6, y - 6);
-      ink.lineTo(x + 6, y + 6);
-      ink.moveTo(x + 6, y - 6);
-      ink.lineTo(x - 6, y + 6);
-      ink.stroke();
-      continue;
-    } else continue;
+    if (what === "alarm") tracePolygon(ink, [x - r, y - r], [x + r, y - r], [x, y + r]);
+    else if (what === "write") ink.rect(x - r * 0.6, y - r * 0.6, r * 1.2, r * 1.2);
+    else if (what === "ask" || what === "start")
+      tracePolygon(ink, [x, y - r * 1.3], [x + r * 1.3, y], [x, y + r * 1.3], [x - r * 1.3, y]);
+    else continue;
     ink.fillStyle = plain("ground", theme);
     ink.strokeStyle = plain("ink", theme);
     ink.lineWidth = 1.2;
@@ -283,7 +256,7 @@ export function drawPoints(ink: Ink, picture: Picture, events: Events): void {
 }
 
 /** Returns an event's x and y in pixels: the end of its arrow if it is a message that did not arrive, else its point on its lane. */
-function positionOf(picture: Pick<Picture, "scale" | "now">, places: Places, event: Event): readonly [number, number] {
+function positionOf(picture: Pick<Picture, "scale" | "now">, places: Places, event: Event): Pixel {
   const { scale } = picture;
   if (event.what === "lose" || event.what === "fly") {
     const arrow = arrowOf(picture, places, event);
@@ -311,10 +284,9 @@ export function drawLit(
     const from = positionOf(picture, places, events.event(cause));
     return [{ from, to: positionOf(picture, places, event), arrives: false, lost: false }];
   });
-  ink.strokeStyle = ink.fillStyle = plain("accent", theme);
-  ink.lineWidth = 2.6;
-  drawShafts(ink, lines);
-  drawHeads(ink, lines, 9);
+  const accent = plain("accent", theme);
+  drawShafts(ink, lines, accent, 2.6);
+  drawHeads(ink, lines, accent, 9);
   drawCrosses(ink, picture, lines);
   if (related.length < 60)
     all.forEach((event, i) => {
@@ -323,19 +295,13 @@ export function drawLit(
       else if (arrow && event.way?.letter) drawLetter(ink, picture, arrow, event);
       if (i > 0) drawDot(ink, positionOf(picture, places, event), 3.5);
     });
-  const [x, y] = positionOf(picture, places, events.event(place));
-  ink.strokeStyle = plain("accent", theme);
-  ink.fillStyle = plain("ground", theme);
-  ink.lineWidth = 3;
-  ink.beginPath();
-  ink.arc(x, y, 8, 0, 2 * Math.PI);
-  ink.fill();
-  ink.stroke();
-  drawDot(ink, [x, y], 3);
+  const chosen = positionOf(picture, places, events.event(place));
+  drawCircle(ink, chosen, 8, plain("ground", theme), accent, 3);
+  drawDot(ink, chosen, 3);
 }
 
 /** Draws a filled circle of radius `r` in the current stroke colour. */
-function drawDot(ink: Ink, [x, y]: readonly [number, number], r: number): void {
+function drawDot(ink: Ink, [x, y]: Pixel, r: number): void {
   ink.fillStyle = ink.strokeStyle;
   ink.beginPath();
   ink.arc(x, y, r, 0, 2 * Math.PI);
@@ -367,9 +333,7 @@ export function eventAt(picture: Picture, events: Events, x: number, y: number, 
   return best;
 }
 
-type Point = readonly [x: number, y: number];
-
-function distanceToSegment([x, y]: Point, from: Point, to: Point): number {
+function distanceToSegment([x, y]: Pixel, from: Pixel, to: Pixel): number {
   const [dx, dy] = [to[0] - from[0], to[1] - from[1]];
   const part = ((x - from[0]) * dx + (y - from[1]) * dy) / Math.max(1e-9, dx * dx + dy * dy);
   const on = Math.min(1, Math.max(0, part));

@@ -6,6 +6,7 @@ import type { DiagramCounts, DiagramOutage } from "splitbrain/extras";
 import { type Limits, panned, type TimeWindow } from "../bars-over-time/window.js";
 import type { Theme } from "../style/palette.js";
 import type { Events } from "./events.js";
+import type { Line, Pixel } from "./shapes.js";
 
 export interface Scale extends TimeWindow {
   readonly width: number;
@@ -79,8 +80,17 @@ export function laneAt(scale: Scale, pixel: number): number | null {
 }
 
 /** Converts pixel positions along the time axis (`time`) and across the lanes (`lane`) to x and y. */
-export const point = (scale: Scale, time: number, lane: number): readonly [x: number, y: number] =>
-  scale.down ? [lane, time] : [time, lane];
+export const point = (scale: Scale, time: number, lane: number): Pixel => (scale.down ? [lane, time] : [time, lane]);
+
+/** Returns x, y, width and height of the rectangle that begins at the pixels `time` and `lane`, and is `size` long along the time axis. */
+export const rectangle = (scale: Scale, time: number, lane: number, size: number, thickness: number) =>
+  [...point(scale, time, lane), ...point(scale, size, thickness)] as const;
+
+/** Returns the line across all lanes at the pixel `time`. It begins `overhang` pixels before the first lane's outer edge. */
+export const lineAcross = (scale: Scale, time: number, overhang = 0): Line => [
+  point(scale, time, across(scale, -0.5) - overhang),
+  point(scale, time, across(scale, scale.lanes - 0.5)),
+];
 
 // ── The stretch in view ──────────────────────────────────────────────────────────────────────────────────────────────
 

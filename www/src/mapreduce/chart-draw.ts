@@ -5,7 +5,9 @@
 import type { Attempt } from "splitbrain";
 import type { Bar } from "../bars-over-time/bars.js";
 import { BAR, type Chart, drawChart, LANE, outline, xOf, yOf } from "../bars-over-time/draw.js";
+import { drawCircle, drawLines, type Line, type Pixel, tracePolygon } from "../diagram/shapes.js";
 import { FONT } from "../dom/canvas.js";
+import type { Box } from "../stage-geometry/layout.js";
 import { fill, onFill, plain } from "../style/palette.js";
 import { reasonOf, signOf } from "./gantt.js";
 
@@ -63,7 +65,7 @@ function drawBar(ink: CanvasRenderingContext2D, picture: Picture, bar: Bar, y: n
   if (hue === undefined) {
     const bad = attempt.end === "failed" || attempt.end === "crashed";
     const colour = plain(bad ? "hold" : "soft", theme);
-    if (!bad) hatch(ink, left, top, width, height, colour);
+    if (!bad) hatch(ink, { x: left, y: top, width, height }, colour);
     ink.strokeStyle = colour;
     ink.lineWidth = 1.4;
     ink.setLineDash(attempt.end === "lost" ? [3, 2.5] : []);
@@ -118,37 +120,23 @@ function drawSigns(
   const essentialSign = sign || reason;
   if (essentialSign === "") return;
   // The bar is too narrow to write in, so the sign stands in a circle over it.
-  ink.fillStyle = plain("card", theme);
-  ink.beginPath();
-  ink.arc(x, y, 7, 0, 2 * Math.PI);
-  ink.fill();
-  ink.strokeStyle = plain("soft", theme);
-  ink.lineWidth = 1;
-  ink.stroke();
+  drawCircle(ink, [x, y], 7, plain("card", theme), plain("soft", theme), 1);
   ink.fillStyle = plain("ink", theme);
   ink.fillText(essentialSign, x, y + 0.5);
 }
 
 /** Fills the canvas's current path with diagonal stripes. The rectangle is the path's bounding box, in pixels. */
-function hatch(
-  ink: CanvasRenderingContext2D,
-  left: number,
-  top: number,
-  width: number,
-  height: number,
-  colour: string,
-) {
+function hatch(ink: CanvasRenderingContext2D, { x: left, y: top, width, height }: Box, colour: string) {
+  const stripes: Line[] = [];
+  for (let x = left - height; x < left + width; x += 5)
+    stripes.push([
+      [x, top + height],
+      [x + height, top],
+    ]);
   ink.save();
   ink.clip();
-  ink.strokeStyle = colour;
-  ink.lineWidth = 1;
   ink.globalAlpha *= 0.55;
-  ink.beginPath();
-  for (let x = left - height; x < left + width; x += 5) {
-    ink.moveTo(x, top + height);
-    ink.lineTo(x + height, top);
-  }
-  ink.stroke();
+  drawLines(ink, stripes, colour, 1);
   ink.restore();
 }
 
@@ -163,19 +151,11 @@ function drawCrashes(ink: CanvasRenderingContext2D, picture: Picture): void {
     if (at < picture.from || at > picture.to || (worker !== null && lane < 0)) continue;
     const x = xOf(picture, at);
     const top = worker === null ? 0 : yOf(picture, lane) - (LANE - BAR) / 2;
+    const from: Pixel = [x, top];
+    drawLines(ink, [[from, [x, worker === null ? picture.height : top + LANE]]], colour, 1.5, [4, 3]);
     ink.fillStyle = colour;
-    ink.strokeStyle = colour;
-    ink.lineWidth = 1.5;
-    ink.setLineDash([4, 3]);
     ink.beginPath();
-    ink.moveTo(x, top);
-    ink.lineTo(x, worker === null ? picture.height : top + LANE);
-    ink.stroke();
-    ink.setLineDash([]);
-    ink.beginPath();
-    ink.moveTo(x - 5, top);
-    ink.lineTo(x + 5, top);
-    ink.lineTo(x, top + 7);
+    tracePolygon(ink, [x - 5, top], [x + 5, top], [x, top + 7]);
     ink.fill();
     // "J" is the coordinator's short name.
     if (worker === null) ink.fillText("J", Math.min(picture.width - 12, x + 10), 7);

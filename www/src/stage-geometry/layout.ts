@@ -6,7 +6,7 @@
 // Sizes are in pixels.
 
 import type { NodeId } from "splitbrain";
-import { angleOf, ellipse } from "./ellipse.js";
+import { angleOf, depthOf, ellipse } from "./ellipse.js";
 import { type Point, polar } from "./geometry.js";
 import { type Ground, groundBelow, groundHeight, groundOnWholeStage, type Party } from "./job-layout.js";
 
@@ -217,7 +217,7 @@ export function jobAlone(stage: Pick<Layout, "width" | "height" | "narrow">, pla
 /** The centre and the radius of the largest ring that fits with its labels, and the size of its servers. */
 function ring(width: number, height: number, servers: number, narrow: boolean) {
   // With an odd number of servers the ring reaches less far down than up. What is centred is the ring as it is drawn, not its circle.
-  const depthBelowCentre = servers > 1 && servers % 2 === 1 ? Math.cos(Math.PI / servers) : 1;
+  const depthBelowCentre = depthOf(servers);
   const labelAbove = narrow ? 24 : 26;
   let nodeR = Math.min(narrow ? 33 : 42, height / 9);
   // Labels stand beside the nodes on a wide stage, under them on a narrow one. With thousands of entries they are 165 pixels wide.

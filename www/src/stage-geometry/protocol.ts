@@ -3,7 +3,7 @@
 // A *protocol* is a user's program for the nodes, and the *stage* is the picture of them. Sizes are in pixels: `nodeR` is a node's
 // radius, `timerR` that of the timer arc around it, and `wide` the ring's width divided by its height.
 
-import { angleOf } from "./ellipse.js";
+import { angleOf, depthOf, withPlaces } from "./ellipse.js";
 import { distance, type Point, polar } from "./geometry.js";
 import { type Box, emptyPlaces, type Layout, NARROW } from "./layout.js";
 
@@ -87,26 +87,13 @@ function ringOf(width: number, height: number, top: number, count: number, nodeR
   const freeHeight = Math.max(0, height - topmostY - timerR - LINE - MARGIN);
   const sideMargin = MARGIN + (count > FEW_NODES ? timerR + width * 0.13 : Math.max(timerR, width * 0.15));
   // With an odd number of nodes the ring reaches less far down than up, and with few it reaches less far to the sides.
-  const depthBelowCentre = count % 2 === 1 ? Math.cos(Math.PI / count) : 1;
+  const depthBelowCentre = depthOf(count);
   const reachSideways = Math.max(0.01, ...Array.from({ length: count }, (_, i) => Math.sin(angleOf(i, count))));
   const maxHalfWidth = (width / 2 - sideMargin) / reachSideways;
   const r = count > 1 ? Math.min(freeHeight / (1 + depthBelowCentre), maxHalfWidth * 1.25) : 0;
   const wide = r > 0 ? Math.min(count === 3 && r > 200 ? 1 : WIDEST, maxHalfWidth / r) : 1;
   const centre = { x: width / 2, y: topmostY + (freeHeight - r * (1 + depthBelowCentre)) / 2 + r };
-  const places = Array.from({ length: count }, (_, i) => {
-    const { x, y } = polar({ x: 0, y: 0 }, r, angleOf(i, count));
-    return { x: centre.x + x * wide, y: centre.y + y };
-  });
-  const neighbourDistances = places.map((place, i) => distance(place, places[(i + 1) % count] ?? place));
-  return {
-    centre,
-    r,
-    wide,
-    nodeR,
-    timerR,
-    places,
-    gap: count > 1 ? Math.min(...neighbourDistances) - 2 * timerR : Number.POSITIVE_INFINITY,
-  };
+  return withPlaces({ centre, r, wide, nodeR, timerR }, count);
 }
 
 /** The place of the label of node `id`. It is as wide as it can be without touching the edge, a node, or another label. */

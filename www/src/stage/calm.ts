@@ -3,7 +3,7 @@
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Node } from "splitbrain";
-import { angleOf } from "../stage-geometry/ellipse.js";
+import { angleOf, depthOf } from "../stage-geometry/ellipse.js";
 import { n, type Point, polar } from "../stage-geometry/geometry.js";
 import { emptyPlaces, layout as fullLayout, type Layout, NARROW, type Shape } from "../stage-geometry/layout.js";
 import { hue } from "../style/palette.js";
@@ -11,7 +11,7 @@ import { inWords, onItsWay } from "../view-model/commitment.js";
 import { partOf } from "../view-model/members.js";
 import { ringOf } from "../view-model/view.js";
 import { drawClient } from "./cards.js";
-import type { Context, Look } from "./context.js";
+import { type Context, drawLabelLine, type Look } from "./context.js";
 import { roleOf, serverButton, stateOf } from "./server.js";
 
 const MARGIN = 16;
@@ -38,7 +38,7 @@ function layout(room: number, height: number, shape: Shape): Layout {
   // A `height` of 0 lets the layout choose it. `low` asks for room for a story's card below the ring.
   const ringHeight = narrow && height === 0 ? room * (shape.low ? 0.7 : 0.96) : height;
   // With an odd number of servers the ring reaches less far down than up.
-  const depthBelowCentre = onRing % 2 === 1 ? Math.cos(Math.PI / onRing) : 1;
+  const depthBelowCentre = depthOf(onRing);
   const beside = narrow ? 4 : BESIDE;
   /** Returns the largest radius of the ring that fits if each server has the radius `size`. */
   const radiusFor = (size: number) =>
@@ -126,13 +126,12 @@ function drawTerm(
   const angle = angleOf(node.id, ringOf(frame).length);
   const labelDistance = timerR + 9;
   const isTopmost = Math.cos(angle) > 0.9;
-  if (isTopmost)
-    return svg`<text class="term" x=${n(x)} y=${n(y - labelDistance)} text-anchor="middle">${term}${copiesText ? ` · ${copiesText}` : ""}</text>`;
+  if (isTopmost) return drawLabelLine(x, y - labelDistance, "middle", copiesText ? `${term} · ${copiesText}` : term);
   if (narrow && Math.min(x, width - x) < timerR + BESIDE)
-    return svg`<text class="term" x=${n(x)} y=${n(y + labelDistance + 8)} text-anchor="middle">${copiesText ?? term}</text>`;
+    return drawLabelLine(x, y + labelDistance + 8, "middle", copiesText ?? term);
   const isRight = Math.sin(angle) > -1e-9;
-  return svg`<text class="term" x=${n(x + (isRight ? labelDistance : -labelDistance))} y=${n(y)} text-anchor=${isRight ? "start" : "end"}>${term}</text>
-    ${copiesText ? svg`<text class="term counted" x=${n(x)} y=${n(y + timerR + 13)} text-anchor="middle">${copiesText}</text>` : nothing}`;
+  return svg`${drawLabelLine(x + (isRight ? labelDistance : -labelDistance), y, isRight ? "start" : "end", term)}
+    ${copiesText ? drawLabelLine(x, y + timerR + 13, "middle", copiesText, "counted") : nothing}`;
 }
 
 /** Draws a client's card, or nothing before the client's first operation. */
@@ -142,8 +141,6 @@ const drawActiveClient = (context: Context, node: Node): SVGTemplateResult =>
 /** Returns true if a client has sent an operation, is under load, or holds or awaits a lock. */
 const isActive = ({ client }: Node): boolean =>
   // `next` is the number of the client's next operation, from 1.
-  client !== undefined &&
-  client !== null &&
-  (client.next > 1 || client.pending !== null || !!client.load || client.locks.length > 0);
+  !!client && (client.next > 1 || client.pending !== null || !!client.load || client.locks.length > 0);
 
 export const CALM: Look = { layout, server: drawServer, client: drawActiveClient };

@@ -10,7 +10,7 @@ import { cut } from "../parse-and-format/format.js";
 import { between, distance, n } from "../stage-geometry/geometry.js";
 import type { Box } from "../stage-geometry/layout.js";
 import { seatOf as coordinatorRole, isClaiming, nth, shortName } from "../view-model/view.js";
-import { type Context, nodeButton } from "./context.js";
+import { type Context, drawCardBox, drawText, nodeButton } from "./context.js";
 import { serverInWords } from "./server.js";
 
 /** Draws a client's card: its name, its pending operation or lock, and how often it has sent the request. */
@@ -39,14 +39,10 @@ export function drawClient(context: Context, node: Node): SVGTemplateResult {
   const firstLine = isLow && node.status !== "up" ? secondLine : activity;
   const y = isLow || !secondLine ? box.y + box.height / 2 + 4.5 : box.y + 23;
   const title = `${node.name}, client, ${[node.status === "up" && pending ? pending.text : activity, secondLine].filter(Boolean).join(", ")}`;
-  const drawing = svg`<rect class="card" x=${n(box.x)} y=${n(box.y)} width=${n(box.width)} height=${n(box.height)} rx="10" />
-      <text class="bold" x=${n(box.x + 13)} y=${n(y)} font-size="13">${node.name}</text>
-      <text class=${pending && firstLine === activity ? "mono" : "mono soft"} x=${n(box.x + 22 + 9 * node.name.length)} y=${n(y)} font-size="12">${firstLine}</text>
-      ${
-        isLow
-          ? nothing
-          : svg`<text class="soft" x=${n(box.x + 13)} y=${n(box.y + 43)} font-size="11.5">${cut(secondLine, Math.floor((box.width - 26) / 6))}</text>`
-      }`;
+  const drawing = svg`${drawCardBox(box, 10)}
+      ${drawText("bold", box.x + 13, y, 13, node.name)}
+      ${drawText(pending && firstLine === activity ? "mono" : "mono soft", box.x + 22 + 9 * node.name.length, y, 12, firstLine)}
+      ${isLow ? nothing : drawText("soft", box.x + 13, box.y + 43, 11.5, cut(secondLine, Math.floor((box.width - 26) / 6)))}`;
   return nodeButton(context, node, "client", title, drawing);
 }
 
@@ -82,24 +78,12 @@ export function drawCard(context: Context, node: Node): SVGTemplateResult {
   // Only a large card has room for the whole name of a coordinator or a store, which says what it does.
   const showsFullName = fontSize > 13 && activity.endsWith(node.name);
   const title = node.server ? serverInWords(node) : [...new Set([node.name, node.kind, activity])].join(", ");
-  const drawing = svg`<rect class="card" x=${n(box.x)} y=${n(box.y)} width=${n(box.width)} height=${n(box.height)} rx="7" />
-      <text class="bold" x=${n(x)} y=${n(y)} font-size=${n(fontSize)}>${showsFullName ? activity : shortName(node)}</text>
-      <text
-        class="soft"
-        x=${n(x + fontSize * 2.3)}
-        y=${n(y)}
-        font-size=${n(fontSize * 0.96)}
-      >${showsFullName ? "" : cut(activity, Math.floor((box.width - fontSize * 3.7) / fontSize / 0.49))}</text>
-      ${
-        secondLine
-          ? svg`<text
-              class="soft"
-              x=${n(x)}
-              y=${n(y + fontSize * 1.35)}
-              font-size=${n(fontSize * 0.75)}
-            >${cut(secondLine, Math.floor((box.width - fontSize * 1.7) / fontSize / 0.4))}</text>`
-          : nothing
-      }`;
+  const besideName = showsFullName ? "" : cut(activity, Math.floor((box.width - fontSize * 3.7) / fontSize / 0.49));
+  const belowName = cut(secondLine, Math.floor((box.width - fontSize * 1.7) / fontSize / 0.4));
+  const drawing = svg`${drawCardBox(box, 7)}
+      ${drawText("bold", x, y, fontSize, showsFullName ? activity : shortName(node))}
+      ${drawText("soft", x + fontSize * 2.3, y, fontSize * 0.96, besideName)}
+      ${secondLine ? drawText("soft", x, y + fontSize * 1.35, fontSize * 0.75, belowName) : nothing}`;
   return nodeButton(context, node, node.worker?.task ? "worker busy" : "worker", title, drawing);
 }
 
@@ -117,26 +101,15 @@ const stateWord = (node: Node) => (node.status === "down" ? "crashed" : node.sta
 /** Draws the MapReduce area while there is no job: its title, and a button that calls `start` to open the form for a job. */
 export function drawStart(context: Context, start: () => void): SVGTemplateResult | typeof nothing {
   // `isClaiming` is true between the submission of a job and its start.
-  const { ground } = context.layout;
+  const { ground, narrow } = context.layout;
   if (!ground) return nothing;
-  return svg`<text
-    class="soft"
-    x=${n(ground.title.x)}
-    y=${n(ground.title.y)}
-    font-size="12"
-  >MapReduce · ${isClaiming(context.frame) ? "submitted" : "no job yet"}</text>
+  const { title, tiles } = ground;
+  return svg`${drawText("soft", title.x, title.y, 12, `MapReduce · ${isClaiming(context.frame) ? "submitted" : "no job yet"}`)}
     <g class="start" role="button" tabindex="0" @click=${start}
       @keydown=${(event: KeyboardEvent) => {
         if (event.key === "Enter" || event.key === " ") consume(event, start);
       }}>
-      <rect
-        class="card"
-        x=${n(ground.tiles.x)}
-        y=${n(ground.tiles.y)}
-        width=${n(Math.min(260, ground.tiles.width))}
-        height=${context.layout.narrow ? 48 : 40}
-        rx="9"
-      />
-      <text x=${n(ground.tiles.x + 14)} y=${n(ground.tiles.y + (context.layout.narrow ? 29 : 25))} font-size="12.5">Count the words of Moby Dick…</text>
+      ${drawCardBox({ ...tiles, width: Math.min(260, tiles.width), height: narrow ? 48 : 40 }, 9)}
+      ${drawText("", tiles.x + 14, tiles.y + (narrow ? 29 : 25), 12.5, "Count the words of Moby Dick…")}
     </g>`;
 }

@@ -1,9 +1,9 @@
-// What the drawing functions of the stage get, and the button that every node is drawn in.
+// What the drawing functions of the stage get, the button that every node is drawn in, and the texts and boxes that they share.
 
 import { type SVGTemplateResult, svg } from "lit";
 import type { Flight, Frame, LogRow, Node, NodeId } from "splitbrain";
-import type { Point } from "../stage-geometry/geometry.js";
-import type { Layout, Shape } from "../stage-geometry/layout.js";
+import { n, type Point } from "../stage-geometry/geometry.js";
+import type { Box, Layout, Shape } from "../stage-geometry/layout.js";
 import type { Highlight } from "../view-model/way.js";
 import type { MARKS } from "./flights.js";
 
@@ -51,3 +51,15 @@ export function nodeButton(context: Context, { id, status }: Node, classes: stri
     <g aria-hidden="true">${drawing}</g>
   </g>`;
 }
+
+/** Draws a text with these CSS classes, at the font size `size`. */
+export const drawText = (classes: string, x: number, y: number, size: number, text: string) =>
+  svg`<text class=${classes} x=${n(x)} y=${n(y)} font-size=${n(size)}>${text}</text>`;
+
+/** Draws one line of the label beside a node. `anchor` is the part of the text that stands at `x`, and `classes` are further CSS classes. */
+export const drawLabelLine = (x: number, y: number, anchor: string, text: unknown, classes = "") =>
+  svg`<text class="term ${classes}" x=${n(x)} y=${n(y)} text-anchor=${anchor}>${text}</text>`;
+
+/** Draws the box of a card, with corners of the radius `corner`. */
+export const drawCardBox = ({ x, y, width, height }: Box, corner: number) =>
+  svg`<rect class="card" x=${n(x)} y=${n(y)} width=${n(width)} height=${n(height)} rx=${corner} />`;

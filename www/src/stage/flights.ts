@@ -81,16 +81,11 @@ function draw(ink: CanvasRenderingContext2D, flight: Flight, spot: Spot, context
   if (isHeartbeat) {
     ink.beginPath();
     ink.arc(x, y, flight.reply ? 3 : 3.4, 0, 2 * Math.PI);
-    if (flight.reply) {
-      ink.fillStyle = plain("ground", theme);
-      ink.strokeStyle = outline;
-      ink.lineWidth = 1.4;
-      ink.fill();
-      ink.stroke();
-    } else {
-      ink.fillStyle = outline;
-      ink.fill();
-    }
+    ink.fillStyle = flight.reply ? plain("ground", theme) : outline;
+    ink.strokeStyle = outline;
+    ink.lineWidth = 1.4;
+    ink.fill();
+    if (flight.reply) ink.stroke();
     return;
   }
   traceOutline(ink, flight, x, y);

@@ -6,7 +6,7 @@ import type { Node } from "splitbrain";
 import { cut } from "../parse-and-format/format.js";
 import { n, type Point } from "../stage-geometry/geometry.js";
 import { hue } from "../style/palette.js";
-import { type Context, nodeButton } from "./context.js";
+import { type Context, drawLabelLine, nodeButton } from "./context.js";
 
 export { PRESENTED_PROTOCOL, PROTOCOL } from "./protocol.js";
 export { drawShardNode, drawShards, layoutOfShards } from "./shards.js";
@@ -20,7 +20,7 @@ export function drawOther(context: Context, node: Node): SVGTemplateResult {
   const { nodeR: r, timerR, ring, narrow } = context.layout;
   const role = node.status === "up" ? (node.shown?.role ?? "") : node.status === "down" ? "crashed" : "paused";
   const right = at.x >= ring.centre.x - 1;
-  const x = n(at.x + (right ? timerR + 10 : -timerR - 10));
+  const x = at.x + (right ? timerR + 10 : -timerR - 10);
   const fields = narrow ? [] : (node.shown?.fields ?? []).slice(0, FIELDS);
   const title = [node.name, role, ...(node.shown?.fields ?? []).map(([name, value]) => `${name}: ${value}`)].join(", ");
   const drawing = svg`
@@ -30,9 +30,6 @@ export function drawOther(context: Context, node: Node): SVGTemplateResult {
         <text class="role" x=${n(at.x)} y=${n(at.y + r * 0.35)} font-size="11">${cut(role, 12)}</text>`;
   return svg`${nodeButton(context, node, `server follower h${hue(node.shown?.number ?? 0)}`, title, drawing)}
     <g class=${node.status === "down" ? "beside down" : "beside"} aria-hidden="true">
-      ${fields.map(
-        ([name, value], line) =>
-          svg`<text class="term held" x=${x} y=${n(at.y - 2 + 15 * line)} text-anchor=${right ? "start" : "end"}>${cut(`${name}: ${value}`, 34)}</text>`,
-      )}
+      ${fields.map(([name, value], line) => drawLabelLine(x, at.y - 2 + 15 * line, right ? "start" : "end", cut(`${name}: ${value}`, 34), "held"))}
     </g>`;
 }

@@ -7,7 +7,7 @@ import { arc, n, type Point } from "../stage-geometry/geometry.js";
 import type { Box } from "../stage-geometry/layout.js";
 import { protocolLayout } from "../stage-geometry/protocol.js";
 import { hue } from "../style/palette.js";
-import { type Context, type Look, nodeButton } from "./context.js";
+import { type Context, drawCardBox, drawText, type Look, nodeButton } from "./context.js";
 import { fitted, labelFor, ROOMY, troubleOf, widthOf } from "./label.js";
 import { drawPills, pillAt } from "./pills.js";
 
@@ -81,11 +81,11 @@ function drawTimer(
 
 /** Draws the card of the client, with the number of its requests that are answered. */
 function drawClient(context: Context, node: Node): SVGTemplateResult {
-  const { x, y, width, height } = context.layout.cards.get(node.id) as Box;
+  const box = context.layout.cards.get(node.id) as Box;
   // For the client, the engine puts that number into `role`, as “2 of 3 answered”, and lists its requests in `fields`.
   const statusText = troubleOf(node) || (node.shown?.fields.length ? node.shown.role : "no request yet");
-  const drawing = svg`<rect class="card" x=${n(x)} y=${n(y)} width=${width} height=${height} rx="10" />
-    <text class="bold" x=${n(x + 10)} y=${n(y + 18)} font-size="12.5">${node.name}</text>
-    <text class="soft" x=${n(x + 10)} y=${n(y + 34)} font-size="11.5">${fitted(statusText, width - 16, 11.5)}</text>`;
+  const drawing = svg`${drawCardBox(box, 10)}
+    ${drawText("bold", box.x + 10, box.y + 18, 12.5, node.name)}
+    ${drawText("soft", box.x + 10, box.y + 34, 11.5, fitted(statusText, box.width - 16, 11.5))}`;
   return nodeButton(context, node, "client", `${node.name}, ${statusText}`, drawing);
 }

@@ -9,7 +9,7 @@ import { hue } from "../style/palette.js";
 import { inWords, type OnItsWay, onItsWay } from "../view-model/commitment.js";
 import { type Part, partOf } from "../view-model/members.js";
 import { nameIn, ringOf } from "../view-model/view.js";
-import { type Context, nodeButton } from "./context.js";
+import { type Context, drawLabelLine, nodeButton } from "./context.js";
 
 /** Draws a Raft server in the detailed view: its circle with name, role and disk, and beside it its term and log. */
 export function drawServer(context: Context, node: Node): SVGTemplateResult {
@@ -144,32 +144,28 @@ function drawVoterDots(context: Context, node: Node, uncommitted: OnItsWay | nul
   /** Draws the dot of the voter `id`, `away` pixels outside the server's circle, with a tick for yes and a cross for a refused vote. */
   const drawDot = (id: NodeId, away: number) => {
     const name = nameIn(context.frame, id);
-    const vote = uncommitted
-      ? uncommitted.held.includes(id)
-        ? "granted"
-        : "lacking"
-      : (votes.find((one) => one.voter === id)?.vote ?? "asked");
+    const { vote, tooltip } = uncommitted ? copyAt(id, uncommitted) : voteOf(id, votes);
     const p = polar(at, context.layout.nodeR + away, angleOf(id, ringOf(context.frame).length));
-    const tooltip = uncommitted
-      ? vote === "granted"
-        ? `has entry ${uncommitted.index}`
-        : `not known to have entry ${uncommitted.index}`
-      : vote === "asked"
-        ? "its vote is on the way"
-        : `vote ${vote}`;
     return svg`<g class=${`pip ${vote}`}>
       <title>${name}: ${tooltip}</title>
       <circle cx=${n(p.x)} cy=${n(p.y)} r="5" />
-      ${
-        vote === "granted"
-          ? svg`<path d=${`M${n(p.x - 2.4)} ${n(p.y)}l1.8 2 3-3.8`} />`
-          : vote === "refused"
-            ? svg`<path d=${`M${n(p.x - 2)} ${n(p.y - 2)}l4 4m0-4l-4 4`} />`
-            : nothing
-      }
+      ${vote === "granted" ? svg`<path d=${`M${n(p.x - 2.4)} ${n(p.y)}l1.8 2 3-3.8`} />` : nothing}
+      ${vote === "refused" ? svg`<path d=${`M${n(p.x - 2)} ${n(p.y - 2)}l4 4m0-4l-4 4`} />` : nothing}
     </g>`;
   };
   return [...voters.map((id) => drawDot(id, 6)), ...(next ?? []).map((id) => drawDot(id, 18))];
+}
+
+/** Returns the state and the tooltip of a leader's dot: whether the voter `id` holds the uncommitted entry. */
+function copyAt(id: NodeId, { held, index }: OnItsWay) {
+  if (held.includes(id)) return { vote: "granted", tooltip: `has entry ${index}` };
+  return { vote: "lacking", tooltip: `not known to have entry ${index}` };
+}
+
+/** Returns the state and the tooltip of a candidate's dot: how the voter `id` has voted. */
+function voteOf(id: NodeId, votes: Server["votes"]) {
+  const vote = votes.find((one) => one.voter === id)?.vote ?? "asked";
+  return { vote, tooltip: vote === "asked" ? "its vote is on the way" : `vote ${vote}` };
 }
 
 /** Draws the text beside the server at `at`: term, log length, and how many servers hold a leader's uncommitted entry (`uncommitted`). */
@@ -184,25 +180,19 @@ function drawLabel(context: Context, node: Node, server: Shown, uncommitted: OnI
   const term = `${membership === "member" ? "" : `${MEMBERSHIP_WORDS[membership]} · `}term ${server.term}`;
   const copiesText = uncommitted && inWords(uncommitted);
   if (isTopmost) {
-    return svg`<text
-      class="term"
-      x=${n(at.x)}
-      y=${n(at.y - away - 3)}
-      text-anchor="middle"
-    >${term}${layout.narrow ? (copiesText ? ` · ${copiesText}` : nothing) : logSuffix(server, copiesText)}</text>`;
+    const more = layout.narrow ? (copiesText ? ` · ${copiesText}` : nothing) : logSuffix(server, copiesText);
+    return drawLabelLine(at.x, at.y - away - 3, "middle", svg`${term}${more}`);
   }
   // On the outer side, where there are no links.
   const isRight = across > -1e-9;
   const anchor = isRight ? "start" : "end";
-  if (layout.narrow) {
-    return svg`<text class="term" x=${n(at.x)} y=${n(at.y + away + 7)} text-anchor="middle">${copiesText ?? term}</text>`;
-  }
-  const x = n(at.x + (isRight ? away : -away));
+  if (layout.narrow) return drawLabelLine(at.x, at.y + away + 7, "middle", copiesText ?? term);
+  const x = at.x + (isRight ? away : -away);
   // The server at the very bottom has a neighbour above its label.
   const y = at.y + (Math.cos(angle) < -0.9 ? 6 : -2);
-  return svg`<text class="term" x=${x} y=${n(y)} text-anchor=${anchor}>${term}</text>
-    <text class="term held" x=${x} y=${n(y + 15)} text-anchor=${anchor}>${logInWords(server)}</text>
-    ${copiesText ? svg`<text class="term counted" x=${x} y=${n(y + 30)} text-anchor=${anchor}>${copiesText}</text>` : nothing}`;
+  return svg`${drawLabelLine(x, y, anchor, term)}
+    ${drawLabelLine(x, y + 15, anchor, logInWords(server), "held")}
+    ${copiesText ? drawLabelLine(x, y + 30, anchor, copiesText, "counted") : nothing}`;
 }
 
 /** The length of the log and its commit index. It is one string, because the background of a text node would cover the end of the node before it. */

@@ -16,16 +16,13 @@ export const stageStyle = css`
     position: absolute;
     left: 0;
     top: 0;
-  }
-  canvas {
     width: 100%;
     height: 100%;
+  }
+  canvas {
     pointer-events: none;
   }
   svg {
-    display: block;
-    width: 100%;
-    height: 100%;
     touch-action: pan-y;
     cursor: crosshair;
     user-select: none;
@@ -153,11 +150,9 @@ export const stageStyle = css`
     stroke-opacity: 0.35;
   }
   .server .chord {
-    stroke: var(--on);
     stroke-opacity: 0.3;
-    stroke-width: 3;
-    stroke-linecap: round;
   }
+  .server .chord,
   .server .write {
     stroke: var(--on);
     stroke-width: 3;

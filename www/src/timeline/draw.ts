@@ -32,6 +32,8 @@ const MARKS_HEIGHT = 13;
 const AXIS_HEIGHT = 16;
 /** The height that the name of a server needs. */
 const NAME = 9;
+/** The thickness of a lane in each role, as a part of the lane's height. */
+const THICKNESS = { leader: 0.6, candidate: 0.38, follower: 0.24 };
 
 /** Clears the canvas and paints the whole timeline, with a vertical line at the time shown. */
 export function drawTimeline(canvas: HTMLCanvasElement, picture: Picture): void {
@@ -78,12 +80,7 @@ function drawLanes(ink: CanvasRenderingContext2D, picture: Picture, top: number,
         for (let x = from; x < to; x += 6) ink.fillRect(x, y - 0.5, Math.min(2, to - x), 1);
         continue;
       }
-      const thickness =
-        stretch.role === "leader"
-          ? laneHeight * 0.6
-          : stretch.role === "candidate"
-            ? laneHeight * 0.38
-            : laneHeight * 0.24;
+      const thickness = laneHeight * THICKNESS[stretch.role];
       ink.globalAlpha = stretch.role === "follower" ? 0.55 : 1;
       ink.fillStyle = (stretch.role === "leader" ? fill : edge)(stretch.term, theme);
       ink.beginPath();

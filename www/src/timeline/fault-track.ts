@@ -11,12 +11,13 @@ import type { Micros } from "splitbrain";
 import type { Connection } from "../connection/connection.js";
 import { FONT } from "../dom/canvas.js";
 import { send } from "../dom/dom.js";
+import { textWidth } from "../dom/measure.js";
 import { count, seconds, span } from "../parse-and-format/format.js";
 import { controls } from "../style/controls.js";
 import { nameIn, type View } from "../view-model/view.js";
 import { moved, type Period, type Place, periods, type Recorded } from "./periods.js";
 import { packed, type Row } from "./rows.js";
-import { type Scale, type Track, xOf } from "./scale.js";
+import { furthest, type Scale, type Track, xOf } from "./scale.js";
 
 /** The end of a bar that can be dragged on its own, in pixels. A finger needs more. */
 const GRIP = 9;
@@ -32,9 +33,8 @@ type Grabbed = "bar" | "end";
 interface Drag {
   readonly period: Period;
   readonly grabbed: Grabbed;
-  /** Where the pointer was pressed, and how far it has moved to the right since, in pixels. */
+  /** Where the pointer was pressed, in pixels. */
   readonly x: number;
-  readonly by: number;
 }
 
 @customElement("sb-fault-track")
@@ -161,16 +161,11 @@ export class FaultTrack extends LitElement {
     return this.#periodCache.list;
   }
 
-  /** The furthest time that this branch of the run has reached. */
-  get #end(): Micros {
-    return Math.max(this.view.frame.end.at, this.view.now);
-  }
-
   /** Draws a bar for each fault, and the tooltip or menu. `updated` gives the bars their positions. */
   override render() {
     const list = this.#periods;
     // Gives each bar a row and a place for its label, so that they do not overlap.
-    const rows = packed(list, this.scale, this.#end, widthOf);
+    const rows = packed(list, this.scale, furthest(this.view), widthOf);
     return html`<div role="group" aria-label="Faults">${list.map((one, i) => this.#drawBar(one, i, rows[i]?.name ?? null))}</div>${this.#tipOrMenu()}`;
   }
 
@@ -217,7 +212,7 @@ export class FaultTrack extends LitElement {
    */
   protected override updated(changed: PropertyValues) {
     const list = this.#periods;
-    const rows = packed(list, this.scale, this.#end, widthOf);
+    const rows = packed(list, this.scale, furthest(this.view), widthOf);
     const bars = this.renderRoot.querySelectorAll<HTMLElement>(".fault");
     const rowHeight = (bars[0]?.offsetHeight ?? 0) + 1;
     bars.forEach((bar, i) => {
@@ -225,7 +220,7 @@ export class FaultTrack extends LitElement {
       const { at, until } = (this.draft?.period === period && this.draft?.to) || (period ?? { at: 0, until: 0 });
       const left = xOf(this.scale, at);
       bar.style.left = `${left}px`;
-      bar.style.width = `${xOf(this.scale, until ?? Math.max(this.#end, at)) - left}px`;
+      bar.style.width = `${xOf(this.scale, until ?? Math.max(furthest(this.view), at)) - left}px`;
       bar.style.top = `${(rows[i]?.row ?? 0) * rowHeight}px`;
     });
     const height = rowHeight * Math.max(0, ...rows.map(({ row }) => row + 1));
@@ -258,14 +253,14 @@ export class FaultTrack extends LitElement {
     const grip = Math.min(width / 2, event.pointerType === "mouse" ? GRIP : FINGER);
     const isEnd = period.mend !== null && right - event.clientX < grip;
     this.focused = index;
-    this.drag = { period, grabbed: isEnd ? "end" : "bar", x: event.clientX, by: 0 };
+    this.drag = { period, grabbed: isEnd ? "end" : "bar", x: event.clientX };
   }
 
   /** Moves the preview of the dragged bar with the pointer. */
   readonly #onPointerMove = (event: PointerEvent) => {
     if (!this.drag) return;
-    this.drag = { ...this.drag, by: event.clientX - this.drag.x };
-    const { period, grabbed, by } = this.drag;
+    const { period, grabbed, x } = this.drag;
+    const by = event.clientX - x;
     if (Math.abs(by) < CLICK && !this.draft) return;
     this.menu = false;
     this.#previewMove(period, grabbed, (by * this.scale.end) / (this.scale.right - this.scale.left));
@@ -364,7 +359,7 @@ export class FaultTrack extends LitElement {
   #previewMove(from: Period, grabbed: Grabbed, by: Micros, period = from) {
     const minDuration = this.scale.end / 500;
     const { at, until } = from;
-    const end = this.#end;
+    const end = furthest(this.view);
     if (grabbed === "end") {
       if (period.mend === null) return;
       const to = Math.round(Math.max(at + minDuration, (until ?? end) + by));
@@ -394,7 +389,7 @@ export class FaultTrack extends LitElement {
     const moment = (to?.at === period.at ? to.until : to?.at) ?? period.at;
     try {
       // `moved` rewrites the script. `from` is the time of the first difference; later acts on single messages are dropped.
-      const { json, from, left: droppedActs } = moved(await this.connection.script(), period, to, this.#end);
+      const { json, from, left: droppedActs } = moved(await this.connection.script(), period, to, furthest(this.view));
       await this.connection.branchAs(json, description);
       await this.connection.seek(moment);
       if (droppedActs > 0)
@@ -428,15 +423,11 @@ function changeInWords({ text, at, until, ended }: Period, to: Place): string {
   return `${text} until ${seconds(to.until)}${ended.length === 0 ? "" : `, not ${seconds(until ?? 0)}`}`;
 }
 
-const ink = document.createElement("canvas").getContext("2d");
 const widths = new Map<string, number>();
 
 /** The width of a bar's text in pixels. */
 function widthOf(text: string): number {
-  const known = widths.get(text);
-  if (known !== undefined) return known;
-  if (ink) ink.font = `10.5px ${FONT}`;
-  const width = ink?.measureText(text).width ?? 0;
+  const width = widths.get(text) ?? textWidth(text, `10.5px ${FONT}`);
   widths.set(text, width);
   return width;
 }

@@ -130,67 +130,46 @@ export function moved(
   };
 }
 
-/** The `mends` of an act that repairs no part of the cluster. */
-const REPAIRS_NOTHING = () => false;
+/** Returns the effect of an act that repairs exactly these parts of the cluster, and breaks none. */
+const repairing = (...parts: string[]): Effect => ({ breaks: [], mends: (part) => parts.includes(part) });
+
+/** Returns the effect of an act that breaks these parts, and repairs those in `repairs`. `mend` is the act that undoes it. */
+function breaking(text: string, breaks: readonly string[], mend: Action, repairs: readonly string[] = []): Effect {
+  return { ...repairing(...repairs), text, breaks, mend };
+}
 
 /** Returns which parts of the cluster an action breaks and repairs, and the action that undoes it; null if it is not tracked. */
 function effectOf(act: Action, { config, nodes, name }: Cluster): Effect | null {
-  /** Returns a `mends` test that is true for exactly these parts of the cluster. */
-  const repairsOnly =
-    (...parts: string[]) =>
-    (part: string) =>
-      parts.includes(part);
   switch (act.do) {
     case "crash":
-    case "wipe":
-      return {
-        text: `${name(act.node)} ${act.do === "crash" ? "crashed" : "lost its disk"}`,
-        breaks: [`crash ${act.node}`],
-        mends: repairsOnly(`pause ${act.node}`),
-        mend: { do: "restart", node: act.node },
-      };
+    case "wipe": {
+      const text = `${name(act.node)} ${act.do === "crash" ? "crashed" : "lost its disk"}`;
+      return breaking(text, [`crash ${act.node}`], { do: "restart", node: act.node }, [`pause ${act.node}`]);
+    }
     case "restart":
-      return { breaks: [], mends: repairsOnly(`crash ${act.node}`) };
+      return repairing(`crash ${act.node}`);
     case "pause":
-      return {
-        text: `${name(act.node)} paused`,
-        breaks: [`pause ${act.node}`],
-        mends: REPAIRS_NOTHING,
-        mend: { do: "resume", node: act.node },
-      };
+      return breaking(`${name(act.node)} paused`, [`pause ${act.node}`], { do: "resume", node: act.node });
     case "resume":
-      return { breaks: [], mends: repairsOnly(`pause ${act.node}`) };
+      return repairing(`pause ${act.node}`);
     case "stall":
-      return {
-        text: `${name(act.node)}'s disk stalled`,
-        breaks: [`stall ${act.node}`],
-        mends: REPAIRS_NOTHING,
-        mend: { do: "unstall", node: act.node },
-      };
+      return breaking(`${name(act.node)}'s disk stalled`, [`stall ${act.node}`], { do: "unstall", node: act.node });
     case "unstall":
-      return { breaks: [], mends: repairsOnly(`stall ${act.node}`) };
+      return repairing(`stall ${act.node}`);
     case "slow":
     case "drift":
     case "disk": {
       const part = `${act.do} ${act.node}`;
-      const usual = { slow: 0, drift: 0, disk: config.diskLatency }[act.do];
-      const value = act.do === "slow" ? act.by : act.do === "drift" ? act.ppm : act.latency;
+      const { what, value, usual } = settingOf(act, config);
       // A latency is a pair of numbers, so the values are compared as text.
-      if (String(value) === String(usual)) return { breaks: [], mends: repairsOnly(part) };
-      const mend: Action =
-        act.do === "slow"
-          ? { ...act, by: 0 }
-          : act.do === "drift"
-            ? { ...act, ppm: 0 }
-            : { ...act, latency: config.diskLatency };
-      const what = { slow: " slow", drift: "'s clock wrong", disk: "'s disk slow" }[act.do];
-      return { text: `${name(act.node)}${what}`, breaks: [part], mends: REPAIRS_NOTHING, mend };
+      if (String(value) === String(Object.values(usual))) return repairing(part);
+      return breaking(`${name(act.node)}${what}`, [part], { ...act, ...usual });
     }
     case "link": {
       const part = `link ${act.from}>${act.to}`;
-      if (act.state === "open") return { breaks: [], mends: repairsOnly(part) };
+      if (act.state === "open") return repairing(part);
       const text = `${name(act.from)} → ${name(act.to)} ${act.state === "cut" ? "cut" : "held"}`;
-      return { text, breaks: [part], mends: REPAIRS_NOTHING, mend: { ...act, state: "open" } };
+      return breaking(text, [part], { ...act, state: "open" });
     }
     case "partition": {
       /** Returns the links between different groups if `apart` is true, else the links within each group. */
@@ -201,16 +180,12 @@ function effectOf(act: Action, { config, nodes, name }: Cluster): Effect | null 
           ),
         );
       const text = act.groups.map((group) => group.map(name).join(" ")).join(" | ");
-      return { text, breaks: linksOf(true), mends: repairsOnly(...linksOf(false)), mend: { do: "heal" } };
+      return breaking(text, linksOf(true), { do: "heal" }, linksOf(false));
     }
     case "isolate": {
       const others = nodes.filter((other) => other !== act.node);
-      return {
-        text: `${name(act.node)} cut off`,
-        breaks: others.flatMap((other) => [`link ${act.node}>${other}`, `link ${other}>${act.node}`]),
-        mends: REPAIRS_NOTHING,
-        mend: { do: "heal" },
-      };
+      const links = others.flatMap((other) => [`link ${act.node}>${other}`, `link ${other}>${act.node}`]);
+      return breaking(`${name(act.node)} cut off`, links, { do: "heal" });
     }
     case "heal":
       return { breaks: [], mends: (part) => part.startsWith("link ") };
@@ -219,6 +194,13 @@ function effectOf(act: Action, { config, nodes, name }: Cluster): Effect | null 
     default:
       return null;
   }
+}
+
+/** Returns the value that an act gives to a setting of a node, the setting's usual value, and the words for a wrong one. */
+function settingOf(act: Extract<Action, { do: "slow" | "drift" | "disk" }>, config: Config) {
+  if (act.do === "slow") return { what: " slow", value: act.by, usual: { by: 0 } };
+  if (act.do === "drift") return { what: "'s clock wrong", value: act.ppm, usual: { ppm: 0 } };
+  return { what: "'s disk slow", value: act.latency, usual: { latency: config.diskLatency } };
 }
 
 const MEASURES = { latency: "slow", loss: "lossy", duplication: "doubling", reordering: "out of order" } as const;

@@ -1,5 +1,7 @@
 // The axis of the timeline, which its picture, the fault track and the chart of the clients share.
 
+import type { View } from "../view-model/view.js";
+
 export interface Scale {
   /** Left and right end of the axis, in pixels. */
   readonly left: number;
@@ -21,3 +23,6 @@ export interface Track {
   /** The times of the faults that need no mark besides. */
   readonly times: readonly (number | null)[];
 }
+
+/** Returns the furthest time that the current branch of the run has reached. */
+export const furthest = ({ frame, now }: View): number => Math.max(frame.end.at, now);

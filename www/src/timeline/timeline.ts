@@ -16,7 +16,7 @@ import { type Goal, jump } from "../view-model/lanes.js";
 import { isReached } from "../view-model/narration.js";
 import type { View } from "../view-model/view.js";
 import type { drawTimeline } from "./draw.js";
-import { type Scale, type Track, xOf } from "./scale.js";
+import { furthest, type Scale, type Track, xOf } from "./scale.js";
 import { inWords } from "./served.js";
 
 const GOALS: readonly Goal[] = ["election", "commit", "fault", "violation", "feat"];
@@ -159,10 +159,10 @@ export class Timeline extends LitElement {
     const view = this.view;
     if (!view) return SHORTEST;
     // The end of the axis grows in large steps, so that the marks seldom move while playing. A story's axis has room for all of it.
-    const known = Math.max(view.frame.end.at, view.now, this.#unfinishedStory?.end.at ?? 0);
+    const known = Math.max(furthest(view), this.#unfinishedStory?.end.at ?? 0);
     let axisEnd = SHORTEST;
     while (known > axisEnd * 0.98) axisEnd *= axisEnd < 2 * SHORTEST ? 2 : 1.5;
-    return Math.max(SHORTEST, Math.ceil(axisEnd));
+    return Math.ceil(axisEnd);
   }
 
   /** The open story, if the run follows it and has not reached its end; else null. */
@@ -176,7 +176,6 @@ export class Timeline extends LitElement {
   override render() {
     const view = this.view;
     if (!view) return nothing;
-    const known = Math.max(view.frame.end.at, view.now);
     return html`
       ${this.shows === "all" ? this.#drawToolbar(view) : nothing}
       ${
@@ -190,7 +189,7 @@ export class Timeline extends LitElement {
           : nothing
       }
       <input type="range" min="0" max=${this.#end} step="1"
-        aria-label="Time" aria-valuetext=${`${seconds(this.dragging ?? view.now)} of ${seconds(known)}`} title="Drag to any moment of this run"
+        aria-label="Time" aria-valuetext=${`${seconds(this.dragging ?? view.now)} of ${seconds(furthest(view))}`} title="Drag to any moment of this run"
         @input=${this.#onSliderInput} @change=${this.#onSliderRelease} @keydown=${this.#onSliderKey} />
       ${this.shows === "slider" ? html`<output aria-hidden="true">${seconds(this.dragging ?? view.now)}</output>` : nothing}
     `;
@@ -199,7 +198,7 @@ export class Timeline extends LitElement {
   /** Draws the toolbar: the jump buttons, the switch for the clients' chart, and the choice of branch. */
   #drawToolbar(view: View) {
     return html`<div class="bar" role="group" aria-label="Jump">
-        ${GOALS.map((goal) => this.#drawJumpButtons(goal))}
+        ${GOALS.map((goal) => this.#drawJumpButtons(view, goal))}
         <button
           ?hidden=${!!view.frame.protocol}
           aria-expanded=${this.clients}
@@ -251,40 +250,30 @@ export class Timeline extends LitElement {
     const scale = { left: narrow ? 70 : 96, right: width - (narrow ? 12 : 20), end: this.#end, edge: width - 4 };
     const { view } = this;
     // `edge` is the x at which labels must end. They stay out of the part of a story that is still hidden.
-    return view && this.#unfinishedStory
-      ? { ...scale, edge: xOf(scale, Math.max(view.frame.end.at, view.now)) }
-      : scale;
+    return view && this.#unfinishedStory ? { ...scale, edge: xOf(scale, furthest(view)) } : scale;
   }
 
   /** Draws the buttons that go to the previous and the next event of the kind `goal`, such as an election. */
-  #drawJumpButtons(goal: Goal) {
-    const view = this.view;
+  #drawJumpButtons(view: View, goal: Goal) {
     // Feats count only in free play.
-    if (!view || (goal === "feat" && this.connection.story)) return nothing;
+    if (goal === "feat" && this.connection.story) return nothing;
     const step = view.frame.moment.step;
     const previous = jump(view.marks, goal, step, -1);
     const next = jump(view.marks, goal, step, 1);
     // Rare kinds get buttons only once such an event exists. A user's protocol has no elections and no commits.
     const isRare = view.frame.protocol ? goal !== "fault" : goal === "violation" || goal === "feat";
     if (!previous && !next && isRare) return nothing;
-    return html`<span class="jump">
-      <button
-        ?disabled=${!previous}
-        aria-label="Previous ${goal}"
-        title="Previous ${goal}"
-        @click=${() => previous && this.connection.goTo(previous.at, previous.step)}
-      >◂</button>
-      ${goal}
-      <button ?disabled=${!next} aria-label="Next ${goal}" title="Next ${goal}" @click=${() => next && this.connection.goTo(next.at, next.step)}>▸</button>
-    </span>`;
+    /** Draws the button that goes to `mark`. It is disabled if there is none. */
+    const button = (label: string, sign: string, mark: typeof next) =>
+      html`<button ?disabled=${!mark} aria-label=${label} title=${label} @click=${() => mark && this.connection.goTo(mark.at, mark.step)}>${sign}</button>`;
+    return html`<span class="jump">${button(`Previous ${goal}`, "◂", previous)} ${goal} ${button(`Next ${goal}`, "▸", next)}</span>`;
   }
 
   /** Moves the run to the slider's time, but not beyond the furthest time that was simulated. */
   #onSliderInput(event: Event) {
     const view = this.view;
     if (!view) return;
-    const known = Math.max(view.frame.end.at, view.now);
-    this.dragging = Math.min(known, Number(textOf(event)));
+    this.dragging = Math.min(furthest(view), Number(textOf(event)));
     this.connection.goTo(this.dragging);
   }
 
@@ -306,8 +295,7 @@ export class Timeline extends LitElement {
     if (hundredths === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-    const known = Math.max(view.frame.end.at, view.now);
-    this.connection.goTo(Math.round(Math.min(known, Math.max(0, view.now + (hundredths * this.#end) / 100))));
+    this.connection.goTo(Math.round(Math.min(furthest(view), Math.max(0, view.now + (hundredths * this.#end) / 100))));
   }
 
   /** Moves the slider's thumb to the time shown and paints the canvas. The code that paints is imported at the first need. */
@@ -340,7 +328,7 @@ export class Timeline extends LitElement {
       track: this.track,
       branches: view.branches,
       now: this.dragging ?? view.now,
-      known: Math.max(view.frame.end.at, view.now),
+      known: furthest(view),
       hidden:
         this.#unfinishedStory &&
         `what comes next is not shown ${this.#unfinishedStory.asked(view) ? "before you have answered" : "yet"}`,

@@ -6,16 +6,12 @@ export class Damaged extends Error {}
 const text = new TextDecoder();
 
 export class Reader {
-  readonly bytes: Uint8Array;
-  readonly end: number;
-  at: number;
-
   /** Reads `bytes` from the offset `at` up to, but not including, `end`. Reading past `end` throws `Damaged`. */
-  constructor(bytes: Uint8Array, at = 0, end = bytes.length) {
-    this.bytes = bytes;
-    this.at = at;
-    this.end = end;
-  }
+  constructor(
+    readonly bytes: Uint8Array,
+    public at = 0,
+    readonly end = bytes.length,
+  ) {}
 
   get isAtEnd(): boolean {
     return this.at >= this.end;

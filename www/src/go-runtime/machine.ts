@@ -4,7 +4,7 @@
 import { callsFor } from "./calls.js";
 import { EMPTY, type Image, putImage, sizeOf, takeImage } from "./image.js";
 import type { Process } from "./process.js";
-import { PAGE, type Rewritten } from "./rewrite.js";
+import { exportName, PAGE, type Rewritten } from "./rewrite.js";
 
 /** Everything that a machine holds of an idle process. */
 export interface Contents {
@@ -31,17 +31,14 @@ export class Machine {
 
   readonly #memory: WebAssembly.Memory;
   readonly #globals: readonly WebAssembly.Global[];
-  /** The size of the memory as the program sees it, in pages. Beyond it all bytes are zero. It is the last one of the globals. */
-  readonly #pages: WebAssembly.Global;
-  readonly #work: WebAssembly.Global;
-  readonly #stop: Record<keyof Rewritten["stop"], WebAssembly.Global>;
-  readonly #turn: Record<keyof Rewritten["turn"], WebAssembly.Global>;
+  /** The globals that the host reads and sets. `pages` is the size of the memory as the program sees it; beyond it all bytes are zero. */
+  readonly #named: Record<keyof Rewritten["named"], WebAssembly.Global>;
 
   /**
-   * Instantiates a rewritten module. The second argument has the export names of its globals: those that a snapshot saves, the work that is
-   * left, those that say where an endless loop is stopped, and those by which goroutines take turns.
+   * Instantiates a rewritten module. The second argument has the numbers of its globals: those that a snapshot saves, and those that the
+   * host reads and sets.
    */
-  constructor(module: WebAssembly.Module, { globals, work, stop, turn }: Omit<Rewritten, "bytes">) {
+  constructor(module: WebAssembly.Module, { globals, named }: Omit<Rewritten, "bytes">) {
     // `callsFor` builds the functions that the Go program imports from its host.
     const { exports } = new WebAssembly.Instance(module, callsFor(this));
     // Returns the export `name`. Throws if it is missing or `hasType` refuses its type.
@@ -54,21 +51,10 @@ export class Machine {
     this.resume = exported("resume", isFunction);
     this.stackPointer = exported("getsp", isFunction) as () => number;
     this.#memory = exported("mem", (value) => value instanceof WebAssembly.Memory);
-    this.#globals = globals.map((name) => exported(name, isGlobal));
-    this.#pages = exported(globals.at(-1) ?? "", isGlobal);
-    this.#work = exported(work, isGlobal);
-    this.#stop = {
-      from: exported(stop.from, isGlobal),
-      places: exported(stop.places, isGlobal),
-      at: exported(stop.at, isGlobal),
-    };
-    this.#turn = {
-      left: exported(turn.left, isGlobal),
-      goroutine: exported(turn.goroutine, isGlobal),
-      caller: exported(turn.caller, isGlobal),
-      runner: exported(turn.runner, isGlobal),
-      barred: exported(turn.barred, isGlobal),
-    };
+    const globalAt = (number: number) => exported(exportName(number), isGlobal);
+    this.#globals = globals.map(globalAt);
+    const entries = Object.entries(named).map(([name, number]) => [name, globalAt(number)]);
+    this.#named = Object.fromEntries(entries);
     this.renewViews();
   }
 
@@ -80,40 +66,40 @@ export class Machine {
 
   /** The number of bytes that the program uses. */
   get size(): number {
-    return Number(this.#pages.value) * PAGE;
+    return Number(this.#named.pages.value) * PAGE;
   }
 
   /** How many bytes of code the program may still go through in loops until it is stopped. */
   get work(): number {
-    return Number(this.#work.value);
+    return Number(this.#named.work.value);
   }
 
   set work(bytes: number) {
-    this.#work.value = BigInt(bytes);
+    this.#named.work.value = BigInt(bytes);
   }
 
   /** How many times the program's work is still renewed, each time with a request to the running goroutine to give way. */
   get turns(): number {
-    return this.#turn.left.value;
+    return this.#named.turns.value;
   }
 
   set turns(count: number) {
-    this.#turn.left.value = count;
+    this.#named.turns.value = count;
   }
 
   /** Whether some goroutine, “the runner”, has come to the end of a turn, and has neither waited nor ended since. */
   get hasRunner(): boolean {
-    return this.#turn.runner.value !== 0n;
+    return this.#named.runner.value !== 0n;
   }
 
   /** Makes the program trap at the end of the runner's next turn. */
   stopRunner(): void {
-    this.#turn.barred.value = this.#turn.runner.value;
+    this.#named.barred.value = this.#named.runner.value;
   }
 
   /** Like `resume`, for an event that answers the running goroutine's call of the host. Returns as soon as the event is handled. */
   answerCaller(): void {
-    const { caller, goroutine } = this.#turn;
+    const { caller, goroutine } = this.#named;
     // Another goroutine may have given way in the middle of its own event.
     const outer = caller.value;
     caller.value = goroutine.value;
@@ -126,13 +112,13 @@ export class Machine {
 
   /** Sets the range of code positions in which an endless loop is stopped at once. `load` resets the range to all code. */
   stopWithin({ from, to }: { readonly from: number; readonly to: number }): void {
-    this.#stop.from.value = from;
-    this.#stop.places.value = to - from;
+    this.#named.from.value = from;
+    this.#named.places.value = to - from;
   }
 
   /** Where an endless loop was stopped: the function's number in the upper 16 bits, and the block's number in the lower. */
   get stoppedAt(): number {
-    return this.#stop.at.value;
+    return this.#named.at.value;
   }
 
   /** Copies the memory and the globals. Pages that have not changed are shared with `before`. */
@@ -147,8 +133,8 @@ export class Machine {
   load({ image, globals }: Contents): void {
     this.stopWithin({ from: 0, to: 2 ** 31 });
     this.turns = 0;
-    this.#turn.runner.value = 0n;
-    this.#turn.barred.value = 0n;
+    this.#named.runner.value = 0n;
+    this.#named.barred.value = 0n;
     const used = this.size;
     const size = sizeOf(image);
     const missing = size - this.#memory.buffer.byteLength;

@@ -10,7 +10,7 @@ import { Damaged, Reader, SECTION, type Section, sectionsOf, Writer } from "./bi
 import { type Additions, rewriteBody, signed } from "./code.js";
 import { functionNames, nameSection } from "./crash.js";
 import { EMPTY, I32, I64, OP, skipOperands } from "./instructions.js";
-import { detoursOf, GOROUTINE, nextTurn, type TurnGlobals } from "./turns.js";
+import { detoursOf, GOROUTINE, get, nextTurn, set } from "./turns.js";
 
 export const PAGE = 65_536;
 const MOST_PAGES = (256 * 1024 * 1024) / PAGE;
@@ -21,6 +21,25 @@ const EXTRA_WORK = 200_000_000;
 const FUNCTION = 0;
 const GLOBAL = 3;
 
+/**
+ * The globals that are added to a program, with their types. `pages` is the size of the memory as the program sees it. The program is stopped at
+ * once in `places` places from the place `from` on, and `at` says where it was stopped. `TurnGlobals` explains the others.
+ */
+const ADDED = {
+  pages: I32,
+  work: I64,
+  from: I32,
+  places: I32,
+  at: I32,
+  turns: I32,
+  caller: I64,
+  runner: I64,
+  barred: I64,
+};
+
+/** The number of each added global. */
+type Added = Readonly<Record<keyof typeof ADDED, number>>;
+
 export interface Import {
   readonly module: string;
   readonly name: string;
@@ -28,17 +47,14 @@ export interface Import {
 
 export interface Rewritten {
   readonly bytes: Uint8Array<ArrayBuffer>;
-  /** The export names of the program's mutable globals, with that of the memory's size. */
-  readonly globals: readonly string[];
-  readonly work: string;
-  /** The globals that say in how many places from which one on the program is stopped at once, and the one that says where it was stopped. */
-  readonly stop: { readonly from: string; readonly places: string; readonly at: string };
-  /** The globals with the turns that are left and with the running goroutine, and three more that `TurnGlobals` explains. */
-  readonly turn: Readonly<Record<"left" | "goroutine" | "caller" | "runner" | "barred", string>>;
+  /** The numbers of the program's mutable globals, with that of the memory's size. */
+  readonly globals: readonly number[];
+  /** The numbers of the added globals, and of the one with the running goroutine. */
+  readonly named: Added & { readonly goroutine: number };
 }
 
 /** The name under which a global is exported. Go has no names with a space, so it is free. */
-const exportName = (global: number): string => `global ${global}`;
+export const exportName = (global: number): string => `global ${global}`;
 
 /** Encodes a number as unsigned LEB128. */
 const leb128 = (value: number): Uint8Array => new Writer().number(value).written;
@@ -56,7 +72,7 @@ export function importsOf(sections: readonly Section[]): Import[] {
   return imports;
 }
 
-/** Returns the module with the changes listed at the top of this file, and the names of its new exports. */
+/** Returns the module with the changes listed at the top of this file, and the numbers of the globals that it exports. */
 export function rewrite(bytes: Uint8Array): Rewritten {
   const sections = sectionsOf(bytes);
   /** Returns a new reader at the start of the section `id`. Throws `Damaged` unless there is exactly one such section. */
@@ -72,19 +88,19 @@ export function rewrite(bytes: Uint8Array): Rewritten {
   const typeCount = body(SECTION.type).number();
   const initialPages = readInitialPages(body(SECTION.memory));
   const mutable = mutableGlobals(body(SECTION.global));
-  // The nine new globals get the numbers after the existing ones. See `Rewritten` for their meaning.
-  const pages = body(SECTION.global).number();
-  const [work, from, places, at] = [pages + 1, pages + 2, pages + 3, pages + 4];
-  const [turns, caller, runner, barred] = [pages + 5, pages + 6, pages + 7, pages + 8];
-  const turnGlobals = { work, turns, caller, runner, barred };
+  // The new globals get the numbers after the existing ones.
+  const firstAdded = body(SECTION.global).number();
+  const globals = Object.fromEntries(Object.keys(ADDED).map((name, i) => [name, firstAdded + i])) as Added;
+  const { pages, work } = globals;
+  // Each global is its type, 1 for “mutable”, and its initial value.
+  const declarations = Object.entries(ADDED).flatMap(([name, type]) => {
+    const initial = signed(name === "pages" ? initialPages : 0);
+    return [type, 1, type === I32 ? OP.i32Const : OP.i64Const, ...initial, OP.end];
+  });
   const names = functionNames(nameSection(sections) ?? new Uint8Array());
-  const detours = detoursOf(names, turnGlobals);
+  const detours = detoursOf(names, globals);
   // The new functions get the numbers after the existing ones, in this order.
-  const added = [
-    growFunction(leb128(pages)),
-    stopsFunction(turnGlobals, from, places, at),
-    ...detours.map(({ body }) => body),
-  ];
+  const added = [growFunction(leb128(pages)), stopsFunction(globals), ...detours.map(({ body }) => body)];
   const additions: Additions = {
     work: leb128(work),
     pages: leb128(pages),
@@ -98,36 +114,15 @@ export function rewrite(bytes: Uint8Array): Rewritten {
     },
   };
 
+  const typesOfAdded = added.flatMap(() => [...leb128(typeCount)]);
   const changed = new Map<number, Uint8Array>([
     // One new type, (i32) -> i32, which all new functions have.
     [SECTION.type, withItemsAppended(body(SECTION.type), 1, [0x60, 1, I32, 1, I32])],
-    [
-      SECTION.function,
-      withItemsAppended(
-        body(SECTION.function),
-        added.length,
-        added.flatMap(() => [...leb128(typeCount)]),
-      ),
-    ],
+    [SECTION.function, withItemsAppended(body(SECTION.function), added.length, typesOfAdded)],
     // One memory, which now has a maximum.
     [SECTION.memory, new Writer().append([1, 1]).number(initialPages).number(MOST_PAGES).written],
-    [
-      SECTION.global,
-      withItemsAppended(
-        body(SECTION.global),
-        9,
-        // Each global is its type, 1 for “mutable”, and its initial value.
-        new Writer()
-          .append([I32, 1, OP.i32Const, ...signed(initialPages), OP.end])
-          .append([I64, 1, OP.i64Const, 0, OP.end])
-          .append([from, places, at, turns].flatMap(() => [I32, 1, OP.i32Const, 0, OP.end]))
-          .append([caller, runner, barred].flatMap(() => [I64, 1, OP.i64Const, 0, OP.end])).written,
-      ),
-    ],
-    [
-      SECTION.export,
-      exportAll(body(SECTION.export), [...mutable, pages, work, from, places, at, turns, caller, runner, barred]),
-    ],
+    [SECTION.global, withItemsAppended(body(SECTION.global), Object.keys(ADDED).length, declarations)],
+    [SECTION.export, exportAll(body(SECTION.export), [...mutable, ...Object.values(globals)])],
     [SECTION.code, rewriteCode(body(SECTION.code), additions, added)],
   ]);
 
@@ -136,16 +131,8 @@ export function rewrite(bytes: Uint8Array): Rewritten {
   for (const { id, body } of sections) out.byte(id).sized(changed.get(id) ?? body);
   return {
     bytes: new Uint8Array(out.written),
-    globals: [...mutable, pages].map(exportName),
-    work: exportName(work),
-    stop: { from: exportName(from), places: exportName(places), at: exportName(at) },
-    turn: {
-      left: exportName(turns),
-      goroutine: exportName(GOROUTINE),
-      caller: exportName(caller),
-      runner: exportName(runner),
-      barred: exportName(barred),
-    },
+    globals: [...mutable, pages],
+    named: { ...globals, goroutine: GOROUTINE },
   };
 }
 
@@ -211,28 +198,17 @@ function rewriteCode(section: Reader, additions: Additions, more: readonly (read
  * numbers of globals. A program with a turn left goes on. Otherwise the function stores the position in `at`, and returns true if it is among the `places` positions from `from` on, or
  * if `EXTRA_WORK` more work is used up too. That is because a user's endless loop spends most of its time in Go's own loops.
  */
-function stopsFunction(turnGlobals: TurnGlobals, from: number, places: number, at: number): readonly number[] {
-  /** Encodes the instruction that reads the global with this number. */
-  const get = (global: number) => [OP.globalGet, ...leb128(global)];
+function stopsFunction(globals: Added): readonly number[] {
+  const { work, from, places, at } = globals;
   return [
     // No local variables.
-    ...[0, ...nextTurn(turnGlobals)],
+    ...[0, ...nextTurn(globals)],
     // at = position
-    ...[OP.localGet, 0, OP.globalSet, ...leb128(at)],
+    ...[OP.localGet, 0, ...set(at)],
     // position - from < places, unsigned
     ...[OP.localGet, 0, ...get(from), OP.i32Sub, ...get(places), OP.i32LtU],
     // or work < -EXTRA_WORK
-    ...[
-      ...get(turnGlobals.work),
-      OP.i64Const,
-      0,
-      OP.i64Const,
-      ...signed(EXTRA_WORK),
-      OP.i64Sub,
-      OP.i64LtS,
-      OP.i32Or,
-      OP.end,
-    ],
+    ...[...get(work), OP.i64Const, 0, OP.i64Const, ...signed(EXTRA_WORK), OP.i64Sub, OP.i64LtS, OP.i32Or, OP.end],
   ];
 }
 

@@ -44,8 +44,8 @@ export interface Detour {
 }
 
 const withNumber = (op: number, number: number) => [op, ...new Writer().number(number).written];
-const get = (global: number) => withNumber(OP.globalGet, global);
-const set = (global: number) => withNumber(OP.globalSet, global);
+export const get = (global: number) => withNumber(OP.globalGet, global);
+export const set = (global: number) => withNumber(OP.globalSet, global);
 /** Calls a Go function from its start. */
 const call = (callee: number) => [OP.i32Const, 0, ...withNumber(OP.call, callee)];
 /** Replaces the 64-bit address on the operand stack by the 64 bits that are `offset` bytes behind it. */

@@ -17,20 +17,12 @@ export class Thing {
 
 /** A function or constructor of ours that Go can call. `call` gets the calling process and the arguments. */
 export class HostFunction {
-  readonly call: (caller: Caller, values: readonly Value[]) => Value;
-
-  constructor(call: (caller: Caller, values: readonly Value[]) => Value) {
-    this.call = call;
-  }
+  constructor(readonly call: (caller: Caller, values: readonly Value[]) => Value) {}
 }
 
 /** A Go function that the program has handed out (`js.FuncOf`). */
 export class GoFunction {
-  readonly id: number;
-
-  constructor(id: number) {
-    this.id = id;
-  }
+  constructor(readonly id: number) {}
 }
 
 export type Value =

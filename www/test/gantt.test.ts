@@ -1,6 +1,7 @@
 import type { Attempt } from "splitbrain";
 import { describe, expect, test } from "vitest";
 import { extentOf, known, lanesByWorker, ordinals, reasonOf, signOf, titleOf, told } from "../src/mapreduce/gantt.js";
+import { isCrash } from "../src/view-model/lanes.js";
 
 const attempt = (worker: number, from: number, to: number | null, more: Partial<Attempt> = {}): Attempt => ({
   phase: "map",
@@ -74,4 +75,11 @@ describe("an attempt in words and signs", () => {
       /^Map 0, attempt 3, on W1: .*, failed\. Line 3 threw\.$/,
     );
   });
+});
+
+test("the mark of a lying disk is no crash, although its text has that word", () => {
+  const marksCrash = (text: string) => isCrash({ kind: "fault", text });
+  expect(marksCrash("W1 crashed.")).toBe(true);
+  expect(marksCrash("S2, the leader of term 1, crashed.")).toBe(true);
+  expect(marksCrash("W1's disk lies from now on: what it calls durable is lost in a crash.")).toBe(false);
 });

@@ -9,6 +9,7 @@ import type { Connection } from "../connection/connection.js";
 import { seconds, trim } from "../parse-and-format/format.js";
 import { controls } from "../style/controls.js";
 import { keyOf } from "../view-model/jobs.js";
+import { isCrash } from "../view-model/lanes.js";
 import { nameIn, type View } from "../view-model/view.js";
 import { type Crash, drawAttempts } from "./chart-draw.js";
 import * as gantt from "./gantt.js";
@@ -91,9 +92,9 @@ export class JobChart extends BarChart {
   /** The crashes of workers and coordinators since the job was submitted. */
   get #crashes(): Crash[] {
     const kinds = new Map(this.view.frame.nodes.map(({ id, kind }) => [id, kind]));
-    // `marks` are the events on the timeline. A crash has no kind of its own: it is a fault with a text such as “W1 crashed”.
+    // `marks` are the events on the timeline.
     return this.view.marks
-      .filter(({ kind, at, text }) => kind === "fault" && at >= this.job.submittedAt && /crash/.test(text))
+      .filter((mark) => isCrash(mark) && mark.at >= this.job.submittedAt)
       .flatMap(({ node, at }): Crash[] => {
         const kind = kinds.get(node ?? -1);
         return kind === "worker" || kind === "coordinator" ? [{ at, worker: kind === "worker" ? node : null }] : [];

@@ -54,5 +54,9 @@ export function jump(marks: readonly Mark[], goal: Goal, step: number, direction
   return direction > 0 ? marks.find(fits) : marks.findLast(fits);
 }
 
+/** Returns true if a mark is the crash of a node. A crash has no kind of its own: it is a fault with a text such as “W1 crashed.” */
+export const isCrash = ({ kind, text }: Pick<Mark, "kind" | "text">): boolean =>
+  kind === "fault" && / crashed\b/.test(text);
+
 /** Shortens the text of a mark: “S2, the leader of term 1, crashed.” becomes “S2 crashed”. */
 export const shortMark = (text: string) => text.replace(/, the leader of .*?,/, "").replace(/[,:.](\s.*)?$/, "");

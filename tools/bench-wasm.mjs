@@ -27,13 +27,24 @@ async function open() {
     const { metrics } = await devtools.send("Performance.getMetrics");
     return metrics.find(({ name }) => name === "ThreadTime").value;
   };
+  /** The CPU seconds that the page spends on something, and what comes of it. */
+  async function measure(work, argument) {
+    const began = await seconds();
+    const result = await page.evaluate(work, argument);
+    return [(await seconds()) - began, result];
+  }
   return {
     run: (work, argument) => page.evaluate(work, argument),
-    /** The CPU seconds that the page spends on something, and what comes of it. */
-    async measure(work, argument) {
-      const began = await seconds();
-      const result = await page.evaluate(work, argument);
-      return [(await seconds()) - began, result];
+    measure,
+    /** The most steps a second in `ROUNDS` samples of `work`, which returns its number of steps. `prepare` comes before each, unmeasured. */
+    async bestRate(work, argument, prepare = () => {}) {
+      const rates = [];
+      for (let round = 0; round < ROUNDS; round++) {
+        await prepare();
+        const [spent, steps] = await measure(work, argument);
+        rates.push(steps / spent);
+      }
+      return Math.max(...rates);
     },
     close: () => page.close(),
   };
@@ -71,16 +82,12 @@ async function load() {
 async function steps({ config, acts, seconds }) {
   const page = await open();
   await page.run(load);
-  const rates = [];
-  for (let round = 0; round < ROUNDS; round++) {
-    await page.run(({ config, acts }) => lab.open(config, acts), { config, acts });
-    const [spent, taken] = await page.measure((micros) => lab.goOn(micros).step, seconds * 1e6);
-    rates.push(taken / spent);
-  }
+  const reopen = () => page.run(({ config, acts }) => lab.open(config, acts), { config, acts });
+  const value = await page.bestRate((micros) => lab.goOn(micros).step, seconds * 1e6, reopen);
   await page.close();
   tell({
     name: "steps a second: 5 servers, 3 busy clients, all checks",
-    value: Math.max(...rates),
+    value,
     unit: "steps/s",
     aim: "0.6 of native",
     peers: "a TypeScript rival: 170,000",
@@ -94,12 +101,8 @@ async function sizes({ load: { clients, ...each }, servers, logs }) {
     return { config: { ...config, clients }, acts };
   };
   const cost = async (page, name, { steps, slice }) => {
-    const costs = [];
-    for (let round = 0; round < ROUNDS; round++) {
-      const [spent, taken] = await page.measure(({ steps, slice }) => lab.steps(steps, slice), { steps, slice });
-      costs.push((spent * 1e9) / taken);
-    }
-    tell({ name, value: Math.min(...costs), unit: "ns", aim: "flat, but for fan-out" });
+    const rate = await page.bestRate(({ steps, slice }) => lab.steps(steps, slice), { steps, slice });
+    tell({ name, value: 1e9 / rate, unit: "ns", aim: "flat, but for fan-out" });
   };
   const page = await open();
   await page.run(load);
@@ -179,19 +182,11 @@ async function protocols() {
       extras.Playground.open({ servers: 0, clients: 0, workers: 0, protocol: { nodes: 3, script: { code } } });
     globalThis.lab = { extras, open };
   });
-  const best = async (work, argument) => {
-    const rates = [];
-    for (let round = 0; round < ROUNDS; round++) {
-      const [spent, steps] = await page.measure(work, argument);
-      rates.push(steps / spent);
-    }
-    return Math.max(...rates);
-  };
   const futures = (code) => {
     const terms = { lasts: 3e6, troubles: ["crashes", "partitions", "messages", "timers", "disks"], busy: true };
     return lab.extras.futures(lab.open(code), terms, 1, 1000).reduce((steps, { costs }) => steps + costs.steps, 0);
   };
-  const value = await best(futures, readFileSync("core/shelf/paxos.js", "utf8"));
+  const value = await page.bestRate(futures, readFileSync("core/shelf/paxos.js", "utf8"));
   tell({ name: "steps a second: Paxos in JavaScript with its claims", value, unit: "steps/s", aim: "50,000" });
   // Nearly every step is a message that changes two fields and is answered.
   const pingPong = (more) => `
@@ -203,7 +198,7 @@ async function protocols() {
     ["a step that calls a handler, at 2 KB of state", ""],
     ["the same if the handler changes the list that has these 2 KB", "state.log[0].term = count;"],
   ]) {
-    const rate = await best((code) => lab.open(code).runUntil(60e6, 120_000).moment.step, pingPong(more));
+    const rate = await page.bestRate((code) => lab.open(code).runUntil(60e6, 120_000).moment.step, pingPong(more));
     tell({ name, value: 1e6 / rate, unit: "µs" });
   }
   await page.close();

@@ -7,17 +7,16 @@
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 
+/** The benchmark that is the program `name` of the Rust tests. */
+const native = (name) => ({
+  of: "native",
+  command: "cargo",
+  args: `run --release --locked --quiet -p splitbrain-tests --features rivals --bin ${name}`.split(" "),
+});
+
 const benchmarks = [
-  {
-    of: "native",
-    command: "cargo",
-    args: "run --release --locked --quiet -p splitbrain-tests --features rivals --bin bench".split(" "),
-  },
-  {
-    of: "native",
-    command: "cargo",
-    args: "run --release --locked --quiet -p splitbrain-tests --features rivals --bin memory".split(" "),
-  },
+  native("bench"),
+  native("memory"),
   { of: "wasm", command: process.execPath, args: ["tools/bench-wasm.mjs"] },
   { of: "page", command: process.execPath, args: ["tools/first-load.mjs", "--json"] },
 ];

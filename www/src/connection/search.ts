@@ -85,6 +85,11 @@ export abstract class Search {
   /** Sets the progress, and redraws the elements that show the search. */
   protected report(progress: Progress | null): void {
     this.progress = progress;
+    this.redraw();
+  }
+
+  /** Redraws the elements that have registered with `redraws`. */
+  redraw(): void {
     for (const element of this.#elements) element.requestUpdate();
   }
 

@@ -34,7 +34,6 @@ export abstract class Turns {
   /** The visitor's achievements (“feats”, such as a split vote) are announced only if they happened after this step. */
   featsAfter = Number.POSITIVE_INFINITY;
 
-  protected readonly changed: () => void;
   protected engine = new Engine();
   #queue: Promise<unknown> = Promise.resolve();
   #runsOpened = 0;
@@ -43,9 +42,7 @@ export abstract class Turns {
   protected restorable: { readonly script: string; readonly programs: Consent } | null = null;
 
   /** `changed` is called whenever the page must be redrawn. */
-  constructor(changed: () => void) {
-    this.changed = changed;
-  }
+  constructor(protected readonly changed: () => void) {}
 
   /** Whether the programs in this run may run. */
   get programs(): Consent {

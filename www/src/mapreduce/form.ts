@@ -1,7 +1,7 @@
 // The form for a new job: the application or a program, the text, and the options.
 // The fields' values are in `draft`, which outlives the form. A program is the user's own map and reduce in JavaScript.
 
-import { css, html, LitElement, nothing, type PropertyValues } from "lit";
+import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { Job, JobInput, ScriptProblem } from "splitbrain";
 import type { Code } from "../code-editor/code.js";
@@ -94,7 +94,7 @@ export class JobForm extends LitElement {
   }
 
   /** Starts loading the code editor once the user has chosen to write a program. */
-  protected override willUpdate(_changed: PropertyValues) {
+  protected override willUpdate() {
     if (draft.app === "script") void this.#fetchEditor();
   }
 
@@ -185,6 +185,14 @@ export class JobForm extends LitElement {
 
   /** Draws the job's options: the kind of record, the combiner, and skipping bad records. */
   #options() {
+    /** Draws the checkbox for one option of the draft. */
+    const checkbox = (option: "combine" | "skipBadRecords", label: string, title: string) =>
+      html`<label class="row" title=${title}><input
+        type="checkbox"
+        aria-label=${label}
+        .checked=${draft[option]}
+        @change=${(event: Event) => this.#updateDraft({ [option]: isChecked(event) })}
+      />${label}</label>`;
     return html`<div class="row options">
       <label class="row" title="What map is called with: each file as a whole, or each of its lines">Records<select
         aria-label="Records"
@@ -192,21 +200,8 @@ export class JobForm extends LitElement {
       >
         <option value="whole" ?selected=${draft.records === "whole"}>whole files</option>
         <option value="lines" ?selected=${draft.records === "lines"}>lines</option></select></label>
-      <label
-        class="row"
-        title="Each map task combines its values for the same key before they are sent, if the application can: less traffic, the same output (§4.3)"
-      ><input
-        type="checkbox"
-        aria-label="Combiner"
-        .checked=${draft.combine}
-        @change=${(event: Event) => this.#updateDraft({ combine: isChecked(event) })}
-      />Combiner</label>
-      <label class="row" title="Skips a record at which the program failed more than once, instead of failing the job (§4.6)"><input
-        type="checkbox"
-        aria-label="Skip bad records"
-        .checked=${draft.skipBadRecords}
-        @change=${(event: Event) => this.#updateDraft({ skipBadRecords: isChecked(event) })}
-      />Skip bad records</label>
+      ${checkbox("combine", "Combiner", "Each map task combines its values for the same key before they are sent, if the application can: less traffic, the same output (§4.3)")}
+      ${checkbox("skipBadRecords", "Skip bad records", "Skips a record at which the program failed more than once, instead of failing the job (§4.6)")}
     </div>`;
   }
 

@@ -148,28 +148,20 @@ export function diedView(
     title="Submits the same job to a coordinator that is up"
     @click=${resubmit}
   >Submit again</button></div>`;
-  if (replicated) {
-    return html`<section><h2>The job died with its coordinator</h2>
-    <div class="trouble" role="alert">
-      <p>Another coordinator took over while the inputs of the job were being stored, and only the previous coordinator has them.
-        Once the inputs are stored, a job survives the crash of its coordinator.</p>
-      ${resubmit ? again : nothing}
-    </div></section>`;
-  }
-  return html`<section><h2>${died ? "The job died with its coordinator" : "The coordinator is down"}</h2>
-    <div class="trouble" role="alert">
-      <p>The coordinator crashed${at === null ? "" : ` at ${seconds(at)}`}.
+  const advice = resubmit
+    ? "Submit the job again, which restarts the coordinator"
+    : "Restart the coordinator and run the job again below";
+  const explanation = replicated
+    ? html`<p>Another coordinator took over while the inputs of the job were being stored, and only the previous coordinator has them.
+        Once the inputs are stored, a job survives the crash of its coordinator.</p>`
+    : html`<p>The coordinator crashed${at === null ? "" : ` at ${seconds(at)}`}.
         What it knew about the job was only in its memory, and the workers get no more tasks.</p>
       <blockquote cite="https://research.google/pubs/pub62/">“However, given that there is only a single master, its failure is unlikely;
         therefore our current implementation aborts the MapReduce computation if the master fails.
         Clients can check for this condition and retry the MapReduce operation if they desire.” <span class="soft">§3.3</span></blockquote>
-      <p class="soft">${
-        resubmit
-          ? "Submit the job again, which restarts the coordinator"
-          : "Restart the coordinator and run the job again below"
-      }; or start a new run (n) with a replicated coordinator, and see it survive.</p>
-      ${resubmit ? again : nothing}
-    </div></section>`;
+      <p class="soft">${advice}; or start a new run (n) with a replicated coordinator, and see it survive.</p>`;
+  return html`<section><h2>${died || replicated ? "The job died with its coordinator" : "The coordinator is down"}</h2>
+    <div class="trouble" role="alert">${explanation} ${resubmit ? again : nothing}</div></section>`;
 }
 
 /** Draws the table of a job's counters: those of the library, and those of the program itself (§4.9). */

@@ -59,8 +59,7 @@ export class Breaking extends Search {
   override cancel(): void {
     if (!this.#isShrinking) super.cancel();
     this.isStopping = this.#isShrinking;
-    // Reporting the same progress again redraws the elements that show this search.
-    this.report(this.progress);
+    this.redraw();
   }
 
   /** Stops the search, and drops its result. */

@@ -12,6 +12,7 @@ import { controls } from "../style/controls.js";
 import { goalsOf, judgeLevel, passes, refusal, scriptOf, type Verdict } from "./challenge-judge.js";
 import { hasPassed, levelsPassed, rememberPass } from "./challenge-progress.js";
 import { type Challenge, credit, type Figure, type Level } from "./challenges.js";
+import { withCode } from "./reference.js";
 
 /** The events of `<sb-challenge>`, with their details. */
 export interface ChallengeEvents {
@@ -325,6 +326,3 @@ function conditions({ nodes, latency, loss, troubles = [] }: Level): string {
   ];
   return parts.filter(Boolean).join(" · ");
 }
-
-/** Draws a text in which code stands between backticks. */
-const withCode = (text: string) => text.split("`").map((part, i) => (i % 2 === 1 ? html`<code>${part}</code>` : part));

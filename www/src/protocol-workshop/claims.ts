@@ -87,14 +87,9 @@ export class Claims extends LitElement {
   /** The result of the last attempt to copy a link or a test. */
   @state() private copyStatus: string | TemplateResult = "";
 
-  /** Whether this card is already registered for the workshop's redraws. */
-  #isSubscribed = false;
-
   /** Registers this card, once, to be redrawn whenever the workshop or its search changes. */
-  override connectedCallback() {
-    if (!this.#isSubscribed) this.bench.workshop.redraws(this);
-    this.#isSubscribed = true;
-    super.connectedCallback();
+  protected override firstUpdated() {
+    this.bench.workshop.redraws(this);
   }
 
   /** Draws the claims, the search's progress or result, and the buttons that replay or share the run. */

@@ -7,7 +7,6 @@ export interface Word {
   /** How it is written: `send(to, name, body?)`. */
   readonly usage: string;
   readonly about: string;
-  readonly isFunction: boolean;
 }
 
 export interface Vocabulary {
@@ -25,7 +24,6 @@ export function vocabulary(types: string): Vocabulary {
       name,
       usage: parameters === undefined ? name : `${name}(${withoutTypes(parameters)})`,
       about,
-      isFunction: parameters !== undefined,
     }));
   const declared = /^\/\*\* (.*) \*\/\ndeclare (?:function|const) (\w+)(?:<.*?>)?(?:\((.*)\))?:/gm;
   const groups = types.split("\n\n").map((group) => words(group, declared));

@@ -57,9 +57,9 @@ export class Workshop {
   isKept = true;
   /** Whether the acts on the stage are those that a search has found. */
   isFound = false;
+  /** The search keeps the list of the elements that show the workshop, and redraws them. */
   readonly search = new Breaking();
 
-  readonly #elements = new Set<ReactiveControllerHost>();
   /** Ends when all earlier work on the run is done. */
   #queue: Promise<unknown> = Promise.resolve();
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -86,10 +86,6 @@ export class Workshop {
   /** Redraws an element after each change of the workshop or its search, while the element is in the page. */
   redraws(element: ReactiveControllerHost): void {
     this.search.redraws(element);
-    element.addController({
-      hostConnected: () => this.#elements.add(element),
-      hostDisconnected: () => this.#elements.delete(element),
-    });
   }
 
   /** Whether the stage runs the text in the editor. */
@@ -185,7 +181,7 @@ export class Workshop {
     Object.assign(this, { source, text, nodes, trial: null, leftOut: 0, isPending: false, isFound: false });
     this.#visitorsScript = this.#base = null;
     keepLastKey(source.key);
-    this.#redraw();
+    this.search.redraw();
   }
 
   // ── Writing ────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -225,7 +221,7 @@ export class Workshop {
     this.#storeDraft();
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => this.#reportErrors(this.#enqueue(() => this.#rerun())), pause);
-    this.#redraw();
+    this.search.redraw();
   }
 
   /** Tries the text and, if it runs, shows it at the same moment and with the same acts as the version before. */
@@ -257,7 +253,7 @@ export class Workshop {
       this.leftOut = leftOut;
     } finally {
       if (isLatest()) this.isPending = false;
-      this.#redraw();
+      this.search.redraw();
     }
   }
 
@@ -272,7 +268,7 @@ export class Workshop {
   #recordTrial(trial: ProtocolTrial, text: string): void {
     this.trial = { ...trial, text };
     if (trial.fields.length > 0) this.fields = trial.fields;
-    this.#redraw();
+    this.search.redraw();
   }
 
   /** Stores the text as a draft. An unchanged example or link needs none, but a file (whose key begins with `OWN`) does. */
@@ -387,7 +383,7 @@ export class Workshop {
     // Another tab may have stored a newer text, which only an edit may replace.
     const storedText = draftOf(this.source?.key ?? "")?.text ?? this.text;
     if (storedText === this.text) this.#storeDraft();
-    this.#redraw();
+    this.search.redraw();
   }
 
   /** Starts to play the run, or pauses it if the visitor prefers reduced motion. */
@@ -406,11 +402,6 @@ export class Workshop {
   /** Shows the error of some work in a notice. */
   #reportErrors(work: Promise<void>): void {
     work.catch((error: unknown) => this.connection.tellError(error));
-  }
-
-  /** Redraws the elements that have subscribed with `redraws`. */
-  #redraw(): void {
-    for (const element of this.#elements) element.requestUpdate();
   }
 }
 

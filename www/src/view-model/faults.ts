@@ -93,22 +93,17 @@ export const rangeName = ([from, to]: Range): string => (from === to ? span(from
 export const driftName = (ppm: number): string =>
   DRIFTS.find(({ value }) => value === ppm)?.name ?? `${Math.abs(ppm) / 10_000} % ${ppm > 0 ? "fast" : "slow"}`;
 
-/** Returns the nodes that a node exchanges messages with. `node` and `caller` are the nodes and the client of a user's protocol. */
+/** The kinds of node that each kind talks to. `node` and `caller` are the nodes and the client of a user's protocol. */
+const PEERS: Partial<Record<Node["kind"], readonly Node["kind"][]>> = {
+  server: ["server", "client"],
+  client: ["server"],
+  node: ["node", "caller"],
+  caller: ["node", "caller"],
+  worker: ["coordinator", "store"],
+};
+
+/** Returns the nodes that a node exchanges messages with. */
 export function peersOf(frame: Pick<Frame, "nodes">, node: Node): Node[] {
-  /** Returns the other nodes of these kinds. */
-  const othersOfKind = (...kinds: Node["kind"][]) =>
-    frame.nodes.filter((one) => one !== node && kinds.includes(one.kind));
-  switch (node.kind) {
-    case "server":
-      return othersOfKind("server", "client");
-    case "client":
-      return othersOfKind("server");
-    case "node":
-    case "caller":
-      return othersOfKind("node", "caller");
-    case "worker":
-      return othersOfKind("coordinator", "store");
-    default:
-      return othersOfKind("coordinator", "store", "worker");
-  }
+  const kinds = PEERS[node.kind] ?? ["coordinator", "store", "worker"];
+  return frame.nodes.filter((one) => one !== node && kinds.includes(one.kind));
 }

@@ -25,6 +25,9 @@ export function failureIn(json: string): { why: string; trace: string[] } | null
   return typeof why === "string" && Array.isArray(trace) ? { why, trace } : null;
 }
 
+/** The configuration in a script; an empty one if it is missing or the JSON is invalid. */
+export const configIn = (json: string) => (fieldsOf(json).config ?? {}) as Partial<Config>;
+
 /** The user's Raft that runs as the servers of this run, if there is one. */
 export const raftIn = (json: string) => fieldsOf(json).config?.program as { name: string; hash: string } | undefined;
 
@@ -35,7 +38,7 @@ export function jobIn(json: string): { name: string; seed: number } | null {
 }
 
 /** The user's protocol that the nodes of this run follow, if there is one. */
-export const protocolIn = (json: string) => fieldsOf(json).config?.protocol as Config["protocol"];
+export const protocolIn = (json: string) => configIn(json).protocol;
 
 /** A user program in a run, and the times at which jobs with it are submitted. */
 export interface Program {

@@ -7,6 +7,7 @@ import type { ProxyMarked } from "comlink";
 import type { Config, Micros, NodeId } from "splitbrain";
 import { freshSeed, Playground, setInterpreter } from "splitbrain";
 import type { Inside, Printed } from "splitbrain/extras";
+import { configIn } from "../view-model/saved.js";
 import type { Answer, Ask, Text } from "./contract.js";
 import { loadGuest } from "./guest.js";
 import { allowPrograms, guarded, loadEngine, loadExtras, loadInterpreter } from "./modules.js";
@@ -158,13 +159,4 @@ async function engineFor(config: Partial<Config>, programs: boolean): Promise<{ 
   if (!config.program && !config.protocol && !config.others?.replica) return { Playground };
   await loadGuest();
   return loadExtras();
-}
-
-/** Returns the configuration in a script; an empty one if it is missing or the JSON is invalid. The engine reports that error later. */
-function configIn(json: string): Partial<Config> {
-  try {
-    return (JSON.parse(json) as { config?: Partial<Config> }).config ?? {};
-  } catch {
-    return {};
-  }
 }

@@ -6,6 +6,7 @@
 
 use super::stage::Try;
 use super::tester::Tester;
+use alloc::format;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::protocols::kv::Text;
 use splitbrain::protocols::raft::log::{Index, Term};
@@ -58,6 +59,7 @@ impl One {
     /// servers. Fails the test when the time is up.
     pub(super) fn look(&mut self, tester: &mut Tester) -> Try<Look> {
         let now = tester.now();
+        let command = || shortened(&self.command);
         if let Some(accepted) = self.accepted {
             if tester.n_committed(accepted.index) >= self.servers
                 && tester.delivered(accepted.index) == Some(&self.command)
@@ -73,19 +75,12 @@ impl One {
             // Fail early in a livelock, in which the leader keeps repeating a request that was refused. A leader that
             // resends at once sends more with each heartbeat, so simulating the remaining seconds would take a minute.
             if tester.watch().evidence().is_livelocked(tester.world()) {
-                return tester.fail(|| {
-                    tester.stalled(&alloc::format!("there was no agreement on {}", shortened(&self.command)))
-                });
+                return tester.fail_stalled(&format!("there was no agreement on {}", command()));
             }
             self.accepted = None;
         }
         if now >= self.deadline {
-            return tester.fail(|| {
-                tester.stalled(&alloc::format!(
-                    "there was no agreement on {} within 10 s",
-                    shortened(&self.command)
-                ))
-            });
+            return tester.fail_stalled(&format!("there was no agreement on {} within 10 s", command()));
         }
         self.offer(tester, now)
     }
@@ -94,11 +89,11 @@ impl One {
     /// correct Raft may fail so too, and the failure is marked as unlucky.
     fn fail_undelivered(&self, tester: &Tester, accepted: Accepted) -> Try<Look> {
         let Accepted { index, term, .. } = accepted;
-        let connected = (0..tester.servers()).filter(|&server| tester.is_connected(server));
-        let has_later_term = connected.filter_map(|server| tester.term(server)).any(|other| other > term);
+        let has_later_term =
+            tester.connected().filter_map(|server| tester.term(server)).any(|other| other > term);
         tester.fail_perhaps_unlucky(has_later_term, || {
             let (command, servers) = (shortened(&self.command), self.servers);
-            tester.stalled(&alloc::format!(
+            tester.stalled(&format!(
                 "{command} was taken at index {index} in term {term} and is not delivered by {servers} servers after 2 s"
             ))
         })

@@ -15,15 +15,8 @@ use super::{Program, Test};
 use splitbrain::base::time::Span;
 
 /// Figure 8 of the paper: an entry of an earlier term is on a majority of the servers, and is overwritten nevertheless.
-pub const FIGURE_8: Test = Test {
-    servers: 5,
-    ..Test::new(
-        "2C",
-        "Figure 8, as the paper draws it",
-        "Figure8",
-        Program::Raft { snapshots: false, program: figure_8 },
-    )
-};
+pub const FIGURE_8: Test =
+    Test::new("2C", "Figure 8, as the paper draws it", "Figure8", Program::Raft(figure_8)).servers(5);
 
 /// Long enough for a leader to reach all servers twice.
 const REPLICATION_TIME: Span = Span::millis(400);
@@ -35,63 +28,45 @@ fn figure_8(t: &mut Tester) -> Try<()> {
     // (a) S1 leads and gives an entry to S2 alone.
     let s1 = t.check_one_leader()?;
     let [s2, three, four, five] = [1, 2, 3, 4].map(|by| t.after(s1, by));
-    for server in [three, four, five] {
-        t.disconnect(server)?;
-    }
-    let command = t.random_command();
-    t.start(s1, &command)?;
+    t.disconnect_each(&[three, four, five])?;
+    t.start_many(s1, 1)?;
     t.sleep(REPLICATION_TIME)?;
     // `crash` also disconnects a server, and it stays disconnected after `restart`.
     t.crash(s1)?;
     t.disconnect(s2)?;
     // (b) Another server becomes leader and appends a different entry at the same index. The entry is not replicated,
     // because the leader's followers are disconnected.
-    for server in [three, four, five] {
-        t.connect(server)?;
-    }
+    t.connect_each(&[three, four, five])?;
     let s5 = t.check_one_leader()?;
     let (one, other) = match s5 {
         _ if s5 == three => (four, five),
         _ if s5 == four => (three, five),
         _ => (three, four),
     };
-    t.disconnect(one)?;
-    t.disconnect(other)?;
-    let command = t.random_command();
-    t.start(s5, &command)?;
+    t.disconnect_each(&[one, other])?;
+    t.start_many(s5, 1)?;
     t.sleep(Span::millis(20))?;
     t.crash(s5)?;
     // (c) S1 returns. It or S2 leads, since only these hold the first entry, and copies it to the two others. Now it is on a
     // majority, but of an earlier term, so it is not committed.
     t.restart(s1)?;
-    for server in [s1, s2, one, other] {
-        t.connect(server)?;
-    }
+    t.connect_each(&[s1, s2, one, other])?;
     t.check_one_leader()?;
     t.interesting();
     t.sleep(REPLICATION_TIME)?;
     // (d) S5 returns while S1 and S2 are away. Its last entry has the later term, so it leads and overwrites the first entry.
     t.crash(s1)?;
     t.disconnect(s2)?;
-    t.restart(s5)?;
-    t.connect(s5)?;
+    t.restart_and_connect(&[s5])?;
     t.one_random(3, RETRY)?;
-    t.restart(s1)?;
-    t.connect(s1)?;
+    t.restart_and_connect(&[s1])?;
     t.connect(s2)?;
     t.one_random(5, RETRY).map(drop)
 }
 
 /// Two leaders write the same command at the same index. Only the terms tell the two entries apart (§5.3).
-pub const SAME_COMMAND: Test = Test {
-    servers: 5,
-    ..Test::new(
-        "2C",
-        "The same command in two terms",
-        "SameCommand",
-        Program::Raft { snapshots: false, program: same_command },
-    )
-};
+pub const SAME_COMMAND: Test =
+    Test::new("2C", "The same command in two terms", "SameCommand", Program::Raft(same_command)).servers(5);
 
 /// Acts out `SAME_COMMAND`: a follower must replace an entry that has the leader's command but an older term.
 fn same_command(t: &mut Tester) -> Try<()> {
@@ -113,28 +88,20 @@ fn same_command(t: &mut Tester) -> Try<()> {
     t.crash(unaware)?;
     t.start(third, &same)?;
     t.sleep(REPLICATION_TIME)?;
-    restart_and_connect(t, &[first])?;
+    t.restart_and_connect(&[first])?;
     t.sleep(REPLICATION_TIME + REPLICATION_TIME)?;
     t.interesting();
     // If the first leader has kept its entry of the old term, it now votes for the second, which overwrites the committed one.
     t.crash(third)?;
     t.crash(helper)?;
-    restart_and_connect(t, &[second, unaware])?;
+    t.restart_and_connect(&[second, unaware])?;
     t.one_random(3, RETRY)?;
-    restart_and_connect(t, &[third, helper])?;
+    t.restart_and_connect(&[third, helper])?;
     t.one_random(5, RETRY).map(drop)
 }
 
 /// A server with a long log of its own gets a snapshot that ends within that log, and then takes part in an election (§7).
-pub const LONG_LOG: Test = Test {
-    servers: 3,
-    ..Test::new(
-        "2D",
-        "A snapshot for a long log",
-        "LongLog",
-        Program::Raft { snapshots: true, program: long_log },
-    )
-};
+pub const LONG_LOG: Test = Test::new("2D", "A snapshot for a long log", "LongLog", Program::Raft(long_log));
 
 /// Acts out `LONG_LOG`: an old leader with 40 uncommitted entries gets a snapshot and stands for election. All must still agree.
 fn long_log(t: &mut Tester) -> Try<()> {
@@ -154,22 +121,14 @@ fn long_log(t: &mut Tester) -> Try<()> {
     let others = [1, 2].map(|by| t.after(first, by));
     others.into_iter().try_for_each(|server| t.crash(server))?;
     t.sleep(REPLICATION_TIME + REPLICATION_TIME)?;
-    restart_and_connect(t, &others[..1])?;
+    t.restart_and_connect(&others[..1])?;
     t.one_random(2, RETRY)?;
-    restart_and_connect(t, &others[1..])?;
+    t.restart_and_connect(&others[1..])?;
     t.one_random(3, RETRY).map(drop)
 }
 
 /// A new leader finds a follower whose log conflicts with its own in the leader's only entry of a term (end of §5.3).
-pub const CONFLICT: Test = Test {
-    servers: 3,
-    ..Test::new(
-        "2B",
-        "A conflict in one entry",
-        "Conflict",
-        Program::Raft { snapshots: false, program: conflict },
-    )
-};
+pub const CONFLICT: Test = Test::new("2B", "A conflict in one entry", "Conflict", Program::Raft(conflict));
 
 /// Acts out `CONFLICT`: an old leader returns with three uncommitted entries, which the new leader must replace.
 fn conflict(t: &mut Tester) -> Try<()> {
@@ -186,11 +145,6 @@ fn conflict(t: &mut Tester) -> Try<()> {
     t.one_random(2, RETRY)?;
     t.connect(second)?;
     t.one_random(3, RETRY).map(drop)
-}
-
-/// Restarts these servers and connects them.
-fn restart_and_connect(t: &mut Tester, servers: &[usize]) -> Try<()> {
-    servers.iter().try_for_each(|&server| t.restart(server).and_then(|()| t.connect(server)))
 }
 
 #[cfg(test)]

@@ -12,7 +12,7 @@ use super::stage::Try;
 use super::user::{Work, Written, key};
 use alloc::format;
 use splitbrain::base::time::Span;
-use splitbrain::protocols::kv::{Op, Reply};
+use splitbrain::protocols::kv::Service;
 
 /// The conditions of one such test.
 #[derive(Clone, Copy, Debug)]
@@ -22,12 +22,11 @@ pub(super) struct Generic {
     restarts: bool,
     partitions: bool,
     random_keys: bool,
-    has_versions: bool,
 }
 
 /// Returns the conditions of a test with `users` users, each with its own key, and without crashes or partitions.
 pub(super) const fn of(users: u16) -> Generic {
-    Generic { users, restarts: false, partitions: false, random_keys: false, has_versions: false }
+    Generic { users, restarts: false, partitions: false, random_keys: false }
 }
 
 /// The largest allowed size of a server's log, as a multiple of the size at which the server takes a snapshot.
@@ -49,23 +48,20 @@ impl Generic {
         Generic { random_keys: true, ..self }
     }
 
-    /// Makes the users put with versions: all to one key, or with `random_keys` to a hundred keys.
-    pub(super) const fn versions(self) -> Generic {
-        Generic { has_versions: true, ..self }
-    }
-
     /// Runs the three rounds, and checks after each what was written and how large the logs are.
     pub(super) fn run(self, t: &mut ServiceTester) -> Try<()> {
         let users = u32::from(self.users);
+        // With versions all users put one key, or with `random_keys` a hundred keys.
+        let has_versions = t.config().service == Service::Versions;
         // `Put(n)` puts with versions to `n` shared keys. `AnyKey(n)` appends, puts and reads on `n` shared keys. With `OwnKey` each
         // user appends to and reads a key of its own.
-        let work = match (self.has_versions, self.random_keys) {
+        let work = match (has_versions, self.random_keys) {
             (true, random_keys) => Work::Put(if random_keys { 100 } else { 1 }),
             (false, true) => Work::AnyKey(users),
             (false, false) => Work::OwnKey,
         };
         // MIT's users work for a second where keys have versions, and for five seconds in the older labs.
-        let half_round = Span::millis(if self.has_versions { 500 } else { 2_500 });
+        let half_round = Span::millis(if has_versions { 500 } else { 2_500 });
         let mut written = Written::default();
         for round in 0..3 {
             t.begin_users(users, work)?;
@@ -95,7 +91,7 @@ impl Generic {
                 }
             }
             t.join_clients()?;
-            if self.has_versions {
+            if has_versions {
                 t.written().iter().for_each(|user| written.add(user));
                 self.check_version(t, written)?;
             } else {
@@ -127,9 +123,7 @@ impl Generic {
             return Ok(());
         }
         let reader = t.client(u32::from(self.users));
-        let reply = t.call(reader, Op::Get { key: putter::key(0) })?;
-        // A key that was never put is read without a version, and counts as version 0.
-        let version = if let Reply::Versioned(_, version) = reply { version } else { 0 };
+        let version = t.version(reader, putter::key(0))?;
         // A call of a user's clerk also fails if its answer takes long.
         let may_repeat = self.restarts || self.partitions || !t.is_reliable() || t.has_own_service();
         let allowed_extra = if may_repeat { maybe } else { 0 };
@@ -144,7 +138,7 @@ impl Generic {
 /// Checks that no server's log is longer than allowed. If snapshots are switched off, also checks that no server has taken
 /// one.
 fn check_limits(t: &ServiceTester) -> Try<()> {
-    let Some(max_raft_state) = t.max_raft_state() else {
+    let Some(max_raft_state) = t.config().max_raft_state else {
         let largest = t.largest_snapshot();
         return t.expect(largest == 0, || {
             format!("a server took a snapshot of {largest} bytes; it should take none")
@@ -159,7 +153,7 @@ fn check_limits(t: &ServiceTester) -> Try<()> {
 pub(super) fn check_sizes(t: &ServiceTester) -> Try<()> {
     check_limits(t)?;
     // MIT lets a service choose when to take a snapshot, as long as its log stays within the limit.
-    t.expect(t.max_raft_state().is_none() || t.has_own_service() || t.largest_snapshot() > 0, || {
+    t.expect(t.config().max_raft_state.is_none() || t.has_own_service() || t.largest_snapshot() > 0, || {
         "no server has taken a snapshot".into()
     })
 }

@@ -15,12 +15,12 @@ use splitbrain::base::bytes::Hash;
 use splitbrain::base::chance::Chance;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::member::View;
-use splitbrain::cluster::roster::in_charge;
+use splitbrain::cluster::roster::{coordinator, in_charge};
 use splitbrain::cluster::{Act, Config, Member, watch};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::{
-    Doing, FileName, Input, Job, JobId, JobView, Phase, Program, Stage as JobStage, StoreView, TaskId,
-    WorkerView,
+    Doing, FileName, Input, Job, JobId, JobView, Phase, Program, Stage as JobStage, Store, StoreView,
+    StoredFile, TaskId, WorkerView,
 };
 use splitbrain::sim::{Fault, World};
 
@@ -74,6 +74,8 @@ pub(super) struct Computation {
 }
 
 impl Lab for Lab1 {
+    const REPORTS_BYTES: bool = false;
+
     /// Records the workers' calls and the completed tasks of the last step, and checks the final files that it wrote.
     fn see(&mut self, world: &World<Member>) -> Result<(), String> {
         let step = world.last_step();
@@ -123,19 +125,9 @@ impl Lab for Lab1 {
         stage.lab.planned_faults.pop_first().map_or(Ok(()), |(_, act)| stage.act(act))
     }
 
-    /// Returns true if no crash or restart is planned any more.
-    fn clients_have_ended(&self) -> bool {
-        self.planned_faults.is_empty()
-    }
-
     /// Returns the number of completed tasks, which the report shows as commits.
     fn commits(&self) -> u64 {
         self.completed
-    }
-
-    /// Returns none, because the report of lab 1 shows no number of bytes.
-    fn bytes(&self, _: Option<u64>) -> Option<u64> {
-        None
     }
 
     /// Checks that the coordinator has counted exactly as many completions as there are tasks.
@@ -321,10 +313,7 @@ impl JobTester {
 impl JobTester {
     /// Returns the job as the coordinator in charge sees it.
     fn job(&self) -> Option<&JobView> {
-        match self.world().view(in_charge(self.world(), self.config().roster())?) {
-            Some(View::Coordinator(view)) => view.job.as_ref(),
-            _ => None,
-        }
+        coordinator(self.world(), in_charge(self.world(), self.config().roster())?)?.job.as_ref()
     }
 
     /// Returns true if the job is done, like the lab's `Done()`.
@@ -338,9 +327,7 @@ impl JobTester {
     }
 
     /// Returns the job's output files with their names; nothing while the shared file system is down.
-    fn outputs(
-        &self,
-    ) -> impl Iterator<Item = (FileName, &splitbrain::protocols::mapreduce::view::StoredFile)> {
+    fn outputs(&self) -> impl Iterator<Item = (FileName, &StoredFile)> {
         files(self.world()).into_iter().flat_map(|files| files.outputs(JOB))
     }
 
@@ -357,10 +344,7 @@ impl JobTester {
 
     /// Returns how many different workers have executed tasks of a phase.
     pub(super) fn executors(&self, phase: Phase) -> usize {
-        let mut workers: Vec<NodeId> = self.computations(phase).map(|work| work.worker).collect();
-        workers.sort_unstable();
-        workers.dedup();
-        workers.len()
+        self.computations(phase).map(|work| work.worker).collect::<BTreeSet<_>>().len()
     }
 
     /// Returns how many calls of a phase began while another worker was also executing one. MIT's tester detects this with
@@ -393,9 +377,7 @@ impl Computation {
 
 /// Returns the files in the shared file system, or `None` while the store is down.
 fn files(world: &World<Member>) -> Option<&StoreView> {
-    world
-        .ids()
-        .find_map(|node| if let Some(View::Store(view)) = world.view(node) { Some(view) } else { None })
+    world.ids().find_map(|node| world.view(node)?.of::<Store>())
 }
 
 /// Returns the eight input files, `moby-1` to `moby-8`. They contain the chapters in order and have about the same size.

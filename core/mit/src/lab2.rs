@@ -13,7 +13,6 @@ use alloc::format;
 use splitbrain::base::time::Span;
 use splitbrain::protocols::kv::state_machine::StateMachine;
 use splitbrain::protocols::kv::{Op, Reply, Rules, snapshot};
-use splitbrain::sim::Fault;
 
 const LAB: ServiceLab = ServiceLab::of("2", None).versions();
 
@@ -101,18 +100,10 @@ fn reliable_put(t: &mut ServiceTester) -> Try<()> {
 fn race(t: &mut ServiceTester) -> Try<()> {
     const USERS: u32 = 10;
     // All users put the same key, `putter::key(0)`.
-    t.begin_users(USERS, Work::Put(1))?;
-    t.sleep(Span::millis(500))?;
-    t.interesting();
-    t.sleep(Span::millis(500))?;
-    t.clients_stop = true;
-    t.join_clients()?;
+    let_users_work(t, USERS, Work::Put(1), Span::millis(500))?;
     let mut written = Written::default();
     t.written().iter().for_each(|user| written.add(user));
-    let reader = t.client(USERS);
-    let key = putter::key(0);
-    let reply = t.call(reader, Op::Get { key })?;
-    let version = if let Reply::Versioned(_, version) = reply { version } else { 0 };
+    let version = t.version(t.client(USERS), putter::key(0))?;
     t.expect(version == u64::from(written.done) && version > 0, || {
         format!("the key has version {version} after {} puts", written.done)
     })
@@ -133,9 +124,7 @@ fn memory_of_many_clients(t: &mut ServiceTester) -> Try<()> {
         let client = t.client((version % 20) as u32);
         // There are only 20 client nodes. A restart makes one a new client to the server.
         if version >= 20 {
-            t.act(Fault::Crash { node: client })?;
-            t.act(Fault::Restart { node: client })?;
-            t.settle()?;
+            t.renew_client(client)?;
         }
         let reply = t.call(client, put("k", &value, version))?;
         t.expect(reply == Reply::Done, || format!("the put at version {version} returned {reply:?}"))?;
@@ -228,11 +217,15 @@ const NESTED: [(LockStep, &str); 10] = [
 
 /// Tests that no two clients hold a lock at once, while all clients compete for it for two seconds.
 fn users_of_locks(t: &mut ServiceTester) -> Try<()> {
-    let users = t.config().clients.into();
-    t.begin_users(users, Work::Lock)?;
-    t.sleep(Span::secs(1))?;
+    let_users_work(t, t.config().clients.into(), Work::Lock, Span::secs(1))
+}
+
+/// Lets users work for twice the time `half`, and waits until they have finished. The page opens the run in the middle.
+fn let_users_work(t: &mut ServiceTester, users: u32, work: Work, half: Span) -> Try<()> {
+    t.begin_users(users, work)?;
+    t.sleep(half)?;
     t.interesting();
-    t.sleep(Span::secs(1))?;
+    t.sleep(half)?;
     t.clients_stop = true;
     t.join_clients()
 }

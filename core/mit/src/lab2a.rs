@@ -12,10 +12,14 @@ use super::{Program, Test};
 use alloc::format;
 use splitbrain::protocols::raft::log::Term;
 
-/// Declares a test of lab 2A with three servers and the body `program`.
+/// Declares a test of labs 2A to 2D with three servers and the body `program`.
 /// `name` is the title that MIT's tester prints, and `function` is the name of the test in MIT's code.
-const fn test(name: &'static str, function: &'static str, program: fn(&mut Tester) -> Try<()>) -> Test {
-    Test::new("2A", name, function, Program::Raft { snapshots: false, program })
+pub(super) const fn test(
+    name: &'static str,
+    function: &'static str,
+    program: fn(&mut Tester) -> Try<()>,
+) -> Test {
+    Test::numbered(name, function, Program::Raft(program))
 }
 
 pub(super) const TESTS: &[Test] = &[
@@ -69,17 +73,13 @@ fn multiple_elections(t: &mut Tester) -> Try<()> {
     t.check_one_leader()?;
     for round in 1..10 {
         let disconnected = [t.any_server(), t.any_server(), t.any_server()];
-        for server in disconnected {
-            t.disconnect(server)?;
-        }
+        t.disconnect_each(&disconnected)?;
         if round == 5 {
             t.interesting();
         }
         // At least four of the seven servers are connected, so the old leader remains or a new one is elected.
         t.check_one_leader()?;
-        for server in disconnected {
-            t.connect(server)?;
-        }
+        t.connect_each(&disconnected)?;
     }
     t.check_one_leader().map(drop)
 }

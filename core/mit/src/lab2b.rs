@@ -10,21 +10,16 @@
 //! `t.n_committed(index)` counts the servers that have delivered an index. `t.counts.incoming()` counts the
 //! requests that have arrived at any server.
 
+use super::Test;
+use super::lab2a::test;
 use super::primitives::{NO_RETRY, RAFT_ELECTION_TIMEOUT, RETRY, Waited};
 use super::stage::Try;
 use super::tester::Tester;
-use super::{Program, Test};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 use splitbrain::base::time::Span;
 use splitbrain::protocols::kv::Text;
-
-/// Declares a test of lab 2B with three servers and the body `program`.
-/// `name` is the title that MIT's tester prints, and `function` is the name of the test in MIT's code.
-const fn test(name: &'static str, function: &'static str, program: fn(&mut Tester) -> Try<()>) -> Test {
-    Test::new("2B", name, function, Program::Raft { snapshots: false, program })
-}
 
 pub(super) const TESTS: &[Test] = &[
     test("Test (2B): basic agreement", "TestBasicAgree2B", basic_agreement).handout(9, 16, 4_572, 3),
@@ -165,16 +160,13 @@ fn follower_reconnects(t: &mut Tester) -> Try<()> {
 fn too_many_followers_disconnect(t: &mut Tester) -> Try<()> {
     t.one("10", 5, NO_RETRY)?;
     let leader = t.check_one_leader()?;
-    for by in 1..=3 {
-        t.disconnect(t.after(leader, by))?;
-    }
+    let followers = [1, 2, 3].map(|by| t.after(leader, by));
+    t.disconnect_each(&followers)?;
     let (index, _) = t.must_start(leader, "20")?;
     t.expect(index == 2, || format!("the command has index {index}; it should have 2"))?;
     t.sleep(RAFT_ELECTION_TIMEOUT + RAFT_ELECTION_TIMEOUT)?;
     check_not_delivered(t, index)?;
-    for by in 1..=3 {
-        t.connect(t.after(leader, by))?;
-    }
+    t.connect_each(&followers)?;
     t.interesting();
     // The majority may have elected a new leader, which does not have the entry at index 2.
     let second = t.check_one_leader()?;
@@ -183,17 +175,22 @@ fn too_many_followers_disconnect(t: &mut Tester) -> Try<()> {
     t.one("1000", 5, RETRY).map(drop)
 }
 
-/// Gives a leader five commands at once. Tries up to five times, until the term stays the same.
-fn concurrent_starts(t: &mut Tester) -> Try<()> {
-    for attempt in 0..5 {
-        if attempt > 0 {
+/// Runs `attempt` up to five times, until it returns true, which means that the term has stayed the same.
+fn repeat_until_term_stays(t: &mut Tester, attempt: fn(&mut Tester) -> Try<bool>) -> Try<()> {
+    for earlier_attempts in 0..5 {
+        if earlier_attempts > 0 {
             t.sleep(Span::secs(3))?;
         }
-        if try_concurrent_starts(t)? {
+        if attempt(t)? {
             return Ok(());
         }
     }
     t.fail(|| "the term changed too often".into())
+}
+
+/// Gives a leader five commands at once. Tries up to five times, until the term stays the same.
+fn concurrent_starts(t: &mut Tester) -> Try<()> {
+    repeat_until_term_stays(t, try_concurrent_starts)
 }
 
 /// Gives a leader five commands at once, and checks that all are delivered. Returns false if the term changed during the
@@ -260,20 +257,12 @@ fn leader_backs_up(t: &mut Tester) -> Try<()> {
     let first = t.check_one_leader()?;
     let minority = [first, t.after(first, 1)];
     let majority = [t.after(first, 2), t.after(first, 3), t.after(first, 4)];
-    for server in majority {
-        t.disconnect(server)?;
-    }
+    t.disconnect_each(&majority)?;
     t.start_many(first, 50)?;
     t.sleep(Span::millis(500))?;
-    for server in minority {
-        t.disconnect(server)?;
-    }
-    for server in majority {
-        t.connect(server)?;
-    }
-    for _ in 0..50 {
-        t.one_random(3, RETRY)?;
-    }
+    t.disconnect_each(&minority)?;
+    t.connect_each(&majority)?;
+    t.many_random(50, 3)?;
     // Do the same again with the three remaining servers: disconnect one of them, so that the leader cannot commit.
     let second = t.check_one_leader()?;
     let other = if majority[0] == second { t.after(second, 1) } else { majority[0] };
@@ -281,19 +270,11 @@ fn leader_backs_up(t: &mut Tester) -> Try<()> {
     t.start_many(second, 50)?;
     t.sleep(Span::millis(500))?;
     // Reconnect the two servers of the first minority together with the one that missed the last commands.
-    for server in 0..5 {
-        t.disconnect(server)?;
-    }
-    for server in [minority[0], minority[1], other] {
-        t.connect(server)?;
-    }
+    t.disconnect_each(&[0, 1, 2, 3, 4])?;
+    t.connect_each(&[minority[0], minority[1], other])?;
     t.interesting();
-    for _ in 0..50 {
-        t.one_random(3, RETRY)?;
-    }
-    for server in 0..5 {
-        t.connect(server)?;
-    }
+    t.many_random(50, 3)?;
+    t.connect_each(&[0, 1, 2, 3, 4])?;
     t.one_random(5, RETRY).map(drop)
 }
 
@@ -304,27 +285,16 @@ fn rpc_counts(t: &mut Tester) -> Try<()> {
     t.expect((1..=30).contains(&election_rpcs), || {
         format!("{election_rpcs} RPCs were needed to elect the first leader; 1 to 30 are")
     })?;
-    for attempt in 0..5 {
-        if attempt > 0 {
-            t.sleep(Span::secs(3))?;
-        }
-        if let Some(before_idle) = try_rpc_counts(t)? {
-            t.sleep(RAFT_ELECTION_TIMEOUT)?;
-            let idle = t.counts.incoming() - before_idle;
-            return t
-                .expect(idle <= 60, || format!("{idle} RPCs in a second without commands; 60 are enough"));
-        }
-    }
-    t.fail(|| "the term changed too often".into())
+    repeat_until_term_stays(t, try_rpc_counts)
 }
 
-/// Checks the number of RPCs that ten commands need. Returns the number of RPCs so far, or `None` if the term changed
+/// Checks the number of RPCs that ten commands need, and then that of an idle second. Returns false if the term changed
 /// during the test.
-fn try_rpc_counts(t: &mut Tester) -> Try<Option<u64>> {
+fn try_rpc_counts(t: &mut Tester) -> Try<bool> {
     const COMMANDS: u64 = 10;
     let leader = t.check_one_leader()?;
     let before = t.counts.incoming();
-    let Some((first, term)) = t.start(leader, &"1".into())? else { return Ok(None) };
+    let Some((first, term)) = t.start(leader, &"1".into())? else { return Ok(false) };
     let mut commands = Vec::new();
     for place in 1..COMMANDS + 2 {
         let command = t.random_command();
@@ -334,24 +304,29 @@ fn try_rpc_counts(t: &mut Tester) -> Try<Option<u64>> {
                     format!("a command has index {index}; it should have {}", first + place)
                 })?;
             }
-            _ => return Ok(None),
+            _ => return Ok(false),
         }
         commands.push(command);
     }
     t.interesting();
     for (index, command) in (first + 1..=first + COMMANDS).zip(&commands) {
         match t.wait(index, 3, Some(term))? {
-            Waited::TermChanged => return Ok(None),
+            Waited::TermChanged => return Ok(false),
             Waited::Delivered(delivered) => t.expect(delivered == *command, || {
                 format!("{delivered} was delivered at index {index}, where {command} was taken")
             })?,
         }
     }
     if t.terms().any(|server_term| server_term != term) {
-        return Ok(None);
+        return Ok(false);
     }
     // The limit is that of MIT's test.
     let (used, limit) = (t.counts.incoming() - before, (COMMANDS + 1 + 3) * 3);
     t.expect(used <= limit, || format!("{used} RPCs for {COMMANDS} commands; {limit} are enough"))?;
-    Ok(Some(t.counts.incoming()))
+
+    let before_idle = t.counts.incoming();
+    t.sleep(RAFT_ELECTION_TIMEOUT)?;
+    let idle = t.counts.incoming() - before_idle;
+    t.expect(idle <= 60, || format!("{idle} RPCs in a second without commands; 60 are enough"))?;
+    Ok(true)
 }

@@ -8,7 +8,7 @@
 //!
 //! `t.happens(n)` is true in `n` of 1,000 cases, and `t.draw(n)` is a random number below `n`.
 //! `t.start_everywhere(command, filter)` proposes to all servers, and returns a leader that accepted and
-//! passes the filter. `t.up()` and `t.connected()` count servers. `t.restart` leaves a server disconnected.
+//! passes the filter. `t.up()` counts the running servers. `t.restart` leaves a server disconnected.
 
 use super::primitives::{RAFT_ELECTION_TIMEOUT, RETRY, Waited};
 use super::stage::Try;
@@ -22,7 +22,7 @@ use splitbrain::cluster::act::MitNetwork;
 /// Declares a test of lab 2C with five servers and the body `program`.
 /// `name` is the title that MIT's tester prints, and `function` is the name of the test in MIT's code.
 const fn test(name: &'static str, function: &'static str, program: fn(&mut Tester) -> Try<()>) -> Test {
-    Test { servers: 5, ..Test::new("2C", name, function, Program::Raft { snapshots: false, program }) }
+    Test::numbered(name, function, Program::Raft(program)).servers(5)
 }
 
 pub(super) const TESTS: &[Test] = &[
@@ -65,22 +65,19 @@ fn basic_persistence(t: &mut Tester) -> Try<()> {
     t.one("12", 3, RETRY)?;
     let first = t.check_one_leader()?;
     t.disconnect(first)?;
-    t.restart(first)?;
-    t.connect(first)?;
+    t.restart_and_connect(&[first])?;
     t.one("13", 3, RETRY)?;
     let second = t.check_one_leader()?;
     t.disconnect(second)?;
     t.one("14", 2, RETRY)?;
-    t.restart(second)?;
-    t.connect(second)?;
+    t.restart_and_connect(&[second])?;
     // The server that missed the command must have it before the next server crashes: wait until 3 servers deliver index 4.
     t.wait(4, 3, None)?;
     let leader = t.check_one_leader()?;
     let third = t.after(leader, 1);
     t.disconnect(third)?;
     t.one("15", 2, RETRY)?;
-    t.restart(third)?;
-    t.connect(third)?;
+    t.restart_and_connect(&[third])?;
     t.one("16", 3, RETRY).map(drop)
 }
 
@@ -95,20 +92,14 @@ fn more_persistence(t: &mut Tester) -> Try<()> {
         t.one(next(), 5, RETRY)?;
         let leader = t.check_one_leader()?;
         let others = [1, 2, 3, 4].map(|by| t.after(leader, by));
-        t.disconnect(others[0])?;
-        t.disconnect(others[1])?;
+        t.disconnect_each(&others[..2])?;
         t.one(next(), 3, RETRY)?;
         t.disconnect(leader)?;
-        t.disconnect(others[2])?;
-        t.disconnect(others[3])?;
+        t.disconnect_each(&others[2..])?;
         // Two servers without the last entry reconnect, and then one that has it. Only that one may become leader.
-        for server in [others[0], others[1]] {
-            t.restart(server)?;
-            t.connect(server)?;
-        }
+        t.restart_and_connect(&others[..2])?;
         t.sleep(RAFT_ELECTION_TIMEOUT)?;
-        t.restart(others[2])?;
-        t.connect(others[2])?;
+        t.restart_and_connect(&[others[2]])?;
         if round == 0 {
             t.interesting();
         }
@@ -130,12 +121,10 @@ fn leader_restarts(t: &mut Tester) -> Try<()> {
     t.crash(next)?;
     // One of the two servers does not have the second command; the other one has it on disk.
     t.connect(last)?;
-    t.restart(leader)?;
-    t.connect(leader)?;
+    t.restart_and_connect(&[leader])?;
     t.interesting();
     t.one("103", 2, RETRY)?;
-    t.restart(next)?;
-    t.connect(next)?;
+    t.restart_and_connect(&[next])?;
     t.one("104", 3, RETRY).map(drop)
 }
 
@@ -159,8 +148,7 @@ fn figure_8(t: &mut Tester) -> Try<()> {
         if t.up() < 3 {
             let server = t.any_server();
             if !t.is_up(server) {
-                t.restart(server)?;
-                t.connect(server)?;
+                t.restart_and_connect(&[server])?;
             }
         }
         if round == 500 {
@@ -169,8 +157,7 @@ fn figure_8(t: &mut Tester) -> Try<()> {
     }
     for server in 0..5 {
         if !t.is_up(server) {
-            t.restart(server)?;
-            t.connect(server)?;
+            t.restart_and_connect(&[server])?;
         }
     }
     t.one_random(5, RETRY).map(drop)
@@ -207,7 +194,7 @@ fn figure_8_unreliable(t: &mut Tester) -> Try<()> {
         {
             t.disconnect(leader)?;
         }
-        if t.connected() < 3 {
+        if t.connected().count() < 3 {
             let server = t.any_server();
             if !t.is_connected(server) {
                 t.connect(server)?;

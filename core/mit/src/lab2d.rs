@@ -7,17 +7,12 @@
 //! `t.after(server, n)` is the `n`-th next server, in a circle. `t.check_one_leader()` waits for the leader.
 //! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
 
+use super::Test;
+use super::lab2a::test;
 use super::primitives::RETRY;
 use super::stage::Try;
 use super::tester::Tester;
-use super::{Program, Test};
 use alloc::format;
-
-/// Declares a test of lab 2D with three servers, snapshots, and the body `program`.
-/// `name` is the title that MIT's tester prints, and `function` is the name of the test in MIT's code.
-const fn test(name: &'static str, function: &'static str, program: fn(&mut Tester) -> Try<()>) -> Test {
-    Test::new("2D", name, function, Program::Raft { snapshots: true, program })
-}
 
 pub(super) const TESTS: &[Test] = &[
     test("Test (2D): snapshots basic", "TestSnapshotBasic2D", |t| snapshots(t, Victim::None))
@@ -68,14 +63,11 @@ fn snapshots(t: &mut Tester, fault: Victim) -> Try<()> {
         let (victim, sender) = if round % 3 == 1 { (leader, next) } else { (next, leader) };
         match fault {
             Victim::None => {}
-            Victim::Disconnected => {
-                t.disconnect(victim)?;
-                t.one_random(2, RETRY)?;
-            }
-            Victim::Crashed => {
-                t.crash(victim)?;
-                t.one_random(2, RETRY)?;
-            }
+            Victim::Disconnected => t.disconnect(victim)?,
+            Victim::Crashed => t.crash(victim)?,
+        }
+        if fault != Victim::None {
+            t.one_random(2, RETRY)?;
         }
         // This may be enough entries for a snapshot.
         let commands = 5 + t.draw(10);
@@ -88,22 +80,18 @@ fn snapshots(t: &mut Tester, fault: Victim) -> Try<()> {
             format!("a log takes {size} bytes; it should be below {MAX_LOG_SIZE}")
         })?;
         match fault {
-            Victim::None => {
-                if round == 15 {
-                    t.interesting();
-                }
-                continue;
-            }
-            Victim::Disconnected => {}
-            Victim::Crashed => t.restart(victim)?,
+            Victim::None => {}
+            Victim::Disconnected => t.connect(victim)?,
+            Victim::Crashed => t.restart_and_connect(&[victim])?,
         }
-        // The server may need a snapshot from the leader now.
-        t.connect(victim)?;
         if round == 15 {
             t.interesting();
         }
-        t.one_random(3, RETRY)?;
-        leader = t.check_one_leader()?;
+        if fault != Victim::None {
+            // The server may need a snapshot from the leader now.
+            t.one_random(3, RETRY)?;
+            leader = t.check_one_leader()?;
+        }
     }
     Ok(())
 }
@@ -113,9 +101,7 @@ fn crash_all(t: &mut Tester) -> Try<()> {
     t.one_random(3, RETRY)?;
     for round in 0..5 {
         let commands = 5 + t.draw(10);
-        for _ in 0..commands {
-            t.one_random(3, RETRY)?;
-        }
+        t.many_random(commands, 3)?;
         let before = t.one_random(3, RETRY)?;
         restart_all(t)?;
         if round == 2 {
@@ -132,19 +118,12 @@ fn restart_all(t: &mut Tester) -> Try<()> {
     for server in 0..3 {
         t.crash(server)?;
     }
-    for server in 0..3 {
-        t.restart(server)?;
-        t.connect(server)?;
-    }
-    Ok(())
+    t.restart_and_connect(&[0, 1, 2])
 }
 
 /// Tests that a restarted server keeps its snapshot when it next saves its state.
 fn initialization_after_crash(t: &mut Tester) -> Try<()> {
-    t.one_random(3, RETRY)?;
-    for _ in 0..11 {
-        t.one_random(3, RETRY)?;
-    }
+    t.many_random(12, 3)?;
     restart_all(t)?;
     // One more command makes the servers persist their state. They must not lose the snapshot when they do so.
     t.one_random(3, RETRY)?;

@@ -42,13 +42,11 @@ pub(super) const TESTS: &[Test] = &[
     })
     .handout_without_bytes(17, 103, 2),
     LAB.test("Test: no progress in minority (3A)", "TestOnePartition3A", 4, |t| {
-        let sides = progress_in_majority(t)?;
-        no_progress_in_minority(t, &sides, minority_put())
+        no_progress_in_minority(t, minority_put())
     })
     .handout_without_bytes(10, 102, 3),
     LAB.test("Test: completion after heal (3A)", "TestOnePartition3A", 4, |t| {
-        let sides = progress_in_majority(t)?;
-        no_progress_in_minority(t, &sides, minority_put())?;
+        no_progress_in_minority(t, minority_put())?;
         heal(t, Span::secs(3))?;
         let client = t.client(ALL);
         t.check(client, "1", "15")
@@ -134,19 +132,13 @@ fn minority_put() -> Op {
     Op::Put { key: "1".into(), value: "15".into() }
 }
 
-/// The two sides of a partition. The leader is the last server of the minority.
-pub(super) struct Sides {
-    pub(super) majority: Vec<usize>,
-    pub(super) minority: Vec<usize>,
-}
-
-/// Divides the servers into a majority and a minority that contains the leader.
-fn make_partition(t: &ServiceTester) -> Sides {
+/// Divides the servers into a majority and a minority, in this order. The leader is the last server of the minority.
+fn make_partition(t: &ServiceTester) -> (Vec<usize>, Vec<usize>) {
     let leader = t.leader().unwrap_or_default();
     let mut majority: Vec<usize> = (0..t.servers()).filter(|&server| server != leader).collect();
     let mut minority = majority.split_off(t.servers() / 2 + 1);
     minority.push(leader);
-    Sides { majority, minority }
+    (majority, minority)
 }
 
 /// The clients of the partition tests: one that reaches all servers, one that reaches only the majority, and two that reach
@@ -155,8 +147,9 @@ pub(super) const ALL: u32 = 0;
 pub(super) const MAJORITY: u32 = 1;
 pub(super) const MINORITY: [u32; 2] = [2, 3];
 
-/// Cuts the leader off with a minority, and checks that the majority still writes and reads. Returns the two sides.
-pub(super) fn progress_in_majority(t: &mut ServiceTester) -> Try<Sides> {
+/// Cuts the leader off with a minority, and checks that the majority still writes and reads. Returns the minority, whose last
+/// server is the old leader.
+pub(super) fn progress_in_majority(t: &mut ServiceTester) -> Try<Vec<usize>> {
     let client = t.client(ALL);
     t.put(client, "1", "13")?;
     // Let these clients learn who the leader is, because a client needs too long to find it during the test. The crate's
@@ -166,25 +159,27 @@ pub(super) fn progress_in_majority(t: &mut ServiceTester) -> Try<Sides> {
         t.check(client, "1", "13")?;
     }
     t.begins_here();
-    let sides = make_partition(t);
-    t.partition(&sides.majority, &sides.minority)?;
+    let (majority, minority) = make_partition(t);
+    t.partition(&majority, &minority)?;
     t.interesting();
-    let client = t.client_of(MAJORITY, &sides.majority)?;
+    let client = t.client_of(MAJORITY, &majority)?;
     t.put(client, "1", "14")?;
     t.check(client, "1", "14")?;
-    Ok(sides)
+    Ok(minority)
 }
 
-/// Sends `write` and a read to the minority, and checks that neither is answered while the majority goes on.
-pub(super) fn no_progress_in_minority(t: &mut ServiceTester, sides: &Sides, write: Op) -> Try<()> {
+/// Continues [`progress_in_majority`]: sends `write` and a read to the minority, and checks that neither is answered while the majority
+/// goes on.
+pub(super) fn no_progress_in_minority(t: &mut ServiceTester, write: Op) -> Try<()> {
+    let minority = progress_in_majority(t)?;
     t.begins_here();
     let [writer, reader] = MINORITY;
-    let (writer, reader) = (t.client_of(writer, &sides.minority)?, t.client_of(reader, &sides.minority)?);
+    let (writer, reader) = (t.client_of(writer, &minority)?, t.client_of(reader, &minority)?);
     t.begin(writer, write)?;
     t.begin(reader, Op::Get { key: "1".into() })?;
     // Both requests must have reached the old leader. Otherwise the missing answers would prove nothing. If messages are lost, the
     // minority can end without a leader, and then no server there could answer.
-    let old_leader = sides.minority.last().copied().unwrap_or_default();
+    let old_leader = minority.last().copied().unwrap_or_default();
     // `view.waiting` has the clients whose commands the server has put into its log and not answered yet.
     let both_wait_or_deposed = |t: &ServiceTester| {
         t.view(old_leader).is_some_and(|view| view.waiting.len() == 2) || !t.leads(old_leader)

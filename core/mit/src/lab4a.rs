@@ -14,7 +14,6 @@ use splitbrain::base::time::Span;
 use splitbrain::cluster::member::Note;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::{self, Op, Text};
-use splitbrain::sim::Fault;
 
 const LAB: ServiceLab = ServiceLab::of("4A", None);
 
@@ -149,8 +148,7 @@ fn begin_concurrently(t: &mut ServiceTester, operations: u32, op: &Op) -> Try<()
 fn leader_fails(t: &mut ServiceTester) -> Try<()> {
     increments(t, 1)?;
     let leader = t.leader().unwrap_or_default();
-    let others: Vec<usize> = (0..t.servers()).filter(|&server| server != leader).collect();
-    t.partition(&[leader], &others)?;
+    let others = t.cut_off(leader)?;
     let client = solo_client(t);
     t.connect_client(client, &others)?;
     t.interesting();
@@ -164,8 +162,7 @@ fn leader_fails(t: &mut ServiceTester) -> Try<()> {
 fn leader_is_cut_off(t: &mut ServiceTester) -> Try<()> {
     increments(t, 1)?;
     let leader = t.leader().unwrap_or_default();
-    let others: Vec<usize> = (0..t.servers()).filter(|&server| server != leader).collect();
-    t.partition(&[leader], &others)?;
+    let others = t.cut_off(leader)?;
     let decrement = Op::Append { key: "counter".into(), value: "-".into() };
     let clients: Vec<NodeId> = (0..CLIENTS).map(|client| t.client(client)).collect();
     for &client in &clients {
@@ -175,9 +172,7 @@ fn leader_is_cut_off(t: &mut ServiceTester) -> Try<()> {
     for round in 0..4 {
         for &client in &clients {
             if round > 0 {
-                t.act(Fault::Crash { node: client })?;
-                t.act(Fault::Restart { node: client })?;
-                t.settle()?;
+                t.renew_client(client)?;
             }
             t.begin(client, decrement.clone())?;
         }

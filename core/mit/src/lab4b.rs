@@ -2,7 +2,7 @@
 //!
 //! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
 
-use super::generic::{Generic, of};
+use super::generic::of;
 use super::lab3a::{ALL, MINORITY, heal, no_progress_in_minority, progress_in_majority};
 use super::service::ServiceTester;
 use super::stage::Try;
@@ -13,21 +13,15 @@ use splitbrain::protocols::kv::{Op, Reply};
 
 const LAB: ServiceLab = ServiceLab::of("4B", None).versions();
 
-/// Declares a test in which several clients write in parallel. `users` gives their number and the faults (restarts, partitions).
-/// `name` is the title that MIT's tester prints, and `function` is the name of the test in MIT's code.
-const fn users(name: &'static str, function: &'static str, users: Generic) -> Test {
-    LAB.users(name, function, users.versions())
-}
-
 pub(super) const TESTS: &[Test] = &[
-    users("Test: one client (4B basic) (reliable network)", "TestBasic4B", of(1))
+    LAB.users("Test: one client (4B basic) (reliable network)", "TestBasic4B", of(1))
         .handout_without_bytes(35, 395, 122),
     LAB.test("Test: one client (4B speed) (reliable network)", "TestSpeed4B", 1, fast_enough)
         .handout_without_bytes(334, 3_291, 1_002)
         .servers(3),
-    users("Test: many clients (4B many clients) (reliable network)", "TestConcurrent4B", of(5))
+    LAB.users("Test: many clients (4B many clients) (reliable network)", "TestConcurrent4B", of(5))
         .handout_without_bytes(41, 953, 558),
-    users("Test: many clients (4B many clients) (unreliable network)", "TestUnreliable4B", of(5))
+    LAB.users("Test: many clients (4B many clients) (unreliable network)", "TestUnreliable4B", of(5))
         .handout_without_bytes(46, 685, 210)
         .unreliable(),
     LAB.test(
@@ -39,14 +33,12 @@ pub(super) const TESTS: &[Test] = &[
     .handout_without_bytes(49, 231, 4)
     .unreliable(),
     LAB.test("Test: no progress in minority (4B) (unreliable network)", "TestOnePartition4B", 4, |t| {
-        let sides = progress_in_majority(t)?;
-        no_progress_in_minority(t, &sides, minority_put())
+        no_progress_in_minority(t, minority_put())
     })
     .handout_without_bytes(18, 110, 7)
     .unreliable(),
     LAB.test("Test: completion after heal (4B) (unreliable network)", "TestOnePartition4B", 4, |t| {
-        let sides = progress_in_majority(t)?;
-        no_progress_in_minority(t, &sides, minority_put())?;
+        no_progress_in_minority(t, minority_put())?;
         // MIT's clients notice a lost message much sooner: see the crate's documentation.
         heal(t, Span::secs(10))?;
         // Another put has taken the version, so the client puts again.
@@ -57,51 +49,51 @@ pub(super) const TESTS: &[Test] = &[
     })
     .handout_without_bytes(11, 43, 4)
     .unreliable(),
-    users(
+    LAB.users(
         "Test: partitions, one client (4B partitions, one client) (reliable network)",
         "TestManyPartitionsOneClient4B",
         of(1).partitions(),
     )
     .handout_without_bytes(94, 520, 114),
-    users(
+    LAB.users(
         "Test: partitions, many clients (4B partitions, many clients (4B)) (reliable network)",
         "TestManyPartitionsManyClients4B",
         of(5).partitions(),
     )
     .handout_without_bytes(161, 1_271, 558),
-    users(
+    LAB.users(
         "Test: restarts, one client (4B restarts, one client 4B ) (reliable network)",
         "TestPersistOneClient4B",
         of(1).restarts(),
     )
     .handout_without_bytes(84, 311, 62),
-    users(
+    LAB.users(
         "Test: restarts, many clients (4B restarts, many clients) (reliable network)",
         "TestPersistConcurrent4B",
         of(5).restarts(),
     )
     .handout_without_bytes(85, 994, 350),
-    users(
+    LAB.users(
         "Test: restarts, many clients (4B restarts, many clients ) (unreliable network)",
         "TestPersistConcurrentUnreliable4B",
         of(5).restarts(),
     )
     .handout_without_bytes(103, 672, 114)
     .unreliable(),
-    users(
+    LAB.users(
         "Test: restarts, partitions, many clients (4B restarts, partitions, many clients) (reliable network)",
         "TestPersistPartition4B",
         of(5).restarts().partitions(),
     )
     .handout_without_bytes(143, 804, 94),
-    users(
+    LAB.users(
         "Test: restarts, partitions, many clients (4B restarts, partitions, many clients) (unreliable network)",
         "TestPersistPartitionUnreliable4B",
         of(5).restarts().partitions(),
     )
     .handout_without_bytes(220, 1_229, 102)
     .unreliable(),
-    users(
+    LAB.users(
         "Test: restarts, partitions, random keys, many clients (4B restarts, partitions, random keys, many clients) (unreliable network)",
         "TestPersistPartitionUnreliableLinearizable4B",
         of(15).restarts().partitions().random_keys(),

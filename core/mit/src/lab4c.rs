@@ -1,6 +1,6 @@
 //! The tests of lab 4C since 2025: a key/value service with versions, whose servers take a snapshot at about 1,000 bytes of log.
 
-use super::generic::{Generic, of};
+use super::generic::of;
 use super::lab3b::{install_snapshot, snapshots_stay_small};
 use super::lab4a::{increments, one_more, restart_all, test};
 use super::lab4b::fast_enough;
@@ -10,12 +10,6 @@ use super::{ServiceLab, Test};
 use alloc::format;
 
 const LAB: ServiceLab = ServiceLab::of("4C", Some(1_000)).versions();
-
-/// Declares a test in which several clients write in parallel. `users` gives their number and the faults (restarts, partitions).
-/// `name` is the title that MIT's tester prints, and `function` is the name of the test in MIT's code.
-const fn users(name: &'static str, function: &'static str, users: Generic) -> Test {
-    LAB.users(name, function, users.versions())
-}
 
 pub(super) const TESTS: &[Test] = &[
     test(
@@ -39,40 +33,40 @@ pub(super) const TESTS: &[Test] = &[
     LAB.test("Test: snapshots, one client (4C speed) (reliable network)", "TestSpeed4C", 1, fast_enough)
         .handout_without_bytes(249, 3_208, 1_002)
         .servers(3),
-    users(
+    LAB.users(
         "Test: restarts, snapshots, one client (4C restarts, snapshots, one client) (reliable network)",
         "TestSnapshotRecover4C",
         of(1).restarts(),
     )
     .handout_without_bytes(82, 273, 50),
-    users(
+    LAB.users(
         "Test: restarts, snapshots, many clients (4C restarts, snapshots, many clients ) (reliable network)",
         "TestSnapshotRecoverManyClients4C",
         of(20).restarts(),
     )
     .handout_without_bytes(125, 3_525, 1_670),
-    users(
+    LAB.users(
         "Test: snapshots, many clients (4C unreliable net, snapshots, many clients) (unreliable network)",
         "TestSnapshotUnreliable4C",
         of(5),
     )
     .handout_without_bytes(55, 773, 230)
     .unreliable(),
-    users(
+    LAB.users(
         "Test: restarts, snapshots, many clients (4C unreliable net, restarts, snapshots, many clients) (unreliable network)",
         "TestSnapshotUnreliableRecover4C",
         of(5).restarts(),
     )
     .handout_without_bytes(107, 804, 78)
     .unreliable(),
-    users(
+    LAB.users(
         "Test: restarts, partitions, snapshots, many clients (4C unreliable net, restarts, partitions, snapshots, many clients) (unreliable network)",
         "TestSnapshotUnreliableRecoverConcurrentPartition4C",
         of(5).restarts().partitions(),
     )
     .handout_without_bytes(174, 894, 94)
     .unreliable(),
-    users(
+    LAB.users(
         "Test: restarts, partitions, snapshots, random keys, many clients (4C unreliable net, restarts, partitions, snapshots, random keys, many clients) (unreliable network)",
         "TestSnapshotUnreliableRecoverConcurrentPartitionLinearizable4C",
         of(15).restarts().partitions().random_keys(),

@@ -20,92 +20,80 @@ const fn size(groups: Group, controllers: u16, parallel: u16) -> Size {
 
 /// Declares a test. `name` is its title, and `function` is the name of the test in MIT's code.
 const fn test(
-    suite: &'static str,
     name: &'static str,
     function: &'static str,
     size: Size,
     program: fn(&mut ShardTester) -> Try<()>,
 ) -> Test {
-    Test::new(suite, name, function, Program::Shards { size, program })
+    Test::numbered(name, function, Program::Shards { size, program })
 }
 
 /// MIT's tester prints the same title for some of these tests. They have a few more words here, because a title must name one test.
 pub(super) const TESTS: &[Test] = &[
     test(
-        "5A",
         "Test (5A): Init and Query (reliable network)",
         "TestInitQuery5A",
         size(1, 1, 0),
         first_configuration,
     ),
     test(
-        "5A",
         "Test (5A): one shard group (reliable network)",
         "TestStaticOneShardGroup5A",
         size(1, 1, 0),
         one_group,
     ),
-    test("5A", "Test (5A): a group joins (reliable network)", "TestJoinBasic5A", size(2, 1, 1), join),
+    test("Test (5A): a group joins (reliable network)", "TestJoinBasic5A", size(2, 1, 1), join),
     test(
-        "5A",
         "Test (5A): delete (reliable network)",
         "TestDeleteBasic5A",
         Size { max_raft_state: Some(10_000), ..size(2, 1, 0) },
         delete,
     ),
     test(
-        "5A",
         "Test (5A): basic groups join/leave (reliable network)",
         "TestJoinLeaveBasic5A",
         size(2, 1, 1),
         join_and_leave,
     ),
     test(
-        "5A",
         "Test (5A): many groups join/leave (reliable network)",
         "TestManyJoinLeaveReliable5A",
         size(9, 1, 1),
         many_groups,
     ),
     test(
-        "5A",
         "Test (5A): many groups join/leave (unreliable network)",
         "TestManyJoinLeaveUnreliable5A",
         size(9, 1, 1),
         many_groups,
     )
     .unreliable(),
-    test("5A", "Test (5A): shutdown (reliable network)", "TestShutdown5A", size(3, 1, 1), restart_all),
+    test("Test (5A): shutdown (reliable network)", "TestShutdown5A", size(3, 1, 1), restart_all),
     test(
-        "5A",
         "Test (5A): progress while groups are down (reliable network)",
         "TestProgressShutdown5A",
         size(5, 1, 0),
         progress_beside_crashes,
     ),
     test(
-        "5A",
         "Test (5A): progress while a group joins (reliable network)",
         "TestProgressJoin5A",
         size(6, 1, 0),
         progress_beside_moves,
     ),
     test(
-        "5A",
         "Test (5A): one concurrent clerk (reliable network)",
         "TestOneConcurrentClerkReliable5A",
         size(9, 1, 1),
         concurrent_users,
     ),
     test(
-        "5A",
         "Test (5A): many concurrent clerks (reliable network)",
         "TestManyConcurrentClerkReliable5A",
         size(9, 1, 10),
         concurrent_users,
     ),
     test(
-        "5A",
         "Test (5A): one concurrent clerk (unreliable network)",
         "TestOneConcurrentClerkUnreliable5A",
         size(9, 1, 1),
@@ -113,7 +101,6 @@ pub(super) const TESTS: &[Test] = &[
     )
     .unreliable(),
     test(
-        "5A",
         "Test (5A): many concurrent clerks (unreliable network)",
         "TestManyConcurrentClerkUnreliable5A",
         size(9, 1, 10),
@@ -121,28 +108,21 @@ pub(super) const TESTS: &[Test] = &[
     )
     .unreliable(),
     test(
-        "5B",
         "Test (5B): Join/leave while a shardgrp is down (reliable network)",
         "TestJoinLeave5B",
         size(2, 1, 0),
         change_waits_for_group,
     ),
+    test("Test (5B): recover controller (reliable network)", "TestRecoverCtrler5B", size(2, 2, 0), |t| {
+        replace_controllers(t, 5, Old::StaysAway)
+    }),
     test(
-        "5B",
-        "Test (5B): recover controller (reliable network)",
-        "TestRecoverCtrler5B",
-        size(2, 2, 0),
-        |t| replace_controllers(t, 5, Old::StaysAway),
-    ),
-    test(
-        "5C",
         "Test (5C): Concurrent ctrlers (reliable network)",
         "TestConcurrentReliable5C",
         size(5, 4, 0),
         rivals,
     ),
     test(
-        "5C",
         "Test (5C): Concurrent ctrlers (unreliable network)",
         "TestAcquireLockConcurrentUnreliable5C",
         size(5, 4, 0),
@@ -150,21 +130,18 @@ pub(super) const TESTS: &[Test] = &[
     )
     .unreliable(),
     test(
-        "5C",
         "Test (5C): partition controller in join (reliable network)",
         "TestPartitionControllerJoin5C",
         size(2, 2, 0),
         cut_off_in_join,
     ),
     test(
-        "5C",
         "Test (5C): controllers with leased leadership, no clerk (reliable network)",
         "TestPartitionRecoveryReliableNoClerk5C",
         size(2, 2, 0),
         |t| replace_controllers(t, 5, Old::Returns),
     ),
     test(
-        "5C",
         "Test (5C): controllers with leased leadership, no clerk (unreliable network)",
         "TestPartitionRecoveryUnreliableNoClerk5C",
         size(2, 2, 0),
@@ -172,14 +149,12 @@ pub(super) const TESTS: &[Test] = &[
     )
     .unreliable(),
     test(
-        "5C",
         "Test (5C): controllers with leased leadership, clerks (reliable network)",
         "TestPartitionRecoveryReliableClerks5C",
         size(2, 2, 5),
         |t| replace_controllers_under_load(t, 5),
     ),
     test(
-        "5C",
         "Test (5C): controllers with leased leadership, clerks (unreliable network)",
         "TestPartitionRecoveryUnreliableClerks5C",
         size(2, 2, 5),

@@ -149,7 +149,7 @@ use alloc::vec::Vec;
 use generic::Generic;
 use jobs::JobTester;
 use service::ServiceTester;
-use sharded::ShardTester;
+use sharded::{ShardTester, Sharded};
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::act::MitNetwork;
 use splitbrain::cluster::config;
@@ -216,8 +216,8 @@ pub struct Test {
 
 /// What kind of cluster a test controls, and the function that does it.
 enum Program {
-    /// A Raft cluster whose host is the tester, which takes a snapshot every ten entries or none at all.
-    Raft { snapshots: bool, program: fn(&mut Tester) -> Try<()> },
+    /// A Raft cluster whose host is the tester. In lab 2D the tester takes a snapshot every ten entries, and otherwise none at all.
+    Raft(fn(&mut Tester) -> Try<()>),
     /// A key/value service with this number of clients.
     Service { clients: u16, lab: ServiceLab, program: fn(&mut ServiceTester) -> Try<()> },
     /// A key/value service whose clients write in parallel during the faults that `users` names.
@@ -233,6 +233,11 @@ impl Test {
     /// `name` is the title that MIT's tester prints, and `function` is the name of the test in MIT's code.
     const fn new(suite: &'static str, name: &'static str, function: &'static str, program: Program) -> Test {
         Test { suite, name, function, handout: None, servers: 3, network: MitNetwork::Reliable, program }
+    }
+
+    /// Like [`Test::new`], for a test whose suite is the end of its function's name, as in `TestRejoin2B`.
+    const fn numbered(name: &'static str, function: &'static str, program: Program) -> Test {
+        Test::new(function.split_at(function.len() - 2).1, name, function, program)
     }
 
     /// Sets the figures that the handout shows: tenths of a second, RPCs, bytes and commits.
@@ -352,20 +357,21 @@ impl Test {
         let places = with_servers().chain(lab1::TESTS).chain(labs_since_2025());
         let place = places.take_while(|test| test.name != self.name).count() as u64;
         match self.program {
-            Program::Jobs { workers, app, program } => Ok(self.run_and_report(
-                seed,
-                JobTester::new(self, (workers, app()), place, seed, options.options)?,
-                program,
-            )),
-            Program::Raft { snapshots, program } => {
-                Ok(self.run_and_report(seed, Tester::new(self, snapshots, place, seed, options)?, program))
+            Program::Jobs { workers, app, program } => {
+                let tester = JobTester::new(self, (workers, app()), place, seed, options.options)?;
+                Ok(self.run_and_report(seed, tester, program))
+            }
+            Program::Raft(program) => {
+                let tester = Tester::new(self, self.suite == "2D", place, seed, options)?;
+                Ok(self.run_and_report(seed, tester, program))
             }
             Program::Service { clients, lab, program } => {
                 let tester = ServiceTester::new(self, (clients, lab), place, seed, options)?;
                 Ok(self.run_and_report(seed, tester, program))
             }
             Program::Shards { size, program } => {
-                Ok(self.run_and_report(seed, ShardTester::sharded(size, place, seed, options)?, program))
+                let tester = Stage::open(size.config(), place, seed, options, Sharded::default())?;
+                Ok(self.run_and_report(seed, tester, program))
             }
             Program::Users { users, lab } => {
                 // One more client reads what the users have written.
@@ -408,7 +414,7 @@ impl Test {
             verdict,
             figures: tester.figures(),
             handout: self.handout,
-            steps: tester.steps(),
+            steps: tester.world().steps(),
         };
         // For a failed test of a user's program, the trace has what its servers printed and where they wait for a lock.
         let watch = tester.watch();

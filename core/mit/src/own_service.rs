@@ -176,8 +176,7 @@ fn lose_an_answer_and_restart_all(t: &mut ServiceTester) -> Try<()> {
 /// have written that. The partition ends just after a request has reached the old leader, so that another entry replaces the request's.
 fn cut_off_the_leader(t: &mut ServiceTester) -> Try<()> {
     let Some(leader) = t.leader() else { return Ok(()) };
-    let others: Vec<usize> = (0..t.servers()).filter(|&server| server != leader).collect();
-    t.partition(&[leader], &others)?;
+    let others = t.cut_off(leader)?;
     let left_behind = t.draw(USERS);
     for user in 0..USERS {
         t.client_of(user, if user == left_behind { core::slice::from_ref(&leader) } else { &others })?;
@@ -206,8 +205,7 @@ fn let_two_new_leaders_take_one_index(t: &mut ServiceTester) -> Try<()> {
     t.start_all()?;
     t.wait_until(t.now() + PATIENCE, |t| t.leader().is_some())?;
     let Some(first) = t.leader() else { return Ok(()) };
-    let others: Vec<usize> = (0..t.servers()).filter(|&server| server != first).collect();
-    t.partition(&[first], &others)?;
+    let others = t.cut_off(first)?;
     let user = t.draw(USERS);
     let answers = t.figures().commits;
     t.client_of(user, &others)?;

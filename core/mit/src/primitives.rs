@@ -38,8 +38,7 @@ impl Tester {
         for _ in 0..10 {
             let round = Span::millis(450 + u64::from(self.draw(100)));
             self.sleep(round)?;
-            let leads = |&server: &usize| self.is_connected(server) && self.leads(server);
-            let leaders = (0..self.servers()).filter(leads);
+            let leaders = self.connected().filter(|&server| self.leads(server));
             let mut leaders: Vec<_> =
                 leaders.map(|server| (self.term(server).unwrap_or_default(), server)).collect();
             leaders.sort_unstable();
@@ -51,14 +50,12 @@ impl Tester {
                 return Ok(leader);
             }
         }
-        self.fail(|| self.stalled("there was no leader for five seconds"))
+        self.fail_stalled("there was no leader for five seconds")
     }
 
     /// Checks that all connected servers are in the same term, and returns that term.
     pub(super) fn check_terms(&self) -> Try<Term> {
-        let mut terms = (0..self.servers())
-            .filter(|&server| self.is_connected(server))
-            .filter_map(|server| self.term(server));
+        let mut terms = self.connected().filter_map(|server| self.term(server));
         let first = terms.next().unwrap_or_default();
         match terms.find(|&term| term != first) {
             None => Ok(first),
@@ -70,7 +67,7 @@ impl Tester {
 
     /// Checks that no connected server is a leader.
     pub(super) fn check_no_leader(&self) -> Try<()> {
-        let leader = (0..self.servers()).find(|&server| self.is_connected(server) && self.leads(server));
+        let leader = self.connected().find(|&server| self.leads(server));
         self.expect(leader.is_none(), || {
             format!("S{} leads without a majority", leader.unwrap_or_default() + 1)
         })
@@ -95,6 +92,11 @@ impl Tester {
         self.one(command, servers, retry)
     }
 
+    /// Reaches agreement on this number of random commands, one after the other and with retries.
+    pub(super) fn many_random(&mut self, commands: u32, servers: usize) -> Try<()> {
+        (0..commands).try_for_each(|_| self.one_random(servers, RETRY).map(drop))
+    }
+
     /// Waits until this number of servers has delivered an index, for up to about half a minute. If a term is given, stops as
     /// soon as a server is in a later term.
     pub(super) fn wait(&mut self, index: Index, servers: usize, term: Option<Term>) -> Try<Waited> {
@@ -113,14 +115,12 @@ impl Tester {
                 return Ok(Waited::TermChanged);
             }
         }
-        match self.delivered(index).cloned() {
-            Some(command) if self.n_committed(index) >= servers => Ok(Waited::Delivered(command)),
-            _ => self.fail(|| {
-                let reached = self.n_committed(index);
-                self.stalled(&format!(
-                    "only {reached} servers delivered index {index}; there should be {servers}"
-                ))
-            }),
+        let reached = self.n_committed(index);
+        match self.delivered(index) {
+            Some(command) if reached >= servers => Ok(Waited::Delivered(command.clone())),
+            _ => self.fail_stalled(&format!(
+                "only {reached} servers delivered index {index}; there should be {servers}"
+            )),
         }
     }
 
@@ -128,7 +128,7 @@ impl Tester {
     pub(super) fn must_start(&mut self, server: usize, command: &str) -> Try<(Index, Term)> {
         match self.start(server, &command.into())? {
             Some(accepted) => Ok(accepted),
-            None => self.fail(|| self.stalled(&format!("S{} leads and did not take a command", server + 1))),
+            None => self.fail_stalled(&format!("S{} leads and did not take a command", server + 1)),
         }
     }
 

@@ -29,6 +29,7 @@ pub(super) type ServiceTester = Stage<Clients>;
 pub(super) const MOST_TRIES: u32 = 100;
 
 /// What the tester records besides the simulated world.
+#[derive(Default)]
 pub(super) struct Clients {
     service: Service,
     history: History,
@@ -134,10 +135,7 @@ impl ServiceTester {
             service,
             ..Config::default()
         };
-        let (history, users, written) = (History::default(), Vec::new(), Vec::new());
-        let clients =
-            Clients { service, history, answered: BTreeMap::new(), users, written, partitioner: None };
-        Stage::open(config, place, seed, given.into(), clients)
+        Stage::open(config, place, seed, given.into(), Clients { service, ..Clients::default() })
     }
 }
 
@@ -172,6 +170,13 @@ impl ServiceTester {
             }
         }
         Ok(())
+    }
+
+    /// Restarts a client, so that it is a new client to the service.
+    pub(super) fn renew_client(&mut self, node: NodeId) -> Try<()> {
+        self.act(Fault::Crash { node })?;
+        self.act(Fault::Restart { node })?;
+        self.settle()
     }
 
     /// Fails the test if the history so far is not linearizable.
@@ -213,7 +218,7 @@ impl ServiceTester {
         match self.answer(client).cloned() {
             Some(reply) => Ok(reply),
             None if self.has_own_service() => {
-                self.fail(|| self.stalled(&format!("{} has no answer after 120 s", self.name(client))))
+                self.fail_stalled(&format!("{} has no answer after 120 s", self.name(client)))
             }
             None => self.fail(|| format!("{description} has not returned after 120 s")),
         }
@@ -226,6 +231,11 @@ impl ServiceTester {
             Reply::Versioned(value, _) => Ok(value),
             reply => self.fail(|| format!("a read returned {reply:?}")),
         }
+    }
+
+    /// Reads a key and returns its version. A key that was never put is read without a version, and counts as version 0.
+    pub(super) fn version(&mut self, client: NodeId, key: Text) -> Try<u64> {
+        Ok(if let Reply::Versioned(_, version) = self.call(client, Op::Get { key })? { version } else { 0 })
     }
 
     /// Reads `key` through this client, and fails the test unless the value equals `expected`.
@@ -244,10 +254,7 @@ impl ServiceTester {
         }
         // A user's clerk may return at once without doing anything, and then no time passes.
         for _ in 0..MOST_TRIES {
-            let version = match self.call(client, Op::Get { key: key.into() })? {
-                Reply::Versioned(_, version) => version,
-                _ => 0,
-            };
+            let version = self.version(client, key.into())?;
             let put = Op::PutAt { key: key.into(), value: value.into(), version };
             // A put that was not confirmed may have been done nevertheless, so read the key before trying again.
             if self.call(client, put)? == Reply::Done || self.get(client, key)?.as_str() == value {
@@ -280,9 +287,7 @@ impl ServiceTester {
         for me in 0..users {
             let node = self.client(me);
             if self.lab.history.last(node).is_some() {
-                self.act(Fault::Crash { node })?;
-                self.act(Fault::Restart { node })?;
-                self.settle()?;
+                self.renew_client(node)?;
             }
             self.lab.users.push(User::new(me, node, work, self.now()));
         }
@@ -315,6 +320,12 @@ impl ServiceTester {
     pub(super) fn partition(&mut self, one: &[usize], other: &[usize]) -> Try<()> {
         let group = |servers: &[usize]| servers.iter().copied().map(id).collect();
         self.act(Fault::Partition { groups: vec![group(one), group(other)] })
+    }
+
+    /// Cuts one server off from all other servers, and returns those.
+    pub(super) fn cut_off(&mut self, server: usize) -> Try<Vec<usize>> {
+        let others: Vec<usize> = (0..self.servers()).filter(|&other| other != server).collect();
+        self.partition(&[server], &others).map(|()| others)
     }
 
     /// Removes all partitions between the servers.
@@ -371,10 +382,5 @@ impl ServiceTester {
         let views = (0..self.servers()).filter_map(|server| self.view(server));
         let snapshots = views.filter_map(|view| view.raft.snapshot.as_ref());
         snapshots.map(|snapshot| snapshot.data.len()).max().unwrap_or_default()
-    }
-
-    /// Returns the size of the Raft state at which servers take a snapshot, or `None` if they take none.
-    pub(super) fn max_raft_state(&self) -> Option<u64> {
-        self.config().max_raft_state
     }
 }

@@ -3,9 +3,9 @@
 //! All groups and controllers exist from the beginning. MIT's tester makes a new controller where this one restarts one, and a new group
 //! where this one takes a group that has left. The first user writes and reads the test's keys; the others work in parallel with the test.
 
+use super::LIMIT;
 use super::history::{History, Operation, judge_history};
 use super::stage::{Lab, Stage, Try};
-use super::{Given, LIMIT};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -33,6 +33,14 @@ pub(super) struct Size {
     pub(super) max_raft_state: Option<u64>,
 }
 
+impl Size {
+    /// Returns the configuration of a cluster of this size.
+    pub(super) fn config(self) -> Config {
+        let Size { groups, controllers, users, max_raft_state } = self;
+        Config { max_raft_state, ..Config::sharded(groups, controllers, users) }
+    }
+}
+
 /// A running test of lab 5.
 pub(super) type ShardTester = Stage<Sharded>;
 
@@ -45,6 +53,8 @@ pub(super) struct Sharded {
 }
 
 impl Lab for Sharded {
+    const REPORTS_BYTES: bool = false;
+
     fn see(&mut self, world: &World<Member>) -> Result<(), String> {
         for deed in &world.last_step().deeds {
             if let Deed::Handed { node, output: Output::User(output) } = deed {
@@ -63,17 +73,8 @@ impl Lab for Sharded {
         Ok(())
     }
 
-    fn clients_have_ended(&self) -> bool {
-        true
-    }
-
     fn commits(&self) -> u64 {
         self.history.count()
-    }
-
-    /// Returns none, because MIT's tester prints no bytes in this lab.
-    fn bytes(&self, _: Option<u64>) -> Option<u64> {
-        None
     }
 
     fn judge(&self) -> Result<(), String> {
@@ -87,20 +88,6 @@ impl Lab for Sharded {
 
 /// The cluster and its configurations.
 impl ShardTester {
-    /// Creates the tester and its cluster. All random numbers depend on `seed` and on `place`, the test's position among all tests.
-    pub(super) fn sharded(
-        size: Size,
-        place: u64,
-        seed: u64,
-        given: Given<'_>,
-    ) -> Result<ShardTester, String> {
-        let config = Config {
-            max_raft_state: size.max_raft_state,
-            ..Config::sharded(size.groups, size.controllers, size.users)
-        };
-        Stage::open(config, place, seed, given, Sharded::default())
-    }
-
     /// Returns the nodes of a kind.
     pub(super) fn nodes(&self, kind: Kind) -> Vec<NodeId> {
         self.watch().roster().all(kind).collect()

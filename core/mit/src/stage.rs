@@ -19,11 +19,11 @@ use splitbrain::base::chance::Chance;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::act::MitNetwork;
 use splitbrain::cluster::evidence::guest;
-use splitbrain::cluster::member::{Content, File, View};
+use splitbrain::cluster::member::{Content, File};
 use splitbrain::cluster::{Act, Config, Member, Watch};
 use splitbrain::node::{Message as _, NodeId};
 use splitbrain::protocols::kv::guest::Guest;
-use splitbrain::protocols::kv::{Guests, ServerView};
+use splitbrain::protocols::kv::{Guests, Server, ServerView};
 use splitbrain::protocols::raft;
 use splitbrain::protocols::raft::view::Role;
 use splitbrain::sim::timeline::{Place, Recorded, Script, Subject};
@@ -35,6 +35,9 @@ pub(super) type Try<T> = Result<T, Failure>;
 /// The state of one lab's tester besides the simulated world: what it has observed, and the clients that run in parallel with
 /// the test.
 pub(super) trait Lab: Sized {
+    /// False if MIT's tester prints no number of bytes in this lab.
+    const REPORTS_BYTES: bool = true;
+
     /// Observes the last step. The error says what is wrong with it.
     fn see(&mut self, world: &World<Member>) -> Result<(), String>;
 
@@ -50,16 +53,13 @@ pub(super) trait Lab: Sized {
     /// Lets the next client do its work.
     fn ask_client(stage: &mut Stage<Self>) -> Try<()>;
 
-    /// Returns true if all clients have finished.
-    fn clients_have_ended(&self) -> bool;
+    /// Returns true if all clients have finished. The default fits clients that never wait for the simulated world.
+    fn clients_have_ended(&self) -> bool {
+        self.next_client().is_none()
+    }
 
     /// Returns the number of committed commands, returned operations or completed tasks: see [`Figures::commits`].
     fn commits(&self) -> u64;
-
-    /// Returns the number of bytes to report. `counted` is the number that was counted.
-    fn bytes(&self, counted: Option<u64>) -> Option<u64> {
-        counted
-    }
 
     /// Checks the test as a whole at its end. The error says what is wrong.
     fn judge(&self) -> Result<(), String> {
@@ -170,11 +170,6 @@ impl<L: Lab> Stage<L> {
         self.world.now()
     }
 
-    /// Returns the number of steps so far.
-    pub(super) fn steps(&self) -> u64 {
-        self.world.steps()
-    }
-
     /// Returns the number of servers.
     pub(super) fn servers(&self) -> usize {
         usize::from(self.config.servers)
@@ -209,6 +204,11 @@ impl<L: Lab> Stage<L> {
     /// Returns `why`, a sentence about missing progress, and adds which server of a guest is stuck or behind.
     pub(super) fn stalled(&self, why: &str) -> String {
         self.watch.evidence().explain(why, &self.world, self.watch.roster())
+    }
+
+    /// Makes the test fail with `why`, a sentence about missing progress, and with what [`Stage::stalled`] adds to it.
+    pub(super) fn fail_stalled<T>(&self, why: &str) -> Try<T> {
+        self.fail(|| self.stalled(why))
     }
 
     /// Makes the test fail if the condition is false.
@@ -269,7 +269,7 @@ impl<L: Lab> Stage<L> {
         Figures {
             took: self.world.now().since(Time::ZERO),
             commits: self.lab.commits(),
-            bytes: self.lab.bytes(network.bytes),
+            bytes: network.bytes.filter(|_| L::REPORTS_BYTES),
             ..network
         }
     }
@@ -400,10 +400,7 @@ impl<L: Lab> Stage<L> {
 
     /// Returns the view of a running server.
     pub(super) fn view(&self, server: usize) -> Option<&ServerView> {
-        match self.world.view(id(server)) {
-            Some(View::Server(view)) => Some(view),
-            _ => None,
-        }
+        self.world.view(id(server))?.of::<Server>()
     }
 
     /// Returns true if a server is running and considers itself the leader.

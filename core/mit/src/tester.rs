@@ -162,9 +162,9 @@ impl Tester {
         self.lab.connected[server]
     }
 
-    /// Returns the number of connected servers.
-    pub(super) fn connected(&self) -> usize {
-        self.lab.connected.iter().filter(|&&connected| connected).count()
+    /// Returns the connected servers.
+    pub(super) fn connected(&self) -> impl Iterator<Item = usize> {
+        (0..self.servers()).filter(|&server| self.is_connected(server))
     }
 
     /// Disconnects a server from all others, in both directions.
@@ -176,14 +176,28 @@ impl Tester {
     /// Connects a server to all connected servers.
     pub(super) fn connect(&mut self, server: usize) -> Try<()> {
         self.lab.connected[server] = true;
-        let nodes = (0..self.servers()).filter(|&server| self.lab.connected[server]).map(id);
-        let group: Vec<NodeId> = nodes.collect();
+        let group: Vec<NodeId> = self.connected().map(id).collect();
         self.act(if group.len() == self.servers() {
             Fault::Heal
         } else {
             // This opens the links within the group. The links of all other servers stay cut.
             Fault::Partition { groups: vec![group] }
         })
+    }
+
+    /// Disconnects these servers, one after the other.
+    pub(super) fn disconnect_each(&mut self, servers: &[usize]) -> Try<()> {
+        servers.iter().try_for_each(|&server| self.disconnect(server))
+    }
+
+    /// Connects these servers, one after the other.
+    pub(super) fn connect_each(&mut self, servers: &[usize]) -> Try<()> {
+        servers.iter().try_for_each(|&server| self.connect(server))
+    }
+
+    /// Restarts and connects these servers, one after the other.
+    pub(super) fn restart_and_connect(&mut self, servers: &[usize]) -> Try<()> {
+        servers.iter().try_for_each(|&server| self.restart(server).and_then(|()| self.connect(server)))
     }
 
     /// Returns the number of running servers.

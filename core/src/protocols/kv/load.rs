@@ -39,7 +39,7 @@ pub struct Mix {
     #[serde(default, skip_serializing_if = "is_zero")]
     pub locks: u32,
     /// True if every write names a version.
-    #[serde(default, skip_serializing_if = "is_false")]
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
     pub versions: bool,
 }
 
@@ -57,11 +57,6 @@ impl Mix {
 /// Returns true for a share of zero, which is left out when a mix is serialised.
 fn is_zero(share: &u32) -> bool {
     *share == 0
-}
-
-/// Returns true for a flag that is off, which is left out when a mix is serialised.
-fn is_false(flag: &bool) -> bool {
-    !*flag
 }
 
 impl Load {

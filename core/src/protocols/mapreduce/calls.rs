@@ -11,6 +11,11 @@ use crate::base::tree::Tree;
 use crate::node::{Node, NodeId, Outbox};
 use alloc::collections::VecDeque;
 
+/// A node that makes requests: a coordinator or a worker.
+pub(super) trait Caller: Node<Message = Message, Timer = Timer> {}
+
+impl<N: Node<Message = Message, Timer = Timer>> Caller for N {}
+
 /// A request of a coordinator or worker to another node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Question {
@@ -23,7 +28,7 @@ pub(super) enum Question {
 }
 
 /// The open requests of one node since it last booted. While there are any, the retry timer is armed.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Calls {
     incarnation: u64,
     /// Index of the coordinator that is believed to be in charge.
@@ -46,15 +51,11 @@ struct Open {
 impl Calls {
     /// Creates an empty set of requests. `incarnation` identifies this boot of the node, so that answers from before a crash are ignored.
     pub(super) fn new(incarnation: u64) -> Calls {
-        let (waiting, open) = (VecDeque::new(), Tree::new());
-        Calls { incarnation, coordinator: 0, last_number: 0, waiting, open, is_timer_set: false }
+        Calls { incarnation, ..Calls::default() }
     }
 
     /// Sends a request now, or later if too many are open.
-    pub(super) fn ask<N>(&mut self, question: Question, config: &Config, out: &mut impl Outbox<N>)
-    where
-        N: Node<Message = Message, Timer = Timer>,
-    {
+    pub(super) fn ask<N: Caller>(&mut self, question: Question, config: &Config, out: &mut impl Outbox<N>) {
         self.waiting.push_back(question);
         self.fill_window(config, out);
     }
@@ -66,10 +67,7 @@ impl Calls {
     }
 
     /// Removes an answered request, which makes room for the next one.
-    pub(super) fn close<N>(&mut self, call: Call, config: &Config, out: &mut impl Outbox<N>)
-    where
-        N: Node<Message = Message, Timer = Timer>,
-    {
+    pub(super) fn close<N: Caller>(&mut self, call: Call, config: &Config, out: &mut impl Outbox<N>) {
         self.open.remove(&call.number);
         self.fill_window(config, out);
     }
@@ -88,10 +86,11 @@ impl Calls {
     /// Handles the retry timer: sends every request again that has been open for a whole period, to the next coordinator if the present one
     /// has not answered. Returns a read of another worker's file that has had no answer for too long, if there is one, so that the caller
     /// can give up. That request stays open.
-    pub(super) fn retry<N>(&mut self, config: &Config, out: &mut impl Outbox<N>) -> Option<FileRequest>
-    where
-        N: Node<Message = Message, Timer = Timer>,
-    {
+    pub(super) fn retry<N: Caller>(
+        &mut self,
+        config: &Config,
+        out: &mut impl Outbox<N>,
+    ) -> Option<FileRequest> {
         self.is_timer_set = false;
         // Every request that is not about a file goes to the coordinator.
         let is_coordinator_silent = self
@@ -122,10 +121,7 @@ impl Calls {
     }
 
     /// Sends waiting requests until `config.window` of them are open, and starts the retry timer.
-    fn fill_window<N>(&mut self, config: &Config, out: &mut impl Outbox<N>)
-    where
-        N: Node<Message = Message, Timer = Timer>,
-    {
+    fn fill_window<N: Caller>(&mut self, config: &Config, out: &mut impl Outbox<N>) {
         while self.open.len() < u64::from(config.window.max(1))
             && let Some(question) = self.waiting.pop_front()
         {
@@ -138,10 +134,7 @@ impl Calls {
     }
 
     /// Starts the retry timer if a request is open and the timer is not running.
-    fn start_retry_timer<N>(&mut self, config: &Config, out: &mut impl Outbox<N>)
-    where
-        N: Node<Message = Message, Timer = Timer>,
-    {
+    fn start_retry_timer<N: Caller>(&mut self, config: &Config, out: &mut impl Outbox<N>) {
         if !self.is_timer_set && !self.open.is_empty() {
             self.is_timer_set = true;
             out.set_timer(Timer::Retry, config.retry);

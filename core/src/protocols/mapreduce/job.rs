@@ -206,20 +206,21 @@ impl Job {
     /// ignored.
     #[must_use]
     pub fn resolved(&self, mut find: impl FnMut(&str, Hash) -> Option<Bytes>) -> Job {
-        let inputs = self.spec.inputs.iter().map(|input| {
+        self.with_texts(|input| {
             let found = || find(&input.name, input.hash).filter(|text| text.hash() == input.hash);
-            Input { text: input.text.clone().or_else(found), ..input.clone() }
-        });
-        Job::from(Spec { inputs: inputs.collect(), ..(*self.spec).clone() })
+            input.text.clone().or_else(found)
+        })
     }
 
     /// Returns the job without the texts for which `keep` returns false. These inputs keep only their hash.
     #[must_use]
     pub fn without_texts(&self, mut keep: impl FnMut(&Input) -> bool) -> Job {
-        let inputs = self.spec.inputs.iter().map(|input| {
-            let text = if keep(input) { input.text.clone() } else { None };
-            Input { text, ..input.clone() }
-        });
+        self.with_texts(|input| if keep(input) { input.text.clone() } else { None })
+    }
+
+    /// Returns the job in which each input has the text that `text_of` gives it.
+    fn with_texts(&self, mut text_of: impl FnMut(&Input) -> Option<Bytes>) -> Job {
+        let inputs = self.spec.inputs.iter().map(|input| Input { text: text_of(input), ..input.clone() });
         Job::from(Spec { inputs: inputs.collect(), ..(*self.spec).clone() })
     }
 }

@@ -82,7 +82,7 @@ pub(super) struct Shared {
 }
 
 /// The part of a job's state that must survive its coordinator.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct SharedJob {
     pub(super) id: JobId,
     /// When the job was accepted, by the clock of the coordinator in charge.
@@ -126,16 +126,7 @@ pub(super) struct Proposal {
 impl SharedJob {
     /// Returns a job without completed tasks.
     pub(super) fn new(id: JobId, submitted_at: Time) -> SharedJob {
-        SharedJob {
-            id,
-            submitted_at,
-            loaded: false,
-            done: Vec::new(),
-            counters: Counters::new(),
-            lost: Vec::new(),
-            over_at: None,
-            failure: None,
-        }
+        SharedJob { id, submitted_at, ..SharedJob::default() }
     }
 }
 
@@ -196,9 +187,7 @@ impl Shared {
             }
         }
     }
-}
 
-impl Shared {
     /// Returns this state as JSON, the form in which the store holds it.
     pub(super) fn text(&self) -> Rc<str> {
         serde_json::to_string(self).unwrap_or_default().into()

@@ -201,10 +201,8 @@ impl Running {
     /// Removes an attempt from those in progress. Returns true if its task is idle because of that; false if another attempt still runs, or
     /// if this one was not in progress.
     pub(super) fn end_run(&mut self, id: TaskId, attempt: u32) -> bool {
-        let Some(task) = self.view.task(id) else { return false };
-        if !task.runs().any(|run| run.attempt == attempt) {
-            return false;
-        }
+        let has_attempt = |task: &Task| task.runs().any(|run| run.attempt == attempt);
+        let Some(task) = self.view.task(id).filter(has_attempt) else { return false };
         let other_attempt = task.runs().find(|run| run.attempt != attempt);
         let state = other_attempt.map_or(TaskState::Idle, |run| TaskState::InProgress { run, backup: None });
         self.set_task(id, Task { state, ..task });
@@ -215,26 +213,21 @@ impl Running {
     /// unless another attempt runs. Otherwise only drops the time-outs of ended attempts from the front of `deadlines`.
     pub(super) fn expire(&mut self) -> bool {
         let Some((_, id, attempt)) = self.deadlines.pop_front() else { return false };
-        let run = self.view.task(id).and_then(|task| task.runs().find(|run| run.attempt == attempt));
-        if let Some(run) = run {
+        if let Some(run) = self.run(id, attempt) {
             self.overdue.insert((id, attempt), run.worker);
             // `reissued` counts the time-outs that made a task idle again.
             self.view.reissued += u32::from(self.end_run(id, attempt));
             return true;
         }
-        while self
-            .deadlines
-            .front()
-            .is_some_and(|&(_, id, attempt)| !self.is_in_progress_anywhere(id, attempt))
-        {
+        while self.deadlines.front().is_some_and(|&(_, id, attempt)| self.run(id, attempt).is_none()) {
             self.deadlines.pop_front();
         }
         false
     }
 
-    /// Returns true if this attempt at the task is in progress, on any worker.
-    fn is_in_progress_anywhere(&self, id: TaskId, attempt: u32) -> bool {
-        self.view.task(id).is_some_and(|task| task.runs().any(|run| run.attempt == attempt))
+    /// Returns this attempt at the task if it is in progress, on any worker.
+    fn run(&self, id: TaskId, attempt: u32) -> Option<Run> {
+        self.view.task(id)?.runs().find(|run| run.attempt == attempt)
     }
 
     /// Marks the timer as armed and returns the time until the first time-out; none if it was armed already or no attempt

@@ -61,27 +61,16 @@ impl Node for Store {
     /// Rebuilds the files from the chunks on the disk.
     fn boot(_: &Config, durable: &Files<Store>) -> Store {
         let mut view = StoreView::default();
-        // The chunks come sorted by file. This is the file that is being put together; it is stored when the next file begins.
-        let mut current_file: Option<(FileName, StoredFile)> = None;
-        for (&Chunk { file, index }, bytes) in durable.iter() {
-            let (name, mut stored) = match current_file.take() {
-                Some((name, stored)) if name == file => (name, stored),
-                other => {
-                    if let Some((name, stored)) = other {
-                        view.files.insert(name, stored);
-                    }
-                    (file, StoredFile::default())
-                }
-            };
+        // The chunks come sorted by file.
+        let chunks: Vec<(&Chunk, &Bytes)> = durable.iter().collect();
+        for chunks in chunks.chunk_by(|(one, _), (other, _)| one.file == other.file) {
+            let mut stored = StoredFile::default();
             // If a chunk is missing, the chunks after it do not belong to the file.
             // An empty chunk only marks an empty file. `put` refuses a chunk that comes after a gap.
-            if !bytes.is_empty() {
-                stored.put(index, bytes.clone());
+            for &(chunk, bytes) in chunks.iter().filter(|(_, bytes)| !bytes.is_empty()) {
+                stored.put(chunk.index, bytes.clone());
             }
-            current_file = Some((name, stored));
-        }
-        if let Some((name, stored)) = current_file {
-            view.files.insert(name, stored);
+            view.files.insert(chunks[0].0.file, stored);
         }
         Store { view }
     }

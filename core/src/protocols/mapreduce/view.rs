@@ -16,10 +16,11 @@ use core::fmt::{self, Debug};
 use serde::{Deserialize, Serialize, Serializer};
 
 /// A coordinator's role among its replicas.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Seat {
     /// There are no other coordinators, and the state of a job is lost in a crash.
+    #[default]
     Alone,
     /// Another coordinator is in charge.
     Standby,

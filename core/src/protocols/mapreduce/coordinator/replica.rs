@@ -35,7 +35,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 /// A coordinator's knowledge of the shared state, and its open requests to the replicated store.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Replica {
     pub(super) seat: Seat,
     pub(super) shared: Shared,
@@ -74,17 +74,7 @@ impl Replica {
     /// Creates the state after a boot: on standby if coordinators are replicated, and otherwise alone.
     pub(super) fn new(config: &Config) -> Replica {
         let seat = if config.replicated { Seat::Standby } else { Seat::Alone };
-        Replica {
-            seat,
-            shared: Shared::default(),
-            stored_value: None,
-            stored_job: None,
-            open_requests: VecDeque::new(),
-            silent_since: None,
-            waiting: Vec::new(),
-            held: None,
-            has_heard_alive: false,
-        }
+        Replica { seat, ..Replica::default() }
     }
 
     /// Returns true if this coordinator hands out tasks.
@@ -161,10 +151,8 @@ impl Coordinator {
     pub(super) fn propose(&mut self, at: Time, event: Event, out: &mut impl Outbox<Coordinator>) {
         // Without `kept-before-counted`, a completion counts before it is recorded, so a take-over can lose
         // it.
-        let is_applied = match event {
-            Event::Completed { .. } => !self.config.rules.has(Rule::KeptBeforeCounted),
-            _ => false,
-        };
+        let is_applied =
+            matches!(event, Event::Completed { .. }) && !self.config.rules.has(Rule::KeptBeforeCounted);
         match self.replica.seat {
             Seat::Alone => self.apply_event(at, event, out),
             Seat::InCharge => {

@@ -80,10 +80,7 @@ impl Playground {
     /// Returns the output of the last job, or undefined if the job is not done.
     #[wasm_bindgen(js_name = jobOutput, unchecked_return_type = "JobOutput | undefined")]
     pub fn job_output(&self) -> Answer {
-        match output(&self.run) {
-            Some(output) => Ok(give(&output)?),
-            None => Ok(JsValue::UNDEFINED),
-        }
+        output(&self.run).map_or(Ok(JsValue::UNDEFINED), |output| Ok(give(&output)?))
     }
 
     /// Returns the attempts at the tasks of the last job, in the order in which they began. Only the last 4,096 attempts are

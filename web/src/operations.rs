@@ -6,7 +6,6 @@ use crate::moment::Micros;
 use crate::run::Run;
 use crate::server::reply;
 use serde::Serialize;
-use splitbrain::check::Moment;
 use splitbrain::cluster::member::client::op;
 use splitbrain::cluster::operations;
 use splitbrain::node::NodeId;
@@ -154,7 +153,7 @@ fn operation_with_path(operation: &operations::Operation) -> Way {
         life: operation.session.incarnation,
         number: operation.number,
         text: op(&operation.op),
-        called: When::from(operation.called),
+        called: When { at: operation.called.at.0, step: operation.called.step },
         attempts: operation.attempts.iter().map(station).collect(),
         logged: operation.logged.iter().map(logged).collect(),
         committed: operation.committed.as_ref().map(station),
@@ -165,11 +164,5 @@ fn operation_with_path(operation: &operations::Operation) -> Way {
             at: moment.at.0,
             step: moment.step,
         }),
-    }
-}
-
-impl From<Moment> for When {
-    fn from(Moment { step, at }: Moment) -> When {
-        When { at: at.0, step }
     }
 }

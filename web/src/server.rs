@@ -253,8 +253,8 @@ pub(crate) fn reply(reply: &Reply, op: Option<&Op>) -> String {
     }
 }
 
-/// Cuts a text after `SHOWN` characters, and marks the cut with "…".
-fn cut(text: &str) -> String {
+/// Cuts a text after 120 characters (`SHOWN`), and marks the cut with "…".
+pub fn cut(text: &str) -> String {
     match text.char_indices().nth(SHOWN) {
         Some((end, _)) => format!("{}…", &text[..end]),
         None => text.to_owned(),

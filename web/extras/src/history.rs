@@ -14,6 +14,7 @@ use serde::{Deserialize, Serialize};
 use splitbrain::check::history::{self, File, Options, jepsen, lines, porcupine};
 use splitbrain::check::linearizable::{Judge, Model, Operation, Specification, Value, Verdict};
 use splitbrain::protocols::kv::Session;
+use splitbrain_web::server::cut;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
@@ -33,9 +34,6 @@ const STEPS_PER_REPORT: u64 = 50_000;
 /// The usual and the largest limit for the states of a search, in MiB. WebAssembly has 4 GiB for everything.
 const MEMORY: u64 = 1024;
 const MOST_MEMORY: u64 = 3072;
-
-/// The largest number of characters that are shown of a text.
-const SHOWN: usize = 120;
 
 /// A history of operations.
 #[wasm_bindgen]
@@ -435,12 +433,4 @@ fn format_values(held: &[Value]) -> String {
         Some(text) => cut(text.as_str()),
     };
     cut(&held.iter().map(format_value).collect::<Vec<_>>().join(" "))
-}
-
-/// Shortens a text to `SHOWN` characters and an ellipsis, if it is longer.
-pub(crate) fn cut(text: &str) -> String {
-    match text.char_indices().nth(SHOWN) {
-        Some((end, _)) => format!("{}…", &text[..end]),
-        None => text.to_owned(),
-    }
 }

@@ -3,8 +3,8 @@
 //! A *model* says how an object such as a queue behaves: which answers are possible in a state, and which state follows. The judge uses it
 //! to check that a history of operations is linearizable.
 
-use crate::history::cut;
 use splitbrain::check::linearizable::{Call, Operation, Reply, Specification};
+use splitbrain_web::server::cut;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use wasm_bindgen::prelude::wasm_bindgen;

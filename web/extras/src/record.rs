@@ -2,10 +2,11 @@
 //!
 //! The *record* is what the tester of MIT's course writes about one test. A *bar* is one operation in it.
 
-use crate::history::{HistoryOperation, cut};
+use crate::history::HistoryOperation;
 use serde::Serialize;
 use splitbrain::check::history::record::{Note, Record, Times};
 use splitbrain::check::linearizable::{Model, Operation};
+use splitbrain_web::server::cut;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 

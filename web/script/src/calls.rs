@@ -10,8 +10,7 @@
 
 use std::rc::Rc;
 
-use rquickjs::function::IntoArgs;
-use rquickjs::{Function, Value};
+use rquickjs::Function;
 use splitbrain::protocols::mapreduce::script::{Answer, Call, Failure, FailureKind};
 
 use crate::failure::{failure, of_limit, shown};
@@ -38,9 +37,6 @@ struct Session<'a, 'js> {
     program: Program<'a, 'js>,
     ledger: Rc<Ledger>,
 }
-
-/// The result for a record or a group; `None` if it was left out.
-type Outcome<T> = Option<T>;
 
 impl<'js> Session<'_, 'js> {
     /// Runs the function of the program that a call names, and collects its results and counters.
@@ -81,16 +77,16 @@ impl<'js> Session<'_, 'js> {
         // Maps one record. If that fails, removes what it has emitted and counted.
         let map_record = |&(key, value): &(&str, &str)| {
             let pairs_before = self.ledger.pairs();
-            self.call_and_convert("map", map, (key, value, emit.clone()), |returned| {
-                match self.program.kind(returned)?.as_deref() {
+            let returned = self.program.call("map", map, (key, value, emit.clone()));
+            returned
+                .and_then(|returned| match self.program.kind(&returned)?.as_deref() {
                     Some("[object Generator]" | "[object AsyncGenerator]") => Err(failure(
                         FailureKind::Wrong,
                         "map returned a generator, which has not run: it calls emit instead of yield",
                     )),
                     _ => Ok(()),
-                }
-            })
-            .inspect_err(|_| self.ledger.discard(pairs_before))
+                })
+                .inspect_err(|_| self.ledger.discard(pairs_before))
         };
         let mut pairs_of_first = 0;
         for (index, record) in (0..).zip(records) {
@@ -117,18 +113,17 @@ impl<'js> Session<'_, 'js> {
     ) -> Judged<()> {
         // Returns the number of the reduce task for one key.
         let partition_key = |key: &&str| {
-            self.call_and_convert("partition", partition, (*key, reduces), |returned| {
-                let number = returned
-                    .as_number()
-                    .filter(|number| number.fract() == 0.0 && *number >= 0.0 && *number < f64::from(reduces));
-                number.map(|number| number as u32).ok_or_else(|| {
-                    let key = shown(key);
-                    let sentence = format!(
-                        "partition of \"{key}\" is no whole number from 0 to n - 1, which is {}",
-                        i64::from(reduces) - 1
-                    );
-                    failure(FailureKind::Wrong, sentence)
-                })
+            let returned = self.program.call("partition", partition, (*key, reduces))?;
+            let number = returned
+                .as_number()
+                .filter(|number| number.fract() == 0.0 && *number >= 0.0 && *number < f64::from(reduces));
+            number.map(|number| number as u32).ok_or_else(|| {
+                let key = shown(key);
+                let sentence = format!(
+                    "partition of \"{key}\" is no whole number from 0 to n - 1, which is {}",
+                    i64::from(reduces) - 1
+                );
+                failure(FailureKind::Wrong, sentence)
             })
         };
         for (index, key) in (0..).zip(keys) {
@@ -154,11 +149,12 @@ impl<'js> Session<'_, 'js> {
         // Returns the result for one group as text, and charges it to the limit on output.
         let process_group = |(key, values): &(&str, Vec<&str>)| {
             let values = self.program.list(values)?;
-            let text = self.call_and_convert(name, function, (*key, values), |returned| match name {
+            let returned = self.program.call(name, function, (*key, values))?;
+            let text = match name {
                 // A combine's result goes into an intermediate file, and may be a list or an object. A reduce's result is plain text.
-                "combine" => self.program.value(returned),
-                _ => self.program.text(returned),
-            })?;
+                "combine" => self.program.value(&returned)?,
+                _ => self.program.text(&returned)?,
+            };
             // Each text also counts for a fixed number of bytes, so that empty texts are not free.
             match self.ledger.meter.put_out(text.len() + WEIGHT_OF_A_TEXT) {
                 true => Ok(text),
@@ -175,18 +171,6 @@ impl<'js> Session<'_, 'js> {
         })
     }
 
-    /// Calls a function of the program with `arguments`, and lets `convert` check and convert what it returned. `name` is what
-    /// errors call the function.
-    fn call_and_convert<A: IntoArgs<'js>, T>(
-        &self,
-        name: &str,
-        function: &Function<'js>,
-        arguments: A,
-        convert: impl FnOnce(&Value<'js>) -> Judged<T>,
-    ) -> Judged<T> {
-        self.program.call(name, function, arguments).and_then(|returned| convert(&returned))
-    }
-
     /// Finishes the record or group at `index`: adds its counts to the counters and returns its result. If the program failed on
     /// it, returns that failure; with `skipping`, a failure that this record alone caused is listed in `answer` and gives none.
     fn finish_item<T>(
@@ -195,7 +179,7 @@ impl<'js> Session<'_, 'js> {
         index: u32,
         skipping: bool,
         answer: &mut Answer,
-    ) -> Judged<Outcome<T>> {
+    ) -> Judged<Option<T>> {
         match outcome {
             Ok(result) => {
                 // `keep` adds this record's counts to the totals. `passed` names an exceeded limit, here that on the number of counters.

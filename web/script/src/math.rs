@@ -6,36 +6,25 @@
 //! Functions that IEEE 754 defines exactly (`sqrt`, `floor`, `fmod`) are not replaced.
 #![allow(unsafe_code)] // C finds a function by its name: it must be `no_mangle`.
 
-/// Defines C functions of one argument with these names, each of which calls its portable version in the crate `libm`.
-macro_rules! of_one {
-    ($($name:ident)*) => { $(
-        #[unsafe(no_mangle)]
-        extern "C" fn $name(x: f64) -> f64 {
-            libm::$name(x)
+/// Defines C functions with these names and arguments, each of which calls its portable version in the crate `libm`, and defines `link`.
+macro_rules! portable {
+    ($($name:ident($($argument:ident),+))*) => {
+        $(
+            #[unsafe(no_mangle)]
+            extern "C" fn $name($($argument: f64),+) -> f64 {
+                libm::$name($($argument),+)
+            }
+        )*
+
+        /// Makes the linker include this module's functions, by referring to them; it computes nothing. Some linkers include only what was
+        /// already requested, and without this call they would take the C library's functions for the engine.
+        pub(crate) fn link() {
+            std::hint::black_box([$($name as *const ()),*]);
         }
-    )* };
+    };
 }
 
-/// Like `of_one`, for functions of two arguments.
-macro_rules! of_two {
-    ($($name:ident)*) => { $(
-        #[unsafe(no_mangle)]
-        extern "C" fn $name(x: f64, y: f64) -> f64 {
-            libm::$name(x, y)
-        }
-    )* };
-}
-
-of_one! { sin cos tan asin acos atan sinh cosh tanh asinh acosh atanh exp expm1 log log2 log10 log1p cbrt }
-of_two! { pow atan2 hypot }
-
-/// Makes the linker include this module's functions, by referring to them; it computes nothing. Some linkers include only what was already
-/// requested, and without this call they would take the C library's functions for the engine.
-pub(crate) fn link() {
-    let one: [extern "C" fn(f64) -> f64; 19] = [
-        sin, cos, tan, asin, acos, atan, sinh, cosh, tanh, asinh, acosh, atanh, exp, expm1, log, log2, log10,
-        log1p, cbrt,
-    ];
-    let two: [extern "C" fn(f64, f64) -> f64; 3] = [pow, atan2, hypot];
-    std::hint::black_box((one, two));
+portable! {
+    sin(x) cos(x) tan(x) asin(x) acos(x) atan(x) sinh(x) cosh(x) tanh(x) asinh(x) acosh(x) atanh(x)
+    exp(x) expm1(x) log(x) log2(x) log10(x) log1p(x) cbrt(x) pow(x, y) atan2(y, x) hypot(x, y)
 }

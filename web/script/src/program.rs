@@ -31,6 +31,9 @@ const SHAPE: &str = "a program defines map(key, value, emit) and reduce(key, val
 /// A result or a failure of the program.
 pub(crate) type Judged<T> = std::result::Result<T, Failure>;
 
+/// A value as a text, or else a few words that say what the value is. The outer error is an exception.
+type Converted = Result<std::result::Result<String, &'static str>>;
+
 /// A program that was loaded.
 pub(crate) struct Program<'a, 'js> {
     ctx: Ctx<'js>,
@@ -134,24 +137,19 @@ impl<'a, 'js> Program<'a, 'js> {
 
     /// Converts the value that a reduce returned into a text.
     pub(crate) fn text(&self, value: &Value<'js>) -> Judged<String> {
-        match text_of(&self.ctx, value) {
-            Ok(Ok(text)) => Ok(text),
-            Ok(Err(what)) => {
-                Err(failure(FailureKind::Wrong, format!("reduce returned {what}: it returns {TEXTS}")))
-            }
-            Err(error) => self.settle(Err(error)),
-        }
+        self.text_or_failure(text_of(&self.ctx, value), "reduce", TEXTS)
     }
 
     /// Converts the value that a combine returned into its text in an intermediate file.
     pub(crate) fn value(&self, value: &Value<'js>) -> Judged<String> {
-        match encode(&self.ctx, &self.ledger, value, &self.helpers.write) {
-            Ok(Ok(text)) => Ok(text),
-            Ok(Err(what)) => {
-                Err(failure(FailureKind::Wrong, format!("combine returned {what}: it returns {VALUES}")))
-            }
-            Err(error) => self.settle(Err(error)),
-        }
+        self.text_or_failure(encode(&self.ctx, &self.ledger, value, &self.helpers.write), "combine", VALUES)
+    }
+
+    /// Returns the text of what the function `name` has returned. If there is none, the failure says which values are `allowed`.
+    fn text_or_failure(&self, converted: Converted, name: &str, allowed: &str) -> Judged<String> {
+        let wrong =
+            |what| failure(FailureKind::Wrong, format!("{name} returned {what}: it returns {allowed}"));
+        converted.or_else(|error| self.settle(Err(error)))?.map_err(wrong)
     }
 
     /// Returns the kind of an object, for example `[object Generator]`, or `None` if the value is not an object.
@@ -202,12 +200,7 @@ impl<'a, 'js> Program<'a, 'js> {
     /// Returns the value of a call into the engine, or converts its error into a failure. If a limit was exceeded, the failure names that
     /// limit, even if the engine reports no error.
     pub(crate) fn settle<T>(&self, result: Result<T>) -> Judged<T> {
-        let error = match result {
-            Ok(value) if self.ledger.meter.passed().is_none() => return Ok(value),
-            Ok(_) => None,
-            Err(error) => Some(error),
-        };
-        let thrown = error.map(|error| match error {
+        let result = result.map_err(|error| match error {
             Error::Exception => self.failure_of_exception(&self.ctx.catch()),
             // The engine threw no exception, or its value could not be converted for Rust.
             error => {
@@ -215,14 +208,9 @@ impl<'a, 'js> Program<'a, 'js> {
                 failure(FailureKind::Thrown, error.to_string())
             }
         });
-        Err(match (self.ledger.meter.passed(), thrown) {
-            (Some(limit), Some(thrown)) => {
-                Failure { line: thrown.line, column: thrown.column, ..of_limit(limit) }
-            }
-            (Some(limit), None) => of_limit(limit),
-            (None, Some(thrown)) => thrown,
-            (None, None) => unreachable!("what is not fine has been told"),
-        })
+        let Some(limit) = self.ledger.meter.passed() else { return result };
+        let (line, column) = result.err().map_or((None, None), |thrown| (thrown.line, thrown.column));
+        Err(Failure { line, column, ..of_limit(limit) })
     }
 
     /// Converts a thrown value into a failure with its message and its place in the program.
@@ -244,7 +232,7 @@ impl<'a, 'js> Program<'a, 'js> {
 const TEXTS: &str = "a text, a finite number, true or false (JSON.stringify makes a text of anything else)";
 
 /// Converts a value into a text by JavaScript's rules. If it cannot be emitted or returned, the inner error says what it is.
-fn text_of<'js>(ctx: &Ctx<'js>, value: &Value<'js>) -> Result<std::result::Result<String, &'static str>> {
+fn text_of<'js>(ctx: &Ctx<'js>, value: &Value<'js>) -> Converted {
     if let Some(text) = value.as_string() {
         return match text.to_string() {
             Ok(text) => Ok(Ok(text)),
@@ -282,12 +270,7 @@ const VALUES: &str = "a text, a finite number, true, false, or a list or a plain
 /// Encodes a value for an intermediate file. If the value is not allowed there, the inner error says what it is. A text stays as it is and
 /// everything else becomes JSON, so that people can read the files of a job. A text that could be taken for JSON becomes JSON, too. `write`
 /// is the JavaScript function that makes JSON of plain data.
-fn encode<'js>(
-    ctx: &Ctx<'js>,
-    ledger: &Ledger,
-    value: &Value<'js>,
-    write: &Function<'js>,
-) -> Result<std::result::Result<String, &'static str>> {
+fn encode<'js>(ctx: &Ctx<'js>, ledger: &Ledger, value: &Value<'js>, write: &Function<'js>) -> Converted {
     if value.is_big_int() {
         return Ok(Err("a bigint, of which String(value) makes a text"));
     }

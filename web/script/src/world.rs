@@ -152,12 +152,9 @@ fn count<'js>(
     by: Option<Value<'js>>,
 ) -> Result<()> {
     called(ctx, ledger, "count can be called only while map, combine, partition or reduce runs")?;
+    let refuse = |why: &str| Err(complain(ctx, ledger, why.into()));
     let Some(name) = name.as_ref().and_then(Value::as_string) else {
-        return Err(complain(
-            ctx,
-            ledger,
-            "count takes a name first, which is a text: count(\"words\")".into(),
-        ));
+        return refuse("count takes a name first, which is a text: count(\"words\")");
     };
     let by = match by.filter(|by| !by.is_undefined()) {
         None => Some(1),
@@ -168,18 +165,10 @@ fn count<'js>(
             .map(|by| by as u64),
     };
     let Some(by) = by else {
-        return Err(complain(
-            ctx,
-            ledger,
-            "count takes a whole number second, zero or more: count(\"letters\", word.length)".into(),
-        ));
+        return refuse("count takes a whole number second, zero or more: count(\"letters\", word.length)");
     };
     let Ok(name) = name.to_string() else {
-        return Err(complain(
-            ctx,
-            ledger,
-            "the name of a count is a whole text, without half a surrogate pair".into(),
-        ));
+        return refuse("the name of a count is a whole text, without half a surrogate pair");
     };
     // The ledger returns false if a limit is passed, such as that on the number of counters or on the length of their names.
     match ledger.count(&name, by) {

@@ -112,6 +112,22 @@ test("the staff's tests take the place of a student's", () => {
   );
 });
 
+test("a built program cannot be given the staff's tests, so it is not judged by its own", () => {
+  submit(at("built"), "gil", "kvraft");
+  splitbrain("grade built --lab shardkv --tests staff --seeds 1 --jobs 1 --out refused");
+  assert.match(read("refused/students/gil/feedback.txt"), /not judged\. This program is built already/);
+});
+
+test("a test that reaches a limit of ours is not judged, and does not drop out of the count", () => {
+  const greedy = "var all [][]byte; for len(all) < 1024 { all = append(all, make([]byte, 1<<20)) }";
+  const tests = `func TestEasy5A(t *testing.T) {}\n\nfunc TestHard5A(t *testing.T) { ${greedy} }\n`;
+  mkdirSync(at("greedy/fay/src/shardkv"), { recursive: true });
+  writeFileSync(at("greedy/fay/src/shardkv/test_test.go"), `package shardkv\n\nimport "testing"\n\n${tests}`);
+  splitbrain("grade greedy --lab shardkv --seeds 1 --jobs 1 --out limited");
+  assert.match(read("limited/class.csv"), /\nfay,not judged,not judged/);
+  assert.match(read("limited/students/fay/feedback.txt"), /TestHard5A: not judged\. the test needs more memory/i);
+});
+
 test("a wrong use is refused with a sentence, before anything is written", () => {
   writeFileSync(at("typo.json"), '[{ "name": "A", "lab": "raft", "point": 1 }]');
   for (const [words, reason] of [

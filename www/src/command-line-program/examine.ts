@@ -5,6 +5,7 @@ import { writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { guestFile } from "../connection/guest.js";
 import { NotAProgram } from "../go-runtime/refusal.js";
+import { isLimit } from "../go-runtime/suite.js";
 import { refusalIn } from "../view-model/unsuitable.js";
 import { NotBuilt } from "./build.js";
 import { type Candidate, withCandidate } from "./candidate.js";
@@ -48,9 +49,6 @@ interface Performed extends Run {
 
 /** The name in the table of the class for a failure that names no property. */
 const OTHER_RULE = "a condition of the test";
-
-/** The reasons for a skipped test that may lie in the student's code. */
-const REACHED_A_LIMIT = /^the test (needs more memory|computes too much)/;
 
 /** Returns the marks of a submission, and writes the files of its failures into `folder`. Throws if `interrupted` aborts. */
 export async function examine(
@@ -140,7 +138,7 @@ function markOfTest(test: Test, runs: readonly Performed[], { exam, folder }: Si
   const last = first?.seed ?? to;
   if (runs.filter(({ seed }) => seed <= last).length < last - from + 1) return notJudged(test.title, outOfTime(exam));
   // A limit of ours must not take a test out of the count: a program that reaches it in every hard test would get all points.
-  const stopped = runs.find(({ result }) => REACHED_A_LIMIT.test(result.whySkipped ?? ""))?.result.whySkipped;
+  const stopped = runs.find(({ result }) => isLimit(result.whySkipped ?? ""))?.result.whySkipped;
   if (!first && stopped) return notJudged(test.title, stopped);
   if (!first || !failure)
     return {

@@ -14,6 +14,13 @@ export { reasonIn };
 
 export type Outcome = "passed" | "failed" | "skipped";
 
+const OUT_OF_MEMORY = "the test needs more memory than a program has here. Run it with “go test”.";
+const TOO_COSTLY = "the test computes too much to be finished here. Run it with “go test”.";
+
+/** Returns true if a test was skipped at a limit of memory or work, which the user's code may have caused. */
+export const isLimit = (whySkipped: string): boolean =>
+  [OUT_OF_MEMORY, TOO_COSTLY].some((limit) => whySkipped.startsWith(limit));
+
 export interface TestResult {
   readonly name: string;
   readonly outcome: Outcome;
@@ -137,10 +144,10 @@ export class Suite {
       return isUnchecked(output)
         ? "the test's check of linearizability ran out of time. All its other checks passed."
         : null;
-    if (isOutOfMemory(output)) return "the test needs more memory than a program has here. Run it with “go test”.";
+    if (isOutOfMemory(output)) return OUT_OF_MEMORY;
     if (!run.pace.isTooCostly) return null;
     const slowed = this.#doubt === null ? "" : ` On a slowed computer it ended with: ${this.#doubt}`;
-    return `the test computes too much to be finished here. Run it with “go test”.${slowed}`;
+    return TOO_COSTLY + slowed;
   }
 
   /** Decides from the exit code and the output whether the test `name` passed, failed or was skipped. */

@@ -368,6 +368,7 @@ export class Page extends LitElement {
                 drawHeadline(view, {
                   all,
                   told: this.#connection.story !== null,
+                  failure: this.#connection.notice?.kind === "failure" ? this.#connection.notice.text : null,
                   showChecks: () => this.#showTab("checks"),
                   why: (step) => void this.#showCauses(step),
                 }))

@@ -242,6 +242,7 @@ describe("logs", () => {
   test("the window ends with the longest log; operations are written short", () => {
     expect([latest(3), latest(30)]).toEqual([1, 19]);
     expect(["put x 1", "append x ab", "get x", "no-op"].map(shorthand)).toEqual(["x=1", "x+ab", "x?", "no-op"]);
+    expect(shorthand("{-7138402216 3 {k 17}}")).toBe("3 k 17");
     expect(["members S1 S2 S3", "members S1 S2 S3 → S3 S4", "members S9 S10"].map(shorthand)).toEqual([
       "S123",
       "→S34",

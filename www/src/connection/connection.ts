@@ -170,7 +170,9 @@ export class Connection extends Player {
       this.pause();
       // The page shows a broken property by itself. Any other failure saved in the script, such as a test's time-out, needs a notice.
       const failure = this.view?.checks.every(({ holds }) => holds) && !this.notice ? failureIn(json) : null;
-      if (failure) this.say(`${sentence(failure.why)} Step back to see how it came to that.`);
+      // The headline of a protocol has no place for it.
+      const kind = this.view?.config.protocol ? "info" : "failure";
+      if (failure) this.say(`${sentence(failure.why)} Step back to see how it came to that.`, kind);
     });
   }
 

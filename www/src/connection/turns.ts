@@ -62,7 +62,7 @@ export abstract class Turns {
 
   /** Removes the notice, unless it is an error. An error stays until the user dismisses it. */
   protected dropInfo(): void {
-    if (this.notice?.kind === "info") this.notice = null;
+    if (this.notice?.kind !== "error") this.notice = null;
   }
 
   /** Shows an error as a notice, unless a notice has shown it already. */

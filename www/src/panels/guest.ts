@@ -13,7 +13,7 @@ import { ExtrasWorker } from "../connection/extras.js";
 import { guest, guestFile, seatsFor } from "../connection/guest.js";
 import { type Finding, guestTests, restoreGuest, storeGuest, type Task } from "../connection/guest-tests.js";
 import { mit } from "../connection/mit.js";
-import { textOf } from "../dom/dom.js";
+import { showStage, textOf } from "../dom/dom.js";
 import { bytes, count, errorText, sentence } from "../parse-and-format/format.js";
 import { findingStyle, statusOf } from "../search/panel.js";
 import { chosenFiles, dropped } from "../shell/drops.js";
@@ -272,8 +272,9 @@ export class GuestView extends LitElement {
     if (isMissing) return;
     // A job of MapReduce is no run of the cluster. Its file says which test and seed to run again.
     const job = jobIn(json);
-    if (job) this.#runTasks([{ kind: "job", ...job }]);
-    else await this.connection.openScript(json).catch(() => {});
+    if (job) return this.#runTasks([{ kind: "job", ...job }]);
+    await this.connection.openScript(json).catch(() => {});
+    showStage((this.getRootNode() as ShadowRoot).host);
   }
 
   /** Opens a file that the user chose or dropped: a saved run, or a compiled Go program. */

@@ -297,11 +297,13 @@ export class Logs extends Panel {
   /** Draws the visible part of all logs as an SVG grid, with the commit line and the legend. */
   #table() {
     const { logs } = this.view;
-    const columns = Math.max(4, Math.min(WINDOW, Math.floor((this.width - LABEL_WIDTH) / NARROWEST)));
+    // The commands of a user's service are long.
+    const [most, widest] = this.view.config.seating?.service ? [4, 140] : [WINDOW, 60];
+    const columns = Math.max(4, Math.min(most, Math.floor((this.width - LABEL_WIDTH) / NARROWEST)));
     // There is one column more than entries, for the mark of nextIndex.
     const first =
       this.connection.logsFrom === "latest" ? Math.max(logs.from, latest(logs.longest + 1, columns)) : logs.from;
-    const pitch = Math.min(60, (this.width - LABEL_WIDTH) / columns);
+    const pitch = Math.min(widest, (this.width - LABEL_WIDTH) / columns);
     const height = HEAD_HEIGHT + logs.rows.length * ROW_HEIGHT;
     const differing = divergent(logs.rows);
     const commit = this.#commitIndex;

@@ -18,6 +18,7 @@ import {
 import { workersLook, workersView } from "../mapreduce/workers.js";
 import type { Theme } from "../style/palette.js";
 import { fractionDone, keyOf } from "../view-model/jobs.js";
+import { isCrash } from "../view-model/lanes.js";
 import { isClaiming, isInCharge, type View } from "../view-model/view.js";
 // The stage draws a job with this file, which is then there without a network too.
 import "../stage/tiles.js";
@@ -125,10 +126,8 @@ export class MapReduce extends Panel {
     // A coordinator that is down cannot report whether it had a job.
     const down = !replicated && coordinators.some(({ status }) => status === "down");
     if (!died && !down) return nothing;
-    // `marks` are the events on the timeline. A crash has no kind of its own: it is a fault whose text says “crashed”.
-    const crash = marks.findLast(
-      ({ kind, node, text }) => kind === "fault" && coordinators.some(({ id }) => id === node) && /crash/.test(text),
-    );
+    // `marks` are the events on the timeline.
+    const crash = marks.findLast((mark) => isCrash(mark) && coordinators.some(({ id }) => id === mark.node));
     // `draft.last` is the job that the form submitted last. If there is one, the crash is taken to have lost it.
     return diedView(died || draft.last !== null, replicated, crash?.at ?? null, this.#actions.resubmit);
   }

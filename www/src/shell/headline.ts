@@ -9,13 +9,15 @@ interface HeadlineOptions {
   readonly all: boolean;
   /** Whether a story (a narrated lesson) is open. The hint is then hidden, because it could give away the answer to a question. */
   readonly told: boolean;
+  /** Why the opened run failed, which takes the place of the hint; null if no such notice is open. */
+  readonly failure: string | null;
   showChecks(): void;
   /** Shows the chain of causes of this step. */
   why(step: number): void;
 }
 
 /** Draws the sentence about the latest important event, with a hint, and a warning if rules are switched off. */
-export function drawHeadline(view: View | null, { all, told, showChecks, why }: HeadlineOptions) {
+export function drawHeadline(view: View | null, { all, told, failure, showChecks, why }: HeadlineOptions) {
   if (!view)
     return html`<div class="say"><h1 role=${all ? nothing : "presentation"}>A cluster is starting</h1>
       <p>In a moment its servers will elect a leader.</p></div>`;
@@ -23,9 +25,10 @@ export function drawHeadline(view: View | null, { all, told, showChecks, why }: 
   const { text, step, section } = headline(view);
   const rulesOffText = frame.rulesOff.map((rule) => inWords(rule).toLowerCase()).join(", ");
   const broken = frame.verdict.broken > 0;
+  const hint = broken || !told ? html`<span class=${broken ? "broken" : nothing}>${frame.hint}</span>` : nothing;
   return html`<div class="say ${told ? "told" : ""}">
     <h1 role=${all ? nothing : "presentation"}>${text}</h1>
-    <p>${broken || !told ? html`<span class=${broken ? "broken" : nothing}>${frame.hint}</span>` : nothing}
+    <p>${failure === null ? hint : html`<span class="broken" role="alert">${failure}</span>`}
       ${broken ? html`<button class="link" title="Which property it is, and where it broke (5)" @click=${() => showChecks()}>Checks</button>` : nothing}
       ${step === null ? nothing : html`<button class="link" title="Walk up the causes (w)" @click=${() => why(step)}>Why?</button>`}
       ${section === null ? nothing : html`<span class="soft"> · ${section}</span>`}

@@ -8,7 +8,7 @@ import type { View } from "../view-model/view.js";
 
 /** Draws the current message or error for the user, if there is one, with a button that dismisses it. */
 export function notice(connection: Connection) {
-  if (!connection.notice) return nothing;
+  if (!connection.notice || connection.notice.kind === "failure") return nothing;
   const { kind, text } = connection.notice;
   return html`<div class="notice ${kind}" role=${kind === "info" ? "status" : "alert"}>
     <p>${text}</p><button aria-label="Dismiss" title="Dismiss (Escape)" @click=${() => connection.dismiss()}>✕</button></div>`;

@@ -60,13 +60,15 @@ function layout(room: number, height: number, shape: Shape): Layout {
   }
   const width = narrow ? (room - 3 * MARGIN) / 2 : CLIENT.width;
   const pitch = CLIENT.height + 12;
-  // Two of three servers stand in the lower corners, so the second card of each side is right below the first.
-  const lowerY = onRing === 3 ? 8 + pitch : ringHeight - CLIENT.height - MARGIN;
   for (let i = 0; i < shape.clients; i++) {
     // From right to left on a wide page, where the first two stand above one another.
     const isRight = narrow ? i % 2 === 1 : i < 2;
     const x = isRight ? room - MARGIN - width : MARGIN;
-    const y = narrow ? ringHeight + Math.floor(i / 2) * pitch : i % 2 === 0 ? 8 : lowerY;
+    // The label of a partition stands in the upper left corner.
+    const upperY = isRight ? 8 : 44;
+    // Two of three servers stand in the lower corners, so the second card of each side is right below the first.
+    const lowerY = onRing === 3 ? upperY + pitch : ringHeight - CLIENT.height - MARGIN;
+    const y = narrow ? ringHeight + Math.floor(i / 2) * pitch : i % 2 === 0 ? upperY : lowerY;
     const anchor = narrow ? { x: x + width / 2, y } : { x: isRight ? x : x + width, y: y + CLIENT.height / 2 };
     put(shape.servers + i, { x, y, width, height: CLIENT.height }, anchor);
   }

@@ -38,7 +38,7 @@ function abbreviateServers(servers: string): string {
 /**
  * Abbreviates an operation for a log cell: `put x 1` becomes `x=1`, `append x 1` becomes `x+1`, `get x` becomes `x?`, `cas x 1 2` becomes
  * `x~2`, and `delete x` becomes `x−`. A configuration `members S1 S2 S3` becomes `S123`, and a joint one, `members S1 S2 S3 → S3 S4 S5`,
- * becomes `→S345`. Other text is unchanged.
+ * becomes `→S345`. A struct of a user's program loses its braces and its long numbers, which are ids. Other text is unchanged.
  */
 export function shorthand(text: string): string {
   const [verb, key, ...rest] = text.split(" ");
@@ -51,5 +51,5 @@ export function shorthand(text: string): string {
     const [old = "", next] = text.slice("members ".length).split(" → ");
     return next === undefined ? abbreviateServers(old) : `→${abbreviateServers(next)}`;
   }
-  return text;
+  return text.startsWith("{") ? text.replace(/[{}]|-?\d{7,} ?/g, "").trim() : text;
 }

@@ -59,7 +59,8 @@ export interface Busy {
 }
 
 export interface Notice {
-  readonly kind: "info" | "error";
+  /** A `failure` says why the opened run failed. It stands below the headline, where it covers no server. */
+  readonly kind: "info" | "error" | "failure";
   readonly text: string;
 }
 

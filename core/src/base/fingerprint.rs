@@ -44,13 +44,10 @@ impl Fingerprint {
     /// Mixes the length of `bytes` and then their contents into the fingerprint.
     pub fn bytes(&mut self, bytes: &[u8]) {
         self.word(bytes.len() as u64);
-        let mut chunks = bytes.chunks_exact(8);
-        for chunk in &mut chunks {
-            self.word(u64::from_le_bytes([
-                chunk[0], chunk[1], chunk[2], chunk[3], chunk[4], chunk[5], chunk[6], chunk[7],
-            ]));
+        let (chunks, rest) = bytes.as_chunks();
+        for &chunk in chunks {
+            self.word(u64::from_le_bytes(chunk));
         }
-        let rest = chunks.remainder();
         if !rest.is_empty() {
             let mut last = [0; 8];
             last[..rest.len()].copy_from_slice(rest);
@@ -86,8 +83,16 @@ macro_rules! words {
     ($($method:ident $type:ty),* $(,)?) => {
         $(#[inline]
         fn $method(self, v: $type) -> Done {
-            self.word(v as u64);
-            Ok(())
+            self.word(v as u64); Ok(()) })*
+    };
+}
+
+/// Implements the serializer's methods that begin an enum's variant with several fields. They mix in the variant's index.
+macro_rules! variants {
+    ($($method:ident),*) => {
+        $(fn $method(self, _: &'static str, index: u32, _: &'static str, _: usize) -> Result<Self, Unserialisable> {
+            self.word(u64::from(index));
+            Ok(self)
         })*
     };
 }
@@ -107,6 +112,8 @@ impl ser::Serializer for &mut Fingerprint {
         serialize_bool bool, serialize_i8 i8, serialize_i16 i16, serialize_i32 i32, serialize_i64 i64,
         serialize_u8 u8, serialize_u16 u16, serialize_u32 u32, serialize_u64 u64, serialize_char char,
     );
+
+    variants!(serialize_tuple_variant, serialize_struct_variant);
 
     fn serialize_f32(self, v: f32) -> Done {
         self.serialize_u32(v.to_bits())
@@ -161,30 +168,10 @@ impl ser::Serializer for &mut Fingerprint {
     fn serialize_tuple_struct(self, _: &'static str, _: usize) -> Result<Self, Unserialisable> {
         Ok(self)
     }
-    fn serialize_tuple_variant(
-        self,
-        _: &'static str,
-        index: u32,
-        _: &'static str,
-        _: usize,
-    ) -> Result<Self, Unserialisable> {
-        self.word(u64::from(index));
-        Ok(self)
-    }
     fn serialize_map(self, len: Option<usize>) -> Result<Self, Unserialisable> {
         self.serialize_seq(len)
     }
     fn serialize_struct(self, _: &'static str, _: usize) -> Result<Self, Unserialisable> {
-        Ok(self)
-    }
-    fn serialize_struct_variant(
-        self,
-        _: &'static str,
-        index: u32,
-        _: &'static str,
-        _: usize,
-    ) -> Result<Self, Unserialisable> {
-        self.word(u64::from(index));
         Ok(self)
     }
     fn collect_str<T: Display + ?Sized>(self, value: &T) -> Done {
@@ -196,59 +183,35 @@ impl ser::Serializer for &mut Fingerprint {
     }
 }
 
-/// Implements serde's traits for lists, tuples and structs. Their parts are mixed in one after the other, without field names.
+/// Implements serde's traits for lists, tuples, maps and structs. Their parts are mixed in one after the other, without field names.
+/// A row has the trait, its methods that take a part (with the type of the field's name, if they get one), and its method that skips a field.
 macro_rules! parts {
-    ($($part:ident $method:ident),* $(,)?) => {
+    ($($part:ident $($method:ident($($name:ty)?))+ $(, $skip:ident)?;)+) => {
         $(impl ser::$part for &mut Fingerprint {
             type Ok = ();
             type Error = Unserialisable;
-            #[inline]
-            fn $method<T: Serialize + ?Sized>(&mut self, value: &T) -> Done {
+            $(#[inline]
+            fn $method<T: Serialize + ?Sized>(&mut self, $(_: $name,)? value: &T) -> Done {
                 value.serialize(&mut **self)
-            }
-            fn end(self) -> Done {
-                Ok(())
-            }
-        })*
-    };
-    (named $($part:ident),* $(,)?) => {
-        $(impl ser::$part for &mut Fingerprint {
-            type Ok = ();
-            type Error = Unserialisable;
-            #[inline]
-            fn serialize_field<T: Serialize + ?Sized>(&mut self, _: &'static str, value: &T) -> Done {
-                value.serialize(&mut **self)
-            }
-            /// Mixes in a zero for a field that is left out. Otherwise values that lack different fields could get the same fingerprint.
-            fn skip_field(&mut self, _: &'static str) -> Done {
+            })+
+            // A field that is left out counts as a zero. Otherwise values that lack different fields could get the same fingerprint.
+            $(fn $skip(&mut self, _: &'static str) -> Done {
                 self.word(0);
                 Ok(())
-            }
+            })?
             fn end(self) -> Done {
                 Ok(())
             }
-        })*
+        })+
     };
 }
 
-parts!(
-    SerializeSeq serialize_element,
-    SerializeTuple serialize_element,
-    SerializeTupleStruct serialize_field,
-    SerializeTupleVariant serialize_field,
-);
-parts!(named SerializeStruct, SerializeStructVariant);
-
-impl ser::SerializeMap for &mut Fingerprint {
-    type Ok = ();
-    type Error = Unserialisable;
-    fn serialize_key<T: Serialize + ?Sized>(&mut self, key: &T) -> Done {
-        key.serialize(&mut **self)
-    }
-    fn serialize_value<T: Serialize + ?Sized>(&mut self, value: &T) -> Done {
-        value.serialize(&mut **self)
-    }
-    fn end(self) -> Done {
-        Ok(())
-    }
+parts! {
+    SerializeSeq serialize_element();
+    SerializeTuple serialize_element();
+    SerializeTupleStruct serialize_field();
+    SerializeTupleVariant serialize_field();
+    SerializeMap serialize_key() serialize_value();
+    SerializeStruct serialize_field(&'static str), skip_field;
+    SerializeStructVariant serialize_field(&'static str), skip_field;
 }

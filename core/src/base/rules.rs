@@ -118,6 +118,11 @@ impl<R: Rule> Rules<R> {
     pub fn off(self) -> impl Iterator<Item = R> {
         R::ALL.iter().copied().filter(move |&rule| !self.has(rule))
     }
+
+    /// Returns the names of the rules that are off.
+    pub(crate) fn names_off(self) -> impl Iterator<Item = &'static str> {
+        self.off().map(R::name)
+    }
 }
 
 /// Returns the mask of this rule's bit in the set of rules that are off.

@@ -9,7 +9,7 @@ use super::config::{Config, is_default};
 use super::member::{self, Kind, Member, MemberConfig, View};
 pub use super::mit::MitNetwork;
 use super::protocol;
-use super::roster::{Roster, in_charge};
+use super::roster::{Roster, in_charge, server};
 use super::rules::{AllRules, AnyRule};
 use super::{shards, tester};
 use crate::base::tagged::tagged;
@@ -147,6 +147,8 @@ impl Act {
         };
         // The result for an act that becomes a single action.
         let single_action = |action: Action<Member>| Ok(vec![action]);
+        // Hands a request to the Raft of a server.
+        let call_server = |node, request| single_action(Action::Call(node, member::Request::Server(request)));
         let checked = |op: Op| checked_request(op, config.service);
         // False only if the client surely neither holds nor wants the lock, so that it cannot give the lock back.
         let may_have_lock = |node, key: &Text| match world.view(node) {
@@ -215,24 +217,17 @@ impl Act {
             }
             Act::Start { node, command } => {
                 check_value(&command)?;
-                let request = raft::Request::Propose(kv::Command::of_tester(command));
-                single_action(Action::Call(node, member::Request::Server(request)))
+                call_server(node, raft::Request::Propose(kv::Command::of_tester(command)))
             }
             // `tester::written` encodes the server's commands up to `index` as the snapshot's data.
-            Act::Snapshot { node, index } => match world.view(node) {
-                Some(View::Server(view)) => match tester::written(&view.raft, index) {
-                    Some(data) => single_action(Action::Call(
-                        node,
-                        member::Request::Server(raft::Request::Snapshot { index, data }),
-                    )),
-                    None => Err(format!("{} has no entry {index} to write down", roster.name(node))),
-                },
-                _ => Err(format!("{} is no running server", roster.name(node))),
-            },
+            Act::Snapshot { node, index } => {
+                let view = server(world, node).ok_or_else(|| format!("{} is no running server", roster.name(node)))?;
+                let data = tester::written(&view.raft, index);
+                let data = data.ok_or_else(|| format!("{} has no entry {index} to write down", roster.name(node)))?;
+                call_server(node, raft::Request::Snapshot { index, data })
+            }
             Act::Transfer { node, to } => match (roster.kind(node), roster.kind(to)) {
-                (Some(Kind::Server), Some(Kind::Server)) => {
-                    single_action(Action::Call(node, member::Request::Server(raft::Request::Transfer { to })))
-                }
+                (Some(Kind::Server), Some(Kind::Server)) => call_server(node, raft::Request::Transfer { to }),
                 _ => Err("leadership is handed from a server to a server".into()),
             },
             Act::Members { node, voters, single } => {
@@ -243,8 +238,7 @@ impl Act {
                 if voters.is_empty() || !voters.iter().chain([&node]).all(is_server) {
                     return Err("the members of a cluster are one or more of its servers, and a server is asked to change them".into());
                 }
-                let request = raft::Request::Change { voters: Members::new(voters).voters, joint: !single };
-                single_action(Action::Call(node, member::Request::Server(request)))
+                call_server(node, raft::Request::Change { voters: Members::new(voters).voters, joint: !single })
             }
             Act::Request { node, what, value } => single_action(protocol::request(world, node, &what, &value)?),
             // In a user's protocol, a request by name is a request with the value `null`.

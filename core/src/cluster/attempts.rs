@@ -5,6 +5,7 @@
 //! An attempt is *open* until it has both a result and an end time. A section such as §3.3 refers to the MapReduce paper.
 
 use super::member::{Member, Message, View};
+use super::watch::views;
 use crate::base::time::Time;
 use crate::base::tree::Tree;
 use crate::node::NodeId;
@@ -91,12 +92,8 @@ impl Attempts {
         }
         let Some(change) = &step.change else { return };
         match change.views() {
-            (before, Some(View::Worker(after))) => {
-                let before = if let Some(View::Worker(view)) = before { Some(view) } else { None };
-                self.observe_worker(step.at, change.node, before, Some(after));
-            }
-            (Some(View::Worker(before)), None) => {
-                self.observe_worker(step.at, change.node, Some(before), None)
+            _ if let Some((before, after)) = views::<mapreduce::Worker>(change) => {
+                self.observe_worker(step.at, change.node, before, after)
             }
             // A coordinator of an earlier epoch has been replaced, so its view is ignored.
             (_, Some(View::Coordinator(view))) if view.seat != Seat::Standby && view.epoch >= self.epoch => {

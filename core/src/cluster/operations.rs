@@ -150,10 +150,8 @@ impl Operations {
                 _ => {}
             }
         }
-        if let Some(change) = &step.change
-            && let (Some(View::Server(before)), Some(View::Server(after))) = change.views()
-        {
-            news |= self.record_server_step(now, change.node, before, after);
+        if let Some((server, before, after)) = step.change_of::<kv::Server>() {
+            news |= self.record_server_step(now, server, before, after);
         }
         news
     }

@@ -28,12 +28,7 @@ impl<'a> Quorum<'a> {
         let saved_logs = || roster.servers().map(|node| durable(world, node).log);
         let log = leader_log.or_else(|| saved_logs().max_by_key(|log| (log.last_term(), log.last_index())));
         // A log names members only after they have changed. Until then the members are those that the run began with.
-        let logged_members = log.and_then(|log| log.members());
-        Quorum {
-            world,
-            roster,
-            members: logged_members.map_or_else(|| roster.first_members(), |members| (**members).clone()),
-        }
+        Quorum { world, roster, members: roster.members_in(log) }
     }
 
     /// Returns the current members.
@@ -106,9 +101,7 @@ impl<'a> Quorum<'a> {
         let keeps_leader = |node| hears(node) && !rivals.iter().any(|rival| disrupts(rival, node));
         // True if this member does not lead, hears no leader, and could get a majority of the votes.
         let can_win = |&node: &NodeId| {
-            let logged_members = server(world, node).and_then(|view| view.raft.log.members());
-            let members =
-                logged_members.map_or_else(|| self.roster.first_members(), |members| (**members).clone());
+            let members = self.roster.members_in(server(world, node).map(|view| &view.raft.log));
             // True if `other` would vote for `node`.
             let votes = |&other: &NodeId| {
                 self.could_get_vote(node, other) && !(keeps_leader(other) && self.sticks_to_leader(other))
@@ -135,12 +128,7 @@ impl<'a> Quorum<'a> {
     pub fn split_vote(&self) -> Option<(Term, Vec<(NodeId, NodeId)>)> {
         let all = self.members.all();
         let term = all.iter().map(|&node| durable(self.world, node).current_term).max()?;
-        // This server with the candidate that it voted for in `term`; none if it has not voted in that term.
-        let vote = |&node: &NodeId| {
-            let saved = durable(self.world, node);
-            Some((node, saved.voted_for.filter(|_| saved.current_term == term)?))
-        };
-        let votes: Vec<(NodeId, NodeId)> = all.iter().filter_map(vote).collect();
+        let votes = self.votes(term);
         // True if the votes that the candidate has, and those that it could still get, are a majority.
         let can_win = |candidate| {
             // The candidate that this server voted for, if any.
@@ -153,6 +141,15 @@ impl<'a> Quorum<'a> {
         };
         (self.is_split(&votes) && !votes.iter().any(|&(_, candidate)| can_win(candidate)))
             .then_some((term, votes))
+    }
+
+    /// Returns each member that is in `term` and has a vote on its disk, with the candidate that it voted for.
+    pub(super) fn votes(&self, term: Term) -> Vec<(NodeId, NodeId)> {
+        let vote = |node| {
+            let saved = durable(self.world, node);
+            Some((node, saved.voted_for.filter(|_| saved.current_term == term)?))
+        };
+        self.members.all().into_iter().filter_map(vote).collect()
     }
 
     /// Returns true if this server can exchange messages with a majority of the members.

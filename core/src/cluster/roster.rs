@@ -5,10 +5,10 @@ use super::member::part::{Called, Setup};
 use super::member::{Kind, Member, MemberConfig, View};
 use super::rules::AllRules;
 use crate::node::NodeId;
-use crate::protocols::kv::{Guests, ServerView};
+use crate::protocols::kv::{Command, Guests, ServerView};
 use crate::protocols::mapreduce::{CoordinatorView, Seat};
-use crate::protocols::raft::Role;
 use crate::protocols::raft::members::Members;
+use crate::protocols::raft::{Log, Role, Term};
 use crate::sim::World;
 use alloc::format;
 use alloc::rc::Rc;
@@ -49,6 +49,11 @@ impl Roster {
     /// Returns the members at the beginning of the run: all servers but the spares.
     pub fn first_members(self) -> Members {
         Members::new(self.servers().take(self.members.into()))
+    }
+
+    /// Returns the members that a log names; the first members if it names none, or if there is no log.
+    pub(crate) fn members_in(self, log: Option<&Log<Command>>) -> Members {
+        log.and_then(Log::members).map_or_else(|| self.first_members(), |members| (**members).clone())
     }
 
     /// Returns the clients of the key/value service.
@@ -191,18 +196,20 @@ pub fn server(world: &World<Member>, node: NodeId) -> Option<&ServerView> {
 
 /// Returns the voting members according to this server's log; the first members if the log names none or the server is down.
 pub fn members_of(world: &World<Member>, roster: Roster, node: NodeId) -> Vec<NodeId> {
-    let logged_members = server(world, node).and_then(|view| view.raft.log.members());
-    logged_members.map_or_else(|| roster.first_members(), |members| (**members).clone()).voters.to_vec()
+    roster.members_in(server(world, node).map(|view| &view.raft.log)).voters.to_vec()
 }
 
 /// Returns the running leader with the highest term; none if no running server leads.
 pub fn leader(world: &World<Member>) -> Option<NodeId> {
-    // The node's term with the node, if it is a running leader.
-    let leads = |node| {
+    leaders(world).max().map(|(_, node)| node)
+}
+
+/// Returns the term and the number of each running server that takes itself to be the leader.
+pub(crate) fn leaders(world: &World<Member>) -> impl Iterator<Item = (Term, NodeId)> {
+    world.ids().filter_map(|node| {
         let raft = &server(world, node)?.raft;
         matches!(raft.role, Role::Leader { .. }).then_some((raft.current_term, node))
-    };
-    world.ids().filter_map(leads).max().map(|(_, node)| node)
+    })
 }
 
 /// Returns the view of a MapReduce coordinator; none if the node is down or is not a coordinator.

@@ -34,8 +34,9 @@ use crate::protocols::kv::{
 use crate::protocols::mapreduce::{self, JobId};
 use crate::protocols::raft::log::{Log, Term};
 use crate::protocols::raft::members::Members;
-use crate::protocols::raft::message::Message::VoteReply;
-use crate::protocols::raft::view::Role as RaftRole;
+use crate::protocols::raft::{
+    Message as RaftMessage, Role as RaftRole, Timer as RaftTimer, View as RaftView,
+};
 use crate::protocols::{scripted, shards};
 use crate::sim::timeline::Subject;
 use crate::sim::{Action, Cause, Change, Deed, Step, World};
@@ -336,7 +337,7 @@ impl Watch {
         for deed in &world.last_step().deeds {
             if let Deed::Departed { from, to, body: Message::Kv(kv::Message::Raft(message)), .. } = deed {
                 // A guest's messages have their own format, and go to the checker for guests.
-                if let crate::protocols::raft::Message::Guest(call) = message {
+                if let RaftMessage::Guest(call) = message {
                     self.guests.departed(*from, *to, call, verdicts);
                     continue;
                 }
@@ -358,11 +359,9 @@ impl Watch {
         let (mut timer_reset, mut granted) = (false, false);
         for effect in &step.effects {
             match effect {
-                Effect::SetTimer {
-                    which: Timer::Server(crate::protocols::raft::Timer::Election), ..
-                } => timer_reset = true,
+                Effect::SetTimer { which: Timer::Server(RaftTimer::Election), .. } => timer_reset = true,
                 Effect::Send {
-                    body: Message::Kv(kv::Message::Raft(VoteReply { granted: true, .. })),
+                    body: Message::Kv(kv::Message::Raft(RaftMessage::VoteReply { granted: true, .. })),
                     ..
                 } => {
                     granted = true;
@@ -405,15 +404,9 @@ impl Watch {
 fn node_and_raft_cause(step: &Step<Member>) -> Option<(NodeId, RaftCause<'_, kv::Command>)> {
     let node = step.node()?;
     let why = match &step.cause {
-        Cause::Arrival { from, body: Message::Kv(kv::Message::Raft(message)), .. } => {
-            RaftCause::Heard(*from, message)
-        }
-        Cause::Alarm { timer: Timer::Server(crate::protocols::raft::Timer::Election), .. } => {
-            RaftCause::ElectionTimer
-        }
-        Cause::Alarm { timer: Timer::Server(crate::protocols::raft::Timer::Quorum), .. } => {
-            RaftCause::QuorumTimer
-        }
+        _ if let Some((from, message)) = step.raft_arrival() => RaftCause::Heard(from, message),
+        Cause::Alarm { timer: Timer::Server(RaftTimer::Election), .. } => RaftCause::ElectionTimer,
+        Cause::Alarm { timer: Timer::Server(RaftTimer::Quorum), .. } => RaftCause::QuorumTimer,
         _ => RaftCause::Other,
     };
     Some((node, why))
@@ -427,6 +420,36 @@ pub fn views<P: Wrapped>(change: &Change<Member>) -> Option<Views<'_, P>> {
     let (before, after) = change.views();
     let (before, after) = (before.and_then(View::of::<P>), after.and_then(View::of::<P>));
     (before.is_some() || after.is_some()).then_some((before, after))
+}
+
+impl Step<Member> {
+    /// Returns the node of the kind `P` that this step changed, with its views before and after; none if it was down at either time.
+    pub(crate) fn change_of<P: Wrapped>(&self) -> Option<(NodeId, &P::View, &P::View)> {
+        let change = self.change.as_ref()?;
+        let (before, after) = change.views();
+        Some((change.node, before?.of::<P>()?, after?.of::<P>()?))
+    }
+
+    /// Returns the server that this step changed, with its views of Raft before and after; none if it was down at either time.
+    pub(crate) fn raft_change(&self) -> Option<(NodeId, &RaftView<kv::Command>, &RaftView<kv::Command>)> {
+        self.change_of::<kv::Server>().map(|(node, before, after)| (node, &before.raft, &after.raft))
+    }
+
+    /// Returns the term that the server which this step changed led before the step; none if it was no leader.
+    pub(super) fn term_led_before(&self) -> Option<Term> {
+        let raft = &self.change.as_ref()?.before.as_deref()?.of::<kv::Server>()?.raft;
+        matches!(raft.role, RaftRole::Leader { .. }).then_some(raft.current_term)
+    }
+
+    /// Returns the sender and the Raft message that arrived in this step; none if the step had another cause.
+    pub(crate) fn raft_arrival(&self) -> Option<(NodeId, &RaftMessage<kv::Command>)> {
+        match &self.cause {
+            Cause::Arrival { from, body: Message::Kv(kv::Message::Raft(message)), .. } => {
+                Some((*from, message))
+            }
+            _ => None,
+        }
+    }
 }
 
 /// Returns the MapReduce message that arrived in a step; none if the step had another cause.

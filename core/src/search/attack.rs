@@ -35,42 +35,35 @@ pub struct Attack<S: Searchable> {
     step_limit: u64,
 }
 
-/// A kind of fault.
-#[derive(Clone, Copy, Debug)]
-enum Tactic {
-    Crash,
-    CrashAll,
-    Pause,
-    Split,
-    Isolate,
-    CutOneWay,
-    Drop,
-    Delay,
-    Duplicate,
-    /// For a while, all links lose some messages.
-    Loss,
-    /// For a while, the times of messages differ widely, so that they overtake each other.
-    Jitter,
-    Fire,
-    SlowDisk,
+/// Declares the tactics: for each its variant, its category and its weight.
+macro_rules! tactics {
+    ($($(#[$doc:meta])* $tactic:ident $trouble:ident $weight:literal;)+) => {
+        /// A kind of fault.
+        #[derive(Clone, Copy, Debug)]
+        enum Tactic { $($(#[$doc])* $tactic,)+ }
+
+        /// The tactics, each with its category and its weight.
+        const TACTICS: &[(Tactic, Trouble, u32)] = &[$((Tactic::$tactic, Trouble::$trouble, $weight)),+];
+    };
 }
 
-/// The tactics, each with its category and its weight.
-const TACTICS: [(Tactic, Trouble, u32); 13] = [
-    (Tactic::Crash, Trouble::Crashes, 8),
-    (Tactic::CrashAll, Trouble::Crashes, 1),
-    (Tactic::Pause, Trouble::Crashes, 2),
-    (Tactic::Split, Trouble::Partitions, 3),
-    (Tactic::Isolate, Trouble::Partitions, 4),
-    (Tactic::CutOneWay, Trouble::Partitions, 2),
-    (Tactic::Drop, Trouble::Messages, 6),
-    (Tactic::Delay, Trouble::Messages, 6),
-    (Tactic::Duplicate, Trouble::Messages, 2),
-    (Tactic::Loss, Trouble::Messages, 1),
-    (Tactic::Jitter, Trouble::Messages, 1),
-    (Tactic::Fire, Trouble::Timers, 4),
-    (Tactic::SlowDisk, Trouble::Disks, 1),
-];
+tactics! {
+    Crash Crashes 8;
+    CrashAll Crashes 1;
+    Pause Crashes 2;
+    Split Partitions 3;
+    Isolate Partitions 4;
+    CutOneWay Partitions 2;
+    Drop Messages 6;
+    Delay Messages 6;
+    Duplicate Messages 2;
+    /// For a while, all links lose some messages.
+    Loss Messages 1;
+    /// For a while, the times of messages differ widely, so that they overtake each other.
+    Jitter Messages 1;
+    Fire Timers 4;
+    SlowDisk Disks 1;
+}
 
 /// The adversary of one run.
 struct Adversary {
@@ -253,6 +246,8 @@ impl Adversary {
         let lasting = |fault, repair| Some(([fault].into(), [repair].into()));
         // The result for a fault that needs no repair.
         let once = |fault| Some(([fault].into(), Vec::new()));
+        // A fault that hits one message in flight.
+        let on_flight = |flight, fate| once(Fault::Flight { flight, fate });
         match tactic {
             Tactic::Crash => lasting(Fault::Crash { node }, Fault::Restart { node }),
             Tactic::CrashAll => {
@@ -278,16 +273,11 @@ impl Adversary {
                     Fault::Link { from, to, state: Gate::Open },
                 )
             }
-            Tactic::Drop => {
-                once(Fault::Flight { flight: pick_flight(world, dice)?, fate: FlightAction::Drop })
+            Tactic::Drop => on_flight(pick_flight(world, dice)?, FlightAction::Drop),
+            Tactic::Duplicate => on_flight(pick_flight(world, dice)?, FlightAction::Duplicate),
+            Tactic::Delay => {
+                on_flight(pick_flight(world, dice)?, FlightAction::Delay(dice.span(&self.spans)))
             }
-            Tactic::Duplicate => {
-                once(Fault::Flight { flight: pick_flight(world, dice)?, fate: FlightAction::Duplicate })
-            }
-            Tactic::Delay => once(Fault::Flight {
-                flight: pick_flight(world, dice)?,
-                fate: FlightAction::Delay(dice.span(&self.spans)),
-            }),
             // Only one fault of link quality runs at a time. A second one would take the faulty quality for the usual one.
             Tactic::Loss | Tactic::Jitter
                 if self.repairs.iter().any(|(_, one)| matches!(one, Fault::Quality { .. })) =>

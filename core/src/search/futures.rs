@@ -10,11 +10,11 @@ use crate::check::Violation;
 use crate::check::claims::Claims;
 use crate::cluster::act::Act;
 use crate::cluster::member::View;
+use crate::cluster::roster::leader;
 use crate::cluster::{Config, Member, Watch};
 use crate::node::NodeId;
-use crate::protocols::kv::Service;
 use crate::protocols::kv::server::Reads;
-use crate::protocols::raft::Role;
+use crate::protocols::kv::{Clerk, Service};
 use crate::sim::timeline::{Place, Recorded, Script, Timeline};
 use crate::sim::{Fault, World};
 use crate::swarm::play::{Onlooker, Play, Turn};
@@ -332,18 +332,6 @@ pub(super) fn worst(play: &Play, violations_before: usize) -> Option<&Rc<Violati
     new.iter().find(|violation| violation.property.is_consequence()).or(new.first())
 }
 
-/// Returns the running server that leads in the highest term; none if no server leads.
-fn leader(world: &World<Member>) -> Option<NodeId> {
-    // Returns the node with its term if it is a leader.
-    let leads = |node| match world.view(node)? {
-        View::Server(view) if matches!(view.raft.role, Role::Leader { .. }) => {
-            Some((view.raft.current_term, node))
-        }
-        _ => None,
-    };
-    world.ids().filter_map(leads).max().map(|(_, node)| node)
-}
-
 /// How long clients wait.
 struct Waits {
     answers: u32,
@@ -357,10 +345,7 @@ impl Waits {
     fn from(world: &World<Member>) -> Waits {
         let now = world.now();
         // Returns a client's entry for `pending`; none if the node waits for no answer.
-        let pending = |node| match world.view(node)? {
-            View::Client(view) => Some((node, (view.pending.as_ref()?.number, now))),
-            _ => None,
-        };
+        let pending = |node| Some((node, (world.view(node)?.of::<Clerk>()?.pending.as_ref()?.number, now)));
         Waits { answers: 0, longest: Span::ZERO, pending: world.ids().filter_map(pending).collect() }
     }
 

@@ -286,18 +286,7 @@ impl Adversary {
         // An act without a kind of fault, such as a load or a job, stays planned.
         self.agenda.retain(|_, planned| matches!(planned, Planned::Do(_, None) | Planned::Transaction));
         let config = &plan.config;
-        let mut acts: Vec<Act> = vec![
-            Fault::Heal.into(),
-            Fault::Quality {
-                from: None,
-                to: None,
-                latency: Some(config.latency),
-                loss: Some(0),
-                duplication: Some(0),
-                reordering: Some(0),
-            }
-            .into(),
-        ];
+        let mut acts: Vec<Act> = vec![Fault::Heal.into(), perfect_links(config.latency).into()];
         for node in world.ids() {
             // An absent server is up but isolated if `plan.cut_off` is true, and down otherwise.
             let absent = plan.absent.contains(&node);
@@ -329,4 +318,10 @@ impl Adversary {
             self.schedule(world.now(), Planned::Do(act, None));
         }
     }
+}
+
+/// Returns the fault after which every link takes `latency`, and neither loses, duplicates nor reorders messages.
+pub(crate) fn perfect_links(latency: (Span, Span)) -> Fault {
+    let (latency, none) = (Some(latency), Some(0));
+    Fault::Quality { from: None, to: None, latency, loss: none, duplication: none, reordering: none }
 }

@@ -19,7 +19,7 @@ use crate::protocols::kv::server::Reads;
 use crate::protocols::mapreduce::Seat;
 use crate::protocols::raft::members::Members;
 use crate::protocols::raft::{self, Role};
-use crate::sim::{Cause, World};
+use crate::sim::{Cause, Step, World};
 use alloc::rc::Rc;
 
 /// The checker of progress, for a cluster whose faults have stopped.
@@ -163,7 +163,7 @@ impl Calm {
                     |&leader: &NodeId| self.members.as_ref().is_none_or(|members| members.contain(leader));
                 let term_and_leader = (view.raft.current_term, view.raft.leader.filter(is_member));
                 // A new term is no violation if the leader has handed over its leadership.
-                let is_transfer = is_timeout_now(&world.last_step().cause);
+                let is_transfer = is_timeout_now(world.last_step());
                 // True if no timer or message from the time of the faults can disturb the leader any more.
                 let is_quiet = || {
                     // A message that was held by hand is never released after the faults.
@@ -234,7 +234,7 @@ impl Standing {
             // The server has begun an election. `stands` reports a violation if a majority has heard the leader for long enough. An
             // election that the leader has ordered is allowed.
             (_, Role::Candidate { .. }) if before.current_term < after.current_term => {
-                if !is_timeout_now(&step.cause)
+                if !is_timeout_now(step)
                     && let Some(verdicts) = calm
                 {
                     verdicts.begin_step(Moment { step: world.steps(), at: now });
@@ -269,11 +269,6 @@ fn raft_view(view: Option<&View>) -> Option<&raft::View<kv::Command>> {
 }
 
 /// Returns true if the step's cause is the arrival of `TimeoutNow`, by which a leader tells a server to stand for election.
-fn is_timeout_now(cause: &Cause<Member>) -> bool {
-    let body = if let Cause::Arrival { body: Message::Kv(kv::Message::Raft(body)), .. } = cause {
-        body
-    } else {
-        return false;
-    };
-    matches!(body, raft::Message::TimeoutNow { .. })
+pub(super) fn is_timeout_now(step: &Step<Member>) -> bool {
+    matches!(step.raft_arrival(), Some((_, raft::Message::TimeoutNow { .. })))
 }

@@ -4,16 +4,16 @@
 //! An *act* is something done to the cluster; a fault consists of acts. A *flight* is a message on its way. A step's *deeds* are
 //! its results, such as a message that departs or writes that a crash loses.
 
+use super::calm::is_timeout_now;
 use super::kind::Kind;
 use super::plan::Plan;
 use crate::base::time::Time;
 use crate::cluster::act::Act;
-use crate::cluster::member::{Message, Timer, View};
+use crate::cluster::member::{Timer, View};
 use crate::cluster::{Config, Member};
 use crate::node::NodeId;
-use crate::protocols::kv;
 use crate::protocols::mapreduce::{Doing, JobId, JobView, TaskState};
-use crate::protocols::raft::{self, Role};
+use crate::protocols::raft::Role;
 use crate::sim::{
     Action, Cause, Deed, Fate, Fault, FlightAction, FlightId, Gate, Missed, Status, Step, World,
 };
@@ -225,12 +225,10 @@ impl Effects {
     /// crash. Also records a change of a clock's drift.
     fn count_cause(&mut self, step: &Step<Member>, world: &World<Member>) {
         match &step.cause {
-            Cause::Arrival { flight, from, to, body, .. } => {
+            Cause::Arrival { flight, from, to, .. } => {
                 self.count_arrival(*flight, *from, *to, world);
                 // A transfer of leadership counts if the leader's order to stand for election changed the receiver's state.
-                if let Message::Kv(kv::Message::Raft(raft::Message::TimeoutNow { .. })) = body
-                    && step.change.is_some()
-                {
+                if is_timeout_now(step) && step.change.is_some() {
                     self.counts.count(Kind::Transfer);
                 }
             }
@@ -259,14 +257,11 @@ impl Effects {
                     self.counts.count(Kind::PostponeTimer);
                 }
             }
-            Cause::Durable { node, .. } => {
-                // True if a fault has changed the latency of this node's disk.
-                let slow = |world: &World<Member>| {
-                    world.disk(*node).is_some_and(|disk| disk.latency != self.config.disk_latency)
-                };
-                if slow(world) {
-                    self.counts.count(Kind::DiskLatency);
-                }
+            // A fault has changed the latency of this node's disk.
+            Cause::Durable { node, .. }
+                if world.disk(*node).is_some_and(|disk| disk.latency != self.config.disk_latency) =>
+            {
+                self.counts.count(Kind::DiskLatency);
             }
             Cause::Start { incarnation, .. } if *incarnation > 1 => self.counts.count(Kind::Restart),
             Cause::Action(Action::Fault(Fault::Drift { node, ppm })) => self.drift[node.index()] = *ppm,

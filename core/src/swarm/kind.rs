@@ -215,9 +215,7 @@ kinds! {
             let kind = if strike.dice.happens(400) { NodeKind::Manager } else { NodeKind::Participant };
             strike.crash(kind)
         },
-        when |step, _| step.change.as_ref().is_some_and(|change| {
-            matches!(change.views(), (Some(View::Manager(_) | View::Participant(_)), None))
-        });
+        when |step, _| matches!(crashed(step), Some(View::Manager(_) | View::Participant(_)));
     CrashReplica "crash-replica"
         "A replica of a sharded service lost its volatile state."
         |strike| strike.crash(NodeKind::Replica),

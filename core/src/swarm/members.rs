@@ -6,7 +6,7 @@ use super::strike::{Acts, Strike};
 use crate::base::time::Span;
 use crate::cluster::Member;
 use crate::cluster::act::Act;
-use crate::cluster::member::{MemberConfig, View};
+use crate::cluster::member::MemberConfig;
 use crate::cluster::roster::members_of;
 use crate::node::NodeId;
 use crate::protocols::raft::Role;
@@ -58,11 +58,9 @@ impl Strike<'_> {
 
 /// Returns the way in which the members changed, if a leader committed the end of such a change in this step; otherwise none.
 pub(super) fn changed(step: &Step<Member>, world: &World<Member>) -> Option<Way> {
-    let change = step.change.as_ref()?;
-    let (Some(View::Server(before)), Some(View::Server(after))) = change.views() else { return None };
-    let (before, after) = (&before.raft, &after.raft);
+    let (server, before, after) = step.raft_change()?;
     let (old, new) = (before.log.members_at(before.commit_index), after.log.members_at(after.commit_index)?);
-    let MemberConfig::Server(config) = world.config(change.node)? else { return None };
+    let MemberConfig::Server(config) = world.config(server)? else { return None };
     // A log without an entry about members stands for the members with which the cluster began.
     let initial = Members::new(config.raft.peers.iter().copied());
     let old = old.map_or(&initial, |old| old);

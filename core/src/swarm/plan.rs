@@ -89,29 +89,13 @@ impl Plan {
         let member_dice = &mut Dice::new(seed, purpose::MEMBERS);
         // True if the members change in this run. The cluster then gets spare servers that can be added.
         let changes = member_dice.happens(profile.changes);
-        // Each kind of fault is on in `per_mille` of 1,000 seeds. Those of members and of workers are drawn from their own sources.
-        let (of_members, others): (Vec<_>, Vec<_>) =
-            profile.kinds.iter().copied().partition(|(kind, ..)| kind.is_of_members());
-        let of_members = of_members
-            .into_iter()
-            .filter(|(_, per_mille, _)| changes && member_dice.happens(*per_mille))
-            .map(|(kind, _, weight)| (kind, weight))
-            .collect::<Vec<_>>();
-        let (of_workers, others): (Vec<_>, Vec<_>) =
-            others.into_iter().partition(|(kind, ..)| kind.is_of_workers());
-        let of_workers = (of_workers.into_iter())
-            .filter(|&(kind, per_mille, _)| {
-                worker_dice.happens(per_mille) && has_mapreduce && (local || kind != Kind::WipeWorker)
-            })
-            .map(|(kind, _, weight)| (kind, weight));
-        let kinds: Vec<(Kind, u32)> = (others.into_iter())
-            .filter(|&(kind, per_mille, _)| {
-                dice.happens(per_mille) && (has_mapreduce || !kind.needs_mapreduce())
-            })
-            .map(|(kind, _, weight)| (kind, weight))
-            .chain(of_workers)
-            .chain(of_members)
-            .collect();
+        // The faults of workers and the changes of members have their own dice, so they do not shift the draws of the others.
+        let mut kinds = draw_kinds(dice, profile, |kind| !kind.is_of_workers() && !kind.is_of_members());
+        kinds.extend(draw_kinds(worker_dice, profile, Kind::is_of_workers));
+        kinds.extend(draw_kinds(member_dice, profile, |kind| changes && kind.is_of_members()));
+        // Some kinds need workers, and a wiped worker loses something only if it keeps files on its own disk.
+        kinds.retain(|&(kind, _)| has_mapreduce || !kind.needs_mapreduce());
+        kinds.retain(|&(kind, _)| local || kind != Kind::WipeWorker);
         let mut config = Config {
             // A JavaScript number holds 53 bits.
             seed: seed & ((1 << 53) - 1),
@@ -329,4 +313,10 @@ fn fault_durations(config: &Config) -> Spans {
         medium: (Span(shortest / 4), Span(2 * longest)),
         long: (Span(2 * longest), Span((12 * longest).clamp(500_000, 4_000_000))),
     }
+}
+
+/// Draws for each of the profile's kinds of fault that is `in_group` whether it is on. Returns those that are, with their weights.
+fn draw_kinds(dice: &mut Dice, profile: &Profile, in_group: impl Fn(Kind) -> bool) -> Vec<(Kind, u32)> {
+    let on = profile.kinds.iter().filter(|&&(kind, per_mille, _)| in_group(kind) && dice.happens(per_mille));
+    on.map(|&(kind, _, weight)| (kind, weight)).collect()
 }

@@ -14,10 +14,11 @@ use super::plan::Plan;
 use crate::base::time::Span;
 use crate::cluster::act::Act;
 use crate::cluster::member::View;
+use crate::cluster::roster::leaders;
+use crate::cluster::scenario::Change;
 use crate::cluster::{Kind as NodeKind, Member};
 use crate::node::{Content as _, FileOp, NodeId};
 use crate::protocols::kv::server::Reads;
-use crate::protocols::raft;
 use crate::sim::{Fault, FlightAction, FlightId, Gate, Status, World};
 use alloc::vec;
 use alloc::vec::Vec;
@@ -72,7 +73,7 @@ impl Strike<'_> {
     /// Replaces a worker's machine by one with an empty disk.
     pub(super) fn wipe_worker(&mut self) -> Acts {
         let Some(node) = self.target(Some(NodeKind::Worker)) else { return Acts::new() };
-        vec![(Span::ZERO, Fault::Wipe { node }.into()), (self.span(), Fault::Restart { node }.into())]
+        self.lasting(Fault::Wipe { node }, Fault::Restart { node })
     }
 
     /// Makes a worker slow for longer than most attempts take. There is only one slow worker at a time: if there were
@@ -137,6 +138,11 @@ impl Strike<'_> {
     ) -> Acts {
         let Some(node) = self.target(None) else { return Acts::new() };
         let (begin, end) = fault_and_undo(node, self);
+        self.lasting(begin, end)
+    }
+
+    /// Returns the fault `begin` for now, and `end`, which undoes it, for a random time later.
+    fn lasting(&mut self, begin: Fault, end: Fault) -> Acts {
         vec![(Span::ZERO, begin.into()), (self.span(), end.into())]
     }
 
@@ -174,16 +180,12 @@ impl Strike<'_> {
                 smallest.push(actor);
             }
         }
-        vec![(Span::ZERO, Fault::Partition { groups }.into()), (self.span(), Fault::Heal.into())]
+        self.lasting(Fault::Partition { groups }, Fault::Heal)
     }
 
     /// Returns all servers that believe that they lead.
     pub(super) fn leaders(&self) -> Vec<NodeId> {
-        let leads = |node: &NodeId| match self.world.view(*node) {
-            Some(View::Server(view)) => matches!(view.raft.role, raft::Role::Leader { .. }),
-            _ => false,
-        };
-        self.nodes_of(Some(NodeKind::Server)).into_iter().filter(leads).collect()
+        leaders(self.world).map(|(_, node)| node).collect()
     }
 
     /// Cuts a leader off for a while, with too few followers to commit anything. Clients and other nodes are on either side.
@@ -203,10 +205,7 @@ impl Strike<'_> {
         for node in self.world.ids().filter(|&node| roster.kind(node) != Some(NodeKind::Server)) {
             if self.dice.happens(500) { minority.push(node) } else { majority.push(node) }
         }
-        vec![
-            (Span::ZERO, Fault::Partition { groups: vec![minority, majority] }.into()),
-            (self.span(), Fault::Heal.into()),
-        ]
+        self.lasting(Fault::Partition { groups: vec![minority, majority] }, Fault::Heal)
     }
 
     /// Asks a leader to hand over leadership to a server, in most cases one of its followers.
@@ -290,7 +289,7 @@ impl Strike<'_> {
             groups[self.dice.below(2) as usize].push(node);
         }
         // A partition leaves the links of a node in no group as they are, so the bridge keeps its links.
-        vec![(Span::ZERO, Fault::Partition { groups }.into()), (self.span(), Fault::Heal.into())]
+        self.lasting(Fault::Partition { groups }, Fault::Heal)
     }
 
     /// Draws a clock drift in parts per million, positive or negative: up to 20%, or with leases up to 45% of the drift that they allow
@@ -325,10 +324,7 @@ impl Strike<'_> {
     /// Cuts one direction of a random link or holds its messages, as `state` says, and opens it again after a while.
     pub(super) fn link(&mut self, state: Gate) -> Acts {
         let Some((from, to)) = self.pick_link() else { return Acts::new() };
-        vec![
-            (Span::ZERO, Fault::Link { from, to, state }.into()),
-            (self.span(), Fault::Link { from, to, state: Gate::Open }.into()),
-        ]
+        self.lasting(Fault::Link { from, to, state }, Fault::Link { from, to, state: Gate::Open })
     }
 
     /// Makes links worse for a while: all of them, those from or to one node, or a single one.
@@ -341,34 +337,16 @@ impl Strike<'_> {
             _ => self.pick_link().map_or((None, None), |(from, to)| (Some(from), Some(to))),
         };
         let config = &self.plan.config;
-        // Builds the fault that sets the quality of the chosen links. `None` leaves a setting as it is. Rates are in thousandths.
-        let set_quality = |latency, loss, duplication, reordering| Fault::Quality {
-            from,
-            to,
-            latency,
-            loss,
-            duplication,
-            reordering,
-        };
+        // The change that does the harm, and the one that restores the configured value. Shares are per mille.
         let (begin, end) = match kind {
-            Kind::Latency => (
-                set_quality(Some(self.slower(config.latency)), None, None, None),
-                set_quality(Some(config.latency), None, None, None),
-            ),
-            Kind::Loss => (
-                set_quality(None, Some(self.dice.between(50, 600)), None, None),
-                set_quality(None, Some(config.loss), None, None),
-            ),
-            Kind::Duplication => (
-                set_quality(None, None, Some(self.dice.between(50, 600)), None),
-                set_quality(None, None, Some(config.duplication), None),
-            ),
-            _ => (
-                set_quality(None, None, None, Some(self.dice.between(50, 600))),
-                set_quality(None, None, None, Some(config.reordering)),
-            ),
+            Kind::Latency => (Change::Latency(self.slower(config.latency)), Change::Latency(config.latency)),
+            Kind::Loss => (Change::Loss(self.dice.between(50, 600)), Change::Loss(config.loss)),
+            Kind::Duplication => {
+                (Change::Duplication(self.dice.between(50, 600)), Change::Duplication(config.duplication))
+            }
+            _ => (Change::Reordering(self.dice.between(50, 600)), Change::Reordering(config.reordering)),
         };
-        vec![(Span::ZERO, begin.into()), (self.span(), end.into())]
+        self.lasting(begin.on_links(from, to), end.on_links(from, to))
     }
 
     /// Changes a message in flight, in most cases one from or to the node of the last interesting event. `fate` returns

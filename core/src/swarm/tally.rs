@@ -3,13 +3,13 @@
 //! A *view* is a node's visible state; `before` and `after` are its views around one step. A *clerk* is a client of the key/value service.
 
 use crate::base::time::{Span, Time};
-use crate::cluster::member::{Message, View};
+use crate::cluster::member::View;
 use crate::cluster::{Config, Member};
 use crate::node::NodeId;
 use crate::protocols::kv;
 use crate::protocols::mapreduce::{Counters, JobView, Stage};
 use crate::protocols::raft::{self, Role, Sending};
-use crate::sim::{Cause, Step};
+use crate::sim::Step;
 use alloc::collections::BTreeMap;
 use alloc::vec;
 use alloc::vec::Vec;
@@ -186,13 +186,8 @@ impl Counter {
         after: &raft::View<kv::Command>,
     ) {
         if after.log.base_index() > before.log.base_index() {
-            let is_from_leader = matches!(
-                &step.cause,
-                Cause::Arrival {
-                    body: Message::Kv(kv::Message::Raft(raft::Message::InstallSnapshot { .. })),
-                    ..
-                }
-            );
+            let is_from_leader =
+                matches!(step.raft_arrival(), Some((_, raft::Message::InstallSnapshot { .. })));
             let count = if is_from_leader { &mut self.tally.installs } else { &mut self.tally.snapshots };
             *count += 1;
         }

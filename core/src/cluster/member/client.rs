@@ -8,7 +8,6 @@ use super::part::{Called, Part, Setup, tell_routine};
 use super::server::raft;
 use super::turn::Turn;
 use super::words::{Names, Phrase, Sentence, Topic, one};
-use crate::base::rules::Rule as _;
 use crate::cluster::config::Config;
 use crate::node::{FileOp, Input, NodeId};
 use crate::protocols::kv::clerk::{Config as ClerkConfig, File, Incarnation, Request, Timer};
@@ -101,7 +100,7 @@ impl Part for Clerk {
     }
 
     fn rules_off(config: &ClerkConfig) -> Vec<&'static str> {
-        config.rules.off().map(|rule| rule.name()).collect()
+        config.rules.names_off().collect()
     }
 
     /// Describes the client's only disk write: the number of its incarnation, which grows with each restart.
@@ -128,7 +127,7 @@ impl Part for Clerk {
             Input::Call { request, .. } => {
                 Sentence::plain(Topic::Client, tell_request(&names.of(turn.node), request))
             }
-            Input::Start | Input::Configure(_) => Sentence::plain(Topic::Quiet, String::new()),
+            Input::Start | Input::Configure(_) => Sentence::quiet(String::new()),
         }
     }
 
@@ -173,7 +172,7 @@ fn tell_guest(turn: &Turn<'_, Clerk>, names: Names<'_>, cause: &str) -> Sentence
     let text = match (returned.and_then(|(_, after)| after.history.last()), turn.sent.first()) {
         (Some(last), _) => format!("{name} {cause}. Its “{}” returns: {}.", op(&last.op), reply(&last.reply)),
         (None, Some((to, _))) => format!("{name} {cause}, and asks {} next.", names.of(*to)),
-        (None, None) => return Sentence::plain(Topic::Quiet, format!("{name} {cause}.")),
+        (None, None) => return Sentence::quiet(format!("{name} {cause}.")),
     };
     Sentence::new(Topic::Client, "§8", text)
 }
@@ -250,9 +249,9 @@ fn tell_timer(turn: &Turn<'_, Clerk>, names: Names<'_>, timer: Timer) -> Sentenc
         }
         (Timer::Lock, Some(_)) => {
             let text = format!("{name} will ask who has the lock when its operation is done.");
-            Sentence::plain(Topic::Quiet, text)
+            Sentence::quiet(text)
         }
-        _ => Sentence::plain(Topic::Quiet, format!("{name}'s timer ran out, and nothing waits for it.")),
+        _ => Sentence::quiet(format!("{name}'s timer ran out, and nothing waits for it.")),
     }
 }
 

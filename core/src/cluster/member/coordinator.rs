@@ -158,31 +158,8 @@ macro_rules! either {
             Job($job),
         }
 
-        impl From<$kv> for $name {
-            fn from(one: $kv) -> $name {
-                $name::Kv(one)
-            }
-        }
-
-        impl From<$job> for $name {
-            fn from(one: $job) -> $name {
-                $name::Job(one)
-            }
-        }
-
-        impl TryFrom<$name> for $kv {
-            type Error = ();
-            fn try_from(either: $name) -> Result<$kv, ()> {
-                if let $name::Kv(one) = either { Ok(one) } else { Err(()) }
-            }
-        }
-
-        impl TryFrom<$name> for $job {
-            type Error = ();
-            fn try_from(either: $name) -> Result<$job, ()> {
-                if let $name::Job(one) = either { Ok(one) } else { Err(()) }
-            }
-        }
+        super::wrap::conversions!($name::Kv($kv), (): ());
+        super::wrap::conversions!($name::Job($job), (): ());
     };
 }
 
@@ -209,13 +186,9 @@ fn files_of<P>(durable: &Files<Coordinator>) -> Files<P>
 where
     P: Node<File: TryFrom<File>, Content: TryFrom<Content>>,
 {
-    let mut own = Files::<P>::new();
-    for (file, content) in durable.iter() {
-        if let (Ok(file), Ok(content)) = (file.clone().try_into(), content.clone().try_into()) {
-            own.insert(file, content);
-        }
-    }
-    own
+    let own =
+        |file: &File, content: &Content| file.clone().try_into().ok().zip(content.clone().try_into().ok());
+    durable.iter().filter_map(|(file, content)| own(file, content)).collect()
 }
 
 /// Converts a coordinator's request for its stored state into an operation of the key/value service.

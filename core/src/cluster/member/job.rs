@@ -49,7 +49,7 @@ impl Phrase for Message {
 
 /// Returns the sentence for a node that repeats a request after a time-out.
 pub(super) fn tell_retry(name: &str) -> Sentence {
-    Sentence::plain(Topic::Quiet, format!("{name} had no answer and asks again."))
+    Sentence::quiet(format!("{name} had no answer and asks again."))
 }
 
 /// Describes what the node named `to` did with a file request of the node named `from`. The two are the same if a worker uses its own disk.
@@ -66,16 +66,14 @@ pub(super) fn tell_file_request(from: &str, to: &str, request: &FileRequest) -> 
             Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
         }
         FileRequest::Create { files, .. } => {
-            Sentence::plain(Topic::Quiet, format!("{to} creates {} files for {from}.", files.len()))
+            Sentence::quiet(format!("{to} creates {} files for {from}.", files.len()))
         }
         FileRequest::Append { file, .. } => {
-            Sentence::plain(Topic::Quiet, format!("{to} takes a piece of {file} from {from}."))
+            Sentence::quiet(format!("{to} takes a piece of {file} from {from}."))
         }
-        FileRequest::Read { file, .. } => {
-            Sentence::plain(Topic::Quiet, format!("{to} reads {file} to {from}."))
-        }
+        FileRequest::Read { file, .. } => Sentence::quiet(format!("{to} reads {file} to {from}.")),
         FileRequest::RemoveTemporary { .. } => {
-            Sentence::plain(Topic::Quiet, format!("{to} clears up what abandoned attempts left."))
+            Sentence::quiet(format!("{to} clears up what abandoned attempts left."))
         }
     }
 }

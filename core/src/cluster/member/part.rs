@@ -1,11 +1,12 @@
 //! The trait [`Part`], which makes a node usable in a cluster, and the types that its methods use.
 
 use super::turn::Turn;
-use super::words::{Names, Sentence, Topic};
+use super::words::{Names, Sentence};
 use crate::base::rules::{Rule, Rules};
 use crate::check::Verdicts;
 use crate::cluster::config::Config;
 use crate::node::{FileOp, Node, NodeId};
+use crate::protocols::raft;
 use alloc::format;
 use alloc::rc::Rc;
 use alloc::string::String;
@@ -130,6 +131,13 @@ impl Setup<'_> {
         (self.nodes)(P::CALLED)
     }
 
+    /// Returns the configuration of Raft, without leases, for the node `id` of the group `peers`.
+    pub(super) fn raft(&self, id: NodeId, peers: Rc<[NodeId]>) -> raft::Config {
+        let &Config { heartbeat, election_timeout, snapshot_chunk, pre_vote, check_quorum, .. } = self.config;
+        let usual = raft::Config { rules: self.rules(), ..raft::Config::new(id, peers) };
+        raft::Config { heartbeat, election_timeout, snapshot_chunk, pre_vote, check_quorum, ..usual }
+    }
+
     /// Returns the set of rules of one protocol, whose type of rule is `R`, without those that `off` names.
     pub fn rules<R: Rule>(&self) -> Rules<R> {
         let off = R::ALL.iter().filter(|rule| self.off.contains(&rule.name()));
@@ -139,5 +147,5 @@ impl Setup<'_> {
 
 /// Returns the sentence for a routine message, which changed nothing worth describing.
 pub(super) fn tell_routine(turn: &Turn<'_, impl Node>, names: Names<'_>, from: NodeId) -> Sentence {
-    Sentence::plain(Topic::Quiet, format!("{} heard from {}.", names.of(turn.node), names.of(from)))
+    Sentence::quiet(format!("{} heard from {}.", names.of(turn.node), names.of(from)))
 }

@@ -257,13 +257,10 @@ impl Part for Client {
                 }
             }
             (Input::Message { from, .. }, None) => {
-                return Sentence::plain(
-                    Topic::Quiet,
-                    format!("The client ignored an answer from {}.", names.of(*from)),
-                );
+                return Sentence::quiet(format!("The client ignored an answer from {}.", names.of(*from)));
             }
             // The client has a timer that runs out every second, so that claims are also judged in a silent cluster.
-            _ => return Sentence::plain(Topic::Quiet, "A second has passed.".into()),
+            _ => return Sentence::quiet("A second has passed.".into()),
         };
         Sentence::plain(Topic::Client, text)
     }

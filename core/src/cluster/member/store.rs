@@ -5,8 +5,7 @@
 use super::job;
 use super::part::{Called, Part, Setup, tell_routine};
 use super::turn::Turn;
-use super::words::{Names, Sentence, Topic};
-use crate::base::rules::Rule as _;
+use super::words::{Names, Sentence};
 use crate::cluster::config::Config;
 use crate::node::{FileOp, Input, NodeId};
 use crate::protocols::mapreduce::{self, Bytes, Chunk, Message, Store};
@@ -28,7 +27,7 @@ impl Part for Store {
     }
 
     fn rules_off(config: &mapreduce::Config) -> Vec<&'static str> {
-        config.rules.off().map(|rule| rule.name()).collect()
+        config.rules.names_off().collect()
     }
 
     fn written(write: &FileOp<Chunk, Bytes>, _: Names<'_>) -> String {
@@ -44,9 +43,7 @@ impl Part for Store {
             }
             Input::Message { from, .. } => tell_routine(turn, names, *from),
             Input::Timer(_) => job::tell_retry(&name),
-            Input::Start | Input::Configure(_) | Input::Call { .. } => {
-                Sentence::plain(Topic::Quiet, String::new())
-            }
+            Input::Start | Input::Configure(_) | Input::Call { .. } => Sentence::quiet(String::new()),
         }
     }
 }

@@ -12,7 +12,6 @@ pub(crate) mod promises;
 use super::part::{Ask, Called, Part, Setup, Shown};
 use super::turn::Turn;
 use super::words::{Names, Phrase, Sentence, Topic, one};
-use crate::base::rules::Rule as _;
 use crate::base::time::{Span, Time};
 use crate::check::{Property, Verdicts};
 use crate::cluster::config::Config as Cluster;
@@ -55,10 +54,6 @@ impl Config {
         // Node 0 is only a placeholder: a cluster with participants always has a manager.
         let manager = setup.all::<Manager>().first().copied().unwrap_or(NodeId(0));
         Config { manager, participants: setup.all::<Participant>(), rules: setup.rules() }
-    }
-
-    fn rules_off(&self) -> Vec<&'static str> {
-        self.rules.off().map(|rule| rule.name()).collect()
     }
 }
 
@@ -378,7 +373,7 @@ impl Part for Manager {
     }
 
     fn rules_off(config: &Config) -> Vec<&'static str> {
-        config.rules_off()
+        config.rules.names_off().collect()
     }
 
     /// Returns the manager's state for the page: each open transaction with its phase and the participants that have answered.
@@ -423,7 +418,7 @@ impl Part for Manager {
             (Input::Message { from, body: Message::Vote(number, true) }, None) => {
                 format!("{name} has {}'s yes to transaction {number}.", names.of(*from))
             }
-            _ => return Sentence::plain(Topic::Quiet, format!("{name} has nothing to decide.")),
+            _ => return Sentence::quiet(format!("{name} has nothing to decide.")),
         };
         Sentence::new(Topic::Client, "two-phase commit §7.4", text)
     }
@@ -447,7 +442,7 @@ impl Part for Participant {
     }
 
     fn rules_off(config: &Config) -> Vec<&'static str> {
-        config.rules_off()
+        config.rules.names_off().collect()
     }
 
     /// Returns the participant's state for the page: its last eight transactions. The state of the latest is its label.
@@ -483,7 +478,7 @@ impl Part for Participant {
             (Input::Timer(_), _) if !turn.sent.is_empty() => {
                 format!("{name} voted yes and knows no decision: it is blocked, and asks the manager.")
             }
-            _ => return Sentence::plain(Topic::Quiet, format!("{name} has nothing to do.")),
+            _ => return Sentence::quiet(format!("{name} has nothing to do.")),
         };
         Sentence::new(Topic::Client, "two-phase commit §7.4", text)
     }

@@ -5,32 +5,38 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use serde::Serialize;
 
-/// Declares the topics: for each its variant, its name in scenarios, and its description.
-macro_rules! topics {
-    ($($topic:ident $name:literal $about:literal;)+) => {
-        /// The topic of a step, by which steps are filtered.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-        #[serde(rename_all = "kebab-case")]
-        pub enum Topic { $(#[doc = concat!("Steps about ", $about, ".")] $topic,)+ }
+/// Declares an enum whose variants can be named in scenarios. A row has the variant, its name, and a few words about it.
+/// The method `$about` returns these words, and the documentation of a variant has them after `$doc`.
+macro_rules! named {
+    ($(#[$meta:meta])* pub enum $list:ident: $doc:literal, $vis:vis fn $about:ident; $($item:ident $name:literal $words:literal;)+) => {
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        $(#[$meta])*
+        pub enum $list { $(#[doc = concat!($doc, " ", $words, ".")] $item,)+ }
 
-        impl Topic {
-            /// Every topic.
-            pub const ALL: [Topic; [$($name),+].len()] = [$(Topic::$topic),+];
+        impl $list {
+            /// Every variant.
+            pub const ALL: [$list; [$($name),+].len()] = [$($list::$item),+];
 
-            /// Returns the topic's name in a scenario.
+            /// Returns its name in a scenario.
             pub const fn name(self) -> &'static str {
-                match self { $(Topic::$topic => $name,)+ }
+                match self { $($list::$item => $name,)+ }
             }
 
-            /// Describes the topic in a few words.
-            pub const fn about(self) -> &'static str {
-                match self { $(Topic::$topic => $about,)+ }
+            /// Describes it in a few words, which can be a part of a sentence.
+            $vis const fn $about(self) -> &'static str {
+                match self { $($list::$item => $words,)+ }
             }
         }
     };
 }
 
-topics! {
+pub(crate) use named;
+
+named! {
+    /// The topic of a step, by which steps are filtered.
+    #[derive(Serialize)]
+    #[serde(rename_all = "kebab-case")]
+    pub enum Topic: "Steps about", pub fn about;
     Election "election" "who leads";
     Replication "replication" "log entries, and what is committed";
     Client "client" "clients and their operations";
@@ -60,6 +66,11 @@ impl Sentence {
     /// Creates a sentence without a citation.
     pub fn plain(topic: Topic, text: String) -> Sentence {
         Sentence { text, topic, section: None }
+    }
+
+    /// Creates a sentence about a routine step, which cites no section.
+    pub(crate) fn quiet(text: String) -> Sentence {
+        Sentence::plain(Topic::Quiet, text)
     }
 }
 

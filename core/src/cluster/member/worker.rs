@@ -6,7 +6,6 @@ use super::part::{Called, Part, Setup, tell_routine};
 use super::turn::Turn;
 use super::words::{Names, Sentence, Topic};
 use super::{job, store};
-use crate::base::rules::Rule as _;
 use crate::cluster::config::Config;
 use crate::node::{FileOp, Input, NodeId};
 use crate::protocols::mapreduce::message::{Answer, Message};
@@ -28,7 +27,7 @@ impl Part for Worker {
     }
 
     fn rules_off(config: &mapreduce::Config) -> Vec<&'static str> {
-        config.rules.off().map(|rule| rule.name()).collect()
+        config.rules.names_off().collect()
     }
 
     /// Describes a disk write: a chunk of a file, or the worker's incarnation number, which grows with each restart.
@@ -59,13 +58,9 @@ impl Part for Worker {
                 };
                 Sentence::new(Topic::Mapreduce, "MapReduce §3.1", text)
             }
-            Input::Timer(Timer::Poll) => {
-                Sentence::plain(Topic::Quiet, format!("{name} asks for a task again."))
-            }
+            Input::Timer(Timer::Poll) => Sentence::quiet(format!("{name} asks for a task again.")),
             Input::Timer(_) => job::tell_retry(&name),
-            Input::Start | Input::Configure(_) | Input::Call { .. } => {
-                Sentence::plain(Topic::Quiet, String::new())
-            }
+            Input::Start | Input::Configure(_) | Input::Call { .. } => Sentence::quiet(String::new()),
         }
     }
 }
@@ -83,10 +78,8 @@ fn tell_message(
             let text = format!("{name} begins {}, attempt {}.", run.task, run.attempt);
             Sentence::new(Topic::Mapreduce, "MapReduce §3.1", text)
         }
-        Message::Answer { .. } => Sentence::plain(Topic::Quiet, format!("{name} has nothing to do for now.")),
-        Message::Reported { .. } => {
-            Sentence::plain(Topic::Quiet, format!("{name} knows that its report arrived."))
-        }
+        Message::Answer { .. } => Sentence::quiet(format!("{name} has nothing to do for now.")),
+        Message::Reported { .. } => Sentence::quiet(format!("{name} knows that its report arrived.")),
         Message::File { request, .. } => job::tell_file_request(&names.of(from), name, request),
         _ => tell_routine(turn, names, from),
     }

@@ -356,31 +356,8 @@ macro_rules! protocols {
             }
         }
 
-        $(impl From<$message> for Message {
-            fn from(message: $message) -> Message {
-                Message::$protocol(message)
-            }
-        }
-
-        impl TryFrom<Message> for $message {
-            type Error = Misdirected;
-            fn try_from(message: Message) -> Result<$message, Misdirected> {
-                if let Message::$protocol(message) = message { Ok(message) } else { Err(Misdirected) }
-            }
-        }
-
-        impl From<$note> for Note {
-            fn from(note: $note) -> Note {
-                Note::$protocol(note)
-            }
-        }
-
-        impl TryFrom<Note> for $note {
-            type Error = Misdirected;
-            fn try_from(note: Note) -> Result<$note, Misdirected> {
-                if let Note::$protocol(note) = note { Ok(note) } else { Err(Misdirected) }
-            }
-        })+
+        $(wrap::conversions!(Message::$protocol($message), Misdirected: Misdirected);)+
+        $(wrap::conversions!(Note::$protocol($note), Misdirected: Misdirected);)+
 
         impl node::Message for Message {
             fn kind(&self) -> &'static node::Kind {
@@ -400,4 +377,22 @@ macro_rules! protocols {
     };
 }
 
-pub(super) use {kinds, protocols};
+/// Converts the content of an enum's variant into the enum, and back. For another variant, the way back fails with `$error`.
+macro_rules! conversions {
+    ($enum:ident::$variant:ident($content:ty), $error:tt: $error_type:ty) => {
+        impl From<$content> for $enum {
+            fn from(content: $content) -> $enum {
+                $enum::$variant(content)
+            }
+        }
+
+        impl TryFrom<$enum> for $content {
+            type Error = $error_type;
+            fn try_from(any: $enum) -> Result<$content, $error_type> {
+                if let $enum::$variant(content) = any { Ok(content) } else { Err($error) }
+            }
+        }
+    };
+}
+
+pub(super) use {conversions, kinds, protocols};

@@ -23,8 +23,7 @@ pub fn acts(script: Script<Watch>, line: &str) -> Result<Vec<Act>, String> {
     }
     let saved = script.saved;
     // Only a scenario's `Runner` can execute a line. So an empty scenario is opened, and its run is replaced by the script's.
-    let empty = Scenario::parse("title A").map_err(|error| error.to_string())?;
-    let mut runner = Runner::open(&empty).map_err(|failure| failure.why)?;
+    let mut runner = Runner::open(&Scenario::default()).map_err(|failure| failure.why)?;
     runner.stage.timeline = Timeline::from_script(script)?;
     // Replay up to the saved step. The closure says whether to keep going, so this seek is never interrupted.
     runner.stage.timeline.seek(Target { at: saved.at, step: Some(saved.step) }, &mut || true);

@@ -8,10 +8,10 @@ use super::flights::Flights;
 use super::protocol::ProtocolFact;
 use crate::check::Property;
 use crate::cluster::member::client::reply;
-use crate::cluster::member::words::Names;
+use crate::cluster::member::words::{Names, named};
 use crate::cluster::member::{Member, Note, View};
 use crate::cluster::quorum::{Quorum, durable};
-use crate::cluster::roster::{Roster, coordinator, in_charge, leader, server};
+use crate::cluster::roster::{Roster, coordinator, in_charge, leader, leaders, server};
 use crate::cluster::shards::Sharding;
 use crate::cluster::watch::Watch;
 use crate::node::NodeId;
@@ -183,31 +183,9 @@ impl Fact {
     }
 }
 
-/// Declares the numbers in a server's state: for each its variant, its name in scenarios, and its noun in sentences.
-macro_rules! numbers {
-    ($($number:ident $name:literal $noun:literal;)+) => {
-        /// A number in a server's state that a fact can be about: a term, or the index of an entry.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-        pub enum Many { $(#[doc = concat!("The number of ", $noun, ".")] $number,)+ }
-
-        impl Many {
-            /// All variants.
-            pub const ALL: [Many; [$($name),+].len()] = [$(Many::$number),+];
-
-            /// Returns the number's name in a scenario.
-            pub fn name(self) -> &'static str {
-                match self { $(Many::$number => $name,)+ }
-            }
-
-            /// Returns the noun for the number in a sentence.
-            pub(super) fn noun(self) -> &'static str {
-                match self { $(Many::$number => $noun,)+ }
-            }
-        }
-    };
-}
-
-numbers! {
+named! {
+    /// A number in a server's state that a fact can be about: a term, or the index of an entry.
+    pub enum Many: "The number of", pub(super) fn noun;
     Term "term" "the term";
     Log "log" "the last entry";
     Commit "commit" "the last committed entry";
@@ -242,10 +220,7 @@ impl Scene<'_> {
                 leader(self.world).is_some_and(|leader| Some(leader) != but)
             }
             Fact::NoLeader => leader(self.world).is_none(),
-            Fact::TwoLeaders => {
-                let servers = self.watch.roster().servers();
-                servers.filter(|&node| server(self.world, node).is_some_and(leads)).nth(1).is_some()
-            }
+            Fact::TwoLeaders => leaders(self.world).nth(1).is_some(),
             Fact::OneLeaderATerm => self.watch.verdicts().of(Property::ElectionSafety).is_none(),
             Fact::Leads(node) => self.server(node)?.is_some_and(leads),
             Fact::Follows(node) => {

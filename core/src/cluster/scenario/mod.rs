@@ -120,7 +120,7 @@ use alloc::vec::Vec;
 use core::fmt;
 
 /// A parsed scenario: a story, a lesson or a challenge.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Scenario {
     /// The title.
     pub title: String,

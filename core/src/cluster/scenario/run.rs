@@ -375,9 +375,7 @@ impl Runner {
     fn do_deed(&mut self, deed: &Deed) -> Result<(), String> {
         if deed.is_about_a_timer() {
             // A server that boots at this very moment has yet to set its timers.
-            while self.stage.timeline.step(self.stage.timeline.now().at) {
-                self.record_new_steps();
-            }
+            self.wait(Span::ZERO);
         }
         for act in self.resolve_acts(deed)? {
             self.stage.timeline.act(act)?;
@@ -402,27 +400,23 @@ impl Runner {
     /// Resolves the names in a deed, and returns its acts in order; no acts for a deed on messages. A job
     /// takes its inputs out of `job_inputs`.
     fn resolve_acts(&mut self, deed: &Deed) -> Result<Vec<Act>, String> {
-        // Resolves names to nodes. `others` is left out, and `with_others` fills it in where it is allowed.
-        let nodes = |words: &Vec<Word>| {
-            let named = words.iter().filter(|word| word.0 != OTHERS);
-            named.map(|word| self.stage.node(word)).collect::<Result<Vec<_>, _>>()
-        };
         Ok(match deed {
             Deed::Node(words, deed) => {
                 let acts = words.iter().map(|word| Ok(node_act(self.stage.node(word)?, deed.clone())));
                 return acts.collect();
             }
             Deed::Partition(groups) => {
-                let named = groups.iter().map(nodes).collect::<Result<_, _>>()?;
+                let named = groups.iter().map(|group| self.nodes(group)).collect::<Result<_, _>>()?;
                 alloc::vec![Fault::Partition { groups: self.with_others(named) }.into()]
             }
             Deed::Link(ends, state) => {
                 let links = self.links(ends)?.into_iter();
                 links.map(|(from, to)| Fault::Link { from, to, state: *state }.into()).collect()
             }
-            Deed::Quality(None, change) => alloc::vec![quality_act(None, *change)],
+            Deed::Quality(None, change) => alloc::vec![change.on_links(None, None).into()],
             Deed::Quality(Some(ends), change) => {
-                self.links(ends)?.into_iter().map(|link| quality_act(Some(link), *change)).collect()
+                let links = self.links(ends)?.into_iter();
+                links.map(|(from, to)| change.on_links(Some(from), Some(to)).into()).collect()
             }
             // `handle_flights` does these, so that the transcript has the scenario's words for the messages.
             Deed::Flight(..) => Vec::new(),
@@ -433,7 +427,7 @@ impl Runner {
                 // `single: false` makes the change by joint consensus.
                 alloc::vec![Act::Members {
                     node: self.stage.node(by)?,
-                    voters: nodes(voters)?,
+                    voters: self.nodes(voters)?,
                     single: false
                 }]
             }
@@ -454,14 +448,14 @@ impl Runner {
         })
     }
 
+    /// Returns the nodes that these words name. The word `others` is left out: [`Runner::with_others`] fills it in.
+    fn nodes(&self, words: &[Word]) -> Result<Vec<NodeId>, String> {
+        words.iter().filter(|word| word.0 != OTHERS).map(|word| self.stage.node(word)).collect()
+    }
+
     /// Returns the links between these ends as pairs of sender and receiver.
     fn links(&self, ends: &Ends) -> Result<Vec<(NodeId, NodeId)>, String> {
-        // Resolves names to nodes. `others` is left out, and `with_others` fills it in below.
-        let named = |words: &[Word]| {
-            let words = words.iter().filter(|word| word.0 != OTHERS);
-            words.map(|word| self.stage.node(word)).collect::<Result<Vec<_>, _>>()
-        };
-        let groups = self.with_others(alloc::vec![named(&ends.from)?, named(&ends.to)?]);
+        let groups = self.with_others(alloc::vec![self.nodes(&ends.from)?, self.nodes(&ends.to)?]);
         let mut links = Vec::new();
         let [from, to] = &groups[..] else { return Ok(links) };
         for &from in from {
@@ -498,15 +492,9 @@ impl Runner {
 
     /// Fills the first empty group, which stands for `others`, with the nodes that are in no group.
     fn with_others(&self, mut groups: Vec<Vec<NodeId>>) -> Vec<Vec<NodeId>> {
-        let others = self
-            .stage
-            .timeline
-            .world()
-            .ids()
-            .filter(|node| !groups.iter().flatten().any(|named| named == node));
-        let others: Vec<NodeId> = others.collect();
+        let named = groups.concat();
         if let Some(group) = groups.iter_mut().find(|group| group.is_empty()) {
-            *group = others;
+            group.extend(self.stage.timeline.world().ids().filter(|node| !named.contains(node)));
         }
         groups
     }
@@ -568,17 +556,18 @@ fn node_act(node: NodeId, deed: NodeDeed) -> Act {
     }
 }
 
-/// Returns the act that changes the quality of one link, or of all links if `link` is none.
-fn quality_act(link: Option<(NodeId, NodeId)>, change: Change) -> Act {
-    let (from, to) = link.unzip();
-    let (mut latency, mut loss, mut duplication, mut reordering) = (None, None, None, None);
-    match change {
-        Change::Latency(range) => latency = Some(range),
-        Change::Loss(share) => loss = Some(share),
-        Change::Duplication(share) => duplication = Some(share),
-        Change::Reordering(share) => reordering = Some(share),
+impl Change {
+    /// Returns the fault that makes this change to the links from `from` to `to`. An end that is none stands for every node.
+    pub(crate) fn on_links(self, from: Option<NodeId>, to: Option<NodeId>) -> Fault {
+        let (mut latency, mut loss, mut duplication, mut reordering) = (None, None, None, None);
+        match self {
+            Change::Latency(range) => latency = Some(range),
+            Change::Loss(share) => loss = Some(share),
+            Change::Duplication(share) => duplication = Some(share),
+            Change::Reordering(share) => reordering = Some(share),
+        }
+        Fault::Quality { from, to, latency, loss, duplication, reordering }
     }
-    Fault::Quality { from, to, latency, loss, duplication, reordering }.into()
 }
 
 impl Telling {

@@ -109,20 +109,15 @@ impl Stage {
             return Ok(named);
         }
         // A user's protocol has no Raft servers, so `leader` means nothing there.
-        if let Some(program) = self.program() {
-            let unknown =
-                || format!("nobody is called {}: use N1 to N{}, or client", word.0, program.nodes());
-            return self.timeline.subject().roster().named(&word.0).ok_or_else(unknown);
-        }
-        if word.0 == LEADER {
+        if word.0 == LEADER && self.program().is_none() {
             return leader(self.timeline.world()).ok_or_else(|| "no server leads at this moment".into());
         }
-        self.timeline.subject().roster().named(&word.0).ok_or_else(|| {
-            format!(
-                "nobody is called {}: use S1, C1, W1 and so on, {LEADER}, or give the name before",
-                word.0
-            )
-        })
+        let known = || match self.program() {
+            Some(program) => format!("N1 to N{}, or client", program.nodes()),
+            None => format!("S1, C1, W1 and so on, {LEADER}, or give the name before"),
+        };
+        let node = self.timeline.subject().roster().named(&word.0);
+        node.ok_or_else(|| format!("nobody is called {}: use {}", word.0, known()))
     }
 }
 

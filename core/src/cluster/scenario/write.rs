@@ -78,10 +78,9 @@ fn write_lines(
 ) -> Result<(String, String), String> {
     let head = head_lines(&script.config);
     // A `Runner` needs a scenario, so it gets the shortest valid one, with the script's configuration.
-    let empty = Scenario::parse("title A").map_err(|error| error.to_string())?;
+    let empty = Scenario { config: script.config.clone(), ..Scenario::default() };
     let mut writer = Writer {
-        runner: Runner::open(&Scenario { config: script.config.clone(), ..empty })
-            .map_err(|failure| failure.why)?,
+        runner: Runner::open(&empty).map_err(|failure| failure.why)?,
         text: String::new(),
         narration: said.iter(),
         awaited: Vec::new(),

@@ -1,10 +1,9 @@
 //! Sentences that describe actions on the cluster. They name no actor, because a user, a story or a test may have done the action.
 
 use crate::cluster::member::words::{Names, Sentence, Topic, lower, upper};
-use crate::cluster::member::{Kind, Member, MemberConfig, View};
+use crate::cluster::member::{Kind, Member, MemberConfig};
 use crate::cluster::roster::Roster;
 use crate::cluster::rules::AnyRule;
-use crate::protocols::raft::Role;
 use crate::sim::{Action, Fault, Found, Gate, Step};
 use alloc::format;
 use alloc::string::String;
@@ -50,7 +49,7 @@ pub(super) fn sentence(
         Action::Configure(node, config) => tell_configuration(&names.of(*node), config),
         Action::Call(node, _) => {
             let told = roster.kind(*node).and_then(|kind| kind.tell(step, *node, names));
-            return told.unwrap_or_else(|| Sentence::plain(Topic::Quiet, String::new()));
+            return told.unwrap_or_else(|| Sentence::quiet(String::new()));
         }
     };
     Sentence::plain(Topic::Fault, text)
@@ -107,10 +106,5 @@ fn tell_configuration(name: &str, config: &MemberConfig) -> String {
 /// Returns the words to put after a node's name: `, the leader of term 3,` if the node that the step changed was a leader before it, and
 /// otherwise an empty text.
 fn leader_title(step: &Step<Member>) -> String {
-    match step.change.as_ref().and_then(|change| change.before.as_deref()) {
-        Some(View::Server(view)) if matches!(view.raft.role, Role::Leader { .. }) => {
-            format!(", the leader of term {},", view.raft.current_term)
-        }
-        _ => String::new(),
-    }
+    step.term_led_before().map_or_else(String::new, |term| format!(", the leader of term {term},"))
 }

@@ -10,9 +10,9 @@
 
 use crate::base::time::{Span, Time};
 use crate::cluster::member::coordinator::Coordinator;
-use crate::cluster::member::{Member, Message, Note, Timer, Wrapped};
+use crate::cluster::member::{Member, Note, Timer};
 use crate::cluster::operations::Operations;
-use crate::cluster::quorum::{Quorum, durable};
+use crate::cluster::quorum::Quorum;
 use crate::cluster::roster::{Roster, leader, server};
 use crate::cluster::rules::AllRules;
 use crate::cluster::watch::{Lane, Mark, MarkKind, heard, is_fault, views};
@@ -211,21 +211,9 @@ impl History {
 }
 
 impl Scene<'_> {
-    /// Returns the node that this step changed, with its views before and after; none unless it is of the kind `P` and was up both times.
-    fn change<P: Wrapped>(&self) -> Option<(NodeId, &P::View, &P::View)> {
-        let change = self.step.change.as_ref()?;
-        let (before, after) = views::<P>(change)?;
-        Some((change.node, before?, after?))
-    }
-
-    /// Returns the server that this step changed, with its Raft state before and after.
-    fn raft(&self) -> Option<(NodeId, &raft::View<Command>, &raft::View<Command>)> {
-        self.change::<kv::Server>().map(|(node, before, after)| (node, &before.raft, &after.raft))
-    }
-
     /// Returns the job before and after this step, if the step changed a coordinator that keeps the same job.
     fn job(&self) -> Option<(&JobView, &JobView)> {
-        let (_, before, after) = self.change::<Coordinator>()?;
+        let (_, before, after) = self.step.change_of::<Coordinator>()?;
         before.job.as_ref().zip(after.job.as_ref()).filter(|(before, after)| before.id == after.id)
     }
 
@@ -241,7 +229,7 @@ fn leads(view: &raft::View<Command>) -> bool {
 
 /// Recognises a leader that learns of a higher term.
 fn leader_stepped_down(scene: &Scene<'_>) -> Option<String> {
-    let (node, before, after) = scene.raft()?;
+    let (node, before, after) = scene.step.raft_change()?;
     let (old, new) = (before.current_term, after.current_term);
     (leads(before) && new > old).then(|| {
         format!("{} led term {old}. It heard of term {new}, and became a follower.", scene.name(node))
@@ -277,20 +265,14 @@ fn vote_was_split(scene: &Scene<'_>) -> Option<String> {
     let Cause::Alarm { timer: Timer::Server(raft::Timer::Election), .. } = scene.step.cause else {
         return None;
     };
-    let (_, before, _) = scene.raft()?;
+    let (_, before, _) = scene.step.raft_change()?;
     let term = before.current_term;
     // A split vote counts only if neither this term nor a later one has had a leader.
     if term <= scene.history.last_led_term {
         return None;
     }
-    // The candidate for which a server has saved a vote in `term`, if any.
-    let vote = |node| {
-        let saved = durable(scene.world, node);
-        saved.voted_for.filter(|_| saved.current_term == term)
-    };
     let quorum = Quorum::of(scene.world, scene.roster);
-    let votes: Vec<(NodeId, NodeId)> =
-        quorum.members().all().into_iter().filter_map(|voter| Some((voter, vote(voter)?))).collect();
+    let votes = quorum.votes(term);
     if !quorum.is_split(&votes) {
         return None;
     }
@@ -319,7 +301,7 @@ fn waiting_was_committed(scene: &Scene<'_>) -> Option<String> {
 
 /// Recognises a server whose last log entry is replaced.
 fn entry_was_overwritten(scene: &Scene<'_>) -> Option<String> {
-    let (node, before, after) = scene.raft()?;
+    let (node, before, after) = scene.step.raft_change()?;
     let (index, term) = (before.log.last_index(), before.log.last_term());
     // The entry is kept if a snapshot has it now, or if the hash of the log up to it is unchanged.
     let is_kept = index <= after.log.base_index() || after.log.chain_at(index) == Some(before.log.chain());
@@ -331,18 +313,11 @@ fn entry_was_overwritten(scene: &Scene<'_>) -> Option<String> {
 
 /// Recognises a follower that installs its leader's snapshot.
 fn snapshot_was_installed(scene: &Scene<'_>) -> Option<String> {
-    let Cause::Arrival {
-        from,
-        body: Message::Kv(kv::Message::Raft(raft::Message::InstallSnapshot { .. })),
-        ..
-    } = &scene.step.cause
-    else {
-        return None;
-    };
-    let (node, before, after) = scene.raft()?;
+    let (from, raft::Message::InstallSnapshot { .. }) = scene.step.raft_arrival()? else { return None };
+    let (node, before, after) = scene.step.raft_change()?;
     let base = after.log.base_index();
     (base > before.log.base_index()).then(|| {
-        let (from, to) = (scene.name(*from), scene.name(node));
+        let (from, to) = (scene.name(from), scene.name(node));
         format!("{from} no longer had the entries that {to} needed. Its snapshot replaces them up to entry {base}.")
     })
 }

@@ -78,7 +78,7 @@ fn sentence(step: &Step<Member>, roster: Roster, names: Names<'_>) -> Sentence {
         Cause::Action(action) => return action::sentence(action, step, roster, names),
         Cause::Start { node, incarnation, .. } => return describe_start(names, *node, *incarnation),
         Cause::Configured { node, .. } => {
-            return Sentence::plain(Topic::Quiet, format!("{} follows the new rules.", names.of(*node)));
+            return Sentence::quiet(format!("{} follows the new rules.", names.of(*node)));
         }
         Cause::Missed { from, to, body, why, .. } => {
             let (from, to, what) = (names.of(*from), names.of(*to), body.name());
@@ -87,22 +87,20 @@ fn sentence(step: &Step<Member>, roster: Roster, names: Names<'_>) -> Sentence {
                 Missed::Down => format!("{to} is down"),
                 Missed::Corrupt => format!("{to} found its checksum wrong"),
             };
-            return Sentence::plain(Topic::Quiet, format!("{what} from {from} was lost: {why}."));
+            return Sentence::quiet(format!("{what} from {from} was lost: {why}."));
         }
         Cause::Durable { node, .. } => return describe_durable_write(step, roster, names, *node),
         Cause::Alarm { node, .. } => by_node(*node),
         Cause::Arrival { to, .. } => by_node(*to),
     };
-    told.unwrap_or_else(|| {
-        Sentence::plain(Topic::Quiet, "A node ignored what was meant for another kind.".into())
-    })
+    told.unwrap_or_else(|| Sentence::quiet("A node ignored what was meant for another kind.".into()))
 }
 
 /// Describes the first start of a node, or a restart. `incarnation` counts the node's starts, from 1.
 fn describe_start(names: Names<'_>, node: NodeId, incarnation: u64) -> Sentence {
     let name = names.of(node);
     if incarnation == 1 {
-        return Sentence::plain(Topic::Quiet, format!("{name} started."));
+        return Sentence::quiet(format!("{name} started."));
     }
     Sentence::plain(Topic::Fault, format!("{name} runs again, for the {} time.", ordinal(incarnation)))
 }
@@ -130,7 +128,7 @@ fn describe_durable_write(step: &Step<Member>, roster: Roster, names: Names<'_>,
     match roster.kind(node) {
         // Figure 2 of the Raft paper requires a server to save its state before it answers.
         Some(Kind::Server) => Sentence::new(Topic::Disk, "Figure 2", text),
-        _ => Sentence::plain(Topic::Quiet, text),
+        _ => Sentence::quiet(text),
     }
 }
 

@@ -10,7 +10,7 @@
 use super::moment::can_commit;
 use super::{Topic, topic};
 use crate::base::time::{Span, Time};
-use crate::cluster::member::{Member, View};
+use crate::cluster::member::Member;
 use crate::cluster::quorum::Quorum;
 use crate::cluster::roster::{Roster, leader};
 use crate::cluster::watch::{Lane, Mark, MarkKind};
@@ -67,7 +67,7 @@ impl News {
             MarkKind::Role(..) if roster.servers().nth(1).is_none() => None,
             MarkKind::Role(Lane::Leader, _) => Some(Rank::Leader),
             // A leader that steps down is often the result of an act.
-            MarkKind::Role(Lane::Follower, _) if was_leader(step) => Some(Rank::Notable),
+            MarkKind::Role(Lane::Follower, _) if step.term_led_before().is_some() => Some(Rank::Notable),
             MarkKind::Role(Lane::Candidate, _)
             | MarkKind::Job(Stage::Reduce | Stage::Done | Stage::Failed) => Some(Rank::Notable),
             _ => None,
@@ -151,16 +151,6 @@ impl News {
 
 /// Returns true if a leader appended a change of members to its log in this step.
 fn changes_members(step: &Step<Member>) -> bool {
-    let Some((Some(View::Server(before)), Some(View::Server(after)))) =
-        step.change.as_ref().map(|change| change.views())
-    else {
-        return false;
-    };
-    matches!(after.raft.role, Role::Leader { .. }) && before.raft.log.members() != after.raft.log.members()
-}
-
-/// Returns true if the server that a step changed was a leader before it.
-fn was_leader(step: &Step<Member>) -> bool {
-    let before = step.change.as_ref().and_then(|change| change.views().0);
-    matches!(before, Some(View::Server(view)) if matches!(view.raft.role, Role::Leader { .. }))
+    let Some((_, before, after)) = step.raft_change() else { return false };
+    matches!(after.role, Role::Leader { .. }) && before.log.members() != after.log.members()
 }

@@ -6,10 +6,9 @@
 use crate::base::time::Span;
 use crate::cluster::Member;
 use crate::cluster::act::Act;
-use crate::cluster::roster::{members_of, server};
+use crate::cluster::roster::{leaders, members_of};
 use crate::node::{Message as _, NodeId};
 use crate::protocols::kv::{Op, Service, Text};
-use crate::protocols::raft::Role;
 use crate::sim::{Fault, FlightAction, Status, World};
 use crate::swarm::dice::Dice;
 use crate::swarm::play::Play;
@@ -92,10 +91,7 @@ fn draw_versioned_request(client: NodeId, every: Span, dice: &mut Dice, number: 
 /// Draws a request to a leader to change the members, by one server or to a random set; none if there is no leader or the set is empty.
 fn draw_member_change(play: &Play, dice: &mut Dice) -> Option<Act> {
     let (world, roster) = (&play.world, play.plan.config.roster());
-    let leads = |&node: &NodeId| {
-        server(world, node).is_some_and(|view| matches!(view.raft.role, Role::Leader { .. }))
-    };
-    let node = dice.pick(&roster.servers().filter(leads).collect::<Vec<_>>())?;
+    let (_, node) = dice.pick(&leaders(world).collect::<Vec<_>>())?;
     let one = dice.pick(&roster.servers().collect::<Vec<_>>())?;
     // A single change adds or removes the server `one`. Any other change goes to a random set, by joint consensus.
     let single = dice.happens(700);

@@ -1,7 +1,7 @@
 //! The situation of a cluster: how its servers differ from each other.
 
 use crate::base::fingerprint::Fingerprint;
-use crate::cluster::member::View;
+use crate::cluster::roster::server;
 use crate::cluster::{Config, Member};
 use crate::protocols::raft::Role;
 use crate::protocols::raft::log::Term;
@@ -11,14 +11,8 @@ use alloc::vec::Vec;
 /// Returns a hash of how the servers' Raft states differ. It ignores the order of the servers, and uses only the ranks of terms. The search
 /// treats moments with the same hash as alike, and keeps only one run for them.
 pub(super) fn situation(world: &World<Member>, config: &Config) -> u64 {
-    let rafts: Vec<_> = config
-        .roster()
-        .servers()
-        .map(|server| match world.view(server) {
-            Some(View::Server(view)) => Some((server, &view.raft)),
-            _ => None,
-        })
-        .collect();
+    let rafts: Vec<_> =
+        config.roster().servers().map(|node| Some((node, &server(world, node)?.raft))).collect();
     // Returns the Raft states of the servers that are not down.
     let running = || rafts.iter().flatten().map(|(_, raft)| raft);
     let lowest_commit = running().map(|raft| raft.commit_index).min().unwrap_or(0);

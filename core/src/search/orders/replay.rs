@@ -8,6 +8,7 @@ use crate::cluster::{Act, Member, Watch};
 use crate::node::{Node, NodeId};
 use crate::sim::timeline::Timeline;
 use crate::sim::{Fault, FlightAction, FlightId};
+use crate::swarm::adversary::perfect_links;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -20,15 +21,7 @@ const PAUSE: Span = Span::millis(20);
 /// Freezes the run, so that messages stay in flight and timers do not run out. Then waits until all writes are durable.
 pub(super) fn freeze(run: &mut Timeline<Watch>) -> Result<(), String> {
     // On all links, new messages take an hour and are never lost or copied. Messages that are already under way are held below.
-    let (latency, none) = (Some((NEVER, NEVER)), Some(0));
-    run.act(Fault::Quality {
-        from: None,
-        to: None,
-        latency,
-        loss: none,
-        duplication: none,
-        reordering: none,
-    })?;
+    run.act(perfect_links((NEVER, NEVER)))?;
     let world = run.world();
     let flying = world.flights_in_order().filter(|flight| flight.arrives_at.is_some());
     let held = flying.map(|flight| Fault::Flight { flight: flight.id, fate: FlightAction::Hold });

@@ -80,9 +80,7 @@ fn matters_to_raft(step: &Step<Member>, last_commit_term: &mut u64) -> bool {
     if let Cause::Action(_) = step.cause {
         return true;
     }
-    let views = step.change.as_ref().map(|change| change.views());
-    let Some((Some(View::Server(before)), Some(View::Server(after)))) = views else { return false };
-    let (before, after) = (&before.raft, &after.raft);
+    let Some((_, before, after)) = step.raft_change() else { return false };
     let leads = matches!(after.role, Role::Leader { .. });
     let elected = leads && !matches!(before.role, Role::Leader { .. });
     let first_commit =

@@ -4,7 +4,6 @@
 //! state before and after the step; none if the step changed nothing.
 
 use super::{Config, Content, Coordinator, File, Message, Timer};
-use crate::base::rules::Rule as _;
 use crate::cluster::config::{Config as Cluster, Coordination};
 use crate::cluster::member::job;
 use crate::cluster::member::part::{Called, Part, Setup, tell_routine};
@@ -39,7 +38,7 @@ impl Part for Coordinator {
     }
 
     fn rules_off(config: &Config) -> Vec<&'static str> {
-        config.coordinator.rules.off().map(|rule| rule.name()).collect()
+        config.coordinator.rules.names_off().collect()
     }
 
     /// Returns a timer's name in scripts. A coordinator has the same type of timer as a worker, so it uses the worker's names.
@@ -70,7 +69,7 @@ impl Part for Coordinator {
             Input::Timer(Timer::Kv(_)) => job::tell_retry(&name),
             // `Kept` is the key/value service's answer to a request for the coordinator's stored state.
             Input::Call { request: Request::Kept(_), .. } => {
-                Sentence::plain(Topic::Quiet, format!("{name} was told what is kept."))
+                Sentence::quiet(format!("{name} was told what is kept."))
             }
             Input::Call { request: Request::Submit(job), .. } => {
                 let app = &job.spec().app;
@@ -81,7 +80,7 @@ impl Part for Coordinator {
                     format!("A job was submitted, {app}: {maps} map tasks and {reduces} reduce tasks.");
                 Sentence::plain(Topic::Mapreduce, text)
             }
-            Input::Start | Input::Configure(_) => Sentence::plain(Topic::Quiet, String::new()),
+            Input::Start | Input::Configure(_) => Sentence::quiet(String::new()),
         }
     }
 }
@@ -93,12 +92,8 @@ fn tell_timer(turn: &Turn<'_, Coordinator>, name: &str, timer: mapreduce::Timer)
             let text = format!("{name} has waited too long for a task: another worker will get it.");
             Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
         }
-        mapreduce::Timer::Overdue => {
-            Sentence::plain(Topic::Quiet, format!("{name} looked for overdue tasks."))
-        }
-        mapreduce::Timer::Alive => {
-            Sentence::plain(Topic::Quiet, format!("{name} says that it is in charge."))
-        }
+        mapreduce::Timer::Overdue => Sentence::quiet(format!("{name} looked for overdue tasks.")),
+        mapreduce::Timer::Alive => Sentence::quiet(format!("{name} says that it is in charge.")),
         mapreduce::Timer::TakeOver => {
             let text = format!("{name} has heard nothing from the coordinator in charge: it takes over.");
             Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
@@ -138,7 +133,7 @@ fn tell_message(
             Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
         }
         mapreduce::Message::Alive { .. } => {
-            Sentence::plain(Topic::Quiet, format!("{name} knows that {sender} is in charge."))
+            Sentence::quiet(format!("{name} knows that {sender} is in charge."))
         }
         _ => tell_routine(turn, names, from),
     }
@@ -159,7 +154,7 @@ fn tell_report(
     }
     if noted(Note::NotInCharge) {
         let text = format!("{coordinator} is not in charge: it does not answer {worker}'s report of {task}.");
-        return Sentence::plain(Topic::Quiet, text);
+        return Sentence::quiet(text);
     }
     if noted(Note::ReportOfOtherJob) || noted(Note::ReportUnmatched) {
         let text = format!("{coordinator} ignores {worker}'s report of {task}, attempt {attempt}.");
@@ -189,7 +184,7 @@ fn tell_assignment(turn: &Turn<'_, Coordinator>, worker: &str, coordinator: &str
         _ => None,
     });
     let Some(run) = run else {
-        return Sentence::plain(Topic::Quiet, format!("{coordinator} has no task for {worker} now."));
+        return Sentence::quiet(format!("{coordinator} has no task for {worker} now."));
     };
     let (section, attempt) = match run {
         run if run.backup => ("MapReduce §3.6", format!(" as a backup, attempt {}", run.attempt)),

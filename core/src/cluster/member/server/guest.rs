@@ -68,8 +68,7 @@ fn describe_delivered(before: u64, after: u64) -> Option<String> {
 /// Describes what a guest did when one of its own timers was due.
 pub(super) fn tell_wake_up(turn: &Turn<'_, Server>, names: Names<'_>) -> Sentence {
     let name = names.of(turn.node);
-    tell_change(turn, &name)
-        .unwrap_or_else(|| Sentence::plain(Topic::Quiet, format!("{name}'s program looked around.")))
+    tell_change(turn, &name).unwrap_or_else(|| Sentence::quiet(format!("{name}'s program looked around.")))
 }
 
 /// Describes what a guest did with a call or a reply from another server.
@@ -99,9 +98,6 @@ pub(super) fn tell_call(
     }
     tell_change(turn, &name).unwrap_or_else(|| {
         let what = Message::<kv::Command>::Guest(call.clone());
-        Sentence::plain(
-            Topic::Quiet,
-            format!("{name} got {} from {from_name}.", kv::Message::Raft(what).phrase()),
-        )
+        Sentence::quiet(format!("{name} got {} from {from_name}.", kv::Message::Raft(what).phrase()))
     })
 }

@@ -11,13 +11,12 @@ use super::client::op;
 use super::part::{Called, Part, Setup, tell_routine};
 use super::turn::Turn;
 use super::words::{Names, Sentence, Topic};
-use crate::base::rules::Rule as _;
 use crate::cluster::config::Config;
 use crate::node::{FileOp, Input, NodeId};
 use crate::protocols::kv::message::Outcome;
 use crate::protocols::kv::server::{Config as ServerConfig, Reads};
 use crate::protocols::kv::{Command, Message, Note, Server, ServerView};
-use crate::protocols::raft::{File, HardState, Request};
+use crate::protocols::raft::{Config as RaftConfig, File, HardState, Request};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -34,17 +33,10 @@ impl Part for Server {
     /// program.
     fn config(id: NodeId, setup: &Setup<'_>) -> ServerConfig {
         let config = setup.config;
-        let raft = crate::protocols::raft::Config {
-            id,
-            // All servers but the spares, which a membership change can add later.
-            peers: config.roster().first_members().voters,
-            heartbeat: config.heartbeat,
-            election_timeout: config.election_timeout,
-            snapshot_chunk: config.snapshot_chunk,
-            pre_vote: config.pre_vote,
-            check_quorum: config.check_quorum,
+        let raft = RaftConfig {
             lease_drift: (config.reads == Reads::Lease).then_some(config.lease_drift),
-            rules: setup.rules(),
+            // The first members are all servers but the spares, which a membership change can add later.
+            ..setup.raft(id, config.roster().first_members().voters)
         };
         let (max_raft_state, reads, guests) = (config.max_raft_state, config.reads, config.seated_guests());
         // A user's own service executes its commands itself, so ours must do as little as it does for a tester.
@@ -62,8 +54,7 @@ impl Part for Server {
     }
 
     fn rules_off(config: &ServerConfig) -> Vec<&'static str> {
-        let raft = config.raft.rules.off().map(|rule| rule.name());
-        raft.chain(config.rules.off().map(|rule| rule.name())).collect()
+        config.raft.rules.names_off().chain(config.rules.names_off()).collect()
     }
 
     /// Describes a disk write: the term, the vote and the end of the log. A *hosted* state was saved by a user's own Raft program, and only
@@ -90,7 +81,7 @@ impl Part for Server {
             Input::Message { from, .. } => tell_routine(turn, names, *from),
             Input::Timer(timer) => raft::tell_timer(turn, names, *timer),
             Input::Call { request, .. } => tell_request(turn, names, request),
-            Input::Start | Input::Configure(_) => Sentence::plain(Topic::Quiet, String::new()),
+            Input::Start | Input::Configure(_) => Sentence::quiet(String::new()),
         }
     }
 

@@ -108,7 +108,7 @@ pub(super) fn tell_timer(turn: &Turn<'_, Server>, names: Names, timer: Timer) ->
             let text = format!("{name} still hears no leader, so it asks again who would vote for it.");
             Sentence::new(Topic::Election, "dissertation §9.6", text)
         }
-        (Timer::Election, None) => Sentence::plain(Topic::Quiet, format!("{name}'s election timer ran out.")),
+        (Timer::Election, None) => Sentence::quiet(format!("{name}'s election timer ran out.")),
         (Timer::Quorum, Some(view)) if matches!(view.raft.role, Role::Follower) => {
             let text = format!("No majority has answered {name} for too long, so it leads no more.");
             Sentence::new(Topic::Election, "dissertation §6.2", text)
@@ -295,9 +295,9 @@ fn tell_append_entries(turn: &Turn<'_, Server>, from: &str, to: &str) -> Sentenc
         let text = format!("{to} ignored what {from} sent: it leads this term itself.");
         return Sentence::new(Topic::Election, "§5.2", text);
     }
-    let Some((before, after)) = turn.both() else {
-        return Sentence::new(Topic::Quiet, "§5.2", format!("{to} heard from {from}, its leader."));
-    };
+    // The sentence for a message that changes neither the log, nor the commit index, nor the leader.
+    let heartbeat = || Sentence::new(Topic::Quiet, "§5.2", format!("{to} heard from {from}, its leader."));
+    let Some((before, after)) = turn.both() else { return heartbeat() };
     let (old, new) = (&before.raft, &after.raft);
     let mut clauses = Vec::new();
     if old.log != new.log {
@@ -320,7 +320,7 @@ fn tell_append_entries(turn: &Turn<'_, Server>, from: &str, to: &str) -> Sentenc
     if clauses.is_empty() {
         let text = format!("{to} now follows {from}, the leader of term {}.", new.current_term);
         return if old.leader == new.leader {
-            Sentence::new(Topic::Quiet, "§5.2", format!("{to} heard from {from}, its leader."))
+            heartbeat()
         } else {
             Sentence::new(Topic::Election, "§5.2", text)
         };

@@ -75,12 +75,12 @@ impl Part for Controller {
             (_, Some((before, after))) => match tell_task(turn, &name, before, after) {
                 Some(text) => text,
                 None => {
-                    return Sentence::plain(Topic::Quiet, format!("{name} is looking for an open change."));
+                    return Sentence::quiet(format!("{name} is looking for an open change."));
                 }
             },
             (Input::Message { from, .. }, None) => return tell_routine(turn, names, *from),
             (_, None) => {
-                return Sentence::plain(Topic::Quiet, format!("{name} has no answer yet, and keeps asking."));
+                return Sentence::quiet(format!("{name} has no answer yet, and keeps asking."));
             }
         };
         Sentence::new(Topic::Client, SECTION, text)

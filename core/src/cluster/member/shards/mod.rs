@@ -10,7 +10,6 @@ mod user;
 use super::part::{Part, Setup};
 use super::words::{Phrase, one};
 use super::{Message as AnyMessage, Misdirected, client};
-use crate::base::rules::Rule as _;
 use crate::base::time::Span;
 use crate::node::NodeId;
 use crate::protocols::kv::Clerk;
@@ -91,11 +90,5 @@ fn courier_config(id: NodeId, setup: &Setup<'_>) -> Rc<Config> {
 
 /// Returns the names of the rules that are off for a user or a controller.
 fn courier_rules_off(config: &Config) -> Vec<&'static str> {
-    config
-        .clerk
-        .rules
-        .off()
-        .map(|rule| rule.name())
-        .chain(config.rules.off().map(|rule| rule.name()))
-        .collect()
+    config.clerk.rules.names_off().chain(config.rules.names_off()).collect()
 }

@@ -1,14 +1,13 @@
 //! A replica of a group as a part of a cluster. A `Turn` is one step of it; its views `before` and `after` are none if nothing changed.
 
 use super::{SECTION, counted, order};
-use crate::base::rules::Rule as _;
 use crate::cluster::config::Config as Cluster;
 use crate::cluster::member::part::{Called, Part, Setup, Shown, tell_routine};
 use crate::cluster::member::server::raft::role;
 use crate::cluster::member::turn::Turn;
 use crate::cluster::member::words::{Names, Sentence, Topic};
 use crate::node::{Input, NodeId};
-use crate::protocols::raft::{self, Role};
+use crate::protocols::raft::Role;
 use crate::protocols::shards::configuration::GROUP_SIZE;
 use crate::protocols::shards::replica::Config;
 use crate::protocols::shards::store::State;
@@ -37,26 +36,12 @@ impl Part for Replica {
         let mut groups = (1..).zip(all.chunks(GROUP_SIZE.into()));
         let (group, peers): (Group, &[NodeId]) =
             groups.find(|(_, peers)| peers.contains(&id)).unwrap_or((1, &[]));
-        let raft = raft::Config {
-            heartbeat: cluster.heartbeat,
-            election_timeout: cluster.election_timeout,
-            snapshot_chunk: cluster.snapshot_chunk,
-            pre_vote: cluster.pre_vote,
-            check_quorum: cluster.check_quorum,
-            rules: setup.rules(),
-            ..raft::Config::new(id, peers.into())
-        };
+        let raft = setup.raft(id, peers.into());
         Rc::new(Config { group, raft, max_raft_state: cluster.max_raft_state, rules: setup.rules() })
     }
 
     fn rules_off(config: &Rc<Config>) -> Vec<&'static str> {
-        config
-            .raft
-            .rules
-            .off()
-            .map(|rule| rule.name())
-            .chain(config.rules.off().map(|rule| rule.name()))
-            .collect()
+        config.raft.rules.names_off().chain(config.rules.names_off()).collect()
     }
 
     /// Returns the replica's state for the page: its role, its term as the colour, its log and its shards.
@@ -90,9 +75,9 @@ impl Part for Replica {
             }
             Input::Message { from, .. } => tell_routine(turn, names, *from),
             Input::Timer(timer) => {
-                Sentence::plain(Topic::Quiet, format!("{name}'s {} timer ran out.", Replica::timer(*timer)))
+                Sentence::quiet(format!("{name}'s {} timer ran out.", Replica::timer(*timer)))
             }
-            _ => Sentence::plain(Topic::Quiet, format!("{name} has nothing to do.")),
+            _ => Sentence::quiet(format!("{name} has nothing to do.")),
         })
     }
 }

@@ -78,7 +78,7 @@ impl Part for User {
                 text
             }
             Input::Message { from, .. } => return tell_routine(turn, names, *from),
-            _ => return Sentence::plain(Topic::Quiet, format!("{name}'s timer ran out.")),
+            _ => return Sentence::quiet(format!("{name}'s timer ran out.")),
         };
         Sentence::new(Topic::Client, SECTION, text)
     }

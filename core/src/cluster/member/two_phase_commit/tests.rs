@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::base::chance::Chance;
+use crate::base::rules::Rule as _;
 use crate::cluster::member::View;
 use crate::cluster::{Act, Kind, Member, Roster, Watch};
 use crate::sim::timeline::Timeline;

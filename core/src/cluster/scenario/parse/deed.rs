@@ -9,7 +9,7 @@ use super::{Loaded, Read};
 use crate::base::json;
 use crate::base::tagged::Tagged as _;
 use crate::base::time::Span;
-use crate::cluster::act::{Act, MitNetwork};
+use crate::cluster::act::Act;
 use crate::cluster::rules::AnyRule;
 use crate::cluster::scenario::{Change, Deed, NodeDeed};
 use crate::node::NodeId;
@@ -108,16 +108,8 @@ pub(in crate::cluster::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
         "network unreliable",
         "the network of the course's labs; also `reliable` and `reordering`",
         |rest, _| {
-            let mode = match rest {
-                "reliable" => MitNetwork::Reliable,
-                "unreliable" => MitNetwork::Unreliable,
-                "reordering" => MitNetwork::Reordering,
-                _ => {
-                    let why =
-                        format!("the course's network is reliable, unreliable or reordering, not `{rest}`");
-                    return Err(Wrong::Why(why));
-                }
-            };
+            let why = |_| format!("the course's network is reliable, unreliable or reordering, not `{rest}`");
+            let mode = json::understand(rest.into()).map_err(why)?;
             Ok(Deed::Plain(Act::Network { mode }))
         },
     ),

@@ -157,10 +157,7 @@ pub(in crate::cluster::scenario) const FORMS: &[FactForm] = &[
         let (key, node) = what.rsplit_once(" on ")?;
         Some(word(node).map(|node| Fact::Value { key: key.into(), node, value: value.into() }))
     }),
-    form("P1 is prepared", "what a node of another kind shows", |text| {
-        let (node, role) = text.split_once(" is ").filter(|(node, _)| !node.contains(' '))?;
-        Some(word(node).map(|node| Fact::Shows(node, role.into())))
-    }),
+    form("P1 is prepared", "what a node of another kind shows", shown),
 ];
 
 /// Parses a fact, or several joined by `and`. Each may begin with `not`.
@@ -180,11 +177,7 @@ pub(super) fn fact(text: &str, program: Loaded<'_>) -> Read<Fact> {
     }
     FORMS.iter().find_map(|form| (form.read)(text)).unwrap_or_else(|| {
         let known = FIXED.iter().map(|(words, ..)| *words).chain(FORMS.iter().map(|form| form.example));
-        let known: Vec<_> = known.map(|example| format!("`{example}`")).collect();
-        Err(format!(
-            "`{text}` is not a fact: use {}, each also after `not`, and several with `and` between them",
-            known.join(", ")
-        ))
+        Err(unknown(text, "a fact", known))
     })
 }
 
@@ -195,8 +188,20 @@ pub(super) fn split_at_and<'a>(text: &'a str, program: Loaded<'_>) -> Vec<&'a st
 }
 
 /// Parses a node's name followed by `suffix`, as in `S1 leads`; none if the text has another ending.
-fn node_with_suffix(text: &str, suffix: &str, fact: fn(Word) -> Fact) -> Option<Read<Fact>> {
+pub(super) fn node_with_suffix(text: &str, suffix: &str, fact: fn(Word) -> Fact) -> Option<Read<Fact>> {
     text.strip_suffix(suffix).map(|node| word(node).map(fact))
+}
+
+/// Parses a fact about the label that a node shows, such as `P1 is prepared`; none for a text of another form.
+pub(super) fn shown(text: &str) -> Option<Read<Fact>> {
+    let (node, label) = text.split_once(" is ").filter(|(node, _)| !node.contains(' '))?;
+    Some(word(node).map(|node| Fact::Shows(node, label.into())))
+}
+
+/// Returns the error for a text that is not `what`, such as “a fact”. It lists the `examples` of facts.
+pub(super) fn unknown<'a>(text: &str, what: &str, examples: impl Iterator<Item = &'a str>) -> String {
+    let known = examples.map(|example| format!("`{example}`")).collect::<Vec<_>>().join(", ");
+    format!("`{text}` is not {what}: use {known}, each also after `not`, and several with `and` between them")
 }
 
 /// Parses a fact about a message: `a vote from S3 to S1 is on its way`, `entries to S1 are held`. Returns none for a text of another form.

@@ -16,16 +16,7 @@ const DEFAULT_TIME_LIMIT: Span = Span::secs(60);
 
 /// Creates a goal from its first line: `line` is that line's number, and `task` is its text for the user. Later lines fill in the rest.
 pub(super) fn begin(line: u32, task: &str) -> Goal {
-    Goal {
-        line,
-        task: task.into(),
-        reach: Vec::new(),
-        lasting: Span(0),
-        allowance: Vec::new(),
-        within: DEFAULT_TIME_LIMIT,
-        hints: Vec::new(),
-        solution: Vec::new(),
-    }
+    Goal { line, task: task.into(), within: DEFAULT_TIME_LIMIT, ..Goal::default() }
 }
 
 /// Parses a line between `goal` and `solution` into the goal. `word` is the line's first word and `rest` the others; `program` is the

@@ -7,16 +7,14 @@ use super::form::{Form, Wrong, parse_by_first_word};
 use super::program::PROGRAM;
 use super::protocol::claims;
 use super::words::{number, range, span, switch};
-use crate::cluster::config::Coordination;
+use crate::base::json;
 use crate::cluster::member::Kind;
 use crate::cluster::rules::AnyRule;
 use crate::cluster::scenario::Scenario;
-use crate::protocols::kv::server::{Host, Reads};
-use crate::protocols::kv::store::Service;
-use crate::protocols::mapreduce::Disks;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
+use serde::de::DeserializeOwned;
 
 /// Parses what follows the first word of a line, and stores the result in the scenario.
 type Setting = fn(&str, &mut Scenario) -> Result<(), Wrong>;
@@ -26,19 +24,6 @@ macro_rules! set {
     ($field:ident, $read:expr) => {
         |rest, Scenario { config, .. }| {
             config.$field = $read(rest)?;
-            Ok(())
-        }
-    };
-}
-
-/// Makes a [`Setting`] for a field of the configuration that has one word for each value.
-macro_rules! choose {
-    ($field:ident, $($word:literal => $value:expr),+) => {
-        |rest, Scenario { config, .. }| {
-            config.$field = match rest {
-                $($word => $value,)+
-                _ => return Err(Wrong::Why(format!("`{rest}` does not fit here: use {}", [$($word),+].join(", ")))),
-            };
             Ok(())
         }
     };
@@ -88,12 +73,12 @@ pub(in crate::cluster::scenario) const HEAD: &[Form<Setting>] = &[
     Form::new(
         "reads log",
         "how reads are answered; also `read-index`, `lease` and `local`",
-        choose!(reads, "log" => Reads::Log, "read-index" => Reads::ReadIndex, "lease" => Reads::Lease, "local" => Reads::Local),
+        set!(reads, one_of("log, read-index, lease, local")),
     ),
     Form::new(
         "service versions",
         "a put names the version of the key that it replaces; also `sessions`, which is usual",
-        choose!(service, "sessions" => Service::Sessions, "versions" => Service::Versions),
+        set!(service, one_of("sessions, versions")),
     ),
     Form::new("lease-drift 10000 ppm", "how much a lease allows clocks to differ", |rest, scenario| {
         scenario.config.lease_drift = number(rest.trim_end_matches("ppm"))?;
@@ -112,7 +97,7 @@ pub(in crate::cluster::scenario) const HEAD: &[Form<Setting>] = &[
     Form::new(
         "host tester",
         "there is no service: commands are handed to a server with `start`; also `service`",
-        choose!(host, "service" => Host::Service, "tester" => Host::Tester),
+        set!(host, one_of("service, tester")),
     ),
     Form::new("task-timeout 10 s", "when a task is handed out again", set!(task_timeout, span)),
     Form::new(
@@ -123,12 +108,12 @@ pub(in crate::cluster::scenario) const HEAD: &[Form<Setting>] = &[
     Form::new(
         "coordinator replicated",
         "the coordinator's state is in the servers' log; also `plain`",
-        choose!(coordinator, "plain" => Coordination::Plain, "replicated" => Coordination::Replicated),
+        set!(coordinator, one_of("plain, replicated")),
     ),
     Form::new(
         "intermediate local",
         "what map tasks write stays on their workers' disks; also `shared`",
-        choose!(intermediate, "shared" => Disks::Shared, "local" => Disks::Local),
+        set!(intermediate, one_of("shared, local")),
     ),
     Form::new("without current-term-commit", "rules that are off from the beginning", |rest, scenario| {
         for name in rest.split_whitespace() {
@@ -184,4 +169,9 @@ pub(super) fn unknown(word: &str) -> String {
 /// Parses a size: `800 bytes`.
 fn bytes<T: core::str::FromStr>(text: &str) -> Read<T> {
     number(text.trim_end_matches("bytes"))
+}
+
+/// Returns the parser of an enum whose variants are written as in a saved run. `words` lists them for the error message.
+fn one_of<T: DeserializeOwned>(words: &str) -> impl Fn(&str) -> Read<T> {
+    move |text| json::understand(text.into()).map_err(|_| format!("`{text}` does not fit here: use {words}"))
 }

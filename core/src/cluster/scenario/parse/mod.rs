@@ -66,18 +66,8 @@ pub(super) fn scenario(
     let program = source.as_ref().map(load).transpose()?;
     // The configuration of a cluster that runs only this protocol.
     let of_protocol = |source: &Source| Config::of_protocol(source.protocol.clone(), runtime);
-    let mut scenario = Scenario {
-        title: String::new(),
-        paper: String::new(),
-        panel: None,
-        config: source.as_ref().map_or_else(default_config, of_protocol),
-        breaks: Vec::new(),
-        breaks_claims: Vec::new(),
-        source,
-        lines: Vec::new(),
-        take: None,
-        goal: None,
-    };
+    let config = source.as_ref().map_or_else(default_config, of_protocol);
+    let mut scenario = Scenario { config, source, ..Scenario::default() };
     let mut part = Part::Story;
     for StoryLine { number, text: line, .. } in lines {
         let failed = |why| ScenarioError { line: number, why };

@@ -4,8 +4,8 @@
 //! text of another form, and an error for a mistake within their own form.
 
 use super::Read;
-use super::fact::{FactForm, flight, form};
-use super::words::{nodes, number, word};
+use super::fact::{FactForm, flight, form, node_with_suffix, shown, unknown};
+use super::words::{nodes, number};
 use crate::check::claims::NO_NODE_FAILS;
 use crate::cluster::scenario::quotes::split_outside;
 use crate::cluster::scenario::{Expected, Fact, ProtocolFact};
@@ -56,23 +56,14 @@ pub(in crate::cluster::scenario) const PROTOCOL_FACTS: &[FactForm<Reader>] = &[
         "a part of a field, also `promises.N2` or `accepts[0]`; also `is at most`, with a whole number",
         about_field,
     ),
-    form("N1 crashed", "now or before", |text, _| {
-        text.strip_suffix(" crashed").map(|node| word(node).map(Fact::Crashed))
-    }),
-    form("N1 is promised 0", "the whole label that `show` gives the node", |text, _| {
-        let (node, label) = text.split_once(" is ").filter(|(node, _)| !node.contains(' '))?;
-        Some(word(node).map(|node| Fact::Shows(node, label.into())))
-    }),
+    form("N1 crashed", "now or before", |text, _| node_with_suffix(text, " crashed", Fact::Crashed)),
+    form("N1 is promised 0", "the whole label that `show` gives the node", |text, _| shown(text)),
 ];
 
 /// Parses one fact, without `not` and `and`.
 pub(super) fn fact(text: &str, program: &Program) -> Read<Fact> {
     PROTOCOL_FACTS.iter().find_map(|form| (form.read)(text, program)).unwrap_or_else(|| {
-        let known: Vec<_> = PROTOCOL_FACTS.iter().map(|form| format!("`{}`", form.example)).collect();
-        Err(format!(
-            "`{text}` is not a fact about a protocol: use {}, each also after `not`, and several with `and` between them",
-            known.join(", ")
-        ))
+        Err(unknown(text, "a fact about a protocol", PROTOCOL_FACTS.iter().map(|form| form.example)))
     })
 }
 

@@ -492,7 +492,9 @@ pub(super) fn changes(before: &ServerView, after: &ServerView, names: Names) -> 
     changed("commitIndex", &old.commit_index, &new.commit_index);
     changed("lastApplied", &old.last_applied, &new.last_applied);
     if let (Role::Leader { progress: was }, Role::Leader { progress: is }) = (&old.role, &new.role) {
-        for ((peer, was), (_, is)) in was.iter().zip(is.iter()) {
+        for (peer, was) in was.iter() {
+            // A change of the members adds and removes followers, so their places in the list can move.
+            let Some((_, is)) = is.iter().find(|(other, _)| other == peer) else { continue };
             let peer = names.of(*peer);
             changed(&format!("nextIndex[{peer}]"), &was.next_index, &is.next_index);
             changed(&format!("matchIndex[{peer}]"), &was.match_index, &is.match_index);
@@ -513,4 +515,29 @@ pub fn role(role: &Role) -> &'static str {
 /// Returns the first note that Raft left in this step: its reason for refusing or ignoring the input.
 pub(super) fn note(turn: &Turn<'_, Server>) -> Option<Note> {
     turn.notes.iter().find_map(|note| if let kv::Note::Raft(note) = note { Some(*note) } else { None })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::time::Time;
+    use crate::cluster::roster::{leader, server};
+    use crate::cluster::{Config, Watch};
+    use crate::sim::timeline::Timeline;
+    use alloc::rc::Rc;
+
+    #[test]
+    fn a_removed_follower_is_no_change_of_the_progress_of_the_others() {
+        let mut run = Timeline::<Watch>::open(Config::default()).unwrap();
+        while leader(run.world()).is_none() {
+            assert!(run.step(Time(10_000_000)));
+        }
+        let mut before = server(run.world(), leader(run.world()).unwrap()).unwrap().clone();
+        let Role::Leader { progress } = &mut before.raft.role else { panic!("it leads") };
+        Rc::make_mut(progress)[0].1.next_index += 7;
+        let mut after = before.clone();
+        let Role::Leader { progress } = &mut after.raft.role else { panic!("it leads") };
+        Rc::make_mut(progress).remove(0);
+        assert_eq!(changes(&before, &after, Names(&|node| node.to_string())), Vec::<String>::new());
+    }
 }

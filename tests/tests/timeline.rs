@@ -287,6 +287,7 @@ fn malformed_scripts_are_refused_with_the_place_and_the_reason() {
         (good.replace(r#""servers":5"#, r#""servers":-5"#), "`config.servers`: invalid value: integer `-5`"),
         (good.replace(r#""servers":5"#, r#""servers":5,"servers":5"#), "duplicate field"),
         (good.replace(r#""at":5000000"#, r#""at":1"#), "acts must be in order of time"),
+(r#"{"splitbrain":2,"config":{},"acts":[{"at":1,"after":9,"act":{"do":"heal"}},{"at":2,"after":8,"act":{"do":"heal"}}]}"#.into(), "act 2 is after step 8, but the one ahead of it is after step 9"),
         (good.replace(r#""at":8000000"#, r#""at":99999999999999"#), "at most"),
         ("[".repeat(100_000), "recursion limit exceeded"),
         (deep, "recursion limit exceeded"),

@@ -183,11 +183,17 @@ impl<S: Subject> Script<S> {
         }
         let (mut at, mut after) = (Time::ZERO, 0);
         for (place, act) in read.acts.iter().enumerate() {
-            if act.at < at || act.after < after {
+            if act.at < at {
                 let (this, before) = (act.at, at);
                 return Err(ScriptError(format!(
                     "act {} is at {this}, before the one ahead of it at {before}: acts must be in order of time",
                     place + 1
+                )));
+            }
+            if act.after < after {
+                let (number, this) = (place + 1, act.after);
+                return Err(ScriptError(format!(
+                    "act {number} is after step {this}, but the one ahead of it is after step {after}: `after` must not decrease"
                 )));
             }
             (at, after) = (act.at, act.after);

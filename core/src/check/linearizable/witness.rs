@@ -25,6 +25,7 @@ pub enum Flaw {
 
 /// Checks that executing the operations in `order`, which has indexes into `history`, respects their times and gives their answers.
 /// Only operations without an answer may be missing from `order`.
+/// It knows only the built-in models: with `Model::Own`, the first call in `order` is a flaw.
 ///
 /// # Errors
 /// The first flaw.

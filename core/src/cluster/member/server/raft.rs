@@ -108,7 +108,7 @@ pub(super) fn tell_timer(turn: &Turn<'_, Server>, names: Names, timer: Timer) ->
             let text = format!("{name} still hears no leader, so it asks again who would vote for it.");
             Sentence::new(Topic::Election, "dissertation §9.6", text)
         }
-        (Timer::Election, None) => Sentence::plain(Topic::Quiet, format!("{name}'s election timer ran out.")),
+        (Timer::Election, None) => Sentence::quiet(format!("{name}'s election timer ran out.")),
         (Timer::Quorum, Some(view)) if matches!(view.raft.role, Role::Follower) => {
             let text = format!("No majority has answered {name} for too long, so it leads no more.");
             Sentence::new(Topic::Election, "dissertation §6.2", text)
@@ -295,9 +295,9 @@ fn tell_append_entries(turn: &Turn<'_, Server>, from: &str, to: &str) -> Sentenc
         let text = format!("{to} ignored what {from} sent: it leads this term itself.");
         return Sentence::new(Topic::Election, "§5.2", text);
     }
-    let Some((before, after)) = turn.both() else {
-        return Sentence::new(Topic::Quiet, "§5.2", format!("{to} heard from {from}, its leader."));
-    };
+    // The sentence for a message that changes neither the log, nor the commit index, nor the leader.
+    let heartbeat = || Sentence::new(Topic::Quiet, "§5.2", format!("{to} heard from {from}, its leader."));
+    let Some((before, after)) = turn.both() else { return heartbeat() };
     let (old, new) = (&before.raft, &after.raft);
     let mut clauses = Vec::new();
     if old.log != new.log {
@@ -320,7 +320,7 @@ fn tell_append_entries(turn: &Turn<'_, Server>, from: &str, to: &str) -> Sentenc
     if clauses.is_empty() {
         let text = format!("{to} now follows {from}, the leader of term {}.", new.current_term);
         return if old.leader == new.leader {
-            Sentence::new(Topic::Quiet, "§5.2", format!("{to} heard from {from}, its leader."))
+            heartbeat()
         } else {
             Sentence::new(Topic::Election, "§5.2", text)
         };
@@ -492,7 +492,9 @@ pub(super) fn changes(before: &ServerView, after: &ServerView, names: Names) -> 
     changed("commitIndex", &old.commit_index, &new.commit_index);
     changed("lastApplied", &old.last_applied, &new.last_applied);
     if let (Role::Leader { progress: was }, Role::Leader { progress: is }) = (&old.role, &new.role) {
-        for ((peer, was), (_, is)) in was.iter().zip(is.iter()) {
+        for (peer, was) in was.iter() {
+            // A change of the members adds and removes followers, so their places in the list can move.
+            let Some((_, is)) = is.iter().find(|(other, _)| other == peer) else { continue };
             let peer = names.of(*peer);
             changed(&format!("nextIndex[{peer}]"), &was.next_index, &is.next_index);
             changed(&format!("matchIndex[{peer}]"), &was.match_index, &is.match_index);
@@ -513,4 +515,29 @@ pub fn role(role: &Role) -> &'static str {
 /// Returns the first note that Raft left in this step: its reason for refusing or ignoring the input.
 pub(super) fn note(turn: &Turn<'_, Server>) -> Option<Note> {
     turn.notes.iter().find_map(|note| if let kv::Note::Raft(note) = note { Some(*note) } else { None })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::time::Time;
+    use crate::cluster::roster::{leader, server};
+    use crate::cluster::{Config, Watch};
+    use crate::sim::timeline::Timeline;
+    use alloc::rc::Rc;
+
+    #[test]
+    fn a_removed_follower_is_no_change_of_the_progress_of_the_others() {
+        let mut run = Timeline::<Watch>::open(Config::default()).unwrap();
+        while leader(run.world()).is_none() {
+            assert!(run.step(Time(10_000_000)));
+        }
+        let mut before = server(run.world(), leader(run.world()).unwrap()).unwrap().clone();
+        let Role::Leader { progress } = &mut before.raft.role else { panic!("it leads") };
+        Rc::make_mut(progress)[0].1.next_index += 7;
+        let mut after = before.clone();
+        let Role::Leader { progress } = &mut after.raft.role else { panic!("it leads") };
+        Rc::make_mut(progress).remove(0);
+        assert_eq!(changes(&before, &after, Names(&|node| node.to_string())), Vec::<String>::new());
+    }
 }

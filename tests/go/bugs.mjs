@@ -1,6 +1,6 @@
 // Versions of src/raft/raft.go. Each is an edit, perhaps with `more` of them: what it finds must be there exactly once.
 
-/** @typedef {{ what: string, find: string, replace: string, more?: [string, string][] }} Version */
+/** @typedef {{ what: string, find?: string, replace?: string, more?: [string, string][], edits?: string[][] }} Version */
 
 /**
  * The broken ones. A failure must match `says`, and name the line of the edited file that has the text `line`.
@@ -132,6 +132,13 @@ export const habits = {
     what: "A server delivers its snapshot after a restart.",
     find: "rf.lastApplied = rf.lastIncludedIndex\n\trf.resetElectionTimer()",
     replace: "rf.resetElectionTimer()",
+  },
+  "own-names": {
+    what: "The field for the snapshot's index has a name that Splitbrain does not know.",
+    edits: [
+      ["raft.go", "rf.lastIncludedIndex", "rf.trimmedUpTo"],
+      ["raft.go", "\tlastIncludedIndex ", "\ttrimmedUpTo "],
+    ],
   },
   2020: {
     what: "Make has an optional parameter, there is no method Snapshot, and a leader prints.",

@@ -90,6 +90,11 @@ for (const [name, { what }] of Object.entries(habits))
     assert.equal(trial(3, 20).broken, null);
   });
 
+test("the size of a log is that of the saved state, also if the log cannot be seen", () => {
+  seat("own-names");
+  assert.deepEqual(failures(/snapshots basic/, 1), []);
+});
+
 test("what a server prints is kept once, with its step, also over a crash", () => {
   seat("2020");
   const run = open(

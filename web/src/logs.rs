@@ -4,14 +4,14 @@
 
 use crate::moment::Micros;
 use crate::run::Run;
-use crate::server::durable;
+use crate::server::{cut, durable};
 use serde::Serialize;
 use splitbrain::cluster::member::View;
 use splitbrain::cluster::member::client::op;
 use splitbrain::cluster::member::server::members::short;
 use splitbrain::cluster::member::words::Names;
 use splitbrain::node::NodeId;
-use splitbrain::protocols::kv::Command;
+use splitbrain::protocols::kv::{Command, Op};
 use splitbrain::protocols::raft::{Content, HardState, Link, Log};
 use tsify::Tsify;
 
@@ -120,6 +120,12 @@ fn entry(link: &Link<Command>, names: Names<'_>) -> Entry {
         index: link.index,
         term: link.entry.term.0,
         text: match &link.entry.content {
+            // A struct of a user's program, which has no key. Its first fields are often long ids, so more of it is kept.
+            Content::Command(Command { op: Op::Put { key, value }, .. })
+                if key.is_empty() && value.as_str().starts_with('{') =>
+            {
+                cut(value.as_str())
+            }
             // `op` and `short` format the entry as text: `put x 1`, or `members S1 S2 S3`.
             Content::Command(command) => op(&command.op),
             Content::Members(members) => short(members, names),

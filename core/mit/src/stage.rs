@@ -408,9 +408,10 @@ impl<L: Lab> Stage<L> {
         self.view(server).is_some_and(|view| matches!(view.raft.role, Role::Leader { .. }))
     }
 
-    /// Returns the size of the longest log on a server's disk, in bytes.
+    /// Returns the size of the longest log on a server's disk, in bytes. Of a guest it is the size of the state that it saved, as in the
+    /// course: our copy of its log is never shortened if we cannot find its fields.
     pub(super) fn log_size(&self) -> u64 {
-        if self.has_own_service() {
+        if self.config.program.is_some() {
             let guests = (0..self.servers()).filter_map(|server| guest(&self.world, id(server)));
             return guests.map(Guest::state_size).max().unwrap_or_default();
         }

@@ -361,8 +361,8 @@ export const pageStyle = css`
     }
     .main {
       order: 1;
-      /* The header covers the top of the window. */
-      scroll-margin-top: 118px;
+      /* The header covers the top of the window, with up to three rows of buttons. */
+      scroll-margin-top: 160px;
     }
     sb-narrator,
     sb-feat,

@@ -70,6 +70,12 @@ pub trait Node: Clone + Debug + Eq {
     /// Returns what checkers and the page see of the node now.
     fn view(&self) -> Self::View;
 
+    /// Returns true if this message leaves without waiting for the node's earlier writes. That is a mistake: it exists to show what a rule
+    /// prevents. Only the simulator asks, and only while a write is under way.
+    fn leaves_early(_config: &Self::Config, _message: &Self::Message) -> bool {
+        false
+    }
+
     /// Returns the name by which users fire or postpone a timer.
     fn timer_name(timer: Self::Timer) -> String {
         alloc::format!("{timer:?}")

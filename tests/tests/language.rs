@@ -96,6 +96,8 @@ expect N1 state.count is 0 and \"no count is negative\" holds
 `splitbrain story FILE` runs a story, prints its beats and its link, and ends with 1 if it does not hold. With `--watch` it does so at each save, and
 `--base URL` puts the address of your page before the link. `--protocol FILE` gives the nodes this program, also in the place of the story's own: a story
 that shows a mistake then tells whether your program still has it. [install.md](install.md) says how to get the command.
+
+[museum.md](museum.md) says how to tell a bug report as a story, and when a run judges progress.
 ";
 
 fn reference() -> String {

@@ -99,7 +99,6 @@ fn every_answer_of_our_questions_is_explained() {
 const UNREACHED: &[raft::Note] = &[
     raft::Note::VoteReplyFromStranger,
     raft::Note::NoTermLeft,
-    raft::Note::AppendReplyFromStranger,
     raft::Note::SnapshotBeyondCounting,
     raft::Note::SnapshotReplyFromStranger,
     raft::Note::ReadWithoutLeading,
@@ -146,7 +145,7 @@ fn a_line_that_cannot_be_read_is_named_with_what_would_be_right() {
         ("title A\nheal\ntickle S1\n", "line 3: `tickle` is not something that can be done: use crash"),
         (
             "title A\nservres 3\n",
-            "line 2: `servres` is not known here. A cluster is described with title, paper, panel, servers",
+            "line 2: `servres` is not known here. A cluster is described with title, paper, panel, report, servers",
         ),
         ("title A\nexpect S1 sings\n", "line 2: `S1 sings` is not a fact: use `a leader`"),
         ("title A\nuntil a leader within soon\n", "line 2: `soon` is not a length of time: write 300 ms"),

@@ -164,10 +164,13 @@ fn members(world: &World<Member>, watch: &Watch) -> Members {
 }
 
 /// Returns the properties that are checked while a user watches a run. Liveness properties are left out: something must happen
-/// within a time after the faults have stopped, and a user may cause more faults at any time. Automatic sweeps check them.
+/// within a time after the faults have stopped, and a user may cause more faults at any time. Sweeps check them, and runs that ask for them.
 pub(crate) fn watched(watch: &Watch) -> impl Iterator<Item = Property> {
     // `judges` selects the properties for what the nodes run: our Raft, a user's own Raft, or a user's protocol.
-    Property::ALL.iter().copied().filter(|property| !property.is_liveness() && watch.judges(*property))
+    Property::ALL
+        .iter()
+        .copied()
+        .filter(|&property| watch.asks_for(property) || !property.is_liveness() && watch.judges(property))
 }
 
 /// Returns the links whose quality differs from the run's configuration.

@@ -45,6 +45,8 @@ export interface Config {
     maxRaftState?: number | null;
     /** The most bytes of a snapshot that one message carries; null if snapshots are sent whole. */
     snapshotChunk?: number | null;
+    /** The most entries that one message carries; null if a follower is sent all that it lacks at once. */
+    entriesPerMessage?: number | null;
     /** Whether a server asks if it would be elected before it raises its term. */
     preVote?: boolean;
     /** Whether a leader that no majority answers steps down. */
@@ -55,6 +57,10 @@ export interface Config {
     reads?: "log" | "read-index" | "lease" | "local";
     /** The largest drift between two clocks that leases allow for, in parts per million. */
     leaseDrift?: number;
+    /** How often a leader looks whether its lease has ended; null if it looks at every read. */
+    leaseLook?: Micros | null;
+    /** The properties of progress that are judged in this run: `leader-in-time`, `followers-in-time`, `hand-over-in-time`, `leader-stays`. */
+    judged?: string[];
     /** The guest, a user's own Raft program, that all servers run: see `setGuestProgram`. */
     program?: { name: string; hash: string };
     /**

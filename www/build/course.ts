@@ -24,7 +24,7 @@ function listed(name: string) {
   };
 }
 
-/** The chapters of the course, and all scenarios in the order of `course.txt`. */
+/** The chapters of the course, all scenarios in the order of `course.txt`, and the template for a bug report. */
 export function course() {
   const chapters: { title: string; about: string; lessons: string[] }[] = [];
   const names: string[] = [];
@@ -42,5 +42,5 @@ export function course() {
       names.push(word);
     }
   }
-  return { course: chapters, stories: names.map(listed) };
+  return { course: chapters, stories: names.map(listed), template: readFileSync(join(SCENARIOS, "report-template.txt"), "utf8") };
 }

@@ -146,7 +146,7 @@ describe("the course", () => {
     { title: "One", about: "", lessons: ["a", "b", "gone"] },
     { title: "Two", about: "", lessons: ["c"] },
   ];
-  const all = lessons({ course, stories: ["a", "b", "c", "d"].map((name) => listed(name)) });
+  const all = lessons({ course, stories: ["a", "b", "c", "d"].map((name) => listed(name)), template: "" });
   const next = (...done: string[]) =>
     firstUnfinished(all, { done: new Map(done.map((name) => [name, null])) })?.story.name;
 

@@ -120,6 +120,7 @@ impl<L: Lab> Stage<L> {
             election_timeout: super::ELECTION_TIMEOUT,
             // The Raft of the labs follows the paper, but sends a snapshot in one message.
             snapshot_chunk: None,
+            entries_per_message: None,
             pre_vote: false,
             check_quorum: false,
             without: given.options.without.clone(),

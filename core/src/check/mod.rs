@@ -152,7 +152,7 @@ properties! {
     JobInTime "job-in-time" InTheCalm "MapReduce §3.3"
         "Once faults have stopped every submitted job soon finishes.";
     LeaderStays "leader-stays" InTheCalm "Raft dissertation §9.6"
-        "After the faults no server stands against a leader that all follow or, with pre-votes, that a majority hears.";
+        "After the faults no server stands against a leader that all follow or, with pre-votes or if a story asks, that a majority hears.";
     PacedRetries "paced-retries" InSweeps "Raft §5.5"
         "Nodes wait before they try again, so that a simulated second takes a limited number of steps.";
     KeepsRunning "keeps-running" Always "Raft §5.1"
@@ -170,7 +170,7 @@ properties! {
 }
 
 impl Property {
-    /// Returns true if only sweeps judge the property. These are the properties of progress, and also `leader-stays` and
+    /// Returns true if only sweeps judge the property, and runs that ask for it. These are the properties of progress, and also `leader-stays` and
     /// `paced-retries`, which forbid needless elections and retries.
     pub fn is_liveness(self) -> bool {
         self.when() != When::Always

@@ -75,6 +75,11 @@ impl Stays {
         self.look(now);
     }
 
+    /// Forgets for how long a majority has heard the leader, because a message may be in flight for longer than `margin`.
+    pub fn doubt(&mut self) {
+        self.since.values_mut().for_each(|since| *since = None);
+    }
+
     /// Reports a violation if `candidate` stands for election in a later `term` although a majority without it has heard the leader for
     /// longer than `margin`. Call this only after faults have stopped, and not for a server that was told to take over.
     pub fn stands(&mut self, candidate: NodeId, term: Term, verdicts: &mut Verdicts) {
@@ -88,8 +93,8 @@ impl Stays {
         if let Some(since) = since.filter(|&since| now.since(since) > self.margin) {
             verdicts.broken(Property::LeaderStays, &[candidate, leader], || {
                 format!(
-                    "faults have stopped and a majority has heard the leader of {led} since {since}, but this server \
-                     stands against it in {term}."
+                    "faults have stopped and a majority has heard the leader of term {led} since {since}, but this server \
+                     stands against it in term {term}."
                 )
             });
         }

@@ -54,6 +54,9 @@ pub struct Config {
     pub max_raft_state: Option<u64>,
     /// The most bytes of a snapshot that one message carries; `null` if snapshots are sent whole.
     pub snapshot_chunk: Option<u32>,
+    /// The most entries that one message carries; left out if a follower is sent all that it lacks at once.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub entries_per_message: Option<u32>,
     /// True if a server asks whether it would be elected before it raises its term.
     pub pre_vote: bool,
     /// True if a leader steps down when no majority answers it.
@@ -66,6 +69,9 @@ pub struct Config {
     pub reads: Reads,
     /// The largest drift between two clocks that leases allow for, in parts per million.
     pub lease_drift: u32,
+    /// The interval at which a leader looks whether its lease has ended; left out if it looks at every read.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub lease_look: Option<Span>,
     /// The time-out after which a MapReduce task is given to another worker.
     pub task_timeout: Span,
     /// The time after which an idle worker may begin a backup attempt at a running task; `null` for no backups.
@@ -84,6 +90,9 @@ pub struct Config {
     pub seating: GuestOptions,
     /// The names of rules that are off from the beginning.
     pub without: Vec<String>,
+    /// The names of the properties of progress that are judged in this run. Otherwise only sweeps judge them.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub judged: Vec<String>,
     /// Runs the MapReduce programs that users write. The caller who opens the run supplies it; it is not saved with the run.
     #[serde(skip)]
     pub engine: Engine,
@@ -124,11 +133,13 @@ impl Default for Config {
             election_timeout: (Span::millis(300), Span::millis(600)),
             max_raft_state: None,
             snapshot_chunk: None,
+            entries_per_message: None,
             pre_vote: false,
             check_quorum: false,
             service: Service::default(),
             reads: Reads::Log,
             lease_drift: 10_000,
+            lease_look: None,
             task_timeout: Span::secs(10),
             backup_after: None,
             intermediate: Disks::Shared,
@@ -137,6 +148,7 @@ impl Default for Config {
             program: None,
             seating: GuestOptions::default(),
             without: Vec::new(),
+            judged: Vec::new(),
             engine: Engine::default(),
             guests: None,
             runtime: Runtime::default(),
@@ -257,6 +269,20 @@ impl Config {
         if self.snapshot_chunk == Some(0) {
             return Err("a snapshot cannot be sent in chunks of no bytes: use 1 or more, or null".into());
         }
+        if self.entries_per_message == Some(0) {
+            return Err("a message must have room for an entry: use 1 or more, or null for no limit".into());
+        }
+        if let Some(every) =
+            self.lease_look.filter(|&every| every < Span::millis(1) || every > Span::secs(60))
+        {
+            return Err(format!(
+                "a leader looks at its lease every {every}: use 1 ms to 60 s, or null for every read"
+            ));
+        }
+        if !self.judged.is_empty() && (self.servers == 0 || self.program.is_some()) {
+            return Err("progress is judged only where the servers run our Raft: leave out `judged`".into());
+        }
+        self.judged.iter().try_for_each(|name| super::progress::named(name).map(drop))?;
         if self.task_timeout < Span::millis(1) || self.task_timeout > Span::secs(3_600) {
             return Err(format!("the task time-out is {}: use 1 ms to an hour", self.task_timeout));
         }

@@ -20,6 +20,7 @@ pub mod shards;
 mod mit;
 pub mod tester;
 pub mod watch;
+pub mod progress;
 pub mod operations;
 pub mod losses;
 pub mod evidence;

@@ -16,6 +16,7 @@ use super::member::coordinator::Coordinator;
 use super::member::two_phase_commit::promises;
 use super::member::{Content, File, Judges, Member, Message, Timer, View, Wrapped};
 use super::operations::Operations;
+use super::progress::Progress;
 use super::protocol;
 use super::quorum::{durable, saved};
 use super::roster::Roster;
@@ -58,6 +59,8 @@ pub struct Watch {
     claims: Option<Claims>,
     /// The observer of the sharded service, if the cluster has one.
     sharding: Option<Box<Sharding>>,
+    /// The checkers of progress, if the configuration asks for them.
+    progress: Option<Box<Progress>>,
     operations: Operations,
     losses: Losses,
     evidence: Evidence,
@@ -125,6 +128,16 @@ impl Watch {
     pub fn only_checks(self) -> Watch {
         // A search copies its checkers often, and the operations are their largest part.
         Watch { is_shown: false, operations: Operations::default(), ..self }
+    }
+
+    /// Returns the same checkers, which from now on judge the properties of progress that `config` asks for. It must be this run's otherwise.
+    pub(crate) fn judging(self, config: &Config) -> Watch {
+        Watch { config: config.clone(), progress: Progress::of(config).map(Box::new), ..self }
+    }
+
+    /// Returns true if the run has asked for this property of progress.
+    pub fn asks_for(&self, property: Property) -> bool {
+        self.config.judged.iter().any(|name| name == property.name())
     }
 
     /// Returns the violations found so far.
@@ -291,6 +304,9 @@ impl Watch {
             }
         }
         self.check_sent_messages(world);
+        if let Some(progress) = &mut self.progress {
+            progress.observe(&self.config, world, &mut self.verdicts);
+        }
     }
 
     /// Passes the views of the node that the last step changed to the checkers for that kind of node.
@@ -522,6 +538,7 @@ impl Subject for Watch {
             jobs: jobs::Checker::new(config.engine.clone(), config.intermediate),
             claims: config.loaded().ok().flatten().as_ref().map(Claims::new),
             sharding: Sharding::of(config).map(Box::new),
+            progress: Progress::of(config).map(Box::new),
             operations: Operations::default(),
             losses: Losses::default(),
             evidence: Evidence::default(),

@@ -6,11 +6,12 @@
 
 use super::attack::Attack;
 use crate::base::time::{Span, Time};
-use crate::check::Violation;
 use crate::check::claims::Claims;
+use crate::check::{Property, Violation};
 use crate::cluster::act::Act;
 use crate::cluster::member::View;
 use crate::cluster::roster::leader;
+use crate::cluster::rules::{AllRules, AnyRule};
 use crate::cluster::{Config, Member, Watch};
 use crate::node::NodeId;
 use crate::protocols::kv::server::Reads;
@@ -174,6 +175,24 @@ impl Here {
         }
     }
 
+    /// Returns this moment with checkers that also judge these properties of progress. The scripts of its futures ask for them too.
+    pub(super) fn judging(&self, properties: &[Property]) -> Here {
+        let mut config = self.config.clone();
+        let more = properties.iter().filter(|&&property| !self.watch.asks_for(property));
+        config.judged.extend(more.map(|property| property.name().into()));
+        Here {
+            watch: self.watch.clone().judging(&config),
+            config,
+            world: self.world.clone(),
+            acts: self.acts.clone(),
+        }
+    }
+
+    /// Returns the rules that are off at this moment.
+    pub(super) fn rules_off(&self) -> Vec<AnyRule> {
+        AllRules::of(&self.world).off().collect()
+    }
+
     /// Returns the cluster's configuration.
     pub(super) fn config(&self) -> &Config {
         &self.config
@@ -216,8 +235,18 @@ impl Here {
         if self.config.protocol.is_some() {
             return self.run_protocol(terms, seed, true);
         }
-        let violations_before = self.watch.verdicts().violations().len();
-        let plan = self.plan(terms, seed);
+        self.run_plan(terms, self.plan(terms, seed))
+    }
+
+    /// Like `run`, with all the faults of this profile, also changes of the members.
+    pub(super) fn run_aimed(&self, terms: &Terms, seed: u64, profile: &Profile) -> (Future, Script<Watch>) {
+        let plan = Plan::draw(seed, profile, 1).onto(&self.config);
+        self.run_plan(terms, Plan { end: self.world.now() + terms.lasts, ..plan })
+    }
+
+    /// Runs a future under the faults and the load of `plan`.
+    fn run_plan(&self, terms: &Terms, plan: Plan) -> (Future, Script<Watch>) {
+        let (seed, violations_before) = (plan.seed, self.watch.verdicts().violations().len());
         let quality = self.link_fault(&plan.config, terms);
         // A drawn plan comes with a random cluster. Only its rates of message faults are used, and the run keeps its own cluster.
         let plan = Plan { config: self.config.clone(), ..plan };
@@ -231,9 +260,9 @@ impl Here {
         if terms.busy {
             play.begin_loads();
         }
-        // `is_consequence` is true for a property that matters outside the servers.
-        let matters = |broken: &Rc<Violation>| broken.property.is_consequence();
-        while !worst(&play, violations_before).is_some_and(matters) && play.turn(&mut waits) != Turn::Over {}
+        while !worst(&play, violations_before).is_some_and(|broken| matters(broken.property))
+            && play.turn(&mut waits) != Turn::Over
+        {}
         let future = Future {
             seed,
             leader: leader(&play.world),
@@ -328,8 +357,12 @@ impl Here {
 /// Returns none if there is no new violation.
 pub(super) fn worst(play: &Play, violations_before: usize) -> Option<&Rc<Violation>> {
     let new = &play.watch.verdicts().violations()[violations_before..];
-    // `is_consequence` is true for a property that matters outside the servers.
-    new.iter().find(|violation| violation.property.is_consequence()).or(new.first())
+    new.iter().find(|violation| matters(violation.property)).or(new.first())
+}
+
+/// Returns true if a property matters outside the servers: a guarantee of Raft or to clients, or progress if the run has asked for it.
+pub(super) fn matters(property: Property) -> bool {
+    property.is_consequence() || property.is_liveness()
 }
 
 /// How long clients wait.

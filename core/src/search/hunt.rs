@@ -5,6 +5,8 @@
 //! has met, the one with the fewest acts, and goes on from those that it has tried the least. Two moments are the same situation if the
 //! servers differ from each other in the same way: who leads, who is behind, whose entries conflict.
 //!
+//! Some mistakes hide in details that a situation leaves out. If the rule against one of them is off, the search has a `focus` on those details.
+//!
 //! The situations of a user's protocol are not known, so there the search tries one random future after another.
 //!
 //! An *act* is a fault or a request from outside, and a *future* is a continuation of the run under random faults. A violation *matters
@@ -12,26 +14,33 @@
 //! run that can be copied and continued, and a *script* is a run in the form in which it is saved.
 
 mod acts;
+mod focus;
 mod situation;
 
-use super::futures::{Here, Terms, Trouble, worst};
+use super::futures::{Here, Terms, Trouble, matters, worst};
 use super::protocol;
 use crate::base::time::Span;
 use crate::check::Violation;
+use crate::cluster::progress::limits;
 use crate::cluster::{Config, Member, Watch};
 use crate::node::NodeId;
 use crate::sim::World;
 use crate::sim::timeline::Script;
+use crate::swarm::Profile;
 use crate::swarm::dice::Dice;
 use crate::swarm::moment;
 use crate::swarm::play::{Onlooker, Play, Turn};
 use alloc::collections::BTreeMap;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
+use focus::Focus;
 
 /// After so many runs of its own the search tries a random future, which takes about as long as all of them. A few mistakes need many
 /// operations and faults at once, and show there first.
 const BETWEEN_FUTURES: u32 = 300;
+
+/// The same for the futures that aim at a rule which is off.
+const BETWEEN_AIMED_FUTURES: u32 = 10;
 
 /// No run gets more acts than this.
 const MOST_ACTS: usize = 20;
@@ -43,6 +52,10 @@ const MOST_KEPT: usize = 3_000;
 #[derive(Clone, Debug)]
 pub struct Hunt {
     here: Here,
+    /// What the rules that are off make the search look at; empty if all rules are on.
+    focus: Vec<Focus>,
+    /// The profiles of the futures that aim at the rules that are off; empty if all rules are on.
+    profiles: Vec<&'static Profile>,
     seed: u64,
     dice: Dice,
     /// The number of acts that were done before the hunt.
@@ -73,9 +86,17 @@ struct Kept {
 impl Hunt {
     /// Creates a search that starts from the moment `here`. `seed` determines which runs it tries.
     pub fn from(here: &Here, seed: u64) -> Hunt {
+        // A user's own Raft has none of our rules.
+        let is_ours = here.config().program.is_none() && here.config().servers > 0;
+        let off = if is_ours { here.rules_off() } else { Vec::new() };
+        let focus: Vec<Focus> = off.iter().copied().filter_map(Focus::of).collect();
+        let here =
+            if focus.contains(&Focus::Progress) { here.judging(&focus::PROGRESS) } else { here.clone() };
         let play = here.play();
         Hunt {
-            here: here.clone(),
+            here,
+            focus,
+            profiles: off.into_iter().filter_map(focus::profile_for).collect(),
             seed,
             dice: Dice::new(seed, 0),
             acts_before: play.acts.len(),
@@ -127,6 +148,8 @@ impl Hunt {
             self.try_protocol();
         } else if self.tried.is_multiple_of(BETWEEN_FUTURES) {
             self.try_future();
+        } else if !self.profiles.is_empty() && self.tried.is_multiple_of(BETWEEN_AIMED_FUTURES) {
+            self.try_aimed_future();
         } else {
             self.try_act();
         }
@@ -149,7 +172,8 @@ impl Hunt {
             return;
         }
         // If `draw` gives no act, `strike` lets the fault injector choose a fault, preferably at the node of the last event.
-        match acts::draw(&play, &mut self.dice, actor, self.tried) {
+        let aimed = focus::draw(&self.focus, &play, &mut self.dice);
+        match aimed.or_else(|| acts::draw(&play, &mut self.dice, actor, self.tried)) {
             Some(act) => play.act(act, None, &mut NoOnlooker),
             None => play.strike(u64::from(self.tried), actor),
         }
@@ -179,7 +203,8 @@ impl Hunt {
     /// of the situation.
     fn keep_if_better(&mut self, kept: Kept) {
         let violations = kept.play.watch.verdicts().violations().len();
-        let situation = situation::situation(&kept.play.world, &kept.play.plan.config) ^ violations as u64;
+        let situation =
+            situation::situation(&kept.play.world, &kept.play.plan.config, &self.focus) ^ violations as u64;
         match self.run_of_situation.get(&situation) {
             Some(&old) if self.kept[old].play.acts.len() <= kept.play.acts.len() => {}
             Some(&old) => self.kept[old] = kept,
@@ -195,14 +220,32 @@ impl Hunt {
 
     /// Runs the cluster from the search's starting moment under random faults, for 40 election time-outs, and records a violation if any.
     fn try_future(&mut self) {
-        // Slow clusters need more time for the same events.
-        let lasts = Span(self.here.config().election_timeout.1.0 * 40);
-        // Every category of fault is allowed, and `busy` makes all clients send operations. The seed's low 24 bits number the future.
-        let terms = Terms { lasts, troubles: Trouble::ALL.into(), busy: true };
+        let terms = self.terms();
+        // The seed's low 24 bits number the future.
         let (future, script) =
             self.here.run(&terms, self.seed << 24 | u64::from(self.tried / BETWEEN_FUTURES));
         if let Some(broken) = future.broken {
             self.record_violation(Rc::new(broken), script);
+        }
+    }
+
+    /// Like `try_future`, under the faults of a profile that aims at a rule which is off.
+    fn try_aimed_future(&mut self) {
+        let Some(profile) = self.dice.pick(&self.profiles) else { return };
+        let (future, script) =
+            self.here.run_aimed(&self.terms(), self.seed << 24 | u64::from(self.tried), profile);
+        if let Some(broken) = future.broken {
+            self.record_violation(Rc::new(broken), script);
+        }
+    }
+
+    /// Returns the terms of a future: every category of fault is allowed, and all clients send operations.
+    fn terms(&self) -> Terms {
+        // Slow clusters need more time for the same events.
+        Terms {
+            lasts: Span(self.here.config().election_timeout.1.0 * 40),
+            troubles: Trouble::ALL.into(),
+            busy: true,
         }
     }
 
@@ -228,8 +271,7 @@ impl Hunt {
     /// Stores a run that breaks a property in `found`, if it has fewer acts than the best so far. A violation that matters outside the
     /// servers is always stored, and ends the search.
     fn record_violation(&mut self, broken: Rc<Violation>, script: Script<Watch>) {
-        // `is_consequence` is true for a property that matters outside the servers.
-        self.is_over = broken.property.is_consequence();
+        self.is_over = matters(broken.property);
         let best = self.found.as_ref().map_or(usize::MAX, |(_, best)| best.acts.len());
         if self.is_over || script.acts.len() < best {
             self.found = Some((broken, script));
@@ -252,6 +294,10 @@ impl Hunt {
         // The longest time of a message plus a write, and the longest election time-out.
         let (message, election) = (config.latency.1 + config.disk_latency.1, config.election_timeout.1);
         let longest = Span(election.0 * 4);
+        if self.focus.contains(&Focus::Progress) && self.dice.happens(100) {
+            // The faults that the last act began must end, and then the longest time limit must pass.
+            return (longest + longest + limits(config).1, false);
+        }
         match self.dice.below(4) {
             0 => (longest, true),
             1 => (self.dice.within(Span::ZERO, Span(message.0 * 6)), false),

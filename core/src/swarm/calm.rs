@@ -11,15 +11,15 @@ use crate::check::stays::{Stays, Together};
 use crate::check::{Moment, Verdicts};
 use crate::cluster::Member;
 use crate::cluster::config::Coordination;
-use crate::cluster::member::{Message, View};
+use crate::cluster::member::View;
+use crate::cluster::progress;
 use crate::cluster::quorum::Quorum;
 use crate::node::NodeId;
-use crate::protocols::kv;
 use crate::protocols::kv::server::Reads;
 use crate::protocols::mapreduce::Seat;
+use crate::protocols::raft::Role;
 use crate::protocols::raft::members::Members;
-use crate::protocols::raft::{self, Role};
-use crate::sim::{Cause, Step, World};
+use crate::sim::World;
 use alloc::rc::Rc;
 
 /// The checker of progress, for a cluster whose faults have stopped.
@@ -54,8 +54,7 @@ pub const MOSTLY: u64 = 200;
 pub fn bounds(plan: &Plan) -> Bounds {
     let config = &plan.config;
     let times = |span: Span, n: u64| Span(span.0 * n);
-    let leader = times(config.election_timeout.1, 10);
-    let answer = leader + times(config.election_timeout.1, 10) + Span::secs(1);
+    let (leader, answer) = progress::limits(config);
     // If a standby may have to take over first, each step of that is a request to the key/value service.
     let taking_over = match config.coordinator {
         Coordination::Plain => Span::ZERO,
@@ -67,23 +66,10 @@ pub fn bounds(plan: &Plan) -> Bounds {
     Bounds { leader, answer, follower, job }
 }
 
-/// Returns the time when the after-effects of faults are over: a timer that was postponed runs out no later than one that
-/// is set now, and disks have completed the writes that they got while they were slow or stalled.
-fn after_effects_end(plan: &Plan, world: &World<Member>) -> Time {
-    let longest = plan.config.election_timeout.1;
-    // Returns when the after-effects at this server are over; none if it has no timer and no write with a known end.
-    let ends_at = |server: NodeId| {
-        let timers = world.timers(server).map(|(_, armed)| Time(armed.due.0.saturating_sub(longest.0)));
-        let writes = world.disk(server).and_then(|disk| disk.pending.back()).and_then(|write| write.done_at);
-        timers.chain(writes).max()
-    };
-    plan.config.roster().servers().filter_map(ends_at).fold(world.now(), Time::max)
-}
-
 impl Calm {
     /// Creates the checker at the moment when faults have stopped.
     pub fn new(plan: &Plan, world: &World<Member>) -> Calm {
-        let since = after_effects_end(plan, world);
+        let since = progress::after_effects_end(&plan.config, world);
         let quorum = Quorum::of(world, plan.config.roster());
         let members = quorum.members().all();
         // True for a server that the plan does not keep down or cut off in the calm.
@@ -163,7 +149,7 @@ impl Calm {
                     |&leader: &NodeId| self.members.as_ref().is_none_or(|members| members.contain(leader));
                 let term_and_leader = (view.raft.current_term, view.raft.leader.filter(is_member));
                 // A new term is no violation if the leader has handed over its leadership.
-                let is_transfer = is_timeout_now(world.last_step());
+                let is_transfer = progress::is_timeout_now(world.last_step());
                 // True if no timer or message from the time of the faults can disturb the leader any more.
                 let is_quiet = || {
                     // A message that was held by hand is never released after the faults.
@@ -215,60 +201,6 @@ impl Standing {
     /// Records who leads and who hears the leader after the last step, and checks a server that has just become a candidate.
     /// `calm` gets the violations; while faults last it is none, and candidates are not checked.
     pub fn see(&mut self, world: &World<Member>, calm: Option<&mut Verdicts>) {
-        let (step, now) = (world.last_step(), world.now());
-        let Some(change) = &step.change else { return self.record_leader_contact(world) };
-        let (before, after) = (raft_view(change.before.as_deref()), raft_view(change.after.as_deref()));
-        // `stays.left` records that a server no longer hears the recorded leader or, if it is that leader, no longer leads.
-        let (Some(before), Some(after)) = (before, after) else {
-            // The server has crashed.
-            if before.is_some() {
-                self.stays.left(now, change.node);
-            }
-            return;
-        };
-        match (&before.role, &after.role) {
-            (Role::Leader { .. }, Role::Leader { .. }) if before.current_term == after.current_term => {}
-            (_, Role::Leader { .. }) => self.stays.elected(change.node, after.current_term),
-            // The leader has stepped down.
-            (Role::Leader { .. }, _) => self.stays.left(now, change.node),
-            // The server has begun an election. `stands` reports a violation if a majority has heard the leader for long enough. An
-            // election that the leader has ordered is allowed.
-            (_, Role::Candidate { .. }) if before.current_term < after.current_term => {
-                if !is_timeout_now(step)
-                    && let Some(verdicts) = calm
-                {
-                    verdicts.begin_step(Moment { step: world.steps(), at: now });
-                    self.stays.stands(change.node, after.current_term, verdicts);
-                }
-                self.stays.left(now, change.node);
-            }
-            // The server has learned of a later term, so it no longer follows the leader of the old one.
-            _ if before.current_term < after.current_term => self.stays.left(now, change.node),
-            _ => {}
-        }
-        self.record_leader_contact(world);
+        progress::follow(&mut self.stays, world, calm);
     }
-
-    /// Records in `stays` that a follower has heard from the leader of its term, if the last step delivered such a message.
-    fn record_leader_contact(&mut self, world: &World<Member>) {
-        if let Cause::Arrival { to, body: Message::Kv(kv::Message::Raft(body)), .. } =
-            &world.last_step().cause
-            && let raft::Message::AppendEntries { term, .. } | raft::Message::InstallSnapshot { term, .. } =
-                body
-            && let Some(View::Server(view)) = world.view(*to)
-            && view.raft.current_term == *term
-        {
-            self.stays.heard(world.now(), *to, *term);
-        }
-    }
-}
-
-/// Returns the Raft state in a view; none if it is not a server's.
-fn raft_view(view: Option<&View>) -> Option<&raft::View<kv::Command>> {
-    if let Some(View::Server(view)) = view { Some(&view.raft) } else { None }
-}
-
-/// Returns true if the step's cause is the arrival of `TimeoutNow`, by which a leader tells a server to stand for election.
-pub(super) fn is_timeout_now(step: &Step<Member>) -> bool {
-    matches!(step.raft_arrival(), Some((_, raft::Message::TimeoutNow { .. })))
 }

@@ -4,12 +4,12 @@
 //! An *act* is something done to the cluster; a fault consists of acts. A *flight* is a message on its way. A step's *deeds* are
 //! its results, such as a message that departs or writes that a crash loses.
 
-use super::calm::is_timeout_now;
 use super::kind::Kind;
 use super::plan::Plan;
 use crate::base::time::Time;
 use crate::cluster::act::Act;
 use crate::cluster::member::{Timer, View};
+use crate::cluster::progress::is_timeout_now;
 use crate::cluster::{Config, Member};
 use crate::node::NodeId;
 use crate::protocols::mapreduce::{Doing, JobId, JobView, TaskState};

@@ -245,6 +245,10 @@ fn draw_settings(config: &mut Config, dice: &mut Dice, profile: &Profile, kinds:
     config.reads = dice.weighted(profile.reads).unwrap_or(Reads::Log);
     // The largest drift of clocks that a lease allows for.
     config.lease_drift = dice.between(10_000, 200_000);
+    // A profile without these two settings draws nothing for them, so its seeds keep their plans.
+    config.entries_per_message = profile.entries_per_message.map(|(least, most)| dice.between(least, most));
+    let hundredths = profile.lease_look.map(|(least, most)| u64::from(dice.between(least, most)));
+    config.lease_look = hundredths.map(|hundredths| Span(config.election_timeout.0.0 * hundredths / 100));
     config.service = profile.service;
     // `others` has the number of nodes of each further kind, by the kind's name.
     config.others.extend((profile.participants > 0).then(|| ("participant".into(), profile.participants)));

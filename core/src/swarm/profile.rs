@@ -2,12 +2,14 @@
 
 mod jobs;
 mod members;
+mod reports;
 mod shards;
 mod transactions;
 mod versions;
 
 pub use jobs::{JOBS, STANDBYS, STRAGGLERS};
 pub use members::{ENDINGS, HASTY_CHANGES, MEMBERS};
+pub use reports::{BATCHES, FORGETFUL, LATE_LOOKS, OLD_MEMBERS, SLOW_DISKS, STRANDED};
 pub use shards::SHARDS;
 pub use transactions::TRANSACTIONS;
 pub use versions::{LOCKS, VERSIONS};
@@ -77,6 +79,11 @@ pub struct Profile {
     pub extras: u32,
     /// The ways of answering reads, with weights.
     pub reads: &'static [(Reads, u32)],
+    /// The lowest and the highest limit on the entries in one message; none for no limit.
+    pub entries_per_message: Option<(u32, u32)>,
+    /// The shortest and the longest interval at which a leader looks at its lease, in hundredths of the shortest election time-out; none if
+    /// it looks at every read.
+    pub lease_look: Option<(u32, u32)>,
     /// The time-out of a task, in milliseconds.
     pub task_timeout: (u64, u64),
     /// In how many of a thousand seeds faults stop before the end, so that progress is checked.
@@ -131,6 +138,12 @@ pub const ALL: &[&Profile] = &[
     &ENDINGS,
     &TRANSACTIONS,
     &SHARDS,
+    &FORGETFUL,
+    &SLOW_DISKS,
+    &STRANDED,
+    &OLD_MEMBERS,
+    &BATCHES,
+    &LATE_LOOKS,
 ];
 
 /// Latencies from those in a rack to those in a city. The election time-outs are proportional to them, so that much
@@ -170,6 +183,8 @@ pub const SWARM: Profile = Profile {
     snapshots: 500,
     extras: 300,
     reads: &[(Reads::Log, 4), (Reads::ReadIndex, 3), (Reads::Lease, 3)],
+    entries_per_message: None,
+    lease_look: None,
     task_timeout: (300, 2_000),
     calm: 400,
     absent: 300,
@@ -242,6 +257,8 @@ const SERVERS: Profile = Profile {
     snapshots: 500,
     extras: 0,
     reads: &[(Reads::Log, 1)],
+    entries_per_message: None,
+    lease_look: None,
     task_timeout: (1_000, 1_000),
     calm: 0,
     absent: 0,

@@ -6,7 +6,6 @@
 
 use super::calm::{Calm, Standing};
 use super::effect::{Counts, Effects};
-use super::endings::HandOvers;
 use super::kind::Kind;
 use super::pace::Pace;
 use super::plain::Plain;
@@ -16,6 +15,7 @@ use super::tally::{Costs, Counter, Tally};
 use crate::base::time::Time;
 use crate::check::{Moment, Property, Verdicts, Violation};
 use crate::cluster::act::Act;
+use crate::cluster::progress::HandOvers;
 use crate::cluster::{Member, Watch};
 use crate::sim::World;
 use crate::sim::timeline::{Script, Subject};

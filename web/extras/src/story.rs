@@ -108,6 +108,8 @@ struct Story {
     title: String,
     /// Where in the papers its claim stands.
     paper: String,
+    /// The address of the bug report that it tells. It begins with `https://`.
+    report: Option<String>,
     /// The panel that opens beside it, such as `logs`.
     panel: Option<&'static str>,
     beats: Vec<Beat>,
@@ -224,6 +226,7 @@ pub fn story(
     give(&Story {
         title: scenario.title,
         paper: scenario.paper,
+        report: scenario.report,
         panel: scenario.panel,
         beats: telling.said.into_iter().map(beat).collect(),
         end: StoryEnd { at: at.0, step },

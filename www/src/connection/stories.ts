@@ -34,6 +34,8 @@ export interface Listing {
   readonly course: readonly Chapter[];
   /** All stories, also those that are in no chapter. */
   readonly stories: readonly Listed[];
+  /** A story to begin with, for a bug report of one's own. */
+  readonly template: string;
 }
 
 /** Returns the chapters and all stories. If they cannot be fetched, the error's message is shown to the user, and the next call tries again. */

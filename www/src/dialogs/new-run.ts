@@ -84,6 +84,20 @@ const GROUPS: readonly [Group, ...Group[]] = [
         local: "local, maybe stale",
       },
     },
+    leaseLook: {
+      label: "Look at the lease every, ms",
+      title: "With reads under a lease: how often a leader looks whether its lease has ended; empty for at every read",
+      min: 1,
+      unit: MS,
+      empty: "read",
+    },
+    entriesPerMessage: {
+      label: "Entries in a message",
+      title: "The most entries that a leader sends in one message; empty for all that the follower lacks",
+      min: 1,
+      max: 4e9,
+      empty: "all",
+    },
     maxRaftState: {
       label: "Snapshot near, bytes",
       title: "A server whose log grows near this size takes a snapshot; empty for never (§7)",

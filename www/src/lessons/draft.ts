@@ -3,6 +3,7 @@
 import type { ScriptProblem } from "splitbrain";
 import { type Connection, Handled } from "../connection/connection.js";
 import { extras } from "../connection/extras.js";
+import { listing } from "../connection/stories.js";
 import { store, stored } from "../dom/storage.js";
 import { errorText, sentence } from "../parse-and-format/format.js";
 import { openStory } from "./contents.js";
@@ -44,6 +45,15 @@ class Draft {
       const text = await extras.writeStory(await connection.script(), TITLE);
       this.isNew = true;
       this.replace(text, connection);
+    });
+  }
+
+  /** Replaces the text with the template for a bug report. An error is stored in `problem`. */
+  async beginReport(connection: Connection): Promise<void> {
+    await this.working(async () => {
+      const { template } = await listing();
+      this.isNew = true;
+      this.replace(template, connection);
     });
   }
 

@@ -18,6 +18,12 @@ import { isNarrow, send } from "../dom/dom.js";
 import { Panel } from "../panels/panel.js";
 import { isReached } from "../view-model/narration.js";
 
+/** Draws the link to a story's bug report. It names the site, because anybody can write a story. */
+function reportLink(report: string | null) {
+  if (report === null || !URL.canParse(report)) return nothing;
+  return html` <a href=${report} target="_blank" rel="noopener noreferrer" title="Opens ${report} in a new tab">Report at ${new URL(report).host}</a>`;
+}
+
 @customElement("sb-narrator")
 export class Narrator extends Panel {
   static override styles = [
@@ -41,6 +47,12 @@ export class Narrator extends Panel {
       }
       header span:first-child {
         flex: 1;
+      }
+      header a {
+        display: inline-flex;
+        align-items: center;
+        min-height: var(--touch);
+        color: var(--accent);
       }
       /* In an author's page the story is not part of a chapter, and that page must not be scrolled. */
       :host([embedded]) header {
@@ -265,14 +277,14 @@ export class Narrator extends Panel {
   };
 
   /** Draws the card's header: the chapter, the progress in it, and the button that leaves the story. */
-  #header({ context: { lesson }, paper }: OpenStory) {
+  #header({ context: { lesson }, paper, report }: OpenStory) {
     const { done } = progress();
     const names = lesson?.chapter.lessons ?? [];
     return html`<header>
       <span>${
         lesson
           ? html`<button class="link" title="All lessons" @click=${this.#showLessons}>☰ ${lesson.chapter.title} · ${lesson.number} of ${names.length}</button>`
-          : paper
+          : html`${paper}${reportLink(report)}`
       }</span>
       ${
         lesson

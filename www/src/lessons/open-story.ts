@@ -54,6 +54,8 @@ export interface Answered {
 export class OpenStory {
   readonly title: string;
   readonly paper: string;
+  /** The address of the bug report that the story tells. The engine has checked that it begins with `https://`. */
+  readonly report: string | null;
   readonly scenes: readonly Scene[];
   readonly questions: readonly Question[];
   /** The sentence to take along, which is shown at the end. */
@@ -89,13 +91,14 @@ export class OpenStory {
 
   constructor(
     connection: Connection,
-    story: Pick<Story, "title" | "paper" | "panel" | "beats" | "questions" | "take" | "goal" | "end" | "script">,
+    story: Pick<Story, "title" | "paper" | "panel" | "beats" | "questions" | "take" | "goal" | "end" | "script"> & Partial<Pick<Story, "report">>,
     context: Context = { listed: null, lesson: null, next: null },
   ) {
     this.#connection = connection;
     this.#script = story.script;
     this.title = story.title;
     this.paper = story.paper;
+    this.report = story.report ?? null;
     this.scenes = scenes(story);
     this.questions = story.questions;
     this.take = story.take;

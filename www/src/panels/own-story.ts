@@ -77,6 +77,11 @@ export class OwnStory extends Panel {
           title="Opens a story that was saved as a file"
           @click=${() => this.renderRoot.querySelector<HTMLInputElement>("input[type=file]")?.click()}
         >Open a file…</button>
+        <button
+          title="Begins a story like those of the museum: what was seen, the run that shows it, and what mends it"
+          ?disabled=${busy}
+          @click=${() => void draft.beginReport(this.connection)}
+        >Template for a bug report</button>
         <input type="file" accept="text/plain,.txt" hidden aria-label="Story file" @change=${this.#openFile} />
       </div>
       ${draft.text ? this.#drawDraft() : nothing}

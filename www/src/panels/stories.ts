@@ -18,6 +18,7 @@ import { Panel } from "./panel.js";
 
 /** The headings of the first groups of stories, by folder. Another folder's heading is its own name. */
 const HEADINGS = new Map([
+  ["museum", "Museum of real bugs"],
   ["raft", "Raft"],
   ["kv", "Key/value service"],
   ["mapreduce", "MapReduce"],

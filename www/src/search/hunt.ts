@@ -1,4 +1,4 @@
-// Searches from the moment shown for a run that breaks a safety property, and minimizes that run. The search runs in web workers: `crew`
+// Searches from the moment shown for a run that breaks a property, and minimizes that run. The search runs in web workers: `crew`
 // is all of them, and `extras` is the remote interface of one.
 
 import { css, html, nothing } from "lit";

@@ -134,7 +134,13 @@ impl Setup<'_> {
     /// Returns the configuration of Raft, without leases, for the node `id` of the group `peers`.
     pub(super) fn raft(&self, id: NodeId, peers: Rc<[NodeId]>) -> raft::Config {
         let &Config { heartbeat, election_timeout, snapshot_chunk, pre_vote, check_quorum, .. } = self.config;
-        let usual = raft::Config { rules: self.rules(), ..raft::Config::new(id, peers) };
+        let &Config { entries_per_message, lease_look, .. } = self.config;
+        let usual = raft::Config {
+            rules: self.rules(),
+            entries_per_message,
+            lease_look,
+            ..raft::Config::new(id, peers)
+        };
         raft::Config { heartbeat, election_timeout, snapshot_chunk, pre_vote, check_quorum, ..usual }
     }
 

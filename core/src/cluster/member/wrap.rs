@@ -182,6 +182,10 @@ macro_rules! kinds {
             type View = View;
             type Note = Note;
 
+            fn leaves_early(config: &MemberConfig, message: &Message) -> bool {
+                matches!((config, message), (MemberConfig::Server(config), Message::Kv(message)) if kv::Server::leaves_early(config, message))
+            }
+
             /// Boots a node of the kind that the configuration is for.
             fn boot(config: &MemberConfig, durable: &Files<Member>) -> Member {
                 match config {

@@ -126,6 +126,8 @@ pub struct Scenario {
     pub title: String,
     /// The section of the paper that it illustrates.
     pub paper: String,
+    /// The address of the bug report that it tells. It begins with `https://`.
+    pub report: Option<String>,
     /// The panel that opens beside it.
     pub panel: Option<&'static str>,
     /// The configuration of its cluster.

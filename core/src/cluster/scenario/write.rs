@@ -153,6 +153,8 @@ fn setting_lines(config: &Config) -> Vec<String> {
     lines.push(format!("election-timeout {}", format_range(config.election_timeout)));
     lines.extend(config.max_raft_state.map(|bytes| format!("snapshot-near {bytes} bytes")));
     lines.extend(config.snapshot_chunk.map(|bytes| format!("chunks-of {bytes} bytes")));
+    lines.extend(config.entries_per_message.map(|most| format!("entries-per-message {most}")));
+    lines.extend(config.lease_look.map(|every| format!("lease-look {}", format_span(every))));
     lines.extend(config.pre_vote.then(|| "pre-vote on".into()));
     lines.extend(config.check_quorum.then(|| "check-quorum on".into()));
     lines.push(format!("service {}", variant_name(&config.service)));
@@ -164,6 +166,7 @@ fn setting_lines(config: &Config) -> Vec<String> {
     lines.push(format!("coordinator {}", variant_name(&config.coordinator)));
     lines.push(format!("host {}", variant_name(&config.host)));
     lines.push(format!("without {}", config.without.join(" ")));
+    lines.push(format!("judge {}", config.judged.join(" ")));
     lines
 }
 

@@ -89,6 +89,10 @@ impl Node for Server {
         Server { rsm: Rsm::boot(config, durable), reads: config.reads }
     }
 
+    fn leaves_early(config: &Config, message: &Message) -> bool {
+        matches!(message, Message::Raft(message) if raft::Raft::leaves_early(&config.raft, message))
+    }
+
     /// Handles a client's request or a new configuration, and passes Raft's messages, timers and calls on to Raft.
     fn handle(&mut self, at: Time, input: Input<Self>, out: &mut impl Outbox<Self>) {
         match input {

@@ -9,7 +9,7 @@ use crate::base::bytes::Bytes;
 use crate::base::time::Span;
 use crate::node::{self, NodeId};
 use alloc::rc::Rc;
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Serialize, Serializer};
 
 /// The configuration of a server. The host gives it at boot and may change most of it later.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -34,6 +34,12 @@ pub struct Config {
     pub lease_drift: Option<u32>,
     /// The rules of Raft that are switched on.
     pub rules: Rules,
+    /// The largest number of entries in one message; none if a follower is sent all that it lacks at once.
+    #[serde(serialize_with = "if_set")]
+    pub entries_per_message: Option<u32>,
+    /// The interval at which a leader looks whether its lease has ended; none if it looks at every read.
+    #[serde(serialize_with = "if_set")]
+    pub lease_look: Option<Span>,
 }
 
 impl Config {
@@ -50,7 +56,17 @@ impl Config {
             check_quorum: false,
             lease_drift: None,
             rules: Rules::ALL,
+            entries_per_message: None,
+            lease_look: None,
         }
+    }
+}
+
+/// Serialises a setting, or a unit if it is not set. A unit adds nothing to a fingerprint, so runs without the setting keep theirs.
+fn if_set<T: Serialize, S: Serializer>(setting: &Option<T>, serializer: S) -> Result<S::Ok, S::Error> {
+    match setting {
+        Some(value) => serializer.serialize_some(value),
+        None => serializer.serialize_unit(),
     }
 }
 

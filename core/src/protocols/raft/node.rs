@@ -6,7 +6,7 @@
 use super::host::{Config, File, HardState, Output, Request, Timer};
 use super::log::{Command, Index, Term};
 use super::members::Members;
-use super::message::Message;
+use super::message::{Appended, Message};
 use super::note::Note;
 use super::read::Standing;
 use super::replication::Entries;
@@ -126,6 +126,13 @@ impl<C: Command> Node for Raft<C> {
         }
     }
 
+    /// Returns true for the answer to a heartbeat while the rule `heartbeat-answer-durable` is off. That answer confirms the log up to the
+    /// leader's last entry, so it must wait like any other, although the heartbeat itself gave the follower nothing to save.
+    fn leaves_early(config: &Config, message: &Message<C>) -> bool {
+        !config.rules.has(Rule::HeartbeatAnswerDurable)
+            && matches!(*message, Message::AppendReply { prev_log_index, outcome: Appended::Match(index), .. } if index <= prev_log_index)
+    }
+
     /// Returns a copy of the state that the checkers and the page may see.
     fn view(&self) -> View<C> {
         // Sums up a partly received snapshot for the view: its index and the number of bytes so far.
@@ -225,6 +232,13 @@ impl<C: Command> Raft<C> {
             // (dissertation §4.2.3).
             return out.note(Note::VoteRefusedLeaderHeard);
         }
+        // With this rule off, a server that is behind never learns the newer term from a refusal, and its own consent does not count.
+        if let Message::PreVoteReply { term, .. } = body
+            && term != self.hard.current_term
+            && !self.keeps(Rule::PreVoteAcrossTerms)
+        {
+            return out.note(Note::PreVoteReplyOfOtherTerm);
+        }
         // A pre-vote request must not change this server's term.
         let asks = matches!(body, Message::RequestPreVote { .. });
         let newer = !asks && body.term() > self.hard.current_term;
@@ -309,6 +323,12 @@ impl<C: Command> Raft<C> {
     /// Becomes a follower. A leader has no election timer running, so a former leader starts one. On other servers the
     /// timer continues, because a new term alone is no reason to wait longer.
     pub(super) fn become_follower(&mut self, out: &mut impl Outbox<Self>) {
+        // With this rule off, a server that gives up an election, a pre-vote or its leadership acts as if a new term had begun.
+        if !self.keeps(Rule::VoteOutlivesStepDown)
+            && (self.canvassed.is_some() || self.role != Role::Follower)
+        {
+            self.hard.voted_for = None;
+        }
         self.canvassed = None;
         if let Role::Leader { progress } = core::mem::replace(&mut self.role, Role::Follower) {
             self.past_progress = Some(progress);
@@ -354,6 +374,8 @@ impl<C: Command> Raft<C> {
         self.config.snapshot_chunk = config.snapshot_chunk;
         self.config.pre_vote = config.pre_vote;
         self.config.lease_drift = config.lease_drift;
+        self.config.entries_per_message = config.entries_per_message;
+        self.config.lease_look = config.lease_look;
         // This is the old setting. A leader that did not check its quorum has no such timer yet, and starts one if the check is now on.
         let checks_quorum = core::mem::replace(&mut self.config.check_quorum, config.check_quorum);
         if matches!(self.role, Role::Leader { .. }) && !checks_quorum {

@@ -52,4 +52,5 @@ crate::base::notes::notes! {
     StandsNotOutside "No election: this server is no member of the cluster (§6).";
     RemovedFromCluster "Steps down: the cluster goes on without this server, and that is committed (§6).";
     MembershipIsFixed "Ignored: who takes part cannot be changed from outside (§6).";
+    PreVoteReplyOfOtherTerm "Ignored: the answer comes from another term, and this server does not look at such answers.";
 }

@@ -83,7 +83,15 @@ impl<C: Command> Raft<C> {
             _ if self.holds_lease() || !self.keeps(Rule::ReadsConfirmed) => confirmed,
             // An earlier round is still unanswered. It began before this read arrived, so its answers do not prove
             // enough. The read waits for the next round.
-            true => self.round.saturating_add(1),
+            true if self.keeps(Rule::ReadNeedsOwnRound) => self.round.saturating_add(1),
+            // With this rule off, the read joins the oldest one that waits.
+            true => self
+                .standing
+                .reads
+                .iter()
+                .map(|read| read.round)
+                .find(|&round| round > confirmed)
+                .unwrap_or(self.round),
             false => {
                 self.turn_to_all(out);
                 self.round
@@ -168,7 +176,17 @@ impl<C: Command> Raft<C> {
         let Standing { lease, transfer, handed_over, .. } = &self.standing;
         // Servers vote in a transfer's election in spite of the lease, so the lease guarantees nothing once a transfer has begun.
         let given_up = (transfer.is_some() || *handed_over) && self.keeps(Rule::LeaseEndsAtTransfer);
-        self.config.lease_drift.is_some() && !given_up && lease.is_some_and(|until| self.now < until)
+        self.config.lease_drift.is_some()
+            && !given_up
+            && lease.is_some_and(|until| self.lease_judged_at() < until)
+    }
+
+    /// Returns the time with which the end of the lease is compared: now, unless the leader looks at its lease only at intervals, counted
+    /// from its election. What it finds at one look must then stay true until the next.
+    fn lease_judged_at(&self) -> Time {
+        let Some(every) = self.config.lease_look.filter(|every| every.0 > 0) else { return self.now };
+        let last_look = Time(self.now.0 - self.now.since(self.standing.since).0 % every.0);
+        if self.keeps(Rule::LeaseLastsToNextLook) { last_look + every } else { last_look }
     }
 
     /// Tells the host which waiting reads it may answer now. This server has applied all entries that it knows to be

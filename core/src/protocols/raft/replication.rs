@@ -4,6 +4,9 @@
 //! refuses a request, the leader *probes* that follower: it sends one request at a time, and without entries, until it
 //! knows up to which index the logs agree (dissertation §3.5). After that it sends entries without waiting, as before.
 //!
+//! If the entries that a follower lacks do not fit into one message (`entries_per_message`), the leader also sends one request at a time:
+//! each answer asks for the next batch.
+//!
 //! A lost message needs no special treatment. The follower refuses the next heartbeat or entry, because both include
 //! the consistency check, and the leader then sends the missing entries.
 //!
@@ -131,8 +134,12 @@ impl<C: Command> Raft<C> {
         // entries" (dissertation §3.5).
         let searching = probing && prev_log_index != match_index;
         // A message carries a cheap copy of the log, of which only the part after `prev_log_index` counts. So the prefix sends nothing.
-        let entries = if searching { log.prefix(prev_log_index) } else { log.clone() };
-        if !probing && next_index <= log.last_index() {
+        let most = if searching { Some(0) } else { self.config.entries_per_message };
+        let entries = most.map_or_else(|| log.clone(), |most| log.prefix(prev_log_index + u64::from(most)));
+        if !probing && most.is_some() && entries.last_index() < log.last_index() {
+            // More is missing than fits into this message. The rest follows when it is answered.
+            Rc::make_mut(progress)[place].1.sending = Sending::Probing;
+        } else if !probing && next_index <= log.last_index() {
             Rc::make_mut(progress)[place].1.next_index = log.last_index() + 1;
         }
         let (leader_commit, round) = (self.commit_index, self.round);
@@ -189,6 +196,8 @@ impl<C: Command> Raft<C> {
         // True if this reply ends a probe or a snapshot transfer, so that normal replication resumes.
         let found = match sending {
             Sending::Replicating => false,
+            // Each heartbeat repeats the batch that is under way. If the answers to the copies counted too, the batches would multiply.
+            Sending::Probing if self.config.entries_per_message.is_some() && index <= match_index => false,
             Sending::Probing => index + 1 >= next_index,
             // The follower has the whole snapshot that was sent. The log may have dropped more entries since then. In
             // that case another snapshot follows.
@@ -348,7 +357,28 @@ impl<C: Command> Raft<C> {
     /// Sends the leader the reply to its AppendEntries request.
     fn answer(&self, leader: NodeId, request: &Entries<C>, outcome: Appended, out: &mut impl Outbox<Self>) {
         let (term, prev_log_index, round) = (self.hard.current_term, request.prev_log_index, request.round);
+        let outcome = if self.keeps(Rule::BatchesMoveOn) {
+            outcome
+        } else {
+            self.without_progress(prev_log_index, outcome)
+        };
         out.send(leader, Message::AppendReply { term, prev_log_index, outcome, round });
+    }
+
+    /// Returns the answer of a follower that does not say how far the logs agree while its own ends in an entry of an earlier leader. It
+    /// sends the leader back to what is committed, and confirms none of the entries that it held already. Only a message that reaches the
+    /// conflicting entry ends this. Used only while the rule `batches-move-on` is off.
+    fn without_progress(&self, prev_log_index: Index, outcome: Appended) -> Appended {
+        let log = &self.hard.log;
+        match outcome {
+            Appended::Conflict { .. } => Appended::TooShort { last_index: self.commit_index },
+            Appended::Match(index)
+                if index < log.last_index() && log.last_term() < self.hard.current_term =>
+            {
+                Appended::Match(prev_log_index)
+            }
+            other => other,
+        }
     }
 
     /// "Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm" (Figure 2). Returns

@@ -95,4 +95,18 @@ crate::base::rules::rules! {
         "When the entry with the old and the new members is committed, a leader adds one with the new members alone.";
     HandOverEnds "hand-over-ends" Liveness "dissertation §3.10"
         "A leader gives a hand-over up after an election time-out, and takes commands again.";
+    VoteOutlivesStepDown "vote-outlives-step-down" Safety "§5.2"
+        "A server that becomes a follower again within a term keeps the vote that it gave in that term.";
+    HeartbeatAnswerDurable "heartbeat-answer-durable" Safety "Figure 2"
+        "The answer to a heartbeat counts only what is durable: it waits for the disk, like the answer to entries.";
+    ReadNeedsOwnRound "read-needs-own-round" Safety "§8"
+        "Replies to a round of heartbeats that began before a read arrived do not count for that read.";
+    PreVoteAcrossTerms "pre-vote-across-terms" Liveness "dissertation §9.6"
+        "The answer to a pre-vote is heard whatever its term, and teaches the newer term to a server that is behind.";
+    MembersAfterSnapshot "members-after-snapshot" Safety "§7"
+        "After a snapshot the members are the snapshot's until the next change, also if the discarded log had a change.";
+    BatchesMoveOn "batches-move-on" Liveness "§5.3"
+        "A follower says how far the logs agree, also if a message brought nothing new, so that the next message begins there.";
+    LeaseLastsToNextLook "lease-lasts-to-next-look" Safety "dissertation §6.4.1"
+        "A leader that looks at its lease only now and then trusts it only if it lasts until the next look.";
 }

@@ -278,18 +278,27 @@ impl<C: Command> Raft<C> {
     /// stay; otherwise the whole log is discarded (Figure 13). They must stay because the follower may have acknowledged them, and the
     /// leader may have counted them towards a majority.
     fn install(&mut self, snapshot: Snapshot, out: &mut impl Outbox<Self>) {
-        let keeps_members = self.keeps(Rule::MembersInSnapshot);
+        let members = self.members_after(&snapshot);
         let log = &mut self.hard.log;
         let held = log.term_at(snapshot.index) == Some(snapshot.term);
         if held && self.config.rules.has(Rule::KeepTailAfterSnapshot) {
             log.compact(snapshot.index);
         } else {
-            *log = Log::starting_after(snapshot.index, snapshot.term, snapshot.chain)
-                .with_members(snapshot.members.clone().filter(|_| keeps_members));
+            *log = Log::starting_after(snapshot.index, snapshot.term, snapshot.chain).with_members(members);
         }
         // The cluster's members come from the log, which has just changed.
         self.learn_members();
         (self.commit_index, self.last_applied) = (snapshot.index, snapshot.index);
         self.replace_snapshot(snapshot, out);
+    }
+
+    /// Returns the members with which a log begins anew after this snapshot; none for those that the cluster began with.
+    fn members_after(&self, snapshot: &Snapshot) -> Option<Rc<Members>> {
+        let log = &self.hard.log;
+        // With this rule off, a change that was never committed outlives the entry that made it.
+        if !self.keeps(Rule::MembersAfterSnapshot) && log.members() != log.members_at(self.commit_index) {
+            return log.members().cloned();
+        }
+        snapshot.members.clone().filter(|_| self.keeps(Rule::MembersInSnapshot))
     }
 }

@@ -1,5 +1,6 @@
 //! The situation of a cluster: how its servers differ from each other.
 
+use super::focus::Focus;
 use crate::base::fingerprint::Fingerprint;
 use crate::cluster::roster::server;
 use crate::cluster::{Config, Member};
@@ -9,8 +10,8 @@ use crate::sim::{Gate, World};
 use alloc::vec::Vec;
 
 /// Returns a hash of how the servers' Raft states differ. It ignores the order of the servers, and uses only the ranks of terms. The search
-/// treats moments with the same hash as alike, and keeps only one run for them.
-pub(super) fn situation(world: &World<Member>, config: &Config) -> u64 {
+/// treats moments with the same hash as alike, and keeps only one run for them. Each `focus` adds details of its own.
+pub(super) fn situation(world: &World<Member>, config: &Config, focus: &[Focus]) -> u64 {
     let rafts: Vec<_> =
         config.roster().servers().map(|node| Some((node, &server(world, node)?.raft))).collect();
     // Returns the Raft states of the servers that are not down.
@@ -53,6 +54,7 @@ pub(super) fn situation(world: &World<Member>, config: &Config) -> u64 {
             entries.for_each(|term| hash.word(rank(term)));
             hash.word(rank(raft.log.last_term()));
             hash.word(u64::from(raft.lease.is_some_and(|until| until > world.now())));
+            focus.iter().for_each(|focus| hash.word(focus.details(world, config, *server, raft)));
             hash.value()
         })
         .collect();

@@ -75,7 +75,9 @@ impl<N: Node> World<N> {
     #[inline(always)] // A message is large, and each call would copy it.
     pub(super) fn leave(&mut self, id: NodeId, what: Leaving<N>) {
         let slot = &mut self.nodes[id.index()];
-        if slot.disk.pending.is_empty() {
+        if slot.disk.pending.is_empty()
+            || matches!(&what, Leaving::Message(_, body) if N::leaves_early(&slot.config, body))
+        {
             self.depart(id, what);
         } else {
             // `disk.writes` is the number of the latest write, which is the last one to wait for.

@@ -9,6 +9,7 @@ use super::protocol::claims;
 use super::words::{number, range, span, switch};
 use crate::base::json;
 use crate::cluster::member::Kind;
+use crate::cluster::progress;
 use crate::cluster::rules::AnyRule;
 use crate::cluster::scenario::Scenario;
 use alloc::format;
@@ -52,6 +53,14 @@ pub(in crate::cluster::scenario) const HEAD: &[Form<Setting>] = &[
             Ok(())
         },
     ),
+    Form::new(
+        "report https://github.com/etcd-io/etcd/issues/20418",
+        "the address of the bug report that the story tells; the page shows it as a link, and fetches nothing",
+        |rest, scenario| {
+            scenario.report = Some(address(rest)?);
+            Ok(())
+        },
+    ),
     Form::new("servers 5", "how many servers there are", set!(servers, number)),
     Form::new("spares 2", "how many more servers stand by, to become members later", set!(spares, number)),
     Form::new("clients 1", "how many clients; 1 if not said", set!(clients, number)),
@@ -84,6 +93,16 @@ pub(in crate::cluster::scenario) const HEAD: &[Form<Setting>] = &[
         scenario.config.lease_drift = number(rest.trim_end_matches("ppm"))?;
         Ok(())
     }),
+    Form::new(
+        "lease-look 5 s",
+        "how often a leader looks whether its lease has ended; at every read if not said",
+        set!(lease_look, |rest| span(rest).map(Some)),
+    ),
+    Form::new(
+        "entries-per-message 1",
+        "the most entries in one message; no limit if not said",
+        set!(entries_per_message, |rest| number(rest).map(Some)),
+    ),
     Form::new(
         "snapshot-near 800 bytes",
         "servers take a snapshot when their state on disk nears this size",
@@ -123,6 +142,16 @@ pub(in crate::cluster::scenario) const HEAD: &[Form<Setting>] = &[
         }
         Ok(())
     }),
+    Form::new(
+        "judge leader-in-time",
+        "this property of progress is checked too; also `followers-in-time`, `leader-stays` and `hand-over-in-time`",
+        |rest, scenario| {
+            for name in rest.split_whitespace() {
+                scenario.config.judged.push(progress::named(name)?.name().into());
+            }
+            Ok(())
+        },
+    ),
     Form::new(
         "breaks state-machine-safety",
         "these properties will be broken, and without a rule off no others",
@@ -164,6 +193,20 @@ pub(super) fn unknown(word: &str) -> String {
     format!(
         "`{word}` is not known here. A cluster is described with {head}. After that something is done to it, with {verbs}"
     )
+}
+
+/// Parses the address of a report. The page makes a link of it, so it must be a plain one: `https://`, the name of a site, and a path.
+fn address(text: &str) -> Read<String> {
+    let site =
+        text.strip_prefix("https://").and_then(|rest| rest.split(['/', '?', '#']).next()).unwrap_or_default();
+    let is_name = !site.is_empty()
+        && site.chars().all(|letter| letter.is_ascii_alphanumeric() || "-.:".contains(letter));
+    if !is_name || text.contains(|letter: char| letter.is_whitespace() || letter.is_control()) {
+        return Err(format!(
+            "`{text}` is not the address of a report: write https://, the site and the path, without spaces"
+        ));
+    }
+    Ok(text.into())
 }
 
 /// Parses a size: `800 bytes`.

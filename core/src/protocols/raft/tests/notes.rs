@@ -81,6 +81,10 @@ fn story_of(note: Note) -> Server {
             leads.is_asked(Request::Transfer { to: S2 }).input(Input::Timer(Timer::Transfer))
         }
         Note::TimeoutNowOutlived => follows.hears(S2, Message::TimeoutNow { term: Term(2) }),
+        Note::PreVoteReplyOfOtherTerm => {
+            follows = follows.keeping(Rules::ALL.without(Rule::PreVoteAcrossTerms));
+            follows.hears(S2, pre_vote(2, true))
+        }
         Note::TimerOutOfPlace => leads.times_out(),
         Note::ChangeWithoutLeading => follows.is_asked(change(&[S1])),
         Note::ChangeOfNothing => leads.is_asked(change(&[])),

@@ -325,3 +325,16 @@ fn re8_a_refusal_of_what_was_never_sent_is_ignored() {
     assert_eq!(s1.hears(S2, too_short(4, 4, 1)).noted(), [Note::RefusalSettled]);
     assert_eq!(s1.progress_of(S2), before);
 }
+
+#[test]
+fn a_follower_that_lacks_more_than_fits_into_a_message_gets_one_batch_for_each_answer() {
+    let mut s1 = leader(S1, 3, saved(3, &[1, 1, 1, 1, 1]));
+    s1.told(|config| config.entries_per_message = Some(2));
+    let spans = |s1: &Server| s1.sent_to(S2).iter().map(span_of).collect::<Vec<_>>();
+    assert_eq!(spans(s1.hears(S2, too_short(4, 5, 0))), [(0, 2)]);
+    assert_eq!(spans(s1.heartbeat_is_due()), [(0, 2)], "a heartbeat repeats what may be lost");
+    assert_eq!(spans(s1.hears(S2, matched(4, 0, 2))), [(2, 4)]);
+    assert_eq!(spans(s1.hears(S2, matched(4, 0, 2))), [], "the answer to the copy asks for nothing");
+    assert_eq!(spans(s1.hears(S2, matched(4, 2, 4))), [(4, 5)]);
+    assert_eq!(spans(s1.is_given(7)), [(5, 6)], "a follower that has caught up gets new entries at once");
+}

@@ -209,6 +209,42 @@ fn goes_wrong(without: Rule, rules: Rules) -> bool {
             leads(&[]).raft.handle(Time::ZERO, input, &mut effects);
             !effects.iter().any(|effect| matches!(effect, Effect::SetTimer { which: Timer::Transfer, .. }))
         }
+        Rule::VoteOutlivesStepDown => {
+            let mut s1 = follows(&[]);
+            s1.told(|config| config.pre_vote = true).hears(S2, request_vote(4, 0, 0)).times_out();
+            s1.hears(S2, append(4, &[], 0, 0)).hears(S3, request_vote(4, 0, 0)).sent()
+                == [(S3, vote(4, true))]
+        }
+        Rule::HeartbeatAnswerDurable => {
+            let config = follows(&[]).raft.config;
+            assert!(!Raft::leaves_early(&config, &matched(3, 0, 1)), "the answer to entries always waits");
+            Raft::leaves_early(&config, &matched(3, 1, 1))
+        }
+        Rule::ReadNeedsOwnRound => {
+            let mut s1 = leads(&[]);
+            let round = s1.commits_one().is_asked(Request::Read { read: 1 }).raft.round;
+            s1.is_asked(Request::Read { read: 2 }).hears(S2, answers(4, 1, round)).let_pass() == [1, 2]
+        }
+        Rule::PreVoteAcrossTerms => {
+            let refusal = Message::PreVoteReply { term: Term(5), asked_in: Term(3), granted: false };
+            follows(&[]).told(|config| config.pre_vote = true).times_out().hears(S2, refusal).term() == 3
+        }
+        Rule::MembersAfterSnapshot => {
+            let mut s1 = leads(&[]);
+            s1.commits_one().is_asked(change(&[S1, S2])).heartbeat_is_due();
+            !s1.hears(S3, install(5, &[4, 5, 5], 0, "a state", true)).raft.members.contain(S3)
+        }
+        Rule::BatchesMoveOn => {
+            follows(&[1, 1, 2]).hears(S2, append(3, &[1, 1], 1, 0)).sent() == [(S2, matched(3, 1, 1))]
+        }
+        Rule::LeaseLastsToNextLook => {
+            let mut s1 = leads(&[]);
+            s1.told(|config| (config.lease_drift, config.lease_look) = (Some(0), Some(Span::millis(200))));
+            let round = s1.commits_one().heartbeat_is_due().raft.round;
+            // The lease ends after 300 ms, between two looks.
+            s1.hears(S2, answers(4, 1, round)).waits(350).is_asked(Request::Read { read: 1 }).let_pass()
+                == [1]
+        }
         Rule::FastBackup => {
             let mut s1 = leads(&[1, 1, 1, 1, 1]);
             s1.hears(S2, too_short(4, 5, 0)).progress_of(S2).next_index == 5
@@ -310,6 +346,9 @@ fn whatever_arrives_under_whatever_rules_no_server_panics_or_floods_the_network(
             config.check_quorum = chance.key(5).below(2) == 0;
             config.lease_drift = (chance.key(6).below(2) == 0).then_some(chance.key(7).below(2_000_000));
             config.snapshot_chunk = (chance.key(8).below(2) == 0).then_some(chance.key(9).below(6));
+            config.entries_per_message = (chance.key(11).below(2) == 0).then_some(chance.key(12).below(3));
+            config.lease_look =
+                (chance.key(13).below(2) == 0).then_some(Span::millis(chance.key(14).below(400).into()));
         });
         for n in 0..300 {
             server.waits(u64::from(chance.key(10).key(n).below(80)));

@@ -1,0 +1,161 @@
+//! Judges progress in a run whose configuration asks for it ([`Config::judged`]): in a story, or in the search.
+//!
+//! Nothing can be promised while faults last. So the time limits run only in a *calm*: a majority is up and connected, and nothing is late.
+//! Each new fault ends the calm, and the limits begin anew with the next one. The checkers and the limits are those of the sweeps.
+
+mod calm;
+mod contact;
+mod hand_overs;
+
+pub(crate) use calm::after_effects_end;
+pub(crate) use contact::{follow, is_timeout_now};
+pub(crate) use hand_overs::HandOvers;
+
+use super::quorum::Quorum;
+use super::roster::{leader, server};
+use super::watch::is_fault;
+use super::{Config, Member};
+use crate::base::time::{Span, Time};
+use crate::check::liveness::{Bounds, Liveness};
+use crate::check::stays::Stays;
+use crate::check::{Property, Verdicts};
+use crate::node::NodeId;
+use crate::protocols::raft::{Role, View};
+use crate::sim::World;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// The properties of progress that a run can ask for.
+pub const JUDGED: [Property; 4] =
+    [Property::LeaderInTime, Property::FollowersInTime, Property::HandOverInTime, Property::LeaderStays];
+
+/// The time limit of a property that is not judged. No run lasts so long.
+const NEVER: Span = Span(1 << 60);
+
+/// Returns the property of progress with this name. The error lists those that there are.
+pub fn named(name: &str) -> Result<Property, String> {
+    let found = JUDGED.into_iter().find(|property| property.name() == name);
+    found.ok_or_else(|| {
+        format!(
+            "`{name}` is no property of progress that a run can ask for: use {}",
+            JUDGED.map(Property::name).join(", ")
+        )
+    })
+}
+
+/// Returns the time limits for electing a leader, and for an answer to a client or for a follower to catch up.
+pub(crate) fn limits(config: &Config) -> (Span, Span) {
+    let leader = Span(config.election_timeout.1.0 * 10);
+    (leader, leader + leader + Span::secs(1))
+}
+
+/// The checkers of progress of one run.
+#[derive(Clone, Debug)]
+pub(super) struct Progress {
+    bounds: Bounds,
+    /// The checker of hand-overs, if they are judged.
+    hand_overs: Option<HandOvers>,
+    /// The checker of stable leaders, if they are judged.
+    stays: Option<Stays>,
+    /// None while faults last.
+    calm: Option<Calm>,
+}
+
+/// A time without faults.
+#[derive(Clone, Debug)]
+struct Calm {
+    /// When the after-effects of the faults are over.
+    since: Time,
+    /// The servers that are up.
+    present: Vec<NodeId>,
+    liveness: Liveness,
+}
+
+impl Progress {
+    /// Creates the checkers that the configuration asks for; none if it asks for none.
+    pub(super) fn of(config: &Config) -> Option<Progress> {
+        let asks = |property: Property| config.judged.iter().any(|name| name == property.name());
+        let limit = |property, span| if asks(property) { span } else { NEVER };
+        let (leader, follower) = limits(config);
+        (!config.judged.is_empty()).then(|| Progress {
+            bounds: Bounds {
+                leader: limit(Property::LeaderInTime, leader),
+                follower: limit(Property::FollowersInTime, follower),
+                answer: NEVER,
+                job: NEVER,
+            },
+            hand_overs: asks(Property::HandOverInTime).then(|| HandOvers::new(config)),
+            stays: asks(Property::LeaderStays).then(|| stays(config)),
+            calm: None,
+        })
+    }
+
+    /// Judges the world's last step.
+    pub(super) fn observe(&mut self, config: &Config, world: &World<Member>, verdicts: &mut Verdicts) {
+        if let Some(hand_overs) = &mut self.hand_overs {
+            hand_overs.see(world, verdicts);
+        }
+        if self.calm.is_none() || is_fault(world.last_step()) {
+            self.look_for_calm(config, world);
+        }
+        if let Some(stays) = &mut self.stays {
+            follow(stays, world, self.calm.is_some().then_some(&mut *verdicts));
+        }
+        if let Some(calm) = &mut self.calm {
+            calm.observe(config, self.bounds, world);
+            calm.liveness.judge(verdicts);
+        }
+    }
+
+    /// Begins a new calm if faults have stopped, or else ends the calm.
+    fn look_for_calm(&mut self, config: &Config, world: &World<Member>) {
+        let is_timely = calm::is_timely(config, world);
+        if let Some(stays) = self.stays.as_mut().filter(|_| !is_timely) {
+            // A late pre-vote may rightly make a candidate, however long the others have heard the leader.
+            stays.doubt();
+        }
+        self.calm = is_timely.then(|| calm::present(config, world)).flatten().map(|present| {
+            let since = after_effects_end(config, world);
+            let mut calm = Calm { since, present, liveness: Liveness::new(since, self.bounds) };
+            calm.record_servers(config, world);
+            calm
+        });
+    }
+}
+
+impl Calm {
+    /// Passes on what the last step changed at a server. A new leader gets new time limits, because it may know less to be committed.
+    fn observe(&mut self, config: &Config, bounds: Bounds, world: &World<Member>) {
+        let Some((_, before, after)) = world.last_step().raft_change() else { return };
+        if matches!(after.role, Role::Leader { .. }) && !matches!(before.role, Role::Leader { .. }) {
+            self.liveness = Liveness::new(self.since.max(world.now()), bounds);
+        }
+        self.record_servers(config, world);
+    }
+
+    /// Passes on the state of every member that is up. Only the leader's commit index is a goal: a leader that has committed nothing in its
+    /// term cannot tell the others what one follower has learnt from an earlier leader (§5.4.2).
+    fn record_servers(&mut self, config: &Config, world: &World<Member>) {
+        let quorum = Quorum::of(world, config.roster());
+        let is_member = |node: NodeId| quorum.members().contain(node);
+        let known =
+            leader(world).and_then(|leader| server(world, leader)).map_or(0, |view| view.raft.commit_index);
+        self.liveness.keep(is_member);
+        for &node in self.present.iter().filter(|&&node| is_member(node)) {
+            if let Some(view) = server(world, node) {
+                self.liveness.server(
+                    world.now(),
+                    node,
+                    &View { commit_index: view.raft.commit_index.min(known), ..view.raft.clone() },
+                );
+            }
+        }
+    }
+}
+
+/// Creates the checker of stable leaders. A majority must have heard the leader for two election time-outs.
+fn stays(config: &Config) -> Stays {
+    let (shortest, longest) = config.election_timeout;
+    Stays::new(config.roster().servers(), shortest, longest + longest)
+}

@@ -1,0 +1,192 @@
+//! The museum of real bugs: each story breaks its property, the same acts break nothing once the mistake is mended, and the search finds the
+//! mistake from a healthy cluster. `stories.rs` compares what the stories tell.
+
+use cpu_time::ThreadTime;
+use splitbrain::check::Property;
+use splitbrain::cluster::scenario::{Scenario, Telling};
+use splitbrain::cluster::{Config, Watch};
+use splitbrain::search::futures::Here;
+use splitbrain::search::hunt::Hunt;
+use splitbrain::search::shrink::{Shrink, rerun};
+use splitbrain::sim::timeline::{Script, Target, Timeline};
+use std::fs;
+use std::path::Path;
+
+/// The stories of a mistake, each with the property that it breaks.
+const MISTAKES: [(&str, Property); 11] = [
+    ("forgotten-vote", Property::ElectionSafety),
+    ("endless-hand-over", Property::HandOverInTime),
+    ("old-members", Property::LeaderCompleteness),
+    ("hasty-heartbeat", Property::LeaderCompleteness),
+    ("stuck-follower", Property::FollowersInTime),
+    ("old-replies", Property::FreshReads),
+    ("late-look", Property::FreshReads),
+    ("deaf-pre-vote", Property::LeaderInTime),
+    ("one-power-failure", Property::StateMachineSafety),
+    ("restarted-follower", Property::LeaderStays),
+    ("late-snapshot", Property::LeaderCompleteness),
+];
+
+/// The searches: the story whose rule is off, the settings of a cluster that uses what the mistake needs, and a seed that finds it early.
+const SEARCHES: [(&str, &str, u64); 10] = [
+    ("forgotten-vote", "servers 3\nclients 2\npre-vote on", 3),
+    ("endless-hand-over", "servers 3\nclients 2", 3),
+    ("old-members", "servers 3\nspares 2\nclients 2\nsnapshot-near 300 bytes", 1),
+    ("hasty-heartbeat", "servers 3\nclients 2", 2),
+    ("stuck-follower", "servers 3\nclients 2\nentries-per-message 1", 2),
+    ("old-replies", "servers 3\nclients 2\nreads read-index", 1),
+    ("late-look", "servers 3\nclients 2\nreads lease\nelection-timeout 1 s to 1050 ms\nlease-look 500 ms", 1),
+    ("deaf-pre-vote", "servers 4\nclients 2\npre-vote on", 1),
+    ("one-power-failure", "servers 5\nclients 2", 1),
+    ("late-snapshot", "servers 5\nclients 6\nsnapshot-near 400 bytes", 1),
+];
+
+fn text(name: &str) -> String {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../core/scenarios/{name}.txt"));
+    fs::read_to_string(path).unwrap_or_else(|error| panic!("{name}: {error}"))
+}
+
+fn story(name: &str) -> Scenario {
+    Scenario::parse(&text(&format!("museum/{name}"))).unwrap_or_else(|error| panic!("{name}, {error}"))
+}
+
+fn run(scenario: &Scenario) -> Telling {
+    scenario.run().unwrap_or_else(|failure| panic!("{}, {failure}", scenario.title))
+}
+
+/// Replays a script to its end, and returns the properties that are broken there.
+fn broken(script: Script<Watch>) -> Vec<Property> {
+    let end = Target { at: script.saved.at, step: Some(script.saved.step) };
+    let mut timeline = Timeline::from_script(script).expect("it opens");
+    assert!(timeline.seek(end, &mut || true));
+    timeline.subject().verdicts().violations().iter().map(|violation| violation.property).collect()
+}
+
+/// Returns the properties that the acts of a story break in the cluster `config`.
+fn broken_in(config: Config, story: &Scenario) -> Vec<Property> {
+    let (script, left_out) = rerun(&run(story).timeline.script(), config).expect("the cluster is valid");
+    assert_eq!(left_out, 0, "{}: some acts were not possible", story.title);
+    broken(script)
+}
+
+#[test]
+fn each_mistake_breaks_its_property_and_the_same_acts_break_nothing_once_it_is_mended() {
+    for (name, property) in MISTAKES {
+        let story = story(name);
+        assert!(story.breaks.contains(&property) && story.report.is_some(), "{name}");
+        assert!(broken_in(story.config.clone(), &story).contains(&property), "{name}");
+        let mended = match name {
+            "restarted-follower" => Config { pre_vote: true, ..story.config.clone() },
+            _ => Config { without: Vec::new(), ..story.config.clone() },
+        };
+        assert_eq!(broken_in(mended, &story), [], "{name}");
+    }
+}
+
+#[test]
+fn the_settings_are_a_part_of_the_cause() {
+    let (stuck, late) = (story("stuck-follower"), story("late-look"));
+    assert_eq!(broken_in(Config { entries_per_message: None, ..stuck.config.clone() }, &stuck), []);
+    assert_eq!(broken_in(Config { lease_look: None, ..late.config.clone() }, &late), []);
+}
+
+#[test]
+fn the_false_alarm_raises_none() {
+    let story = story("false-alarm");
+    assert!(story.config.without.is_empty() && story.report.is_some());
+    assert_eq!(broken(run(&story).timeline.script()), []);
+}
+
+#[test]
+fn the_template_passes_as_it_is_and_fails_once_its_rule_is_on() {
+    let template = text("report-template");
+    run(&Scenario::parse(&template).expect("it can be read"));
+    let mended = template.replace("without vote-persisted\n", "");
+    assert!(Scenario::parse(&mended).expect("it can be read").run().is_err());
+}
+
+#[test]
+fn a_report_has_a_plain_https_address() {
+    let report = |address| Scenario::parse(&format!("title A\nreport {address}\n")).map(|story| story.report);
+    assert_eq!(report("https://example.com/a?b=c#d"), Ok(Some("https://example.com/a?b=c#d".into())));
+    for address in [
+        "http://example.com",
+        "javascript:alert(1)",
+        "https://",
+        "https:///a",
+        "https://a@example.com",
+        "https://example.com/a b",
+        "issue 7",
+    ] {
+        assert!(
+            report(address).is_err_and(|error| error.line == 2 && error.why.contains("write https://")),
+            "{address}"
+        );
+    }
+}
+
+#[test]
+fn the_new_settings_are_saved_only_if_they_are_used() {
+    let saved = |name| run(&story(name)).timeline.script().to_json().expect("it can be saved");
+    for (name, field) in
+        [("stuck-follower", "entriesPerMessage"), ("stuck-follower", "judged"), ("late-look", "leaseLook")]
+    {
+        assert!(saved(name).contains(field) && !saved("false-alarm").contains(field), "{field}");
+    }
+}
+
+/// Returns a cluster with these settings and without the rule of this story, when it has run undisturbed for two seconds.
+fn healthy(name: &str, settings: &str) -> Here {
+    let without = story(name).config.without.join(" ");
+    let text = format!(
+        "title A\n{settings}\nwithout {without}\nwait 2 s\nexpect a leader\n"
+    );
+    Here::at(&run(&Scenario::parse(&text).expect("it can be read")).timeline)
+}
+
+/// Searches for at most so many tries. Returns the search, and true if it has found what matters outside the servers.
+fn search(here: &Here, seed: u64, most: u32) -> (Hunt, bool) {
+    let mut hunt = Hunt::from(here, seed);
+    let is_over = (0..most).any(|_| !hunt.advance());
+    (hunt, is_over)
+}
+
+/// Makes the run of a search a little smaller, and asserts that it breaks its property again as a story, but not with all rules on.
+fn assert_is_a_true_find(name: &str, hunt: &Hunt) {
+    let (property, script) =
+        (hunt.found().expect("it was found").property, hunt.script().expect("it was found"));
+    let mut shrink = Shrink::new(&script, property).expect("the run breaks it");
+    while shrink.tried() < 20 && shrink.advance() {}
+    let small = Scenario::parse(&shrink.test().expect("it has words")).expect("it can be read");
+    assert!(broken(run(&small).timeline.script()).contains(&property), "{name}");
+    let (mended, _) = rerun(&script, Config { without: Vec::new(), ..script.config.clone() })
+        .expect("the cluster is valid");
+    assert_eq!(broken(mended), [], "{name}");
+}
+
+#[test]
+fn the_search_finds_the_mistakes_from_a_healthy_cluster() {
+    for (name, settings, seed) in SEARCHES {
+        let (hunt, is_over) = search(&healthy(name, settings), seed, 12_000);
+        assert!(is_over, "{name}: seed {seed} finds only {:?}", hunt.found());
+        assert_is_a_true_find(name, &hunt);
+    }
+}
+
+/// Searches as the page does with one worker: with seed 1, until something is found.
+#[test]
+#[ignore = "for `make proofs`"]
+fn the_search_finds_the_mistakes_with_its_first_seed() {
+    for (name, settings, _) in SEARCHES {
+        let (here, started) = (healthy(name, settings), ThreadTime::now());
+        let (hunt, is_over) = search(&here, 1, 1_000_000);
+        let property = hunt.found().map_or("nothing", |found| found.property.name());
+        println!(
+            "| {name} | {property} | {} tries | {:.1} CPU s |",
+            hunt.tried(),
+            started.elapsed().as_secs_f64()
+        );
+        assert!(is_over, "{name}");
+        assert_is_a_true_find(name, &hunt);
+    }
+}

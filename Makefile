@@ -214,7 +214,7 @@ proofs: $(GO) $(WASM) $(CLI) $(PAGE) ## what takes longer than a test may: hundr
 	@tools/setup.sh browser
 	@cargo sweep --profile endings --from 1 --count 5000 --seconds 20
 	@for profile in batches late-looks; do cargo sweep --profile $$profile --from 1 --count 1000 --seconds 20 || exit 1; done
-	@cargo test --locked --workspace --test museum --test progress -- --ignored --nocapture
+	@env PROOFS=1 cargo test --locked --workspace --test museum --test progress -- --nocapture
 	@cargo build --locked --quiet --release --package splitbrain-tests --bin protocol
 	@env PROTOCOL=$${CARGO_TARGET_DIR:-target}/release/protocol SEEDS=1000 CHROME="$$(tools/browser.sh)" node --test --test-reporter=spec tests/protocols
 	@env CHROME="$$(tools/browser.sh)" node tests/go/proofs.mjs

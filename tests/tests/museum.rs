@@ -28,18 +28,20 @@ const MISTAKES: [(&str, Property); 11] = [
 ];
 
 /// The searches: the story whose rule is off, the settings of a cluster that uses what the mistake needs, and a seed that finds it early.
-const SEARCHES: [(&str, &str, u64); 10] = [
-    ("forgotten-vote", "servers 3\nclients 2\npre-vote on", 3),
+const SEARCHES: [(&str, &str, u64); 9] = [
+    ("forgotten-vote", "servers 3\nclients 2\npre-vote on", 1),
     ("endless-hand-over", "servers 3\nclients 2", 3),
     ("old-members", "servers 3\nspares 2\nclients 2\nsnapshot-near 300 bytes", 1),
-    ("hasty-heartbeat", "servers 3\nclients 2", 2),
+    ("hasty-heartbeat", "servers 3\nclients 2", 5),
     ("stuck-follower", "servers 3\nclients 2\nentries-per-message 1", 2),
     ("old-replies", "servers 3\nclients 2\nreads read-index", 1),
     ("late-look", "servers 3\nclients 2\nreads lease\nelection-timeout 1 s to 1050 ms\nlease-look 500 ms", 1),
     ("deaf-pre-vote", "servers 4\nclients 2\npre-vote on", 1),
     ("one-power-failure", "servers 5\nclients 2", 1),
-    ("late-snapshot", "servers 5\nclients 6\nsnapshot-near 400 bytes", 1),
 ];
+
+/// The same for a search that takes most of a minute.
+const SLOW_SEARCH: (&str, &str, u64) = ("late-snapshot", "servers 3\nclients 6\nsnapshot-near 400 bytes", 1);
 
 fn text(name: &str) -> String {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../core/scenarios/{name}.txt"));
@@ -138,9 +140,7 @@ fn the_new_settings_are_saved_only_if_they_are_used() {
 /// Returns a cluster with these settings and without the rule of this story, when it has run undisturbed for two seconds.
 fn healthy(name: &str, settings: &str) -> Here {
     let without = story(name).config.without.join(" ");
-    let text = format!(
-        "title A\n{settings}\nwithout {without}\nwait 2 s\nexpect a leader\n"
-    );
+    let text = format!("title A\n{settings}\nwithout {without}\nwait 2 s\nexpect a leader\n");
     Here::at(&run(&Scenario::parse(&text).expect("it can be read")).timeline)
 }
 
@@ -164,29 +164,21 @@ fn assert_is_a_true_find(name: &str, hunt: &Hunt) {
     assert_eq!(broken(mended), [], "{name}");
 }
 
+/// With `PROOFS=1` this searches as the page does with one worker: with seed 1, for up to a million tries.
 #[test]
 fn the_search_finds_the_mistakes_from_a_healthy_cluster() {
-    for (name, settings, seed) in SEARCHES {
-        let (hunt, is_over) = search(&healthy(name, settings), seed, 12_000);
-        assert!(is_over, "{name}: seed {seed} finds only {:?}", hunt.found());
-        assert_is_a_true_find(name, &hunt);
-    }
-}
-
-/// Searches as the page does with one worker: with seed 1, until something is found.
-#[test]
-#[ignore = "for `make proofs`"]
-fn the_search_finds_the_mistakes_with_its_first_seed() {
-    for (name, settings, _) in SEARCHES {
+    let is_proof = std::env::var_os("PROOFS").is_some();
+    for (name, settings, quick_seed) in SEARCHES.into_iter().chain(is_proof.then_some(SLOW_SEARCH)) {
+        let (seed, most) = if is_proof { (1, 1_000_000) } else { (quick_seed, 20_000) };
         let (here, started) = (healthy(name, settings), ThreadTime::now());
-        let (hunt, is_over) = search(&here, 1, 1_000_000);
+        let (hunt, is_over) = search(&here, seed, most);
         let property = hunt.found().map_or("nothing", |found| found.property.name());
         println!(
-            "| {name} | {property} | {} tries | {:.1} CPU s |",
+            "| {name} | {property} | {} tries | {} CPU ms |",
             hunt.tried(),
-            started.elapsed().as_secs_f64()
+            started.elapsed().as_millis()
         );
-        assert!(is_over, "{name}");
+        assert!(is_over, "{name}: seed {seed} finds only {property}");
         assert_is_a_true_find(name, &hunt);
     }
 }

@@ -55,16 +55,12 @@ fn assert_no_alarm(profile: &Profile, seeds: u64) {
     }
 }
 
-const PROFILES: [&Profile; 5] =
-    [&profile::RAFT, &profile::ENDINGS, &profile::STRANDED, &profile::BATCHES, &profile::COMEBACKS];
-
 #[test]
 fn correct_servers_raise_no_alarm() {
-    PROFILES.into_iter().for_each(|profile| assert_no_alarm(profile, 4));
-}
-
-#[test]
-#[ignore = "for `make proofs`"]
-fn correct_servers_raise_no_alarm_on_hundreds_of_seeds() {
-    PROFILES.into_iter().for_each(|profile| assert_no_alarm(profile, 200));
+    let seeds = if std::env::var_os("PROOFS").is_some() { 200 } else { 4 };
+    for profile in
+        [&profile::RAFT, &profile::ENDINGS, &profile::STRANDED, &profile::BATCHES, &profile::COMEBACKS]
+    {
+        assert_no_alarm(profile, seeds);
+    }
 }

@@ -42,5 +42,9 @@ export function course() {
       names.push(word);
     }
   }
-  return { course: chapters, stories: names.map(listed), template: readFileSync(join(SCENARIOS, "report-template.txt"), "utf8") };
+  return {
+    course: chapters,
+    stories: names.map(listed),
+    template: readFileSync(join(SCENARIOS, "report-template.txt"), "utf8"),
+  };
 }

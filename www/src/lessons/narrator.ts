@@ -21,7 +21,8 @@ import { isReached } from "../view-model/narration.js";
 /** Draws the link to a story's bug report. It names the site, because anybody can write a story. */
 function reportLink(report: string | null) {
   if (report === null || !URL.canParse(report)) return nothing;
-  return html` <a href=${report} target="_blank" rel="noopener noreferrer" title="Opens ${report} in a new tab">Report at ${new URL(report).host}</a>`;
+  return html` · <a href=${report} target="_blank" rel="noopener noreferrer"
+    title="Opens ${report} in a new tab">Report at ${new URL(report).host}</a>`;
 }
 
 @customElement("sb-narrator")

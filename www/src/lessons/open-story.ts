@@ -91,7 +91,8 @@ export class OpenStory {
 
   constructor(
     connection: Connection,
-    story: Pick<Story, "title" | "paper" | "panel" | "beats" | "questions" | "take" | "goal" | "end" | "script"> & Partial<Pick<Story, "report">>,
+    story: Pick<Story, "title" | "paper" | "panel" | "beats" | "questions" | "take" | "goal" | "end" | "script"> &
+      Partial<Pick<Story, "report">>,
     context: Context = { listed: null, lesson: null, next: null },
   ) {
     this.#connection = connection;

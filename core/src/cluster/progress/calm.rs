@@ -4,20 +4,25 @@ use crate::base::time::Time;
 use crate::cluster::quorum::{Quorum, durable};
 use crate::cluster::{Config, Member};
 use crate::node::NodeId;
-use crate::sim::{Gate, Status, World};
+use crate::sim::{Gate, Quality, Status, World};
 use alloc::vec::Vec;
 
-/// Returns true if nothing is late: every server, disk, clock and link is as quick as at the beginning, and no message takes longer than usual.
-/// Servers may be down, and links may be cut.
+/// Returns true if nothing is late: every server, disk, clock and link is as quick as at the beginning, no link loses or reorders messages,
+/// and no message takes longer than usual. Servers may be down, and links may be cut.
 pub(super) fn is_timely(config: &Config, world: &World<Member>) -> bool {
-    let (servers, usual) = (config.roster().servers(), config.quality());
+    let servers = config.roster().servers();
+    let is_reliable = |from, to| {
+        let Quality { latency, loss, reordering, replies, .. } = world.quality(from, to);
+        latency.1 <= config.latency.1
+            && (loss.of, reordering.of) == (0, 0)
+            && replies.is_none()
+            && world.gate(from, to) != Gate::Hold
+    };
     let is_quick = |server: NodeId| {
         world.status(server) != Status::Paused
             && (world.slowness(server).0, world.drift(server)) == (0, 0)
             && world.disk(server).is_some_and(|disk| !disk.stalled && disk.latency == config.disk_latency)
-            && servers
-                .clone()
-                .all(|to| world.quality(server, to) == usual && world.gate(server, to) != Gate::Hold)
+            && servers.clone().all(|to| is_reliable(server, to))
     };
     // A held message has no time of arrival. To release it is a new fault.
     servers.clone().all(is_quick)

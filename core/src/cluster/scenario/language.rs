@@ -185,7 +185,7 @@ pub fn language() -> Vec<Chapter> {
         chapter(
             "Properties",
             Written::Names,
-            "What is checked after every step, for `breaks` and `is broken`.",
+            "What is checked, for `breaks` and `is broken`. Only sweeps check progress, unless a story has a line `judge`.",
             properties().map(|property| entry(property.name(), property.sentence())).collect(),
         ),
         chapter(

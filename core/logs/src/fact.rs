@@ -1,0 +1,142 @@
+//! What logs tell: facts, and the parts into which they fall.
+
+use serde::Serialize;
+
+/// A line of a file.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
+#[serde(rename = "LogPlace")]
+pub struct Place {
+    /// The file's index, in the order in which the files were added.
+    pub file: u32,
+    /// The line's number, from 1.
+    pub line: u32,
+}
+
+/// What happened, as far as one line tells it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Kind {
+    /// The server starts, for the first time or again.
+    Starts,
+    /// The server stops.
+    Stops,
+    /// The server follows. `other` is its leader, if the line names one.
+    Follows,
+    /// The server stands for election in `term`.
+    Stands,
+    /// The server has won `term`.
+    Leads,
+    /// The server votes for `other` in `term`.
+    Votes,
+    /// The server counts the vote that `other` gave it in `term`. `other` may be the server itself.
+    Counts,
+    /// The server sends `message` to `other`.
+    Sends,
+    /// The server receives `message` from `other`.
+    Receives,
+    /// The server's commit index is `commit`.
+    Commits,
+    /// The server applies the entry at `index`.
+    Applies,
+    /// The line only tells the server's term, role or commit index.
+    #[default]
+    State,
+    /// The server asks for pre-votes. It has not raised its term, and has voted for nobody.
+    Probes,
+    /// The server refuses `other` its vote.
+    Refuses,
+}
+
+impl Kind {
+    /// The names of all kinds, in the order of their numbers.
+    pub const NAMES: [&str; 14] = [
+        "starts", "stops", "follows", "stands", "leads", "votes", "counts", "sends", "receives", "commits",
+        "applies", "state", "probes", "refuses",
+    ];
+}
+
+/// A server's role. The numbers are those of the page's diagram.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Role {
+    /// It follows, or asks for pre-votes.
+    Follower = 1,
+    /// It stands for election.
+    Candidate = 2,
+    /// It leads.
+    Leader = 3,
+}
+
+/// The kind of a message between servers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Message {
+    /// A request for a vote.
+    Vote,
+    /// A vote, or its refusal.
+    VoteReply,
+    /// A request for a pre-vote.
+    PreVote,
+    /// A pre-vote, or its refusal.
+    PreVoteReply,
+    /// Entries, or a heartbeat.
+    Append,
+    /// The answer to entries or to a heartbeat.
+    AppendReply,
+    /// A snapshot.
+    Snapshot,
+    /// Any other message.
+    Other,
+}
+
+/// What one line tells about one server. A field is `None` if the line does not tell it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Fact {
+    /// Microseconds since the part's first fact, with the clocks put right. Without a clock, facts are a millisecond apart.
+    pub at: u64,
+    /// The line.
+    pub place: Place,
+    /// The server that wrote the line, as an index into [`Part::servers`].
+    pub server: u32,
+    /// What happened.
+    pub kind: Kind,
+    /// The server's term. For [`Kind::Counts`] it is the term of the vote.
+    pub term: Option<u64>,
+    /// True if the line has no term, and `term` is the last one that this server named. Nothing is called broken by such a term.
+    pub inferred: bool,
+    /// The server's role after the line.
+    pub role: Option<Role>,
+    /// The other server: see [`Kind`].
+    pub other: Option<u32>,
+    /// The message that the server sent or received. A vote is sent as a [`Message::VoteReply`], and counted as one.
+    pub message: Option<Message>,
+    /// The term that the message carries.
+    pub message_term: Option<u64>,
+    /// The earlier fact that sent what this one received or answers, as an index into [`Part::facts`].
+    pub cause: Option<u32>,
+    /// The server for which this server has voted in `term`, where a trace tells a server's whole state.
+    pub voted: Option<u32>,
+    /// The server's commit index.
+    pub commit: Option<u64>,
+    /// The index of the applied entry, or the index that a message names.
+    pub index: Option<u64>,
+    /// A fingerprint of the applied entry's text.
+    pub entry: Option<u64>,
+}
+
+/// The facts of one cluster in one run: a group (a region, a partition), or one test of several.
+#[derive(Clone, Debug, Default)]
+pub struct Part {
+    /// The part's name, such as `region 4` or the line that begins a test.
+    pub name: String,
+    /// The servers' names, sorted. Some are only named by others, and have no fact of their own.
+    pub servers: Vec<String>,
+    /// The facts in corrected order. Those of one server are in the order in which it wrote them.
+    pub facts: Vec<Fact>,
+    /// Microseconds since 1970 of the first fact, if the lines have dates.
+    pub origin: Option<i64>,
+    /// True if the lines tell the time.
+    pub has_clock: bool,
+    /// What was put right about the clocks, and where that was not possible.
+    pub clocks: String,
+    /// True if the same file has an earlier test, whose servers may still write.
+    pub follows_a_test: bool,
+}

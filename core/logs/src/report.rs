@@ -1,0 +1,174 @@
+//! What is told about logs: the types that the page and the command show.
+
+use crate::fact::Place;
+use serde::Serialize;
+
+/// Declares types that cross to the page, each with its name in TypeScript.
+macro_rules! crossing {
+    ($($name:literal $item:item)*) => {$(
+        #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+        #[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(missing_as_null))]
+        #[serde(rename = $name)]
+        $item
+    )*};
+}
+
+crossing! {
+    "LogsReport"
+    /// All that is told about the logs and their chosen part.
+    pub struct Report {
+        /// The files, in the order in which they were added.
+        pub files: Vec<FileSummary>,
+        /// The servers of the chosen part.
+        pub servers: Vec<String>,
+        /// The groups or tests that the logs have.
+        pub parts: Vec<PartSummary>,
+        /// The index of the chosen part.
+        pub part: u32,
+        /// What was put right about the clocks, and where that was not possible.
+        pub clocks: String,
+        /// What else could change an answer.
+        pub remarks: Vec<String>,
+        /// One verdict for each property, over all parts.
+        pub verdicts: Vec<Verdict>,
+        /// What happened in the chosen part.
+        pub story: Vec<Beat>,
+    }
+
+    "LogFile"
+    /// A file, and what was found in it.
+    pub struct FileSummary {
+        /// The file's name.
+        pub name: String,
+        /// The number of its lines.
+        pub lines: u32,
+        /// The number of its lines that tell a fact.
+        pub facts: u32,
+        /// The form as which it was read, if any fits.
+        pub form: Option<String>,
+    }
+
+    "LogPart"
+    /// A group or a test.
+    pub struct PartSummary {
+        /// The part's name.
+        pub name: String,
+        /// The number of its facts.
+        pub facts: u32,
+        /// True if a property is broken in it.
+        pub broken: bool,
+    }
+
+    "LogBeat"
+    /// One sentence of what happened.
+    pub struct Beat {
+        /// The sentence.
+        pub sentence: String,
+        /// The index of the fact that tells it.
+        pub fact: u32,
+    }
+
+    "LogOutcome"
+    /// The answer for one property.
+    #[derive(Copy)]
+    #[serde(rename_all = "lowercase")]
+    pub enum Outcome {
+        /// The lines that tell of it agree with it.
+        Holds,
+        /// Lines contradict it, whatever other lines may be missing.
+        Broken,
+        /// The logs do not tell.
+        Unknown,
+    }
+
+    "LogVerdict"
+    /// The answer for one property, with its reasons.
+    pub struct Verdict {
+        /// The property's name, such as `election-safety`.
+        pub property: String,
+        /// The property in plain words.
+        pub title: String,
+        /// The answer.
+        pub outcome: Outcome,
+        /// How much was seen, what broke, or why the logs do not tell.
+        pub sentence: String,
+        /// What breaks the property. If the outcome is unknown: what looks like a breach, and may have another cause.
+        pub findings: Vec<Finding>,
+    }
+
+    "LogFinding"
+    /// Lines that contradict a property.
+    pub struct Finding {
+        /// What the lines say.
+        pub sentence: String,
+        /// The lines. The last one breaks the property.
+        pub places: Vec<Place>,
+        /// The index of the part.
+        pub part: u32,
+        /// The index of the last line's fact in that part.
+        pub fact: u32,
+        /// How many more lines say the same.
+        pub repeats: u32,
+        /// The name of the rule of Raft that prevents this.
+        pub rule: Option<String>,
+        /// The name of the story that shows it.
+        pub story: Option<String>,
+        /// What to check in one's own code.
+        pub advice: String,
+    }
+
+    "LogSentence"
+    /// All lines that differ only in their numbers and ids.
+    pub struct Sentence {
+        /// The number of these lines.
+        pub count: u32,
+        /// The first of them.
+        pub place: Place,
+        /// That line, without the clock and the host before it.
+        pub pieces: Vec<Piece>,
+        /// The meaning that a form or the lesson gives it.
+        pub meaning: Option<String>,
+        /// What its words suggest.
+        pub guess: Guess,
+    }
+
+    "LogPiece"
+    /// A piece of a line.
+    pub struct Piece {
+        /// The text.
+        pub text: String,
+        /// True for a number or an id, which can be given a field.
+        pub slot: bool,
+    }
+
+    "LogGuess"
+    /// What the words of a sentence suggest. A guess is never used until a person accepts it.
+    pub struct Guess {
+        /// The name of a meaning.
+        pub meaning: Option<String>,
+        /// The name of a field for each slot, in the order of the slots.
+        pub fields: Vec<Option<String>>,
+    }
+
+    "LogMeaning"
+    /// A meaning that a sentence can be given.
+    pub struct MeaningSummary {
+        /// The word that begins a line of a lesson.
+        pub name: String,
+        /// The meaning in plain words.
+        pub title: String,
+        /// What the slots of such a sentence can be.
+        pub fields: Vec<FieldSummary>,
+    }
+
+    "LogField"
+    /// What a slot can be.
+    pub struct FieldSummary {
+        /// The word that marks it in a lesson.
+        pub name: String,
+        /// The field in plain words.
+        pub title: String,
+        /// True if the sentence cannot have its meaning without this field.
+        pub required: bool,
+    }
+}

@@ -1,0 +1,280 @@
+//! Tells elections, crashes and a departure to the reader, and has the cluster play them.
+
+use super::cluster::{Cluster, Held, name};
+use super::departure::{Departure, What};
+use super::election::{Election, Server};
+use super::line_name;
+use super::outage::{self, Change};
+use crate::fact::Part;
+use crate::report::Report;
+use std::collections::{BTreeSet, VecDeque};
+
+/// If the next election of the log is at most this many terms later, our servers skip as many. Otherwise ours is the next term.
+const LONGEST_LEAP: u64 = 3;
+/// A name from the logs is cut after this many characters.
+const LONGEST_NAME: usize = 80;
+
+/// A story that is being written.
+pub(super) struct Story<'a> {
+    part: &'a Part,
+    report: &'a Report,
+    departure: Option<&'a Departure>,
+    cluster: Cluster,
+    /// The crashes and restarts that are still to be played.
+    changes: VecDeque<Change>,
+    /// The term of the latest election, in the log and here.
+    terms: (u64, u64),
+    /// The messages that arrive at the departure.
+    held: Held,
+}
+
+impl<'a> Story<'a> {
+    pub(super) fn begin(
+        part: &'a Part,
+        report: &'a Report,
+        size: usize,
+        departure: Option<&'a Departure>,
+    ) -> Story<'a> {
+        let source = match &report.files[..] {
+            [only] => plain(&only.name),
+            files => format!("{} logs", files.len()),
+        };
+        let cluster = Cluster::new(&format!("The elections in {source}"), size);
+        let changes = outage::changes(&part.facts, size).into();
+        let mut story =
+            Story { part, report, departure, cluster, changes, terms: (0, 0), held: Held::default() };
+        let cast = list((0..size).map(|server| story.both_names(server)).collect());
+        story.say(&format!(
+            "Our Raft plays the elections of the log, term by term, with {cast}. A timer runs out only where the log has a candidate, and a request \
+             for a vote arrives only where it is granted."
+        ));
+        story.cluster.write("wait 10 ms");
+        story
+    }
+
+    /// Plays the next election, after the crashes and restarts before it.
+    pub(super) fn tell(&mut self, mut election: Election, remarks: &mut Vec<String>) {
+        self.play_changes_before(election.first);
+        let challenger = self
+            .departure
+            .filter(|departure| departure.term == election.term)
+            .and_then(Departure::challenger);
+        let challenger = challenger.filter(|&challenger| election.add_vote(challenger, challenger));
+        let assumed = self.complete_majority(&mut election, challenger, remarks);
+        self.restart_if_down(election.votes.keys().copied());
+
+        let leap = election.term - self.terms.0;
+        self.terms =
+            (election.term, self.terms.1 + if (1..=LONGEST_LEAP).contains(&leap) { leap } else { 1 });
+        self.say(&self.describe(&election, &assumed));
+        let held = self.messages_to_hold(&election, challenger);
+        self.cluster.elect(&election, self.terms.1, &held);
+        self.held.requests.extend(held.requests);
+        self.held.votes.extend(held.votes);
+    }
+
+    /// Plays the departure or the rest of the log, and returns the story's text.
+    pub(super) fn end(mut self) -> String {
+        match self.departure {
+            Some(departure) => self.play_departure(departure),
+            None => {
+                self.play_changes_before(self.part.facts.len());
+                self.say("The story ends here. Our Raft has refused nothing that it was asked to play.");
+            }
+        }
+        self.cluster.write("expect all properties hold");
+        self.cluster.text
+    }
+
+    /// Adds the votes that the leader needs and the log does not tell, and returns their voters. If too few servers are left for that,
+    /// the election is played without its leader.
+    fn complete_majority(
+        &self,
+        election: &mut Election,
+        challenger: Option<Server>,
+        remarks: &mut Vec<String>,
+    ) -> Vec<Server> {
+        let (size, Some(leader)) = (self.cluster.size(), election.leader) else { return Vec::new() };
+        for rival in election.withdraw_rivals(leader, size, challenger) {
+            let (rival, leader, term) =
+                (&self.part.servers[rival], &self.part.servers[leader], election.term);
+            remarks.push(format!(
+                "{rival} stands for term {term}, but {leader} cannot win that term without its vote. The story takes this for a pre-vote. \
+                 If your servers have no pre-votes, check how {leader} got its majority."
+            ));
+        }
+        if !election.can_win(leader, size) {
+            election.leader = None;
+            remarks.push(format!(
+                "{} leads term {} in the log, but not in the story: too many of its {size} servers stood or voted for another. \
+                 The cluster may have had other members then.",
+                self.part.servers[leader], election.term
+            ));
+            return Vec::new();
+        }
+        let mut free: Vec<Server> = (0..size).filter(|server| !election.votes.contains_key(server)).collect();
+        free.sort_by_key(|&server| self.cluster.is_down(server));
+        free.truncate((size / 2).saturating_sub(election.voters(leader).len()));
+        election.votes.extend(free.iter().map(|&voter| (voter, leader)));
+        free
+    }
+
+    /// Returns the messages of an election that the departure needs: the challenger's requests that will be refused, and the late votes.
+    fn messages_to_hold(&self, election: &Election, challenger: Option<Server>) -> Held {
+        let Some(departure) = self.departure else { return Held::default() };
+        let is_asked = |voter: Server| match departure.what {
+            What::SecondVote { second, .. } if second != departure.server => voter == departure.server,
+            _ => true,
+        };
+        let refused = |(&voter, &given): (&Server, &Server)| {
+            Some((challenger.filter(|&asking| asking != given && is_asked(voter))?, voter))
+        };
+        let is_late = |&voter: &Server| {
+            election.leader != Some(departure.server)
+                && departure.late_votes.contains(&(election.term, voter))
+        };
+        Held {
+            requests: election.votes.iter().filter_map(refused).collect(),
+            votes: election
+                .voters(departure.server)
+                .into_iter()
+                .filter(is_late)
+                .map(|voter| (voter, departure.server))
+                .collect(),
+        }
+    }
+
+    /// Lets the held messages arrive, and asserts what our servers do with them.
+    fn play_departure(&mut self, departure: &Departure) {
+        self.play_changes_before(departure.fact);
+        let Held { requests, votes } = std::mem::take(&mut self.held);
+        self.restart_if_down(requests.iter().flat_map(|&(from, to)| [from, to]).chain([departure.server]));
+        let line = plain(&line_name(self.report, self.part.facts[departure.fact].place));
+        self.say(&format!(
+            "At {line} the log does what our Raft would not. {}",
+            departure.why(|server| self.both_names(server))
+        ));
+
+        let (server, term) = (name(departure.server), self.cluster.term(departure.server));
+        // A late vote is of another term only if our server has come to the departure's term too.
+        let late = votes.iter().filter(|_| self.terms == (departure.term, term));
+        let arrivals = late.map(|&ends| ("vote", ends, "vote-reply-of-other-term"));
+        let arrivals: Vec<_> = arrivals
+            .chain(requests.iter().map(|&ends| ("vote request", ends, "vote-refused-already-voted")))
+            .collect();
+        for &(message, (from, to), note) in &arrivals {
+            self.cluster.write(&format!(
+                "deliver the {message} from {} to {1}\nuntil {1} noted {note} within 5 ms",
+                name(from),
+                name(to)
+            ));
+        }
+        self.cluster.write("wait 20 ms");
+        let ending = match (departure.challenger(), arrivals.first()) {
+            (None, _) => format!("Our {server} is still in term {term}."),
+            (Some(_), None) => {
+                "No message can make our servers take this step, so the story ends before it.".into()
+            }
+            (Some(_), Some(("vote", ..))) => {
+                format!("The late votes have arrived, and our {server} has ignored them.")
+            }
+            (Some(asking), Some(_)) => format!(
+                "{} has asked, and was refused: the vote of this term was given already.",
+                name(asking)
+            ),
+        };
+        self.cluster.write(&format!("expect term of {server} is {term}"));
+        self.say(&ending);
+    }
+
+    /// Plays the crashes and restarts that come before the fact at `index`. Several of one server are played as one.
+    fn play_changes_before(&mut self, index: usize) {
+        let (mut crashed, mut started) = (BTreeSet::new(), BTreeSet::new());
+        let due = self.changes.partition_point(|change| change.after < index);
+        for Change { server, is_up, .. } in self.changes.drain(..due) {
+            if is_up {
+                started.insert(server);
+            } else {
+                crashed.insert(server);
+                started.remove(&server);
+            }
+        }
+        let crashed: Vec<Server> =
+            crashed.into_iter().filter(|&server| !self.cluster.is_down(server)).collect();
+        if !crashed.is_empty() {
+            self.say(&format!("The log of {} breaks off. Here that is a crash.", self.cast(&crashed)));
+            self.cluster.crash(&crashed);
+        }
+        self.restart_if_down(started.into_iter());
+    }
+
+    fn restart_if_down(&mut self, servers: impl Iterator<Item = Server>) {
+        let down =
+            Vec::from_iter(servers.filter(|&server| self.cluster.is_down(server)).collect::<BTreeSet<_>>());
+        if !down.is_empty() {
+            let verb = if down.len() == 1 { "starts" } else { "start" };
+            self.say(&format!("{} {verb} again, with the saved term and vote.", self.cast(&down)));
+            self.cluster.restart(&down);
+        }
+    }
+
+    /// Says who stands, who votes and who wins. `assumed` are the voters whose votes the log does not tell.
+    fn describe(&self, election: &Election, assumed: &[Server]) -> String {
+        let (candidates, (term, ours)) = (election.candidates(), self.terms);
+        let here = if term == ours { String::new() } else { format!(", which is term {ours} here") };
+        let verb = if candidates.len() == 1 { "stands" } else { "stand" };
+        let mut words = format!("{} {verb} for term {term}{here}.", self.cast(&candidates));
+        for &candidate in &candidates {
+            let told: Vec<String> = election
+                .voters(candidate)
+                .into_iter()
+                .filter(|voter| !assumed.contains(voter))
+                .map(name)
+                .collect();
+            if !told.is_empty() {
+                words += &format!(" {} gets the vote of {}.", name(candidate), list(told));
+            }
+        }
+        if !assumed.is_empty() {
+            let voters = list(assumed.iter().copied().map(name).collect());
+            words += &format!(
+                " The log does not tell all votes of the majority, so the story adds that of {voters}."
+            );
+        }
+        words
+            + &election
+                .leader
+                .map_or(" Nobody wins here.".into(), |leader| format!(" {} wins.", name(leader)))
+    }
+
+    fn say(&mut self, words: &str) {
+        self.cluster.write(&format!("\n> {words}"));
+    }
+
+    fn cast(&self, servers: &[Server]) -> String {
+        list(servers.iter().map(|&server| self.both_names(server)).collect())
+    }
+
+    /// Returns a server's name in the story, with its name in the log if that is another.
+    fn both_names(&self, server: Server) -> String {
+        let ours = name(server);
+        match self.part.servers.get(server) {
+            Some(theirs) if *theirs == ours || *theirs == ours[1..] => ours,
+            Some(theirs) => format!("{ours} (the log's {})", plain(theirs)),
+            None => format!("{ours} (not in the log)"),
+        }
+    }
+}
+
+/// Makes a text from the logs fit into one line of a story, so that it cannot become a deed.
+fn plain(text: &str) -> String {
+    let blank = |letter: char| if letter.is_control() || letter.is_whitespace() { ' ' } else { letter };
+    let cut = if text.chars().count() > LONGEST_NAME { "…" } else { "" };
+    text.chars().take(LONGEST_NAME).map(blank).chain(cut.chars()).collect()
+}
+
+/// Joins words as `a, b and c`.
+fn list(mut words: Vec<String>) -> String {
+    let last = words.pop().unwrap_or_default();
+    if words.is_empty() { last } else { format!("{} and {last}", words.join(", ")) }
+}

@@ -87,6 +87,20 @@ pub enum Message {
     Other,
 }
 
+impl Message {
+    /// For each kind, in the order of their numbers: its name, its letter in the diagram, and true if it is a reply.
+    pub const LOOKS: [(&str, &str, bool); 8] = [
+        ("vote request", "V", false),
+        ("answer to a vote request", "", true),
+        ("pre-vote request", "V", false),
+        ("answer to a pre-vote request", "", true),
+        ("entries or a heartbeat", "A", false),
+        ("answer to entries or a heartbeat", "", true),
+        ("snapshot", "S", false),
+        ("message", "", false),
+    ];
+}
+
 /// What one line tells about one server. A field is `None` if the line does not tell it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Fact {
@@ -102,9 +116,13 @@ pub struct Fact {
     pub term: Option<u64>,
     /// True if the line has no term, and `term` is the last one that this server named. Nothing is called broken by such a term.
     pub inferred: bool,
+    /// True if `term` is the server's own term at this line, and not that of a message that may be late.
+    pub is_current: bool,
+    /// True if the order of this fact and the server's previous one is not known: they are in two files, or the clock went back.
+    pub seam: bool,
     /// The server's role after the line.
     pub role: Option<Role>,
-    /// The other server: see [`Kind`].
+    /// The other server: see [`Kind`]. `None` also if the line has an id that cannot be matched with the servers' addresses.
     pub other: Option<u32>,
     /// The message that the server sent or received. A vote is sent as a [`Message::VoteReply`], and counted as one.
     pub message: Option<Message>,
@@ -131,7 +149,8 @@ pub struct Part {
     pub servers: Vec<String>,
     /// The facts in corrected order. Those of one server are in the order in which it wrote them.
     pub facts: Vec<Fact>,
-    /// Microseconds since 1970 of the first fact, if the lines have dates.
+    /// The time of the first fact in microseconds since 1970, in the time zone of the first file. Lines without a date are on the first
+    /// day of 1970, and lines without a year in 2000. `None` if the lines tell no time of day.
     pub origin: Option<i64>,
     /// True if the lines tell the time.
     pub has_clock: bool,
@@ -139,4 +158,12 @@ pub struct Part {
     pub clocks: String,
     /// True if the same file has an earlier test, whose servers may still write.
     pub follows_a_test: bool,
+    /// True if the lines are the output of tests.
+    pub is_test: bool,
+    /// True if all lines were read by forms that were compared with the source of their program.
+    pub is_exact: bool,
+    /// True if the program may elect several leaders in a term by design, as openraft does.
+    pub shares_terms: bool,
+    /// For each server, true if only a file or a container names it. Other servers may then know it by another name.
+    pub unnamed: Vec<bool>,
 }

@@ -1,6 +1,45 @@
 //! Reads the logs of Raft servers as facts, puts them in order and judges them.
+//!
+//! A file is decoded (`text`), and each line is freed of its time and its wrappings (`line`). The first example that fits the line says
+//! what it means ([`lesson`], `reading`). When all files are read, each line gets its server (`servers`), the lines are sorted into groups
+//! and tests (`parts`), and each part is put in order (`order`, `clocks`). The `judge` then looks for lines that contradict each other.
+//!
+//! ```
+//! let mut logs = splitbrain_logs::Logs::default();
+//! logs.add("run.log", b"node 1 wins round 4\nnode 2 wins round 4\n")?;
+//! logs.teach("leads: node {who=1} wins round {term=4}")?;
+//! logs.finish();
+//! assert_eq!(logs.report().verdicts[0].sentence, "Term 4 has two leaders, S1 and S2.");
+//! # Ok::<(), String>(())
+//! ```
 
+mod logs;
 pub mod fact;
 pub mod report;
+pub mod lesson;
+mod meaning;
+mod text;
+mod line;
+mod stamp;
+mod json;
+mod slots;
+mod example;
+mod reading;
+mod names;
+mod file;
+mod servers;
+mod parts;
+mod stream;
+mod order;
+mod messages;
+mod clocks;
+mod judge;
+mod story;
+mod sentences;
+mod guess;
+mod words;
+pub mod play;
 
 pub use fact::{Fact, Kind, Message, Part, Place, Role};
+pub use logs::Logs;
+pub use meaning::meanings;

@@ -20,6 +20,8 @@ pub mod orders;
 pub mod smaller;
 pub mod history;
 pub mod own_model;
+pub mod logs;
+pub mod logs_play;
 mod record;
 mod run;
 pub mod diagram;

@@ -1,0 +1,281 @@
+//! An example line with marked parts, and how a message is matched against it. [`crate::lesson`] describes the language.
+//!
+//! Matching never goes back: each phrase is tried once at each word of the message.
+
+use crate::meaning::Field;
+use crate::slots::{is_letter, name_end, run_end, slots};
+use crate::text::fingerprint;
+use std::ops::Range;
+
+/// A message, prepared for matching.
+#[derive(Default)]
+pub(crate) struct Words {
+    /// Where each word, number and sign begins.
+    starts: Vec<usize>,
+    sieve: Sieve,
+}
+
+/// One of 256 bits for each word. A message lacks a bit of nearly every example that it does not match.
+#[derive(Default)]
+struct Sieve([u64; 4]);
+
+/// The places in a message of the parts that an example marks.
+#[derive(Clone, Default)]
+pub(crate) struct Marks([Option<Range<usize>>; Field::ALL.len()]);
+
+pub(crate) struct Example {
+    phrases: Vec<Phrase>,
+    sieve: Sieve,
+}
+
+/// Parts that follow each other with only blanks and punctuation between them.
+struct Phrase {
+    parts: Vec<Part>,
+    /// True after `…`: the phrase comes after the one before it.
+    is_later: bool,
+    /// The byte after a slot that begins the phrase. Without it, `raft.rs:12] became leader` would be said by a server 12.
+    after_first: Option<u8>,
+}
+
+enum Part {
+    /// A word or one of the signs `<`, `>` and `!`.
+    Word(String),
+    /// A number or an id. `dashed` is true if the example has a dash before it, which is then no minus.
+    Slot { field: Field, shape: Shape, dashed: bool },
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Shape {
+    Number,
+    Hex,
+    Name,
+}
+
+fn is_sign(byte: u8) -> bool {
+    matches!(byte, b'<' | b'>' | b'!')
+}
+
+/// Returns the places of the words, numbers and signs of a text.
+fn tokens(bytes: &[u8]) -> impl Iterator<Item = Range<usize>> {
+    let mut end = 0;
+    std::iter::from_fn(move || {
+        let start = run_end(bytes, end, is_filling);
+        end = match *bytes.get(start)? {
+            byte if is_letter(byte) => run_end(bytes, start, is_letter),
+            b'0'..=b'9' => run_end(bytes, start, |byte| byte.is_ascii_digit()),
+            _ => start + 1,
+        };
+        Some(start..end)
+    })
+}
+
+fn is_filling(byte: u8) -> bool {
+    !is_letter(byte) && !byte.is_ascii_digit() && !is_sign(byte)
+}
+
+impl Words {
+    pub(crate) fn read(&mut self, text: &str) {
+        self.starts.clear();
+        self.sieve = Sieve::default();
+        for place in tokens(text.as_bytes()) {
+            self.starts.push(place.start);
+            if !text.as_bytes()[place.start].is_ascii_digit() {
+                self.sieve.add(&text.as_bytes()[place]);
+            }
+        }
+    }
+}
+
+impl Sieve {
+    fn add(&mut self, word: &[u8]) {
+        let bit = (fingerprint(word.iter().map(|byte| byte | 0x20)) >> 24) as u8;
+        self.0[usize::from(bit / 64)] |= 1 << (bit % 64);
+    }
+
+    fn has_all_of(&self, other: &Sieve) -> bool {
+        let ([a, b, c, d], [e, f, g, h]) = (self.0, other.0);
+        (e & !a) | (f & !b) | (g & !c) | (h & !d) == 0
+    }
+}
+
+impl Marks {
+    pub(crate) fn place(&self, field: Field) -> Option<Range<usize>> {
+        self.0[field as usize].clone()
+    }
+
+    /// Takes the marks of `more` for the fields that have none yet.
+    pub(crate) fn add(&mut self, more: Marks) {
+        for (mine, theirs) in self.0.iter_mut().zip(more.0) {
+            *mine = mine.take().or(theirs);
+        }
+    }
+}
+
+impl Example {
+    pub(crate) fn parse(text: &str) -> Result<Example, String> {
+        let mut example = Example { phrases: Vec::new(), sieve: Sieve::default() };
+        for anywhere in text.split("&&") {
+            for (index, phrase) in anywhere.split('…').enumerate() {
+                example.phrases.push(Phrase::parse(phrase, index > 0)?);
+            }
+        }
+        example.phrases.retain(|phrase| !phrase.parts.is_empty());
+        for part in example.phrases.iter().flat_map(|phrase| &phrase.parts) {
+            if let Part::Word(word) = part {
+                example.sieve.add(word.as_bytes());
+            }
+        }
+        if example.sieve.0 == [0; 4] {
+            return Err("the example has no word, so nearly every line would fit it".into());
+        }
+        let twice = Field::ALL
+            .iter()
+            .find(|&&field| field != Field::Any && example.fields().filter(|&one| one == field).count() > 1);
+        twice.map_or(Ok(example), |field| Err(format!("`{}` is marked twice", field.name())))
+    }
+
+    /// Returns the fields that the example marks.
+    pub(crate) fn fields(&self) -> impl Iterator<Item = Field> {
+        self.phrases.iter().flat_map(|phrase| &phrase.parts).filter_map(|part| match part {
+            Part::Slot { field, .. } => Some(*field),
+            Part::Word(_) => None,
+        })
+    }
+
+    /// Matches the message from the byte `from` on. Returns the marks, and where the last phrase ends.
+    #[inline]
+    pub(crate) fn find(&self, text: &str, words: &Words, from: usize) -> Option<(Marks, usize)> {
+        if words.sieve.has_all_of(&self.sieve) { self.search(text.as_bytes(), words, from) } else { None }
+    }
+
+    fn search(&self, bytes: &[u8], words: &Words, from: usize) -> Option<(Marks, usize)> {
+        let (mut marks, mut end) = (Marks::default(), from);
+        for phrase in &self.phrases {
+            let earliest = if phrase.is_later { end } else { from };
+            let starts = &words.starts[words.starts.partition_point(|&start| start < earliest)..];
+            let first =
+                if let Part::Word(word) = &phrase.parts[0] { Some(word.as_bytes()[0] | 0x20) } else { None };
+            let mut likely =
+                starts.iter().filter(|&&start| first.is_none_or(|first| bytes[start] | 0x20 == first));
+            end = likely.find_map(|&start| phrase.match_at(bytes, start, &mut marks))?;
+        }
+        Some((marks, end))
+    }
+}
+
+impl Phrase {
+    fn parse(mut text: &str, is_later: bool) -> Result<Phrase, String> {
+        let mut phrase = Phrase { parts: Vec::new(), is_later, after_first: None };
+        while let Some((before, name, value, after)) = next_mark(text) {
+            let field = Field::named(name).ok_or_else(|| {
+                format!("`{name}` is nothing that can be marked: there are {}", Field::names())
+            })?;
+            if field.is_number() && value.parse::<i128>().is_err() {
+                return Err(format!("`{name}` must be a whole number, and `{value}` is not"));
+            }
+            phrase.add_plain(before);
+            if phrase.parts.is_empty() {
+                phrase.after_first = after.bytes().next().filter(|_| !after.trim().is_empty());
+            }
+            let shape = if matches!(field, Field::Entry | Field::Role | Field::Message) {
+                Shape::Name
+            } else {
+                Shape::of(value)
+            };
+            phrase.parts.push(Part::Slot { field, shape, dashed: before.ends_with('-') });
+            text = after;
+        }
+        phrase.add_plain(text);
+        Ok(phrase)
+    }
+
+    /// Adds text without marks. Its numbers and ids stand for any others.
+    fn add_plain(&mut self, text: &str) {
+        let mut done = 0;
+        for slot in slots(text, |_| false).map(Some).chain([None]) {
+            let words = &text[done..slot.as_ref().map_or(text.len(), |slot| slot.start)];
+            self.parts.extend(tokens(words.as_bytes()).map(|place| Part::Word(words[place].into())));
+            if let Some(slot) = slot {
+                done = slot.end;
+                self.parts.push(Part::Slot {
+                    field: Field::Any,
+                    shape: Shape::of(&text[slot]),
+                    dashed: false,
+                });
+            }
+        }
+    }
+
+    /// Returns where the phrase ends, if it begins at `start`.
+    fn match_at(&self, bytes: &[u8], start: usize, marks: &mut Marks) -> Option<usize> {
+        let mut at = start;
+        for (index, part) in self.parts.iter().enumerate() {
+            let from = run_end(bytes, at, is_filling);
+            at = match part {
+                Part::Word(word) => {
+                    let end = from + word.len();
+                    let goes_on =
+                        !is_sign(word.as_bytes()[0]) && bytes.get(end).is_some_and(|&next| is_letter(next));
+                    (bytes.get(from..end)?.eq_ignore_ascii_case(word.as_bytes()) && !goes_on)
+                        .then_some(end)?
+                }
+                &Part::Slot { field, shape, dashed } => {
+                    let end = shape.end(bytes, from, field)?;
+                    let is_cut = || from > 0 && bytes[from - 1].is_ascii_alphanumeric();
+                    let is_empty = bytes[at..from].ends_with(b"\"\" ");
+                    if is_empty
+                        || (index == 0
+                            && (is_cut()
+                                || self.after_first.is_some_and(|byte| bytes.get(end) != Some(&byte))))
+                    {
+                        return None;
+                    }
+                    let has_minus =
+                        !dashed && bytes[at..from].ends_with(b"-") && bytes[from].is_ascii_digit();
+                    marks.0[field as usize] = Some(from - usize::from(has_minus)..end);
+                    end
+                }
+            };
+        }
+        Some(at)
+    }
+}
+
+/// Finds the first `{name=value}`. Returns the text before it, the name, the value and the text after it.
+fn next_mark(text: &str) -> Option<(&str, &str, &str, &str)> {
+    text.match_indices('{').find_map(|(open, _)| {
+        let (inside, after) = text[open + 1..].split_once('}')?;
+        let (name, value) = inside.split_once('=')?;
+        let is_mark = !name.is_empty()
+            && name.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'-')
+            && !value.contains(['{', ' ', '=']);
+        is_mark.then_some((&text[..open], name, value, after))
+    })
+}
+
+impl Shape {
+    fn of(value: &str) -> Shape {
+        let has_digit = value.bytes().any(|byte| byte.is_ascii_digit());
+        if has_digit && value.trim_start_matches('-').bytes().all(|byte| byte.is_ascii_digit()) {
+            Shape::Number
+        } else if has_digit && value.len() >= 4 && value.bytes().all(|byte| byte.is_ascii_hexdigit()) {
+            Shape::Hex
+        } else {
+            Shape::Name
+        }
+    }
+
+    /// Returns where a value of this shape ends, if one begins at `at`.
+    fn end(self, bytes: &[u8], at: usize, field: Field) -> Option<usize> {
+        let hex = run_end(bytes, at, |byte| byte.is_ascii_hexdigit());
+        let is_hex = !bytes.get(hex).is_some_and(u8::is_ascii_alphanumeric);
+        let end = match self {
+            // An id in hexadecimal can have only digits in the example, by chance.
+            Shape::Number if is_hex && hex - at >= 8 && !field.is_number() => hex,
+            Shape::Number => run_end(bytes, at, |byte| byte.is_ascii_digit()),
+            Shape::Hex => is_hex.then_some(hex)?,
+            Shape::Name => name_end(bytes, at),
+        };
+        (end > at).then_some(end)
+    }
+}

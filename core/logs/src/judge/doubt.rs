@@ -1,0 +1,126 @@
+//! The harmless causes that lines which contradict each other can have.
+
+use super::forward::falls;
+use crate::fact::{Fact, Part};
+
+/// No cluster goes through its terms faster than one in so many microseconds.
+const QUICKEST_TERM: u64 = 50_000;
+
+/// If so many lines tell of the terms before some term, a second rise to that term would not have left no line at all.
+const LINES_OF_A_RISE: usize = 7;
+
+/// So many facts around a contradiction are looked at.
+const REACH: usize = 500;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Doubt {
+    EarlierTest,
+    NewTest,
+    OldInstance,
+    Wiped,
+    Order,
+    Unsaved,
+    Restart,
+    Inferred,
+    TwoNames,
+    LateVote,
+}
+
+impl Doubt {
+    /// Completes the sentence "That is a mistake, unless …".
+    pub(super) fn unless(self) -> &'static str {
+        self.words().0
+    }
+
+    /// Says how the doubt can be removed.
+    pub(super) fn advice(self) -> &'static str {
+        self.words().1
+    }
+
+    fn words(self) -> (&'static str, &'static str) {
+        match self {
+            Doubt::EarlierTest => (
+                "a server of an earlier test still writes",
+                "Run one test for each file (go test -run …), and let every loop end when killed() is true.",
+            ),
+            Doubt::NewTest => (
+                "a new test began between the lines",
+                "Run one test for each file (go test -run …), and keep the tester's own lines.",
+            ),
+            Doubt::OldInstance => (
+                "an instance of the server that was killed still writes",
+                "Let every loop end when killed() is true.",
+            ),
+            Doubt::Wiped => (
+                "a server or the whole cluster began again with an empty disk",
+                "If data was deleted on purpose, judge the lines before and after that apart. A server without its data must join as a new member.",
+            ),
+            Doubt::Order => (
+                "the lines were not written in this order, or are of two runs",
+                "Give the files of one run, with a date in each line.",
+            ),
+            Doubt::Unsaved => (
+                "the server crashed before it had saved this, and had told nobody",
+                "Add the logs of the other servers, which tell what they heard from it.",
+            ),
+            Doubt::Restart => (
+                "the server restarted between the lines",
+                "Log each start of a server, and teach that line as `starts`.",
+            ),
+            Doubt::Inferred => (
+                "a term is wrong that was taken from an earlier line",
+                "Write the term into each line about a vote or a leader.",
+            ),
+            Doubt::TwoNames => (
+                "two of these names are those of one server",
+                "Write the server's own id into each line, and mark it as `who`.",
+            ),
+            Doubt::LateVote => (
+                "the line with the counted vote tells the candidate's term, and the vote was of an earlier one",
+                "Log the term in which the vote was asked for, and check that such a vote is not counted.",
+            ),
+        }
+    }
+}
+
+/// Returns the reason to believe that the part's lines are not all of one life of one cluster.
+pub(super) fn of_part(part: &Part) -> Option<Doubt> {
+    if part.follows_a_test {
+        return Some(Doubt::EarlierTest);
+    }
+    let falls = falls(part);
+    let doubt = falls.iter().filter_map(|fall| fall.doubt).find(|doubt| *doubt != Doubt::Unsaved);
+    let have_several_fallen =
+        falls.iter().any(|fall| part.facts[fall.to].server != part.facts[falls[0].to].server);
+    doubt.or((have_several_fallen && !part.is_test).then_some(Doubt::Wiped))
+}
+
+/// Returns true if no new cluster could have reached `term` between the two facts.
+pub(super) fn is_too_soon(part: &Part, earlier: &Fact, later: &Fact, term: Option<u64>) -> bool {
+    part.has_clock && later.at - earlier.at < term.unwrap_or(0).saturating_mul(QUICKEST_TERM)
+}
+
+/// Returns the doubt if the two facts may be of two tests, between which the tester's lines are lost.
+pub(super) fn of_two_tests(part: &Part, [earlier, later]: [usize; 2]) -> Option<Doubt> {
+    let (first, second) = (&part.facts[earlier], &part.facts[later]);
+    let before =
+        |index: usize| part.facts[..=index].iter().rev().take(REACH).filter(|fact| fact.term.is_some());
+    let term = before(earlier).next().and_then(|fact| fact.term).or(Some(1));
+    // Tests that never leave the first term show no fall, so any log can be of such tests.
+    let may_be_tests = part.is_test || (!part.is_exact && term <= Some(1));
+    if !may_be_tests
+        || !part.has_clock
+        || first.place.file != second.place.file
+        || is_too_soon(part, first, second, term)
+    {
+        return None;
+    }
+    let goes_on = before(later)
+        .take_while(|fact| is_too_soon(part, fact, second, term))
+        .any(|fact| fact.term > term && second.term.is_some());
+    let has_seen_rise =
+        before(earlier).filter(|fact| fact.term < term && fact.term > Some(0)).count() >= LINES_OF_A_RISE;
+    let rises_again =
+        part.facts[earlier..later].iter().take(REACH).any(|fact| fact.term.is_some() && fact.term < term);
+    (!goes_on && (!has_seen_rise || rises_again)).then_some(Doubt::NewTest)
+}

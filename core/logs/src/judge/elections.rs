@@ -1,0 +1,229 @@
+//! Election safety and the single vote: a term has one leader, and a server has one vote in it.
+
+use super::doubt::{Doubt, of_two_tests};
+use super::forward::{QUICKEST_RESTART, TERM_NOT_SAVED, falls};
+use super::{Cause, Check};
+use crate::fact::{Fact, Kind, Part, Role};
+use std::collections::{BTreeMap, BTreeSet};
+
+const TWO_VOTES: Cause = Cause {
+    rule: "one-vote-a-term",
+    story: "raft/one-vote-rule-off",
+    advice: "Look at each place that clears the vote: it may be cleared only when the term rises, not on stepping down or on hearing a leader. \
+             A candidate has voted for itself.",
+};
+const VOTE_NOT_SAVED: Cause = Cause {
+    rule: "vote-persisted",
+    story: "raft/persistence-rule-off",
+    advice: "Save the vote before the reply leaves, and read it at the start.",
+};
+const LATE_VOTES: Cause = Cause {
+    rule: "stale-replies-ignored",
+    story: "raft/late-votes",
+    advice: "Before you count a vote, check that the server is still a candidate, and still in the term in which it asked.",
+};
+const NO_MAJORITY: Cause = Cause {
+    rule: "one-vote-a-term",
+    story: "raft/one-vote-rule-off",
+    advice: "Two majorities share a server. Check that no server votes twice in a term, that each voter is counted once and only in the term \
+             of its vote, and that a majority is more than half of all servers.",
+};
+
+/// A fact, as far as it says that `server` leads a term or has a vote in it.
+#[derive(Clone, Copy)]
+struct Claim {
+    fact: usize,
+    server: u32,
+}
+
+/// The first claim of each subject, and the first that is beyond doubt by itself.
+#[derive(Default)]
+struct Claims(BTreeMap<(u32, u64), [Option<Claim>; 2]>);
+
+impl Claims {
+    /// Adds a claim, and returns an earlier one that contradicts it.
+    fn add(&mut self, subject: (u32, u64), claim: Claim, is_firm: bool) -> Option<Claim> {
+        let [firm, any] = self.0.entry(subject).or_default();
+        let earlier = [*firm, *any].into_iter().flatten().find(|earlier| earlier.server != claim.server);
+        *any = any.or(Some(claim));
+        *firm = firm.or(is_firm.then_some(claim));
+        earlier
+    }
+}
+
+/// What the servers of a part did, by term, to tell the causes of a breach apart.
+struct Record<'a> {
+    part: &'a Part,
+    doubt: Option<Doubt>,
+    /// For a server and a term that it won, the earlier term in which it last stood or whose vote it last counted.
+    late_wins: BTreeMap<(u32, u64), u64>,
+    /// Each start, as the server and the fact's index.
+    starts: BTreeSet<(u32, usize)>,
+    counted: BTreeSet<(u32, u64, u32)>,
+    /// The terms that a server forgot at a restart.
+    forgotten: BTreeMap<u64, u32>,
+}
+
+pub(super) fn leaders(part: &Part, doubt: Option<Doubt>) -> Check {
+    let (record, mut check, mut claims) = (Record::of(part, doubt), Check::default(), Claims::default());
+    for (index, fact) in part.facts.iter().enumerate() {
+        let leader =
+            if leads(fact) { Some(fact.server) } else { fact.other.filter(|_| fact.kind == Kind::Follows) };
+        let (Some(server), Some(term)) = (leader, fact.term) else { continue };
+        let claim = Claim { fact: index, server };
+        let Some(earlier) = claims.add((0, term), claim, !fact.inferred) else { continue };
+        check.add((0, term), record.doubt_of(earlier, claim), [earlier.fact, index], || {
+            let sentence = format!(
+                "Term {term} has two leaders, {} and {}",
+                part.server(earlier.server),
+                part.server(server)
+            );
+            let late_win =
+                [server, earlier.server].into_iter().find_map(|server| record.late_win(server, term));
+            match (record.forgotten.get(&term), late_win) {
+                (Some(&server), _) => (
+                    format!("{sentence}. {} had forgotten that term at a restart", part.server(server)),
+                    TERM_NOT_SAVED,
+                ),
+                (None, Some(why)) => (sentence + &why, LATE_VOTES),
+                (None, None) => (sentence, NO_MAJORITY),
+            }
+        });
+    }
+    Check { seen: claims.0.len(), ..check }
+}
+
+pub(super) fn votes(part: &Part, doubt: Option<Doubt>) -> Check {
+    let (record, mut check, mut claims) = (Record::of(part, doubt), Check::default(), Claims::default());
+    let mut given = BTreeSet::new();
+    for (index, fact) in part.facts.iter().enumerate() {
+        let Some(term) = fact.term else { continue };
+        for (voter, server) in votes_in(fact) {
+            given.extend((voter != server).then_some((voter, term)));
+            let claim = Claim { fact: index, server };
+            let is_firm = !fact.inferred && (part.is_exact || fact.kind != Kind::Counts);
+            let Some(earlier) = claims.add((voter, term), claim, is_firm) else { continue };
+            let doubt =
+                record.doubt_of(earlier, claim).or_else(|| record.doubt_of_vote(voter, term, earlier, claim));
+            check.add((voter, term), doubt, [earlier.fact, index], || {
+                record.tell_votes(voter, term, earlier, claim)
+            });
+        }
+    }
+    Check { seen: given.len(), ..check }
+}
+
+/// Returns each vote that a candidate counted, as the voter, the term and the candidate.
+pub(super) fn counted_votes(part: &Part) -> BTreeSet<(u32, u64, u32)> {
+    let counts = part.facts.iter().filter(|fact| fact.kind == Kind::Counts && !fact.inferred);
+    counts.filter_map(|fact| Some((fact.other?, fact.term?, fact.server))).collect()
+}
+
+fn leads(fact: &Fact) -> bool {
+    fact.role == Some(Role::Leader) && (fact.is_current || fact.kind == Kind::Leads)
+}
+
+/// Returns the votes that a fact tells, each as the voter and the candidate. A server that leads has voted for itself. One that stands
+/// may not have: it may only ask for pre-votes, or write the line before it raises its term.
+fn votes_in(fact: &Fact) -> impl Iterator<Item = (u32, u32)> {
+    let told = fact.other.and_then(|other| match fact.kind {
+        Kind::Votes => Some((fact.server, other)),
+        Kind::Counts => Some((other, fact.server)),
+        _ => None,
+    });
+    let own = fact.voted.or(leads(fact).then_some(fact.server)).map(|candidate| (fact.server, candidate));
+    let led = (leads(fact) && own != Some((fact.server, fact.server))).then_some((fact.server, fact.server));
+    [told, own.filter(|_| own != told), led].into_iter().flatten()
+}
+
+impl<'a> Record<'a> {
+    fn of(part: &'a Part, doubt: Option<Doubt>) -> Record<'a> {
+        let forgotten =
+            falls(part).into_iter().filter(|fall| fall.has_restarted).map(|fall| &part.facts[fall.from]);
+        let forgotten = forgotten.filter_map(|fact| Some((fact.term?, fact.server))).collect();
+        let mut record = Record {
+            part,
+            doubt,
+            late_wins: BTreeMap::new(),
+            starts: BTreeSet::new(),
+            counted: counted_votes(part),
+            forgotten,
+        };
+        let mut campaigns: Vec<Option<u64>> = vec![None; part.servers.len()];
+        for (index, fact) in part.facts.iter().enumerate() {
+            let campaign = &mut campaigns[fact.server as usize];
+            match (fact.kind, fact.term.filter(|_| !fact.inferred)) {
+                (Kind::Starts, _) => drop(record.starts.insert((fact.server, index))),
+                (Kind::Stands, term) | (Kind::Counts, term @ Some(_)) => *campaign = term,
+                (Kind::Leads, Some(term)) => record.late_wins.extend(
+                    campaign.take().filter(|&last| last < term).map(|last| ((fact.server, term), last)),
+                ),
+                _ => {}
+            }
+        }
+        record
+    }
+
+    fn late_win(&self, server: u32, term: u64) -> Option<String> {
+        let last = self.late_wins.get(&(server, term))?;
+        Some(format!(
+            ". The last election that {} tells of before its win is that of term {last}",
+            self.part.server(server)
+        ))
+    }
+
+    fn doubt_of(&self, earlier: Claim, later: Claim) -> Option<Doubt> {
+        let (first, second) = (&self.part.facts[earlier.fact], &self.part.facts[later.fact]);
+        // One line knows a server by its file and the other by its id, or one by its address and the other by its id.
+        let is_unnamed = [first, second].iter().any(|fact| self.part.unnamed[fact.server as usize]);
+        let is_mixed = is_unnamed && first.kind != second.kind && first.other.or(second.other).is_some();
+        let is_address = |claim: Claim| self.part.server(claim.server).contains(':');
+        let has_two_names = is_mixed || (is_address(earlier) != is_address(later) && !self.part.is_exact);
+        self.doubt
+            .or((first.inferred || second.inferred).then_some(Doubt::Inferred))
+            .or(has_two_names.then_some(Doubt::TwoNames))
+            .or_else(|| of_two_tests(self.part, [earlier.fact, later.fact]))
+    }
+
+    fn doubt_of_vote(&self, voter: u32, term: u64, earlier: Claim, later: Claim) -> Option<Doubt> {
+        let (first, second) = (&self.part.facts[earlier.fact], &self.part.facts[later.fact]);
+        if !self.part.is_exact {
+            return [first, second].iter().any(|fact| fact.kind == Kind::Counts).then_some(Doubt::LateVote);
+        }
+        // These programs write that they vote before they save the vote. The line of a restart may be lost.
+        let was_heard = earlier.server != voter && self.counted.contains(&(voter, term, earlier.server));
+        let is_own = first.server == voter && second.server == voter;
+        let may_have_restarted = self.has_restarted(voter, earlier, later)
+            || (self.part.has_clock && second.at - first.at >= QUICKEST_RESTART);
+        (is_own && may_have_restarted && !was_heard && !leads(first)).then_some(Doubt::Unsaved)
+    }
+
+    fn has_restarted(&self, server: u32, earlier: Claim, later: Claim) -> bool {
+        self.starts.range((server, earlier.fact)..=(server, later.fact)).next().is_some()
+    }
+
+    fn tell_votes(&self, voter: u32, term: u64, earlier: Claim, later: Claim) -> (String, Cause) {
+        let whom =
+            |claim: Claim| if claim.server == voter { "itself" } else { self.part.server(claim.server) };
+        let name = self.part.server(voter);
+        let win = [earlier, later]
+            .into_iter()
+            .find(|claim| claim.server == voter && leads(&self.part.facts[claim.fact]));
+        let sentence = match win {
+            Some(_) => format!(
+                "{name} voted for {} and leads in term {term}",
+                whom(if earlier.server == voter { later } else { earlier })
+            ),
+            None => format!("{name} voted for {} and for {} in term {term}", whom(earlier), whom(later)),
+        };
+        match win.and_then(|_| self.late_win(voter, term)) {
+            Some(why) => (sentence + &why, LATE_VOTES),
+            None if self.has_restarted(voter, earlier, later) => {
+                (sentence + ", before and after a restart", VOTE_NOT_SAVED)
+            }
+            // A server that has voted for another is no candidate in that term, so the votes by which it leads are older.
+            None if win.is_some() && later.server == voter => (sentence, LATE_VOTES),
+            None => (sentence, TWO_VOTES),
+        }
+    }
+}

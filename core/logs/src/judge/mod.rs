@@ -1,0 +1,213 @@
+//! Judges the facts of all parts by four properties of Raft.
+//!
+//! A property is *broken* only by lines that contradict each other. A line that is missing proves nothing, and neither does the order
+//! between the lines of two servers. A contradiction that can have a harmless cause is a finding with a *doubt*, and the answer is then
+//! "cannot tell".
+
+mod forward;
+mod elections;
+mod entries;
+mod doubt;
+
+use crate::fact::Part;
+use crate::report::{Finding, Outcome, Verdict};
+use crate::words::count;
+use doubt::Doubt;
+use std::collections::BTreeMap;
+
+/// The most findings that are told for one property.
+const MOST_FINDINGS: usize = 50;
+
+struct Property {
+    name: &'static str,
+    title: &'static str,
+    check: fn(&Part, Option<Doubt>) -> Check,
+    /// Says what was seen, from its number.
+    holds: fn(usize) -> String,
+    /// Says what the logs lack, and what to log.
+    lacks: &'static str,
+    /// True if the property is not meant to hold where a term can have several leaders.
+    needs_one_leader: bool,
+}
+
+const PROPERTIES: [Property; 4] = [
+    Property {
+        name: "election-safety",
+        title: "At most one server leads a term",
+        check: elections::leaders,
+        holds: |seen| format!("A leader is named for {}, and never two.", count(seen, "term")),
+        lacks: "no line tells a leader together with its term. Log `S1 becomes leader at T2` to have it judged",
+        needs_one_leader: true,
+    },
+    Property {
+        name: "single-vote",
+        title: "A server votes once in a term",
+        check: elections::votes,
+        holds: |seen| {
+            format!(
+                "The lines tell {} for another server, and never two by one server in one term.",
+                count(seen, "vote")
+            )
+        },
+        lacks: "no line tells who voted for whom in which term. Log `S2 votes for S1 in T2` to have it judged (hashicorp/raft does at level DEBUG)",
+        needs_one_leader: true,
+    },
+    Property {
+        name: "only-forward",
+        title: "Terms never fall, nor does the commit index while a server is up",
+        check: forward::check,
+        holds: |seen| {
+            format!(
+                "A server's term or commit index was compared with its previous one {}, and never fell.",
+                count(seen, "time")
+            )
+        },
+        lacks: "no server tells its term twice. Log the term at each change of role to have it judged",
+        needs_one_leader: false,
+    },
+    Property {
+        name: "state-machine-safety",
+        title: "No two servers apply different commands at one index",
+        check: entries::check,
+        holds: |seen| {
+            format!(
+                "An applied command was compared with another at its index {}, and never differed.",
+                count(seen, "time")
+            )
+        },
+        lacks: "no two lines tell the command that was applied at one index. Log `S1 applies index 5 command 42`, and teach that line, to have it judged",
+        needs_one_leader: false,
+    },
+];
+
+/// What the check of one property found in one part.
+#[derive(Default)]
+struct Check {
+    seen: usize,
+    breaches: Vec<Breach>,
+    /// For each subject, such as a term, the index of its breach.
+    subjects: BTreeMap<(u32, u64, bool), usize>,
+}
+
+/// Facts that contradict a property.
+struct Breach {
+    sentence: String,
+    /// The indexes of the earlier fact and of the one that contradicts it.
+    facts: [usize; 2],
+    cause: Cause,
+    doubt: Option<Doubt>,
+    repeats: u32,
+}
+
+/// The likely cause of a breach: a rule of ours, the story that shows it, and what to check.
+#[derive(Clone, Copy)]
+struct Cause {
+    rule: &'static str,
+    story: &'static str,
+    advice: &'static str,
+}
+
+impl Check {
+    /// Adds a breach, or counts it as a repetition if its subject has one that is as certain.
+    fn add(
+        &mut self,
+        (server, number): (u32, u64),
+        doubt: Option<Doubt>,
+        facts: [usize; 2],
+        tell: impl FnOnce() -> (String, Cause),
+    ) {
+        let known = self.subjects.get(&(server, number, true)).or(self.subjects.get(&(
+            server,
+            number,
+            doubt.is_none(),
+        )));
+        if let Some(&index) = known {
+            self.breaches[index].repeats += 1;
+            return;
+        }
+        self.subjects.insert((server, number, doubt.is_none()), self.breaches.len());
+        let (sentence, cause) = tell();
+        self.breaches.push(Breach { sentence, facts, cause, doubt, repeats: 0 });
+    }
+}
+
+/// Returns the verdicts, and for each part whether a property is broken in it.
+pub(crate) fn judge(parts: &[Part]) -> (Vec<Verdict>, Vec<bool>) {
+    let doubts: Vec<Option<Doubt>> = parts.iter().map(doubt::of_part).collect();
+    let mut broken = vec![false; parts.len()];
+    let verdicts = PROPERTIES.iter().map(|property| {
+        let (mut seen, mut breaches) = (0, Vec::new());
+        for (index, part) in
+            parts.iter().enumerate().filter(|(_, part)| !(property.needs_one_leader && part.shares_terms))
+        {
+            let check = (property.check)(part, doubts[index]);
+            seen += check.seen;
+            broken[index] |= check.breaches.iter().any(|breach| breach.doubt.is_none());
+            breaches.extend(check.breaches.into_iter().map(|breach| (index, breach)));
+        }
+        verdict(property, parts, seen, breaches)
+    });
+    (verdicts.collect(), broken)
+}
+
+fn verdict(property: &Property, parts: &[Part], seen: usize, mut breaches: Vec<(usize, Breach)>) -> Verdict {
+    let is_broken = breaches.iter().any(|(_, breach)| breach.doubt.is_none());
+    breaches.sort_by_key(|(_, breach)| breach.doubt.is_some());
+    let (outcome, mut sentence) = match breaches.first() {
+        Some((_, breach)) if is_broken => (Outcome::Broken, breach.told()),
+        Some((_, breach)) => (
+            Outcome::Unknown,
+            format!("Cannot tell, because the lines allow two readings. {}", breach.told()),
+        ),
+        None if property.needs_one_leader && parts.iter().any(|part| part.shares_terms) => (
+            Outcome::Unknown,
+            "Cannot tell, because openraft may elect several leaders in one term by design.".into(),
+        ),
+        None if seen == 0 => (Outcome::Unknown, format!("Cannot tell, because {}.", property.lacks)),
+        None => (Outcome::Holds, format!("{} {}", (property.holds)(seen), coverage(parts))),
+    };
+    if breaches.len() > MOST_FINDINGS {
+        sentence += &format!(" The first {MOST_FINDINGS} of {} findings are listed.", breaches.len());
+    }
+    let findings = breaches
+        .iter()
+        .take(MOST_FINDINGS)
+        .map(|(index, breach)| breach.finding(&parts[*index], *index))
+        .collect();
+    Verdict { property: property.name.into(), title: property.title.into(), outcome, sentence, findings }
+}
+
+/// Says whose lines were judged.
+fn coverage(parts: &[Part]) -> String {
+    let [part] = parts else { return format!("This is over all {} parts.", parts.len()) };
+    let mut writes = vec![false; part.servers.len()];
+    part.facts.iter().for_each(|fact| writes[fact.server as usize] = true);
+    match writes.iter().filter(|&&writes| writes).count() {
+        writers if writers == writes.len() => format!("The lines are by {}.", count(writers, "server")),
+        writers => format!("The lines are by {writers} of the {} servers that they name.", writes.len()),
+    }
+}
+
+impl Breach {
+    fn told(&self) -> String {
+        match self.doubt {
+            Some(doubt) => format!("{}. That is a mistake, unless {}.", self.sentence, doubt.unless()),
+            None => format!("{}.", self.sentence),
+        }
+    }
+
+    fn finding(&self, part: &Part, index: usize) -> Finding {
+        Finding {
+            sentence: self.told(),
+            places: self.facts.iter().map(|&fact| part.facts[fact].place).collect(),
+            part: index as u32,
+            fact: self.facts[1] as u32,
+            repeats: self.repeats,
+            rule: Some(self.cause.rule.into()),
+            story: Some(self.cause.story.into()),
+            advice: self.doubt.map_or(self.cause.advice.into(), |doubt| {
+                format!("{} Otherwise: {}", doubt.advice(), self.cause.advice)
+            }),
+        }
+    }
+}

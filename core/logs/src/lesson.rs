@@ -1,0 +1,191 @@
+//! Lessons: how a form of log is described. The built-in forms in the folder `forms` are lessons too.
+//!
+//! A lesson has one example on each line: a meaning, a colon, and a line of the log in which the parts that count are marked.
+//!
+//! ```text
+//! # A comment.
+//! stands: S{who=1} asks for votes in T{term=2}
+//! votes: S{who=2} gives its vote to S{for=1} in T{term=2}
+//! leads: election won && term={term=2}
+//! also: shard={group=7}
+//! ```
+//!
+//! # Which lines fit an example
+//!
+//! - A line fits if it has the example's words in their order, anywhere in it. Capitals, blanks and punctuation do not matter,
+//!   except `<`, `>` and `!`. So `term=2` also fits `"term": 2`. The line's time and host are taken off before.
+//! - A number stands for any number, a hexadecimal id for any such id, and a marked word or address for any name.
+//! - `…` stands for any text. `&&` joins phrases that may come in any order.
+//! - A line of JSON is read as its message, followed by `path=value` for each other value: `event.state.term=2`.
+//! - The first example that fits decides, and a lesson comes before the built-in forms. A line with a word such as *not*, *false*,
+//!   *rejected* or *pre* is no `leads`, `stands`, `votes` or `counts`, unless the taught example has that word too.
+//!
+//! # Meanings
+//!
+//! | Meaning | The server … | Marks (`*` is required) |
+//! | --- | --- | --- |
+//! | `leads`, `stands`, `probes` | becomes leader, stands for election, asks for pre-votes | `term` |
+//! | `follows` | becomes a follower | `term`, `leader` |
+//! | `votes`, `refuses` | gives or refuses its vote | `for`*, `term` |
+//! | `counts` | counts a vote that it got | `from`*, `term` |
+//! | `asks` | asks a server for its vote | `to`*, `term` |
+//! | `is` | tells its current state | `term`, `role`, `voted`, `commit` |
+//! | `starts`, `stops` | starts or restarts, stops | `term`, `commit` |
+//! | `committed` | has committed up to an index | `commit`*, `term` |
+//! | `applied` | applies an entry | `index`*, `entry` |
+//! | `sends`, `receives` | sends or receives a message | `to`* or `from`*, `term`, `message`, `message-term`, `index` |
+//! | `names` | has another name | `name` (to show), `alias` (another id of `who`), `cluster` |
+//! | `test` | (a new test begins) | |
+//! | `ignore` | (the line means nothing) | |
+//! | `also` | (adds its marks to every line that fits another example) | any |
+//!
+//! Every example can mark `who`, the server that writes, and `group`, its region, shard or partition. Without `who` the line is by the
+//! only server that its file or container names, or else by a server that has the file's name. `any` marks a name that does not matter.
+//! A vote for `-1`, `none`, `nil` or `null` is no vote.
+
+use crate::example::{Example, Marks, Words};
+use crate::fact::Message;
+use crate::meaning::{Field, Meaning};
+
+/// A form that is recognised without a lesson.
+pub(crate) struct Form {
+    pub(crate) name: &'static str,
+    pub(crate) text: &'static str,
+    /// True if the examples were compared with the source of the one program that writes them.
+    pub(crate) is_exact: bool,
+}
+
+/// The built-in forms. A line belongs to the first that fits it.
+pub(crate) const FORMS: [Form; 7] = [
+    Form { name: "trace of etcd/raft", text: include_str!("../forms/etcd-trace.txt"), is_exact: true },
+    Form { name: "trace of CCF", text: include_str!("../forms/ccf-trace.txt"), is_exact: true },
+    Form { name: "raft-rs", text: include_str!("../forms/raft-rs.txt"), is_exact: true },
+    Form { name: "etcd", text: include_str!("../forms/etcd.txt"), is_exact: true },
+    Form { name: "hashicorp/raft", text: include_str!("../forms/hashicorp.txt"), is_exact: true },
+    Form { name: "Zeebe", text: include_str!("../forms/zeebe.txt"), is_exact: true },
+    Form { name: "dslogs", text: include_str!("../forms/dslogs.txt"), is_exact: false },
+];
+
+/// Words that turn a vote or a win into something else.
+const DENIALS: [&str; 15] = [
+    "not", "no", "false", "reject", "rejects", "rejected", "denied", "denies", "refused", "refuses",
+    "ignored", "stale", "failed", "pre", "prevote",
+];
+
+#[derive(Default)]
+pub(crate) struct Lesson {
+    pub(crate) rules: Vec<Rule>,
+    /// The examples of `also`.
+    additions: Vec<Example>,
+}
+
+/// One line of a lesson.
+pub(crate) struct Rule {
+    pub(crate) meaning: Meaning,
+    pub(crate) example: Example,
+    /// The kind of message that the example's own words name.
+    pub(crate) message: Message,
+    /// Words that a line must not have.
+    denials: Vec<&'static str>,
+}
+
+impl Lesson {
+    /// Parses a person's lesson.
+    pub(crate) fn taught(text: &str) -> Result<Lesson, String> {
+        Lesson::parse(text, &DENIALS)
+    }
+
+    pub(crate) fn built_in(form: &Form) -> Lesson {
+        Lesson::parse(form.text, if form.is_exact { &[] } else { &DENIALS })
+            .expect("a built-in form is a lesson")
+    }
+
+    fn parse(text: &str, denials: &[&'static str]) -> Result<Lesson, String> {
+        let lines = text.trim_start_matches('\u{feff}').lines().map(str::trim).zip(1..);
+        let lines = lines.filter(|(line, _)| !line.is_empty() && !line.starts_with('#'));
+        let fault = |number: u32, why: String| format!("Line {number} of the lesson: {why}.");
+        let rules = lines.map(|(line, number)| {
+            Ok((Rule::parse(line, denials).map_err(|why| fault(number, why))?, number))
+        });
+        let (additions, rules): (Vec<_>, Vec<_>) = rules
+            .collect::<Result<Vec<_>, String>>()?
+            .into_iter()
+            .partition(|(rule, _)| rule.meaning == Meaning::Also);
+        let additions: Vec<Example> = additions.into_iter().map(|(rule, _)| rule.example).collect();
+        for (rule, number) in &rules {
+            rule.check(&additions).map_err(|why| fault(*number, why))?;
+        }
+        Ok(Lesson { rules: rules.into_iter().map(|(rule, _)| rule).collect(), additions })
+    }
+
+    /// Returns the first rule that fits a message, with its marks. Rules that only tell names are left out.
+    pub(crate) fn find(&self, text: &str, words: &Words) -> Option<(&Rule, Marks)> {
+        self.rules.iter().filter(|rule| rule.meaning != Meaning::Names).find_map(|rule| {
+            let (marks, _) = rule.example.find(text, words, 0)?;
+            (!rule.denials.iter().any(|denial| has_word(text, denial))).then_some((rule, marks))
+        })
+    }
+
+    /// Adds the marks of the lines with `also`.
+    pub(crate) fn complete(&self, marks: &mut Marks, text: &str, words: &Words) {
+        for (more, _) in self.additions.iter().filter_map(|example| example.find(text, words, 0)) {
+            marks.add(more);
+        }
+    }
+}
+
+impl Rule {
+    pub(crate) fn parse(line: &str, denials: &[&'static str]) -> Result<Rule, String> {
+        let (name, text) = line
+            .split_once(':')
+            .ok_or("write a meaning, a colon and an example, such as `leads: S{who=1} leads T{term=2}`")?;
+        let meaning = Meaning::named(name.trim())
+            .ok_or_else(|| format!("`{}` is no meaning: there are {}", name.trim(), Meaning::names()))?;
+        let can_be_denied =
+            matches!(meaning, Meaning::Leads | Meaning::Stands | Meaning::Votes | Meaning::Counts);
+        let denials =
+            denials.iter().copied().filter(|denial| can_be_denied && !has_word(text, denial)).collect();
+        let message = if meaning == Meaning::Asks { Message::Vote } else { message_named(text) };
+        Ok(Rule { meaning, example: Example::parse(text)?, message, denials })
+    }
+
+    /// Fails if the field that the meaning requires is marked neither here nor in `additions`.
+    pub(crate) fn check(&self, additions: &[Example]) -> Result<(), String> {
+        let is_marked = |field: &Field| {
+            additions.iter().chain([&self.example]).any(|example| example.fields().any(|one| one == *field))
+        };
+        match self.meaning.required().filter(|field| !is_marked(field)) {
+            Some(field) => Err(format!(
+                "`{}` needs the mark `{}` ({})",
+                self.meaning.name(),
+                field.name(),
+                field.title()
+            )),
+            None => Ok(()),
+        }
+    }
+}
+
+fn has_word(text: &str, word: &str) -> bool {
+    text.as_bytes()
+        .split(|byte| !byte.is_ascii_alphabetic())
+        .any(|one| one.eq_ignore_ascii_case(word.as_bytes()))
+}
+
+/// Returns the kind of message that a name such as `MsgVoteResp`, or a sentence, tells of.
+pub(crate) fn message_named(text: &str) -> Message {
+    let text = text.to_ascii_lowercase();
+    let has = |words: &[&str]| words.iter().any(|word| text.contains(word));
+    let (request, reply) = if has(&["prevote", "pre-vote", "pre_vote", "pollre"]) {
+        (Message::PreVote, Message::PreVoteReply)
+    } else if has(&["vote"]) {
+        (Message::Vote, Message::VoteReply)
+    } else if has(&["snap"]) {
+        (Message::Snapshot, Message::Other)
+    } else if has(&["app", "heartbeat", "entries", "prev_idx", "pli"]) {
+        (Message::Append, Message::AppendReply)
+    } else {
+        (Message::Other, Message::Other)
+    };
+    if has(&["resp", "reply", "reject"]) { reply } else { request }
+}

@@ -1,0 +1,154 @@
+//! The two lists of the lesson language: what a line can mean, and what its marked parts can be.
+
+use crate::fact::Kind;
+use crate::report::{FieldSummary, MeaningSummary};
+
+/// Declares an enum with the name that each item has in a lesson, and its title.
+macro_rules! named {
+    ($list:ident: $($item:ident $name:literal $title:literal;)*) => {
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        pub(crate) enum $list { $($item),* }
+
+        impl $list {
+            pub(crate) const ALL: &[$list] = &[$($list::$item),*];
+
+            pub(crate) fn named(name: &str) -> Option<$list> {
+                Self::ALL.iter().copied().find(|item| item.name() == name)
+            }
+
+            pub(crate) fn name(self) -> &'static str {
+                [$($name),*][self as usize]
+            }
+
+            pub(crate) fn title(self) -> &'static str {
+                [$($title),*][self as usize]
+            }
+
+            /// Returns all names, for an error message.
+            pub(crate) fn names() -> String {
+                [$($name),*].join(", ")
+            }
+        }
+    };
+}
+
+named! { Field:
+    Who "who" "who writes";
+    Term "term" "term";
+    For "for" "for whom";
+    From "from" "from whom";
+    To "to" "to whom";
+    Leader "leader" "its leader";
+    Commit "commit" "commit index";
+    Index "index" "index";
+    Entry "entry" "command";
+    Group "group" "group or shard";
+    Role "role" "its role";
+    Voted "voted" "the server that has its vote";
+    Message "message" "the kind of message";
+    MessageTerm "message-term" "the message's term";
+    Name "name" "the name to show";
+    Alias "alias" "another id of the server";
+    Cluster "cluster" "the cluster's id";
+    Any "any" "something that does not matter";
+}
+
+named! { Meaning:
+    Leads "leads" "a server becomes leader";
+    Stands "stands" "a server stands for election";
+    Votes "votes" "a server gives its vote";
+    Follows "follows" "a server becomes a follower";
+    Counts "counts" "a server counts a vote that it got";
+    Asks "asks" "a server asks a server for its vote";
+    Refuses "refuses" "a server refuses its vote";
+    Probes "probes" "a server asks for pre-votes";
+    Is "is" "a server tells its current term";
+    Starts "starts" "a server starts or restarts";
+    Stops "stops" "a server stops";
+    Committed "committed" "a server has committed up to an index";
+    Applied "applied" "a server applies an entry";
+    Sends "sends" "a server sends a message";
+    Receives "receives" "a server receives a message";
+    Test "test" "a new test begins";
+    Ignore "ignore" "nothing that matters";
+    Names "names" "tells a server's name";
+    Also "also" "adds its marks to the other lines";
+}
+
+impl Field {
+    pub(crate) fn is_number(self) -> bool {
+        matches!(self, Field::Term | Field::Commit | Field::Index | Field::MessageTerm)
+    }
+}
+
+impl Meaning {
+    /// Returns the kind of fact that such a line tells.
+    pub(crate) fn kind(self) -> Option<Kind> {
+        Some(match self {
+            Meaning::Leads => Kind::Leads,
+            Meaning::Stands => Kind::Stands,
+            Meaning::Votes => Kind::Votes,
+            Meaning::Follows => Kind::Follows,
+            Meaning::Counts => Kind::Counts,
+            Meaning::Asks | Meaning::Sends => Kind::Sends,
+            Meaning::Refuses => Kind::Refuses,
+            Meaning::Probes => Kind::Probes,
+            Meaning::Is => Kind::State,
+            Meaning::Starts => Kind::Starts,
+            Meaning::Stops => Kind::Stops,
+            Meaning::Committed => Kind::Commits,
+            Meaning::Applied => Kind::Applies,
+            Meaning::Receives => Kind::Receives,
+            Meaning::Test | Meaning::Ignore | Meaning::Names | Meaning::Also => return None,
+        })
+    }
+
+    /// Returns the fields that are offered for such a line.
+    pub(crate) fn fields(self) -> &'static [Field] {
+        use Field::{Commit, Entry, For, From, Group, Index, Leader, Term, To, Who};
+        match self {
+            Meaning::Leads | Meaning::Stands | Meaning::Probes | Meaning::Is => &[Who, Term, Group],
+            Meaning::Votes | Meaning::Refuses => &[Who, For, Term, Group],
+            Meaning::Follows => &[Who, Term, Leader, Group],
+            Meaning::Counts | Meaning::Receives => &[Who, From, Term, Group],
+            Meaning::Asks | Meaning::Sends => &[Who, To, Term, Group],
+            Meaning::Starts | Meaning::Committed => &[Who, Commit, Term, Group],
+            Meaning::Stops => &[Who, Group],
+            Meaning::Applied => &[Who, Index, Entry, Group],
+            Meaning::Test | Meaning::Ignore | Meaning::Names | Meaning::Also => &[],
+        }
+    }
+
+    /// Returns the field without which such a line tells nothing.
+    pub(crate) fn required(self) -> Option<Field> {
+        match self {
+            Meaning::Votes => Some(Field::For),
+            Meaning::Counts | Meaning::Receives => Some(Field::From),
+            Meaning::Asks | Meaning::Sends => Some(Field::To),
+            Meaning::Committed => Some(Field::Commit),
+            Meaning::Applied => Some(Field::Index),
+            _ => None,
+        }
+    }
+}
+
+/// Returns the meanings that a person can give to a sentence, the most useful first.
+pub fn meanings() -> Vec<MeaningSummary> {
+    let summary = |meaning: &Meaning| {
+        let field = |&field: &Field| FieldSummary {
+            name: field.name().into(),
+            title: field.title().into(),
+            required: meaning.required() == Some(field),
+        };
+        MeaningSummary {
+            name: meaning.name().into(),
+            title: meaning.title().into(),
+            fields: meaning.fields().iter().map(field).collect(),
+        }
+    };
+    Meaning::ALL
+        .iter()
+        .filter(|meaning| !matches!(meaning, Meaning::Names | Meaning::Also))
+        .map(summary)
+        .collect()
+}

@@ -1,0 +1,322 @@
+//! Reads one file line by line, and collects what its lines say. Servers, groups and times are still as the lines write them.
+
+use crate::example::{Marks, Words};
+use crate::fact::{Fact, Kind, Message, Place, Role};
+use crate::lesson::{FORMS, Lesson, Rule, message_named};
+use crate::line::Line;
+use crate::meaning::{Field, Meaning};
+use crate::names::{Name, Names};
+use crate::stamp::{Calendar, DAY, SECOND, Stamp};
+use crate::text::fingerprint;
+use std::collections::BTreeSet;
+
+/// The index of a built-in form, or `None` for the person's lesson.
+pub(crate) type Source = Option<usize>;
+
+/// The person's lesson and the built-in forms.
+pub(crate) struct Lessons {
+    pub(crate) taught: Lesson,
+    pub(crate) forms: [Lesson; FORMS.len()],
+}
+
+/// What one line says. The servers in `fact` are still [`Name`]s, and its `server` and `at` are not set.
+#[derive(Clone, Copy)]
+pub(crate) struct Saying {
+    pub(crate) fact: Fact,
+    pub(crate) who: Option<Name>,
+    pub(crate) host: Option<Name>,
+    pub(crate) group: Option<Name>,
+    /// In microseconds, by the file's clock.
+    pub(crate) time: i64,
+    /// The index of the file's run.
+    pub(crate) run: u32,
+    pub(crate) source: Source,
+    /// A fingerprint of the message.
+    pub(crate) print: u64,
+}
+
+/// What a line says about a server's names. `field` is a name, an alias or a cluster.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Naming {
+    pub(crate) source: Source,
+    pub(crate) who: Option<Name>,
+    pub(crate) host: Option<Name>,
+    pub(crate) field: Field,
+    pub(crate) value: Name,
+}
+
+/// A stretch of a file in which servers keep their state: one test.
+#[derive(Default)]
+pub(crate) struct Run {
+    pub(crate) name: String,
+    pub(crate) follows_a_test: bool,
+    has_sayings: bool,
+}
+
+/// What has been read of one file.
+#[derive(Default)]
+pub(crate) struct Reading {
+    pub(crate) lines: u32,
+    pub(crate) sayings: Vec<Saying>,
+    pub(crate) namings: BTreeSet<Naming>,
+    /// The runs before `run`.
+    pub(crate) runs: Vec<Run>,
+    pub(crate) run: Run,
+    /// The calendar of the sayings' times. `None` if they have none.
+    pub(crate) calendar: Option<Calendar>,
+    /// How far the time zone of the first saying is ahead of UTC, in microseconds.
+    pub(crate) ahead: i64,
+    /// True if a line begins or ends a test.
+    pub(crate) has_tests: bool,
+    /// The last stamp, with the days added that have passed at midnights.
+    stamp: Option<Stamp>,
+    passed: i64,
+}
+
+impl Default for Lessons {
+    fn default() -> Lessons {
+        Lessons { taught: Lesson::default(), forms: FORMS.each_ref().map(Lesson::built_in) }
+    }
+}
+
+impl Lessons {
+    fn all(&self) -> impl Iterator<Item = (Source, &Lesson)> {
+        [(None, &self.taught)]
+            .into_iter()
+            .chain(self.forms.iter().enumerate().map(|(index, form)| (Some(index), form)))
+    }
+
+    /// Returns the first rule that fits a message, with all marks.
+    pub(crate) fn find(&self, text: &str, words: &Words) -> Option<(Source, &Rule, Marks)> {
+        self.all().find_map(|(source, lesson)| {
+            let (rule, mut marks) = lesson.find(text, words)?;
+            self.taught.complete(&mut marks, text, words);
+            if source.is_some() {
+                lesson.complete(&mut marks, text, words);
+            }
+            Some((source, rule, marks))
+        })
+    }
+}
+
+impl Reading {
+    pub(crate) fn read(
+        &mut self,
+        place: Place,
+        line: &Line,
+        words: &Words,
+        lessons: &Lessons,
+        names: &mut Names,
+    ) {
+        line.stamp.into_iter().for_each(|stamp| self.tick(stamp));
+        self.read_names(line, words, lessons, names);
+        let Some((source, rule, marks)) = lessons.find(&line.text, words) else {
+            return self.read_tester(&line.text);
+        };
+        if rule.meaning == Meaning::Test {
+            self.has_tests = true;
+            return self.begin(&line.text);
+        }
+        let said = Said { text: &line.text, marks };
+        let Some(fact) = said.fact(rule, names) else { return };
+        if self.calendar.is_none() {
+            self.calendar = self.stamp.map(|stamp| stamp.calendar);
+            self.ahead = self.stamp.map_or(0, |stamp| stamp.ahead);
+            if let Some(first) = self.stamp {
+                self.sayings.iter_mut().for_each(|saying| saying.time = first.time);
+            }
+        }
+        self.run.has_sayings = true;
+        self.sayings.push(Saying {
+            fact: Fact { place, ..fact },
+            who: said.who(names),
+            host: (!line.host.is_empty()).then(|| names.of(&line.host)),
+            group: said.value(Field::Group).map(|group| names.of(group)),
+            time: self.time(),
+            run: self.runs.len() as u32,
+            source,
+            print: fingerprint(line.text.bytes()),
+        });
+    }
+
+    fn time(&self) -> i64 {
+        self.stamp.map_or(0, |stamp| stamp.time)
+    }
+
+    /// Moves the file's clock to a line's stamp. Stamps of another calendar than the facts' are by another part of the program.
+    fn tick(&mut self, mut stamp: Stamp) {
+        if self.calendar.is_some_and(|calendar| calendar != stamp.calendar) {
+            return;
+        }
+        let period = match stamp.calendar {
+            Calendar::Day => DAY,
+            Calendar::Year => 366 * DAY,
+            _ => 0,
+        };
+        let back = self
+            .stamp
+            .filter(|last| last.calendar == stamp.calendar)
+            .map_or(0, |last| last.time - stamp.time - self.passed);
+        if back > period / 2 {
+            self.passed += period;
+        } else if -back > period - period / 24 && self.passed > 0 {
+            // A line from just before midnight was written just after it.
+            self.passed -= period;
+        }
+        if stamp.calendar == Calendar::Elapsed && back > SECOND / 2 && self.run.has_sayings {
+            // The program was started again, so no server of its earlier run is left.
+            self.runs.push(std::mem::take(&mut self.run));
+        }
+        stamp.time += if period > 0 { self.passed } else { 0 };
+        self.stamp = Some(stamp);
+    }
+
+    /// Notices the lines with which `go test` and the course's tester begin and end a test.
+    fn read_tester(&mut self, text: &str) {
+        let begins = ["Test (", "Test: ", "=== RUN"].iter().any(|start| text.starts_with(start));
+        let ends = ["... Passed", "--- PASS", "--- FAIL"].iter().any(|start| text.starts_with(start));
+        self.has_tests |= begins || ends;
+        if begins {
+            self.begin(text.trim_start_matches("=== RUN"));
+        } else if ends {
+            let name =
+                if self.run.name.is_empty() { "a test" } else { self.run.name.trim_start_matches("after ") };
+            self.begin(&format!("after {name}"));
+            self.run.follows_a_test = true;
+        } else if matches!(text, "PASS" | "FAIL") && self.has_tests {
+            self.begin("");
+            self.run.follows_a_test = false;
+        }
+    }
+
+    fn begin(&mut self, name: &str) {
+        if self.run.has_sayings {
+            self.runs.push(std::mem::take(&mut self.run));
+            self.run.follows_a_test = true;
+        }
+        self.run.name = name.trim_matches([' ', '.']).chars().take(80).collect();
+    }
+
+    fn read_names(&mut self, line: &Line, words: &Words, lessons: &Lessons, names: &mut Names) {
+        for (source, lesson) in lessons.all() {
+            for rule in lesson.rules.iter().filter(|rule| rule.meaning == Meaning::Names) {
+                // One line can list all members.
+                let mut from = 0;
+                while let Some((marks, end)) = rule.example.find(&line.text, words, from) {
+                    let said = Said { text: &line.text, marks };
+                    let (who, host) =
+                        (said.who(names), (!line.host.is_empty()).then(|| names.of(&line.host)));
+                    // A `who` that is marked and names nobody must not be taken for the writer.
+                    let fields = [Field::Name, Field::Alias, Field::Cluster]
+                        .into_iter()
+                        .filter(|_| who.is_some() || said.value(Field::Who).is_none());
+                    let values = fields.filter_map(|field| Some((field, names.of(said.value(field)?))));
+                    self.namings.extend(values.map(|(field, value)| Naming {
+                        source,
+                        who,
+                        host,
+                        field,
+                        value,
+                    }));
+                    from = end;
+                }
+            }
+        }
+    }
+}
+
+/// A message with its marks.
+struct Said<'a> {
+    text: &'a str,
+    marks: Marks,
+}
+
+impl Said<'_> {
+    fn fact(&self, rule: &Rule, names: &mut Names) -> Option<Fact> {
+        let kind = rule.meaning.kind()?;
+        let other = match kind {
+            Kind::Votes | Kind::Refuses => self.server(Field::For, names),
+            Kind::Counts | Kind::Receives => self.server(Field::From, names),
+            Kind::Sends => self.server(Field::To, names),
+            Kind::Follows => self.server(Field::Leader, names),
+            _ => None,
+        };
+        if other.is_none() && matches!(kind, Kind::Votes | Kind::Counts | Kind::Sends | Kind::Receives) {
+            return None;
+        }
+        let (own, carried) = (self.number(Field::Term), self.number(Field::MessageTerm));
+        let term = if matches!(kind, Kind::Votes | Kind::Counts) { carried.or(own) } else { own };
+        // A lone term in a line about a message can be the message's, and a pre-vote can be for a term that never comes.
+        let is_about_message = matches!(kind, Kind::Counts | Kind::Sends | Kind::Receives | Kind::Refuses);
+        let is_current = term.is_some()
+            && term == own
+            && !matches!(kind, Kind::Probes | Kind::Applies)
+            && (!is_about_message || carried.is_some());
+        let message = match kind {
+            Kind::Votes | Kind::Refuses | Kind::Counts => Some(Message::VoteReply),
+            Kind::Sends | Kind::Receives => {
+                Some(self.value(Field::Message).map_or(rule.message, message_named))
+            }
+            _ => None,
+        };
+        Some(Fact {
+            kind,
+            term,
+            is_current,
+            role: self.role(kind).filter(|_| term == own),
+            other,
+            message,
+            message_term: message.and(carried.or(own)),
+            // etcd's trace writes 0 for nobody.
+            voted: self
+                .server(Field::Voted, names)
+                .filter(|_| term == own && self.value(Field::Voted) != Some("0")),
+            commit: self.number(Field::Commit),
+            index: self.number(Field::Index),
+            entry: self.value(Field::Entry).map(|entry| fingerprint(entry.bytes())),
+            ..Fact::default()
+        })
+    }
+
+    fn role(&self, kind: Kind) -> Option<Role> {
+        match kind {
+            Kind::Leads => return Some(Role::Leader),
+            Kind::Stands => return Some(Role::Candidate),
+            Kind::Follows | Kind::Probes | Kind::Starts => return Some(Role::Follower),
+            _ => {}
+        }
+        match self.value(Field::Role)?.to_ascii_lowercase().trim_start_matches("state") {
+            "leader" => Some(Role::Leader),
+            "candidate" => Some(Role::Candidate),
+            "follower" | "precandidate" | "prevotecandidate" => Some(Role::Follower),
+            _ => None,
+        }
+    }
+
+    fn who(&self, names: &mut Names) -> Option<Name> {
+        let (name, place) = (self.server(Field::Who, names)?, self.marks.place(Field::Who)?);
+        let word = self.text[..place.start].bytes().rev().take_while(u8::is_ascii_alphabetic).count();
+        names.saw_as(name, &self.text[place.start - word..place.end]);
+        Some(name)
+    }
+
+    /// Returns the server that a field names. Words for nobody name none, nor does an address on which every server may listen.
+    fn server(&self, field: Field, names: &mut Names) -> Option<Name> {
+        let (value, before) = (self.value(field)?, &self.text[..self.marks.place(field)?.start]);
+        let is_nobody =
+            ["-1", "none", "nil", "null", "nobody"].iter().any(|word| word.eq_ignore_ascii_case(value));
+        let is_everybody =
+            value.starts_with("0.0.0.0") || before.ends_with("[::]:") || before.ends_with("at :");
+        // In `leader-address= leader-id=` a value is empty, and the next key is not that value.
+        let is_key = self.text[self.marks.place(field)?.end..].starts_with('=');
+        (!is_nobody && !is_everybody && !is_key).then(|| names.of(value))
+    }
+
+    fn number(&self, field: Field) -> Option<u64> {
+        self.value(field)?.parse().ok()
+    }
+
+    fn value(&self, field: Field) -> Option<&str> {
+        Some(&self.text[self.marks.place(field)?])
+    }
+}

@@ -1,0 +1,124 @@
+//! The facts of one server: joined from its files, and completed by what its neighbouring lines tell.
+
+use crate::fact::{Fact, Kind, Role};
+use crate::file::File;
+use crate::order::Timed;
+use crate::stamp::{Calendar, SECOND};
+use std::collections::BTreeMap;
+
+/// Puts a server's facts, which come file by file, into the order in which it wrote them. Afterwards their times never fall.
+pub(crate) fn join(stream: &mut Vec<Timed>, files: &[File], has_clock: bool) {
+    for index in 1..stream.len() {
+        let (before, timed) = (stream[index - 1], &mut stream[index]);
+        if before.fact.place.file == timed.fact.place.file && before.time > timed.time {
+            timed.fact.seam = before.time - timed.time > SECOND;
+            timed.time = before.time;
+        }
+    }
+    let pieces: Vec<&[Timed]> = stream.chunk_by(|a, b| a.fact.place.file == b.fact.place.file).collect();
+    if pieces.len() > 1 {
+        *stream = of_pieces(pieces, files, has_clock);
+    }
+}
+
+fn of_pieces(mut pieces: Vec<&[Timed]>, files: &[File], has_clock: bool) -> Vec<Timed> {
+    let time = |timed: &Timed| if has_clock { timed.time } else { 0 };
+    let span = |piece: &[Timed]| (time(&piece[0]), time(&piece[piece.len() - 1]));
+    let terms = |piece: &[Timed]| {
+        let told = || piece.iter().filter_map(|timed| timed.fact.term);
+        (told().next(), told().next_back())
+    };
+    pieces.sort_by_cached_key(|piece| (span(piece), terms(piece), piece[0].print));
+    let calendar = |piece: &[Timed]| files[piece[0].fact.place.file as usize].reading.calendar;
+    let is_known = pieces.windows(2).all(|pair| {
+        calendar(pair[0]) >= Some(Calendar::Local)
+            && calendar(pair[0]) == calendar(pair[1])
+            && span(pair[0]).1 < span(pair[1]).0
+    });
+    let mut stream = pieces.concat();
+    // Files can overlap. A line with the same time and words in another file is the same line.
+    let mut seen = BTreeMap::new();
+    stream.retain(|timed| {
+        is_known
+            || *seen.entry((timed.time, timed.print)).or_insert(timed.fact.place.file)
+                == timed.fact.place.file
+    });
+    stream.sort_by_key(time);
+    for index in 1..stream.len() {
+        stream[index].fact.seam |=
+            !is_known && stream[index - 1].fact.place.file != stream[index].fact.place.file;
+    }
+    stream
+}
+
+/// Makes one event of the two lines that some programs write for it, and infers the terms that lines lack.
+pub(crate) fn complete(stream: &mut Vec<Timed>) {
+    // A server that is asked to stop may go on for a while. It has stopped only if it is silent until it starts again.
+    let kinds: Vec<Kind> = stream.iter().map(|timed| timed.fact.kind).collect();
+    let mut later = (1..).map(|next| &kinds[next.min(kinds.len())..]);
+    stream.retain(|timed| {
+        let is_silent =
+            matches!(later.next(), Some([] | [Kind::Starts, ..] | [Kind::Follows, Kind::Starts, ..]));
+        timed.fact.kind != Kind::Stops || is_silent
+    });
+    for index in 1..stream.len() {
+        let is_near = stream[index].time - stream[index - 1].time <= SECOND;
+        if let [.., first, second] = &mut stream[..=index] {
+            pair(&mut first.fact, &mut second.fact, is_near);
+        }
+    }
+    infer_terms(stream);
+}
+
+fn pair(first: &mut Fact, second: &mut Fact, is_near: bool) {
+    let is_same_term = second.term.is_none() || second.term == first.term;
+    match (first.kind, second.kind) {
+        // etcd and raft-rs say that they follow, and only then that they start.
+        (Kind::Follows, Kind::Starts)
+            if is_near
+                && is_same_term
+                && first.other.is_none()
+                && first.term.is_some()
+                && second.commit.is_some() =>
+        {
+            (first.kind, second.kind) = (Kind::Starts, Kind::State);
+        }
+        // hashicorp/raft says that it stands before it asks for pre-votes.
+        (Kind::Stands, Kind::Probes)
+            if is_near && second.term.is_some() && is_same_term && first.term.is_some() =>
+        {
+            *first = Fact {
+                kind: Kind::State,
+                role: Some(Role::Follower),
+                term: None,
+                is_current: false,
+                ..*first
+            };
+        }
+        (Kind::Leads, Kind::Leads) if is_near && is_same_term => second.kind = Kind::State,
+        _ => {}
+    }
+}
+
+/// Gives a win or a counted vote the term in which the server stands, and a vote the last term that the server named.
+fn infer_terms(stream: &mut [Timed]) {
+    let (mut last, mut stands) = (None, false);
+    for Timed { fact, .. } in stream {
+        match fact.kind {
+            Kind::Stands | Kind::Starts => (last, stands) = (None, fact.kind == Kind::Stands),
+            Kind::Follows | Kind::Probes => stands = false,
+            _ => {}
+        }
+        if fact.is_current {
+            last = fact.term;
+        }
+        let can_infer =
+            fact.kind == Kind::Votes || (stands && matches!(fact.kind, Kind::Leads | Kind::Counts));
+        if fact.term.is_none() && last.is_some() && can_infer {
+            (fact.term, fact.inferred, fact.message_term) = (last, true, fact.message.and(last));
+        }
+        if fact.kind == Kind::Leads && fact.inferred {
+            stands = false;
+        }
+    }
+}

@@ -1,0 +1,36 @@
+//! Numbers, times and lists in plain words.
+
+/// Returns `1 term` or `3 terms`.
+pub(crate) fn count(number: usize, thing: &str) -> String {
+    format!("{number} {thing}{}", if number == 1 { "" } else { "s" })
+}
+
+/// Returns `a, b and c`. A long list ends with the number of the rest.
+pub(crate) fn list<T: Into<String>>(items: impl IntoIterator<Item = T>) -> String {
+    const MOST: usize = 9;
+    let mut items = items.into_iter();
+    let mut shown: Vec<String> = items.by_ref().take(MOST).map(Into::into).collect();
+    shown.extend(Some(items.count()).filter(|&rest| rest > 0).map(|rest| format!("{rest} more")));
+    let last = shown.pop().unwrap_or_default();
+    if shown.is_empty() { last } else { format!("{} and {last}", shown.join(", ")) }
+}
+
+/// Returns a time in microseconds with a fitting unit.
+pub(crate) fn duration(time: u64) -> String {
+    let units = [
+        (172_800_000_000, 86_400_000_000, "days"),
+        (3_600_000_000, 3_600_000_000, "h"),
+        (120_000_000, 60_000_000, "min"),
+        (999_950, 1_000_000, "s"),
+        (1000, 1000, "ms"),
+    ];
+    let Some((_, unit, name)) = units.into_iter().find(|(least, ..)| time >= *least) else {
+        return format!("{time} µs");
+    };
+    let tenths = (time + unit / 20) / (unit / 10);
+    if tenths.is_multiple_of(10) {
+        format!("{} {name}", tenths / 10)
+    } else {
+        format!("{}.{} {name}", tenths / 10, tenths % 10)
+    }
+}

@@ -2,7 +2,7 @@
 // package shares the engine with those who use it alone, and the single file for notebooks holds them.
 
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { deflateRawSync } from "node:zlib";
 import type { Plugin } from "vite";
 import { serviceFile } from "../go/compose.mjs";
@@ -18,6 +18,10 @@ const ENGINES = ["splitbrain", "labs", "script"];
 
 const json = (make: () => unknown) => () => JSON.stringify(make());
 const copy = (path: string) => () => readFileSync(join(import.meta.dirname, path));
+/** Makes one file of several texts, each with its name. */
+const texts = (...paths: string[]) =>
+  json(() => paths.map((path) => ({ name: basename(path), text: copy(path)().toString() })));
+const ETCD_LOGS = ["s1", "s2", "s3"].map((name) => `../../tests/logs/samples/etcd-zap/${name}.log`);
 /** Makes the file that users save beside their key/value service, for the Go package `name`. */
 const serviceShim = (name: string) => () =>
   serviceFile(name, copy("../go/splitbrain_test.go")().toString(), copy("../go/service.go.txt")().toString());
@@ -28,6 +32,8 @@ const MADE: Record<string, { file: string; make: () => string | Uint8Array; isLa
   shelf: { file: "shelf.json", make: json(shelf), isLarge: false },
   "moby-dick": { file: "texts/moby-dick.json", make: json(chapters), isLarge: true },
   addresses: { file: "texts/addresses.json", make: json(addresses), isLarge: true },
+  "logs-etcd": { file: "texts/logs-etcd.json", make: texts(...ETCD_LOGS), isLarge: true },
+  "logs-student": { file: "texts/logs-student.json", make: texts("../src/server-logs/student.log"), isLarge: true },
   shim: { file: "go/splitbrain_test.go", make: copy("../go/splitbrain_test.go"), isLarge: true },
   "shim-mr": { file: "go/mr/splitbrain_test.go", make: copy("../go/mapreduce_test.go"), isLarge: true },
   "shim-kvraft": { file: "go/kvraft/splitbrain_test.go", make: serviceShim("kvraft"), isLarge: true },

@@ -8,6 +8,8 @@ declare module "virtual:files" {
     | "shelf"
     | "moby-dick"
     | "addresses"
+    | "logs-etcd"
+    | "logs-student"
     | "shim"
     | "shim-mr"
     | "shim-kvraft"

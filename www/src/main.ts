@@ -3,7 +3,7 @@
 import "./embed/split-brain.js";
 import type { SplitBrain } from "./embed/split-brain.js";
 import "./page.js";
-import { isLink } from "./shell/address.js";
+import { isLink, isLogs } from "./shell/address.js";
 import { takeDrops } from "./shell/drops.js";
 
 const cluster = document.querySelector("split-brain") as SplitBrain;
@@ -18,6 +18,10 @@ window.addEventListener("hashchange", openFragment);
 
 const page = await cluster.start();
 takeDrops(page);
+/** Shows the logs of the user's servers while the address names them. */
+const followLogs = () => (isLogs(location.hash) ? void page.logs.open() : page.logs.close());
+followLogs();
+window.addEventListener("hashchange", followLogs);
 page.focus({ preventScroll: true });
 /** Copies the element's theme to the whole document. */
 const copyTheme = () => {

@@ -21,6 +21,7 @@ import { card } from "./shell/card.js";
 import { type Bar, type DialogName, header } from "./shell/header.js";
 import { drawFirstScreen, drawHeadline } from "./shell/headline.js";
 import { loadBench, loadLater, logsLoader, NOT_FETCHED } from "./shell/load-later.js";
+import { LogsDoor } from "./shell/logs-door.js";
 import { busy, dialogs, notice } from "./shell/overlays.js";
 import { laboratoryKeys } from "./shell/page-keys.js";
 import { bringBack, keepRun } from "./shell/reload.js";
@@ -84,6 +85,8 @@ export class Page extends LitElement {
   #benchLoaded: Promise<Bench> | null = null;
   #hasProtocol = false;
   readonly #connection = new Connection(() => this.#onConnectionChanged());
+  /** The view of the user's own server logs, which takes the place of the cluster while it is open. */
+  readonly logs = new LogsDoor(this, this.#connection);
   readonly #announcer = new Announcer(() => this.requestUpdate());
   /** When the panels last got a new view, on the clock of `performance.now`. */
   #panelsAt = 0;
@@ -326,6 +329,7 @@ export class Page extends LitElement {
       open: (dialog) => void this.#openDialog(dialog),
       // `doors` tells the header that the welcome screen is shown.
       doors: this.showsWelcome,
+      logs: this.logs,
       showTab: (tab) => void this.#openTab(tab),
       present: () => this.#setPresenting(true),
       write: this.#openProtocolEditor,
@@ -333,13 +337,15 @@ export class Page extends LitElement {
       setTheme: (theme) => this.#setTheme(theme),
     };
     return html`${
-      view && this.presenting
+      view && this.presenting && !this.logs.isOpen
         ? html`<sb-present .connection=${this.#connection} .view=${view} .selected=${this.selected} .theme=${this.#shownTheme}
               @sb-select=${(event: CustomEvent<Selection>) => this.#select(event.detail)} @sb-close=${() => this.#setPresenting(false)}></sb-present>`
         : nothing
     }
+      ${this.logs.draw(this.#shownTheme)}
       <div
         class="layout"
+        ?hidden=${this.logs.isOpen}
         ?inert=${this.presenting}
         @sb-select=${(event: CustomEvent<Selection>) => this.#select(event.detail)}
         @sb-tab=${(event: CustomEvent<Tab>) => (this.showsWelcome ? this.#leaveFirstScreen(event.detail) : this.#openTab(event.detail))}
@@ -362,6 +368,7 @@ export class Page extends LitElement {
                   learn: this.#openNextLesson,
                   test: this.#testOwnRaft,
                   write: this.#openProtocolEditor,
+                  logs: () => void this.logs.open(),
                   play: () => this.#leaveFirstScreen(),
                 })
               : (bench?.headline(view) ??
@@ -592,10 +599,11 @@ export class Page extends LitElement {
   }
 
   /** Takes the focus back from a clicked button, so that Space plays or pauses. */
-  readonly #onClick = (event: Event) => takeFocusBack(this, event);
+  readonly #onClick = (event: Event) => this.logs.isOpen || takeFocusBack(this, event);
 
   /** Handles the keyboard shortcuts. An embedded cluster has only Space and Escape, and leaves other keys to its host page. */
   readonly #onKeyDown = (event: KeyboardEvent) => {
+    if (this.logs.isOpen) return;
     this.#basicKeys(event);
     if (this.parts.all) {
       this.bench?.keys(event);
@@ -619,6 +627,7 @@ export class Page extends LitElement {
     why: (step) => void this.#showCauses(step),
     present: () => this.#setPresenting(true),
     write: this.#openProtocolEditor,
+    logs: () => void this.logs.open(),
     nextScene: () => void this.#setScene(sceneAfter(this.scene)),
     switchDetails: () => this.#setSmall(!this.parts.small),
     toSelected: (command) => this.#actOnSelected(command),

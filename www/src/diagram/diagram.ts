@@ -13,17 +13,16 @@ import { span } from "../parse-and-format/format.js";
 import { controls } from "../style/controls.js";
 import type { Theme } from "../style/palette.js";
 import { isClaiming, shortName, type View } from "../view-model/view.js";
+import { arrowKeys, type Move } from "./arrow-keys.js";
 import { drawDiagram } from "./draw.js";
-import { FORMS, type Form, save } from "./export.js";
+import { type Form, formChoice, save } from "./export.js";
 import { eventAt } from "./messages.js";
-import { followed, LIMITS, laneAt, type Picture, revealed, type Scale, timeAt } from "./picture.js";
+import { followed, LIMITS, laneAt, NARROW, type Picture, revealed, type Scale, timeAt } from "./picture.js";
 import { endOf, Source } from "./source.js";
 import { diagramStyle } from "./style.js";
 
 /** The stretch in view at first, on a wide and on a narrow screen. */
 const FIRST_SPAN = { across: 220_000, down: 130_000 };
-/** A diagram narrower than this runs down. */
-const NARROW = 560;
 /** The kinds of node that are idle, and not shown, while there is no job. */
 const FOR_JOBS = ["coordinator", "store", "worker"];
 
@@ -188,10 +187,7 @@ export class Diagram extends LitElement {
       <div class="tools small" role="toolbar" aria-label="Diagram">
         ${this.#gestures.zoomButtons("The whole run")}
         <button title="Back to the moment that the page shows (n)" ?disabled=${isNowInView} @click=${() => this.#scrollToNow()}>Now</button>
-        <select aria-label="Save what is in view" title="Save what is in view" @change=${this.#export}>
-          <option value="">Save as…</option>
-          ${FORMS.map(({ id, name }) => html`<option value=${id}>${name}</option>`)}
-        </select>
+        ${formChoice(this.#export)}
         ${this.timeWindow ? html`<span class="soft length">${span(this.timeWindow.to - this.timeWindow.from)} in view</span>` : nothing}
       </div>
       ${this.#gestures.surface("Space-time diagram", "how", progress < 1 && !problem ? progressNote : nothing)}
@@ -253,32 +249,14 @@ export class Diagram extends LitElement {
     });
   }
 
-  /**
-   * Moves the selection to the nearest event on the previous (-1) or next (1) lane that has one. If `laneStep` is 0, moves it to the
-   * previous or next event (`timeStep`) on the same lane. Without a selection, selects the first lane's event nearest to now.
-   */
-  #chooseNeighbour(laneStep: number, timeStep: 1 | -1): void {
+  /** Moves the selection to the event that `next` finds from it. Without a selection, selects the first lane's event nearest to now. */
+  #chooseNeighbour(next: Move): void {
     const { events } = this.#source;
-    if (!events) return;
+    const nodes = this.#lanes.map(({ node }) => node);
+    if (!events || nodes[0] === undefined) return;
     const row = this.#chosenRow;
-    const all = this.#lanes;
-    if (row === null) {
-      const first = all[0]?.node;
-      if (first !== undefined) this.#choose(events.nearest(first, Math.min(this.#now, this.#scale.to)), "key");
-      return;
-    }
-    if (laneStep === 0) {
-      this.#choose(events.along(row, timeStep) ?? row, "key");
-      return;
-    }
-    const { node, at } = events.event(row);
-    for (let i = all.findIndex((lane) => lane.node === node) + laneStep; i >= 0 && i < all.length; i += laneStep) {
-      const next = events.nearest(all[i]?.node ?? 0, at);
-      if (next !== null) {
-        this.#choose(next, "key");
-        return;
-      }
-    }
+    if (row === null) this.#choose(events.nearest(nodes[0], Math.min(this.#now, this.#scale.to)), "key");
+    else this.#choose(next(events, row, nodes) ?? row, "key");
   }
 
   /** Selects the cause (-1) or the first effect (1) of the selected event. */
@@ -342,19 +320,10 @@ export class Diagram extends LitElement {
     if (this.timeWindow) this.timeWindow = revealed(this.timeWindow, this.#now);
   }
 
-  /** Returns the diagram's keyboard handlers by key name. The arrows swap their roles when time runs down. */
+  /** Returns the diagram's keyboard handlers by key name. */
   #keys(event: KeyboardEvent) {
-    const runsDown = this.#scale.down;
-    // Makes an arrow key's handler: see `#chooseNeighbour`. With Shift, an arrow along the time axis selects the cause or the effect.
-    const arrow = (laneStep: -1 | 0 | 1, timeStep: 1 | -1) => () =>
-      event.shiftKey && laneStep === 0
-        ? this.#chooseCauseOrEffect(timeStep)
-        : this.#chooseNeighbour(laneStep, timeStep);
     const handlers: Record<string, () => void> = {
-      ArrowRight: runsDown ? arrow(1, 1) : arrow(0, 1),
-      ArrowLeft: runsDown ? arrow(-1, 1) : arrow(0, -1),
-      ArrowDown: runsDown ? arrow(0, 1) : arrow(1, 1),
-      ArrowUp: runsDown ? arrow(0, -1) : arrow(-1, 1),
+      ...arrowKeys(event, this.#scale.down, (move) => this.#chooseNeighbour(move)),
       Enter: () => this.#goToChosen(),
       n: () => this.#scrollToNow(),
       PageUp: () => this.#pan(-300),
@@ -365,10 +334,7 @@ export class Diagram extends LitElement {
   }
 
   /** Downloads what is in view, in the format that the user chose in the list “Save as”. */
-  readonly #export = (event: Event) => {
-    const select = event.target as HTMLSelectElement;
-    const form = select.value as Form;
-    select.value = "";
+  readonly #export = (form: Form) => {
     save(form, this.#picture).catch((error: unknown) => this.connection.tellError(error));
   };
 }

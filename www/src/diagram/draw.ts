@@ -9,7 +9,7 @@ import { drawCounts, drawDensity } from "./density.js";
 import type { Ink } from "./ink.js";
 import { drawLanes, drawMarks } from "./lanes.js";
 import { drawLit, drawMessages, drawPoints } from "./messages.js";
-import { across, along, gap, length, lineAcross, type Picture, point, rectangle } from "./picture.js";
+import { across, along, gap, length, lineAcross, type Picture, point, rectangle, type Scale } from "./picture.js";
 import { drawLines } from "./shapes.js";
 
 /** More events than this are not drawn one by one: their arrows would be a solid surface. */
@@ -23,6 +23,7 @@ export function drawDiagram(ink: Ink, picture: Picture): void {
   ink.textBaseline = "middle";
   ink.setLineDash([]);
   ink.font = `11px ${FONT}`;
+  drawGaps(ink, picture);
   drawAxis(ink, picture);
   // `firstAt` is the index of the first event at or after a time. `counts` replaces `events` if there were too many to fetch.
   const eventsInView = events ? events.firstAt(scale.to) - events.firstAt(scale.from) : 0;
@@ -31,7 +32,7 @@ export function drawDiagram(ink: Ink, picture: Picture): void {
   const rareKinds = events && eventsInView > MAX_SINGLE_EVENTS ? drawDensity(ink, picture, events) : null;
   drawLanes(ink, picture);
   // While an event is selected (`lit`), all others are pale.
-  ink.globalAlpha = lit ? 0.35 : 1;
+  ink.globalAlpha = lit ? (picture.unlit ?? 0.35) : 1;
   if (events) drawMessages(ink, picture, events, rareKinds);
   if (events && eventsInView <= MAX_EVENTS_WITH_SIGNS) drawPoints(ink, picture, events);
   ink.globalAlpha = 1;
@@ -76,21 +77,46 @@ function drawNames(ink: Ink, { scale, theme, lanes }: Picture): void {
   });
 }
 
+/** Returns the ticks of an axis on which time runs evenly. */
+function evenTicks(scale: Scale) {
+  const times = ticks(Math.max(0, scale.from), scale.to, length(scale) / (scale.down ? 60 : 100));
+  const step = (times[1] ?? scale.to) - (times[0] ?? 0);
+  return times.map((at) => ({ at, label: timeLabel(at, step, scale.to) }));
+}
+
+/** Draws each squeezed stretch of time as a band across all lanes, with its real length where that has room. */
+function drawGaps(ink: Ink, { scale, theme, axis }: Picture): void {
+  const [near, far] = [across(scale, -0.5), across(scale, scale.lanes - 0.5)];
+  let labelledUntil = along(scale, scale.from);
+  ink.textAlign = scale.down ? "right" : "center";
+  for (const { from, to, label } of axis?.gaps(scale) ?? []) {
+    const [start, end] = [along(scale, Math.max(from, scale.from)), along(scale, Math.min(to, scale.to))];
+    ink.fillStyle = plain("line", theme);
+    ink.globalAlpha = 0.5;
+    ink.fillRect(...rectangle(scale, start, near, end - start, far - near));
+    ink.globalAlpha = 1;
+    const [middle, half] = [(start + end) / 2, scale.down ? 6 : ink.measureText(label).width / 2];
+    if (middle - half < labelledUntil) continue;
+    labelledUntil = middle + half + 6;
+    ink.fillStyle = plain("soft", theme);
+    ink.fillText(label, ...point(scale, middle, far - (scale.down ? 2 : 8)));
+  }
+}
+
 /** Draws the time axis: a grid line across all lanes at each tick, and the ticks' times. */
-function drawAxis(ink: Ink, { scale, theme }: Picture): void {
-  const tickTimes = ticks(Math.max(0, scale.from), scale.to, length(scale) / (scale.down ? 60 : 100));
-  const step = (tickTimes[1] ?? scale.to) - (tickTimes[0] ?? 0);
+function drawAxis(ink: Ink, { scale, theme, axis }: Picture): void {
+  const inView = axis?.ticks(scale) ?? evenTicks(scale);
   const [start, end] = [across(scale, -0.5), across(scale, scale.lanes - 0.5)];
-  const grid = tickTimes.map((at) => lineAcross(scale, Math.round(along(scale, at)) + 0.5));
+  const grid = inView.map(({ at }) => lineAcross(scale, Math.round(along(scale, at)) + 0.5));
   ink.globalAlpha = 0.6;
   drawLines(ink, grid, plain("line", theme), 1);
   ink.globalAlpha = 1;
   ink.fillStyle = plain("soft", theme);
   ink.textAlign = scale.down ? "right" : "center";
-  for (const at of tickTimes) {
+  for (const { at, label } of inView) {
     const t = along(scale, at);
-    if (scale.down) ink.fillText(timeLabel(at, step, scale.to), start - 4, t);
-    else if (t > 30 && t < scale.width - 20) ink.fillText(timeLabel(at, step, scale.to), t, end + 11);
+    if (scale.down) ink.fillText(label, start - 4, t);
+    else if (t > 30 && t < scale.width - (axis ? 40 : 20)) ink.fillText(label, t, end + 11);
   }
 }
 

@@ -3,7 +3,14 @@
 import type { DiagramEvents, DiagramWords } from "splitbrain/extras";
 import { bisect } from "../view-model/bisect.js";
 
-export type What = DiagramWords["whats"][number];
+/** The kind of an event. A `line` is a line of a server's log that is none of the others. */
+export type What = DiagramWords["whats"][number] | "line";
+
+/** The names of the numbers in the columns `what` and `kind`. */
+interface Words {
+  readonly whats: readonly What[];
+  readonly kinds: DiagramWords["kinds"];
+}
 
 /** The way of a message from lane to lane. */
 export interface Way {
@@ -29,6 +36,8 @@ export interface Event {
   /** Where it happened; null if it concerns several nodes. */
   readonly node: number | null;
   readonly way: Way | null;
+  /** What happened, if `what` does not say it. */
+  readonly text?: string;
 }
 
 const NO_NODE = 65_535;
@@ -39,7 +48,7 @@ export class Events {
   /** `columns` has an array for each field of the events, in order of time. `words` names the numbers in `what` and `kind`. */
   constructor(
     readonly columns: DiagramEvents,
-    readonly words: DiagramWords,
+    readonly words: Words,
   ) {}
 
   get length(): number {
@@ -147,6 +156,19 @@ export class Events {
     const node = this.columns.node[place];
     for (let next = place + by; next >= 0 && next < this.length; next += by)
       if (this.columns.node[next] === node) return next;
+    return null;
+  }
+
+  /**
+   * Returns the row of the nearest event on the previous (-1) or next (1) lane that has one; null if there is none. `nodes` has the node of
+   * each lane.
+   */
+  beside(place: number, by: 1 | -1, nodes: readonly number[]): number | null {
+    const { node, at } = this.event(place);
+    for (let lane = nodes.indexOf(node ?? NO_NODE) + by; lane >= 0 && lane < nodes.length; lane += by) {
+      const next = this.nearest(nodes[lane] ?? 0, at);
+      if (next !== null) return next;
+    }
     return null;
   }
 

@@ -1,5 +1,6 @@
 // Saves what the diagram shows as a file: a picture, or the events for another tool.
 
+import { html } from "lit";
 import { download } from "../dom/dom.js";
 import { plain } from "../style/palette.js";
 import { drawDiagram } from "./draw.js";
@@ -8,7 +9,7 @@ import { type Excerpt, mermaid, shiviz, trace } from "./formats.js";
 import { SvgInk } from "./ink.js";
 import type { Picture } from "./picture.js";
 
-export const FORMS = [
+const FORMS = [
   { id: "svg", name: "SVG picture" },
   { id: "png", name: "PNG picture" },
   { id: "mermaid", name: "Mermaid sequence" },
@@ -23,15 +24,29 @@ const TEXT_FORMATS = {
   trace: { write: trace, ending: "json", type: "application/json" },
 } as const;
 
-/** Downloads the part of the diagram that is in view, in the file format `form`. */
-export async function save(form: Form, shown: Picture): Promise<void> {
+/** Draws the list “Save as”, which calls `choose` with a file format. */
+export function formChoice(choose: (form: Form) => void) {
+  const onChange = (event: InputEvent) => {
+    const select = event.target as HTMLSelectElement;
+    const form = select.value as Form;
+    select.value = "";
+    choose(form);
+  };
+  return html`<select aria-label="Save what is in view" title="Save what is in view" @change=${onChange}>
+    <option value="">Save as…</option>
+    ${FORMS.map(({ id, name }) => html`<option value=${id}>${name}</option>`)}
+  </select>`;
+}
+
+/** Downloads the part of the diagram that is in view, in the file format `form`. `edit` changes what a text file is made of. */
+export async function save(form: Form, shown: Picture, edit = (excerpt: Excerpt) => excerpt): Promise<void> {
   // A file does not highlight the selected event (`lit`).
   const picture = { ...shown, lit: null };
   if (form === "svg") download("splitbrain.svg", [svg(picture)], "image/svg+xml");
   else if (form === "png") await savePng(picture);
   else {
     const { write, ending, type } = TEXT_FORMATS[form];
-    download(`splitbrain.${ending}`, [write(eventsInView(picture))], type);
+    download(`splitbrain.${ending}`, [write(edit(eventsInView(picture)))], type);
   }
 }
 
@@ -58,7 +73,8 @@ function svg(picture: Picture): string {
     return measure.measureText(text);
   });
   drawDiagram(ink, picture);
-  const { width, height, from, to } = picture.scale;
+  const { width, height } = picture.scale;
+  const [from = 0, to = 0] = [picture.scale.from, picture.scale.to].map((at) => picture.axis?.real(at) ?? at);
   const title = `Messages between ${picture.lanes.map(({ name }) => name).join(", ")} from ${from / 1e6} s to ${to / 1e6} s`;
   return ink.picture(width, height, plain("ground", picture.theme), title);
 }

@@ -122,11 +122,12 @@ const PLAIN: Record<Exclude<What, "receive" | "miss" | "lose" | "fly">, string> 
   ask: "is asked for something",
   fault: "a fault, or its end",
   crash: "crashes",
+  line: "writes a line",
 };
 
 /** Describes an event in a few words: `receives a vote request from S1`. */
-function describeEvent({ what, way }: Event, name: (node: number) => string): string {
-  if (!way) return PLAIN[what as keyof typeof PLAIN];
+function describeEvent({ what, way, text }: Event, name: (node: number) => string): string {
+  if (!way) return text ?? PLAIN[what as keyof typeof PLAIN];
   const message = way.term === null ? way.name : `${way.name} of term ${way.term}`;
   if (what === "receive") return `receives ${message} from ${name(way.from)}`;
   if (what === "miss") return `does not receive ${message} from ${name(way.from)}`;

@@ -4,15 +4,27 @@
 // (-0.5 is the first lane's outer edge). `point` turns two such pixels into x and y, because time may run down. `gap` is the distance
 // between two lanes.
 
-import type { Mark } from "splitbrain";
 import { edge, fill, plain } from "../style/palette.js";
 import { bisect } from "../view-model/bisect.js";
 import { lanesOf, type Stretch, shortMark } from "../view-model/lanes.js";
 import type { Ink } from "./ink.js";
-import { across, along, gap, lineAcross, type Picture, point, rectangle } from "./picture.js";
+import {
+  across,
+  along,
+  gap,
+  lineAcross,
+  type Picture,
+  point,
+  rectangle,
+  type Scale,
+  type Sign,
+  timeAt,
+} from "./picture.js";
 import { drawCircle, drawLines, type Line, type Pixel } from "./shapes.js";
 
 const WIDTHS: Record<Stretch["role"], number> = { follower: 2, candidate: 5, leader: 9, down: 0 };
+/** With more marks than this in view, their circles would be a solid line. */
+const MAX_MARKS = 600;
 
 /** Draws each node's line. For a server, the thickness shows its Raft role and the colour its term. */
 export function drawLanes(ink: Ink, picture: Picture): void {
@@ -32,17 +44,42 @@ export function drawLanes(ink: Ink, picture: Picture): void {
     const down = outages.filter((outage) => outage.node === node);
     ink.fillStyle = plain("faint", theme);
     if (node >= servers) fillLane(0, knownUntil, 1.5);
-    for (const { from, to, role, term } of roles[node] ?? []) {
-      if (to !== null && to < scale.from) continue;
-      if (from > scale.to) break;
+    for (const { from, to, role, term } of visible(roles[node] ?? [], scale)) {
       ink.fillStyle = (role === "leader" ? fill : edge)(term, theme);
       fillLane(from, to ?? knownUntil, Math.max(1, WIDTHS[role] * thicknessScale));
     }
-    for (const { from, to } of down) {
+    for (const { from, to } of visible(down, scale)) {
       ink.fillStyle = plain("ground", theme);
       fillLane(from, to ?? knownUntil, 10);
       drawDashedLane(ink, picture, lane, from, to ?? knownUntil);
     }
+  });
+}
+
+/** Returns the stretches in view, of those that follow each other in time. Of all that end within one pixel it returns the first. */
+function visible<T extends Pick<Stretch, "from" | "to">>(stretches: readonly T[], scale: Scale): T[] {
+  const pixel = timeAt(scale, 1) - timeAt(scale, 0);
+  const firstUntil = (time: number) => bisect(stretches, ({ to }) => to === null || to >= time);
+  const found: T[] = [];
+  for (let i = firstUntil(scale.from); i < stretches.length; ) {
+    const stretch = stretches[i] as T;
+    if (stretch.from > scale.to) break;
+    const { from, to } = stretch;
+    found.push({ ...stretch, to: to === null ? null : Math.max(to, from + pixel) });
+    i = Math.max(i + 1, firstUntil(from + pixel));
+  }
+  return found;
+}
+
+/** Returns all marks if they are few. Of many it returns the broken properties and the faults, at most one of each in a few pixels. */
+function thinned(marks: readonly Sign[], scale: Scale): readonly Sign[] {
+  if (marks.length <= MAX_MARKS) return marks;
+  const distance = timeAt(scale, 4) - timeAt(scale, 0);
+  const last = { violation: Number.NEGATIVE_INFINITY, fault: Number.NEGATIVE_INFINITY };
+  return marks.filter(({ kind, at }) => {
+    if ((kind !== "violation" && kind !== "fault") || at - last[kind] < distance) return false;
+    last[kind] = at;
+    return true;
   });
 }
 
@@ -54,7 +91,7 @@ function drawDashedLane(ink: Ink, { scale, theme }: Picture, lane: number, from:
 }
 
 /** Returns the marks from time `from` up to, but not including, `to` (microseconds). `marks` must be sorted by time. */
-function marksBetween(marks: readonly Mark[], from: number, to: number): readonly Mark[] {
+function marksBetween(marks: readonly Sign[], from: number, to: number): readonly Sign[] {
   // The index of the first mark at or after `time`.
   const firstAt = (time: number) => bisect(marks, ({ at }) => at >= time);
   return marks.slice(firstAt(from), firstAt(to));
@@ -71,12 +108,13 @@ export function drawMarks(ink: Ink, picture: Picture): void {
   // The labels drawn so far. A label that would cover one of them is left out, so the most important kinds are drawn first.
   const taken: { x: number; y: number; width: number }[] = [];
   // Draws a label, unless it would stick out at a side or cover an earlier one. `isOpaque` gives it an opaque background.
+  // Returns true if it was drawn.
   const drawLabel = (text: string, x: number, y: number, align: "left" | "center", isOpaque = false) => {
     const width = ink.measureText(text).width;
     const left = align === "left" ? x : x - width / 2;
-    if (left < 0 || left + width > scale.width) return;
+    if (left < (scale.down ? 0 : along(scale, scale.from)) || left + width > scale.width) return false;
     if (taken.some((one) => Math.abs(one.y - y) < 11 && left < one.x + one.width + 6 && one.x < left + width + 6))
-      return;
+      return false;
     taken.push({ x: left, y, width });
     ink.textAlign = "left";
     if (isOpaque) {
@@ -86,24 +124,32 @@ export function drawMarks(ink: Ink, picture: Picture): void {
       ink.fillStyle = colour;
     }
     ink.fillText(text, left, y);
+    return true;
   };
   // Commits are drawn above. A mark of the kind "role" (a server follows or is down) shows only in its lane's line.
-  const events = marksInView.filter(({ kind }) => kind !== "commit" && kind !== "role");
+  const events = thinned(
+    marksInView.filter(({ kind }) => kind !== "commit" && kind !== "role"),
+    scale,
+  );
   for (const mark of events)
     if (["violation", "fault", "job"].includes(mark.kind)) drawLineAcross(ink, picture, mark, along(scale, mark.at));
-  for (const kind of ["violation", "fault", "leader", "election", "job"] as const) {
+  for (const kind of ["violation", "fault", "leader", "election", "job", "remark"] as const) {
     ink.fillStyle = plain(kind === "violation" ? "broken" : kind === "fault" ? "hold" : "ink", theme);
     for (const mark of events) {
       if (mark.kind !== kind) continue;
       const t = along(scale, mark.at);
       const lane = mark.node === null ? undefined : lanesByNode.get(mark.node);
-      const isOnLane = kind === "leader" || kind === "election";
+      const isOnLane = kind === "leader" || kind === "election" || kind === "remark";
       if (isOnLane && lane === undefined) continue;
       const [x, y] = point(scale, t, lane ?? across(scale, -0.5) - 8);
-      if (isOnLane) {
+      if (kind === "remark") {
+        // It stands below its place, or else above it.
+        if (size > 0.7 && !drawLabel(mark.text, x, y + 16, "center", true))
+          drawLabel(mark.text, x, y - 16, "center", true);
+      } else if (isOnLane) {
         drawElectionCircle(ink, picture, mark, [x, y], 7 * size);
         ink.fillStyle = plain("ink", theme);
-        const words = kind === "leader" ? `leads ${mark.term}` : `candidate ${mark.term}`;
+        const words = `${kind === "leader" ? "leads" : "candidate"} ${mark.term ?? ""}`.trim();
         if (size > 0.7)
           drawLabel(words, scale.down ? x : x + 10, scale.down ? y + 15 : y - 12, scale.down ? "center" : "left");
       } else if (scale.down) drawLabel(shortMark(mark.text), across(scale, -0.5) + 4, t - 7, "left", true);
@@ -113,13 +159,13 @@ export function drawMarks(ink: Ink, picture: Picture): void {
 }
 
 /** Draws a circle in the colour of the mark's term: filled for a new leader, hollow for the start of an election. */
-function drawElectionCircle(ink: Ink, { theme }: Picture, { kind, term }: Mark, at: Pixel, radius: number): void {
+function drawElectionCircle(ink: Ink, { theme }: Picture, { kind, term }: Sign, at: Pixel, radius: number): void {
   if (kind === "leader") drawCircle(ink, at, radius, fill(term, theme), plain("ink", theme), 1.8);
   else drawCircle(ink, at, radius, plain("ground", theme), edge(term, theme), 1.8);
 }
 
 /** Draws a fault, a job event or a broken property as a line across all lanes, at pixel `t` of the time axis. */
-function drawLineAcross(ink: Ink, { scale, theme }: Picture, mark: Mark, t: number): void {
+function drawLineAcross(ink: Ink, { scale, theme }: Picture, mark: Sign, t: number): void {
   const line = lineAcross(scale, t, scale.down ? 0 : 16);
   if (mark.kind === "violation") drawLines(ink, [line], plain("broken", theme), 2);
   else drawLines(ink, [line], plain(mark.kind === "fault" ? "hold" : "accent", theme), 1.2, [5, 4]);
@@ -128,16 +174,17 @@ function drawLineAcross(ink: Ink, { scale, theme }: Picture, mark: Mark, t: numb
 /**
  * Draws each commit as a tick on its leader's lane, but none within 5 pixels of the previous one. `lanes` maps a node to its lane's pixel.
  */
-function drawCommits(ink: Ink, picture: Picture, marks: readonly Mark[], lanes: ReadonlyMap<number, number>): void {
+function drawCommits(ink: Ink, picture: Picture, marks: readonly Sign[], lanes: ReadonlyMap<number, number>): void {
   const { scale, theme } = picture;
   const halfLength = Math.min(9, gap(scale) / 2.4);
+  const distance = timeAt(scale, 5) - timeAt(scale, 0);
   let last = Number.NEGATIVE_INFINITY;
   const ticks: Line[] = [];
   for (const mark of marks) {
-    if (mark.kind !== "commit" || mark.node === null) continue;
+    if (mark.kind !== "commit" || mark.node === null || mark.at - last < distance) continue;
     const [t, lane] = [along(scale, mark.at), lanes.get(mark.node)];
-    if (lane === undefined || t - last < 5) continue;
-    last = t;
+    if (lane === undefined) continue;
+    last = mark.at;
     ticks.push([point(scale, t, lane - halfLength), point(scale, t, lane + halfLength)]);
   }
   drawLines(ink, ticks, plain("good", theme), 2);

@@ -228,7 +228,7 @@ function drawNames(ink: Ink, { theme, scale }: Picture, all: readonly { arrow: A
 
 /**
  * Draws events as signs on their lanes: a triangle for a timer that ran out, a square for a write that became durable, a rhombus for a
- * start or a request from outside, and a cross for a crash.
+ * start or a request from outside, a cross for a crash, and a dot for a line of a log.
  */
 export function drawPoints(ink: Ink, picture: Picture, events: Events): void {
   const { scale, theme } = picture;
@@ -242,7 +242,8 @@ export function drawPoints(ink: Ink, picture: Picture, events: Events): void {
     const [x, y] = point(scale, along(scale, at), lane);
     if (what === "crash") drawLines(ink, cross([x, y], 6), plain("hold", theme), 3);
     ink.beginPath();
-    if (what === "alarm") tracePolygon(ink, [x - r, y - r], [x + r, y - r], [x, y + r]);
+    if (what === "line") ink.arc(x, y, r * 0.6, 0, 2 * Math.PI);
+    else if (what === "alarm") tracePolygon(ink, [x - r, y - r], [x + r, y - r], [x, y + r]);
     else if (what === "write") ink.rect(x - r * 0.6, y - r * 0.6, r * 1.2, r * 1.2);
     else if (what === "ask" || what === "start")
       tracePolygon(ink, [x, y - r * 1.3], [x + r * 1.3, y], [x, y + r * 1.3], [x - r * 1.3, y]);

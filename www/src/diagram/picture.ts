@@ -15,6 +15,24 @@ export interface Scale extends TimeWindow {
   readonly down: boolean;
   /** The number of lanes. */
   readonly lanes: number;
+  /** The room at the left for the names of lanes or, if time runs down, for the times, in pixels. The usual room suits a run. */
+  readonly left?: number;
+}
+
+/** A diagram narrower than this runs down. */
+export const NARROW = 560;
+
+/** A notable event. A `remark` is a few words at a place on a lane. */
+export type Sign = Pick<Mark, "at" | "node" | "term" | "role" | "text"> & { readonly kind: Mark["kind"] | "remark" };
+
+/** A time axis that is not even, because idle time is squeezed. All other times of the picture are then places on this axis. */
+export interface Axis {
+  /** Returns the ticks in view with their labels. */
+  ticks(scale: Scale): readonly { readonly at: number; readonly label: string }[];
+  /** Returns the squeezed stretches in view, each with its real length as a label. */
+  gaps(scale: Scale): readonly (TimeWindow & { readonly label: string })[];
+  /** Converts a place on the axis to the real time in microseconds. */
+  real(at: number): number;
 }
 
 export interface Lane {
@@ -31,7 +49,9 @@ export interface Picture {
   readonly servers: number;
   /** Whether messages have their names on them, as those of a user's protocol do. Otherwise they have letters. */
   readonly named?: boolean;
-  readonly marks: readonly Mark[];
+  /** Without an axis, time runs evenly. */
+  readonly axis?: Axis;
+  readonly marks: readonly Sign[];
   readonly outages: readonly DiagramOutage[];
   readonly events: Events | null;
   readonly counts: DiagramCounts | null;
@@ -41,6 +61,8 @@ export interface Picture {
   readonly end: number;
   /** The event that is pointed at, with its causes and effects. */
   readonly lit: { readonly place: number; readonly related: readonly number[] } | null;
+  /** The opacity of all other events while one is pointed at. By default they are pale. */
+  readonly unlit?: number;
 }
 
 /** Room for the names of lanes and for words on the one side, and for the times on the other, in pixels. */
@@ -48,7 +70,10 @@ const ACROSS = { names: 62, words: 22, times: 20, end: 10 };
 const DOWN = { names: 24, words: 50, times: 0, end: 8 };
 
 /** Returns the margins in pixels for the direction in which time runs. */
-const margins = (scale: Pick<Scale, "down">) => (scale.down ? DOWN : ACROSS);
+const margins = ({ down, left }: Scale) => {
+  if (left === undefined) return down ? DOWN : ACROSS;
+  return down ? { ...DOWN, words: left } : { ...ACROSS, names: left };
+};
 
 /** Returns the length of the time axis in pixels. */
 export const length = (scale: Scale): number => {

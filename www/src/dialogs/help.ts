@@ -26,6 +26,7 @@ const KEYS: readonly (readonly [string, string])[] = [
   ["w", "Why? The causes of what just happened"],
   ["n", "New run…"],
   ["l", "Write a protocol; there, choose another one"],
+  ["v", "View the logs of your own servers"],
   ["s", "Share, save or open a run"],
   ["Tab, then arrows", "Among servers, clients and workers; Enter selects"],
   ["Escape", "Close what is open, or deselect"],

@@ -87,6 +87,7 @@ export function drawInstructions(lab: GoLab, choose: (lab: GoLab) => void, fileC
       <li>${lab.next}</li>
     </ol>
     <p class="soft"><a href="learn/your-raft.html" target="_blank">What it finds, what it cannot, and help</a></p>
+    <p class="soft">In another language, or with only what it printed: <a href="#logs" title="Draw and judge the logs of your own servers (v)">read its logs</a>.</p>
   </section>`;
 }
 

@@ -8,6 +8,7 @@ import type { Connection } from "../connection/connection.js";
 import { seconds } from "../parse-and-format/format.js";
 import type { Parts, Tab } from "../view-model/parts.js";
 import { shape, type View } from "../view-model/view.js";
+import type { LogsDoor } from "./logs-door.js";
 import { type ThemeChoice, themeAfter } from "./theme.js";
 import { timeControls } from "./time-controls.js";
 
@@ -21,6 +22,7 @@ export interface Bar {
   readonly theme: ThemeChoice;
   /** Whether the welcome screen is shown. */
   readonly doors: boolean;
+  readonly logs: LogsDoor;
   open(dialog: DialogName): void;
   showTab(tab: Tab): void;
   /** Starts the full-screen view for a projector. */
@@ -42,7 +44,7 @@ export function header(bar: Bar) {
     ${timeControls(connection, bar.parts)}
     ${controls.has("crash") && view ? crashButtons(connection, view) : nothing}
     <span class="space"></span>
-    ${all ? wayBack(connection) : nothing}
+    ${all ? wayBack(connection) : nothing} ${bar.logs.wasOpen ? logsButton(bar) : nothing}
     <span class="facts">${all && view ? runSummary(view) : nothing} ${controls.has("checks") && view ? verdictButton(bar, view) : nothing}</span>
     ${controls.has("break") ? breakSomething(bar) : nothing}
     ${
@@ -81,7 +83,7 @@ function simpleHeader(bar: Bar) {
     >Run a job</button>`;
   return html`<header>${LOGO} ${connection.story ? nothing : clusterButtons} ${breakSomething(bar)}
     <span class="space"></span>
-    ${wayBack(connection)}
+    ${wayBack(connection)} ${bar.logs.wasOpen || !connection.story ? logsButton(bar) : nothing}
     ${
       connection.story
         ? nothing
@@ -140,6 +142,12 @@ export function wayBack(connection: Connection) {
       >◂<span class="hidden-text">Back to</span> my run</button>`
     : nothing;
 }
+
+/** Draws the button that opens the logs of the user's own servers. Before they were open, only a wide bar has room for it. */
+const logsButton = ({ logs }: Bar) =>
+  html`<button class=${logs.wasOpen ? "back" : "roomy"} title="Draw and judge the logs of your own servers (v)" @click=${() => void logs.open()}>${
+    logs.wasOpen ? html`◂<span class="hidden-text">Back to</span> my logs` : "Your logs"
+  }</button>`;
 
 /** Draws the seed of the run and the size of its cluster. */
 const runSummary = ({ config }: View) =>

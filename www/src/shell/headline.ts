@@ -45,11 +45,12 @@ interface WelcomeActions {
   learn(): void;
   test(): void;
   write(): void;
+  logs(): void;
   play(): void;
 }
 
-/** Draws the welcome screen with its choices: learn Raft, test your own lab, write a protocol, or play. */
-export function drawFirstScreen(view: View | null, { learn, test, write, play }: WelcomeActions) {
+/** Draws the welcome screen with its choices: learn Raft, test your own lab, write a protocol, read your logs, or play. */
+export function drawFirstScreen(view: View | null, { learn, test, write, logs, play }: WelcomeActions) {
   /** Draws one choice of the welcome screen: a button with a name, and a line about `what` it leads to. */
   const choice = (name: string, what: string, open: () => void) =>
     html`<button class="door" @click=${open}><b>${name}</b><span>${what}</span><i aria-hidden="true">→</i></button>`;
@@ -63,6 +64,7 @@ export function drawFirstScreen(view: View | null, { learn, test, write, play }:
     ${choice("Learn Raft", "short lessons: see, predict, do", learn)}
     ${choice("Test my own lab", "your Raft, MapReduce or service of MIT 6.5840, in Go", test)}
     ${choice("Write a protocol", "Paxos, gossip or your own, in JavaScript", write)}
+    ${choice("Read my logs", "drop those of etcd, Consul or your own Raft", logs)}
     ${choice("Just play", "crash a server, or cut the network", play)}
   </div>`;
 }

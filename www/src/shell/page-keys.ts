@@ -19,6 +19,8 @@ interface KeyActions {
   present(): void;
   /** Opens the editor for protocols. */
   write(): void;
+  /** Opens the view of the user's own server logs. */
+  logs(): void;
   nextScene(): void;
   switchDetails(): void;
   /** Crashes or restarts the selected node, isolates or reconnects it, or fires its timer. A notice says why if that is not possible. */
@@ -53,6 +55,7 @@ export function laboratoryKeys(actions: KeyActions) {
     "?": opens("sb-keys"),
     e: () => actions.present(),
     l: () => actions.write(),
+    v: () => actions.logs(),
     d: () => actions.nextScene(),
     x: () => actions.switchDetails(),
     h: () => void connection.act({ do: "heal" }),

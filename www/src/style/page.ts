@@ -329,7 +329,7 @@ export const pageStyle = css`
     }
   }
   @container (max-width: 1400px) {
-    header kbd {
+    header :is(kbd, .roomy) {
       display: none;
     }
     .break .rest {

@@ -133,6 +133,21 @@ export const smallStyle = css`
     font-style: normal;
     color: var(--accent);
   }
+  @media (min-width: 1001px) and (max-height: 800px) {
+    .doors h1 {
+      font-size: 30px;
+      margin-bottom: 10px;
+    }
+    .doors p {
+      font-size: 15px;
+      margin-bottom: 6px;
+    }
+    .door {
+      padding-block: 7px;
+      margin-bottom: 7px;
+      row-gap: 0;
+    }
+  }
   @container (max-width: 1000px) {
     :host([small]) .layout {
       min-height: 100dvh;

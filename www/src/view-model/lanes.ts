@@ -13,10 +13,13 @@ export interface Stretch {
   readonly term: number;
 }
 
-const cache = new WeakMap<readonly Mark[], Stretch[][]>();
+/** What lanes need of a mark. */
+type Change = Pick<Mark, "at" | "node" | "role" | "term"> & { readonly kind: string };
+
+const cache = new WeakMap<readonly Change[], Stretch[][]>();
 
 /** The same as `lanes`, computed once for each list of marks: the timeline is drawn far more often than marks are added. */
-export function lanesOf(marks: readonly Mark[], servers: number): Stretch[][] {
+export function lanesOf(marks: readonly Change[], servers: number): Stretch[][] {
   const known = cache.get(marks);
   if (known?.length === servers) return known;
   const found = lanes(marks, servers);
@@ -28,7 +31,7 @@ export function lanesOf(marks: readonly Mark[], servers: number): Stretch[][] {
  * Returns a lane for each server: its periods of one role and term, oldest first. `marks` must be sorted by time. Every server starts as a
  * follower in term 0.
  */
-export function lanes(marks: readonly Mark[], servers: number): Stretch[][] {
+export function lanes(marks: readonly Change[], servers: number): Stretch[][] {
   const out: Stretch[][] = Array.from({ length: servers }, () => [{ from: 0, to: null, role: "follower", term: 0 }]);
   for (const mark of marks) {
     if (mark.node === null || mark.kind === "commit" || (mark.role === null && mark.term === null)) continue;

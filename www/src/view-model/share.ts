@@ -59,7 +59,7 @@ export const isReachable = ({ protocol, hostname }: Pick<Location, "protocol" | 
 const damaged = () => new ShareError("This link is damaged: part of it is missing or changed. Copy it again, whole.");
 
 /** Reads a whole stream. Throws the message `tooLargeMessage` after `maxBytes` bytes, because a short code can inflate to gigabytes. */
-async function readLimited(
+export async function readLimited(
   stream: ReadableStream<Uint8Array>,
   maxBytes: number,
   tooLargeMessage: string,

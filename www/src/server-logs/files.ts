@@ -1,0 +1,67 @@
+// The files that a user brings, and our examples: they are unpacked and kept as they are now, since a log on a disk may still grow.
+
+import { address } from "virtual:files";
+import { decodeText } from "../parse-and-format/decode.js";
+import { bytes } from "../parse-and-format/format.js";
+import { readLimited, ShareError } from "../view-model/share.js";
+
+export interface LogFile {
+  readonly name: string;
+  readonly content: Blob;
+  readonly isExample: boolean;
+}
+
+/** The most bytes of all logs together, when they are unpacked. */
+export const LARGEST = 400_000_000;
+const TOO_LARGE = `logs of more than ${bytes(LARGEST)} together do not fit into a tab. Cut out the hours that matter`;
+
+/** Whether a file is a lesson, and no log. */
+export const isLesson = ({ name }: File): boolean => /\.lesson(\.txt)?$/i.test(name);
+
+/** Returns the text of a lesson in a file. */
+export const lessonIn = async (file: File): Promise<string> => decodeText(await contentOf(file, LARGEST));
+
+/** Copies a file, unpacked if it is packed with gzip. Throws if it cannot be read, is empty, or has more than `room` bytes. */
+export async function logIn(file: File, room: number): Promise<LogFile> {
+  const content = new Blob([await contentOf(file, room)]);
+  if (content.size === 0) throw new Error("it is empty");
+  return { name: file.name, content, isExample: false };
+}
+
+async function contentOf(file: File, room: number): Promise<Uint8Array<ArrayBuffer>> {
+  if (file.size > room) throw new Error(TOO_LARGE);
+  const buffer = await file.arrayBuffer().catch(() => {
+    throw new Error("it could not be read. Of a folder, drop the files in it");
+  });
+  const content = new Uint8Array(buffer);
+  if (content[0] !== 0x1f || content[1] !== 0x8b) return content;
+  const unpacked = new Blob([content]).stream().pipeThrough(new DecompressionStream("gzip"));
+  return readLimited(unpacked, room, TOO_LARGE).catch((error: unknown) => {
+    throw error instanceof ShareError
+      ? error
+      : new Error("it is damaged, or several packed files in one. Unpack it with gunzip first");
+  });
+}
+
+/** Returns `name`, with a number after it if one of `files` has that name. */
+export function freeName(name: string, files: readonly LogFile[]): string {
+  for (let number = 1; ; number++) {
+    const candidate = number === 1 ? name : `${name} (${number})`;
+    if (files.every((file) => file.name !== candidate)) return candidate;
+  }
+}
+
+export const EXAMPLES = [
+  { name: "etcd", title: "Three etcd servers", about: "one is killed, the next leader is paused" },
+  { name: "student", title: "A student's Raft", about: "a failed test, and the line that caused it" },
+] as const;
+export type Example = (typeof EXAMPLES)[number]["name"];
+
+/** Fetches the files of an example. */
+export async function exampleFiles(example: Example): Promise<LogFile[]> {
+  const url = await address(`logs-${example}`);
+  const response = url ? await fetch(url).catch(() => null) : null;
+  if (!response?.ok) throw new Error("The example could not be fetched. Check the connection and try again.");
+  const texts = (await response.json()) as { name: string; text: string }[];
+  return texts.map(({ name, text }) => ({ name, content: new Blob([text]), isExample: true }));
+}

@@ -69,7 +69,8 @@ fn tokens(bytes: &[u8]) -> impl Iterator<Item = Range<usize>> {
     })
 }
 
-fn is_filling(byte: u8) -> bool {
+/// Returns true for a blank, or for punctuation that does not matter.
+pub(crate) fn is_filling(byte: u8) -> bool {
     !is_letter(byte) && !byte.is_ascii_digit() && !is_sign(byte)
 }
 
@@ -79,15 +80,16 @@ impl Words {
         self.sieve = Sieve::default();
         for place in tokens(text.as_bytes()) {
             self.starts.push(place.start);
-            if !text.as_bytes()[place.start].is_ascii_digit() {
-                self.sieve.add(&text.as_bytes()[place]);
-            }
+            self.sieve.add(&text.as_bytes()[place]);
         }
     }
 }
 
 impl Sieve {
     fn add(&mut self, word: &[u8]) {
+        if word[0].is_ascii_digit() {
+            return;
+        }
         let bit = (fingerprint(word.iter().map(|byte| byte | 0x20)) >> 24) as u8;
         self.0[usize::from(bit / 64)] |= 1 << (bit % 64);
     }
@@ -174,6 +176,11 @@ impl Phrase {
                 return Err(format!("`{name}` must be a whole number, and `{value}` is not"));
             }
             phrase.add_plain(before);
+            text = after;
+            if field == Field::Only {
+                phrase.parts.extend(tokens(value.as_bytes()).map(|place| Part::Word(value[place].into())));
+                continue;
+            }
             if phrase.parts.is_empty() {
                 phrase.after_first = after.bytes().next().filter(|_| !after.trim().is_empty());
             }
@@ -183,7 +190,6 @@ impl Phrase {
                 Shape::of(value)
             };
             phrase.parts.push(Part::Slot { field, shape, dashed: before.ends_with('-') });
-            text = after;
         }
         phrase.add_plain(text);
         Ok(phrase)
@@ -214,9 +220,8 @@ impl Phrase {
             at = match part {
                 Part::Word(word) => {
                     let end = from + word.len();
-                    let goes_on =
-                        !is_sign(word.as_bytes()[0]) && bytes.get(end).is_some_and(|&next| is_letter(next));
-                    (bytes.get(from..end)?.eq_ignore_ascii_case(word.as_bytes()) && !goes_on)
+                    let is_whole = || tokens(&bytes[from..]).next() == Some(0..word.len());
+                    (bytes.get(from..end)?.eq_ignore_ascii_case(word.as_bytes()) && is_whole())
                         .then_some(end)?
                 }
                 &Part::Slot { field, shape, dashed } => {

@@ -4,8 +4,7 @@ use serde::Serialize;
 
 /// A line of a file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
-#[serde(rename = "LogPlace")]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(rename = "LogPlace"))]
 pub struct Place {
     /// The file's index, in the order in which the files were added.
     pub file: u32,

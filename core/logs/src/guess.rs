@@ -1,25 +1,33 @@
 //! Guesses what a sentence means and what its slots are, from the words that programs commonly use. A person accepts or corrects each guess.
 
+use crate::hint::{Hint, hint};
 use crate::meaning::{Field, Meaning};
 use crate::report::{Guess, Piece};
-use crate::slots::SERVER_WORDS;
 
 /// Each meaning, with the phrases of which a sentence must have one. A word that ends in `*` may go on. The first row that fits decides.
-const PHRASES: [(Option<Meaning>, &str); 15] = [
+const PHRASES: [(Option<Meaning>, &str); 17] = [
     (Some(Meaning::Test), "=== run|new test|begin* test|start* test|test start*|test begin*"),
     (
         None,
-        "pre vote* grant*|pre vote* resp*|pre vote* repl*|prevote* grant*|prevote* resp*|grant* pre|already|ignor*|stale|reset*|not leader|lost leader",
+        "pre vote* grant*|pre vote* resp*|pre vote* repl*|prevote* grant*|prevote* resp*|grant* pre|already|ignor*|stale|reset*|not leader|lost leader|learn*|knows|forward*|redirect*|heartbeat* to",
     ),
     (Some(Meaning::Probes), "pre vote*|prevote*|pre candidate|precandidate"),
-    (None, "reject* by|denied by|rejection from|refus* by|not become|fail*|cannot|can t"),
+    (
+        None,
+        "granted false|granted no|reject* by|denied by|rejection from|refus* by|not become|fail*|cannot|can t",
+    ),
     (
         Some(Meaning::Refuses),
-        "reject* vote|refus* vote|den* vote|den* its|refus* its|refus* to vote|vote den*|vote reject*|vote refus*|not vot*|not grant*|granted false|decision x|reject* request vote",
+        "reject* vote|refus* vote|den* vote|den* its|refus* its|refus* to vote|vote den*|vote reject*|vote refus*|not vot*|not grant*|decision x|reject* request vote",
     ),
     (
         Some(Meaning::Leads),
         "becom* leader|became leader|now leader|leader now|to leader|as leader|elected|won|win|wins|winning|has majority|got majority|achiev* majority|reach* majority|leads|leading|event leader|state leader|role leader|leader elect*|takes over|took over|takes office|leadership acquired|acquir* leadership|assum* leadership|promoted|i am leader",
+    ),
+    (Some(Meaning::Votes), "cast* vote"),
+    (
+        Some(Meaning::Asks),
+        "requests vote|requesting vote|send* request vote|sent request vote|send* vote request",
     ),
     (
         Some(Meaning::Counts),
@@ -50,8 +58,6 @@ const PHRASES: [(Option<Meaning>, &str); 15] = [
 const STOPS: &str = "shut* down|shutdown|stopp*|stops|killed|crash*|exit*";
 const RAFT_WORDS: [&str; 9] =
     ["vot", "lead", "elect", "candida", "follow", "term", "commit", "appl", "major"];
-const TERM_WORDS: [&str; 8] = ["term", "t", "epoch", "view", "round", "ballot", "era", "generation"];
-const GROUP_WORDS: [&str; 7] = ["group", "shard", "region", "partition", "gid", "g", "range"];
 
 /// Returns how likely a message tells of Raft: the number of its words of Raft, up to 3.
 pub(crate) fn promise(text: &str) -> usize {
@@ -97,10 +103,12 @@ pub(crate) fn guess(pieces: &[Piece]) -> Guess {
     }
 }
 
-/// Returns the words of a text in small letters. `currentTerm` is two words, and an arrow is `to` or `from`.
-fn words(text: &str) -> Vec<String> {
+/// Returns the words of a text in small letters. `currentTerm` is two words, an arrow is `to` or `from`, and a flag of 0 is `no`.
+pub(crate) fn words(text: &str) -> Vec<String> {
     let (mut spaced, mut last) = (String::new(), ' ');
-    for letter in text.replace("->", " to ").replace("=>", " to ").replace("<-", " from ").chars() {
+    for letter in
+        text.replace('0', " no ").replace("->", " to ").replace("=>", " to ").replace("<-", " from ").chars()
+    {
         spaced.extend((last.is_ascii_lowercase() && letter.is_ascii_uppercase()).then_some(' '));
         spaced.push(if letter.is_ascii_alphabetic() { letter.to_ascii_lowercase() } else { ' ' });
         last = letter;
@@ -118,18 +126,6 @@ fn has_phrase(words: &[&str], phrases: &str) -> bool {
             .windows(wanted.len())
             .any(|window| wanted.iter().zip(window).all(|(wanted, word)| fits(wanted, word)))
     })
-}
-
-/// What a slot seems to be by the words before it.
-#[derive(Clone, Copy, PartialEq)]
-enum Hint {
-    Is(Field),
-    /// A server that is named as the other one: after `for`, `to` or `from`.
-    Other,
-    Server,
-    /// A number or an id about which the words say nothing.
-    Bare,
-    Nothing,
 }
 
 fn fields(pieces: &[Piece], meaning: Option<Meaning>) -> Vec<Option<Field>> {
@@ -165,84 +161,4 @@ fn fields(pieces: &[Piece], meaning: Option<Meaning>) -> Vec<Option<Field>> {
     }
     [Field::Index, Field::Entry].into_iter().for_each(|field| give(field, &[Hint::Bare]));
     fields
-}
-
-fn hint(pieces: &[Piece], index: usize, meaning: Option<Meaning>) -> Hint {
-    let text = |index: Option<usize>| {
-        index.and_then(|index| pieces.get(index)).map_or("", |piece| piece.text.as_str())
-    };
-    let (before, value, after) = (text(index.checked_sub(1)), text(Some(index)), text(Some(index + 1)));
-    let all = words(before);
-    let [second, last] = [2, 1].map(|back| all.len().checked_sub(back).map_or("", |word| all[word].as_str()));
-    let is_number = value.parse::<i64>().is_ok();
-    let is_server_word =
-        |word: &str| SERVER_WORDS.contains(&word) || ["s", "n", "p", "r", "raft"].contains(&word);
-    let is_other_word = |word: &str| {
-        ["for", "to", "from", "by", "candidate", "voter", "src", "dst", "follows", "following"]
-            .contains(&word)
-    };
-    let is_old = ["log", "last", "prev", "old", "previous", "entry"].contains(&second)
-        || (second == "from" && !is_server_word(last));
-    let is_about_entries = matches!(meaning, Some(Meaning::Applied | Meaning::Committed));
-    // dragonboat writes `[shard:replica]`, with five digits each.
-    let is_padded = |value: &str| value.len() == 5 && value.starts_with('0');
-    match last {
-        _ if is_padded(value) && before.ends_with('[') && after == ":" => Hint::Is(Field::Group),
-        _ if is_padded(value) && before == ":" => Hint::Server,
-        _ if before == " - " && after.starts_with(']') => Hint::Is(Field::Group),
-        _ if is_number && after.starts_with(" ->") && !is_server_word(last) => Hint::Nothing,
-        "go" | "rs" | "cpp" | "cxx" | "cc" | "java" | "py" | "pid" | "thread" | "tid" => Hint::Nothing,
-        "to" if is_number
-            && index >= 3
-            && words(text(Some(index - 3))).iter().any(|word| word == "term")
-            && all.len() == 1 =>
-        {
-            Hint::Is(Field::Term)
-        }
-        word if TERM_WORDS.contains(&word) && is_number => {
-            if is_old {
-                Hint::Nothing
-            } else {
-                Hint::Is(Field::Term)
-            }
-        }
-        word if GROUP_WORDS.contains(&word) || (word == "id" && GROUP_WORDS.contains(&second)) => {
-            Hint::Is(Field::Group)
-        }
-        "commit" | "committed" | "ci" if is_number && meaning != Some(Meaning::Applied) => {
-            Hint::Is(Field::Commit)
-        }
-        "index" | "idx" if is_number && second == "commit" && meaning != Some(Meaning::Applied) => {
-            Hint::Is(Field::Commit)
-        }
-        "index" | "idx" | "slot" | "entry" | "at" | "i" if is_number => {
-            if is_old && second != "log" && second != "entry" {
-                Hint::Nothing
-            } else {
-                Hint::Is(Field::Index)
-            }
-        }
-        "cmd" | "command" | "value" | "op" | "data" | "val" => Hint::Is(Field::Entry),
-        "me" | "self" | "who" => Hint::Is(Field::Who),
-        "id" if second == "my" => Hint::Is(Field::Who),
-        word if is_other_word(word) && is_about_entries => Hint::Bare,
-        word if (is_other_word(word) || (is_server_word(word) && is_other_word(second))) && index > 1 => {
-            Hint::Other
-        }
-        word if meaning == Some(Meaning::Follows)
-            && index > 1
-            && (word == "leader" || (is_server_word(word) && second == "leader")) =>
-        {
-            Hint::Other
-        }
-        word if is_server_word(word) || !is_number => Hint::Server,
-        "leader" | "follower" | "candidate" | "" if index <= 1 => Hint::Server,
-        _ if index <= 1 && before.ends_with('[') => Hint::Server,
-        "grants" | "backs" | "supports" | "endorses" | "voted" | "votes"
-            if meaning == Some(Meaning::Votes) =>
-        {
-            Hint::Other
-        }
-        _ => Hint::Bare,
-    }
 }

@@ -41,7 +41,7 @@
 //!
 //! Every example can mark `who`, the server that writes, and `group`, its region, shard or partition. Without `who` the line is by the
 //! only server that its file or container names, or else by a server that has the file's name. `any` marks a name that does not matter.
-//! A vote for `-1`, `none`, `nil` or `null` is no vote.
+//! `only` marks a number that may not differ: `granted {only=1}`. A vote for `-1`, `none`, `nil` or `null` is no vote.
 
 use crate::example::{Example, Marks, Words};
 use crate::fact::Message;

@@ -37,6 +37,7 @@ mod judge;
 mod story;
 mod sentences;
 mod guess;
+mod hint;
 mod words;
 pub mod play;
 

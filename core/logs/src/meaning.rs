@@ -50,6 +50,7 @@ named! { Field:
     Name "name" "the name to show";
     Alias "alias" "another id of the server";
     Cluster "cluster" "the cluster's id";
+    Only "only" "a number that must be just this one";
     Any "any" "something that does not matter";
 }
 

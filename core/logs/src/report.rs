@@ -1,14 +1,18 @@
 //! What is told about logs: the types that the page and the command show.
 
-use crate::fact::Place;
 use serde::Serialize;
+
+// The type of a field has the same name in TypeScript as it has here, so fields use these names.
+use self::{Beat as LogBeat, FieldSummary as LogField, FileSummary as LogFile, Finding as LogFinding};
+use self::{Guess as LogGuess, Outcome as LogOutcome, PartSummary as LogPart};
+use self::{Piece as LogPiece, Verdict as LogVerdict};
+use crate::fact::Place as LogPlace;
 
 /// Declares types that cross to the page, each with its name in TypeScript.
 macro_rules! crossing {
     ($($name:literal $item:item)*) => {$(
         #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-        #[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(missing_as_null))]
-        #[serde(rename = $name)]
+        #[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(rename = $name))]
         $item
     )*};
 }
@@ -18,11 +22,11 @@ crossing! {
     /// All that is told about the logs and their chosen part.
     pub struct Report {
         /// The files, in the order in which they were added.
-        pub files: Vec<FileSummary>,
+        pub files: Vec<LogFile>,
         /// The servers of the chosen part.
         pub servers: Vec<String>,
         /// The groups or tests that the logs have.
-        pub parts: Vec<PartSummary>,
+        pub parts: Vec<LogPart>,
         /// The index of the chosen part.
         pub part: u32,
         /// What was put right about the clocks, and where that was not possible.
@@ -30,9 +34,9 @@ crossing! {
         /// What else could change an answer.
         pub remarks: Vec<String>,
         /// One verdict for each property, over all parts.
-        pub verdicts: Vec<Verdict>,
+        pub verdicts: Vec<LogVerdict>,
         /// What happened in the chosen part.
-        pub story: Vec<Beat>,
+        pub story: Vec<LogBeat>,
     }
 
     "LogFile"
@@ -89,11 +93,11 @@ crossing! {
         /// The property in plain words.
         pub title: String,
         /// The answer.
-        pub outcome: Outcome,
+        pub outcome: LogOutcome,
         /// How much was seen, what broke, or why the logs do not tell.
         pub sentence: String,
         /// What breaks the property. If the outcome is unknown: what looks like a breach, and may have another cause.
-        pub findings: Vec<Finding>,
+        pub findings: Vec<LogFinding>,
     }
 
     "LogFinding"
@@ -102,7 +106,7 @@ crossing! {
         /// What the lines say.
         pub sentence: String,
         /// The lines. The last one breaks the property.
-        pub places: Vec<Place>,
+        pub places: Vec<LogPlace>,
         /// The index of the part.
         pub part: u32,
         /// The index of the last line's fact in that part.
@@ -123,13 +127,13 @@ crossing! {
         /// The number of these lines.
         pub count: u32,
         /// The first of them.
-        pub place: Place,
+        pub place: LogPlace,
         /// That line, without the clock and the host before it.
-        pub pieces: Vec<Piece>,
+        pub pieces: Vec<LogPiece>,
         /// The meaning that a form or the lesson gives it.
         pub meaning: Option<String>,
         /// What its words suggest.
-        pub guess: Guess,
+        pub guess: LogGuess,
     }
 
     "LogPiece"
@@ -158,7 +162,7 @@ crossing! {
         /// The meaning in plain words.
         pub title: String,
         /// What the slots of such a sentence can be.
-        pub fields: Vec<FieldSummary>,
+        pub fields: Vec<LogField>,
     }
 
     "LogField"

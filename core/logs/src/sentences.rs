@@ -1,10 +1,11 @@
 //! The different sentences of the logs, for teaching: lines that differ only in their numbers and ids are one sentence.
 
+use crate::example::is_filling;
 use crate::fact::Place;
 use crate::guess::{is_common_word, promise};
 use crate::meaning::{Field, Meaning};
 use crate::report::Piece;
-use crate::slots::{is_letter, is_named, slots};
+use crate::slots::{is_flag, is_letter, is_named, slots};
 use crate::text::fingerprint;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -101,16 +102,14 @@ impl Tally {
 
 fn places<'a>(text: &'a str, names: &'a BTreeSet<String>) -> impl Iterator<Item = Range<usize>> + 'a {
     slots(text, |word| names.contains(&text[word.clone()]) || is_named(text, word))
+        .filter(|slot| !is_flag(text, slot))
 }
 
 /// Returns a fingerprint of a message's words. Punctuation does not count, nor does the length of a list of numbers.
 fn skeleton(text: &str, names: &BTreeSet<String>) -> u64 {
     let (mut print, mut done, mut in_a_row) = (0_u64, 0, 0);
     for slot in places(text, names).chain(std::iter::once(text.len()..text.len())) {
-        let mut letters = text[done..slot.start]
-            .bytes()
-            .filter(|&byte| is_letter(byte) || matches!(byte, b'<' | b'>' | b'!'))
-            .peekable();
+        let mut letters = text[done..slot.start].bytes().filter(|&byte| !is_filling(byte)).peekable();
         in_a_row = if letters.peek().is_some() { 1 } else { in_a_row + 1 };
         if in_a_row == 1 || (in_a_row <= 3 && !slot.is_empty()) {
             print = print.rotate_left(7).wrapping_mul(31)
@@ -142,8 +141,14 @@ pub(crate) fn lesson_line(pieces: &[Piece], meaning: Meaning, fields: &[Option<F
     for piece in pieces {
         if !piece.slot {
             in_a_row = if piece.text.bytes().any(is_letter) { 0 } else { in_a_row };
-            // Braces and `&&` mean something in a lesson, and any other punctuation fits in their place.
-            line += &piece.text.replace('{', "(").replace('}', ")").replace("&&", "&");
+            // Braces and `&&` mean something in a lesson, and any other punctuation fits in their place. A digit here is a flag.
+            line += &piece
+                .text
+                .replace('{', "(")
+                .replace('}', ")")
+                .replace("&&", "&")
+                .replace('0', "{only=0}")
+                .replace('1', "{only=1}");
             continue;
         }
         in_a_row += 1;

@@ -1,5 +1,6 @@
 //! Finds the slots of a message: its numbers and ids, which differ between lines that say the same.
 
+use crate::guess::promise;
 use std::ops::Range;
 
 /// Words after which a server is named.
@@ -70,10 +71,9 @@ pub(crate) fn is_named(text: &str, place: Range<usize>) -> bool {
         let has_number = text[place.start..name_end(text.as_bytes(), place.start)]
             .bytes()
             .any(|byte| byte.is_ascii_digit());
-        let is_name = !has_number || word.len() > 4 && after.starts_with(|c: char| c.is_ascii_digit());
-        return is_name
-            && !["true", "false"].contains(&word)
-            && (key(before, &SERVER_WORDS) || key(before, &NAME_KEYS));
+        // `to=Leader` must not be the same sentence as `to=Follower`.
+        let is_meant = || promise(word) > 0 || ["true", "false"].contains(&word);
+        return !has_number && (key(before, &SERVER_WORDS) || key(before, &NAME_KEYS)) && !is_meant();
     }
     let is_initial =
         word.len() == 1 && !after.starts_with(|c: char| c.is_ascii_digit() || matches!(c, ':' | '=' | '-'));
@@ -82,6 +82,21 @@ pub(crate) fn is_named(text: &str, place: Range<usize>) -> bool {
         || (before.ends_with(" - ")
             && text[name_end(text.as_bytes(), place.start)..].starts_with(']')
             && before.contains("RAFT ["))
+}
+
+/// Returns true if the slot is a 0 or a 1 that means no or yes, as in `granted=1`. Lines that differ in it do not say the same.
+pub(crate) fn is_flag(text: &str, slot: &Range<usize>) -> bool {
+    if !matches!(&text[slot.clone()], "0" | "1") {
+        return false;
+    }
+    let before = text[..slot.start].to_ascii_lowercase();
+    let key = before.trim_end_matches([' ', '=', ':']);
+    // In `S2 granted 1 its vote` the number is a server.
+    let is_value = before[key.len()..].contains(['=', ':']) || key.contains("resp") || key.contains("reply");
+    is_value
+        && ["granted", "grant", "success", "accepted", "rejected", "reject"]
+            .iter()
+            .any(|flag| key.ends_with(flag))
 }
 
 /// Returns true if a number after these bytes is negative, as in `votedFor=-1` and `S-1`, but not in `node-1`.

@@ -1,7 +1,7 @@
 //! The harmless causes that lines which contradict each other can have.
 
 use super::forward::falls;
-use crate::fact::{Fact, Part};
+use crate::fact::{Fact, Kind, Part};
 
 /// No cluster goes through its terms faster than one in so many microseconds.
 const QUICKEST_TERM: u64 = 50_000;
@@ -24,6 +24,7 @@ pub(super) enum Doubt {
     Inferred,
     TwoNames,
     LateVote,
+    LateWin,
 }
 
 impl Doubt {
@@ -75,6 +76,10 @@ impl Doubt {
                 "two of these names are those of one server",
                 "Write the server's own id into each line, and mark it as `who`.",
             ),
+            Doubt::LateWin => (
+                "the line tells of a majority that came too late, and the server did not become leader by it",
+                "Write that line only after checking that the server is still a candidate in that term.",
+            ),
             Doubt::LateVote => (
                 "the line with the counted vote tells the candidate's term, and the vote was of an earlier one",
                 "Log the term in which the vote was asked for, and check that such a vote is not counted.",
@@ -89,7 +94,10 @@ pub(super) fn of_part(part: &Part) -> Option<Doubt> {
         return Some(Doubt::EarlierTest);
     }
     let falls = falls(part);
-    let doubt = falls.iter().filter_map(|fall| fall.doubt).find(|doubt| *doubt != Doubt::Unsaved);
+    let doubt = falls
+        .iter()
+        .filter_map(|fall| fall.doubt)
+        .find(|doubt| !matches!(doubt, Doubt::Unsaved | Doubt::LateWin));
     let have_several_fallen =
         falls.iter().any(|fall| part.facts[fall.to].server != part.facts[falls[0].to].server);
     doubt.or((have_several_fallen && !part.is_test).then_some(Doubt::Wiped))
@@ -122,5 +130,10 @@ pub(super) fn of_two_tests(part: &Part, [earlier, later]: [usize; 2]) -> Option<
         before(earlier).filter(|fact| fact.term < term && fact.term > Some(0)).count() >= LINES_OF_A_RISE;
     let rises_again =
         part.facts[earlier..later].iter().take(REACH).any(|fact| fact.term.is_some() && fact.term < term);
-    (!goes_on && (!has_seen_rise || rises_again)).then_some(Doubt::NewTest)
+    // A server that starts in this term has it from its disk.
+    let restarts = part.facts[earlier..later]
+        .iter()
+        .take(REACH)
+        .any(|fact| fact.kind == Kind::Starts && fact.term >= term);
+    (!goes_on && !restarts && (!has_seen_rise || rises_again)).then_some(Doubt::NewTest)
 }

@@ -178,7 +178,11 @@ impl<'a> Record<'a> {
         let is_unnamed = [first, second].iter().any(|fact| self.part.unnamed[fact.server as usize]);
         let is_mixed = is_unnamed && first.kind != second.kind && first.other.or(second.other).is_some();
         let is_address = |claim: Claim| self.part.server(claim.server).contains(':');
-        let has_two_names = is_mixed || (is_address(earlier) != is_address(later) && !self.part.is_exact);
+        let number =
+            |claim: Claim| self.part.server(claim.server).trim_start_matches(|c: char| !c.is_ascii_digit());
+        let is_alike = is_address(earlier) != is_address(later)
+            || (number(earlier) == number(later) && !number(later).is_empty());
+        let has_two_names = is_mixed || (is_alike && !self.part.is_exact);
         self.doubt
             .or((first.inferred || second.inferred).then_some(Doubt::Inferred))
             .or(has_two_names.then_some(Doubt::TwoNames))

@@ -134,7 +134,8 @@ fn doubt_of_fall(part: &Part, past: &Past, from: usize, to: usize) -> Option<Dou
             return Some(Doubt::Wiped);
         }
     }
-    may_be_unsaved.then_some(Doubt::Unsaved)
+    let may_be_late = !part.is_exact && low.kind == Kind::Leads && !past.has_restarted;
+    may_be_unsaved.then_some(Doubt::Unsaved).or(may_be_late.then_some(Doubt::LateWin))
 }
 
 /// Returns true if, right after the fall, another server is in a term that no new test can have reached.

@@ -1,0 +1,125 @@
+//! Files as people save them, rotate them and give them twice.
+
+use crate::{etcd, outcomes, read, taught, told};
+use splitbrain_logs::Logs;
+
+const TEXT: &str = "é\r\naaa1 became leader at term 2\r\n";
+
+#[test]
+fn every_encoding_gives_the_same_lines() {
+    let wide = |mark: &[u8], bytes: fn(u16) -> [u8; 2]| {
+        mark.iter().copied().chain(TEXT.encode_utf16().flat_map(bytes)).collect::<Vec<_>>()
+    };
+    let marked = format!("\u{feff}{TEXT}").into_bytes();
+    let coloured = TEXT.replace("leader", "\x1b[1;31mleader\x1b[0m").into_bytes();
+    let old_mac = TEXT.replace('\n', "").into_bytes();
+    for bytes in [
+        marked,
+        coloured,
+        old_mac,
+        wide(b"\xff\xfe", u16::to_le_bytes),
+        wide(b"\xfe\xff", u16::to_be_bytes),
+        wide(b"", u16::to_le_bytes),
+    ] {
+        let mut logs = Logs::default();
+        logs.add("a.log", &bytes).unwrap();
+        logs.finish();
+        assert_eq!(logs.lines(0, 0, 9), ["é", "aaa1 became leader at term 2"]);
+        assert_eq!(logs.part().facts[0].place.line, 2);
+    }
+}
+
+#[test]
+fn invalid_bytes_are_kept_as_marks_and_other_files_are_refused() {
+    let mut logs = Logs::default();
+    assert_eq!(logs.add("a.gz", b"\x1f\x8b\x08").unwrap_err(), "a.gz is compressed: unpack it first.");
+    assert_eq!(
+        logs.add("a.png", b"\x89PNG\r\n\x1a\n\0\0\0\x01\x02").unwrap_err(),
+        "a.png is not a text file."
+    );
+    logs.add("a.log", b"\0\0\0\0caf\xe9 aaa1 became leader at term 2").unwrap();
+    logs.finish();
+    assert_eq!((logs.report().files.len(), told(&logs).len()), (1, 1));
+}
+
+#[test]
+fn rotated_overlapping_and_repeated_files_give_the_facts_of_the_whole() {
+    let lines = [
+        "1 aaa1 became follower at term 1",
+        "2 aaa1 became candidate at term 2",
+        "3 aaa1 became leader at term 2",
+        "4 aaa1 became follower at term 3",
+    ];
+    let (whole, old, new, overlapping) =
+        (etcd(&lines), etcd(&lines[..2]), etcd(&lines[2..]), etcd(&lines[1..]));
+    for files in [
+        [&old, &new],
+        [&new, &old],
+        [&overlapping, &old],
+        [&whole, &whole],
+        [&etcd(&[lines[1], lines[3]]), &etcd(&[lines[0], lines[2]])],
+    ] {
+        let logs = taught("", &[("a.log", files[0]), ("a.log.1", files[1])]);
+        assert_eq!((told(&logs), outcomes(&logs)), (told(&read(&whole)), "H-H-".into()));
+    }
+    assert_eq!(
+        taught("", &[("a", &whole), ("b", &whole)]).report().remarks,
+        ["b has the same text as a, and is read once."]
+    );
+}
+
+#[test]
+fn a_fall_between_two_files_is_broken_only_if_their_order_is_known() {
+    let (high, low) = ("aaa1 became leader at term 5", "newRaft aaa1 [peers: [], term: 3, commit: 1");
+    let dated = [etcd(&[&format!("1 {high}")]), etcd(&[&format!("9 {low}")])];
+    assert_eq!(outcomes(&taught("", &[("b", &dated[1]), ("a", &dated[0])])), "H-B-");
+    assert_eq!(outcomes(&taught("", &[("a", high), ("b", low)])), "H-H-");
+    assert_eq!(
+        outcomes(&taught("", &[("a", &format!("10:00:01 {high}")), ("b", &format!("10:00:09 {low}"))])),
+        "H-?-"
+    );
+    // Rotated files were joined in the wrong order.
+    assert_eq!(
+        outcomes(&read(&etcd(&["9 aaa1 became leader at term 5", "1 aaa1 became follower at term 4"]))),
+        "H-?-"
+    );
+}
+
+#[test]
+fn reading_in_slices_gives_the_same_report() {
+    let text = etcd(&[
+        "1 aaa1 became leader at term 2",
+        "2 bbb2 became leader at term 2",
+        "3 bbb2 became follower at term 3",
+    ]);
+    let (mut logs, mut calls) = (Logs::default(), 1);
+    logs.add("server.log", text.as_bytes()).unwrap();
+    while logs.advance(1) {
+        assert!(logs.report().verdicts.is_empty() && logs.progress().0 < text.len());
+        calls += 1;
+    }
+    assert_eq!((calls, logs.report()), (3, read(&text).report()));
+}
+
+#[test]
+fn damaged_lines_never_panic() {
+    let sample = [
+        "Mar  5 11:20:31 box etcd[8]: {\"ts\":\"2024-03-05T10:20:30.5+01:00\",\"msg\":\"aaa1 became leader at term 2\",\"a\":[\"\\u00e9\"]}",
+        "I0305 10:20:30.1 [pod/a/b] node=a RAFT [x - y] S1 votes for S-1 in T2 10.0.0.1:80",
+        "008256 VOTE S3 Granting Vote to S1 at T1 {1 2} 1712329729.6",
+    ];
+    let mut text = String::new();
+    for line in sample {
+        for at in 0..line.len() {
+            for insert in ["é", "\\", "\"", "99999999999999999999", "18446744073709551615", "{", "…", ":"]
+            {
+                text += &format!("{0}{insert}{1}\n{0}{insert}\n{insert}{1}\n", &line[..at], &line[at..]);
+            }
+        }
+    }
+    let logs = taught("", &[("a", &text), ("b", &text[..text.floor_char_boundary(text.len() / 2)])]);
+    assert!(!logs.report().parts.is_empty());
+    for index in 0..logs.sentences().len() {
+        let _ = logs.lesson_line(index, "leads", &[Some("who".into()), Some("term".into())]);
+    }
+}

@@ -1,0 +1,67 @@
+//! Tests of reading, ordering, judging and teaching. The lines are written for these tests, in the forms of the programs that they name.
+
+mod forms;
+mod files;
+mod clocks;
+mod properties;
+mod traps;
+mod teaching;
+
+use splitbrain_logs::Logs;
+use splitbrain_logs::report::{Finding, Outcome};
+
+fn taught(lesson: &str, files: &[(&str, &str)]) -> Logs {
+    let mut logs = Logs::default();
+    logs.teach(lesson).unwrap();
+    files.iter().for_each(|(name, text)| logs.add(name, text.as_bytes()).unwrap());
+    logs.finish();
+    logs
+}
+
+fn read(text: &str) -> Logs {
+    taught("", &[("server.log", text)])
+}
+
+/// Returns the facts of the chosen part in words.
+fn told(logs: &Logs) -> Vec<String> {
+    (0..logs.part().facts.len()).map(|fact| logs.part().tell(fact)).collect()
+}
+
+/// Returns a letter for each property: `H` if it holds, `B` if it is broken, `?` for a finding with a doubt, and `-` if nothing was seen.
+fn outcomes(logs: &Logs) -> String {
+    let letter = |(outcome, findings): (Outcome, usize)| match outcome {
+        Outcome::Holds => 'H',
+        Outcome::Broken => 'B',
+        Outcome::Unknown if findings > 0 => '?',
+        Outcome::Unknown => '-',
+    };
+    logs.report().verdicts.iter().map(|verdict| letter((verdict.outcome, verdict.findings.len()))).collect()
+}
+
+/// Returns the first finding of a property, after checking that its rule and its story exist.
+fn finding(logs: &Logs, property: &str) -> Finding {
+    let verdict = logs.report().verdicts.into_iter().find(|verdict| verdict.property == property).unwrap();
+    let finding = verdict.findings.first().unwrap_or_else(|| panic!("{}", verdict.sentence)).clone();
+    let core = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+    let rules = std::fs::read_to_string(core.join("src/protocols/raft/rules.rs")).unwrap();
+    assert!(rules.contains(&format!("\"{}\"", finding.rule.as_ref().unwrap())));
+    assert!(core.join(format!("scenarios/{}.txt", finding.story.as_ref().unwrap())).exists());
+    finding
+}
+
+fn lines(finding: &Finding) -> Vec<u32> {
+    finding.places.iter().map(|place| place.line).collect()
+}
+
+/// Returns a log of etcd from lines such as `12.5 aaa1 became leader at term 2`, which begin with their seconds.
+fn etcd(lines: &[&str]) -> String {
+    let line = |line: &&str| {
+        let (seconds, message) = line.split_once(' ').unwrap();
+        let (whole, part) = seconds.split_once('.').unwrap_or((seconds, "0"));
+        format!(
+            "{{\"level\":\"info\",\"ts\":{}.{part},\"msg\":\"{message}\"}}\n",
+            1_700_000_000 + whole.parse::<u64>().unwrap()
+        )
+    };
+    lines.iter().map(line).collect()
+}

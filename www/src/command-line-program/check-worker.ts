@@ -2,6 +2,7 @@
 
 import { parentPort, workerData } from "node:worker_threads";
 import init, { History, type HistoryOptions, type HistoryReport } from "splitbrain/extras";
+import { errorText } from "../parse-and-format/format.js";
 
 export interface Task {
   readonly bytes: Uint8Array<ArrayBuffer>;
@@ -12,8 +13,14 @@ export interface Task {
   readonly draws: boolean;
 }
 
+/** Why the file cannot be judged as a history. Its bytes come back, because they may be logs, and a pipe cannot be read twice. */
+export interface Refusal {
+  readonly refusal: string;
+  readonly bytes: Uint8Array<ArrayBuffer>;
+}
+
 /** How far the search is, or its result. */
-export type News = { readonly steps: number; readonly decided: number; readonly of: number } | HistoryReport;
+export type News = { readonly steps: number; readonly decided: number; readonly of: number } | HistoryReport | Refusal;
 
 /** Sends the progress or the result to the main thread. */
 const postToMain = (news: News) => parentPort?.postMessage(news);
@@ -27,5 +34,13 @@ async function modelOf(code: string) {
 }
 
 await init();
-const history = History.open(task.bytes, task.options, task.code === undefined ? undefined : await modelOf(task.code));
-postToMain(history.report(task.steps, task.draws, (steps, decided, of) => postToMain({ steps, decided, of })));
+try {
+  const history = History.open(
+    task.bytes,
+    task.options,
+    task.code === undefined ? undefined : await modelOf(task.code),
+  );
+  postToMain(history.report(task.steps, task.draws, (steps, decided, of) => postToMain({ steps, decided, of })));
+} catch (error) {
+  postToMain({ refusal: errorText(error), bytes: task.bytes });
+}

@@ -1,30 +1,69 @@
-// `splitbrain check`: judges whether a history is linearizable. A worker searches, so that this thread can tell the progress and take a signal.
+// `splitbrain check`: judges whether a history is linearizable, or hands files that are no history to the judge of logs. A worker searches, so
+// that this thread can tell the progress and take a signal.
 
 import { existsSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
-import type { HistoryModel, HistoryReport } from "splitbrain/extras";
+import init, { History, type HistoryModel, type HistoryReport } from "splitbrain/extras";
 import { count, errorText } from "../parse-and-format/format.js";
-import type { News, Task } from "./check-worker.js";
-import { bytesOf, interruption, Misuse, type Outcome, oneFile, parsed, text } from "./command.js";
+import { checkLogs, LOG_OPTIONS } from "./check-logs.js";
+import type { News, Refusal, Task } from "./check-worker.js";
+import { bytesOf, interruption, Misuse, type Outcome, oneFile, parsed, text, wholeNumber } from "./command.js";
 import { Progress } from "./progress.js";
 
 const WORKER = new URL("./check-worker.js", import.meta.url);
 const EXIT_CODES = { yes: 0, no: 1, undecided: 2 };
+const HISTORY_OPTIONS = {
+  model: text,
+  initial: text,
+  nil: text,
+  key: text,
+  memory: text,
+  steps: text,
+  porcupine: text,
+};
 
-/** Checks the history that the command-line arguments `args` name. Exit code: 0 linearizable, 1 not linearizable, 2 undecided. */
+type Given = Partial<Record<keyof typeof HISTORY_OPTIONS, string>>;
+
+/** Checks the history or the logs that the command-line arguments `args` name. Exit code: 0 holds, 1 broken, 2 undecided. */
 export async function run(args: readonly string[]): Promise<Outcome> {
-  const { values, positionals } = parsed(args, {
-    model: text,
-    initial: text,
-    nil: text,
-    key: text,
-    memory: text,
-    steps: text,
-    porcupine: text,
-  });
-  const { model, initial, nil = "absent", key, memory = "1024", steps = "100000000", porcupine } = values;
-  const file = oneFile(positionals, "history", "check history.edn");
+  const { values, positionals } = parsed(args, { ...HISTORY_OPTIONS, ...LOG_OPTIONS });
+  const [forHistory, forLogs] = [HISTORY_OPTIONS, LOG_OPTIONS].map((known) =>
+    Object.keys(values).find((name) => name in known),
+  );
+  if (forHistory && forLogs)
+    throw new Misuse(`--${forHistory} is for a history, and --${forLogs} is for logs: use one of them.`);
+  if (forLogs && positionals.length === 0)
+    throw new Misuse("Which logs? Name their files, as in “splitbrain check s1.log s2.log s3.log”.");
+  if (forLogs || (!forHistory && positionals.length > 1)) {
+    const files = positionals.map((name) => ({ name, bytes: bytesOf(name) }));
+    const otherwise = forLogs
+      ? `--${forLogs} is for the logs of Raft servers, and no line of such a log was found.`
+      : `One history at a time: “${positionals.slice(1).join(" ")}” is too much.`;
+    if (!forLogs && (await isHistory(files[0]?.bytes))) throw new Misuse(otherwise);
+    return checkLogs(files, values, otherwise);
+  }
+  const name = oneFile(positionals, "history", "check history.edn");
+  const checked = await checkHistory(name, values);
+  if (!("refusal" in checked)) return checked;
+  const refusal = `${name}: ${checked.refusal}`;
+  if (forHistory) throw new Misuse(refusal);
+  return checkLogs([{ name, bytes: checked.bytes }], {}, refusal);
+}
+
+/** Returns true if the bytes are a history with operations. A Jepsen log can also have lines of Raft. */
+async function isHistory(bytes = new Uint8Array()): Promise<boolean> {
+  await init();
+  try {
+    return History.open(bytes, {}).operations().length > 0;
+  } catch {
+    return false;
+  }
+}
+
+/** Judges the history in `file`, or returns why that cannot be done. */
+async function checkHistory(file: string, given: Given): Promise<Outcome | Refusal> {
+  const { model, initial, nil = "absent", key, memory = "1024", steps = "100000000", porcupine } = given;
   if (nil !== "absent" && nil !== "unknown") throw new Misuse(`--nil is absent or unknown, not “${nil}”.`);
   const task: Task = {
     options: {
@@ -50,14 +89,9 @@ export async function run(args: readonly string[]): Promise<Outcome> {
     .finally(() => progress.end());
   if (typeof reportOrExitCode === "number")
     return { text: `undecided: interrupted (${progress.line})`, exitCode: reportOrExitCode };
+  if ("refusal" in reportOrExitCode) return reportOrExitCode;
   if (porcupine !== undefined) writeDrawing(porcupine, reportOrExitCode);
   return { text: reportOrExitCode.text.trimEnd(), exitCode: EXIT_CODES[reportOrExitCode.verdict] };
-}
-
-/** Parses the value of `--option` as a whole number. Throws a usage error if it is not one. */
-function wholeNumber(option: string, value: string): number {
-  if (!/^\d+$/.test(value)) throw new Misuse(`--${option} is a whole number, not “${value}”.`);
-  return Number(value);
 }
 
 /** Reads a file, or joins the files of all clients in the folder of a report of etcd. */
@@ -73,11 +107,11 @@ function readHistory(path: string): Uint8Array<ArrayBuffer> {
 }
 
 /** Checks the history in a worker thread, shows the progress, and resolves to the final report. */
-const checkInWorker = (task: Task, progress: Progress): Promise<HistoryReport> =>
+const checkInWorker = (task: Task, progress: Progress): Promise<HistoryReport | Refusal> =>
   new Promise((resolve, reject) => {
     const worker = new Worker(WORKER, { workerData: task, transferList: [task.bytes.buffer] });
     worker.on("error", reject).on("message", (news: News) => {
-      if ("verdict" in news) resolve(news);
+      if ("verdict" in news || "refusal" in news) resolve(news);
       else progress.show(`${count(news.steps, "step")}, ${news.decided} of ${count(news.of, "key")} linearizable`);
     });
   });

@@ -37,6 +37,12 @@ export function oneFile([file, ...others]: readonly string[], what: string, exam
   return file;
 }
 
+/** Parses the value of `--option` as a whole number. Throws a usage error if it is not one. */
+export function wholeNumber(option: string, value: string): number {
+  if (!/^\d+$/.test(value)) throw new Misuse(`--${option} is a whole number, not “${value}”.`);
+  return Number(value);
+}
+
 /** Reads a whole file. Throws `Misuse` with the reason if the file cannot be read. */
 export function bytesOf(file: string): Uint8Array<ArrayBuffer> {
   try {

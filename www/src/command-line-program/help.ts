@@ -13,6 +13,7 @@ export const OVERVIEW = `Splitbrain: a distributed-systems laboratory
   splitbrain grade class/       grade the labs of a whole class
   splitbrain merge shards/*     join the shards of such a grading
   splitbrain check history.edn  judge whether a history of operations is linearizable
+  splitbrain check *.log        read and judge the logs of Raft servers
   splitbrain story lesson.txt   run a story, and print its beats and its link
 
   splitbrain <command> --help   the options of a command
@@ -108,6 +109,7 @@ Writes splitbrain_test.go into this folder, which should be that of your lab: mr
 Your normal tests never see the file.`;
 
 const CHECK = `Usage: splitbrain check <history> [options]
+       splitbrain check <log>... [options]
 
 Judges whether a history is linearizable: Jepsen's events (EDN, JSON, CSV or its log), a line of JSON for each operation,
 etcd's operations.json or the folder of its report, or the page porcupine-*.html that a failed test of MIT 6.5840 writes.
@@ -123,7 +125,16 @@ etcd's operations.json or the folder of its report, or the page porcupine-*.html
   --steps <n>          give up after so many steps (default: 100000000); each tries one operation in one place
   --porcupine <file>   write what Porcupine's page draws to this file
 
-Exit codes: 0 linearizable, 1 not linearizable, 2 undecided, 3 wrong use or no history, 130 or 143 interrupted.`;
+Given the logs of Raft servers, it tells what happened, and whether terms, votes and leaders keep the rules of Raft. It knows etcd, TiKV and raft-rs,
+hashicorp/raft (Consul, Nomad, Vault), Zeebe, traces of etcd/raft and CCF, and dslogs. For any other form it prints the beginning of a lesson.
+
+  --lesson <file>      example lines that teach your own form, such as: leads: S{who=1} won term {term=3}
+  --part <n>           the group or the test whose events are told (default: the first in which something is broken); all are judged
+  --story <file>       write its elections as a story that our Raft plays, for “splitbrain story” or the page
+  --json               print the result as JSON
+
+Exit codes: 0 linearizable, or what the logs tell holds; 1 not linearizable, or broken; 2 undecided, or the logs cannot tell;
+3 wrong use, or neither a history nor logs in a known form; 130 or 143 interrupted.`;
 
 const STORY = `Usage: splitbrain story <file> [options]
 

@@ -51,7 +51,7 @@ impl Departure {
         let (server, term) = (name(self.server), self.term);
         let mut why = match self.what {
             What::TermFalls { to } => format!(
-                "{server} is in term {to}, and was in term {term} before. Our Raft saves each term before it acts in it, and never returns to an earlier one."
+                "{server} is in term {to}, and was in term {term} before. Our Raft saves each term before it acts in it, and never goes back."
             ),
             What::SecondVote { first, second } if second == self.server => format!(
                 "{server} has voted for {} in term {term}, and claims that term for itself. In our Raft a server that has voted for another cannot win the term.",
@@ -96,11 +96,12 @@ pub(super) fn by_late_votes(
         let (highest, has_late_vote) = &mut states[server];
         *has_late_vote = term <= *highest && (*has_late_vote || fact.kind == Kind::Counts && term < *highest);
         *highest = term.max(*highest);
-        let Some(election) = elections.get(term).filter(|_| fact.kind == Kind::Leads && *has_late_vote)
+        let Some(election) =
+            elections.get(term).filter(|_| fact.kind == Kind::Leads && term == *highest && *has_late_vote)
         else {
             continue;
         };
-        if !election.can_win(server, size) && !part.follows_a_test {
+        if !election.can_win(server, size) {
             let late_votes = late_votes(&part.facts[..index], server, term);
             return Some(Departure { fact: index, server, term, what: What::NoMajority, late_votes });
         }
@@ -150,7 +151,7 @@ fn late_votes(before: &[Fact], server: Server, term: u64) -> Vec<(u64, Server)> 
 
 /// Returns the term in which a line says that its server is.
 fn own_term(fact: &Fact) -> Option<u64> {
-    fact.term.filter(|_| !fact.inferred && !matches!(fact.kind, Kind::Counts | Kind::Probes))
+    fact.term.filter(|_| fact.is_current)
 }
 
 fn of_term(facts: &[Fact], term: u64) -> impl Iterator<Item = &Fact> {

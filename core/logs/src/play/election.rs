@@ -1,7 +1,7 @@
 //! The elections that facts tell: for each term who stood, who voted for whom, and who won.
 
 use crate::fact::{Fact, Kind, Message, Role};
-use std::collections::BTreeMap;
+use std::collections::btree_map::{BTreeMap, Entry};
 
 /// An index into a part's servers.
 pub(super) type Server = usize;
@@ -35,8 +35,8 @@ impl Elections {
         for (index, fact) in facts.iter().enumerate() {
             if let Some((term, candidate)) = candidate_in(fact) {
                 let election = elections.in_term(term, index);
-                if !election.votes.contains_key(&candidate) {
-                    election.votes.insert(candidate, candidate);
+                if let Entry::Vacant(vote) = election.votes.entry(candidate) {
+                    vote.insert(candidate);
                     election.unconfirmed.push(candidate);
                 }
             }

@@ -29,14 +29,14 @@ const MOST_SERVERS: usize = 101;
 
 /// The elections of a log as a story.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(missing_as_null))]
-#[serde(rename = "LogPlay")]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(rename = "LogPlay"))]
 pub struct Play {
     /// The story's text.
     pub story: String,
     /// The number of terms whose election it plays.
     pub elections: u32,
     /// The first line at which the servers did what our Raft would not.
+    #[cfg_attr(feature = "typescript", tsify(type = "LogStop | null"))]
     pub stop: Option<Stop>,
     /// What the story leaves out or has to assume.
     pub remarks: Vec<String>,
@@ -44,10 +44,10 @@ pub struct Play {
 
 /// A line at which the servers did what our Raft would not.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "typescript", derive(tsify::Tsify))]
-#[serde(rename = "LogStop")]
+#[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(rename = "LogStop"))]
 pub struct Stop {
     /// The line.
+    #[cfg_attr(feature = "typescript", tsify(type = "LogPlace"))]
     pub place: Place,
     /// The index of the line's fact.
     pub fact: u32,
@@ -106,15 +106,20 @@ fn first_departure(
     broken.sort_by_key(|finding| finding.fact);
     let judged = broken.iter().find_map(|finding| Departure::at(&part.facts, finding.fact as usize));
     let end = judged.as_ref().map_or(part.facts.len(), |departure| departure.fact);
-    let departure = departure::by_late_votes(part, end, size, remarks).or(judged);
+    // Where the lines may be of several runs, a vote that looks late can be of another run.
+    let is_one_run =
+        !part.follows_a_test && !part.shares_terms && findings(Outcome::Unknown).next().is_none();
+    let departure =
+        is_one_run.then(|| departure::by_late_votes(part, end, size, remarks)).flatten().or(judged);
 
     let end = departure.as_ref().map_or(end, |departure| departure.fact);
     let passed =
         broken.into_iter().chain(findings(Outcome::Unknown)).filter(|finding| (finding.fact as usize) < end);
     if let Some(finding) = passed.min_by_key(|finding| finding.fact) {
-        let line = line_name(report, part.facts[finding.fact as usize].place);
+        let Place { file, line } = part.facts[finding.fact as usize].place;
+        let file = &report.files[file as usize].name;
         remarks.push(format!(
-            "The story plays only what is certain about elections, so it does not stop at {line}: {}",
+            "The story stops only for a certain mistake in an election, and so not at {file}:{line}. {}",
             finding.sentence
         ));
     }
@@ -136,9 +141,4 @@ fn elections_to_play(part: &Part, departure: Option<&Departure>, remarks: &mut V
         remarks.push(format!("The story has the {which} {MOST_ELECTIONS} of {count} elections. All of them were compared with our Raft."));
     }
     elections
-}
-
-/// Names a line for a reader: `s1.log:12`.
-fn line_name(report: &Report, place: Place) -> String {
-    format!("{}:{}", report.files[place.file as usize].name, place.line)
 }

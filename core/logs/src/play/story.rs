@@ -3,9 +3,8 @@
 use super::cluster::{Cluster, Held, name};
 use super::departure::{Departure, What};
 use super::election::{Election, Server};
-use super::line_name;
 use super::outage::{self, Change};
-use crate::fact::Part;
+use crate::fact::{Part, Place};
 use crate::report::Report;
 use std::collections::{BTreeSet, VecDeque};
 
@@ -26,6 +25,8 @@ pub(super) struct Story<'a> {
     terms: (u64, u64),
     /// The messages that arrive at the departure.
     held: Held,
+    /// The server that has stood alone and without votes in the latest elections, and their number.
+    lonely: Option<(Server, u32)>,
 }
 
 impl<'a> Story<'a> {
@@ -41,8 +42,16 @@ impl<'a> Story<'a> {
         };
         let cluster = Cluster::new(&format!("The elections in {source}"), size);
         let changes = outage::changes(&part.facts, size).into();
-        let mut story =
-            Story { part, report, departure, cluster, changes, terms: (0, 0), held: Held::default() };
+        let mut story = Story {
+            part,
+            report,
+            departure,
+            cluster,
+            changes,
+            terms: (0, 0),
+            held: Held::default(),
+            lonely: None,
+        };
         let cast = list((0..size).map(|server| story.both_names(server)).collect());
         story.say(&format!(
             "Our Raft plays the elections of the log, term by term, with {cast}. A timer runs out only where the log has a candidate, and a request \
@@ -66,7 +75,7 @@ impl<'a> Story<'a> {
         let leap = election.term - self.terms.0;
         self.terms =
             (election.term, self.terms.1 + if (1..=LONGEST_LEAP).contains(&leap) { leap } else { 1 });
-        self.say(&self.describe(&election, &assumed));
+        self.narrate(&election, &assumed);
         let held = self.messages_to_hold(&election, challenger);
         self.cluster.elect(&election, self.terms.1, &held);
         self.held.requests.extend(held.requests);
@@ -79,7 +88,7 @@ impl<'a> Story<'a> {
             Some(departure) => self.play_departure(departure),
             None => {
                 self.play_changes_before(self.part.facts.len());
-                self.say("The story ends here. Our Raft has refused nothing that it was asked to play.");
+                self.say("The story ends here. No line proves that the servers elected otherwise than our Raft would.");
             }
         }
         self.cluster.write("expect all properties hold");
@@ -149,9 +158,10 @@ impl<'a> Story<'a> {
         self.play_changes_before(departure.fact);
         let Held { requests, votes } = std::mem::take(&mut self.held);
         self.restart_if_down(requests.iter().flat_map(|&(from, to)| [from, to]).chain([departure.server]));
-        let line = plain(&line_name(self.report, self.part.facts[departure.fact].place));
+        let Place { file, line } = self.part.facts[departure.fact].place;
+        let file = plain(&self.report.files[file as usize].name);
         self.say(&format!(
-            "At {line} the log does what our Raft would not. {}",
+            "At {file}:{line} the log does what our Raft would not. {}",
             departure.why(|server| self.both_names(server))
         ));
 
@@ -202,7 +212,11 @@ impl<'a> Story<'a> {
         let crashed: Vec<Server> =
             crashed.into_iter().filter(|&server| !self.cluster.is_down(server)).collect();
         if !crashed.is_empty() {
-            self.say(&format!("The log of {} breaks off. Here that is a crash.", self.cast(&crashed)));
+            let verb = if crashed.len() == 1 { "goes" } else { "go" };
+            self.say(&format!(
+                "{} {verb} down, at the earliest moment that the log allows.",
+                self.cast(&crashed)
+            ));
             self.cluster.crash(&crashed);
         }
         self.restart_if_down(started.into_iter());
@@ -215,6 +229,22 @@ impl<'a> Story<'a> {
             let verb = if down.len() == 1 { "starts" } else { "start" };
             self.say(&format!("{} {verb} again, with the saved term and vote.", self.cast(&down)));
             self.cluster.restart(&down);
+        }
+    }
+
+    /// Tells an election. Of a server that stands alone again and again, only the first two tries are told.
+    fn narrate(&mut self, election: &Election, assumed: &[Server]) {
+        let alone = election.candidates().pop().filter(|_| election.votes.len() == 1);
+        let tries =
+            self.lonely.filter(|&(server, _)| Some(server) == alone).map_or(1, |(_, tries)| tries + 1);
+        self.lonely = alone.map(|server| (server, tries));
+        match self.lonely {
+            Some((server, 2)) => self.say(&format!(
+                "{} stands again, and gets no vote. Further tries like this are played without words.",
+                name(server)
+            )),
+            Some((_, 3..)) => {}
+            _ => self.say(&self.describe(election, assumed)),
         }
     }
 
@@ -238,7 +268,7 @@ impl<'a> Story<'a> {
         if !assumed.is_empty() {
             let voters = list(assumed.iter().copied().map(name).collect());
             words += &format!(
-                " The log does not tell all votes of the majority, so the story adds that of {voters}."
+                " A majority here needs more votes than the log tells, so the story adds that of {voters}."
             );
         }
         words
@@ -259,7 +289,7 @@ impl<'a> Story<'a> {
     fn both_names(&self, server: Server) -> String {
         let ours = name(server);
         match self.part.servers.get(server) {
-            Some(theirs) if *theirs == ours || *theirs == ours[1..] => ours,
+            Some(theirs) if theirs.eq_ignore_ascii_case(&ours) || *theirs == ours[1..] => ours,
             Some(theirs) => format!("{ours} (the log's {})", plain(theirs)),
             None => format!("{ours} (not in the log)"),
         }

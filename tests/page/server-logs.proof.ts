@@ -73,7 +73,16 @@ test("2 MB of logs are on the screen within 2 s of the drop", async ({ arrive })
     await logs.drop(...files);
     await logs.says(logs.lines, "became");
   });
-  console.log(`2 MB: drawn ${took} ms after the drop, with fetching the view and its engine (${load()})`);
+  await logs.show("Files");
+  await logs.button("Remove all").click();
+  await logs.button("Choose files").waitFor();
+  const again = await timed(page, async () => {
+    await logs.drop(...files);
+    await logs.says(logs.lines, "became");
+  });
+  console.log(
+    `2 MB: drawn ${took} ms after the drop with fetching the view and its engine, and ${again.took} ms without (${load()})`,
+  );
   expect(took).toBeLessThan(2_000);
 });
 

@@ -32,22 +32,25 @@ test("dropped logs are drawn and hold, a line and its place lead to each other, 
   expect(page.url()).toMatch(/#logs$/);
   expect(await barriers(page)).toEqual([]);
 
-  const leads =
+  const votes =
     readFileSync(etcd("s2"), "utf8")
       .split("\n")
-      .findIndex((line) => line.includes("became leader")) + 1;
+      .findIndex((line) => line.includes("cast MsgVote")) + 1;
   await page.getByRole("combobox", { name: "File" }).selectOption("s2.log.gz");
   await logs.lines.press("Home");
-  for (let line = 1; line < leads; line++) await page.keyboard.press("ArrowDown");
-  await logs.says(logs.chosenLine, "became leader");
-  await logs.says(logs.caption, new RegExp(`term \\d+.*s2\\.log\\.gz:${leads} · 2026-12-24 00:21`, "s"));
+  for (let line = 1; line < votes; line++) await page.keyboard.press("ArrowDown");
+  await logs.says(logs.chosenLine, "cast MsgVote");
+  await logs.says(
+    logs.caption,
+    new RegExp(`s2 voted for s1 in term 2.*s2\\.log\\.gz:${votes} · 2026-12-24 00:21`, "s"),
+  );
   expect(await logs.lines.getByRole("option").count()).toBeLessThan(20);
   await logs.lines
     .getByRole("option")
-    .filter({ hasText: "became candidate" })
+    .filter({ hasText: "became follower at term 2" })
     .last()
     .click({ position: { x: 20, y: 10 } });
-  await logs.says(logs.caption, /stands|stood/);
+  await logs.says(logs.caption, /s2 .*follow.* term 2/);
 
   // The mouse goes along the first lane until it points at a fact.
   await logs.picture.press("Escape");
@@ -64,7 +67,9 @@ test("dropped logs are drawn and hold, a line and its place lead to each other, 
 
   const saving = page.waitForEvent("download");
   await page.getByRole("combobox", { name: "Save what is in view" }).selectOption("Mermaid sequence");
-  expect(readFileSync(await (await saving).path(), "utf8")).toMatch(/Note over \w+: leads in term \d+, [\d.]+ ms/);
+  const saved = file("saved.mmd", "");
+  await (await saving).saveAs(saved);
+  expect(readFileSync(saved, "utf8")).toMatch(/Note over \w+: leads in term \d+, [\d.]+ ms/);
 
   await logs.show("Files");
   await logs.button("Remove s3.log").click();

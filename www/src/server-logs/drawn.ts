@@ -5,29 +5,43 @@ import { Events } from "../diagram/events.js";
 import type { Excerpt } from "../diagram/formats.js";
 import type { Sign } from "../diagram/picture.js";
 import { cut } from "../parse-and-format/format.js";
+import { lanesOf } from "../view-model/lanes.js";
 import { Squeezed } from "./squeeze.js";
 
 const WHATS = ["line", "start", "crash", "receive"] as const;
 const ROLES = [null, "follower", "candidate", "leader"] as const;
 const NO_MESSAGE = 255;
+/** Fewer facts than this are prepared at once. */
+const MANY_FACTS = 50_000;
 
 /** The chosen part of the logs, ready to be drawn. */
 export class Drawn {
-  readonly axis: Squeezed;
-  readonly events: Events;
-  readonly marks: readonly Sign[];
-  readonly outages: readonly DiagramOutage[];
   /** For each file and line, its first fact; -1 if it has none in this part. */
   readonly #factOfLine: readonly Int32Array[];
 
-  constructor(
+  /** Prepares facts for drawing. Each step goes through all of them, so the page may answer between the steps. */
+  static async of(facts: LogFacts, report: LogsReport): Promise<Drawn> {
+    const soon = async <T>(step: () => T) => {
+      if (facts.at.length > MANY_FACTS) await new Promise((done) => setTimeout(done));
+      return step();
+    };
+    const axis = await soon(() => new Squeezed(facts));
+    const events = await soon(() => eventsOf(facts, axis.places));
+    const marks = await soon(() => marksOf(facts, axis.places, report));
+    const outages = await soon(() => outagesOf(facts, axis.places));
+    // The diagram finds the lanes in the cache of `lanesOf` then.
+    await soon(() => lanesOf(marks, report.servers.length));
+    return soon(() => new Drawn(facts, report, axis, events, marks, outages));
+  }
+
+  private constructor(
     readonly facts: LogFacts,
     readonly report: LogsReport,
+    readonly axis: Squeezed,
+    readonly events: Events,
+    readonly marks: readonly Sign[],
+    readonly outages: readonly DiagramOutage[],
   ) {
-    this.axis = new Squeezed(facts);
-    this.events = eventsOf(facts, this.axis.places);
-    this.marks = marksOf(facts, this.axis.places, report);
-    this.outages = outagesOf(facts, this.axis.places);
     this.#factOfLine = report.files.map(({ lines }) => new Int32Array(lines + 1).fill(-1));
     for (let fact = this.length - 1; fact >= 0; fact--)
       (this.#factOfLine[facts.file[fact] as number] as Int32Array)[facts.line[fact] as number] = fact;
@@ -89,7 +103,7 @@ function eventsOf(facts: LogFacts, places: Float64Array): Events {
     due: places,
     cause: new Float64Array(length).fill(-1),
     what: new Uint8Array(length),
-    node: Uint16Array.from(facts.server),
+    node: new Uint16Array(facts.server),
     other: new Uint16Array(length),
     sent: new Float64Array(length),
     kind: new Uint8Array(length).fill(NO_MESSAGE),
@@ -123,34 +137,40 @@ function marksOf(facts: LogFacts, places: Float64Array, report: LogsReport): Sig
     for (const { part, fact } of findings)
       if (outcome === "broken" && part === report.part && !breaches.has(fact)) breaches.set(fact, `✕ ${title}`);
   const votesFor = shortNames(report.servers, 8).map((name) => `votes ${name}`);
-  const states = report.servers.map((): Pick<Sign, "role" | "term"> => ({ role: null, term: null }));
+  const roles = report.servers.map((): Sign["role"] => null);
+  const terms = report.servers.map((): Sign["term"] => null);
   const marks: Sign[] = [];
-  places.forEach((at, fact) => {
-    const [node, kind] = [facts.server[fact] as number, kindOf(facts, fact)];
-    const mark = (kind: Sign["kind"], text = "") => marks.push({ at, node, kind, text, role: null, term: null });
-    const before = states[node] as Pick<Sign, "role" | "term">;
-    const now = stateAfter(facts, fact, before);
-    states[node] = now;
-    if (kind === "leads" || kind === "stands")
-      marks.push({ at, node, kind: kind === "leads" ? "leader" : "election", text: "", ...now });
-    else if (now.role !== before.role || now.term !== before.term)
-      marks.push({ at, node, kind: "role", text: "", ...now });
-    if (kind === "votes") mark("remark", votesFor[facts.other[fact] as number] ?? "votes");
-    if (kind === "starts" || kind === "stops") mark("remark", kind);
-    if (kind === "commits") mark("commit");
-    if (breaches.has(fact)) mark("violation", breaches.get(fact));
-  });
+  /** Adds a mark at a fact, with its server's present role and term. */
+  const mark = (fact: number, kind: Sign["kind"], text = "") => {
+    const node = facts.server[fact] as number;
+    marks.push({ at: places[fact] as number, node, kind, text, role: roles[node] ?? null, term: terms[node] ?? null });
+  };
+  for (let fact = 0; fact < places.length; fact++) {
+    const node = facts.server[fact] as number;
+    const kind = kindOf(facts, fact);
+    const term = termAfter(facts, fact) ?? terms[node] ?? null;
+    // A server follows after a start, and in a new term for which the line tells no role.
+    const isNew = kind === "starts" || (terms[node] !== null && term !== terms[node]);
+    const role = ROLES[facts.role[fact] as number] ?? (isNew ? "follower" : (roles[node] ?? null));
+    const hasChanged = role !== roles[node] || term !== terms[node];
+    roles[node] = role;
+    terms[node] = term;
+    if (kind === "leads" || kind === "stands") mark(fact, kind === "leads" ? "leader" : "election");
+    else if (hasChanged) mark(fact, "role");
+    if (kind === "votes" && facts.other[fact] !== node)
+      mark(fact, "remark", votesFor[facts.other[fact] as number] ?? "votes");
+    if (kind === "starts" || kind === "stops") mark(fact, "remark", kind);
+    if (kind === "commits") mark(fact, "commit");
+    if (breaches.has(fact)) mark(fact, "violation", breaches.get(fact));
+  }
   return marks;
 }
 
-/** Returns a server's role and term after one of its facts. It follows after a start, and in a new term for which the line tells no role. */
-function stateAfter(facts: LogFacts, fact: number, before: Pick<Sign, "role" | "term">): Pick<Sign, "role" | "term"> {
+/** Returns the term of a fact's server, if the fact tells it. A vote that is counted or refused may be of another term than the server's. */
+function termAfter(facts: LogFacts, fact: number): number | null {
   const kind = kindOf(facts, fact);
-  // A vote that is counted or refused may be of another term than the server's.
-  const told = kind === "counts" || kind === "refuses" ? -1 : (facts.term[fact] as number);
-  const term = told < 0 ? before.term : told;
-  const isNew = kind === "starts" || (before.term !== null && term !== before.term);
-  return { term, role: ROLES[facts.role[fact] as number] ?? (isNew ? "follower" : before.role) };
+  const term = facts.term[fact] as number;
+  return term < 0 || kind === "counts" || kind === "refuses" ? null : term;
 }
 
 /**

@@ -15,8 +15,8 @@ export interface LogFile {
 export const LARGEST = 400_000_000;
 const TOO_LARGE = `logs of more than ${bytes(LARGEST)} together do not fit into a tab. Cut out the hours that matter`;
 
-/** Whether a file is a lesson, and no log. */
-export const isLesson = ({ name }: File): boolean => /\.lesson(\.txt)?$/i.test(name);
+/** Whether a file is a lesson, and no log: its name ends with `lesson` or `lesson.txt`. */
+export const isLesson = ({ name }: File): boolean => /\blesson(\.txt)?$/i.test(name);
 
 /** Returns the text of a lesson in a file. */
 export const lessonIn = async (file: File): Promise<string> => decodeText(await contentOf(file, LARGEST));

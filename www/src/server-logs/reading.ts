@@ -48,13 +48,25 @@ class Reading extends Search {
   #askedFor: Drawn | null = null;
   /** Ends when all that the user has brought so far is unpacked and read. */
   #arrivals: Promise<unknown> = Promise.resolve();
+  #isWarm = false;
 
   // ── Bringing ───────────────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Starts the engine, unless it has been started, so that it is there when files come. If that fails, their reading tells why. */
+  warmUp(): void {
+    if (this.#isWarm) return;
+    this.#isWarm = true;
+    this.#arrivals = this.#arrivals.then(async () => {
+      await this.work(([extras]) => this.#open(extras));
+      this.dismiss();
+    });
+  }
 
   /** Adds logs and lessons, after those that came before. `code` is the lesson of a link, or empty. Our examples make way for logs. */
   add(files: readonly File[], code = ""): Promise<unknown> {
     this.#arrivals = this.#arrivals.then(async () => {
       this.#forgetMessages();
+      if (this.isRunning) this.cancel();
       this.report({ words: "Opening the files…" });
       const own = this.files.filter(({ isExample }) => !isExample);
       const all = [...own];
@@ -70,6 +82,8 @@ class Reading extends Search {
         }
       // The user has cancelled.
       if (!this.isRunning) return;
+      // Work that seems to be under way would cost the engine its worker.
+      this.progress = null;
       if (all.length > own.length) [this.files, this.older] = [all, own];
       await this.#read(this.lesson.with(lessons.join("\n")));
       if (lessons.some(Boolean) && this.refusals.length === 0)
@@ -82,7 +96,8 @@ class Reading extends Search {
   /** Reads an example in place of the files that are there. */
   async tryExample(example: Example): Promise<void> {
     try {
-      await this.setFiles(await exampleFiles(example));
+      const [files] = await Promise.all([exampleFiles(example), this.#arrivals]);
+      await this.setFiles(files);
     } catch (error) {
       this.problem = errorText(error);
       this.redraw();
@@ -113,6 +128,7 @@ class Reading extends Search {
   }
 
   async undo(): Promise<void> {
+    if (this.isRunning) return;
     this.lesson.undo();
     await this.teach(this.lesson.text);
   }
@@ -161,7 +177,7 @@ class Reading extends Search {
       if (this.files.length === 0) return this.#show(null);
       const words = `Reading ${bytes(sizeOf(this.files))}…`;
       for (let done = 0; done < 1; done = await logs.advance(SLICE)) this.report({ words, done, of: 1 });
-      return this.#show(new Drawn(await logs.facts(), await logs.report()));
+      return this.#showChosenPart(logs);
     });
     if (!isDone && this.problem) this.#show(null);
   }
@@ -197,6 +213,13 @@ class Reading extends Search {
     }
   }
 
+  async #showChosenPart(logs: Remote<ServerLogs>): Promise<true> {
+    const drawn = await Drawn.of(await logs.facts(), await logs.report());
+    // This call throws if the user has cancelled meanwhile.
+    await logs.tell(0);
+    return this.#show(drawn);
+  }
+
   /** Shows what was read, at its first finding if it has one. */
   #show(drawn: Drawn | null): true {
     this.drawn = drawn;
@@ -213,7 +236,7 @@ class Reading extends Search {
     if (!logs || this.isRunning || part === this.drawn?.report.part) return;
     await this.work(async () => {
       await logs.choose(part);
-      this.#show(new Drawn(await logs.facts(), await logs.report()));
+      await this.#showChosenPart(logs);
     });
   }
 

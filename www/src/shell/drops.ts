@@ -55,4 +55,9 @@ export function takeDrops(page: Page): void {
       );
   });
   for (const name of DROP_EVENTS) document.addEventListener(name, zone);
+  // The reader of logs starts while files are still held over the page.
+  document.addEventListener(
+    "dragenter",
+    ({ dataTransfer }) => dataTransfer?.types.includes("Files") && void page.logs.prepare(),
+  );
 }

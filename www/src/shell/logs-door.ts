@@ -5,7 +5,7 @@ import type { Connection } from "../connection/connection.js";
 import type { Page } from "../page.js";
 import type { Theme } from "../style/palette.js";
 import { isLogs, LOGS } from "./address.js";
-import { loadLater, NOT_FETCHED } from "./load-later.js";
+import { NOT_FETCHED } from "./load-later.js";
 
 export class LogsDoor {
   /** Whether the logs have the window. */
@@ -20,12 +20,18 @@ export class LogsDoor {
     readonly connection: Connection,
   ) {}
 
+  /** Fetches the view and starts its engine. Returns null if the view cannot be fetched. */
+  async prepare() {
+    const view = await import("../server-logs/view.js").catch(() => null);
+    view?.warmUp();
+    return view;
+  }
+
   /** Shows the logs, and pauses the run. `files` are added to them, and so is a lesson in the address. */
   async open(files: readonly File[] = []): Promise<void> {
     const { hash } = location;
-    // A story that the logs lead to needs the rest of the page.
-    void loadLater();
-    const view = await import("../server-logs/view.js").catch(() => null);
+
+    const view = await this.prepare();
     if (!view) return this.connection.say(NOT_FETCHED, "error");
     if (!this.isOpen) this.#before = { hash: isLogs(hash) ? "" : hash, played: false };
     // With an entry of its own, the browser's Back leads to the cluster.

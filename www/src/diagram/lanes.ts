@@ -151,7 +151,13 @@ export function drawMarks(ink: Ink, picture: Picture): void {
         ink.fillStyle = plain("ink", theme);
         const words = `${kind === "leader" ? "leads" : "candidate"} ${mark.term ?? ""}`.trim();
         if (size > 0.7)
-          drawLabel(words, scale.down ? x : x + 10, scale.down ? y + 15 : y - 12, scale.down ? "center" : "left");
+          drawLabel(
+            words,
+            scale.down ? x : x + 10,
+            scale.down ? y + 15 : y - 12,
+            scale.down ? "center" : "left",
+            scale.down,
+          );
       } else if (scale.down) drawLabel(shortMark(mark.text), across(scale, -0.5) + 4, t - 7, "left", true);
       else drawLabel(shortMark(mark.text), t + 4, 9, "left", true);
     }

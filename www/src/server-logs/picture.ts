@@ -13,7 +13,7 @@ import { diagramStyle } from "../diagram/style.js";
 import { blank, FONT } from "../dom/canvas.js";
 import { textWidth } from "../dom/measure.js";
 import { Resized } from "../dom/resized.js";
-import { errorText } from "../parse-and-format/format.js";
+import { count, errorText } from "../parse-and-format/format.js";
 import { controls } from "../style/controls.js";
 import type { Theme } from "../style/palette.js";
 import { type Drawn, shortNames } from "./drawn.js";
@@ -35,6 +35,10 @@ export class LogsPicture extends ReadingElement {
         padding-right: 0;
       }
       .tools .legend {
+        /* Two lines, so that the picture keeps its size while the count changes. */
+        min-height: 2.6em;
+        align-content: center;
+        flex: 1 1 300px;
         margin: 0 0 0 8px;
         font-size: 11.5px;
         line-height: 1.3;
@@ -167,12 +171,19 @@ export class LogsPicture extends ReadingElement {
   override render() {
     return html`<div class="tools small" role="toolbar" aria-label="Diagram">
         ${this.#gestures.zoomButtons("The whole of the logs")} ${formChoice(this.#export)}
-        <span class="legend">Colour: term · thick: leads · V asks for a vote, a thin arrow answers · ┃ commits · dashed: stopped, or silent before a restart · shaded: idle time, squeezed</span>
+        <span class="legend">${this.#share}colour: term · thick: leads · V: vote request · ┃ commit · dashed: down or silent · shaded: idle time, squeezed</span>
       </div>
       ${this.#gestures.surface("Space-time diagram of the logs", "how")}
       <div class="told"><p role="status" aria-label="Chosen line">${this.#caption()}</p></div>
       <p id="how" class="hidden-text">Arrow keys choose a line: along a server's lane, and on other lanes. Shift with the arrow keys follows a message.
         Plus and minus zoom, 0 shows everything, Page Up and Page Down move in time.</p>`;
+  }
+
+  /** Says how much of the logs is in view, unless it is all. */
+  get #share(): string {
+    const { events } = this.drawn;
+    const inView = events.firstAt(this.timeWindow.to) - events.firstAt(this.timeWindow.from);
+    return inView < events.length ? `${inView.toLocaleString("en")} of ${count(events.length, "line")} in view · ` : "";
   }
 
   /** The text below the picture: the chosen fact with its time and its line, or what can be done. */
@@ -244,8 +255,12 @@ export class LogsPicture extends ReadingElement {
     if (breach) {
       const places = breach.places.map((place) => axis.places[this.drawn.factAt(place) ?? breach.fact] ?? 0);
       this.#showAround(axis.places[breach.fact] ?? 0, Math.min(...places));
-    } else if (this.#pixelsPerStep < PIXELS.least)
-      this.#showAround(marks.findLast(({ kind }) => kind === "leader")?.at ?? 0);
+    } else if (this.#pixelsPerStep < PIXELS.least) {
+      const place = marks.findLast(({ kind }) => kind === "leader")?.at ?? 0;
+      this.#showAround(place);
+      // The lines go there too, once this update is over.
+      void this.updateComplete.then(() => reading.chosen ?? reading.chooseFact(this.drawn.events.firstAt(place)));
+    }
   }
 
   /** Shows a place so that its words can be read, and the earlier place `since` too if it is near enough. */

@@ -58,8 +58,12 @@ function calmAnswer(report: LogsReport): string {
 }
 
 const partChoice = ({ parts, part }: LogsReport) =>
-  html`<label class="small">Shown <select title="The logs have several groups or tests" @change=${(event: Event) => void reading.showPart(Number(textOf(event)))}>
-    ${parts.map(({ name, facts, broken }, i) => html`<option value=${i} .selected=${i === part}>${broken ? "✕ " : ""}${name} (${count(facts, "fact")})</option>`)}
+  html`<label class="small">Shown <select title="The logs have several groups or tests"
+    @change=${(event: Event) => void reading.showPart(Number(textOf(event)))}>
+    ${parts.map(
+      ({ name, facts, broken }, i) => html`<option value=${i}
+      .selected=${i === part}>${broken ? "✕ " : ""}${name} (${count(facts, "fact")})</option>`,
+    )}
   </select></label>`;
 
 /** Draws the verdicts, the broken ones first, and then all that could change them. */
@@ -69,7 +73,12 @@ export function drawVerdicts({ report }: Drawn, leads: Leads) {
     outcome === "broken" ? (findings[0]?.fact ?? 0) : Number.MAX_SAFE_INTEGER;
   sorted.sort((a, b) => earliest(a) - earliest(b));
   return html`<ul class="verdicts" aria-label="Verdicts">${sorted.map((verdict) => drawVerdict(verdict, leads))}</ul>
-    ${report.remarks.length > 0 ? html`<section aria-label="Remarks"><h2>Remarks</h2>${report.remarks.map((text) => html`<p>${withCode(text)}</p>`)}</section>` : nothing}
+    ${
+      report.remarks.length > 0
+        ? html`<section
+      aria-label="Remarks"><h2>Remarks</h2>${report.remarks.map((text) => html`<p>${withCode(text)}</p>`)}</section>`
+        : nothing
+    }
     ${report.clocks ? html`<section aria-label="Clocks"><h2>Clocks</h2><p>${report.clocks}</p></section>` : nothing}`;
 }
 
@@ -100,9 +109,19 @@ function drawFinding(
         repeats > 0 ? html`<span class="soft">and ${count(repeats, "more line")}</span>` : nothing
       }</dd>
       ${advice ? html`<dt>Check</dt><dd>${withCode(advice)}</dd>` : nothing}
-      ${rule ? html`<dt>Rule</dt><dd><b>${inWords(rule)}</b>${known ? html`<span class="soft"> ${known.section}. ${known.sentence}</span>` : nothing}</dd>` : nothing}
+      ${
+        rule
+          ? html`<dt>Rule</dt>
+        <dd><b>${inWords(rule)}</b>${known ? html`<span class="soft"> ${known.section}. ${known.sentence}</span>` : nothing}</dd>`
+          : nothing
+      }
     </dl>
-    ${story ? html`<button class="link" title="Opens a short story in the cluster. Your logs stay" @click=${() => openStory(story)}>See this mistake in a story</button>` : nothing}
+    ${
+      story
+        ? html`<button class="link" title="Opens a short story in the cluster. Your logs stay"
+      @click=${() => openStory(story)}>See this mistake in a story</button>`
+        : nothing
+    }
   </div>`;
 }
 
@@ -119,6 +138,7 @@ export function drawStory({ report, axis }: Drawn) {
       sentence,
       fact,
     }) => html`<li><button title="Show its line, and its place in the picture" aria-current=${reading.chosen?.fact === fact}
-      @click=${(event: Event) => choose(event, fact)}><span class="mono soft">${axis.clock(fact, axis.needsDays ? "day" : "time")}</span> <span>${sentence}</span></button></li>`,
+      @click=${(event: Event) => choose(event, fact)}><span class="mono soft">${axis.clock(fact, axis.needsDays ? "day" : "time")}</span>
+      <span>${sentence}</span></button></li>`,
   )}</ol>`;
 }

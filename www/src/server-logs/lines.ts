@@ -262,7 +262,8 @@ export class LogLines extends ReadingElement {
         <span class="fine">${count(this.#length, "line")}</span>
       </div>
       <div class="list" role="listbox" tabindex="0" aria-label="Lines" title="Arrow keys, Page Up, Page Down, Home and End choose a line"
-        aria-activedescendant=${chosenRow !== null && rows.includes(chosenRow) ? `row-${chosenRow}` : nothing} @scroll=${this.#onScroll} @keydown=${this.#onKeyDown}
+        aria-activedescendant=${chosenRow !== null && rows.includes(chosenRow) ? `row-${chosenRow}` : nothing} @scroll=${this.#onScroll}
+          @keydown=${this.#onKeyDown}
       ><div class="all"><div class="rows">${repeat(
         rows,
         (row) => row,

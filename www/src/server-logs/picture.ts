@@ -171,7 +171,8 @@ export class LogsPicture extends ReadingElement {
   override render() {
     return html`<div class="tools small" role="toolbar" aria-label="Diagram">
         ${this.#gestures.zoomButtons("The whole of the logs")} ${formChoice(this.#export)}
-        <span class="legend">${this.#share}colour: term · thick: leads · V: vote request · ┃ commit · dashed: down or silent · shaded: idle time, squeezed</span>
+        <span class="legend">${this.#share}colour: term · thick: leads · V: vote request · ┃ commit ·
+          dashed: down or silent · shaded: idle time, squeezed</span>
       </div>
       ${this.#gestures.surface("Space-time diagram of the logs", "how")}
       <div class="told"><p role="status" aria-label="Chosen line">${this.#caption()}</p></div>

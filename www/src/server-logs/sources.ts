@@ -45,7 +45,8 @@ export const drawWelcome = () => html`<div class="welcome">
   <h2>Try an example</h2>
   <div class="examples">${EXAMPLES.map(
     ({ name, title, about }) =>
-      html`<button title="Fetches these logs of ours" @click=${() => void reading.tryExample(name)}><b>${title}</b> <span class="soft">${about}</span></button>`,
+      html`<button title="Fetches these logs of ours"
+        @click=${() => void reading.tryExample(name)}><b>${title}</b> <span class="soft">${about}</span></button>`,
   )}</div>
 </div>`;
 
@@ -59,7 +60,8 @@ export function drawFiles() {
       : "none understood";
     return html`<li class="row">
       <p><b>${name}</b><br /><span class="soft">${bytes(content.size)}${read ? `, ${count(read.lines, "line")}, ${understood}` : ""}</span></p>
-      <button aria-label="Remove ${name}" title="Read the logs without this file" @click=${() => void reading.setFiles(files.filter((_, other) => other !== i))}>Remove</button>
+      <button aria-label="Remove ${name}" title="Read the logs without this file"
+        @click=${() => void reading.setFiles(files.filter((_, other) => other !== i))}>Remove</button>
     </li>`;
   };
   return html`<section>

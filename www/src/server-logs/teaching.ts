@@ -81,10 +81,12 @@ export class Teaching extends ReadingElement {
         ${
           drawn && isUnderstood(drawn.report)
             ? this.#drawVerdicts()
-            : html`<p class="soft">Find those that say who <b>leads</b>, who <b>votes</b> and who <b>stands</b> for election. Check the guess, and confirm it. Skip all others.</p>`
+            : html`<p class="soft">Find those that say who <b>leads</b>, who <b>votes</b> and who <b>stands</b> for election.
+                Check the guess, and confirm it. Skip all others.</p>`
         }
         <div class="row small">
-          <input type="search" aria-label="Search the sentences" placeholder="Search, for example “vote”" title="Shows only sentences with this text" @input=${setSearch} />
+          <input type="search" aria-label="Search the sentences" placeholder="Search, for example “vote”" title="Shows only sentences with this text"
+            @input=${setSearch} />
           <button title="Takes back the last change of the lesson (u)" ?disabled=${!reading.lesson.canUndo} @click=${() => void reading.undo()}>Undo</button>
         </div>
         ${this.#drawLesson()} ${known.length > 0 ? this.#drawKnown(known) : nothing}
@@ -117,7 +119,12 @@ export class Teaching extends ReadingElement {
       ) => html`<sb-log-sentence role="group" aria-label=${cut(wordsOf(sentence), 120)} .sentence=${sentence} .meanings=${reading.teachable?.meanings}
         @teach=${(event: CustomEvent<Taught>) => void this.#teach(sentence, event.detail)}></sb-log-sentence>`,
     )}
-      ${rest > 0 ? html`<section><button title="Shows the next sentences" @click=${showMore}>More of the other ${count(rest, "sentence")}</button></section>` : nothing}`;
+      ${
+        rest > 0
+          ? html`<section><button title="Shows the next sentences"
+        @click=${showMore}>More of the other ${count(rest, "sentence")}</button></section>`
+          : nothing
+      }`;
   }
 
   async #teach(sentence: LogSentence, { meaning, fields }: Taught) {
@@ -132,7 +139,8 @@ export class Teaching extends ReadingElement {
       reading.teachable?.meanings.find(({ name }) => name === meaning)?.title ?? meaning;
     return html`<details><summary>${count(sentences.length, "sentence is", "sentences are")} understood</summary><ul class="known">${sentences.map(
       (sentence) =>
-        html`<li><span class="mono">${cut(wordsOf(sentence), 160)}</span><br /><span class="fine">${title(sentence.meaning)}, ${count(sentence.count, "line")}</span></li>`,
+        html`<li><span class="mono">${cut(wordsOf(sentence), 160)}</span><br />
+          <span class="fine">${title(sentence.meaning)}, ${count(sentence.count, "line")}</span></li>`,
     )}</ul></details>`;
   }
 

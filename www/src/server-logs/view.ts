@@ -93,7 +93,8 @@ export class ServerLogsView extends ReadingElement {
   override render() {
     const { drawn, files } = reading;
     return html`<header>
-        ${LOGO}<button title="Back to the cluster. Your logs stay (v)" @click=${this.#close}>◂ <span><span class="rest">Back to the </span>cluster</span></button>
+        ${LOGO}<button title="Back to the cluster. Your logs stay (v)"
+          @click=${this.#close}>◂ <span><span class="rest">Back to the </span>cluster</span></button>
         <span class="space"></span>
         ${files.length > 0 ? fileChoice("Add files…") : nothing}
         ${
@@ -122,7 +123,12 @@ export class ServerLogsView extends ReadingElement {
     if (files.length === 0) return drawWelcome();
     return html`<div class="welcome">
       <h1>${isRunning ? "Your logs are being read." : "Your logs are not read yet."}</h1>
-      ${isRunning ? nothing : html`<p><button class="primary" title="Reads these files from their beginning" @click=${() => void reading.setFiles(files)}>Read them</button></p>${drawFiles()}`}
+      ${
+        isRunning
+          ? nothing
+          : html`<p><button class="primary" title="Reads these files from their beginning"
+        @click=${() => void reading.setFiles(files)}>Read them</button></p>${drawFiles()}`
+      }
     </div>`;
   }
 
@@ -141,7 +147,11 @@ export class ServerLogsView extends ReadingElement {
         ) => html`<button role="tab" id="tab-${i}" aria-controls="panel" aria-selected=${tab === this.tab} tabindex=${tab === this.tab ? 0 : -1}
           title="${tab} (${i + 1})" @click=${() => this.#show(tab)}>${tab}</button>`,
       )}</div>
-      ${keyed(this.tab, html`<div class="panel" role="tabpanel" id="panel" aria-labelledby="tab-${TABS.indexOf(this.tab)}" tabindex="0">${this.#drawPanel(drawn)}</div>`)}
+      ${keyed(
+        this.tab,
+        html`<div class="panel" role="tabpanel" id="panel"
+        aria-labelledby="tab-${TABS.indexOf(this.tab)}" tabindex="0">${this.#drawPanel(drawn)}</div>`,
+      )}
     </aside>`;
   }
 

@@ -17,7 +17,7 @@ OUT := target/make
 files = $(shell find $(wildcard $(1)) \( -name node_modules -o -name target -o -name dist -o -path web/pkg \) -prune -o -print)
 
 RUST_SETUP := Cargo.toml Cargo.lock rust-toolchain.toml
-ENGINE := $(RUST_SETUP) $(call files,core/Cargo.toml core/src core/scenarios core/shelf core/mit web/Cargo.toml web/allocator web/src web/extras web/script/Cargo.toml web/script/src tools/bindgen) tools/build-wasm.sh tools/clang.sh tools/versions.sh
+ENGINE := $(RUST_SETUP) $(call files,core/Cargo.toml core/src core/scenarios core/shelf core/mit core/logs web/Cargo.toml web/allocator web/src web/extras web/script/Cargo.toml web/script/src tools/bindgen) tools/build-wasm.sh tools/clang.sh tools/versions.sh
 RUST := $(RUST_SETUP) rustfmt.toml .cargo/config.toml $(call files,core web tests)
 NPM := node_modules/.package-lock.json
 BIN := node_modules/.bin
@@ -104,7 +104,7 @@ clean: ## forget all that was built; tools and npm packages stay
 # ---- make test -----------------------------------------------------------------------------------------------------------------
 # One stage, one mark. A stage whose files have not changed since it passed is not run again; `make clean` forgets that.
 
-STAGES := fmt clippy clippy-wasm native processes browser lint types unit tools script protocols go packages promises sweep prove page first-load
+STAGES := fmt clippy clippy-wasm native processes browser lint types unit tools script protocols logs go packages promises sweep prove page first-load
 
 test: ## install what is missing (a browser included) and run everything
 	@tools/setup.sh rust wasm-target clang wasm-bindgen wasm-pack semver-checks node browser firefox
@@ -169,6 +169,9 @@ $(OUT)/protocols.ok: $(WASM) $(RUST)
 		cargo build --locked --quiet --workspace --bin protocol; \
 		PROTOCOL=$${CARGO_TARGET_DIR:-target}/debug/protocol SEEDS=3 CHROME="$$(tools/browser.sh --headless)" node --test --test-reporter=spec tests/protocols'
 
+$(OUT)/logs.ok: $(WASM) $(CLI) $(call files,tests/logs)
+	@$(stage) "the logs of other servers are read, judged and played" node --test --test-reporter=spec tests/logs/*.test.mjs
+
 $(OUT)/go.ok: $(GO) $(WASM) $(CLI) $(PAGE)
 	@$(stage) "the labs in Go run as the nodes, and their mistakes are found" sh -ec '\
 		cd tests/go/src && GOTOOLCHAIN=local "$$(../../../tools/go.sh)" test ./... && cd ../../..; \
@@ -210,12 +213,13 @@ test-hosts: $(ELEMENT) $(HOSTS) ## the element in a notebook of JupyterLab and i
 
 # ---- make proofs ---------------------------------------------------------------------------------------------------------------
 
-proofs: $(GO) $(WASM) $(CLI) $(PAGE) ## what takes longer than a test may: hundreds of seeds of the protocols and of our labs in Go, every hostile program in the page, installing from git
+proofs: $(GO) $(WASM) $(CLI) $(PAGE) ## what takes longer than a test may: hundreds of seeds of the protocols and of our labs in Go, every hostile program in the page, a real etcd, installing from git
 	@tools/setup.sh browser
 	@cargo sweep --profile endings --from 1 --count 5000 --seconds 20
 	@cargo build --locked --quiet --release --package splitbrain-tests --bin protocol
 	@env PROTOCOL=$${CARGO_TARGET_DIR:-target}/release/protocol SEEDS=1000 CHROME="$$(tools/browser.sh)" node --test --test-reporter=spec tests/protocols
 	@env CHROME="$$(tools/browser.sh)" node tests/go/proofs.mjs
+	@node --test --test-reporter=spec tests/logs/etcd.proof.mjs
 	@env CHROME="$$(tools/browser.sh)" PROOFS=1 $(BIN)/vitest run --root tests/page --disable-console-intercept
 	@env CHROME="$$(tools/browser.sh)" PROOFS=1 $(BIN)/vitest run --root tests/installed
 

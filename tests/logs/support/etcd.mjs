@@ -6,9 +6,10 @@ import { closeSync, existsSync, openSync } from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { fileURLToPath } from "node:url";
 
 const PINNED = "etcd=3.4.16";
-const INSTALLED = join(import.meta.dirname, "../../../target/etcd");
+const INSTALLED = fileURLToPath(new URL("../../../target/etcd", import.meta.url));
 
 /** Returns the program etcd: the one on the PATH, or else one from conda-forge, which is installed into target/. */
 export function etcdProgram() {
@@ -16,9 +17,21 @@ export function etcdProgram() {
   if (runs("etcd")) return "etcd";
   const program = join(INSTALLED, "bin/etcd");
   if (existsSync(program)) return program;
-  if (!runs("micromamba")) throw new Error("This proof needs etcd on the PATH, or micromamba, with which it installs etcd.");
-  const create = ["create", "--yes", "--quiet", "--prefix", INSTALLED, "--override-channels", "--channel", "conda-forge", PINNED];
-  if (spawnSync("micromamba", create, { stdio: "inherit" }).status !== 0) throw new Error(`micromamba could not install ${PINNED}.`);
+  if (!runs("micromamba"))
+    throw new Error("This proof needs etcd on the PATH, or micromamba, with which it installs etcd.");
+  const create = [
+    "create",
+    "--yes",
+    "--quiet",
+    "--prefix",
+    INSTALLED,
+    "--override-channels",
+    "--channel",
+    "conda-forge",
+    PINNED,
+  ];
+  if (spawnSync("micromamba", create, { stdio: "inherit" }).status !== 0)
+    throw new Error(`micromamba could not install ${PINNED}.`);
   return program;
 }
 
@@ -56,7 +69,13 @@ async function describeServers(folder) {
   await Promise.all(listeners.map((listener) => once(listener, "listening")));
   const urls = listeners.map((listener) => `http://127.0.0.1:${listener.address().port}`);
   await Promise.all(listeners.map((listener) => once(listener.close(), "close")));
-  return ["s1", "s2", "s3"].map((name, i) => ({ name, folder, log: join(folder, `${name}.log`), peerUrl: urls[i], clientUrl: urls[i + 3] }));
+  return ["s1", "s2", "s3"].map((name, i) => ({
+    name,
+    folder,
+    log: join(folder, `${name}.log`),
+    peerUrl: urls[i],
+    clientUrl: urls[i + 3],
+  }));
 }
 
 /** Starts a server, whose output is added to its log. */
@@ -72,7 +91,11 @@ function startServer(program, server, servers, options) {
   const args = [...Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`), ...options];
   const log = openSync(server.log, "a");
   // etcd also takes settings and proxies from the environment, so it gets none.
-  server.process = spawn(program, args, { cwd: server.folder, env: { PATH: process.env.PATH }, stdio: ["ignore", log, log] });
+  server.process = spawn(program, args, {
+    cwd: server.folder,
+    env: { PATH: process.env.PATH },
+    stdio: ["ignore", log, log],
+  });
   closeSync(log);
 }
 
@@ -82,7 +105,11 @@ async function kill({ process }) {
 
 /** Sends a request to a server. Returns null if the server refuses it, or does not answer in a second. */
 const ask = (server, path, body) =>
-  fetch(`${server.clientUrl}/v3/${path}`, { method: "POST", body: JSON.stringify(body), signal: AbortSignal.timeout(1000) })
+  fetch(`${server.clientUrl}/v3/${path}`, {
+    method: "POST",
+    body: JSON.stringify(body),
+    signal: AbortSignal.timeout(1000),
+  })
     .then((answer) => (answer.ok ? answer.json() : null))
     .catch(() => null);
 
@@ -107,14 +134,17 @@ function startClient(servers) {
   };
 }
 
-/** Waits until these servers all name the same term, and the same leader among them. Returns that server, its id as logs write it, and the term. */
+/** Waits until these servers all name the same term, and the same leader among them. Returns that server and the term. */
 async function agreedLeader(servers) {
   for (const end = Date.now() + 60_000; Date.now() < end; await sleep(200)) {
     // The status of etcd 3.4 has the term of the last applied entry. A write through the server makes that the present term.
-    const states = await Promise.all(servers.map(async (server) => (await put(server, 0)) && ask(server, "maintenance/status", {})));
-    if (!states.every((state) => state && state.leader === states[0].leader && state.raftTerm === states[0].raftTerm)) continue;
+    const states = await Promise.all(
+      servers.map(async (server) => (await put(server, 0)) && ask(server, "maintenance/status", {})),
+    );
+    if (!states.every((state) => state && state.leader === states[0].leader && state.raftTerm === states[0].raftTerm))
+      continue;
     const server = servers[states.findIndex((state) => state.header.member_id === state.leader)];
-    if (server) return { server, id: BigInt(states[0].leader).toString(16), term: Number(states[0].raftTerm) };
+    if (server) return { server, term: Number(states[0].raftTerm) };
   }
   throw new Error(`${servers.map(({ name }) => name).join(", ")} did not agree on a leader in 60 s.`);
 }

@@ -9,7 +9,8 @@ const PHRASES: [(Option<Meaning>, &str); 17] = [
     (Some(Meaning::Test), "=== run|new test|begin* test|start* test|test start*|test begin*"),
     (
         None,
-        "pre vote* grant*|pre vote* resp*|pre vote* repl*|prevote* grant*|prevote* resp*|grant* pre|already|ignor*|stale|reset*|not leader|lost leader|learn*|knows|forward*|redirect*|heartbeat* to",
+        "pre vote* grant*|pre vote* resp*|pre vote* repl*|prevote* grant*|prevote* resp*|grant* pre|already|\
+         ignor*|stale|reset*|not leader|lost leader|learn*|knows|forward*|redirect*|heartbeat* to",
     ),
     (Some(Meaning::Probes), "pre vote*|prevote*|pre candidate|precandidate"),
     (
@@ -18,11 +19,15 @@ const PHRASES: [(Option<Meaning>, &str); 17] = [
     ),
     (
         Some(Meaning::Refuses),
-        "reject* vote|refus* vote|den* vote|den* its|refus* its|refus* to vote|vote den*|vote reject*|vote refus*|not vot*|not grant*|decision x|reject* request vote",
+        "reject* vote|refus* vote|den* vote|den* its|refus* its|refus* to vote|vote den*|vote reject*|\
+         vote refus*|not vot*|not grant*|decision x|reject* request vote",
     ),
     (
         Some(Meaning::Leads),
-        "becom* leader|became leader|now leader|leader now|to leader|as leader|elected|won|win|wins|winning|has majority|got majority|achiev* majority|reach* majority|leads|leading|event leader|state leader|role leader|leader elect*|takes over|took over|takes office|leadership acquired|acquir* leadership|assum* leadership|promoted|i am leader",
+        "becom* leader|became leader|now leader|leader now|to leader|as leader|elected|won|win|wins|winning|\
+         has majority|got majority|achiev* majority|reach* majority|leads|leading|event leader|state leader|\
+         role leader|leader elect*|takes over|took over|takes office|leadership acquired|acquir* leadership|\
+         assum* leadership|promoted|i am leader",
     ),
     (Some(Meaning::Votes), "cast* vote"),
     (
@@ -31,7 +36,8 @@ const PHRASES: [(Option<Meaning>, &str); 17] = [
     ),
     (
         Some(Meaning::Counts),
-        "got vote|get* vote|receiv* vote from|recv vote from|vote from|vote receiv*|granted by|granted from|count* vote|vote count*|vote resp* from|request vote resp*|ballot from",
+        "got vote|get* vote|receiv* vote from|recv vote from|vote from|vote receiv*|granted by|granted from|\
+         count* vote|vote count*|vote resp* from|request vote resp*|ballot from",
     ),
     (None, "receiv* request vote|receiv* vote request|recv request vote|got request vote|request from"),
     (
@@ -40,11 +46,15 @@ const PHRASES: [(Option<Meaning>, &str); 17] = [
     ),
     (
         Some(Meaning::Follows),
-        "becom* follower|became follower|now follower|to follower|as follower|step* down|stepdown|follows|following|event follower|state follower|role follower|new leader|demoted",
+        "becom* follower|became follower|now follower|to follower|as follower|step* down|stepdown|follows|\
+         following|event follower|state follower|role follower|new leader|demoted",
     ),
     (
         Some(Meaning::Stands),
-        "becom* candidate|became candidate|now candidate|to candidate|as candidate|start* election|start* new election|begin* election|call* election|new election|election start*|campaign*|stands|standing|candidacy|event candidate|state candidate|role candidate|start vote|ask* for votes|request* votes|runs for|running for",
+        "becom* candidate|became candidate|now candidate|to candidate|as candidate|start* election|\
+         start* new election|begin* election|call* election|new election|election start*|campaign*|stands|\
+         standing|candidacy|event candidate|state candidate|role candidate|start vote|ask* for votes|\
+         request* votes|runs for|running for",
     ),
     (Some(Meaning::Asks), "request vote|vote request|ask* for vote|request* vote"),
     (Some(Meaning::Applied), "apply|applied|applies|applying|execut*"),

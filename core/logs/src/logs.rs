@@ -237,7 +237,8 @@ impl Logs {
         let (line, mut words) = (Line::of(file.text.line(place.line)), Words::default());
         words.read(&line.text);
         let (source, rule, _) = self.lessons.find(&line.text, &words)?;
-        file.accepts(source).then(|| rule.meaning.name().into())
+        let is_known = source.is_none() || (file.accepts(source) && rule.meaning != Meaning::Ignore);
+        is_known.then(|| rule.meaning.name().into())
     }
 
     fn conclude(&mut self) {
@@ -246,10 +247,18 @@ impl Logs {
         let parts = parts(&self.files, &mut self.names, &mut remarks);
         let inferred = parts.iter().flat_map(|part| &part.facts).filter(|fact| fact.inferred).count();
         if inferred > 0 {
-            remarks.push(format!("The term of {} is taken from an earlier line of the same server. Nothing is called broken by such a term.", count(inferred, "line")));
+            remarks.push(format!(
+                "The term of {} is taken from an earlier line of the same server. \
+                Nothing is called broken by such a term.",
+                count(inferred, "line")
+            ));
         }
         if parts.iter().any(|part| part.follows_a_test) {
-            remarks.push("A file has several tests. Servers of one may still write during the next, so only the first can be called broken.".into());
+            remarks.push(
+                "A file has several tests. Servers of one may still write during the next, \
+                so only the first can be called broken."
+                    .into(),
+            );
         }
         if self.tally.dropped > 0 && parts.is_empty() {
             remarks.push(format!(

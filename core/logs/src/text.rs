@@ -28,6 +28,10 @@ impl Text {
         if text.contains('\x1b') {
             text = without_colours(&text);
         }
+        // Lines that were copied from a web page have spaces that do not break.
+        if text.contains('\u{a0}') {
+            text = text.replace('\u{a0}', " ");
+        }
         let line_break = if text.contains('\n') { '\n' } else { '\r' };
         let ends = text.split_inclusive(line_break).scan(0, |end, line| {
             *end += line.len() as u32;

@@ -12,10 +12,12 @@ fn every_encoding_gives_the_same_lines() {
     };
     let marked = format!("\u{feff}{TEXT}").into_bytes();
     let coloured = TEXT.replace("leader", "\x1b[1;31mleader\x1b[0m").into_bytes();
+    let pasted = TEXT.replace(' ', "\u{a0}").into_bytes();
     let old_mac = TEXT.replace('\n', "").into_bytes();
     for bytes in [
         marked,
         coloured,
+        pasted,
         old_mac,
         wide(b"\xff\xfe", u16::to_le_bytes),
         wide(b"\xfe\xff", u16::to_be_bytes),

@@ -83,8 +83,8 @@ fn etcd_is_read_with_its_name_and_its_restart() {
 #[test]
 fn raft_rs_is_read_in_both_styles_and_its_pre_votes_are_no_votes() {
     let text = r#"
-[2022/01/01 10:00:00.000 +08:00] [INFO] [raft.rs:1517] ["[logterm: 5, index: 5, vote: 0] cast vote for 3 [logterm: 5, index: 5] at term 5"] ["msg type"=MsgRequestPreVote] [raft_id=4]
-[2022/01/01 10:00:00.100 +08:00] [INFO] [raft.rs:1517] ["[logterm: 5, index: 5, vote: 0] cast vote for 5 [logterm: 5, index: 5] at term 6"] ["msg type"=MsgRequestVote] [raft_id=4]
+[2022/01/01 10:00:00 +08:00] ["[logterm: 5, index: 5, vote: 0] cast vote for 3 [logterm: 5, index: 5] at term 5"] ["msg type"=MsgRequestPreVote] [raft_id=4]
+[2022/01/01 10:00:00.1 +08:00] ["[logterm: 5, index: 5, vote: 0] cast vote for 5 [logterm: 5, index: 5] at term 6"] ["msg type"=MsgRequestVote] [raft_id=4]
 [2022-01-01T02:00:00.200Z INFO  raft::raft] received votes response, raft_id: 5, term: 6, type: MsgRequestVoteResponse, approvals: 1, from: 3, vote: false
 [2022-01-01T02:00:00.300Z INFO  raft::raft] received votes response, raft_id: 5, term: 6, type: MsgRequestVoteResponse, approvals: 2, from: 4, vote: true
 [2022/01/01 10:00:00.400 +08:00] [INFO] [raft.rs:1229] ["became leader at term 6"] [term=6] [raft_id=5]"#;
@@ -169,7 +169,7 @@ fn zeebe_is_read_with_and_without_the_server_in_its_lines() {
 fn the_trace_of_etcd_tells_both_ends_of_a_message() {
     let line = |name: &str, server: u32, role: &str, message: &str| {
         format!(
-            r#"{{"ts":1712329729.6,"msg":"trace","event":{{"name":"{name}","nid":"{server}","state":{{"term":2,"vote":"1","commit":5}},"role":"State{role}"{message}}}}}"#
+            r#"{{"event":{{"name":"{name}","nid":"{server}","state":{{"term":2,"vote":"1","commit":5}},"role":"State{role}"{message}}}}}"#
         )
     };
     let vote = r#","msg":{"type":"MsgVoteResp","term":2,"from":"2","to":"1","index":0,"reject":false}"#;
@@ -194,9 +194,14 @@ fn the_trace_of_etcd_tells_both_ends_of_a_message() {
 #[test]
 fn the_trace_of_ccf_is_read_by_its_later_keys() {
     let text = r#"
-{"h_ts":"3","msg":{"function":"recv_request_vote_response","from_node_id":"1","packet":{"term":2,"vote_granted":true},"state":{"commit_idx":0,"current_view":2,"leadership_state":"Candidate","node_id":"0"}}}
-{"h_ts":"4","msg":{"function":"become_leader","state":{"commit_idx":0,"current_view":2,"leadership_state":"Leader","node_id":"0"}}}"#;
-    check("trace of CCF", text, &["S0 counted the vote of S1 in term 2.", "S0 became leader in term 2."]);
+{"msg":{"function":"recv_request_vote_response","packet":{"msg":"raft_request_pre_vote_response","vote_granted":true},"state":{"current_view":1,"node_id":"0"}}}
+{"msg":{"function":"recv_request_vote_response","from_node_id":"1","packet":{"term":2,"vote_granted":true},"state":{"current_view":2,"node_id":"0"}}}
+{"msg":{"function":"become_leader","state":{"commit_idx":0,"current_view":2,"leadership_state":"Leader","node_id":"0"}}}"#;
+    check(
+        "trace of CCF",
+        text,
+        &["S0 was up in term 1.", "S0 counted the vote of S1 in term 2.", "S0 became leader in term 2."],
+    );
 }
 
 #[test]
@@ -205,6 +210,7 @@ fn dslogs_are_read_in_their_common_words() {
 008250 TERM S1 Converting to Candidate, calling election T:1
 008256 VOTE S3 Granting Vote to S1 at T1
 008257 VOTE S4 Granting Vote to S1 at T1: false
+008257 TERM S4 <- S3 Term is higher, updating (1 > 0)
 008258 VOTE S1 <- S3 Got vote
 008260 LEAD S1 Achieved Majority for T1 (3), converting to Leader";
     let counted = "S1 counted the vote of S3, probably in term 1 (the line does not say).";

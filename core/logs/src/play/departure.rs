@@ -54,7 +54,8 @@ impl Departure {
                 "{server} is in term {to}, and was in term {term} before. Our Raft saves each term before it acts in it, and never goes back."
             ),
             What::SecondVote { first, second } if second == self.server => format!(
-                "{server} has voted for {} in term {term}, and claims that term for itself. In our Raft a server that has voted for another cannot win the term.",
+                "{server} has voted for {} in term {term}, and claims that term for itself. \
+                 In our Raft a server that has voted for another cannot win the term.",
                 name(first)
             ),
             What::SecondVote { first, second } => format!(

@@ -184,6 +184,8 @@ export class Narrator extends Panel {
       story &&
       `${playing} ${story.sceneAt(this.view)} ${story.asked(this.view)?.text} ${this.hasAttribute("task")} ${story.answered(this.view)?.isKnown} ${isOver}`;
     if (contentKey === this.#contentKey) return;
+    // When a story opens, the drawing has yet to shrink. So the card's place is not final, and the page must not scroll to it.
+    const showsCluster = playing || !this.#contentKey;
     this.#contentKey = contentKey;
     // The summary and the buttons to go on are at the end of the card. An inspector that is still open would cover them.
     const hasJustEnded = isOver && !this.#wasOver;
@@ -195,8 +197,10 @@ export class Narrator extends Panel {
       // A question is about the cluster above it, so the page scrolls no further than to its end.
       const newContent = this.renderRoot.querySelector("sb-question") ?? this;
       if (isBelowStage)
-        // While the run plays, the page scrolls to the element before this card, which is the drawing of the cluster.
-        (playing ? this.previousElementSibling : newContent)?.scrollIntoView({ block: playing ? "start" : "nearest" });
+        // The element before this card is the drawing of the cluster.
+        (showsCluster ? this.previousElementSibling : newContent)?.scrollIntoView({
+          block: showsCluster ? "start" : "nearest",
+        });
     });
   }
 

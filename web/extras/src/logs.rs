@@ -142,7 +142,7 @@ impl ServerLogs {
                     Message::LOOKS.map(|(name, letter, reply)| LogMessage { name, letter, reply }).as_slice(),
                 )?,
             ),
-            ("origin", give(&part.origin.map(|origin| origin.div_euclid(1000) as f64))?),
+            ("origin", give(&part.origin.map(|origin| origin as f64 / 1000.0))?),
             ("hasClock", part.has_clock.into()),
         ];
         let object = Object::new();

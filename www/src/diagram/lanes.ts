@@ -135,7 +135,8 @@ export function drawMarks(ink: Ink, picture: Picture): void {
     if (["violation", "fault", "job"].includes(mark.kind)) drawLineAcross(ink, picture, mark, along(scale, mark.at));
   for (const kind of ["violation", "fault", "leader", "election", "job", "remark"] as const) {
     ink.fillStyle = plain(kind === "violation" ? "broken" : kind === "fault" ? "hold" : "ink", theme);
-    for (const mark of events) {
+    // A label stands after its mark. So of two candidacies close together, the later one must get it.
+    for (const mark of kind === "election" ? events.toReversed() : events) {
       if (mark.kind !== kind) continue;
       const t = along(scale, mark.at);
       const lane = mark.node === null ? undefined : lanesByNode.get(mark.node);

@@ -171,7 +171,7 @@ export class LogsPicture extends ReadingElement {
   override render() {
     return html`<div class="tools small" role="toolbar" aria-label="Diagram">
         ${this.#gestures.zoomButtons("The whole of the logs")} ${formChoice(this.#export)}
-        <span class="legend">${this.#share}colour: term · thick: leads · V: vote request · ┃ commit ·
+        <span class="legend">${this.#share}colour and number: term · ○ stands · ● leads · V: vote request · ┃ commit ·
           dashed: down or silent · shaded: idle time, squeezed</span>
       </div>
       ${this.#gestures.surface("Space-time diagram of the logs", "how")}

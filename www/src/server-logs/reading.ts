@@ -11,6 +11,9 @@ import { Drawn } from "./drawn.js";
 import { type Example, exampleFiles, freeName, isLesson, LARGEST, type LogFile, lessonIn, logIn } from "./files.js";
 import { Lesson } from "./lesson.js";
 
+/** How long the note about a sentence that was taught is shown, in milliseconds. */
+const NOTE_MS = 4_000;
+
 /** The bytes that are read between two reports of progress. */
 const SLICE = 2_000_000;
 
@@ -123,8 +126,15 @@ class Reading extends Search {
     const line = await this.#ask((logs) => logs.lessonLine(index, meaning, [...fields]));
     const factsBefore = this.#linesUnderstood;
     if (line === null || !(await this.teach(this.lesson.with(line)))) return;
-    this.note = `Learned. ${count(Math.max(0, this.#linesUnderstood - factsBefore), "more line is", "more lines are")} understood.`;
+    const note = `Learned. ${count(Math.max(0, this.#linesUnderstood - factsBefore), "more line is", "more lines are")} understood.`;
+    this.note = note;
     this.redraw();
+    // The note covers lines, and the headline has the same number.
+    setTimeout(() => {
+      if (this.note !== note) return;
+      this.note = null;
+      this.redraw();
+    }, NOTE_MS);
   }
 
   async undo(): Promise<void> {

@@ -82,7 +82,8 @@ export class Teaching extends ReadingElement {
           drawn && isUnderstood(drawn.report)
             ? this.#drawVerdicts()
             : html`<p class="soft">Find those that say who <b>leads</b>, who <b>votes</b> and who <b>stands</b> for election.
-                Check the guess, and confirm it. Skip all others.</p>`
+                Check the guess, and confirm it. Skip all others.</p>
+              <p class="fine">A history of operations, such as Jepsen's, is no log: open it in the cluster's panel History.</p>`
         }
         <div class="row small">
           <input type="search" aria-label="Search the sentences" placeholder="Search, for example “vote”" title="Shows only sentences with this text"

@@ -203,12 +203,10 @@ export class ServerLogsView extends ReadingElement {
       if (play.elections === 0 && !play.stop) return false;
       await openStory(this.connection, listedAs(play.story));
       const { stop } = play;
-      this.connection.say(
-        stop
-          ? `This story stops at ${reading.nameOf(stop.place)} of your logs. ${sentence(stop.why)}`
-          : playedToTheEnd(play),
-      );
-      if (stop) reading.chooseFact(stop.fact);
+      if (!stop) return true;
+      const where = `This story stops at ${reading.nameOf(stop.place)} of your logs.`;
+      this.connection.say(`${where} ${sentence(stop.why)}`, "failure");
+      reading.chooseFact(stop.fact);
       return true;
     });
 

@@ -62,7 +62,7 @@ export function drawFirstScreen(view: View | null, { learn, test, write, logs, p
         : "A cluster is starting in this tab."
     }</p>
     ${choice("Learn Raft", "short lessons: see, predict, do", learn)}
-    ${choice("Test my own lab", "your Raft, MapReduce or service of MIT 6.5840, in Go", test)}
+    ${choice("Test my own lab", "Raft and the others of MIT 6.5840, in Go", test)}
     ${choice("Write a protocol", "Paxos, gossip or your own, in JavaScript", write)}
     ${choice("Read my logs", "drop those of etcd, Consul or your own Raft", logs)}
     ${choice("Just play", "crash a server, or cut the network", play)}

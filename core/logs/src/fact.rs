@@ -119,6 +119,10 @@ pub struct Fact {
     pub is_current: bool,
     /// True if the order of this fact and the server's previous one is not known: they are in two files, or the clock went back.
     pub seam: bool,
+    /// True if an earlier line of the server has a later time. Its threads may have written them in the wrong order.
+    pub is_overtaken: bool,
+    /// True if the line has the words of a win, and a denial too. It then tells nothing, and `message_term` is the term that it names.
+    pub is_denied: bool,
     /// The server's role after the line.
     pub role: Option<Role>,
     /// The other server: see [`Kind`]. `None` also if the line has an id that cannot be matched with the servers' addresses.
@@ -137,6 +141,8 @@ pub struct Fact {
     pub index: Option<u64>,
     /// A fingerprint of the applied entry's text.
     pub entry: Option<u64>,
+    /// True if that text looks like an address in memory.
+    pub is_pointer: bool,
 }
 
 /// The facts of one cluster in one run: a group (a region, a partition), or one test of several.
@@ -157,6 +163,8 @@ pub struct Part {
     pub clocks: String,
     /// True if the same file has an earlier test, whose servers may still write.
     pub follows_a_test: bool,
+    /// True if several tests may have run at once.
+    pub is_parallel: bool,
     /// True if the lines are the output of tests.
     pub is_test: bool,
     /// True if all lines were read by forms that were compared with the source of their program.
@@ -165,4 +173,6 @@ pub struct Part {
     pub shares_terms: bool,
     /// For each server, true if only a file or a container names it. Other servers may then know it by another name.
     pub unnamed: Vec<bool>,
+    /// For each server, a number that it shares with all servers to which the lines connect it.
+    pub circles: Vec<u32>,
 }

@@ -51,6 +51,18 @@ impl File {
         self.reading.has_tests || self.form.is_some_and(|form| !FORMS[form].is_exact)
     }
 
+    /// Returns true if the lines name a module of openraft, and are not in the form of another program.
+    pub(crate) fn is_by_openraft(&self) -> bool {
+        self.form.is_none() && self.sayings().next().is_some() && self.text.all().contains("openraft::")
+    }
+
+    /// Returns the numbers of the lines that fit an example, and were left out for a denial.
+    pub(crate) fn denied(&self) -> impl Iterator<Item = u32> {
+        let own =
+            self.reading.denied.iter().filter(|(source, _)| self.form.is_none() || self.accepts(*source));
+        own.map(|(_, line)| *line)
+    }
+
     pub(crate) fn form_name(&self) -> Option<String> {
         let is_taught = self.sayings().any(|saying| saying.source.is_none());
         match self.form {

@@ -18,7 +18,8 @@
 //! - `…` stands for any text. `&&` joins phrases that may come in any order.
 //! - A line of JSON is read as its message, followed by `path=value` for each other value: `event.state.term=2`.
 //! - The first example that fits decides, and a lesson comes before the built-in forms. A line with a word such as *not*, *false*,
-//!   *rejected* or *pre* is no `leads`, `stands`, `votes` or `counts`, unless the taught example has that word too.
+//!   *rejected* or *pre* is no `leads`, `stands`, `votes` or `counts`, unless the taught example has that word too. Nor is a line
+//!   with `granted=0` a vote. The report counts such lines.
 //!
 //! # Meanings
 //!
@@ -46,6 +47,7 @@
 use crate::example::{Example, Marks, Words};
 use crate::fact::Message;
 use crate::meaning::{Field, Meaning};
+use crate::slots::{says_no, slots};
 
 /// A form that is recognised without a lesson.
 pub(crate) struct Form {
@@ -92,7 +94,7 @@ pub(crate) struct Rule {
 impl Lesson {
     /// Parses a person's lesson.
     pub(crate) fn taught(text: &str) -> Result<Lesson, String> {
-        Lesson::parse(text, &DENIALS)
+        Lesson::parse(&text.replace('\u{a0}', " "), &DENIALS)
     }
 
     pub(crate) fn built_in(form: &Form) -> Lesson {
@@ -119,10 +121,20 @@ impl Lesson {
     }
 
     /// Returns the first rule that fits a message, with its marks. Rules that only tell names are left out.
-    pub(crate) fn find(&self, text: &str, words: &Words) -> Option<(&Rule, Marks)> {
+    /// A rule before it that would fit but for a denial is given to `on_denial`.
+    pub(crate) fn find<'a>(
+        &'a self,
+        text: &str,
+        words: &Words,
+        mut on_denial: impl FnMut(&'a Rule, Marks),
+    ) -> Option<(&'a Rule, Marks)> {
         self.rules.iter().filter(|rule| rule.meaning != Meaning::Names).find_map(|rule| {
             let (marks, _) = rule.example.find(text, words, 0)?;
-            (!rule.denials.iter().any(|denial| has_word(text, denial))).then_some((rule, marks))
+            if rule.is_denied(text, &marks) {
+                on_denial(rule, marks);
+                return None;
+            }
+            Some((rule, marks))
         })
     }
 
@@ -149,6 +161,19 @@ impl Rule {
         Ok(Rule { meaning, example: Example::parse(text)?, message, denials })
     }
 
+    fn is_denied(&self, text: &str, marks: &Marks) -> bool {
+        let can_have_flag =
+            !self.denials.is_empty() && matches!(self.meaning, Meaning::Votes | Meaning::Counts);
+        // In `vote granted: 0` the number can be a server.
+        let is_server = |slot: &_| {
+            [Field::Who, Field::For, Field::From]
+                .iter()
+                .any(|&field| marks.place(field).as_ref() == Some(slot))
+        };
+        self.denials.iter().any(|denial| has_word(text, denial))
+            || (can_have_flag && slots(text, |_| false).any(|slot| says_no(text, &slot) && !is_server(&slot)))
+    }
+
     /// Fails if the field that the meaning requires is marked neither here nor in `additions`.
     pub(crate) fn check(&self, additions: &[Example]) -> Result<(), String> {
         let is_marked = |field: &Field| {
@@ -166,7 +191,11 @@ impl Rule {
     }
 }
 
+/// Returns true if the text has the word. `prevote` may be part of a longer one, such as `MsgPreVote`.
 fn has_word(text: &str, word: &str) -> bool {
+    if word == "prevote" {
+        return text.as_bytes().windows(word.len()).any(|some| some.eq_ignore_ascii_case(word.as_bytes()));
+    }
     text.as_bytes()
         .split(|byte| !byte.is_ascii_alphabetic())
         .any(|one| one.eq_ignore_ascii_case(word.as_bytes()))

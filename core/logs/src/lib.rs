@@ -28,6 +28,7 @@ mod reading;
 mod names;
 mod file;
 mod servers;
+mod circles;
 mod parts;
 mod stream;
 mod order;

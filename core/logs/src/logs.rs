@@ -236,7 +236,7 @@ impl Logs {
         let file = &self.files[place.file as usize];
         let (line, mut words) = (Line::of(file.text.line(place.line)), Words::default());
         words.read(&line.text);
-        let (source, rule, _) = self.lessons.find(&line.text, &words)?;
+        let (source, rule, _) = self.lessons.find(&line.text, &words, &mut None)?;
         let is_known = source.is_none() || (file.accepts(source) && rule.meaning != Meaning::Ignore);
         is_known.then(|| rule.meaning.name().into())
     }
@@ -293,6 +293,17 @@ impl Logs {
         });
         let is_silent = file.sayings().next().is_none()
             && self.files.iter().any(|file| file.form.is_some() || file.sayings().next().is_some());
-        left_out.chain(is_silent.then(|| format!("No line of {} was understood.", file.name))).collect()
+        let denied = file.denied().next().map(|first| {
+            format!(
+                "Left out of {}: {} of a vote, a candidacy or a win with a denial such as `not`, `false` or `pre`, first line {first}. \
+                If it denies nothing, teach the line with that word.",
+                file.name,
+                count(file.denied().count(), "line")
+            )
+        });
+        left_out
+            .chain(denied)
+            .chain(is_silent.then(|| format!("No line of {} was understood.", file.name)))
+            .collect()
     }
 }

@@ -1,5 +1,6 @@
 //! Sorts what the files say into parts, one for each group and each test.
 
+use crate::circles::circles;
 use crate::fact::{Fact, Kind, Part, Role};
 use crate::file::File;
 use crate::lesson::FORMS;
@@ -58,11 +59,8 @@ pub(crate) fn parts(files: &[File], names: &mut Names, remarks: &mut Vec<String>
             ));
         }
     }
-    let shares_terms: Vec<bool> = files
-        .iter()
-        .map(|file| file.sayings().next().is_some() && file.text.all().contains("openraft"))
-        .collect();
-    let maker = Maker { files, names, servers: &servers, shares_terms };
+    let shares_terms = files.iter().map(File::is_by_openraft).collect();
+    let maker = Maker { files, names, servers: &servers, shares_terms, circles: circles(files, &servers) };
     let mut ids = BTreeSet::new();
     let parts = sorted.into_iter().map(|(key, written)| maker.part(key, written, &mut ids)).collect();
     if !ids.is_empty() {
@@ -77,6 +75,7 @@ struct Maker<'a> {
     servers: &'a Servers,
     /// For each file, true if it is by a program that may elect several leaders in a term.
     shares_terms: Vec<bool>,
+    circles: BTreeMap<Name, u32>,
 }
 
 impl Maker<'_> {
@@ -101,10 +100,12 @@ impl Maker<'_> {
         let mut part = Part {
             name: self.name(key, runs().map(|run| run.name.as_str()).next().unwrap_or_default()),
             follows_a_test: runs().any(|run| run.follows_a_test),
+            is_parallel: runs().any(|run| run.is_parallel),
             is_test: used.iter().any(|&file| self.files[file].is_test()),
             is_exact,
             shares_terms: used.iter().any(|&file| self.shares_terms[file]),
             unnamed: shown.iter().map(|(_, name)| self.servers.unnamed.contains(name)).collect(),
+            circles: shown.iter().map(|(_, name)| self.circles[name]).collect(),
             servers: shown.into_iter().map(|((text, _), _)| text).collect(),
             ..Part::default()
         };

@@ -13,6 +13,9 @@ use std::collections::BTreeSet;
 /// The index of a built-in form, or `None` for the person's lesson.
 pub(crate) type Source = Option<usize>;
 
+/// A rule that fits a message, with its marks.
+type Fit<'a> = (Source, &'a Rule, Marks);
+
 /// The person's lesson and the built-in forms.
 pub(crate) struct Lessons {
     pub(crate) taught: Lesson,
@@ -50,6 +53,8 @@ pub(crate) struct Naming {
 pub(crate) struct Run {
     pub(crate) name: String,
     pub(crate) follows_a_test: bool,
+    /// True if `go test` has said that a test goes on beside others.
+    pub(crate) is_parallel: bool,
     has_sayings: bool,
 }
 
@@ -59,6 +64,8 @@ pub(crate) struct Reading {
     pub(crate) lines: u32,
     pub(crate) sayings: Vec<Saying>,
     pub(crate) namings: BTreeSet<Naming>,
+    /// The numbers of the lines that fit an example, and were left out for a denial.
+    pub(crate) denied: Vec<(Source, u32)>,
     /// The runs before `run`.
     pub(crate) runs: Vec<Run>,
     pub(crate) run: Run,
@@ -86,15 +93,25 @@ impl Lessons {
             .chain(self.forms.iter().enumerate().map(|(index, form)| (Some(index), form)))
     }
 
-    /// Returns the first rule that fits a message, with all marks.
-    pub(crate) fn find(&self, text: &str, words: &Words) -> Option<(Source, &Rule, Marks)> {
+    /// Returns the first rule that fits a message, with all marks. Sets `denied` to the first before it that would fit but for a denial.
+    pub(crate) fn find<'a>(
+        &'a self,
+        text: &str,
+        words: &Words,
+        denied: &mut Option<Fit<'a>>,
+    ) -> Option<Fit<'a>> {
         self.all().find_map(|(source, lesson)| {
-            let (rule, mut marks) = lesson.find(text, words)?;
-            self.taught.complete(&mut marks, text, words);
-            if source.is_some() {
-                lesson.complete(&mut marks, text, words);
-            }
-            Some((source, rule, marks))
+            let complete = |rule, mut marks| {
+                self.taught.complete(&mut marks, text, words);
+                if source.is_some() {
+                    lesson.complete(&mut marks, text, words);
+                }
+                (source, rule, marks)
+            };
+            let (rule, marks) = lesson.find(text, words, |rule, marks| {
+                denied.get_or_insert_with(|| complete(rule, marks));
+            })?;
+            Some(complete(rule, marks))
         })
     }
 }
@@ -110,15 +127,37 @@ impl Reading {
     ) {
         line.stamp.into_iter().for_each(|stamp| self.tick(stamp));
         self.read_names(line, words, lessons, names);
-        let Some((source, rule, marks)) = lessons.find(&line.text, words) else {
-            return self.read_tester(&line.text);
-        };
+        let mut denied = None;
+        let found = lessons.find(&line.text, words, &mut denied);
+        if let Some(fit) = denied.filter(|_| !found.as_ref().is_some_and(explains_a_denial)) {
+            self.read_denied(place, line, fit, names);
+        }
+        let Some((source, rule, marks)) = found else { return self.read_tester(&line.text) };
         if rule.meaning == Meaning::Test {
             self.has_tests = true;
             return self.begin(&line.text);
         }
         let said = Said { text: &line.text, marks };
         let Some(fact) = said.fact(rule, names) else { return };
+        self.keep(Fact { place, ..fact }, source, line, &said, names);
+    }
+
+    /// Counts a line that is left out for a denial. A win is kept as a fact that tells nothing, since the denial may be about something else.
+    fn read_denied(&mut self, place: Place, line: &Line, (source, rule, marks): Fit, names: &mut Names) {
+        self.denied.push((source, place.line));
+        let said = Said { text: &line.text, marks };
+        if let (Meaning::Leads, message_term @ Some(_)) = (rule.meaning, said.number(Field::Term)) {
+            self.keep(
+                Fact { place, is_denied: true, message_term, ..Fact::default() },
+                source,
+                line,
+                &said,
+                names,
+            );
+        }
+    }
+
+    fn keep(&mut self, fact: Fact, source: Source, line: &Line, said: &Said, names: &mut Names) {
         if self.calendar.is_none() {
             self.calendar = self.stamp.map(|stamp| stamp.calendar);
             self.ahead = self.stamp.map_or(0, |stamp| stamp.ahead);
@@ -128,7 +167,7 @@ impl Reading {
         }
         self.run.has_sayings = true;
         self.sayings.push(Saying {
-            fact: Fact { place, ..fact },
+            fact,
             who: said.who(names),
             host: (!line.host.is_empty()).then(|| names.of(&line.host)),
             group: said.value(Field::Group).map(|group| names.of(group)),
@@ -176,6 +215,7 @@ impl Reading {
         let begins = ["Test (", "Test: ", "=== RUN"].iter().any(|start| text.starts_with(start));
         let ends = ["... Passed", "--- PASS", "--- FAIL"].iter().any(|start| text.starts_with(start));
         self.has_tests |= begins || ends;
+        self.run.is_parallel |= text.starts_with("=== CONT");
         if begins {
             self.begin(text.trim_start_matches("=== RUN"));
         } else if ends {
@@ -223,6 +263,17 @@ impl Reading {
             }
         }
     }
+}
+
+/// Returns true if the rule says what a line with a denial means. One that only tells a state does not, nor does a form that passes over it.
+fn explains_a_denial((source, rule, _): &Fit) -> bool {
+    rule.meaning != Meaning::Is && (rule.meaning != Meaning::Ignore || source.is_none())
+}
+
+/// Returns true for an address as Go, C and Rust print it (`0xc000123450`), or as Java does (`Put@1b6d3586`).
+fn is_pointer(entry: &str) -> bool {
+    let digits = entry.split_once("0x").or_else(|| entry.split_once('@')).map_or("", |(_, digits)| digits);
+    digits.bytes().take_while(u8::is_ascii_hexdigit).count() >= 6
 }
 
 /// A message with its marks.
@@ -274,6 +325,7 @@ impl Said<'_> {
             commit: self.number(Field::Commit),
             index: self.number(Field::Index),
             entry: self.value(Field::Entry).map(|entry| fingerprint(entry.bytes())),
+            is_pointer: self.value(Field::Entry).is_some_and(is_pointer),
             ..Fact::default()
         })
     }

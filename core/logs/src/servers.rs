@@ -6,7 +6,7 @@ use crate::names::{Name, Names, is_number};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A file's index, and the container or machine that a line of it names.
-type Outlet = (usize, Option<Name>);
+pub(crate) type Outlet = (usize, Option<Name>);
 
 #[derive(Default)]
 pub(crate) struct Servers {

@@ -99,6 +99,15 @@ pub(crate) fn is_flag(text: &str, slot: &Range<usize>) -> bool {
             .any(|flag| key.ends_with(flag))
 }
 
+/// Returns true if the slot is a flag that means no: `granted=0`, or `rejected=1`.
+pub(crate) fn says_no(text: &str, slot: &Range<usize>) -> bool {
+    let is_refusal = || {
+        let key = text[..slot.start].trim_end_matches([' ', '=', ':']).to_ascii_lowercase();
+        key.ends_with("reject") || key.ends_with("rejected")
+    };
+    is_flag(text, slot) && (&text[slot.clone()] == "1") == is_refusal()
+}
+
 /// Returns true if a number after these bytes is negative, as in `votedFor=-1` and `S-1`, but not in `node-1`.
 fn has_minus(before: &[u8]) -> bool {
     matches!(before, [b'-'] | [.., b' ' | b'=' | b':' | b'(' | b'[' | b'{' | b',' | b'S', b'-'])

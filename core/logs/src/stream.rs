@@ -12,6 +12,7 @@ pub(crate) fn join(stream: &mut Vec<Timed>, files: &[File], has_clock: bool) {
         let (before, timed) = (stream[index - 1], &mut stream[index]);
         if before.fact.place.file == timed.fact.place.file && before.time > timed.time {
             timed.fact.seam = before.time - timed.time > SECOND;
+            timed.fact.is_overtaken = true;
             timed.time = before.time;
         }
     }

@@ -25,6 +25,11 @@ pub(super) enum Doubt {
     TwoNames,
     LateVote,
     LateWin,
+    TwoClusters,
+    Parallel,
+    Overtaken,
+    Pointer,
+    Denied,
 }
 
 impl Doubt {
@@ -53,8 +58,8 @@ impl Doubt {
                 "Let every loop end when killed() is true.",
             ),
             Doubt::Wiped => (
-                "a server or the whole cluster began again with an empty disk",
-                "If data was deleted on purpose, judge the lines before and after that apart. A server without its data must join as a new member.",
+                "a server or the whole cluster began again with an empty disk, or was restored from a backup",
+                "If data was deleted or restored on purpose, judge the lines before and after that apart. A server without its data must join as a new member.",
             ),
             Doubt::Order => (
                 "the lines were not written in this order, or are of two runs",
@@ -80,6 +85,26 @@ impl Doubt {
                 "the line tells of a majority that came too late, and the server did not become leader by it",
                 "Write that line only after checking that the server is still a candidate in that term.",
             ),
+            Doubt::TwoClusters => (
+                "the servers, which no line connects, are of two clusters or groups, or of a cluster that was created anew",
+                "Give the files of one cluster, with their lines about votes. If the lines name their group, mark it as `group`.",
+            ),
+            Doubt::Parallel => (
+                "the lines are of two tests that ran at once",
+                "Run one test for each file (go test -run …). If the lines name their test, mark it as `group`.",
+            ),
+            Doubt::Overtaken => (
+                "the lines happened in the order of their times, and not in that of the file",
+                "Write each line while holding the lock, and give each line only once.",
+            ),
+            Doubt::Pointer => (
+                "the lines show where a command is in memory, and not the command",
+                "Print the command's value instead of a pointer to it.",
+            ),
+            Doubt::Denied => (
+                "a word such as `not`, `false` or `pre` in a line means that its server did not win",
+                "Teach that line with that word: as `leads` if the server won, and as `ignore` if not.",
+            ),
             Doubt::LateVote => (
                 "the line with the counted vote tells the candidate's term, and the vote was of an earlier one",
                 "Log the term in which the vote was asked for, and check that such a vote is not counted.",
@@ -93,7 +118,11 @@ pub(super) fn of_part(part: &Part) -> Option<Doubt> {
     if part.follows_a_test {
         return Some(Doubt::EarlierTest);
     }
-    let falls = falls(part);
+    if part.is_parallel {
+        return Some(Doubt::Parallel);
+    }
+    let mut falls = falls(part);
+    falls.retain(|fall| fall.doubt != Some(Doubt::Overtaken));
     let doubt = falls
         .iter()
         .filter_map(|fall| fall.doubt)
@@ -101,6 +130,11 @@ pub(super) fn of_part(part: &Part) -> Option<Doubt> {
     let have_several_fallen =
         falls.iter().any(|fall| part.facts[fall.to].server != part.facts[falls[0].to].server);
     doubt.or((have_several_fallen && !part.is_test).then_some(Doubt::Wiped))
+}
+
+/// Returns the doubt if no lines connect the two servers.
+pub(super) fn of_two_clusters(part: &Part, one: u32, other: u32) -> Option<Doubt> {
+    (part.circles[one as usize] != part.circles[other as usize]).then_some(Doubt::TwoClusters)
 }
 
 /// Returns true if no new cluster could have reached `term` between the two facts.

@@ -1,6 +1,6 @@
 //! Election safety and the single vote: a term has one leader, and a server has one vote in it.
 
-use super::doubt::{Doubt, of_two_tests};
+use super::doubt::{Doubt, of_two_clusters, of_two_tests};
 use super::forward::{QUICKEST_RESTART, TERM_NOT_SAVED, falls};
 use super::{Cause, Check};
 use crate::fact::{Fact, Kind, Part, Role};
@@ -59,6 +59,8 @@ struct Record<'a> {
     late_wins: BTreeMap<(u32, u64), u64>,
     /// Each start, as the server and the fact's index.
     starts: BTreeSet<(u32, usize)>,
+    /// Each fact in which a server is in term 0, as the server and the fact's index.
+    blanks: BTreeSet<(u32, usize)>,
     counted: BTreeSet<(u32, u64, u32)>,
     /// The terms that a server forgot at a restart.
     forgotten: BTreeMap<u64, u32>,
@@ -66,12 +68,12 @@ struct Record<'a> {
 
 pub(super) fn leaders(part: &Part, doubt: Option<Doubt>) -> Check {
     let (record, mut check, mut claims) = (Record::of(part, doubt), Check::default(), Claims::default());
+    let mut led = BTreeSet::new();
     for (index, fact) in part.facts.iter().enumerate() {
-        let leader =
-            if leads(fact) { Some(fact.server) } else { fact.other.filter(|_| fact.kind == Kind::Follows) };
-        let (Some(server), Some(term)) = (leader, fact.term) else { continue };
+        let Some((server, term)) = leader_in(fact) else { continue };
+        led.extend((!fact.is_denied).then_some(term));
         let claim = Claim { fact: index, server };
-        let Some(earlier) = claims.add((0, term), claim, !fact.inferred) else { continue };
+        let Some(earlier) = claims.add((0, term), claim, !fact.inferred && !fact.is_denied) else { continue };
         check.add((0, term), record.doubt_of(earlier, claim), [earlier.fact, index], || {
             let sentence = format!(
                 "Term {term} has two leaders, {} and {}",
@@ -90,7 +92,7 @@ pub(super) fn leaders(part: &Part, doubt: Option<Doubt>) -> Check {
             }
         });
     }
-    Check { seen: claims.0.len(), ..check }
+    Check { seen: led.len(), ..check }
 }
 
 pub(super) fn votes(part: &Part, doubt: Option<Doubt>) -> Check {
@@ -117,6 +119,16 @@ pub(super) fn votes(part: &Part, doubt: Option<Doubt>) -> Check {
 pub(super) fn counted_votes(part: &Part) -> BTreeSet<(u32, u64, u32)> {
     let counts = part.facts.iter().filter(|fact| fact.kind == Kind::Counts && !fact.inferred);
     counts.filter_map(|fact| Some((fact.other?, fact.term?, fact.server))).collect()
+}
+
+/// Returns the leader and the term that a fact tells, or would tell but for a denial.
+fn leader_in(fact: &Fact) -> Option<(u32, u64)> {
+    if fact.is_denied {
+        return Some((fact.server, fact.message_term?));
+    }
+    let leader =
+        if leads(fact) { Some(fact.server) } else { fact.other.filter(|_| fact.kind == Kind::Follows) };
+    leader.zip(fact.term)
 }
 
 fn leads(fact: &Fact) -> bool {
@@ -146,11 +158,13 @@ impl<'a> Record<'a> {
             doubt,
             late_wins: BTreeMap::new(),
             starts: BTreeSet::new(),
+            blanks: BTreeSet::new(),
             counted: counted_votes(part),
             forgotten,
         };
         let mut campaigns: Vec<Option<u64>> = vec![None; part.servers.len()];
         for (index, fact) in part.facts.iter().enumerate() {
+            record.blanks.extend((fact.is_current && fact.term == Some(0)).then_some((fact.server, index)));
             let campaign = &mut campaigns[fact.server as usize];
             match (fact.kind, fact.term.filter(|_| !fact.inferred)) {
                 (Kind::Starts, _) => drop(record.starts.insert((fact.server, index))),
@@ -184,9 +198,19 @@ impl<'a> Record<'a> {
             || (number(earlier) == number(later) && !number(later).is_empty());
         let has_two_names = is_mixed || (is_alike && !self.part.is_exact);
         self.doubt
+            .or((first.is_denied || second.is_denied).then_some(Doubt::Denied))
             .or((first.inferred || second.inferred).then_some(Doubt::Inferred))
             .or(has_two_names.then_some(Doubt::TwoNames))
+            .or_else(|| of_two_clusters(self.part, earlier.server, later.server))
+            .or_else(|| self.has_begun_anew(earlier, later).then_some(Doubt::Wiped))
             .or_else(|| of_two_tests(self.part, [earlier.fact, later.fact]))
+    }
+
+    /// Returns true if a server of the later claim had an empty disk between the claims. In a test that is a mistake itself.
+    fn has_begun_anew(&self, earlier: Claim, later: Claim) -> bool {
+        let was_blank =
+            |server: u32| self.blanks.range((server, earlier.fact)..(server, later.fact)).next().is_some();
+        !self.part.is_test && (was_blank(later.server) || was_blank(self.part.facts[later.fact].server))
     }
 
     fn doubt_of_vote(&self, voter: u32, term: u64, earlier: Claim, later: Claim) -> Option<Doubt> {

@@ -1,6 +1,6 @@
 //! State machine safety: all servers apply the same command at an index.
 
-use super::doubt::{Doubt, of_two_tests};
+use super::doubt::{Doubt, of_two_clusters, of_two_tests};
 use super::{Cause, Check};
 use crate::fact::{Kind, Part};
 use std::collections::BTreeMap;
@@ -23,7 +23,10 @@ pub(super) fn check(part: &Part, doubt: Option<Doubt>) -> Check {
             // Once two servers differ they go on differing, so each server is one subject.
             check.add(
                 (fact.server, 0),
-                doubt.or_else(|| of_two_tests(part, [earlier, later])),
+                doubt
+                    .or((first.is_pointer || fact.is_pointer).then_some(Doubt::Pointer))
+                    .or_else(|| of_two_clusters(part, first.server, fact.server))
+                    .or_else(|| of_two_tests(part, [earlier, later])),
                 [earlier, later],
                 || {
                     let (one, other) = (part.server(first.server), part.server(fact.server));

@@ -119,6 +119,9 @@ fn doubt_of_fall(part: &Part, past: &Past, from: usize, to: usize) -> Option<Dou
     if past.has_seam {
         return Some(Doubt::Order);
     }
+    if low.is_overtaken {
+        return Some(Doubt::Overtaken);
+    }
     if part.is_test {
         if !is_too_soon(part, high, low, low.term) && !others_go_on(part, high, to) {
             return Some(Doubt::NewTest);
@@ -127,9 +130,10 @@ fn doubt_of_fall(part: &Part, past: &Past, from: usize, to: usize) -> Option<Dou
             return Some(Doubt::OldInstance);
         }
     } else {
-        let tells_its_disk = low.kind == Kind::Starts && low.term > Some(0);
         let had_time =
             if part.has_clock { low.at - high.at >= QUICKEST_RESTART } else { low.term <= Some(1) };
+        // etcd begins in term 1 when it is restored from a backup.
+        let tells_its_disk = low.kind == Kind::Starts && low.term > Some(u64::from(had_time));
         if !tells_its_disk && (had_time || past.has_restarted || low.term == Some(0)) {
             return Some(Doubt::Wiped);
         }
@@ -164,7 +168,9 @@ fn check_commits(part: &Part, doubt: Option<Doubt>, check: &mut Check) {
             let stayed_up = leads(fact).is_some() && leads(fact) == leads(before);
             check.add(
                 (fact.server, 1),
-                doubt.or((!stayed_up).then_some(Doubt::Restart)),
+                doubt
+                    .or(fact.is_overtaken.then_some(Doubt::Overtaken))
+                    .or((!stayed_up).then_some(Doubt::Restart)),
                 [earlier, index],
                 || {
                     (

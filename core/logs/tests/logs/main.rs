@@ -5,6 +5,7 @@ mod files;
 mod clocks;
 mod properties;
 mod traps;
+mod doubts;
 mod teaching;
 
 use splitbrain_logs::Logs;

@@ -35,6 +35,7 @@ macro_rules! named {
 named! { Field:
     Who "who" "who writes";
     Term "term" "term";
+    TermBefore "term-before" "the term before it rises";
     For "for" "for whom";
     From "from" "from whom";
     To "to" "to whom";
@@ -78,7 +79,7 @@ named! { Meaning:
 
 impl Field {
     pub(crate) fn is_number(self) -> bool {
-        matches!(self, Field::Term | Field::Commit | Field::Index | Field::MessageTerm)
+        matches!(self, Field::Term | Field::TermBefore | Field::Commit | Field::Index | Field::MessageTerm)
     }
 }
 
@@ -106,9 +107,10 @@ impl Meaning {
 
     /// Returns the fields that are offered for such a line.
     pub(crate) fn fields(self) -> &'static [Field] {
-        use Field::{Commit, Entry, For, From, Group, Index, Leader, Term, To, Who};
+        use Field::{Commit, Entry, For, From, Group, Index, Leader, Term, TermBefore, To, Who};
         match self {
-            Meaning::Leads | Meaning::Stands | Meaning::Probes | Meaning::Is => &[Who, Term, Group],
+            Meaning::Stands => &[Who, Term, TermBefore, Group],
+            Meaning::Leads | Meaning::Probes | Meaning::Is => &[Who, Term, Group],
             Meaning::Votes | Meaning::Refuses => &[Who, For, Term, Group],
             Meaning::Follows => &[Who, Term, Leader, Group],
             Meaning::Counts | Meaning::Receives => &[Who, From, Term, Group],

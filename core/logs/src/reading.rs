@@ -295,7 +295,9 @@ impl Said<'_> {
         if other.is_none() && matches!(kind, Kind::Votes | Kind::Counts | Kind::Sends | Kind::Receives) {
             return None;
         }
-        let (own, carried) = (self.number(Field::Term), self.number(Field::MessageTerm));
+        // Some candidates write their line before they raise the term.
+        let raised = || self.number(Field::TermBefore)?.checked_add(1);
+        let (own, carried) = (self.number(Field::Term).or_else(raised), self.number(Field::MessageTerm));
         let term = if matches!(kind, Kind::Votes | Kind::Counts) { carried.or(own) } else { own };
         // A lone term in a line about a message can be the message's, and a pre-vote can be for a term that never comes.
         let is_about_message = matches!(kind, Kind::Counts | Kind::Sends | Kind::Receives | Kind::Refuses);

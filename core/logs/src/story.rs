@@ -249,7 +249,10 @@ impl<'a> Teller<'a> {
             if candidacies.len() > 1 { format!(" {} times", candidacies.len()) } else { String::new() };
         self.say(
             first,
-            format!("{} stood for election{times}{terms}, and tells of no win.", self.part.server(server)),
+            format!(
+                "{} stood for election{times}{terms}. No line says that it won.",
+                self.part.server(server)
+            ),
         );
     }
 

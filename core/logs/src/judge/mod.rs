@@ -166,6 +166,10 @@ fn verdict(property: &Property, parts: &[Part], seen: usize, mut breaches: Vec<(
         None if seen == 0 => (Outcome::Unknown, format!("Cannot tell, because {}.", property.lacks)),
         None => (Outcome::Holds, format!("{} {}", (property.holds)(seen), coverage(parts))),
     };
+    let tells_commits = || parts.iter().flat_map(|part| &part.facts).any(|fact| fact.commit.is_some());
+    if property.name == "only-forward" && outcome == Outcome::Holds && !tells_commits() {
+        sentence += " No line tells a commit index, so only the terms are judged.";
+    }
     if breaches.len() > MOST_FINDINGS {
         sentence += &format!(" The first {MOST_FINDINGS} of {} findings are listed.", breaches.len());
     }
@@ -183,8 +187,10 @@ fn coverage(parts: &[Part]) -> String {
     let mut writes = vec![false; part.servers.len()];
     part.facts.iter().for_each(|fact| writes[fact.server as usize] = true);
     match writes.iter().filter(|&&writes| writes).count() {
-        writers if writers == writes.len() => format!("The lines are by {}.", count(writers, "server")),
-        writers => format!("The lines are by {writers} of the {} servers that they name.", writes.len()),
+        writers if writers == writes.len() => format!("{} wrote these lines.", count(writers, "server")),
+        writers => {
+            format!("Only {writers} of the {} servers that are named wrote these lines.", writes.len())
+        }
     }
 }
 

@@ -189,3 +189,12 @@ fn among_very_many_sentences_those_of_raft_come_first() {
     let logs = read(&(noise + "S1 becomes the leader of term 3"));
     assert_eq!((logs.sentences().len(), logs.sentences()[0].place.line), (300, 4001));
 }
+
+#[test]
+fn a_candidate_may_tell_the_term_before_it_rises() {
+    let log = "2: kick off, term 4\n2: kick off, term 5\n";
+    let logs = taught("stands: {who=1}: kick off, term {term-before=1}", &[("test.log", log)]);
+    assert_eq!(told(&logs), ["S2 stood for election in term 5.", "S2 stood for election in term 6."]);
+    let only_forward = &logs.report().verdicts[2];
+    assert!(only_forward.sentence.ends_with("so only the terms are judged."), "{}", only_forward.sentence);
+}

@@ -162,7 +162,7 @@ fn what_holds_says_how_much_was_seen() {
         read(&etcd(&["1 aaa1 received MsgVoteResp from bbb2 at term 2", "1 aaa1 became leader at term 2"]));
     assert_eq!(
         logs.report().verdicts[0].sentence,
-        "A leader is named for 1 term, and never two. The lines are by 1 of the 2 servers that they name."
+        "A leader is named for 1 term, and never two. Only 1 of the 2 servers that are named wrote these lines."
     );
 }
 

@@ -4,7 +4,7 @@ import { shortNames } from "../src/server-logs/drawn.js";
 import { Squeezed } from "../src/server-logs/squeeze.js";
 
 const [MS, DAY] = [1_000, 86_400e6];
-const ORIGIN = Date.UTC(2026, 2, 4, 9, 20);
+const ORIGIN = Date.UTC(2026, 2, 4, 9, 20) * 1000;
 
 const squeezed = (at: number[], { origin = ORIGIN as number | null, hasClock = true } = {}) =>
   new Squeezed({ at, line: at.map((_, fact) => 10 * (fact + 1)), origin, hasClock });
@@ -64,7 +64,8 @@ test("each tick stands at a fact, tells its real time, and has room", () => {
 
 test("the axis shows no more of a clock than the log has", () => {
   expect(squeezed(ELECTIONS).clock(1, "date")).toBe("2026-03-04 09:20:00.002");
-  expect(squeezed(ELECTIONS, { origin: 3_600_000 }).clock(1, "date")).toBe("01:00:00.002");
+  expect(squeezed(ELECTIONS, { origin: 3_600_000_000 }).clock(1, "date")).toBe("01:00:00.002");
+  expect(squeezed([0, 300], { origin: 3_600_000_800 }).clock(1)).toBe("01:00:00.001");
   expect(squeezed(ELECTIONS, { origin: null }).clock(3)).toBe("0.012 s");
   const withoutClock = squeezed(ELECTIONS, { hasClock: false });
   expect(withoutClock.clock(3)).toBe("line 40");

@@ -35,7 +35,7 @@ export interface LogFacts {
     message: Int32Array;
     kinds: string[];
     messages: LogMessage[];
-    /** The time of the first fact in milliseconds since 1970, to be printed as UTC. Null if the lines tell no time of day. */
+    /** The time of the first fact in microseconds since 1970, to be printed as UTC. Null if the lines tell no time of day. */
     origin: number | null;
     /** False if the lines tell no time. The facts are then a millisecond apart. */
     hasClock: boolean;
@@ -142,7 +142,7 @@ impl ServerLogs {
                     Message::LOOKS.map(|(name, letter, reply)| LogMessage { name, letter, reply }).as_slice(),
                 )?,
             ),
-            ("origin", give(&part.origin.map(|origin| origin as f64 / 1000.0))?),
+            ("origin", give(&part.origin.map(|origin| origin as f64))?),
             ("hasClock", part.has_clock.into()),
         ];
         let object = Object::new();

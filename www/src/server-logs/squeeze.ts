@@ -21,7 +21,7 @@ const SAMPLES = 5_000;
 interface Times {
   readonly at: ArrayLike<number>;
   readonly line: ArrayLike<number>;
-  /** The time of `at` = 0 in milliseconds since 1970, if it is known. */
+  /** The time of `at` = 0 in microseconds since 1970, if it is known. */
   readonly origin: number | null;
   readonly hasClock: boolean;
 }
@@ -95,7 +95,7 @@ export class Squeezed implements Axis {
 
   /** Whether the logs tell the day. A time of day alone lies in the first days of 1970. */
   get #isDated(): boolean {
-    return (this.times.origin ?? 0) > (365 * DAY) / 1000;
+    return (this.times.origin ?? 0) > 365 * DAY;
   }
 
   /** Returns a fact's time as the log's clock has it: `00:21:29.844`, with its day or its whole date if that is known. Without a clock, its line. */
@@ -103,7 +103,7 @@ export class Squeezed implements Axis {
     const { at, line, origin, hasClock } = this.times;
     if (!hasClock) return `line ${line[fact]}`;
     const millis = (at[fact] ?? 0) / 1000;
-    const date = new Date((origin ?? Number.NaN) + millis);
+    const date = new Date(((origin ?? Number.NaN) + (at[fact] ?? 0)) / 1000);
     if (Number.isNaN(date.getTime())) return `${(millis / 1000).toFixed(3)} s`;
     const [day = "", time = ""] = date.toISOString().slice(0, -1).split("T");
     return detail === "time" || !this.#isDated ? time : `${detail === "day" ? day.slice(-5) : day} ${time}`;

@@ -40,7 +40,7 @@ pub enum Kind {
     /// The line only tells the server's term, role or commit index.
     #[default]
     State,
-    /// The server asks for pre-votes. It has not raised its term, and has voted for nobody.
+    /// The server asks for pre-votes. It does not raise its term, and does not vote for itself.
     Probes,
     /// The server refuses `other` its vote.
     Refuses,

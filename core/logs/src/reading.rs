@@ -246,7 +246,7 @@ impl Reading {
                     let said = Said { text: &line.text, marks };
                     let (who, host) =
                         (said.who(names), (!line.host.is_empty()).then(|| names.of(&line.host)));
-                    // A `who` that is marked and names nobody must not be taken for the writer.
+                    // If the marked `who` is no server, such as `-1`, the names are ignored: they would be given to the writer.
                     let fields = [Field::Name, Field::Alias, Field::Cluster]
                         .into_iter()
                         .filter(|_| who.is_some() || said.value(Field::Who).is_none());
@@ -320,7 +320,7 @@ impl Said<'_> {
             other,
             message,
             message_term: message.and(carried.or(own)),
-            // etcd's trace writes 0 for nobody.
+            // In etcd's trace, a vote of 0 means that the server has not voted.
             voted: self
                 .server(Field::Voted, names)
                 .filter(|_| term == own && self.value(Field::Voted) != Some("0")),
@@ -354,7 +354,8 @@ impl Said<'_> {
         Some(name)
     }
 
-    /// Returns the server that a field names. Words for nobody name none, nor does an address on which every server may listen.
+    /// Returns the server that a field names. Returns none for values such as `-1` or `nil`, and for an address such as `0.0.0.0`,
+    /// which every server can have.
     fn server(&self, field: Field, names: &mut Names) -> Option<Name> {
         let (value, before) = (self.value(field)?, &self.text[..self.marks.place(field)?.start]);
         let is_nobody =

@@ -37,7 +37,7 @@ impl Servers {
         servers
     }
 
-    /// Returns the writer of a line that names `who` as its writer, or nobody.
+    /// Returns the server that wrote a line: `who` if the line names it, and otherwise the server of its file or container (`outlet`).
     pub(crate) fn writer(&self, outlet: Outlet, who: Option<Name>) -> Option<Name> {
         who.or_else(|| self.writers.get(&outlet).copied()).map(|name| self.first_name(name))
     }
@@ -61,7 +61,7 @@ impl Servers {
                 named.entry((index, saying.host)).or_default().extend(saying.who);
             }
         }
-        // A rotated file may name nobody, while the other files of its server do.
+        // A rotated file may lack the server's name. It then takes the name from the other files of that server.
         let mut families: BTreeMap<Name, BTreeSet<Name>> = BTreeMap::new();
         let labels = labels(files);
         let mut label = |(file, host): Outlet| host.unwrap_or_else(|| names.of(&labels[file]));

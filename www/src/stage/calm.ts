@@ -119,7 +119,7 @@ function drawLogTail(context: Context, node: Node, at: Point) {
 
 /** Draws a server's term outside the ring. `copiesText` says how many servers hold a leader's first uncommitted entry. */
 function drawTerm(
-  { layout: { at, timerR, narrow, width }, frame }: Context,
+  { layout: { at, timerR, narrow, width, height }, frame }: Context,
   node: Node,
   term: string,
   copiesText: string | null,
@@ -132,8 +132,13 @@ function drawTerm(
   if (narrow && Math.min(x, width - x) < timerR + BESIDE)
     return drawLabelLine(x, y + labelDistance + 8, "middle", copiesText ?? term);
   const isRight = Math.sin(angle) > -1e-9;
-  return svg`${drawLabelLine(x + (isRight ? labelDistance : -labelDistance), y, isRight ? "start" : "end", term)}
-    ${copiesText ? drawLabelLine(x, y + timerR + 13, "middle", copiesText, "counted") : nothing}`;
+  const [besideX, anchor] = isRight ? ([x + labelDistance, "start"] as const) : ([x - labelDistance, "end"] as const);
+  const termLine = drawLabelLine(besideX, y, anchor, term);
+  if (!copiesText) return termLine;
+  // Below the lowest servers of a wide stage there may be no room for a line.
+  return narrow || y + timerR + LABEL <= height
+    ? svg`${termLine}${drawLabelLine(x, y + timerR + 13, "middle", copiesText, "counted")}`
+    : svg`${termLine}${drawLabelLine(besideX, y + LABEL, anchor, copiesText, "counted")}`;
 }
 
 /** Draws a client's card, or nothing before the client's first operation. */

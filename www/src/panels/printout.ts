@@ -1,28 +1,25 @@
 // The lines that a failed test has left, with a field that keeps only the lines with some words in them.
 
-import { css, html, LitElement, nothing } from "lit";
+import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { textOf } from "../dom/dom.js";
 import { count } from "../parse-and-format/format.js";
-import { controls } from "../style/controls.js";
+import { Styled } from "./panel.js";
 
 @customElement("sb-printout")
-export class Printout extends LitElement {
-  static override styles = [
-    controls,
-    css`
-      input {
-        margin: 8px 8px 0 0;
-      }
-      pre {
-        max-height: 260px;
-        overflow: auto;
-        font: 11.5px/1.5 var(--mono);
-        white-space: pre-wrap;
-        overflow-wrap: anywhere;
-      }
-    `,
-  ];
+export class Printout extends Styled {
+  static override styles = css`
+    input {
+      margin: 8px 8px 0 0;
+    }
+    pre {
+      max-height: 260px;
+      overflow: auto;
+      font: 11.5px/1.5 var(--mono);
+      white-space: pre-wrap;
+      overflow-wrap: anywhere;
+    }
+  `;
 
   @property() text = "";
   @state() private filter = "";

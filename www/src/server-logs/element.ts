@@ -1,11 +1,12 @@
 // What the elements of the logs' view share.
 
-import { html, LitElement } from "lit";
+import { html } from "lit";
 import type { LogPlace } from "splitbrain/extras";
+import { Styled } from "../panels/panel.js";
 import { reading } from "./reading.js";
 
 /** An element that is drawn anew whenever the reading changes. */
-export class ReadingElement extends LitElement {
+export class ReadingElement extends Styled {
   constructor() {
     super();
     reading.redraws(this);

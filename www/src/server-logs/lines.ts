@@ -8,7 +8,7 @@ import { textOf } from "../dom/dom.js";
 import { consume } from "../dom/focus.js";
 import { Resized } from "../dom/resized.js";
 import { count, cut } from "../parse-and-format/format.js";
-import { controls, hues } from "../style/controls.js";
+import { hues } from "../style/controls.js";
 import { hue } from "../style/palette.js";
 import type { Drawn } from "./drawn.js";
 import { ReadingElement } from "./element.js";
@@ -30,7 +30,6 @@ const COLOURS = /\u001b\[[\d;]*m/g;
 @customElement("sb-log-lines")
 export class LogLines extends ReadingElement {
   static override styles = [
-    controls,
     hues,
     css`
       :host {

@@ -14,7 +14,6 @@ import { blank, FONT } from "../dom/canvas.js";
 import { textWidth } from "../dom/measure.js";
 import { Resized } from "../dom/resized.js";
 import { count, errorText } from "../parse-and-format/format.js";
-import { controls } from "../style/controls.js";
 import type { Theme } from "../style/palette.js";
 import { type Drawn, shortNames } from "./drawn.js";
 import { ReadingElement } from "./element.js";
@@ -27,7 +26,6 @@ const PIXELS = { roomy: 20, least: 4 };
 @customElement("sb-logs-picture")
 export class LogsPicture extends ReadingElement {
   static override styles = [
-    controls,
     diagramStyle,
     css`
       .tools {

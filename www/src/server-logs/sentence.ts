@@ -1,12 +1,12 @@
 // One sentence of a log that can be taught: the user chooses what it means, and says what its numbers are. A slot is a number or an id in it,
 // and a field is what a slot can be, such as the term.
 
-import { css, html, LitElement, nothing, type PropertyValues } from "lit";
+import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { LogMeaning, LogSentence } from "splitbrain/extras";
 import { textOf } from "../dom/dom.js";
+import { Styled } from "../panels/panel.js";
 import { count, cut } from "../parse-and-format/format.js";
-import { controls } from "../style/controls.js";
 import { lineLink } from "./element.js";
 
 /** What the user has said of a sentence. `fields` has the field of each slot. */
@@ -19,71 +19,68 @@ export interface Taught {
 const LONGEST_PIECE = 160;
 
 @customElement("sb-log-sentence")
-export class Sentence extends LitElement {
-  static override styles = [
-    controls,
-    css`
-      :host {
-        padding: 12px 18px;
-        border-top: 1px solid var(--line);
-      }
-      .line {
-        font: 13px / 1.6 var(--mono);
-        white-space: pre-wrap;
-        overflow-wrap: anywhere;
-        margin-bottom: 8px;
-      }
-      .slot {
-        display: inline-grid;
-        gap: 0;
-        margin: 2px 1px;
-        padding: 1px 6px;
-        min-height: max(24px, var(--touch));
-        border-color: var(--faint);
-        line-height: 1.3;
-        white-space: normal;
-      }
-      .slot small {
-        font: 600 10.5px / 1.3 system-ui, sans-serif;
-        color: var(--accent);
-      }
-      .slot:has(small) {
-        border-color: var(--accent);
-      }
-      .slot[aria-expanded="true"] {
-        background: var(--sunk);
-        box-shadow: 0 0 0 1px var(--accent);
-      }
-      .row {
-        margin-top: 6px;
-      }
-      .choices {
-        padding: 6px 10px;
-        margin-bottom: 8px;
-        border-radius: 8px;
-        background: var(--sunk);
-      }
-      label {
-        flex: 1 1 250px;
-        display: flex;
-        align-items: center;
-        gap: 8px;
-        white-space: nowrap;
-        min-width: 0;
-      }
-      select {
-        flex: 1;
-        min-width: 0;
-      }
-      .fine {
-        margin: 0 0 2px;
-      }
-      .hold {
-        margin: 6px 0 0;
-        font-size: 13px;
-      }
-    `,
-  ];
+export class Sentence extends Styled {
+  static override styles = css`
+    :host {
+      padding: 12px 18px;
+      border-top: 1px solid var(--line);
+    }
+    .line {
+      font: 13px / 1.6 var(--mono);
+      white-space: pre-wrap;
+      overflow-wrap: anywhere;
+      margin-bottom: 8px;
+    }
+    .slot {
+      display: inline-grid;
+      gap: 0;
+      margin: 2px 1px;
+      padding: 1px 6px;
+      min-height: max(24px, var(--touch));
+      border-color: var(--faint);
+      line-height: 1.3;
+      white-space: normal;
+    }
+    .slot small {
+      font: 600 10.5px / 1.3 system-ui, sans-serif;
+      color: var(--accent);
+    }
+    .slot:has(small) {
+      border-color: var(--accent);
+    }
+    .slot[aria-expanded="true"] {
+      background: var(--sunk);
+      box-shadow: 0 0 0 1px var(--accent);
+    }
+    .row {
+      margin-top: 6px;
+    }
+    .choices {
+      padding: 6px 10px;
+      margin-bottom: 8px;
+      border-radius: 8px;
+      background: var(--sunk);
+    }
+    label {
+      flex: 1 1 250px;
+      display: flex;
+      align-items: center;
+      gap: 8px;
+      white-space: nowrap;
+      min-width: 0;
+    }
+    select {
+      flex: 1;
+      min-width: 0;
+    }
+    .fine {
+      margin: 0 0 2px;
+    }
+    .hold {
+      margin: 6px 0 0;
+      font-size: 13px;
+    }
+  `;
 
   @property({ attribute: false }) sentence!: LogSentence;
   @property({ attribute: false }) meanings: readonly LogMeaning[] = [];

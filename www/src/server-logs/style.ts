@@ -1,6 +1,7 @@
 // The layout of the logs' view. On a wide screen the panels stand beside the picture and the lines, else below them.
 
 import { css } from "lit";
+import { tabs } from "../style/tabs.js";
 
 export const viewStyle = css`
   :host {
@@ -86,32 +87,15 @@ export const viewStyle = css`
     border-left: 1px solid var(--line);
     background: var(--card);
   }
+  ${tabs}
   .tabs {
-    display: flex;
     padding: 8px 10px 0;
-    border-bottom: 1px solid var(--line);
   }
   .tabs button {
-    border: 0;
-    border-radius: 6px 6px 0 0;
-    background: none;
-    color: var(--soft);
     padding: 7px 8px 9px;
-  }
-  .tabs button[aria-selected="true"] {
-    color: var(--ink);
-    font-weight: 600;
-    box-shadow: inset 0 -2px var(--accent);
-  }
-  .tabs button:focus-visible,
-  .panel:focus-visible {
-    outline-offset: -2px;
   }
   .panel {
     flex: 1;
-    min-height: 0;
-    overflow: auto;
-    position: relative;
     overflow-wrap: anywhere;
   }
   .panel section {

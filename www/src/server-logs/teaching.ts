@@ -8,7 +8,6 @@ import { copyOrShow } from "../dom/copy.js";
 import { download, textOf } from "../dom/dom.js";
 import { count, cut, errorText } from "../parse-and-format/format.js";
 import { LOGS } from "../shell/address.js";
-import { controls } from "../style/controls.js";
 import { encode } from "../view-model/share.js";
 import { isUnderstood, OUTCOMES } from "./answer.js";
 import { ReadingElement } from "./element.js";
@@ -23,35 +22,32 @@ const wordsOf = ({ pieces }: LogSentence) => pieces.map(({ text }) => text).join
 
 @customElement("sb-log-teaching")
 export class Teaching extends ReadingElement {
-  static override styles = [
-    controls,
-    css`
-      section {
-        padding-block: 12px;
-      }
-      section:not(:first-child) {
-        border-top: 1px solid var(--line);
-      }
-      .verdicts {
-        display: flex;
-        flex-wrap: wrap;
-        gap: 0 14px;
-        margin-bottom: 8px;
-        font-size: 12.5px;
-      }
-      textarea {
-        width: 100%;
-        margin-top: 8px;
-      }
-      details {
-        margin-top: 8px;
-      }
-      .known li {
-        margin-top: 6px;
-        overflow-wrap: anywhere;
-      }
-    `,
-  ];
+  static override styles = css`
+    section {
+      padding-block: 12px;
+    }
+    section:not(:first-child) {
+      border-top: 1px solid var(--line);
+    }
+    .verdicts {
+      display: flex;
+      flex-wrap: wrap;
+      gap: 0 14px;
+      margin-bottom: 8px;
+      font-size: 12.5px;
+    }
+    textarea {
+      width: 100%;
+      margin-top: 8px;
+    }
+    details {
+      margin-top: 8px;
+    }
+    .known li {
+      margin-top: 6px;
+      overflow-wrap: anywhere;
+    }
+  `;
 
   @state() private search = "";
   @state() private shown = PAGE;

@@ -12,7 +12,6 @@ import { openStory } from "../lessons/contents.js";
 import { listedAs } from "../lessons/linked.js";
 import { count, errorText, sentence } from "../parse-and-format/format.js";
 import { LOGO } from "../shell/header.js";
-import { controls } from "../style/controls.js";
 import type { Theme } from "../style/palette.js";
 import { drawHeadline, drawStory, drawVerdicts, isUnderstood } from "./answer.js";
 import type { Drawn } from "./drawn.js";
@@ -37,7 +36,7 @@ export async function receive(files: readonly File[], code: string): Promise<voi
 
 @customElement("sb-server-logs")
 export class ServerLogsView extends ReadingElement {
-  static override styles = [controls, viewStyle];
+  static override styles = viewStyle;
 
   @property({ attribute: false }) connection!: Connection;
   @property() theme: Theme = "light";

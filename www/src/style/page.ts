@@ -1,6 +1,7 @@
 // The layout of the page: header, stage, panels and timeline. On a wide screen the panels stand beside the stage, else below it.
 
 import { css } from "lit";
+import { tabs } from "./tabs.js";
 
 export const pageStyle = css`
   :host {
@@ -214,36 +215,18 @@ export const pageStyle = css`
     min-height: 0;
     min-width: 0;
   }
+  ${tabs}
   .tabs {
-    display: flex;
     flex-wrap: wrap;
     padding: 8px 11px 0;
-    border-bottom: 1px solid var(--line);
     flex: none;
   }
   .tabs button {
-    border: 0;
-    border-radius: 6px 6px 0 0;
-    background: none;
-    color: var(--soft);
     font-size: 12.5px;
     padding: 7px 5px 9px;
   }
-  .tabs button[aria-selected="true"] {
-    color: var(--ink);
-    font-weight: 600;
-    box-shadow: inset 0 -2px var(--accent);
-  }
-  .tabs button:focus-visible,
-  .panel:focus-visible {
-    outline-offset: -2px;
-  }
   .panel {
     flex: 1 1 auto;
-    min-height: 0;
-    overflow: auto;
-    /* Text for screen readers is positioned relative to the panel, so that it does not make the page scroll. */
-    position: relative;
   }
   sb-inspector {
     flex: none;

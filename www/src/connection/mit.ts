@@ -9,6 +9,10 @@ import { bundledTexts } from "./texts.js";
 class MitTests extends Search {
   /** The results of the tests that have run, by name. */
   readonly outcomes = new Map<string, LabOutcome>();
+  /** The seed of all `outcomes`. It is kept with them, because they outlive the panel. */
+  seed = 1;
+  /** Whether the tests run without the rules that are off in the run shown. */
+  usesRulesOff = true;
   tests: readonly LabTest[] = [];
   /** The years whose labs the visitor has; null until the visitor says so. */
   years: Years | null = storedYears();
@@ -33,14 +37,20 @@ class MitTests extends Search {
     this.report(this.progress);
   }
 
+  /** Clears the results, after a change of what they depend on. */
+  forget(): void {
+    this.outcomes.clear();
+    this.redraw();
+  }
+
   /** Runs tests one after another, and stores their results in `outcomes`. `without` names the rules that are switched off. */
-  run(tests: readonly LabTest[], seed: number, without: readonly string[]): Promise<void> {
+  run(tests: readonly LabTest[], without: readonly string[]): Promise<void> {
     return this.work(async ([extras]) => {
       for (const [done, { name, suite }] of tests.entries()) {
         this.report({ words: shortTitle(name), done, of: tests.length });
         // Suite 1 is the MapReduce lab. Only its tests need input texts: the chapters of Moby Dick.
         const chapters = suite === "1" ? (await bundledTexts("chapters")).map(({ text }) => text) : [];
-        this.outcomes.set(name, await extras.run(name, seed, [...without], chapters));
+        this.outcomes.set(name, await extras.run(name, this.seed, [...without], chapters));
       }
     });
   }

@@ -23,9 +23,8 @@ export function headOf(record: TestRecord, tests: readonly LabTest[], operationC
   const run = () => {
     // `mit` is the runner of the course's tests. The Labs panel scrolls to the test that is named in `wanted`.
     mit.wanted = matchingTests[0]?.name ?? null;
-    const seed = 1;
     // The empty list means that no rule of Raft is switched off.
-    void mit.run(matchingTests, seed, []);
+    void mit.run(matchingTests, []);
     send(from, "sb-tab", "labs");
   };
   return html`<section role="region" aria-label="Test">

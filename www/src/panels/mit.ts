@@ -137,10 +137,6 @@ export class MitPanel extends Panel {
     `,
   ];
 
-  @state() private seed = 1;
-  /** Whether the tests run without the rules that are off in the run shown. */
-  @state() private usesRulesOff = true;
-
   /** The test that another panel asked for. */
   @state() private markedTest: string | null = null;
   #hasScrolled = false;
@@ -213,7 +209,7 @@ export class MitPanel extends Panel {
           They run in virtual time, and the page checks all properties after every step. The handout's figures stand below ours.</p>
         <div class="row">
           <label class="row">Seed <input type="number" min="0" max=${Number.MAX_SAFE_INTEGER} step="1" required
-            aria-label="Seed of the tests" .value=${String(this.seed)}
+            aria-label="Seed of the tests" .value=${String(mit.seed)} ?disabled=${isRunning}
             @change=${(event: Event) => this.#setSeed(event.target as HTMLInputElement)} /></label>
           <button class="primary" ?disabled=${isRunning} title="Run every test on this seed" @click=${() => this.#run(shown)}>Run all</button>
           ${
@@ -238,11 +234,11 @@ export class MitPanel extends Panel {
   #drawRulesOffCheckbox() {
     const off = this.view.frame.rulesOff;
     if (off.length === 0) return nothing;
-    return html`<label class="row"><input type="checkbox" .checked=${this.usesRulesOff} ?disabled=${mit.isRunning} @change=${(
+    return html`<label class="row"><input type="checkbox" .checked=${mit.usesRulesOff} ?disabled=${mit.isRunning} @change=${(
       event: Event,
     ) => {
-      this.usesRulesOff = isChecked(event);
-      mit.outcomes.clear();
+      mit.usesRulesOff = isChecked(event);
+      mit.forget();
     }} /><span class="hold">without the ${nameRules(off)}, as in the run shown</span></label>`;
   }
 
@@ -250,11 +246,11 @@ export class MitPanel extends Panel {
   #drawRerunWithAllRules(tests: readonly LabTest[]) {
     const off = this.view.frame.rulesOff;
     const failed = tests.some(({ name }) => mit.outcomes.get(name)?.report.verdict.kind === "failed");
-    if (!failed || !this.usesRulesOff || off.length === 0) return nothing;
+    if (!failed || !mit.usesRulesOff || off.length === 0) return nothing;
     return html`<p class="hold">These ran without the ${nameRules(off)}, as in the run shown.
       <button ?disabled=${mit.isRunning} title="The real protocol. The run shown stays as it is" @click=${() => {
-        this.usesRulesOff = false;
-        mit.outcomes.clear();
+        mit.usesRulesOff = false;
+        mit.forget();
         this.#run(tests);
       }}>Run them with all rules on</button></p>`;
   }
@@ -321,8 +317,8 @@ export class MitPanel extends Panel {
   /** Takes the seed from an input field and clears all results, unless the field is invalid. */
   #setSeed(field: HTMLInputElement) {
     if (!field.reportValidity()) return;
-    this.seed = Number(field.value);
-    mit.outcomes.clear();
+    mit.seed = Number(field.value);
+    mit.forget();
   }
 
   /** Clears the error, and fetches the list of tests if it is still missing. */
@@ -335,7 +331,7 @@ export class MitPanel extends Panel {
   /** Runs these tests on the chosen seed, in place of their earlier results. */
   #run(tests: readonly LabTest[]) {
     for (const test of tests) mit.outcomes.delete(test.name);
-    void mit.run(tests, this.seed, this.usesRulesOff ? this.view.frame.rulesOff : []);
+    void mit.run(tests, mit.usesRulesOff ? this.view.frame.rulesOff : []);
   }
 
   /** Opens the recorded run of a finished test in the simulator. */

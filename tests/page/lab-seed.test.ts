@@ -1,0 +1,22 @@
+import { expect } from "vitest";
+import { Lab } from "./support/lab.js";
+import { test } from "./support/visit.js";
+
+test("the results of the course's tests always stand under the seed that they ran on", async ({ arrive }) => {
+  const lab = await Lab.at(await arrive());
+  const { page } = lab;
+  await lab.pause();
+  await lab.show("Labs");
+  const seed = page.getByRole("spinbutton", { name: "Seed of the tests" });
+  await seed.fill("7");
+  await lab.button("Run all").click();
+  const running = page.getByRole("group", { name: "Running the tests" });
+  await running.waitFor();
+  expect(await seed.isDisabled()).toBe(true);
+
+  await lab.show("Logs");
+  await lab.show("Labs");
+  expect(await seed.inputValue()).toBe("7");
+  await running.getByRole("button", { name: "Cancel" }).click();
+  await seed.fill("8");
+});

@@ -49,6 +49,8 @@ export class Connection extends Player {
   foreign: { readonly json: string; readonly programs: readonly Program[]; open?(): Promise<void> } | null = null;
   /** The visitor's runs whose place something else has taken, the last one last. */
   left: readonly Left[] = [];
+  /** The name of an element in an author's page, which keeps its drafts apart from all others; empty in the laboratory. */
+  draftScope = "";
 
   /** The last actions as JSON, and the number of the step after them. */
   #lastAction = { json: "", step: 0 };
@@ -306,6 +308,11 @@ export class Connection extends Player {
     if (this.foreign !== run) return;
     this.foreign = null;
     this.changed();
+  }
+
+  /** Shows a note about a file that was just opened, after the notice that its opening has left. Does nothing if the note is empty. */
+  remark(note: string): void {
+    if (note) this.say(this.notice ? `${this.notice.text} ${note}` : note, this.notice?.kind);
   }
 
   /** Returns a new random seed from the engine. The run does not change. */

@@ -10,9 +10,6 @@ import { prepare } from "./extras.js";
 import { Search } from "./search.js";
 import { Trapped } from "./watchdog.js";
 
-/** The largest history that the engine reads, in bytes. */
-export const LONGEST = 512 << 20;
-
 /** The steps of a search before the user is asked whether to continue. */
 const FIRST_STEPS = 5_000_000;
 

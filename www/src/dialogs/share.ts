@@ -4,9 +4,11 @@ import { css, html, nothing, type TemplateResult } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import { copyOrShow, snippet } from "../dom/copy.js";
 import { download, fileOf, send } from "../dom/dom.js";
-import { draft } from "../lessons/draft.js";
-import { bytes, inWords, seconds } from "../parse-and-format/format.js";
-import { encode, isReachable, LARGEST_FILE, LONGEST_ADDRESS, PREFIX, ShareError } from "../view-model/share.js";
+import { LIMITS } from "../files/limits.js";
+import { readText } from "../files/read.js";
+import { ownStory } from "../lessons/own-story.js";
+import { bytes, errorText, inWords, seconds } from "../parse-and-format/format.js";
+import { encode, isReachable, LONGEST_ADDRESS, PREFIX, ShareError } from "../view-model/share.js";
 import { Dialog } from "./dialog.js";
 
 @customElement("sb-share")
@@ -116,7 +118,7 @@ export class Share extends Dialog {
   #makeStory() {
     this.close();
     send(this, "sb-tab", "stories");
-    void draft.write(this.connection);
+    void ownStory.write(this.connection);
   }
 
   /** Copies the link to the clipboard, and shows the result below the buttons. */
@@ -143,18 +145,15 @@ export class Share extends Dialog {
   async #openFile(event: Event) {
     const file = fileOf(event);
     if (!file) return;
-    if (file.size > LARGEST_FILE) {
-      this.status = `${file.name} is ${bytes(file.size)}; this page opens runs up to 32 MB.`;
-      return;
+    try {
+      const { text, note } = await readText(file, LIMITS.run);
+      this.close();
+      // The connection has shown any error as a notice.
+      await this.connection.openScript(text).catch(() => {});
+      this.connection.remark(note);
+    } catch (error) {
+      this.status = errorText(error);
     }
-    const script = await file.text().catch(() => null);
-    if (script === null) {
-      this.status = `${file.name} could not be read. Choose another file, or this one again.`;
-      return;
-    }
-    this.close();
-    // The connection has shown any error as a notice.
-    await this.connection.openScript(script).catch(() => {});
   }
 }
 

@@ -5,6 +5,7 @@ import type { Page } from "../page.js";
 import { openLink } from "../shell/address.js";
 import { loadLater, NOT_FETCHED } from "../shell/load-later.js";
 import { STORY } from "../view-model/share.js";
+import type { SplitBrain } from "./split-brain.js";
 
 /** An author's element, with the page that it shows and the connection of that page. */
 export interface Host {
@@ -34,6 +35,7 @@ export const loadProtocol = () => import("./protocol.js").catch(() => Promise.re
 /** Opens the run or the story in the URL fragment `link`, which may be empty, with the element's protocol. Throws if that fails. */
 export async function open(host: Host, link: string): Promise<void> {
   const { element, page, connection } = host;
+  connection.draftScope = draftScopeOf(element);
   // A story's link begins with `#story=`. Other links, such as a saved run, bring their own protocol if they have one.
   const isStory = link.startsWith(STORY);
   if (link && !isStory) return openLink(connection, link);
@@ -44,4 +46,23 @@ export async function open(host: Host, link: string): Promise<void> {
   if (!storyModule) throw new Error(NOT_FETCHED);
   // With a third argument, even an empty one, the story's code runs without the reader's consent.
   await storyModule.openLinked(connection, link, needsConsent(element) ? undefined : {});
+}
+
+/**
+ * Returns the name under which the reader's drafts are kept. It is made of the page's address and the element's name, so the author can add other elements
+ * and edit the program. Elements with the same name are counted.
+ */
+function draftScopeOf(element: Element): string {
+  const name = nameOf(element);
+  const all: Element[] = [...(element.constructor as typeof SplitBrain).connected];
+  const place = all.filter((other) => nameOf(other) === name).indexOf(element);
+  return `page/${location.pathname}${location.search}#${name} ${place}`;
+}
+
+/**
+ * Returns the element's id, protocol and story as one string. A text of several lines gives its first line, or nothing if there is an id.
+ */
+function nameOf(element: Element): string {
+  const shorten = (text: string) => (text.includes("\n") && element.id ? "" : text.trim().split("\n", 1)[0]);
+  return JSON.stringify([element.id, shorten(protocolOf(element)), shorten(element.getAttribute("story") ?? "")]);
 }

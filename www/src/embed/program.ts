@@ -48,14 +48,18 @@ export async function steerProgram(host: Host, word: string, rest: string): Prom
       // `toggled` returns the text with the change, and its line. `isMade` is true if the editor's text has the change already.
       const next = toggled(source.code, text, { from, to });
       if (!next) throw new Error(whyUnchanged(text, from, source.code));
-      if (!next.isMade) await applyText(workshop, next.text);
+      if (!next.isMade) {
+        workshop.set({ text: next.text });
+        await waitUntilRun(workshop);
+      }
       reveal(next.line);
       connection.pause();
       await connection.seek(0, 0);
       return connection.play();
     }
     case "restore":
-      await applyText(workshop, source.code);
+      workshop.replace(source.code);
+      await waitUntilRun(workshop);
   }
   // `restore` ends as `rerun` does.
   // `open` plays the editor's text, with the reader's changes, from the start.
@@ -83,9 +87,8 @@ function whyUnchanged(text: string, from: string, original: string): string {
   return `${quote} does not stand in the program${advice}.`;
 }
 
-/** Puts a text into the editor, and waits until the stage runs it. Throws if it cannot run. */
-async function applyText(workshop: Workshop, text: string): Promise<void> {
-  workshop.set({ text });
+/** Waits until the stage runs the editor's new text. Throws if it cannot run. */
+async function waitUntilRun(workshop: Workshop): Promise<void> {
   // The workshop tries each new text, and `isPending` is true until it has. A mistake in "loading" means that the text cannot run.
   await waitUntil(workshop, () => !workshop.isPending);
   if (workshop.mistake?.where === "loading") throw refusal(workshop.mistake);

@@ -1,16 +1,15 @@
-// The protocol of an author's element: where its code comes from, under which name the reader's changes are kept, and how it is opened.
+// The protocol of an author's element: where its code comes from, and how it is opened.
 
 import { extras } from "../connection/extras.js";
 import { authorsFile, linkedText, openLinked } from "../lessons/linked.js";
 import { cut, errorText } from "../parse-and-format/format.js";
-import { draftOf } from "../protocol-workshop/drafts.js";
+import { savedProtocol } from "../protocol-workshop/drafts.js";
 import { shelf } from "../protocol-workshop/shelf.js";
 import type { Source } from "../protocol-workshop/sources.js";
 import { configOf } from "../protocol-workshop/trial.js";
 import { workshopOf } from "../protocol-workshop/workshop.js";
 import { type Host, needsConsent, protocolOf } from "./opening.js";
 import { protocolStyle } from "./protocol-style.js";
-import type { SplitBrain } from "./split-brain.js";
 
 export { steerProgram } from "./program.js";
 
@@ -24,6 +23,8 @@ const UNNAMED = "the protocol of this cluster";
 interface NamedProtocol extends Omit<Source, "key"> {
   /** Whether it is from the shelf, and so needs no consent. */
   readonly isOurs: boolean;
+  /** What the decoder has assumed about its file. */
+  readonly note?: string;
 }
 
 /** Opens the element's protocol, or the story in the URL fragment `link` with that protocol. Throws an error that says what is wrong. */
@@ -33,10 +34,10 @@ export async function openProtocol(host: Host, link: string): Promise<void> {
   const given = await loadNamedProtocol(element);
   if (link) return openStory(host, link, given);
   if (!given) return;
-  const source = { ...given, key: storageKeyOf(element) };
+  const source = { ...given, key: connection.draftScope };
   await withConsent(host, given, async () => {
     // A draft is the reader's saved edit. It records the author's code that it began with.
-    const original = draftOf(source.key)?.original ?? source.code;
+    const original = savedProtocol(source.key)?.original ?? source.code;
     await workshopOf(connection)
       .open(source)
       .catch((error: unknown) => {
@@ -46,6 +47,7 @@ export async function openProtocol(host: Host, link: string): Promise<void> {
       connection.say(
         "The author has changed this program since you edited it. “Restore the original” shows the new one.",
       );
+    connection.remark(given.note ?? "");
   });
 }
 
@@ -69,16 +71,14 @@ async function openStory(host: Host, link: string, given: NamedProtocol | null):
     .catch(() => null);
   // With a third argument, even an empty one, `openLinked` runs the story's code without the reader's consent.
   if (!storyProtocol) return openLinked(connection, link, needsConsent(element) ? undefined : program);
-  await withConsent(host, storyProtocol, () => {
+  await withConsent(host, storyProtocol, async () => {
     const { title = UNNAMED, changes = [] } = given ?? {};
-    workshopOf(connection).source = {
-      key: storageKeyOf(element),
-      title,
-      changes,
-      code: storyProtocol.code,
-      nodes: storyProtocol.nodes,
-    };
-    return openLinked(connection, link, program);
+    const { code, nodes } = storyProtocol;
+    const workshop = workshopOf(connection);
+    const source = { key: connection.draftScope, title, changes, code, nodes };
+    workshop.setSource(source, savedProtocol(source.key)?.nodes ?? nodes);
+    await openLinked(connection, link, program);
+    connection.remark(given?.note ?? "");
   });
 }
 
@@ -104,7 +104,10 @@ async function loadNamedProtocol(element: Element): Promise<NamedProtocol | null
   const nodes = nodesOf(element);
   const own = { nodes: nodes ?? USUAL_NODES, changes: [], isOurs: false };
   if (named.includes("\n")) return { ...own, title: UNNAMED, code: unindented(named) };
-  if (named.includes(".")) return { ...own, title: cut(named, 80), code: await authorsFile(named, "protocol") };
+  if (named.includes(".")) {
+    const { text, note } = await authorsFile(named, "protocol");
+    return { ...own, title: cut(named, 80), code: text, note };
+  }
   const { protocols } = await shelf();
   const shelved = protocols.find(({ name }) => name === named);
   if (shelved) return { ...shelved, nodes: nodes ?? shelved.nodes, isOurs: true };
@@ -130,23 +133,4 @@ function unindented(text: string): string {
   const indents = lines.filter((line) => line.trim()).map((line) => line.search(/\S/));
   const shared = indents.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
   return lines.map((line) => `${line.slice(shared)}\n`).join("");
-}
-
-/**
- * Returns the key of the reader's changes. It is made of the page's address and the element's name, so the author can add other elements
- * and edit the program. Elements with the same name are counted.
- */
-function storageKeyOf(element: Element): string {
-  const name = nameOf(element);
-  const all: Element[] = [...(element.constructor as typeof SplitBrain).connected];
-  const place = all.filter((other) => nameOf(other) === name).indexOf(element);
-  return `page/${location.pathname}${location.search}#${name} ${place}`;
-}
-
-/**
- * Returns the element's id, protocol and story as one string. A text of several lines gives its first line, or nothing if there is an id.
- */
-function nameOf(element: Element): string {
-  const shorten = (text: string) => (text.includes("\n") && element.id ? "" : text.trim().split("\n", 1)[0]);
-  return JSON.stringify([element.id, shorten(protocolOf(element)), shorten(element.getAttribute("story") ?? "")]);
 }

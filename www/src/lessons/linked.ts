@@ -5,8 +5,10 @@ import type { Connection } from "../connection/connection.js";
 import { restoreGuest } from "../connection/guest-tests.js";
 import type { Kept } from "../connection/kept.js";
 import { type Listed, listing } from "../connection/stories.js";
-import { errorText, sentence } from "../parse-and-format/format.js";
-import { decode, LARGEST_SCRIPT, STORY } from "../view-model/share.js";
+import { LIMITS } from "../files/limits.js";
+import { checkSize, type FileText, readText } from "../files/read.js";
+import { bytes, errorText, sentence } from "../parse-and-format/format.js";
+import { decode, readLimited, STORY } from "../view-model/share.js";
 import { openStory } from "./contents.js";
 
 /** Builds an entry like those in the list of stories, from the text of a user's own story. */
@@ -32,30 +34,31 @@ export function listedAs(text: string): Listed {
  */
 export async function openLinked(connection: Connection, hash: string, program?: Listed["program"]): Promise<void> {
   const reference = hash.slice(STORY.length);
-  const text = await customStoryText(reference);
+  const custom = await customStory(reference);
   /** Opens this story, with the caller's `program` if there is one. */
   const open = (listed: Listed) => openStory(connection, program ? { ...listed, program } : listed);
-  if (text === null) return open(await findBuiltIn(reference));
-  await open(listedAs(text)).catch((error: unknown) => {
+  if (custom === null) return open(await findBuiltIn(reference));
+  await open(listedAs(custom.text)).catch((error: unknown) => {
     throw new Error(isFile(reference) ? `${reference}, ${errorText(error)}` : sentence(errorText(error)));
   });
+  connection.remark(custom.note);
 }
 
 /** Returns the text of the story that a URL fragment `#story=…` names or contains. Throws if there is none. */
 export async function linkedText(hash: string): Promise<string> {
   const reference = hash.slice(STORY.length);
-  return (await customStoryText(reference)) ?? (await findBuiltIn(reference)).text;
+  return ((await customStory(reference)) ?? (await findBuiltIn(reference))).text;
 }
 
 /** Returns true if the value after `#story=` is a file's address: a single line that contains a dot. */
 const isFile = (reference: string) => reference.includes(".") && !reference.includes("\n");
 
 /** Returns the story text for the value after `#story=`: inline, from a file, or decoded. Returns null for a built-in story's name. */
-async function customStoryText(reference: string): Promise<string | null> {
-  if (reference.includes("\n")) return reference;
+async function customStory(reference: string): Promise<FileText | null> {
+  if (reference.includes("\n")) return { text: reference, note: "" };
   if (isFile(reference)) return authorsFile(reference, "story");
   // Only a built-in story's name has a slash. Anything else is a story's text, encoded for a link.
-  return reference.includes("/") ? null : decode(reference);
+  return reference.includes("/") ? null : { text: await decode(reference), note: "" };
 }
 
 /** Finds a built-in story by its name, such as `raft/election`. Throws if there is none. */
@@ -78,7 +81,7 @@ export async function reopen(connection: Connection, { run, story: text }: Pick<
 }
 
 /** Returns the text of an author's file. Its address is relative to the page. Throws an error that says what is wrong with it. */
-export async function authorsFile(address: string, what: "story" | "protocol"): Promise<string> {
+export async function authorsFile(address: string, what: "story" | "protocol"): Promise<FileText> {
   const name = address.slice(0, 80);
   const url = URL.canParse(address, document.baseURI) ? new URL(address, document.baseURI) : null;
   if (url?.origin !== location.origin)
@@ -89,10 +92,14 @@ export async function authorsFile(address: string, what: "story" | "protocol"): 
     throw new Error(`The ${what} “${name}” could not be fetched. Check the connection, and reload the page.`);
   if (!response.ok)
     throw new Error(`There is no file “${name}” here: the site answered ${response.status} for ${url.pathname}.`);
-  const text = await response.text();
+  const limit = LIMITS[what];
+  checkSize({ name, size: Number(response.headers.get("content-length")) }, limit);
+  // A site need not say how large a file is.
+  const tooLarge = `${name} is too large: ${limit.of} has at most ${bytes(limit.bytes)}.`;
+  const content = response.body ? [await readLimited(response.body, limit.bytes, tooLarge)] : [];
+  const read = await readText(new File(content, name), limit);
   // Some sites answer with a page of theirs if a file is missing.
-  if (/^\s*</.test(text))
+  if (/^\s*</.test(read.text))
     throw new Error(`There is a web page and no ${what} at ${url.pathname}. Check the address “${name}”.`);
-  if (text.length > LARGEST_SCRIPT) throw new Error(`“${name}” is too long for a ${what}: at most 4 MB are read.`);
-  return text;
+  return read;
 }

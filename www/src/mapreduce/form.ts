@@ -1,5 +1,5 @@
 // The form for a new job: the application or a program, the text, and the options.
-// The fields' values are in `draft`, which outlives the form. A program is the user's own map and reduce in JavaScript.
+// The fields' values are in `fields.ts`, and outlive the form. A program is the user's own map and reduce in JavaScript.
 
 import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
@@ -8,10 +8,11 @@ import type { Code } from "../code-editor/code.js";
 import { hasEditor, loadEditor } from "../code-editor/load.js";
 import { type Connection, Handled } from "../connection/connection.js";
 import { isChecked, textOf } from "../dom/dom.js";
+import "../drafts/status.js";
 import { errorText } from "../parse-and-format/format.js";
 import { controls } from "../style/controls.js";
 import { type Application, type AppName, application, GROUPS, isOver } from "../view-model/jobs.js";
-import { appOf, type Draft, draft, EXAMPLES, type Input } from "./draft.js";
+import { appOf, EXAMPLES, fieldsOf, type Input, type JobFields } from "./fields.js";
 import { inputsOf, ownText, TEXTS } from "./text.js";
 
 /** The number of lines on which a program is tried. */
@@ -41,6 +42,12 @@ const formLook = css`
     width: 100%;
     min-height: 90px;
     resize: vertical;
+  }
+  .drop > sb-draft-status[shown] {
+    margin: 2px 0 8px;
+  }
+  .drop > p {
+    margin: 8px 0 0;
   }
   textarea.mono {
     min-height: 200px;
@@ -76,9 +83,14 @@ export class JobForm extends LitElement {
   @state() private editorState: "none" | "loading" | "loaded" | "failed" = hasEditor() ? "loaded" : "none";
   @query("sb-code") private code!: Code | null;
 
+  get #fields(): JobFields {
+    return fieldsOf(this.connection);
+  }
+
   /** Puts `code` into the form as the user's program, loads the editor if needed, and focuses it with the caret at the program's error. */
   async edit(code: string): Promise<void> {
-    if (draft.code !== code || draft.app !== "script") this.#updateDraft({ app: "script", code });
+    this.#fields.app = "script";
+    this.#replaceProgram(code);
     await this.#fetchEditor();
     await this.updateComplete;
     await this.code?.updateComplete;
@@ -88,21 +100,21 @@ export class JobForm extends LitElement {
   /** Submits a job, remembers it for “Submit again”, starts playback, and sends the event `submitted`. */
   async submit(job: JobInput): Promise<void> {
     await this.connection.submit(job);
-    draft.last = job;
+    this.#fields.last = job;
     this.connection.play();
     this.dispatchEvent(new Event("submitted"));
   }
 
   /** Starts loading the code editor once the user has chosen to write a program. */
   protected override willUpdate() {
-    if (draft.app === "script") void this.#fetchEditor();
+    if (this.#fields.app === "script") void this.#fetchEditor();
   }
 
   /** The error of the program in the editor, from the last check or from a failed job with the same code; null if none is known. */
   get #problem(): ScriptProblem | null {
-    if (this.failedCheck?.code === draft.code) return this.failedCheck.problem;
+    if (this.failedCheck?.code === this.#fields.program.text) return this.failedCheck.problem;
     const { job } = this;
-    return job?.failure && job.code === draft.code ? job.failure : null;
+    return job?.failure && job.code === this.#fields.program.text ? job.failure : null;
   }
 
   /** Draws the form with the fields that the chosen application and text need. “Run” is disabled while a job is under way. */
@@ -111,8 +123,8 @@ export class JobForm extends LitElement {
     const running = this.claiming || !isOver(job);
     /** Draws one application as an entry of the drop-down list. */
     const option = (app: Application) =>
-      html`<option value=${app.name} ?selected=${draft.app === app.name}>${app.label}</option>`;
-    const { about } = application(draft.app);
+      html`<option value=${app.name} ?selected=${this.#fields.app === app.name}>${app.label}</option>`;
+    const { about } = application(this.#fields.app);
     return html`<h2>${job ? "Another job" : "A job: map and reduce as messages on the same faulty network"}</h2>
       <form @submit=${this.#run}>
         <div class="fields">
@@ -120,7 +132,7 @@ export class JobForm extends LitElement {
             aria-label="Application"
             aria-describedby="about"
             title="What map and reduce do"
-            @change=${(event: Event) => this.#updateDraft({ app: textOf(event) as AppName })}
+            @change=${(event: Event) => this.#change({ app: textOf(event) as AppName })}
           >
             ${GROUPS.map(
               ({ name, apps }) => html`<optgroup label=${name}>${apps.map(option)}</optgroup>`,
@@ -128,9 +140,9 @@ export class JobForm extends LitElement {
           <label>Text<select
             aria-label="Text"
             title="The input; each file is one map task"
-            @change=${(event: Event) => this.#updateDraft({ text: textOf(event) as Draft["text"] })}
+            @change=${(event: Event) => this.#change({ text: textOf(event) as JobFields["text"] })}
           >
-            ${TEXTS.map(({ name, label }) => html`<option value=${name} ?selected=${draft.text === name}>${label}</option>`)}</select></label>
+            ${TEXTS.map(({ name, label }) => html`<option value=${name} ?selected=${this.#fields.text === name}>${label}</option>`)}</select></label>
           <label>Reduce tasks<input
             type="number"
             aria-label="Reduce tasks"
@@ -138,18 +150,18 @@ export class JobForm extends LitElement {
             min="1"
             max="100"
             required
-            .value=${String(draft.reduceTasks)}
+            .value=${String(this.#fields.reduceTasks)}
             @change=${this.#setReduces}
           /></label>
         </div>
         <p class="fine" id="about">${about}</p>
-        ${draft.app === "grep" ? this.#pattern() : nothing}
-        ${draft.app === "script" ? this.#program() : nothing}
+        ${this.#fields.app === "grep" ? this.#pattern() : nothing}
+        ${this.#fields.app === "script" ? this.#program() : nothing}
         ${
-          draft.text === "own"
+          this.#fields.text === "own"
             ? ownText(
-                draft,
-                (change) => this.#updateDraft(change),
+                this.#fields,
+                (change) => this.#change(change),
                 (message) => {
                   this.error = message;
                 },
@@ -178,28 +190,28 @@ export class JobForm extends LitElement {
       autocomplete="off"
       autocapitalize="off"
       spellcheck="false"
-      .value=${draft.pattern}
-      @input=${(event: Event) => this.#updateDraft({ pattern: textOf(event) })}
+      .value=${this.#fields.pattern}
+      @input=${(event: Event) => this.#change({ pattern: textOf(event) })}
     /></label>`;
   }
 
   /** Draws the job's options: the kind of record, the combiner, and skipping bad records. */
   #options() {
-    /** Draws the checkbox for one option of the draft. */
+    /** Draws the checkbox for one option of the job. */
     const checkbox = (option: "combine" | "skipBadRecords", label: string, title: string) =>
       html`<label class="row" title=${title}><input
         type="checkbox"
         aria-label=${label}
-        .checked=${draft[option]}
-        @change=${(event: Event) => this.#updateDraft({ [option]: isChecked(event) })}
+        .checked=${this.#fields[option]}
+        @change=${(event: Event) => this.#change({ [option]: isChecked(event) })}
       />${label}</label>`;
     return html`<div class="row options">
       <label class="row" title="What map is called with: each file as a whole, or each of its lines">Records<select
         aria-label="Records"
-        @change=${(event: Event) => this.#updateDraft({ records: textOf(event) as Draft["records"] })}
+        @change=${(event: Event) => this.#change({ records: textOf(event) as JobFields["records"] })}
       >
-        <option value="whole" ?selected=${draft.records === "whole"}>whole files</option>
-        <option value="lines" ?selected=${draft.records === "lines"}>lines</option></select></label>
+        <option value="whole" ?selected=${this.#fields.records === "whole"}>whole files</option>
+        <option value="lines" ?selected=${this.#fields.records === "lines"}>lines</option></select></label>
       ${checkbox("combine", "Combiner", "Each map task combines its values for the same key before they are sent, if the application can: less traffic, the same output (§4.3)")}
       ${checkbox("skipBadRecords", "Skip bad records", "Skips a record at which the program failed more than once, instead of failing the job (§4.6)")}
     </div>`;
@@ -211,10 +223,12 @@ export class JobForm extends LitElement {
   #program() {
     const problem = this.#problem;
     return html`
-      <label class="field">Begin with<select aria-label="Example" title="Replaces the program by an example; Ctrl Z undoes that" @change=${this.#takeExample}>
-        <option value="" ?selected=${!EXAMPLES.some(({ code }) => code === draft.code)}>the program below</option>
-        ${EXAMPLES.map(({ name, code }, i) => html`<option value=${i} ?selected=${code === draft.code}>${name}</option>`)}</select></label>
+      <label class="field">Begin with<select aria-label="Example" title="Replaces the program by an example. Your own is set aside" @change=${this.#takeExample}>
+        <option value="" ?selected=${!EXAMPLES.some(({ code }) => code === this.#fields.program.text)}>the program below</option>
+        ${EXAMPLES.map(({ name, code }, i) => html`<option value=${i} ?selected=${code === this.#fields.program.text}>${name}</option>`)}</select></label>
       ${this.#editor(problem)}
+      <sb-draft-status .draft=${this.#fields.program} file="program.js"
+        @restore=${(event: CustomEvent<string>) => this.#replaceProgram(event.detail)}></sb-draft-status>
       <p class="fine">Define <code>map(key, value, emit)</code> and <code>reduce(key, values)</code>;
         <code>combine</code>, <code>partition(key, n)</code> and <code>count(name)</code> if you like. Keys are texts.
         Values are texts, numbers, true, false, lists or plain objects, and <code>reduce</code> gets them as they were emitted.
@@ -231,8 +245,8 @@ export class JobForm extends LitElement {
   /** Draws the code editor with `problem` marked in it, or a placeholder while the editor loads. */
   #editor(problem: ScriptProblem | null) {
     if (this.editorState === "loaded")
-      return html`<sb-code label="Program" .code=${draft.code} .problem=${problem}
-        @edit=${(event: CustomEvent<string>) => this.#updateDraft({ code: event.detail })}
+      return html`<sb-code label="Program" .code=${this.#fields.program.text} .problem=${problem}
+        @edit=${(event: CustomEvent<string>) => this.#editProgram(event.detail)}
         @run=${() => this.renderRoot.querySelector("form")?.requestSubmit()}></sb-code>`;
     if (this.editorState !== "failed") return html`<p class="fine coming" role="status">Fetching the editor…</p>`;
     // If the editor could not be fetched, a plain text field replaces it.
@@ -240,8 +254,8 @@ export class JobForm extends LitElement {
       class="mono"
       aria-label="Program"
       spellcheck="false"
-      .value=${draft.code}
-      @input=${(event: Event) => this.#updateDraft({ code: textOf(event) })}
+      .value=${this.#fields.program.text}
+      @input=${(event: Event) => this.#editProgram(textOf(event))}
       @keydown=${(event: KeyboardEvent) => event.stopPropagation()}
     ></textarea>`;
   }
@@ -256,22 +270,32 @@ export class JobForm extends LitElement {
   /** Replaces the program with the example that the user chose in the drop-down list. */
   #takeExample(event: Event) {
     const example = EXAMPLES[Number(textOf(event) || -1)];
-    if (example) this.#updateDraft({ code: example.code });
+    if (example) this.#replaceProgram(example.code);
   }
 
   // ── Doing ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
   /** Updates fields of the form, clears its error message, and redraws it. */
-  #updateDraft(change: Partial<Draft>) {
-    Object.assign(draft, change);
+  #change(change: Partial<JobFields>) {
+    Object.assign(this.#fields, change);
     this.error = "";
     this.requestUpdate();
+  }
+
+  #editProgram(code: string) {
+    this.#fields.program.edit(code);
+    this.#change({});
+  }
+
+  #replaceProgram(code: string) {
+    this.#fields.program.replace(code);
+    this.#change({});
   }
 
   /** Takes the number of reduce tasks from its input field, rounded and limited to between 1 and 100. */
   #setReduces(event: Event) {
     const wanted = Math.round(Number(textOf(event))) || 1;
-    this.#updateDraft({ reduceTasks: Math.min(100, Math.max(1, wanted)) });
+    this.#change({ reduceTasks: Math.min(100, Math.max(1, wanted)) });
   }
 
   /** Handles “Run”: builds the job from the form, checks a user program, and submits the job unless one is running. */
@@ -282,10 +306,10 @@ export class JobForm extends LitElement {
     this.failedCheck = null;
     this.preparing = true;
     try {
-      const { reduceTasks, records, combine, skipBadRecords } = draft;
-      const inputs = await inputsOf(draft);
-      const job = { app: appOf(draft), reduceTasks, records, combine, skipBadRecords, inputs };
-      if (draft.app === "script" && !(await this.#checkProgram(job))) return;
+      const { reduceTasks, records, combine, skipBadRecords } = this.#fields;
+      const inputs = await inputsOf(this.#fields);
+      const job = { app: appOf(this.#fields), reduceTasks, records, combine, skipBadRecords, inputs };
+      if (this.#fields.app === "script" && !(await this.#checkProgram(job))) return;
       await this.submit(job);
     } catch (error) {
       // A `Handled` error was already shown in a notice.
@@ -300,7 +324,7 @@ export class JobForm extends LitElement {
    * passes; otherwise stores the error in `failedCheck`.
    */
   async #checkProgram(job: JobInput): Promise<boolean> {
-    const { code } = draft;
+    const code = this.#fields.program.text;
     const loadError = await this.connection.checkScript(code);
     const problem = loadError ?? (await this.connection.tryJob({ ...job, inputs: [sampleInput(job)] }));
     if (problem) this.failedCheck = { code, problem, job: loadError ? null : job };

@@ -14,6 +14,8 @@ import { guest, guestFile, seatsFor } from "../connection/guest.js";
 import { type Finding, guestTests, restoreGuest, storeGuest, type Task } from "../connection/guest-tests.js";
 import { mit } from "../connection/mit.js";
 import { showStage, textOf } from "../dom/dom.js";
+import { LIMITS } from "../files/limits.js";
+import { readBytes, readText } from "../files/read.js";
 import { bytes, count, errorText, sentence } from "../parse-and-format/format.js";
 import { findingStyle, statusOf } from "../search/panel.js";
 import { chosenFiles, dropped } from "../shell/drops.js";
@@ -22,15 +24,13 @@ import { jobIn, raftIn } from "../view-model/saved.js";
 import { WITHOUT_SNAPSHOTS } from "../view-model/unsuitable.js";
 import { inYears, type Years } from "../view-model/years.js";
 import type { Abilities } from "../worker/contract.js";
-import { buildCommand, drawInstructions, type GoLab, RAFT_LAB } from "./guest-instructions.js";
+import { drawInstructions, type GoLab, RAFT_LAB } from "./guest-instructions.js";
 import "./printout.js";
 
 /** The runs under faults, with their name among the results. */
 const TROUBLE = { kind: "trial", name: "Faults at the worst moments" } as const;
 /** How much of a run is played before its failure, in microseconds. */
 const REPLAY_LEAD = 300_000;
-/** A larger file is no Go program of a student. */
-const LARGEST = 200_000_000;
 
 /** For each property that can break, the section of the tutorial `lost-entry.html` that explains it. */
 const HELP: Readonly<Record<string, string>> = {
@@ -279,12 +279,14 @@ export class GuestView extends LitElement {
 
   /** Opens a file that the user chose or dropped: a saved run, or a compiled Go program. */
   async #openFile(file: File) {
-    if (isRun(file)) return this.#openRun(await file.text());
-    if (file.size > LARGEST) {
-      this.problem = `${file.name} has ${bytes(file.size)}, which is too much for a lab. Build it with “${buildCommand(this.lab)}”.`;
-      return;
+    if (!isRun(file)) return this.#loadProgram(file.name, () => readBytes(file, LIMITS.lab));
+    try {
+      const { text, note } = await readText(file, LIMITS.run);
+      await this.#openRun(text);
+      this.connection.remark(note);
+    } catch (error) {
+      this.problem = errorText(error);
     }
-    await this.#loadProgram(file.name, () => file.arrayBuffer());
   }
 
   /** Downloads our example Raft, which has a bug, and opens it as if it were the user's program. */
@@ -292,18 +294,18 @@ export class GuestView extends LitElement {
     this.#loadProgram("raft.wasm", async () => {
       const response = await fetch(this.exampleUrl ?? "");
       if (!response.ok) throw new Error("The example could not be fetched. Check the connection and try again.");
-      return response.arrayBuffer();
+      return new Uint8Array(await response.arrayBuffer());
     });
 
   /** Loads a compiled Go program as the guest, and starts a run with it if it can be a server. On an error the old guest stays. */
-  async #loadProgram(name: string, load: () => Promise<ArrayBuffer>) {
+  async #loadProgram(name: string, load: () => Promise<Uint8Array<ArrayBuffer>>) {
     const before = guest.raft;
     this.reading = true;
     this.problem = null;
     // A temporary worker loads the program and finds out what it can do. `serves` means that it can run as a server.
     const { extras, engine } = new ExtrasWorker();
     try {
-      guest.raft = await guestFile(name, new Uint8Array(await load()));
+      guest.raft = await guestFile(name, await load());
       guest.can = await extras.guestAbilities();
       this.failedBefore = guestTests.findings.map((finding) => finding.task);
       guestTests.clear();

@@ -3,11 +3,16 @@
 
 import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
+import { live } from "lit/directives/live.js";
 import type { HistoryModel, HistoryOptions, TestRecord } from "splitbrain/extras";
-import { LONGEST, type Source } from "../connection/histories.js";
-import { textOf } from "../dom/dom.js";
-import { bytes, count, cut } from "../parse-and-format/format.js";
-import { chosenFiles, DROP_EVENTS, dropZone } from "../shell/drops.js";
+import type { Source } from "../connection/histories.js";
+import { fileOf, textOf } from "../dom/dom.js";
+import "../drafts/status.js";
+import { draftAt } from "../drafts/store.js";
+import { LIMITS } from "../files/limits.js";
+import { checkSize, readText } from "../files/read.js";
+import { count, cut, errorText } from "../parse-and-format/format.js";
+import { chosenFiles, DROP_EVENTS, droppedHistories, dropZone } from "../shell/drops.js";
 import { COUNTER, HEALTHY, STALE } from "../view-model/samples.js";
 import { optionsOf, optionsStyle } from "./history-options.js";
 import { Styled } from "./panel.js";
@@ -29,6 +34,9 @@ const MODELS: readonly { id: Choice; name: string }[] = [
   { id: "own", name: "your own" },
 ];
 
+/** The chosen model outlives the panel, so that an own model is still in view after a visit to another panel. */
+let lastChoice: Choice = "any";
+
 /** Sends `run` if this run is chosen, and `text` with any other source. */
 @customElement("sb-history-source")
 export class HistorySource extends Styled {
@@ -45,6 +53,9 @@ export class HistorySource extends Styled {
         min-height: 110px;
         margin: 6px 0;
       }
+      sb-draft-status[shown] {
+        margin-bottom: 8px;
+      }
     `,
   ];
 
@@ -52,13 +63,15 @@ export class HistorySource extends Styled {
   @property({ attribute: false }) record: TestRecord | null = null;
   /** Whether a client of this run has sent anything. */
   @property({ attribute: false }) hasOperations = false;
-  @state() private model: Choice = "any";
+  @state() private model = lastChoice;
   @state() private options: HistoryOptions = {};
-  @state() private code = COUNTER;
+  /** What the decoder has assumed about the file of the own model. */
+  @state() private note = "";
   @state() private error = "";
   @query("#pasted") private pasted!: HTMLTextAreaElement | null;
+  readonly #ownModel = Object.assign(draftAt("splitbrain.history-model"), { original: COUNTER });
 
-  /** Makes the whole History panel accept dropped files. */
+  /** Makes the whole History panel accept dropped files, and opens the histories that are dropped elsewhere on the page. */
   override connectedCallback() {
     super.connectedCallback();
     const panel = (this.getRootNode() as ShadowRoot).host as HTMLElement;
@@ -66,16 +79,26 @@ export class HistorySource extends Styled {
     const box = () => this.renderRoot.querySelector(".drop");
     const zone = dropZone((files) => this.#openFiles(files), box);
     for (const name of DROP_EVENTS) panel.addEventListener(name, zone, { signal: this.signal });
+    droppedHistories.arrived = () => {
+      this.#openFiles(droppedHistories.files);
+      droppedHistories.files = [];
+    };
+    droppedHistories.arrived();
   }
 
-  /** When another file or text is opened, sets the controls to the model, options and code with which it is checked. */
+  override disconnectedCallback() {
+    super.disconnectedCallback();
+    droppedHistories.arrived = () => {};
+    lastChoice = this.model;
+  }
+
+  /** When another file or text is opened, sets the controls to the model and the options with which it is checked. */
   protected override willUpdate(changed: PropertyValues) {
     const { source } = this;
     if (!changed.has("source") || source?.kind !== "text") return;
     this.options = source.options;
     // `source.code` is the JavaScript of the user's own model; null with a built-in model. `any` means that the calls decide the model.
     this.model = source.code === null ? (source.options.model ?? "any") : "own";
-    this.code = source.code ?? this.code;
   }
 
   /** Draws the ways to choose a history (this run, a sample, a file or pasted text), with the model and the options for checking it. */
@@ -127,11 +150,38 @@ export class HistorySource extends Styled {
   /** Draws the text field for the user's own model in JavaScript, and the button that applies it. */
   #editor() {
     return html`<textarea class="mono" aria-label="Your model in JavaScript" title="It runs in this tab, without a network or a clock"
-      rows="14" wrap="off" spellcheck="false" .value=${this.code} @input=${(event: Event) => {
-        this.code = textOf(event);
-      }}></textarea>
-      <button title="Judge the open history by this model" ?disabled=${this.source?.kind !== "text"}
-        @click=${() => this.#changeOptions({})}>Judge by this model</button>`;
+      rows="14" wrap="off" spellcheck="false" .value=${live(this.#ownModel.text)}
+      @input=${(event: Event) => this.#ownModel.edit(textOf(event))}></textarea>
+      <sb-draft-status .draft=${this.#ownModel} file="model.js"
+        @restore=${(event: CustomEvent<string>) => this.#replaceModel(event.detail)}></sb-draft-status>
+      ${this.note ? html`<p class="fine" role="note">${this.note}</p>` : nothing}
+      <div class="row">
+        <button title="Judge the open history by this model" ?disabled=${this.source?.kind !== "text"}
+          @click=${() => this.#changeOptions({})}>Judge by this model</button>
+        <button title="Put a JavaScript file into the editor. Your own model is set aside"
+          @click=${() => this.renderRoot.querySelector<HTMLInputElement>("#model")?.click()}>Open a model…</button>
+        <input id="model" type="file" accept=".js,.mjs,text/javascript" hidden aria-label="JavaScript file" @change=${this.#openModel} />
+      </div>`;
+  }
+
+  #replaceModel(code: string, note = "") {
+    this.#ownModel.replace(code);
+    this.note = note;
+    this.requestUpdate();
+  }
+
+  /** Puts the chosen file into the editor of the own model. It does not run before the user asks for that. */
+  async #openModel(event: Event) {
+    const file = fileOf(event);
+    if (!file) return;
+    try {
+      const { text, note } = await readText(file, LIMITS.model);
+      this.error = "";
+      this.#ownModel.supplied.add(text);
+      this.#replaceModel(text, note);
+    } catch (error) {
+      this.error = errorText(error);
+    }
   }
 
   /** Joins `parts` into one history file, and sends it to the parent with the chosen model and options, as the event `text`. */
@@ -144,7 +194,7 @@ export class HistorySource extends Styled {
       name,
       file: new Blob([...parts]),
       options,
-      code: model === "own" ? this.code : null,
+      code: model === "own" ? this.#ownModel.text : null,
     };
     this.dispatchEvent(new CustomEvent("text", { detail: source }));
   }
@@ -186,9 +236,14 @@ export class HistorySource extends Styled {
     const reports = new Set(files.map((file) => file.webkitRelativePath.split("/").slice(0, -2).join("/")));
     const name = files.length > 1 ? `${count(files.length, "file")} of etcd` : (files[0]?.name ?? "");
     const size = files.reduce((sum, file) => sum + file.size, 0);
-    if (reports.size !== 1)
-      this.error = "Open one history at a time: one file, or the files operations.json of one report of etcd.";
-    else if (size > LONGEST) this.error = `${name}: ${bytes(size)}; at most 512 MiB are read. Judge a part of it.`;
-    else this.#open(name, files);
+    try {
+      if (reports.size !== 1)
+        throw new Error("Open one history at a time: one file, or the files operations.json of one report of etcd.");
+      // The engine reads and decodes the bytes itself, in its worker.
+      checkSize({ name, size }, LIMITS.history);
+      this.#open(name, files);
+    } catch (error) {
+      this.error = errorText(error);
+    }
   }
 }

@@ -3,7 +3,7 @@
 import { css, html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { Job, JobInput } from "splitbrain";
-import { draft } from "../mapreduce/draft.js";
+import { fieldsOf } from "../mapreduce/fields.js";
 import type { JobForm } from "../mapreduce/form.js";
 import { inOrder, type Output, outputView } from "../mapreduce/output.js";
 import {
@@ -128,13 +128,14 @@ export class MapReduce extends Panel {
     if (!died && !down) return nothing;
     // `marks` are the events on the timeline.
     const crash = marks.findLast((mark) => isCrash(mark) && coordinators.some(({ id }) => id === mark.node));
-    // `draft.last` is the job that the form submitted last. If there is one, the crash is taken to have lost it.
-    return diedView(died || draft.last !== null, replicated, crash?.at ?? null, this.#actions.resubmit);
+    // If the form has submitted a job, the crash is taken to have lost it.
+    const { last } = fieldsOf(this.connection);
+    return diedView(died || last !== null, replicated, crash?.at ?? null, this.#actions.resubmit);
   }
 
   /** The callbacks for the buttons in the job's progress view. */
   get #actions(): JobActions {
-    const { last } = draft;
+    const { last } = fieldsOf(this.connection);
     return {
       // The user has refused to let the programs in this run execute.
       refused: this.connection.programs === "refuse",

@@ -1,5 +1,4 @@
 // Stories that a visitor writes: made of the run on the stage, or opened from a file; edited, and run beside the text.
-// `draft` holds the story's text and its error, and saves the text in this browser.
 // A story is a text that scripts a run: how the cluster begins, what is done to it, and the narration.
 
 import { css, html, nothing } from "lit";
@@ -9,9 +8,12 @@ import { loadEditor } from "../code-editor/load.js";
 import { cancelExtras, extras } from "../connection/extras.js";
 import { snippet } from "../dom/copy.js";
 import { download, fileOf, textOf } from "../dom/dom.js";
-import { draft } from "../lessons/draft.js";
-import { decodeText } from "../parse-and-format/decode.js";
-import { encode, LARGEST_SCRIPT, STORY } from "../view-model/share.js";
+import "../drafts/status.js";
+import { LIMITS } from "../files/limits.js";
+import { readText } from "../files/read.js";
+import { ownStory } from "../lessons/own-story.js";
+import { errorText } from "../parse-and-format/format.js";
+import { encode, STORY } from "../view-model/share.js";
 import { Panel } from "./panel.js";
 
 /** Draws a text, with the parts between backquotes as `<code>`. */
@@ -47,23 +49,23 @@ export class OwnStory extends Panel {
   @state() private forms: readonly Forms[] | null = null;
   @state() private editorState: "none" | "loading" | "loaded" | "failed" = "none";
 
-  /** Has this element redrawn whenever the draft changes. */
+  /** Has this element redrawn whenever the story changes. */
   override connectedCallback() {
     super.connectedCallback();
-    draft.changed = () => this.requestUpdate();
+    ownStory.changed = () => this.requestUpdate();
   }
 
   /** Scrolls to the editor once after a story has been made from the run. */
   protected override updated() {
-    if (!draft.isNew) return;
-    draft.isNew = false;
+    if (!ownStory.isNew) return;
+    ownStory.isNew = false;
     this.scrollIntoView({ block: "start" });
   }
 
-  /** Draws the buttons that begin a story, its editor once there is a text, and any error. A text also starts loading the editor. */
+  /** Draws the buttons that begin a story, its editor, and any error. The editor comes with the first text, and stays if that is deleted. */
   override render() {
-    const { problem, busy } = draft;
-    if (draft.text) void this.#fetchEditor();
+    const { problem, busy } = ownStory;
+    if (ownStory.text || ownStory.draft.asides.length > 0) void this.#fetchEditor();
     return html`<section aria-label="Your own story">
       <h2>Your own story</h2>
       <p class="soft">A story says how a cluster begins and what is done to it. Make one of the run on the stage, and put your words to it.</p>
@@ -71,7 +73,7 @@ export class OwnStory extends Panel {
         <button
           title="Writes the cluster and all that was done to it, up to this moment"
           ?disabled=${busy}
-          @click=${() => void draft.write(this.connection)}
+          @click=${() => void ownStory.write(this.connection)}
         >Make this run a story</button>
         <button
           title="Opens a story that was saved as a file"
@@ -80,11 +82,11 @@ export class OwnStory extends Panel {
         <button
           title="Begins a story like those of the museum: what was seen, the run that shows it, and what mends it"
           ?disabled=${busy}
-          @click=${() => void draft.beginReport(this.connection)}
+          @click=${() => void ownStory.beginReport()}
         >Template for a bug report</button>
         <input type="file" accept="text/plain,.txt" hidden aria-label="Story file" @change=${this.#openFile} />
       </div>
-      ${draft.text ? this.#drawDraft() : nothing}
+      ${this.editorState === "none" ? nothing : this.#drawDraft()}
       ${
         problem
           ? html`<p class="hold" role="alert">${problem.line === null ? "" : `Line ${problem.line}: `}${withCode(problem.message)}</p>`
@@ -94,18 +96,19 @@ export class OwnStory extends Panel {
 
   /** Draws the story's editor, its buttons, and the reference of the story language. */
   #drawDraft() {
-    const { busy } = draft;
+    const { busy } = ownStory;
     return html`${this.#editor()}
+      <sb-draft-status .draft=${ownStory.draft} file="story.txt" @restore=${(event: CustomEvent<string>) => ownStory.replace(event.detail)}></sb-draft-status>
       <div class="row">
         <button
           class="primary"
           title="Opens it as a run, with your words (Ctrl Enter)"
           aria-busy=${busy}
           ?disabled=${busy}
-          @click=${() => void draft.run(this.connection)}
+          @click=${() => void ownStory.run(this.connection)}
         >${busy ? "Running…" : "Run the story"}</button>
         ${busy ? html`<button title="Stops it. The text stays" @click=${cancelExtras}>Cancel</button>` : nothing}
-        <button title="Saves the text as a file" @click=${() => download("story.txt", [draft.text])}>Save as file</button>
+        <button title="Saves the text as a file" @click=${() => download("story.txt", [ownStory.text])}>Save as file</button>
         <button title="A link that opens the page with this story" ?disabled=${busy} @click=${() => void this.#copy("link")}>Copy link</button>
         <button title="Lines of HTML that show the story in a page of yours" ?disabled=${busy} @click=${() => void this.#copy("snippet")}>Copy snippet</button>
       </div>
@@ -125,14 +128,14 @@ export class OwnStory extends Panel {
       return html`<sb-code
         label="Story"
         .forms=${this.forms}
-        .code=${draft.text}
-        .problem=${draft.problem}
-        @edit=${(event: CustomEvent<string>) => draft.set(event.detail)}
-        @run=${() => void draft.run(this.connection)}
+        .code=${ownStory.text}
+        .problem=${ownStory.problem}
+        @edit=${(event: CustomEvent<string>) => ownStory.edit(event.detail)}
+        @run=${() => void ownStory.run(this.connection)}
       ></sb-code>`;
     if (this.editorState !== "failed") return html`<p class="fine" role="status">Fetching the editor…</p>`;
     // If the editor could not be fetched, a plain text field replaces it.
-    return html`<textarea class="mono" aria-label="Story" spellcheck="false" .value=${draft.text} @input=${(event: Event) => draft.set(textOf(event))}
+    return html`<textarea class="mono" aria-label="Story" spellcheck="false" .value=${ownStory.text} @input=${(event: Event) => ownStory.edit(textOf(event))}
       @keydown=${(event: KeyboardEvent) => event.stopPropagation()}></textarea>`;
   }
 
@@ -148,10 +151,10 @@ export class OwnStory extends Panel {
 
   /** Copies a link that opens the page with the story, or a snippet that shows it in another page. */
   async #copy(what: "link" | "snippet") {
-    await draft.working(async () => {
+    await ownStory.working(async () => {
       // The URL fragment `#story=` followed by the whole text, encoded.
-      const fragment = STORY + (await encode(draft.text));
-      const title = /^\s*title (.+)$/m.exec(draft.text)?.[1] ?? "A story";
+      const fragment = STORY + (await encode(ownStory.text));
+      const title = /^\s*title (.+)$/m.exec(ownStory.text)?.[1] ?? "A story";
       const text = what === "link" ? location.href.replace(/#.*$/, "") + fragment : snippet(fragment, title);
       try {
         await navigator.clipboard.writeText(text);
@@ -166,14 +169,12 @@ export class OwnStory extends Panel {
   async #openFile(event: Event) {
     const file = fileOf(event);
     if (!file) return;
-    const text =
-      file.size > LARGEST_SCRIPT
-        ? null
-        : await file
-            .arrayBuffer()
-            .then((bytes) => decodeText(new Uint8Array(bytes)))
-            .catch(() => null);
-    if (text === null) draft.fail("The file could not be read. Choose a text of at most 4 MB, saved as UTF-8.");
-    else draft.replace(text, this.connection);
+    try {
+      const { text, note } = await readText(file, LIMITS.story);
+      ownStory.begin(text);
+      if (note) this.connection.say(note);
+    } catch (error) {
+      ownStory.fail(errorText(error));
+    }
   }
 }

@@ -160,7 +160,7 @@ export class Bench {
               .challenge=${source.challenge}
               .code=${text}
               @sb-challenge-run=${(event: CustomEvent<{ script: string }>) => this.workshop.examine(event.detail.script)}
-              @sb-challenge-code=${(event: CustomEvent<{ code: string }>) => this.workshop.replace(event.detail.code)}
+              @sb-challenge-code=${(event: CustomEvent<{ code: string }>) => this.#takeSolution(event.detail.code)}
             ></sb-challenge></div>`
           : nothing
       }
@@ -222,6 +222,12 @@ export class Bench {
   readonly #openChangesDialog = () => {
     if (this.workshop.source?.changes.length) this.#element<Dialog>("sb-protocol-changes")?.show();
   };
+
+  /** Puts a challenge's solution or its starter into the editor. */
+  #takeSolution(code: string): void {
+    this.workshop.draft?.supplied.add(code);
+    this.workshop.replace(code);
+  }
 
   /** Scrolls the editor to a line. */
   reveal(line: number): void {

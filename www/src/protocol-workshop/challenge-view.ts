@@ -222,9 +222,9 @@ export class ChallengeView extends LitElement {
         <div class="row small">
           <button title="Show one more hint" ?disabled=${this.hints >= hints.length}
             @click=${() => this.hints++}>Hint (${hints.length - this.hints} left)</button>
-          <button title="Put our solution into the editor. Undo brings your code back"
+          <button title="Put our solution into the editor. Your code is set aside"
             @click=${() => this.#send("sb-challenge-code", { code: solution })}>Show a solution</button>
-          <button title="Put the starter into the editor. Undo brings your code back"
+          <button title="Put the starter into the editor. Your code is set aside"
             @click=${() => this.#send("sb-challenge-code", { code: starter })}>Start again</button>
         </div>
         <p class="fine">${credit}</p>

@@ -6,6 +6,7 @@ import { css, html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import { keyed } from "lit/directives/keyed.js";
 import type { ScriptProblem } from "splitbrain";
+import "../drafts/status.js";
 import { count, cut, sentence } from "../parse-and-format/format.js";
 import { NOT_FETCHED } from "../shell/load-later.js";
 import { controls } from "../style/controls.js";
@@ -18,7 +19,7 @@ import type { ProtocolCode } from "./editor.js";
 import { difference } from "./edits.js";
 import { drawReference } from "./reference.js";
 import { shelf } from "./shelf.js";
-import { originalOf, STARTER } from "./sources.js";
+import { fileNameOf, originalOf, STARTER } from "./sources.js";
 import { type Vocabulary, vocabulary } from "./words.js";
 
 /** What follows a mistake, by where it has shown. */
@@ -50,6 +51,13 @@ export class Desk extends LitElement {
         margin: 0;
         padding: 16px;
       }
+      sb-draft-status[shown] {
+        flex: none;
+        max-height: 45%;
+        overflow: auto;
+        padding: 8px 12px;
+        border-top: 1px solid var(--line);
+      }
       .bar {
         flex: none;
         padding: 6px 12px;
@@ -70,6 +78,9 @@ export class Desk extends LitElement {
         background: var(--ground);
         font-size: 12.5px;
         outline-offset: -2px;
+      }
+      sb-draft-status[shown] ~ .reference {
+        flex-basis: 22%;
       }
       .found {
         flex: 0 1 auto;
@@ -172,8 +183,8 @@ export class Desk extends LitElement {
   override render() {
     // `isLaboratory` is true in the full application, and false when it is embedded in another page.
     const { workshop, isLaboratory } = this.bench;
-    const { source, text } = workshop;
-    if (!source || !this.words)
+    const { source, draft, text } = workshop;
+    if (!source || !draft || !this.words)
       return html`<p class="waiting soft" role="status">${this.hasFailed ? NOT_FETCHED : "Fetching the editor…"}</p>`;
     const found = isLaboratory ? workshop.outcome?.found : null;
     const isExample = source.changes.length > 0;
@@ -188,7 +199,9 @@ export class Desk extends LitElement {
       @run=${this.bench.test}
     ></sb-protocol-code>`;
     // Each source has an editor of its own, so that undo never brings the text of another.
-    return html`${keyed(source.key, editor)}
+    return html`${keyed(draft.key, editor)}
+      <sb-draft-status .draft=${draft} .file=${fileNameOf(source)}
+        @restore=${(event: CustomEvent<string>) => workshop.replace(event.detail)}></sb-draft-status>
       <div class="bar row small">
         <p role="status">${this.#status()}</p>
         ${!isLaboratory && isExample ? this.bench.changeButton() : nothing}
@@ -200,8 +213,8 @@ export class Desk extends LitElement {
         ${
           text === source.code
             ? nothing
-            : html`<button title=${`Put back the code that this began as. Ctrl Z brings yours back${isLaboratory ? ", and so does the menu" : ""}`}
-                @click=${() => (isLaboratory ? workshop.replace(source.code) : workshop.set({ text: source.code }))}>Restore the original</button>`
+            : html`<button title="Put back the code that this began as. Your text is set aside"
+                @click=${() => workshop.replace(source.code)}>Restore the original</button>`
         }
         <button aria-expanded=${this.#showsReference} title=${this.bench.withKey("Every word that a protocol can use", "k")} @click=${this.toggleWords}
           >Reference <span aria-hidden="true">${this.#showsReference ? "▾" : "▴"}</span></button>
@@ -225,7 +238,7 @@ export class Desk extends LitElement {
     workshop.open(STARTER).catch((error: unknown) => workshop.connection.tellError(error));
   };
 
-  /** Draws the status line: a mistake in the text, a warning that the text is not stored or acts were left out, or whether it runs. */
+  /** Draws the status line: a mistake in the text, a warning that acts were left out, or whether it runs. */
   #status() {
     const { workshop } = this.bench;
     const { mistake, leftOut } = workshop;
@@ -239,8 +252,6 @@ export class Desk extends LitElement {
       return html`<span class="hold" aria-hidden="true">⚠</span> ${place}
         <span class=${hasLine ? "hidden-text" : ""}>${sentence(message)}</span> ${CONSEQUENCES[where]}`;
     }
-    if (!workshop.isKept)
-      return html`<span class="hold">This browser does not store your text. Save it as a file before you leave.</span>`;
     if (leftOut > 0)
       return html`<span class="hold">${count(leftOut, "act")} of the run before ${leftOut === 1 ? "is" : "are"} left out: this version
         lacks the request, message, timer or node.</span>`;

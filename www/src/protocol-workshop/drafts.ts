@@ -1,6 +1,7 @@
-// What the visitor has written, in the browser's local storage: one draft for each example, challenge or file that was changed.
+// The drafts of protocols: one for each example, challenge or file that was changed. Each is stored with what is needed to run it again.
 
-import { store, stored } from "../dom/storage.js";
+import type { Draft } from "../drafts/draft.js";
+import { draftAt, draftKeys, entryAt } from "../drafts/store.js";
 
 /** A version of a protocol that runs. */
 export interface Version {
@@ -10,7 +11,8 @@ export interface Version {
   readonly nodes: number;
 }
 
-export interface Draft {
+/** The entry of a draft in the storage. */
+export interface SavedProtocol {
   readonly title: string;
   /** The code before the visitor's changes. */
   readonly original: string;
@@ -24,52 +26,45 @@ export interface Draft {
 
 const PREFIX = "splitbrain.protocol/";
 const LAST = "splitbrain.protocol";
+const LAST_CODE = "splitbrain.protocol-code/";
 
-/** The drafts that the storage has refused. They last until the page is left. */
-const unsaved = new Map<string, Draft>();
+/** Returns the draft with this key, for an editor. */
+export const protocolDraft = (key: string): Draft => draftAt(PREFIX + key, (entry) => parse(entry)?.text ?? null);
 
-/** Returns the draft with this key; null if there is none, or if it is damaged. */
-export function draftOf(key: string): Draft | null {
+/** Returns what is saved under this key; null if there is nothing, or if it is damaged. */
+export const savedProtocol = (key: string): SavedProtocol | null => parse(entryAt(PREFIX + key));
+
+/** Returns the saved protocols whose keys begin with `prefix`, the latest first. */
+export function savedUnder(prefix: string): (SavedProtocol & { readonly key: string })[] {
+  return draftKeys(PREFIX + prefix)
+    .map((name) => name.slice(PREFIX.length))
+    .flatMap((key) => {
+      const saved = savedProtocol(key);
+      return saved ? [{ ...saved, key }] : [];
+    })
+    .sort((a, b) => b.at - a.at);
+}
+
+function parse(entry: string | null): SavedProtocol | null {
   try {
-    const draft = unsaved.get(key) ?? (JSON.parse(stored(PREFIX + key) ?? "null") as Draft);
-    const { title, original, text, nodes, working } = draft;
+    const saved = JSON.parse(entry ?? "null") as SavedProtocol;
+    const { title, original, text, nodes, working } = saved;
     const hasTexts = [title, original, text, working.code, working.whole].every((one) => typeof one === "string");
-    return hasTexts && [nodes, working.nodes].every(Number.isInteger) ? draft : null;
+    return hasTexts && [nodes, working.nodes].every(Number.isInteger) ? saved : null;
   } catch {
     return null;
   }
-}
-
-/** Keeps a draft. Returns false if the storage is full or forbidden, so that it will not survive a reload. */
-export function keepDraft(key: string, draft: Draft): boolean {
-  const json = JSON.stringify(draft);
-  store(PREFIX + key, json);
-  const isStored = stored(PREFIX + key) === json;
-  if (isStored) unsaved.delete(key);
-  else unsaved.set(key, draft);
-  return isStored;
-}
-
-export function forgetDraft(key: string): void {
-  unsaved.delete(key);
-  tryStorage(() => localStorage.removeItem(PREFIX + key));
-}
-
-/** Returns the drafts whose keys begin with `prefix`, the latest first. */
-export function draftsUnder(prefix: string): (Draft & { readonly key: string })[] {
-  const storageKeys = (tryStorage(() => Object.keys(localStorage)) ?? []).filter((name) => name.startsWith(PREFIX));
-  return [...new Set([...storageKeys.map((name) => name.slice(PREFIX.length)), ...unsaved.keys()])]
-    .flatMap((key) => {
-      const draft = key.startsWith(prefix) ? draftOf(key) : null;
-      return draft ? [{ ...draft, key }] : [];
-    })
-    .sort((a, b) => b.at - a.at);
 }
 
 /** The key of what this tab had in its editor last. After a reload it tells to which draft the run belongs. */
 export const lastKey = (): string | null => tryStorage(() => sessionStorage.getItem(LAST));
 /** Remembers, for this tab, the key of the text that is now in the editor. `lastKey` reads it back. */
 export const keepLastKey = (key: string): void => void tryStorage(() => sessionStorage.setItem(LAST, key));
+
+/** The code that this tab ran last from the saved draft `key`. After a reload it ties the run to that draft, even if another tab has changed it. */
+export const lastCode = (key: string): string | null => tryStorage(() => sessionStorage.getItem(LAST_CODE + key));
+export const keepLastCode = (key: string, code: string): void =>
+  void tryStorage(() => sessionStorage.setItem(LAST_CODE + key, code));
 
 /** Returns the result of `use`, which accesses the browser's storage; null if it throws, as it does when storage is forbidden. */
 function tryStorage<T>(use: () => T): T | null {

@@ -4,14 +4,13 @@ import { type CSSResultGroup, css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { Dialog } from "../dialogs/dialog.js";
 import { download, fileOf } from "../dom/dom.js";
-import { bytes, errorText } from "../parse-and-format/format.js";
+import { LIMITS } from "../files/limits.js";
+import { readText } from "../files/read.js";
+import { errorText } from "../parse-and-format/format.js";
 import type { Bench } from "./bench.js";
-import { draftOf, draftsUnder, forgetDraft } from "./drafts.js";
+import { protocolDraft, savedProtocol, savedUnder } from "./drafts.js";
 import { shelf } from "./shelf.js";
-import { CHALLENGE, OWN, ownSource, STARTER, sourceNamed } from "./sources.js";
-
-/** The largest file that is put into the editor, in bytes. */
-const LARGEST_FILE = 1_000_000;
+import { CHALLENGE, fileNameOf, OWN, ownSource, STARTER, sourceNamed } from "./sources.js";
 
 interface Entry {
   readonly key: string;
@@ -97,8 +96,8 @@ export class ProtocolMenu extends Dialog {
   /** Draws the content of the dialog: the buttons for files, and the three groups of protocols. */
   protected body() {
     const starter = { ...STARTER, about: "Begin with a dozen lines that show the form." };
-    // A draft is a text stored in this browser. Keys that begin with `OWN` belong to files, links and texts that were set aside.
-    const own = draftsUnder(OWN).map(({ key, title, at }) => ({
+    // A draft is a text stored in this browser. Keys that begin with `OWN` belong to files and links.
+    const own = savedUnder(OWN).map(({ key, title, at }) => ({
       key,
       title,
       about: `Changed on ${new Date(at).toLocaleString("en", { dateStyle: "medium", timeStyle: "short" })}`,
@@ -125,11 +124,11 @@ export class ProtocolMenu extends Dialog {
   #entry({ key, title, about, note }: Entry) {
     const isOwn = key.startsWith(OWN);
     const isOpen = key === this.bench.workshop.source?.key;
-    const draft = isOwn ? null : draftOf(key);
+    const draft = isOwn ? null : savedProtocol(key);
     const notes = [note, draft && draft.text !== draft.original && "edited"].filter(Boolean).join(", ");
     /** Asks for confirmation at the first click, and deletes the draft at the second. */
     const forget = () => {
-      if (this.keyToDelete === key) forgetDraft(key);
+      if (this.keyToDelete === key) protocolDraft(key).delete();
       this.keyToDelete = this.keyToDelete === key ? null : key;
     };
     return html`<li><button class="entry" aria-current=${isOpen} @click=${() => this.#choose(key)}>
@@ -158,12 +157,11 @@ export class ProtocolMenu extends Dialog {
     const file = fileOf(event);
     if (!file) return;
     try {
-      if (file.size > LARGEST_FILE)
-        throw new Error(`${file.name} is ${bytes(file.size)}, which is too much for a protocol.`);
-      const code = (await file.text()).replace(/\r\n?/g, "\n");
+      const { text, note } = await readText(file, LIMITS.protocol);
       const { workshop } = this.bench;
-      await workshop.open(await ownSource(code, workshop.nodes, file.name), STARTER);
+      await workshop.open(await ownSource(text, workshop.nodes, file.name), STARTER);
       this.close();
+      this.connection.remark(note);
     } catch (error) {
       this.problem = errorText(error);
     }
@@ -172,8 +170,7 @@ export class ProtocolMenu extends Dialog {
   /** Downloads the text in the editor as a `.js` file, named after the protocol's title. */
   #save() {
     const { source, text } = this.bench.workshop;
-    const name = (source?.title ?? "").replace(/\.js$/, "").replace(/[^\p{L}\p{N}]+/gu, "-");
-    download(`${name.toLowerCase() || "protocol"}.js`, [text], "text/javascript");
+    if (source) download(fileNameOf(source), [text], "text/javascript");
   }
 
   /** Closes the dialog and leaves the editor for the Raft cluster. */

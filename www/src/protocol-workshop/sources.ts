@@ -3,7 +3,7 @@
 
 import { cut } from "../parse-and-format/format.js";
 import type { Challenge } from "./challenges.js";
-import { draftOf } from "./drafts.js";
+import { savedProtocol } from "./drafts.js";
 import { type Change, type Shelved, shelf } from "./shelf.js";
 
 export interface Source {
@@ -53,6 +53,22 @@ eventually("all nodes agree", () =>
 /** Returns the code against which the editor marks lines as changed: the example that the source copies, or else its own first code. */
 export const originalOf = ({ example, code }: Source): string => example ?? code;
 
+/** Returns the name of the file in which a text of this source is saved. */
+export function fileNameOf({ title }: Source): string {
+  const name = title.replace(/\.js$/, "").replace(/[^\p{L}\p{N}]+/gu, "-");
+  return `${name.toLowerCase() || "protocol"}.js`;
+}
+
+/**
+ * Returns the key of a source's draft. `scope` names the element if it is embedded in an author's page. Its drafts then never are those of
+ * the laboratory: a program that came with a story or a link is known by its code.
+ */
+export function draftKeyOf({ key, code }: Source, scope: string): string {
+  if (scope === "" || key === scope) return key;
+  const hash = [...code].reduce((sum, char) => (Math.imul(sum, 31) + char.charCodeAt(0)) >>> 0, 0);
+  return `${scope} ${hash.toString(36)}`;
+}
+
 /** Turns an example protocol that comes with the page (the “shelf”) into a source, with its name as the key. */
 const ofShelf = (shelved: Shelved): Source => ({ ...shelved, key: shelved.name });
 
@@ -64,7 +80,7 @@ export async function sourceNamed(key: string): Promise<Source> {
     if (challenge)
       return { key, title: challenge.title, code: challenge.starter, nodes: challenge.nodes, changes: [], challenge };
   }
-  const draft = key.startsWith(OWN) ? draftOf(key) : null;
+  const draft = key.startsWith(OWN) ? savedProtocol(key) : null;
   if (draft) return { ...(await ownSource(draft.original, draft.nodes, draft.title)), key };
   const { protocols } = await shelf();
   const shelved = protocols.find(({ name }) => name === key);
@@ -82,7 +98,7 @@ export async function ownSource(code: string, nodes: number, title?: string): Pr
   const listed = await shelf().catch(() => null);
   const similarExample = listed?.protocols.find((one) => firstLine(one.code) === firstLine(code));
   // A link with an unchanged example opens that example, unless the visitor has a stored edit (a draft) of it.
-  if (similarExample?.code === code && title === undefined && !draftOf(similarExample.name))
+  if (similarExample?.code === code && title === undefined && !savedProtocol(similarExample.name))
     return ofShelf(similarExample);
   return {
     key: OWN + Date.now().toString(36),

@@ -9,12 +9,22 @@
 import type { ReactiveControllerHost } from "lit";
 import type { ProtocolMistake, ProtocolTrial } from "splitbrain/extras";
 import type { Connection } from "../connection/connection.js";
+import type { Draft } from "../drafts/draft.js";
 import { protocolIn, savedMoment } from "../view-model/saved.js";
 import { Breaking, type Outcome } from "./breaking.js";
 import { underSameExam, withoutExam } from "./challenge-exam.js";
-import { draftOf, forgetDraft, keepDraft, keepLastKey, lastKey, type Version } from "./drafts.js";
+import {
+  keepLastCode,
+  keepLastKey,
+  lastCode,
+  lastKey,
+  protocolDraft,
+  type SavedProtocol,
+  savedProtocol,
+  type Version,
+} from "./drafts.js";
 import { busyStretches } from "./pace.js";
-import { OWN, ownSource, type Source, sourceNamed } from "./sources.js";
+import { draftKeyOf, OWN, ownSource, type Source, sourceNamed } from "./sources.js";
 import { freshRun, interpreter, refusal, tryProtocol } from "./trial.js";
 
 /** After so many milliseconds without a key the text is run. */
@@ -36,12 +46,9 @@ export async function openNamed(connection: Connection, name: string): Promise<v
 }
 
 export class Workshop {
-  /** What the text began as; null until a protocol is open. */
-  source: Source | null = null;
   /** Whether the source was opened by its name or from a file, and did not come with a run. */
   isChosen = false;
-  /** The text in the editor, and the number of nodes that the visitor wants. */
-  text = "";
+  /** The number of nodes that the visitor wants. */
   nodes = 3;
   /** The version on the stage. */
   working: Version = { code: "", whole: "", nodes: 0 };
@@ -53,13 +60,13 @@ export class Workshop {
   leftOut = 0;
   /** Whether the text will be tried soon, or is being tried. */
   isPending = false;
-  /** False if the browser has refused to store the text. */
-  isKept = true;
   /** Whether the acts on the stage are those that a search has found. */
   isFound = false;
   /** The search keeps the list of the elements that show the workshop, and redraws them. */
   readonly search = new Breaking();
 
+  /** What the text began as, and the draft that holds the text; null until a protocol is open. */
+  #editing: { readonly source: Source; readonly draft: Draft } | null = null;
   /** Ends when all earlier work on the run is done. */
   #queue: Promise<unknown> = Promise.resolve();
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -75,9 +82,6 @@ export class Workshop {
   /** The visitor's own run, while that of a search or of a challenge is on the stage. */
   #visitorsScript: string | null = null;
 
-  /** The text that `replace` put into the editor last. It is not the visitor's work. */
-  #replacementText: string | null = null;
-
   /** Tells the connection which time spans of a protocol's run to play slowly: those in which messages leave or arrive. */
   constructor(readonly connection: Connection) {
     connection.followed = ({ frame }) => (frame.protocol ? busyStretches(frame) : []);
@@ -86,6 +90,19 @@ export class Workshop {
   /** Redraws an element after each change of the workshop or its search, while the element is in the page. */
   redraws(element: ReactiveControllerHost): void {
     this.search.redraws(element);
+  }
+
+  get source(): Source | null {
+    return this.#editing?.source ?? null;
+  }
+
+  get draft(): Draft | null {
+    return this.#editing?.draft ?? null;
+  }
+
+  /** The text in the editor. */
+  get text(): string {
+    return this.draft?.text ?? "";
   }
 
   /** Whether the stage runs the text in the editor. */
@@ -119,7 +136,7 @@ export class Workshop {
    */
   open(source: Source, otherwise?: Source): Promise<void> {
     return this.#enqueue(async () => {
-      const draft = draftOf(source.key);
+      const draft = this.#saved(source);
       const { text, nodes } = draft ?? { text: source.code, nodes: source.nodes };
       const trial = await tryProtocol(text, nodes);
       const fallbacks = [draft?.working, draft ? source : undefined, otherwise];
@@ -127,7 +144,7 @@ export class Workshop {
       if (!version) throw refusal(trial.mistake);
       const script = await freshRun(version.code, version.nodes);
       this.isChosen = true;
-      this.#setSource(source, text, nodes);
+      this.setSource(source, nodes);
       this.#recordTrial(trial, text);
       await this.#show(script, { at: 0 });
       this.#autoplay();
@@ -158,30 +175,39 @@ export class Workshop {
    */
   async #adoptProtocol(opened: number, whole: string, nodes: number): Promise<void> {
     const code = withoutExam(whole);
-    const key = this.source?.key ?? lastKey();
+    const key = this.connection.draftScope ? null : lastKey();
     const lastSource = this.source ?? (key === null ? null : await sourceNamed(key).catch(() => null));
-    const draft = lastSource && draftOf(lastSource.key);
-    const runsDraft = draft?.working.code === code;
+    const draft = lastSource && this.#saved(lastSource);
+    const runsDraft = draft?.working.code === code || (!this.source && key !== null && code === lastCode(key));
     // A story of the open protocol runs the original, and the visitor's changes stay in the editor.
     const isFromLastSource = runsDraft || (lastSource?.code === code && (!draft || this.connection.story !== null));
     const source = lastSource && isFromLastSource ? lastSource : await ownSource(code, nodes);
     if (this.connection.view?.opened !== opened) return;
-    const keptDraft = isFromLastSource ? draft : null;
+    const saved = this.#saved(source);
     this.working = { code, whole, nodes };
-    const text = keptDraft?.text ?? code;
     this.isChosen = false;
-    this.#setSource(source, text, keptDraft && text !== this.working.code ? keptDraft.nodes : nodes);
+    this.setSource(source, saved && saved.text !== code ? saved.nodes : nodes);
+    const { text } = this;
     this.#recordTrial(await tryProtocol(underSameExam(text, whole), this.nodes), text);
   }
 
-  /** Puts another source into the editor with this text, and drops the trial, the search and the saved runs of the previous one. */
-  #setSource(source: Source, text: string, nodes: number): void {
+  /** Puts a source into the editor, with its draft, and drops the trial, the search and the saved runs of the previous one. Runs nothing. */
+  setSource(source: Source, nodes: number): void {
+    const { draftScope } = this.connection;
+    const draft = protocolDraft(draftKeyOf(source, draftScope));
+    draft.original = source.code;
+    draft.reload();
+    this.#editing = { source, draft };
     clearTimeout(this.#timer);
     this.search.forget();
-    Object.assign(this, { source, text, nodes, trial: null, leftOut: 0, isPending: false, isFound: false });
+    Object.assign(this, { nodes, trial: null, leftOut: 0, isPending: false, isFound: false });
     this.#visitorsScript = this.#base = null;
-    keepLastKey(source.key);
+    if (!draftScope) keepLastKey(source.key);
     this.search.redraw();
+  }
+
+  #saved(source: Source): SavedProtocol | null {
+    return savedProtocol(draftKeyOf(source, this.connection.draftScope));
   }
 
   // ── Writing ────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -189,36 +215,30 @@ export class Workshop {
   /** Takes what the visitor has typed, and runs it after a pause. */
   type(text: string): void {
     if (text === this.text) return;
-    this.text = text;
+    this.draft?.edit(text, this.#entryFor(text));
     this.#onEdit(PAUSE_MS);
   }
 
-  /** Replaces the text or the number of nodes, and runs that at once. */
+  /** Makes a prepared change of the text, or changes the number of nodes, and runs that at once. */
   set({ text = this.text, nodes = this.nodes }: { text?: string; nodes?: number }): void {
-    Object.assign(this, { text, nodes });
+    const { draft } = this;
+    // A prepared change of a text that the visitor has not written is not the visitor's work either.
+    if (draft && (draft.text === draft.original || draft.supplied.has(draft.text))) draft.supplied.add(text);
+    this.nodes = nodes;
+    draft?.edit(text, this.#entryFor(text));
     this.#onEdit(0);
   }
 
-  /** Replaces the text by the original or a solution. The visitor's own text is first saved as a separate draft. */
+  /** Replaces the text by the original, a solution or another version, and runs that at once. The visitor's own text is set aside. */
   replace(text: string): void {
-    this.#backUpText();
-    this.#replacementText = text;
-    this.set({ text });
+    this.draft?.replace(text, this.#entryFor(text));
+    this.#onEdit(0);
   }
 
-  /** Keeps the visitor's changed text as a draft of its own, in place of the one that was set aside for this source before. */
-  #backUpText(): void {
-    const { source, text, nodes, working } = this;
-    if (!source || text === source.code || text === this.#replacementText) return;
-    const draft = { title: `${source.title}, set aside`, original: text, text, nodes, working, at: Date.now() };
-    keepDraft(`${OWN}aside/${source.key}`, draft);
-  }
-
-  /** Handles an edit: ends a running search, stores the draft, and runs the text after `pause` milliseconds without another edit. */
+  /** Handles an edit: ends a running search, and runs the text after `pause` milliseconds without another edit. */
   #onEdit(pause: number): void {
     if (this.search.isRunning) this.search.forget();
     this.isPending = true;
-    this.#storeDraft();
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => this.#reportErrors(this.#enqueue(() => this.#rerun())), pause);
     this.search.redraw();
@@ -271,16 +291,15 @@ export class Workshop {
     this.search.redraw();
   }
 
-  /** Stores the text as a draft. An unchanged example or link needs none, but a file (whose key begins with `OWN`) does. */
-  #storeDraft(): void {
-    const { source, text, nodes, working } = this;
-    if (!source) return;
+  /** Returns the entry in which `text` is stored. An unchanged example or link needs none, but a file does. */
+  #entryFor(text: string): string | null {
+    const { source, nodes, working } = this;
+    if (!source) return null;
     const isUnchanged = text === source.code && nodes === source.nodes;
-    if (isUnchanged && !source.key.startsWith(OWN)) forgetDraft(source.key);
-    else if (!isUnchanged || this.isChosen || draftOf(source.key)) {
-      const { key, title, code: original } = source;
-      this.isKept = keepDraft(key, { title, original, text, nodes, working, at: Date.now() });
-    }
+    const isListed = source.key.startsWith(OWN) && (this.isChosen || this.draft?.entry !== null);
+    if (isUnchanged && !isListed) return null;
+    const saved: SavedProtocol = { title: source.title, original: source.code, text, nodes, working, at: Date.now() };
+    return JSON.stringify(saved);
   }
 
   // ── The run on the stage ───────────────────────────────────────────────────────────────────────────────────────
@@ -380,9 +399,10 @@ export class Workshop {
       this.#isOpening = false;
       this.#lastSeenRun = this.connection.view?.opened ?? 0;
     }
-    // Another tab may have stored a newer text, which only an edit may replace.
-    const storedText = draftOf(this.source?.key ?? "")?.text ?? this.text;
-    if (storedText === this.text) this.#storeDraft();
+    // The entry holds the last version that ran.
+    this.draft?.edit(this.text, this.#entryFor(this.text));
+    if (this.source && !this.connection.draftScope)
+      keepLastCode(this.source.key, this.draft?.isSaved ? this.working.code : "");
     this.search.redraw();
   }
 

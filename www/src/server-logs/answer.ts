@@ -66,21 +66,23 @@ const partChoice = ({ parts, part }: LogsReport) =>
     )}
   </select></label>`;
 
-/** Draws the verdicts, the broken ones first, and then all that could change them. */
+/** Draws the verdicts, the broken ones first, and all that could change them. */
 export function drawVerdicts({ report }: Drawn, leads: Leads) {
   const sorted = Object.keys(OUTCOMES).flatMap((wanted) => report.verdicts.filter(({ outcome }) => outcome === wanted));
   const earliest = ({ outcome, findings }: LogVerdict) =>
     outcome === "broken" ? (findings[0]?.fact ?? 0) : Number.MAX_SAFE_INTEGER;
   sorted.sort((a, b) => earliest(a) - earliest(b));
-  return html`<ul class="verdicts" aria-label="Verdicts">${sorted.map((verdict) => drawVerdict(verdict, leads))}</ul>
-    ${
-      report.remarks.length > 0
-        ? html`<section
-      aria-label="Remarks"><h2>Remarks</h2>${report.remarks.map((text) => html`<p>${withCode(text)}</p>`)}</section>`
-        : nothing
-    }
+  const verdicts = html`<ul class="verdicts" aria-label="Verdicts">${sorted.map((verdict) => drawVerdict(verdict, leads))}</ul>`;
+  // If nothing is found broken, a remark may say why: a line of the pattern fits nothing, for example.
+  return html`${firstBreach(report) ? [verdicts, drawRemarks(report)] : [drawRemarks(report), verdicts]}
     ${report.clocks ? html`<section aria-label="Clocks"><h2>Clocks</h2><p>${report.clocks}</p></section>` : nothing}`;
 }
+
+/** Draws what the engine has assumed or passed over. */
+export const drawRemarks = ({ remarks }: LogsReport) =>
+  remarks.length > 0
+    ? html`<section class="remarks" aria-label="Remarks"><h2>Remarks</h2>${remarks.map((text) => html`<p>${withCode(text)}</p>`)}</section>`
+    : nothing;
 
 function drawVerdict({ outcome, title, sentence, findings }: LogVerdict, leads: Leads) {
   const { sign, words, style } = OUTCOMES[outcome];

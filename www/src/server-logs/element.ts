@@ -2,6 +2,7 @@
 
 import { html } from "lit";
 import type { LogPlace } from "splitbrain/extras";
+import "../drafts/status.js";
 import { Styled } from "../panels/panel.js";
 import { reading } from "./reading.js";
 
@@ -12,6 +13,11 @@ export class ReadingElement extends Styled {
     reading.redraws(this);
   }
 }
+
+/** Draws what is to say about the draft of the log pattern. */
+export const drawDraftStatus = () =>
+  html`<sb-draft-status .draft=${reading.lesson.draft} file="logs.lesson"
+    @restore=${(event: CustomEvent<string>) => void reading.restore(event.detail)}></sb-draft-status>`;
 
 /** Draws a line's file and number as a link that chooses the line, in the part `part` if that is given. */
 export const lineLink = (place: LogPlace, part?: number) =>

@@ -1,7 +1,8 @@
 // The files that a user brings, and our examples: they are unpacked and kept as they are now, since a log on a disk may still grow.
 
 import { address } from "virtual:files";
-import { decodeText } from "../parse-and-format/decode.js";
+import { kindOf } from "../files/kind.js";
+import { readBytes } from "../files/read.js";
 import { bytes } from "../parse-and-format/format.js";
 import { readLimited, ShareError } from "../view-model/share.js";
 
@@ -18,11 +19,10 @@ const TOO_LARGE = `logs of more than ${bytes(LARGEST)} together do not fit into 
 /** Whether a file is a lesson, and no log: its name ends with `lesson` or `lesson.txt`. */
 export const isLesson = ({ name }: File): boolean => /\blesson(\.txt)?$/i.test(name);
 
-/** Returns the text of a lesson in a file. */
-export const lessonIn = async (file: File): Promise<string> => decodeText(await contentOf(file, LARGEST));
-
-/** Copies a file, unpacked if it is packed with gzip. Throws if it cannot be read, is empty, or has more than `room` bytes. */
+/** Copies a file, unpacked if it is packed with gzip. Throws if it cannot be read, is empty, is a history, or has more than `room` bytes. */
 export async function logIn(file: File, room: number): Promise<LogFile> {
+  if ((await kindOf(file)) === "history")
+    throw new Error("it is a history of operations, not a log. Drop it alone, and the panel History checks it");
   const content = new Blob([await contentOf(file, room)]);
   if (content.size === 0) throw new Error("it is empty");
   return { name: file.name, content, isExample: false };
@@ -30,10 +30,7 @@ export async function logIn(file: File, room: number): Promise<LogFile> {
 
 async function contentOf(file: File, room: number): Promise<Uint8Array<ArrayBuffer>> {
   if (file.size > room) throw new Error(TOO_LARGE);
-  const buffer = await file.arrayBuffer().catch(() => {
-    throw new Error("it could not be read. Of a folder, drop the files in it");
-  });
-  const content = new Uint8Array(buffer);
+  const content = await readBytes(file, { bytes: room, of: "a log" });
   if (content[0] !== 0x1f || content[1] !== 0x8b) return content;
   const unpacked = new Blob([content]).stream().pipeThrough(new DecompressionStream("gzip"));
   return readLimited(unpacked, room, TOO_LARGE).catch((error: unknown) => {

@@ -4,11 +4,13 @@
 import type { LogFinding, LogMeaning, LogPlace, LogPlay, LogSentence, ServerLogs } from "splitbrain/extras";
 import { Search } from "../connection/search.js";
 import { EngineLost } from "../connection/watchdog.js";
+import { LIMITS } from "../files/limits.js";
+import { readText } from "../files/read.js";
 import { bytes, count, errorText, sentence } from "../parse-and-format/format.js";
 import { decode } from "../view-model/share.js";
 import type { Extras, Remote } from "../worker/contract.js";
 import { Drawn } from "./drawn.js";
-import { type Example, exampleFiles, freeName, isLesson, LARGEST, type LogFile, lessonIn, logIn } from "./files.js";
+import { type Example, exampleFiles, freeName, isLesson, LARGEST, type LogFile, logIn } from "./files.js";
 import { Lesson } from "./lesson.js";
 
 /** How long the note about a sentence that was taught is shown, in milliseconds. */
@@ -76,10 +78,14 @@ class Reading extends Search {
       const lessons = code
         ? [await decode(code).catch((error: unknown) => this.#refuse("The lesson in the link", error))]
         : [];
+      const notes: string[] = [];
       for (const file of files)
         try {
-          if (isLesson(file)) lessons.push(await lessonIn(file));
-          else all.push({ ...(await logIn(file, LARGEST - sizeOf(all))), name: freeName(file.name, all) });
+          if (isLesson(file)) {
+            const { text, note } = await readText(file, LIMITS.pattern);
+            lessons.push(text);
+            notes.push(note);
+          } else all.push({ ...(await logIn(file, LARGEST - sizeOf(all))), name: freeName(file.name, all) });
         } catch (error) {
           this.#refuse(file.name, error);
         }
@@ -89,8 +95,11 @@ class Reading extends Search {
       this.progress = null;
       if (all.length > own.length) [this.files, this.older] = [all, own];
       await this.#read(this.lesson.with(lessons.join("\n")));
-      if (lessons.some(Boolean) && this.refusals.length === 0)
-        this.note = `The lesson is kept. It has ${count(this.lesson.size, "line")} now.`;
+      if (lessons.some(Boolean) && this.refusals.length === 0) {
+        const state = this.lesson.draft.isSaved ? "is kept" : "is used, but this browser did not save it";
+        notes.unshift(`The lesson ${state}. It has ${count(this.lesson.size, "line")} now.`);
+      }
+      this.note = notes.join(" ").trim() || null;
       this.redraw();
     });
     return this.#arrivals;
@@ -135,6 +144,12 @@ class Reading extends Search {
       this.note = null;
       this.redraw();
     }, NOTE_MS);
+  }
+
+  /** Puts another version of the lesson into its editor, and reads the logs with it unless the engine refuses it. */
+  async restore(text: string): Promise<void> {
+    this.lesson.replace(text);
+    await this.teach(text);
   }
 
   async undo(): Promise<void> {

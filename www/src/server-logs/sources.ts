@@ -3,6 +3,7 @@
 import { html, nothing } from "lit";
 import { bytes, count } from "../parse-and-format/format.js";
 import { chosenFiles } from "../shell/drops.js";
+import { drawDraftStatus } from "./element.js";
 import { EXAMPLES } from "./files.js";
 import { reading } from "./reading.js";
 
@@ -41,7 +42,7 @@ export const drawWelcome = () => html`<div class="welcome">
     <p class="fine">etcd, TiKV, Consul, Nomad, Vault, Zeebe, CCF and students' dslogs are known. Any other form is taught by pointing at two or three lines.
       ${reading.lesson.size > 0 ? `Your lesson of ${count(reading.lesson.size, "line")} is used too.` : ""}</p>
   </div>
-  ${pasteField()}
+  ${drawDraftStatus()} ${pasteField()}
   <h2>Try an example</h2>
   <div class="examples">${EXAMPLES.map(
     ({ name, title, about }) =>

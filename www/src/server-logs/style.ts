@@ -105,6 +105,7 @@ export const viewStyle = css`
     font: 12px var(--mono);
   }
   .verdicts > li,
+  .remarks:has(+ .verdicts),
   .played {
     border-bottom: 1px solid var(--line);
   }
@@ -209,6 +210,9 @@ export const viewStyle = css`
   .welcome .drop .fine {
     margin-top: 14px;
     text-wrap: balance;
+  }
+  .welcome sb-draft-status[shown] {
+    margin-bottom: 12px;
   }
   .welcome h2 {
     margin-top: 20px;

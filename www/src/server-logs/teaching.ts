@@ -2,6 +2,7 @@
 
 import { css, html, nothing, type TemplateResult } from "lit";
 import { customElement, state } from "lit/decorators.js";
+import { live } from "lit/directives/live.js";
 import { repeat } from "lit/directives/repeat.js";
 import type { LogSentence } from "splitbrain/extras";
 import { copyOrShow } from "../dom/copy.js";
@@ -9,8 +10,8 @@ import { download, textOf } from "../dom/dom.js";
 import { count, cut, errorText } from "../parse-and-format/format.js";
 import { LOGS } from "../shell/address.js";
 import { encode } from "../view-model/share.js";
-import { isUnderstood, OUTCOMES } from "./answer.js";
-import { ReadingElement } from "./element.js";
+import { drawRemarks, isUnderstood, OUTCOMES } from "./answer.js";
+import { drawDraftStatus, ReadingElement } from "./element.js";
 import { reading } from "./reading.js";
 import type { Sentence, Taught } from "./sentence.js";
 import "./sentence.js";
@@ -40,8 +41,16 @@ export class Teaching extends ReadingElement {
       width: 100%;
       margin-top: 8px;
     }
-    details {
+    details,
+    sb-draft-status[shown] {
       margin-top: 8px;
+    }
+    details > .fine {
+      margin-top: 6px;
+    }
+    .remarks p {
+      font-size: 12.5px;
+      overflow-wrap: anywhere;
     }
     .known li {
       margin-top: 6px;
@@ -51,11 +60,11 @@ export class Teaching extends ReadingElement {
 
   @state() private search = "";
   @state() private shown = PAGE;
-  /** The lesson as the user edits it; null while it is not changed. */
-  @state() private draft: string | null = null;
   @state() private copied: string | TemplateResult = "";
   /** Whether the first sentence takes the focus, which the one that was just taught had. */
   #passesFocus = false;
+  /** A text that was typed and is not used yet would otherwise seem lost. */
+  readonly #beginsOpen = reading.lesson.isEdited;
 
   protected override updated() {
     void reading.askSentences();
@@ -88,6 +97,7 @@ export class Teaching extends ReadingElement {
         </div>
         ${this.#drawLesson()} ${known.length > 0 ? this.#drawKnown(known) : nothing}
       </section>
+      ${drawn && reading.lesson.size > 0 ? drawRemarks(drawn.report) : nothing}
       ${teachable ? this.#drawUnknown(unknown) : html`<section><p role="status">Looking for the sentences…</p></section>`}`;
   }
 
@@ -143,25 +153,25 @@ export class Teaching extends ReadingElement {
 
   /** Draws the lesson as a text that can be edited, saved and sent. */
   #drawLesson() {
-    const { text, size } = reading.lesson;
+    const { draft, isEdited, size } = reading.lesson;
     const edit = (event: Event) => {
-      this.draft = textOf(event);
+      reading.lesson.edit(textOf(event));
+      this.requestUpdate();
     };
-    const use = async () => {
-      if (await reading.teach(this.draft ?? text)) this.draft = null;
-    };
-    return html`<details>
+    return html`<details ?open=${this.#beginsOpen}>
       <summary>Your lesson${size > 0 ? ` has ${count(size, "line")}: edit, save or send it` : " is still empty"}</summary>
       <textarea class="mono" rows="5" wrap="off" spellcheck="false" aria-label="Lesson" placeholder="leads: S{who=1} won term {term=4}"
-        .value=${this.draft ?? text} @input=${edit}></textarea>
+        .value=${live(draft.text)} @input=${edit}></textarea>
       <div class="row small">
-        <button class="primary" title="Reads the logs with this text" ?disabled=${this.draft === null} @click=${use}>Use this text</button>
-        <button title="A file that can be dropped on this page" ?disabled=${size === 0} @click=${() => download("logs.lesson", [text])}>Save as file</button>
+        <button class="primary" title="Reads the logs with this text" ?disabled=${!isEdited} @click=${() => void reading.teach(draft.text)}>Use this text</button>
+        <button title="A file that can be dropped on this page" ?disabled=${draft.text === ""} @click=${() => download("logs.lesson", [draft.text])}>Save as file</button>
         <button title="A link that opens this page with the lesson" ?disabled=${size === 0} @click=${this.#copyLink}>Copy link</button>
         <span role="status">${this.copied}</span>
       </div>
-      <p class="fine">This browser keeps it for your next logs. It quotes one line of each sentence that you taught, and nothing else of the logs.</p>
-    </details>`;
+      <p class="fine">${draft.isSaved ? "This browser keeps it for your next logs." : ""}
+        It quotes one line of each sentence that you taught, and nothing else of the logs.</p>
+    </details>
+    ${drawDraftStatus()}`;
   }
 
   readonly #copyLink = async () => {

@@ -1,6 +1,7 @@
 // Files that the user drops or chooses.
 
 import { send } from "../dom/dom.js";
+import { kindOf } from "../files/kind.js";
 import type { Page } from "../page.js";
 
 export const DROP_EVENTS = ["dragover", "dragleave", "drop"] as const;
@@ -27,32 +28,36 @@ export function chosenFiles(event: Event): File[] {
   return files;
 }
 
-/** The dropped files that wait for the panel of the user's own Raft, and the callback that notifies that panel. */
-export const dropped: { files: readonly File[]; arrived: () => void } = { files: [], arrived: () => {} };
-
-/** Whether a file is for the panel Labs: a program in Go, compiled or not, or a saved run. A log in JSON has a record in each line. */
-async function isForLabs(file: File): Promise<boolean> {
-  const start = await file
-    .slice(0, 1 << 16)
-    .text()
-    .catch(() => "");
-  if (/\.json$/i.test(file.name)) return !/\}\r?\n\{/.test(start);
-  return /\.(wasm|go)$/i.test(file.name) || start.startsWith("\0asm");
+/** Dropped files that wait for their panel, and the callback that notifies that panel. */
+interface Inbox {
+  files: readonly File[];
+  arrived: () => void;
 }
 
-/** Makes the whole page a drop zone. The panel Labs opens programs and saved runs, and all other files are read as logs of servers. */
+/** The programs and saved runs for the panel Labs. */
+export const dropped: Inbox = { files: [], arrived: () => {} };
+export const droppedHistories: Inbox = { files: [], arrived: () => {} };
+
+/**
+ * Makes the whole page a drop zone. The panel Labs opens programs and saved runs, the panel History opens histories, and all other files
+ * are read as logs of servers.
+ */
 export function takeDrops(page: Page): void {
-  const zone = dropZone(async (files) => {
-    const forLabs = await Promise.all(files.map(isForLabs));
-    if (!forLabs.includes(true)) return page.logs.open(files);
+  const deliver = (files: readonly File[], inbox: Inbox, tab: "labs" | "history") => {
     page.logs.close();
-    dropped.files = files.filter((_, i) => forLabs[i]);
-    dropped.arrived();
-    send(page.shadowRoot?.querySelector<HTMLElement>(".layout") ?? page, "sb-tab", "labs");
-    if (forLabs.includes(false))
-      page.logs.connection.say(
-        "Only programs and saved runs were opened. To read the other files as logs, drop them alone.",
-      );
+    inbox.files = files;
+    inbox.arrived();
+    send(page.shadowRoot?.querySelector<HTMLElement>(".layout") ?? page, "sb-tab", tab);
+  };
+  const zone = dropZone(async (files) => {
+    const kinds = await Promise.all(files.map(kindOf));
+    const forLabs = files.filter((_, i) => kinds[i] === "lab");
+    if (forLabs.length > 0) {
+      deliver(forLabs, dropped, "labs");
+      if (forLabs.length < files.length)
+        page.logs.connection.say("Only programs and saved runs were opened. To open the other files, drop them alone.");
+    } else if (kinds.includes("history") && !kinds.includes("log")) deliver(files, droppedHistories, "history");
+    else await page.logs.open(files);
   });
   for (const name of DROP_EVENTS) document.addEventListener(name, zone);
   // The reader of logs starts while files are still held over the page.

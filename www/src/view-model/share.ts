@@ -10,8 +10,6 @@ export const STORY = "#story=";
 export const LONGEST_CODE = 64_000;
 /** The largest script in a link, in bytes of JSON. */
 export const LARGEST_SCRIPT = 4_000_000;
-/** The largest file that can be opened, in bytes: the engine's own limit. */
-export const LARGEST_FILE = 32 << 20;
 
 /** The longest address that a QR code can hold. */
 export const LONGEST_ADDRESS = 2_953;

@@ -7,6 +7,7 @@ import type { ProxyMarked } from "comlink";
 import type { Config, Micros, NodeId } from "splitbrain";
 import { freshSeed, Playground, setInterpreter } from "splitbrain";
 import type { Inside, Printed } from "splitbrain/extras";
+import { decodeText } from "../parse-and-format/decode.js";
 import { configIn } from "../view-model/saved.js";
 import type { Answer, Ask, Text } from "./contract.js";
 import { loadGuest } from "./guest.js";
@@ -44,6 +45,12 @@ export class Host {
   async freshSeed(): Promise<number> {
     await loadEngine();
     return guarded(freshSeed);
+  }
+
+  /** Returns the text in a user's file. Throws if the bytes are no text. */
+  async decodeText(bytes: Uint8Array): Promise<{ text: string; note?: string }> {
+    await loadEngine();
+    return guarded(() => ({ text: decodeText(bytes) }));
   }
 
   /** Opens a new run, and advances a Raft until it has a leader, for at most `SETTLE_WITHIN`. Returns the data that `ask` requests. */

@@ -4,7 +4,8 @@ import type { ScriptProblem } from "splitbrain";
 import { type Connection, Handled } from "../connection/connection.js";
 import { extras } from "../connection/extras.js";
 import { listing } from "../connection/stories.js";
-import { store, stored } from "../dom/storage.js";
+import type { Draft } from "../drafts/draft.js";
+import { draftAt } from "../drafts/store.js";
 import { errorText, sentence } from "../parse-and-format/format.js";
 import { openStory } from "./contents.js";
 import { listedAs } from "./linked.js";
@@ -12,8 +13,7 @@ import { listedAs } from "./linked.js";
 const KEY = "splitbrain-story";
 const TITLE = "My story";
 
-class Draft {
-  text = stored(KEY) ?? "";
+class OwnStory {
   /** An error in the text, at its line if it has one. */
   problem: ScriptProblem | null = null;
   busy = false;
@@ -22,18 +22,32 @@ class Draft {
   /** Called whenever any of this changed. */
   changed: () => void = () => {};
 
-  /** Replaces the story's text, clears its error, and saves the text in local storage. */
-  set(text: string): void {
-    this.text = text;
+  get draft(): Draft {
+    return draftAt(KEY);
+  }
+
+  get text(): string {
+    return this.draft.text;
+  }
+
+  /** Takes what the user has typed, and clears the error. */
+  edit(text: string): void {
+    this.draft.edit(text);
     this.problem = null;
-    store(KEY, text);
     this.changed();
   }
 
-  /** Like `set`, but also tells the user how to get the previous text back, if there was one. */
-  replace(text: string, connection: Connection): void {
-    if (this.text) connection.say("Ctrl Z in the editor brings back the story that was there.");
-    this.set(text);
+  /** Takes another version of the story, and clears the error. What the user has written is set aside. */
+  replace(text: string): void {
+    this.draft.replace(text);
+    this.problem = null;
+    this.changed();
+  }
+
+  /** Like `replace`, for a text that the page has made or that is in a file. */
+  begin(text: string): void {
+    this.draft.supplied.add(text);
+    this.replace(text);
   }
 
   /** Pauses the run, and replaces the text with a story that describes the run up to this moment. An error is stored in `problem`. */
@@ -44,16 +58,16 @@ class Draft {
       if (connection.view?.config.protocol) await extras.allowPrograms();
       const text = await extras.writeStory(await connection.script(), TITLE);
       this.isNew = true;
-      this.replace(text, connection);
+      this.begin(text);
     });
   }
 
   /** Replaces the text with the template for a bug report. An error is stored in `problem`. */
-  async beginReport(connection: Connection): Promise<void> {
+  async beginReport(): Promise<void> {
     await this.working(async () => {
       const { template } = await listing();
       this.isNew = true;
-      this.replace(template, connection);
+      this.begin(template);
     });
   }
 
@@ -90,4 +104,4 @@ class Draft {
   }
 }
 
-export const draft = new Draft();
+export const ownStory = new OwnStory();

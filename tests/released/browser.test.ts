@@ -1,22 +1,45 @@
 // An author's page and a visitor's storage, both from a release, with today's site.
 
 import { join } from "node:path";
-import { chromium, type Page } from "playwright-core";
+import { chromium, type Locator, type Page } from "playwright-core";
 import { afterAll, expect } from "vitest";
 import { serve } from "../../tools/serve.mjs";
-import { keepsWorking, ROOT, stillOpens } from "./promise.js";
+import { decode, STORY } from "../../www/src/view-model/share.js";
+import { having, keepsWorking, type Release, ROOT, some, stillOpens } from "./promise.js";
 
 const site = await serve(join(ROOT, "www/dist"), 0);
 const browser = await chromium.launch({ executablePath: process.env.CHROME });
 afterAll(() => Promise.all([browser.close(), site.close()]));
 
-async function visit(look: (page: Page) => Promise<void>): Promise<void> {
-  const page = await browser.newPage({ viewport: { width: 1440, height: 1400 } });
+/** Opens a new browser profile in which a release has stored `stored`. The site also has the files of the release's programs/. */
+async function visit(
+  release: Release,
+  stored: Record<string, string>,
+  look: (page: Page) => Promise<void>,
+): Promise<void> {
+  const localStorage = Object.entries(stored).map(([name, value]) => ({ name, value }));
+  const page = await browser.newPage({
+    viewport: { width: 1440, height: 1400 },
+    serviceWorkers: "block",
+    storageState: { cookies: [], origins: [{ origin: new URL(site.address).origin, localStorage }] },
+  });
   page.setDefaultTimeout(60_000);
+  for (const file of release.files("programs", ""))
+    await page
+      .context()
+      .route(site.address + file, (route) => route.fulfill({ path: release.path(`programs/${file}`) }));
   const errors: unknown[] = [];
   page.on("pageerror", (error) => errors.push(error));
   await look(page).finally(() => page.close());
   expect(errors).toEqual([]);
+}
+
+const programIn = (part: Page | Locator, title = "") => part.getByRole("textbox", { name: `Program: ${title}` });
+
+/** Expects a text near the end of an editor, where the visitor has typed. An editor draws only the lines in sight. */
+async function expectTyped(editor: Locator, text: string): Promise<void> {
+  await editor.press("Control+End");
+  await expect.poll(() => editor.innerText(), { timeout: 60_000 }).toContain(text);
 }
 
 const EVENTS = {
@@ -27,67 +50,231 @@ const EVENTS = {
   solved: ["acts"],
 };
 
-keepsWorking("an author's page has its attributes, styles, commands and events", ({ path }) =>
-  visit(async (page) => {
-    await page.route("**/author.html", (route) => route.fulfill({ path: path("programs/page.html") }));
-    await page.goto(`${site.address}author.html`);
-    const [element, framed] = [page.locator("#told"), page.frameLocator("iframe").locator("split-brain")];
-    for (const cluster of [element, framed]) {
-      await cluster.getByText("In term 1 all of them have got").waitFor();
-      await cluster.getByRole("button", { name: "Step back" }).waitFor();
-      await cluster.locator("sb-logs").waitFor();
-      expect(await cluster.locator("sb-stage").evaluate((one) => getComputedStyle(one).colorScheme), "theme").toBe(
-        "dark",
+keepsWorking(
+  "an author's page has its attributes, styles, commands and events",
+  (release) =>
+    visit(release, {}, async (page) => {
+      await page.goto(`${site.address}page.html`);
+      const [element, framed] = [page.locator("#told"), page.frameLocator("iframe").locator("split-brain")];
+      for (const cluster of [element, framed]) {
+        await cluster.getByText("In term 1 all of them have got").waitFor();
+        await cluster.getByRole("button", { name: "Step back" }).waitFor();
+        await cluster.locator("sb-logs").waitFor();
+        expect(await cluster.locator("sb-stage").evaluate((one) => getComputedStyle(one).colorScheme), "theme").toBe(
+          "dark",
+        );
+      }
+      expect((await framed.boundingBox())?.height, "height").toBe(420);
+      expect(await element.getByRole("tab").count(), "panels").toBe(7);
+      for (const name of [/^Crash/, /^Break/, /hold$/]) await element.getByRole("button", { name }).first().waitFor();
+      for (const name of ["Speed", "Time"]) await element.getByRole("slider", { name, exact: true }).waitFor();
+
+      const styles = await element.locator("*").evaluateAll((all) =>
+        all.flatMap((one) => {
+          const { color, backgroundColor, borderTopColor, outlineColor, borderTopLeftRadius } = getComputedStyle(one);
+          return [color, backgroundColor, borderTopColor, outlineColor, borderTopLeftRadius];
+        }),
       );
-    }
-    expect((await framed.boundingBox())?.height, "height").toBe(420);
-    expect(await element.getByRole("tab").count(), "panels").toBe(7);
-    for (const name of [/^Crash/, /^Break/, /hold$/]) await element.getByRole("button", { name }).first().waitFor();
-    for (const name of ["Speed", "Time"]) await element.getByRole("slider", { name, exact: true }).waitFor();
+      const wanted = (await page.locator("head style").textContent())?.match(/rgb\(.*?\)|17px/g);
+      expect(
+        wanted?.filter((value) => !styles.includes(value)),
+        "styles without an effect",
+      ).toEqual([]);
 
-    const styles = await element.locator("*").evaluateAll((all) =>
-      all.flatMap((one) => {
-        const { color, backgroundColor, borderTopColor, outlineColor, borderTopLeftRadius } = getComputedStyle(one);
-        return [color, backgroundColor, borderTopColor, outlineColor, borderTopLeftRadius];
-      }),
-    );
-    const wanted = (await page.locator("head style").textContent())?.match(/rgb\(.*?\)|17px/g);
-    expect(
-      wanted?.filter((value) => !styles.includes(value)),
-      "styles without an effect",
-    ).toEqual([]);
-
-    await page.getByRole("link", { name: "its fourth beat" }).click();
-    await element.locator('progress[title^="Beat 4 of"]').waitFor({ state: "attached" });
-    await page.getByRole("button", { name: "crash it" }).click();
-    await element.getByRole("button", { name: /^S1, crashed/ }).waitFor();
-    for (const which of ["element", "frame"]) {
-      await page.evaluate(`tour("${which}")`);
-      await page.waitForFunction("heard.solved");
-      for (const [name, fields] of Object.entries(EVENTS))
-        expect(await page.evaluate(`heard.${name}`), name).toEqual(expect.arrayContaining(fields));
-    }
-  }),
+      await page.getByRole("link", { name: "its fourth beat" }).click();
+      await element.locator('progress[title^="Beat 4 of"]').waitFor({ state: "attached" });
+      await page.getByRole("button", { name: "crash it" }).click();
+      await element.getByRole("button", { name: /^S1, crashed/ }).waitFor();
+      for (const which of ["element", "frame"]) {
+        await page.evaluate(`tour("${which}")`);
+        await page.waitForFunction("heard.solved");
+        for (const [name, fields] of Object.entries(EVENTS))
+          expect(await page.evaluate(`heard.${name}`), name).toEqual(expect.arrayContaining(fields));
+      }
+    }),
+  having("programs/page.html"),
 );
 
-stillOpens("the page shows the progress, the draft, the year and the theme that it kept", ({ json }) =>
-  visit(async (page) => {
-    await page.addInitScript((stored) => Object.assign(localStorage, stored), json<object>("storage.json"));
-    await page.goto(`${site.address}#your-raft`);
-    await page.getByLabel("Choose raft.wasm").waitFor({ state: "attached" });
-    expect(await page.locator("html").getAttribute("data-theme")).toBe("dark");
-    await page.getByRole("button", { name: "All details" }).click();
-    await page.getByRole("button", { name: "2024", pressed: true }).waitFor();
-    await page.getByRole("tab", { name: "Stories" }).click();
-    await page.getByRole("switch", { name: "Quiz me", checked: true }).waitFor();
-    await page
-      .locator("summary", { hasText: "Elections" })
-      .getByText(/^[23] of \d+$/)
-      .waitFor();
-    await page
-      .getByRole("region", { name: "Free play" })
-      .getByText(/\b2 of \d+/)
-      .waitFor();
-    await page.getByRole("textbox", { name: "Story" }).getByText("A story of mine").waitFor();
-  }),
+keepsWorking(
+  "an author's page has its protocols and stories, with their commands",
+  (release) =>
+    visit(release, {}, async (page) => {
+      await page.goto(`${site.address}protocols.html`);
+      const reached = async (selector: string) => {
+        await page.locator(selector).scrollIntoViewIfNeeded();
+        return page.locator(selector);
+      };
+      const file = await reached("#file");
+      await file.getByRole("button", { name: /^N4/ }).waitFor();
+      for (const [part, colour] of [
+        ["editor", "rgb(0, 5, 0)"],
+        ["claims", "rgb(0, 6, 0)"],
+      ])
+        expect(await file.locator(`[part~=${part}]`).evaluate((one) => getComputedStyle(one).outlineColor)).toBe(
+          colour,
+        );
+      expect(await page.evaluate("tour()")).toBe("no confirmed addition is lost");
+
+      await programIn(await reached("#inline"))
+        .getByText("heard.from.push")
+        .waitFor();
+      await (await reached("#written")).locator("[part~=story]").getByText("Three servers begin.").waitFor();
+      await (await reached("iframe")).contentFrame().getByRole("button", { name: /^N5/ }).waitFor();
+      const told = await reached("#told");
+      await told.getByRole("button", { name: "Run this code" }).click();
+      await told.getByText("A sum survives a crash").first().waitFor();
+    }),
+  having("programs/protocols.html"),
+);
+
+/** Loads the page anew, also if only the fragment of the address changes. */
+async function load(page: Page, address: string): Promise<void> {
+  await page.goto("about:blank");
+  await page.goto(site.address + address);
+}
+
+/** Gives the page the log of logs/ships.lesson, in which only that pattern finds the second vote. */
+async function expectLogPattern(page: Page, { text }: Release): Promise<void> {
+  await page.getByRole("textbox", { name: "Pasted lines" }).fill(text("logs/ships.log"));
+  await page.getByRole("button", { name: "Read these lines" }).click();
+  await page.getByText(/Broken at\s+pasted:6/).waitFor();
+}
+
+interface Links {
+  readonly runs: Record<string, string>;
+  /** The title of the protocol at each address. */
+  readonly protocols: Record<string, string>;
+  readonly ownStory: string;
+  readonly logs: string;
+}
+
+stillOpens(
+  "the links to protocols, to a run of one, to a user's story and to a log pattern open",
+  (release) =>
+    visit(release, {}, async (page) => {
+      const { runs, protocols, ownStory, logs } = release.json<Links>("links.json");
+      for (const [link, title] of some(Object.entries(protocols))) {
+        await page.goto(site.address + link);
+        await programIn(page, title).waitFor();
+      }
+      await load(page, runs["protocol-quiet-broken"] ?? "");
+      await page.getByRole("button", { name: "Run this code" }).click();
+      await page
+        .getByRole("listitem")
+        .filter({ hasText: "no confirmed addition is lost" })
+        .getByRole("img", { name: "broken" })
+        .waitFor();
+      await load(page, ownStory);
+      await page.getByRole("heading", { name: "A story of mine" }).waitFor();
+      expect(await decode(ownStory.slice(STORY.length))).toBe(
+        release.json<Record<string, string>>("storage.json")["splitbrain-story"],
+      );
+      await load(page, logs);
+      await expectLogPattern(page, release);
+    }),
+  having("logs"),
+);
+
+// What a visitor sees is compared, and not what is stored, so that the page may move things to other keys.
+
+stillOpens("the page shows the progress, the story, the year and the theme that it kept", (release) => {
+  const stored = release.json<Record<string, string>>("storage.json");
+  const story = stored["splitbrain-story"]?.trimEnd() ?? expect.unreachable();
+  const [lessons, feats] = [
+    JSON.parse(stored["splitbrain.course"] ?? "").done,
+    JSON.parse(stored["splitbrain.feats"] ?? ""),
+  ];
+  return visit(release, stored, async (page) => {
+    // The first visit may migrate the storage, and the second reads the result.
+    for (const isFirst of [true, false]) {
+      await load(page, "#your-raft");
+      await page.getByLabel("Choose raft.wasm").waitFor({ state: "attached" });
+      expect(await page.locator("html").getAttribute("data-theme")).toBe("dark");
+      if (isFirst && stored["splitbrain.details"] !== "all")
+        await page.getByRole("button", { name: "All details" }).click();
+      await page.getByRole("button", { name: "2024", pressed: true }).waitFor();
+      await page.getByRole("tab", { name: "Stories" }).click();
+      await page.getByRole("switch", { name: "Quiz me", checked: true }).waitFor();
+      await page.locator("summary", { hasText: "Elections" }).getByText(`${lessons.length} of `).waitFor();
+      await page
+        .getByRole("region", { name: "Free play" })
+        .getByText(new RegExp(`\\b${feats.length} of \\d+`))
+        .waitFor();
+      await expectTyped(page.getByRole("textbox", { name: "Story" }), story);
+    }
+  });
+});
+
+stillOpens(
+  "each draft of a protocol is in its editor, and passed challenges stay passed",
+  (release) =>
+    visit(release, release.json("storage.json"), async (page) => {
+      const choose = async (title: string) => {
+        await page.getByTitle(/^Choose a protocol/).click();
+        await page
+          .getByRole("dialog")
+          .getByRole("button")
+          .filter({ has: page.getByText(title, { exact: true }) })
+          .click();
+        return programIn(page, title);
+      };
+      await load(page, "#protocol=new");
+      await expectTyped(programIn(page, "My protocol"), "// a version that works\nunfinished(");
+      await page.getByText("The last version that worked goes on.").waitFor();
+      await expectTyped(await choose("words.js"), "// added to my file");
+      await expectTyped(await choose("Unique ids, set aside"), "// my first attempt");
+
+      await load(page, "#protocol=paxos");
+      await expectTyped(programIn(page, "Paxos"), "// my note on Paxos");
+      expect(await page.getByRole("combobox", { name: "Number of nodes" }).inputValue()).toBe("5");
+      await expectTyped(await choose("Unique ids"), "// now I see");
+      await page.getByText("3 of 3 levels passed so far.").waitFor();
+
+      await load(page, "protocols.html");
+      await expectTyped(programIn(page.locator("#file")), "// a reader was here");
+    }),
+  having("programs/protocols.html"),
+);
+
+stillOpens(
+  "the log pattern that the page kept reads the next log",
+  (release) =>
+    visit(release, release.json("storage.json"), async (page) => {
+      for (const _ of ["migrates", "reads the result"]) {
+        await load(page, "#logs");
+        await expectLogPattern(page, release);
+      }
+    }),
+  having("logs"),
+);
+
+stillOpens(
+  "a tab that is reloaded has its run, and the user's program in Go",
+  (release) =>
+    visit(release, release.json("storage.json"), async (page) => {
+      const row = release.json<{ database: string; store: string; key: string; value: { raft: { name: string } } }>(
+        "indexed-db.json",
+      );
+      // A page of the site that runs no cluster, and so leaves the storage alone.
+      await page.route("**/blank.html", (route) => route.fulfill({ contentType: "text/html", body: "" }));
+      await page.route("**/program", (route) =>
+        route.fulfill({ body: Buffer.from(release.program(row.value.raft.name)) }),
+      );
+      await page.goto(`${site.address}blank.html`);
+      await page.evaluate((kept) => void Object.assign(sessionStorage, kept), release.json<object>("session.json"));
+      await page.evaluate(async ({ database, store, key, value }) => {
+        const bytes = new Uint8Array(await (await fetch("program")).arrayBuffer());
+        const opening = indexedDB.open(database);
+        opening.onupgradeneeded = () =>
+          opening.result.createObjectStore(store).put({ ...value, raft: { ...value.raft, bytes } }, key);
+        await new Promise((resolve) => opening.addEventListener("success", resolve));
+      }, row);
+
+      await page.goto(`${site.address}#protocol=paxos`);
+      await page.getByRole("button", { name: /^N3, crashed/ }).waitFor();
+      await expectTyped(programIn(page, "Paxos"), "// my note on Paxos");
+      await load(page, "#your-raft");
+      await page.getByRole("heading", { name: row.value.raft.name }).waitFor();
+    }),
+  having("indexed-db.json"),
 );

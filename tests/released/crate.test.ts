@@ -1,5 +1,9 @@
-// The public items of the crate, compared with those of a release. core/Cargo.toml lists what may differ.
+// The public items of the crate, compared with those of the latest release. README.md says why that covers the earlier ones.
 
-import { keepsWorking, run } from "./promise.js";
+import { keepsWorking, LATEST, run } from "./promise.js";
 
-keepsWorking("the crate has every public item that it had", ({ commit }) => run(["tools/semver.sh", commit]));
+keepsWorking(
+  "the crate has every public item that it had, and no enum or public struct has grown",
+  ({ commit }) => run(["tools/semver.sh", commit]),
+  [LATEST],
+);

@@ -1,14 +1,15 @@
 // Programs that were written against a release compile and run unchanged, and all that it declared is still there.
 
-import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { join, resolve } from "node:path";
-import { gunzipSync } from "node:zlib";
-import init, { story } from "splitbrain/labs";
+import { basename, join, resolve } from "node:path";
+import init, { setProtocolInterpreter, story } from "splitbrain/labs";
+import initScript, { runProtocol } from "splitbrain/script";
 import { expect } from "vitest";
-import { packed } from "../packages/support/packed.mjs";
+import { packed, scratch } from "../packages/support/packed.mjs";
 import { breaks } from "./declarations.js";
-import { keepsWorking, ROOT, run } from "./promise.js";
+import { addLabs } from "./labs.js";
+import { having, keepsWorking, ROOT, run, some } from "./promise.js";
 
 const { folder, home } = packed();
 const EXAMPLES = resolve(ROOT, process.env.CARGO_TARGET_DIR ?? "target", "debug/examples");
@@ -25,8 +26,8 @@ keepsWorking("the npm package declares all that it declared", ({ files, text }) 
 
 keepsWorking("every module of the package and every page of the site is at its address", ({ json }) => {
   const addresses = json<{ package: string[]; site: string[] }>("addresses.json");
-  for (const name of addresses.package) createRequire(join(folder, "any.js")).resolve(name);
-  expect(addresses.site.filter((file) => !existsSync(join(home, "page", file)))).toEqual([]);
+  for (const name of some(addresses.package)) createRequire(join(folder, "any.js")).resolve(name);
+  expect(some(addresses.site).filter((file) => !existsSync(join(home, "page", file)))).toEqual([]);
 });
 
 keepsWorking("a program in TypeScript compiles, and prints what it printed", ({ path, text }) => {
@@ -36,34 +37,65 @@ keepsWorking("a program in TypeScript compiles, and prints what it printed", ({ 
   expect(run([process.execPath, "library.mjs"], folder)).toBe(text("programs/library.txt"));
 });
 
-keepsWorking("every line, fact and name of the story language is understood", async ({ json }) => {
-  await init();
-  const forms = json<Record<string, string[]>>("language.json");
-  const lines = [
-    ...["Telling and waiting", "Deeds"].flatMap((title) => forms[title] ?? []),
-    ...(forms.Facts ?? []).map((fact) => `expect ${fact}`),
-    ...(forms.Topics ?? []).map((topic) => `tell ${topic}`),
-    ...(forms.Messages ?? []).map((message) => `drop every ${message} to S1`),
-    ...(forms.Properties ?? []).map((property) => `expect ${property} is broken`),
-    ...(forms.Rules ?? []).map((rule) => `rule ${rule} off`),
-    ...["Questions", "A goal"].flatMap((title) => forms[title] ?? []),
-  ];
-  // These lines make no sense together. They are read in order, so a complaint about the line after them shows that all were understood.
-  const all = [...(forms["The head"] ?? []), ...lines, "nonsense"];
-  expect(() => story(all.join("\n"))).toThrow(new RegExp(`^line ${all.length}: .*nonsense`));
+/** The examples of the story language, by the titles of its parts. */
+const partsOf = (language: Record<string, string[]>) => (title: string) => some(language[title] ?? []);
+
+/** The lines need not make sense together. They are read in order, so a complaint about a line after them shows that all were understood. */
+async function expectUnderstood(lines: readonly string[], code?: string): Promise<void> {
+  await Promise.all([init(), initScript()]);
+  setProtocolInterpreter(runProtocol);
+  const text = [...lines, "nonsense"].join("\n");
+  expect(() => story(text, true, code)).toThrow(new RegExp(`^line ${lines.length + 1}: .*nonsense`));
+}
+
+keepsWorking("every line, fact and name of the story language is understood", ({ json }) => {
+  const part = partsOf(json("language.json"));
+  return expectUnderstood([
+    ...["The head", "Telling and waiting", "Deeds"].flatMap(part),
+    ...part("Facts").map((fact) => `expect ${fact}`),
+    ...part("Topics").map((topic) => `tell ${topic}`),
+    ...part("Messages").map((message) => `drop every ${message} to S1`),
+    ...part("Properties").map((property) => `expect ${property} is broken`),
+    ...part("Rules").map((rule) => `rule ${rule} off`),
+    ...["Questions", "A goal"].flatMap(part),
+  ]);
 });
 
-keepsWorking("programs in Rust compile and run", ({ commit, path }) => {
+keepsWorking(
+  "every line and fact about a protocol is understood",
+  async ({ json }) => {
+    const part = partsOf(json("language.json"));
+    const paxos: string = JSON.parse(json<{ script: string }>("runs/shelf-paxos.json").script).config.protocol.script
+      .code;
+    const [shelved = "", given = "", inline = "", ...settings] = part("A protocol");
+    const rest = [
+      ...settings,
+      ...part("Lines about a protocol"),
+      ...part("Facts about a protocol").map((fact) => `expect ${fact}`),
+    ];
+    await expectUnderstood(["title From the shelf", shelved, ...rest]);
+    await expectUnderstood(["title From outside", given, ...rest], paxos);
+    await expectUnderstood(["title In the story", inline, ...paxos.split("\n"), "---", ...rest]);
+  },
+  having("runs/shelf-paxos.json"),
+);
+
+keepsWorking("programs in Rust compile and run", ({ commit, files, path }) => {
   build(`${commit}-*`);
-  for (const name of ["cluster", "own-node"]) run([join(EXAMPLES, `${commit}-${name}`)]);
-  const said = run([join(EXAMPLES, `${commit}-check-history`), path("programs/history.edn")], ROOT, 1);
-  expect(said).toContain("nothing explains line 4");
+  for (const file of files("programs", ".rs")) {
+    const program = join(EXAMPLES, `${commit}-${basename(file, ".rs")}`);
+    if (file === "check-history.rs")
+      expect(run([program, path("programs/history.edn")], ROOT, 1)).toContain("nothing explains line 4");
+    else if (file === "own-protocol.rs") expect(run([program])).toContain("has confirmed 1, and counts 0");
+    else run([program]);
+  }
 });
 
-keepsWorking("a shell script finds every command, flag and exit code", ({ path }) => {
-  build("check-history");
-  writeFileSync(join(folder, "old-term.wasm"), gunzipSync(readFileSync(path("failures/old-term.wasm.gz"))));
-  cpSync(path("programs/history.edn"), join(folder, "history.edn"));
-  const places = [join(folder, "node_modules/.bin"), EXAMPLES, process.env.PATH].join(":");
-  run(["env", `PATH=${places}`, "bash", path("programs/commands.sh")], folder);
+keepsWorking("a shell script finds every command, flag and exit code", ({ has, text, unpack }) => {
+  if (text("programs/commands.sh").includes("check-history")) build("check-history");
+  const cwd = scratch();
+  unpack("programs", cwd);
+  if (has("logs")) unpack("logs", join(cwd, "logs"));
+  const places = [join(folder, "node_modules/.bin"), EXAMPLES, addLabs(cwd)].join(":");
+  run(["env", `PATH=${places}`, "bash", "commands.sh"], cwd);
 });

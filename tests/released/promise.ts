@@ -1,8 +1,9 @@
 // The releases, and tests whose failure names the promise that is broken.
 
 import { spawnSync } from "node:child_process";
-import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { gunzipSync } from "node:zlib";
 import { test } from "vitest";
 import { errorText } from "../../www/src/parse-and-format/format.js";
 
@@ -12,27 +13,53 @@ export class Release {
   constructor(readonly commit: string) {}
 
   path = (name: string): string => join(import.meta.dirname, this.commit, name);
+  has = (name: string): boolean => existsSync(this.path(name));
   text = (name: string): string => readFileSync(this.path(name), "utf8");
   json = <T>(name: string): T => JSON.parse(this.text(name));
   files = (folder: string, ending: string): string[] =>
-    readdirSync(this.path(folder)).filter((file) => file.endsWith(ending));
+    some(readdirSync(this.path(folder)).filter((file) => file.endsWith(ending)));
+
+  /** Returns a user's program in Go, such as `old-term.wasm`. */
+  program = (name: string): Uint8Array<ArrayBuffer> =>
+    new Uint8Array(gunzipSync(readFileSync(this.path(`failures/${name}.gz`))));
+
+  /** Copies a folder as it was written: programs are kept compressed here, and their copies as links. */
+  unpack = (folder: string, to: string): void => {
+    for (const name of readdirSync(this.path(folder), { recursive: true, encoding: "utf8" })) {
+      const from = this.path(join(folder, name));
+      if (statSync(from).isDirectory()) continue;
+      const bytes = readFileSync(from);
+      mkdirSync(dirname(join(to, name)), { recursive: true });
+      writeFileSync(join(to, name.replace(/\.gz$/, "")), name.endsWith(".gz") ? gunzipSync(bytes) : bytes);
+    }
+  };
 }
 
-const RELEASES = readdirSync(import.meta.dirname)
-  .filter((name) => /^[0-9a-f]{7}$/.test(name))
-  .map((commit) => new Release(commit));
+export const LATEST = new Release("86b51139");
+export const RELEASES = [new Release("37cb9c0"), LATEST];
 
-const promised = (promise: string, remedy: string) => (claim: string, check: (release: Release) => unknown) => {
-  for (const release of RELEASES)
-    test(`${release.commit}: ${claim}`, async () => {
-      try {
-        await check(release);
-      } catch (cause) {
-        const broken = `The promise “${promise}” is broken for release ${release.commit}. ${remedy}`;
-        throw new Error(`${broken}\n${errorText(cause)}`, { cause });
-      }
-    });
-};
+/** Returns the list, and throws if it is empty: a loop over nothing would pass. */
+export function some<T>(list: T[]): T[] {
+  if (list.length === 0) throw new Error("Nothing of this kind is recorded.");
+  return list;
+}
+
+/** Returns the releases that have a file or folder, for what not every release could save. */
+export const having = (name: string): Release[] => some(RELEASES.filter((release) => release.has(name)));
+
+const promised =
+  (promise: string, remedy: string) =>
+  (claim: string, check: (release: Release) => unknown, releases = RELEASES) => {
+    for (const release of releases)
+      test(`${release.commit}: ${claim}`, async () => {
+        try {
+          await check(release);
+        } catch (cause) {
+          const broken = `The promise “${promise}” is broken for release ${release.commit}. ${remedy}`;
+          throw new Error(`${broken}\n${errorText(cause)}`, { cause });
+        }
+      });
+  };
 
 export const keepsWorking = promised("programs keep working", "Keep the old name or form beside the new one.");
 export const stillOpens = promised("what people stored opens, whole", "Read the old form too, or migrate it.");

@@ -2,20 +2,22 @@
 
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { gunzipSync } from "node:zlib";
-import init, { Playground } from "splitbrain";
+import init, { Playground, setInterpreter } from "splitbrain";
 import initLabs, * as labs from "splitbrain/labs";
+import initScript, { run as interpret, runProtocol } from "splitbrain/script";
 import { expect } from "vitest";
 import { guestFile } from "../../www/src/connection/guest.js";
 import { Program } from "../../www/src/go-runtime/program.js";
 import { errorText } from "../../www/src/parse-and-format/format.js";
 import { decode, PREFIX, STORY } from "../../www/src/view-model/share.js";
-import { ROOT, stillOpens } from "./promise.js";
+import { having, ROOT, some, stillOpens } from "./promise.js";
 
 interface Saved {
   readonly script: string;
   readonly end: { readonly at: number; readonly step: number };
   readonly fingerprint: string;
+  /** The number of properties that were broken at the end. */
+  readonly broken?: number;
 }
 
 interface Links {
@@ -24,21 +26,27 @@ interface Links {
 }
 
 /** Stories that go another way because a mistake was corrected, with their new fingerprints. The story and the changelog must say so. */
-const CORRECTED: Record<string, string> = {
-  "raft/heartbeat-check": "911dc0a4c423a055",
-  "raft/members-crash": "e2bdc7d2c8448226",
-  "raft/members-joint": "7239e05654f7d0f5",
-  "raft/members-leader-removed": "68ca2a8076badb19",
+const CORRECTED: Record<string, Record<string, string>> = {
+  "37cb9c0": {
+    "raft/heartbeat-check": "911dc0a4c423a055",
+    "raft/members-crash": "e2bdc7d2c8448226",
+    "raft/members-joint": "7239e05654f7d0f5",
+    "raft/members-leader-removed": "68ca2a8076badb19",
+  },
 };
 
-await Promise.all([init(), initLabs()]);
+await Promise.all([init(), initLabs(), initScript()]);
+setInterpreter(interpret);
+labs.setProtocolInterpreter(runProtocol);
 
-function expectEnd(script: string, { end, fingerprint }: Saved, name: string): void {
-  const run = Playground.fromScript(script, [], false);
+function expectEnd(script: string, { end, fingerprint, broken }: Saved, name: string): void {
+  const { config, acts } = JSON.parse(script);
+  const needsExtras = config.protocol || config.others?.replica;
+  const run = (needsExtras ? labs.Playground : Playground).fromScript(script, [], true);
   const { step } = run.runUntil(end.at, 120_000).moment;
   expect([step, run.fingerprint()], name).toEqual([end.step, fingerprint]);
+  if (broken !== undefined) expect(run.frame().verdict.broken, name).toBe(broken);
   // A field that is read and then forgotten would be lost when the run is saved again.
-  const { config, acts } = JSON.parse(script);
   expect(JSON.parse(run.script()), name).toMatchObject({ config, acts });
   run.free();
 }
@@ -51,18 +59,18 @@ stillOpens("each saved run ends where it ended", ({ files, json }) => {
 });
 
 stillOpens("each link opens the same run", async ({ json }) => {
-  for (const [name, link] of Object.entries(json<Links>("links.json").runs))
+  for (const [name, link] of some(Object.entries(json<Links>("links.json").runs)))
     expectEnd(await decode(link.slice(PREFIX.length)), json(`runs/${name}.json`), name);
 });
 
 stillOpens("every story that had an address still has it", ({ json }) => {
   const isGone = (link: string) => !existsSync(join(ROOT, "core/scenarios", `${link.slice(STORY.length)}.txt`));
-  expect(json<Links>("links.json").stories.filter(isGone)).toEqual([]);
+  expect(some(json<Links>("links.json").stories).filter(isGone)).toEqual([]);
 });
 
 function told(text: string) {
   try {
-    const { script, beats, questions, goal } = labs.story(text);
+    const { script, beats, questions, goal } = labs.story(text, true);
     const { fingerprint } = JSON.parse(script);
     return { fingerprint, beats: beats.length, questions: questions.length, par: goal?.par ?? null };
   } catch (error) {
@@ -70,25 +78,74 @@ function told(text: string) {
   }
 }
 
-stillOpens("the text of each story gives the same run, beats, questions and task", ({ json }) => {
-  const stories = json<{ name: string; text: string; fingerprint: string }[]>("stories.json");
+stillOpens("the text of each story gives the same run, beats, questions and task", ({ commit, json }) => {
+  const stories = some(json<{ name: string; text: string; fingerprint: string }[]>("stories.json"));
+  const corrected = CORRECTED[commit] ?? {};
   expect(stories.map(({ name, text }) => ({ name, ...told(text) }))).toEqual(
-    stories.map(({ text, ...story }) => ({ ...story, fingerprint: CORRECTED[story.name] ?? story.fingerprint })),
+    stories.map(({ text, ...story }) => ({ ...story, fingerprint: corrected[story.name] ?? story.fingerprint })),
   );
-  for (const { name, text } of stories.filter(({ name }) => name in CORRECTED)) {
+  for (const { name, text } of stories.filter(({ name }) => name in corrected)) {
     expect(labs.story(text).corrected, name).toMatch(/^Line \d+/);
     expect(readFileSync(join(ROOT, "CHANGELOG.md"), "utf8")).toContain(name);
   }
 });
 
-stillOpens("each failure of a user's Raft fails again in the same step", async ({ files, path, text }) => {
+stillOpens("each failure of a user's program in Go fails again in the same step", async ({ files, program, text }) => {
   for (const file of files("failures", ".json")) {
     const script = text(`failures/${file}`);
     const { config, saved, fingerprint } = JSON.parse(script);
-    const bytes = new Uint8Array(gunzipSync(readFileSync(path(`failures/${config.program.name}.gz`))));
+    const bytes = program(config.program.name);
     labs.setGuestProgram((await guestFile(config.program.name, bytes)).hash, Program.read(bytes));
     const run = labs.Playground.fromScript(script, [], false);
     while (!run.seek(saved.at, saved.step, 1000).done);
-    expect([run.fingerprint(), run.checks().every(({ holds }) => holds)], file).toEqual([fingerprint, false]);
+    // A whole service is judged by what its clients saw, and a Raft by the properties.
+    const fails = config.seating?.service
+      ? labs.History.ofRun(script, [], false, () => {}).judge(1_000_000, () => {}).verdict === "no"
+      : run.checks().some(({ holds }) => !holds);
+    expect([run.fingerprint(), fails], file).toEqual([fingerprint, true]);
   }
 });
+
+stillOpens(
+  "each protocol of the shelf has its text, which stories quote",
+  ({ json }) => {
+    for (const name of some(json<Record<string, string[]>>("language.json")["The shelf"] ?? [])) {
+      const { protocol } = JSON.parse(json<Saved>(`runs/shelf-${name}.json`).script).config;
+      expect(labs.storyProgram(`title A story\nprotocol ${name}`), name).toMatchObject({
+        code: protocol.script.code,
+        nodes: protocol.nodes,
+      });
+    }
+  },
+  having("runs/shelf-paxos.json"),
+);
+
+/** Returns each fact as its line, server, kind, term and other server, and each verdict with the lines that it names. */
+function resultOf(logs: labs.ServerLogs) {
+  const { servers, verdicts } = logs.report();
+  const { line, server, kind, kinds, term, other } = logs.facts();
+  const name = (index = -1) => servers[index] ?? null;
+  return {
+    facts: [...line].map((at, i) => [at, name(server[i]), kinds[kind[i] ?? -1], term[i], name(other[i])]),
+    verdicts: verdicts.map(({ property, outcome, findings }) => [
+      property,
+      outcome,
+      findings.flatMap(({ places }) => places.map(({ line }) => line)),
+    ]),
+  };
+}
+
+stillOpens(
+  "each log pattern finds the same facts in its log, with the same verdicts",
+  ({ files, json, path, text }) => {
+    for (const file of files("logs", ".log")) {
+      const logs = new labs.ServerLogs();
+      logs.add(file, readFileSync(path(`logs/${file}`)));
+      logs.teach(text(`logs/${file.replace(/log$/, "lesson")}`));
+      while (logs.advance(1 << 20) < 1);
+      const { facts, verdicts } = json<ReturnType<typeof resultOf>>(`logs/${file.replace(/log$/, "json")}`);
+      expect(resultOf(logs), file).toEqual({ facts, verdicts: expect.arrayContaining(verdicts) });
+    }
+  },
+  having("logs"),
+);

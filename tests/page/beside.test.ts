@@ -36,12 +36,14 @@ for (const size of EVERY_SIZE) {
     // The clocks agree at every instant, whatever moves them.
     await lab.play();
     const seen = new Set<string>();
-    for (let i = 0; i < 40; i++) {
+    const look = async () => {
       const [here, there] = await clocks(page);
       expect(here).toBe(there);
       seen.add(here ?? "");
-    }
-    expect(seen.size).toBeGreaterThan(5);
+      return seen.size;
+    };
+    for (let i = 0; i < 40; i++) await look();
+    await until(look, (moments) => moments > 5, "the clocks go on");
     await lab.send("C1", "put y 2");
     await lab.replied("C1", "put y 2");
     await lab.pause();

@@ -135,13 +135,18 @@ test("what does not open leaves a run with code as it was", async ({ arrive }) =
 
 test("a run agreed to before the engine has started is not replaced by the first one", async ({ arrive }) => {
   const page = await arrive();
+  let sendEngine = () => {};
+  const agreed = new Promise<void>((done) => {
+    sendEngine = done;
+  });
   await page.context().route(/splitbrain_bg/, async (route) => {
-    await new Promise((done) => setTimeout(done, 4_000));
+    await agreed;
     await route.continue();
   });
   await page.goto(`about:blank`);
   await page.goto(inject("address") + (await run()));
   await page.getByRole("button", { name: "Run this code" }).click();
+  sendEngine();
   const lab = await Lab.at(page);
   await lab.show("MapReduce");
   await new JobPanel(page).equal.waitFor();

@@ -1,8 +1,8 @@
 import { expect } from "vitest";
 import { Lab } from "./support/lab.js";
-import { type Size, test } from "./support/visit.js";
+import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
-for (const size of ["desk", "phone"] satisfies Size[]) {
+for (const size of PHONE_IN_PROOFS) {
   test(`what a visitor has managed in free play is told once, and remembered (${size})`, async ({ arrive }) => {
     const lab = await Lab.at(await arrive({ size }));
     const { page } = lab;

@@ -1,7 +1,7 @@
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 import { Lab, until } from "./support/lab.js";
-import { EVERY_SIZE, test } from "./support/visit.js";
+import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
 const verdict = (page: Page): Locator => page.getByRole("region", { name: "Verdict" });
 const chosen = (page: Page): Locator => page.getByRole("region", { name: "Operation", exact: true });
@@ -56,7 +56,7 @@ async function saved(page: Page, name: string): Promise<string> {
   return page.evaluate(() => (window as unknown as { saved: Promise<string> }).saved);
 }
 
-for (const size of EVERY_SIZE) {
+for (const size of PHONE_IN_PROOFS) {
   test(`the samples are judged, and the error is found by a click and by keys (${size})`, async ({ arrive }) => {
     const lab = await Lab.at(await arrive({ size }));
     const { page } = lab;
@@ -123,7 +123,7 @@ for (const size of EVERY_SIZE) {
 }
 
 test("a file is judged, saved in three forms, and read again from each that can be read", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive());
+  const lab = await Lab.paused(await arrive());
   const { page } = lab;
   await lab.show("History");
   await drop(page, "mine.edn", register(4000, "3"));
@@ -145,7 +145,7 @@ test("a file is judged, saved in three forms, and read again from each that can 
 });
 
 test("what is no history is answered with line, column and what would be one", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive());
+  const lab = await Lab.paused(await arrive());
   const { page } = lab;
   await lab.show("History");
   await page.getByText("Paste one").click();
@@ -206,7 +206,7 @@ test("a verdict names its assumptions, and a user's own model can judge", async 
 });
 
 test("a search without end shows how far it is, and stops when it is told to", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive());
+  const lab = await Lab.paused(await arrive());
   const { page } = lab;
   await lab.show("History");
   // Thirty of them overlap, and then somebody reads what nobody wrote: every order must be tried.
@@ -235,7 +235,7 @@ test("a search without end shows how far it is, and stops when it is told to", a
 test("a history of twenty thousand operations is dragged, zoomed and walked through without delay", async ({
   arrive,
 }) => {
-  const lab = await Lab.at(await arrive());
+  const lab = await Lab.at(await arrive({ everyFrame: true }));
   const { page } = lab;
   await lab.pause();
   await lab.show("History");

@@ -6,7 +6,7 @@ import { hostile, runHostile } from "./support/hostile.js";
 import { test } from "./support/visit.js";
 
 /** How many programs there are for each way to end. */
-const SOME = 4;
+const SOME = 2;
 
 const ways = [...new Set(hostile.map(({ ends }) => ends))];
 

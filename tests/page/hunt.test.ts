@@ -4,9 +4,9 @@ import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
 import { hunt } from "./support/hunt.js";
 import { Lab, until } from "./support/lab.js";
-import { EVERY_SIZE, test } from "./support/visit.js";
+import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
-for (const size of EVERY_SIZE) {
+for (const size of PHONE_IN_PROOFS) {
   test(`a run that breaks a property is found, made small and opened (${size})`, async ({ arrive }) => {
     const lab = await Lab.at(await arrive({ size }));
     // Without workers some settings have no use. They stay in their places, so that “Start” does too.
@@ -33,7 +33,7 @@ for (const size of EVERY_SIZE) {
 test("nothing breaks in the real protocol, the page answers meanwhile, and the search can be cancelled", async ({
   arrive,
 }) => {
-  const lab = await Lab.at(await arrive());
+  const lab = await Lab.paused(await arrive());
   await lab.leader();
   await lab.show("Checks");
   await lab.button("Its futures").click();

@@ -4,20 +4,30 @@ import { expect, inject } from "vitest";
 import { encoded } from "./support/code.js";
 import { atJobs, JobPanel, occurrences, WORD_COUNT } from "./support/job.js";
 import { Lab, until } from "./support/lab.js";
-import { EVERY_SIZE, test } from "./support/visit.js";
+import { type Arrive, PHONE_IN_PROOFS, type Size, test } from "./support/visit.js";
 
-for (const size of EVERY_SIZE) {
+/** Starts a word count of Moby Dick from the editor, and waits until its progress has scrolled into sight. */
+async function startWordCount(arrive: Arrive, size: Size) {
+  const { lab, jobs } = await atJobs(arrive, { size });
+  await lab.fast();
+  await jobs.program(WORD_COUNT);
+  await jobs.editor.press("ControlOrMeta+Enter");
+  await jobs.phase("map").waitFor();
+  const inSight = (bar: HTMLElement) => {
+    const { top, bottom } = bar.getBoundingClientRect();
+    return top >= 0 && bottom <= innerHeight;
+  };
+  await until(() => jobs.phase("map").evaluate(inSight), Boolean, "how it goes is in sight");
+  return { lab, jobs };
+}
+
+test("on a phone the progress of a job comes into sight when it starts", async ({ arrive }) => {
+  await startWordCount(arrive, "phone");
+});
+
+for (const size of PHONE_IN_PROOFS) {
   test(`a word count typed in by hand counts Moby Dick's words (${size})`, async ({ arrive }) => {
-    const { lab, jobs } = await atJobs(arrive, { size });
-    await lab.fast();
-    await jobs.program(WORD_COUNT);
-    await jobs.editor.press("ControlOrMeta+Enter");
-    await jobs.phase("map").waitFor();
-    const inSight = (bar: HTMLElement) => {
-      const { top, bottom } = bar.getBoundingClientRect();
-      return top >= 0 && bottom <= innerHeight;
-    };
-    await until(() => jobs.phase("map").evaluate(inSight), Boolean, "how it goes is in sight");
+    const { lab, jobs } = await startWordCount(arrive, size);
     await jobs.toTheEnd();
     const whales = await occurrences("whale", "moby-dick");
     await until(

@@ -1,8 +1,8 @@
 import { expect } from "vitest";
 import { Lab } from "./support/lab.js";
-import { EVERY_SIZE, test } from "./support/visit.js";
+import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
-for (const size of EVERY_SIZE) {
+for (const size of PHONE_IN_PROOFS) {
   test(`a put through a chosen client commits, and a get through either client returns it (${size})`, async ({
     arrive,
   }) => {
@@ -61,7 +61,7 @@ test("a value of a megabyte is stored, read back, and leaves a page that works",
 });
 
 test("what is not an operation is answered with what would be one", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive());
+  const lab = await Lab.paused(await arrive());
   await lab.show("Key/value");
   for (const line of ["", "put", "frobnicate x", "get"]) {
     await lab.send("C1", line);

@@ -3,7 +3,7 @@ import { Lab, until } from "./support/lab.js";
 import { EVERY_SIZE, test } from "./support/visit.js";
 
 test("all of the course's tests run in the page and pass", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive());
+  const lab = await Lab.paused(await arrive());
   const { page } = lab;
   await lab.show("Labs");
   await page.getByRole("button", { name: "Run all" }).click();
@@ -69,7 +69,7 @@ test("a new run after a test of Raft has clients again, which are served", async
 });
 
 test("a student finds the lab of the week with two clicks, and the year is remembered", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive());
+  const lab = await Lab.paused(await arrive());
   const { page } = lab;
   await lab.show("Labs");
   await page.getByRole("button", { name: "Lab 4B, Key/value service" }).click();
@@ -89,7 +89,7 @@ test("a student finds the lab of the week with two clicks, and the year is remem
 });
 
 test("a run of tests is cancelled half-way, and what has run keeps its result", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive());
+  const lab = await Lab.paused(await arrive());
   const { page } = lab;
   await lab.show("Labs");
   const tables = page.getByRole("table", { name: /^Tests of/ });

@@ -5,7 +5,7 @@ import { Lab, until } from "./support/lab.js";
 import { test } from "./support/visit.js";
 
 test("a client of five servers waits for 20 seconds only if three fail, and that run opens", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive());
+  const lab = await Lab.paused(await arrive());
   const search = lab.page.getByRole("region", { name: "A long wait" });
   await lab.show("Checks");
   await lab.button("Its futures").click();

@@ -1,9 +1,9 @@
-// What must hold however the page looks: one tour through every panel, dialog and state at each size, in both themes, whose
+// What must hold however the page looks: one tour through every panel, dialog and state at each size, whose
 // findings the tests below read.
 
 import type { Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect } from "vitest";
-import { barriers } from "./support/barriers.js";
+import { afterAll, beforeAll, describe, expect, inject } from "vitest";
+import { barriers, COLOUR_RULES } from "./support/barriers.js";
 import { encoded } from "./support/code.js";
 import { inventory } from "./support/inventory.js";
 import { Lab, until } from "./support/lab.js";
@@ -11,8 +11,8 @@ import { misplaced } from "./support/misplaced.js";
 import { everyState } from "./support/states.js";
 import { EVERY_SIZE, test, visits } from "./support/visit.js";
 
-/** WCAG 2.2's 24 pixels with a mouse, the page's own 44 with a finger. */
-const SMALLEST = { desk: 20, phone: 43.5 } as const;
+/** The smallest button, list, text area or tab: WCAG 2.2's 24 pixels with a mouse, the page's own 44 with a finger. */
+const SMALLEST = { desk: 24, phone: 44 } as const;
 
 test("what is wrong with the looks of a page is seen", async ({ arrive }) => {
   const page = await arrive();
@@ -44,6 +44,7 @@ test("what is wrong with the looks of a page is seen", async ({ arrive }) => {
     (one as HTMLElement).style.color = "#ddd";
   });
   expect((await barriers(page)).join()).toMatch(/color-contrast/);
+  expect((await barriers(page, false, COLOUR_RULES)).join()).toMatch(/color-contrast/);
 });
 
 test("every tab is in sight on a small laptop, and the inspector on a phone", async ({ arrive }) => {
@@ -117,6 +118,9 @@ for (const size of EVERY_SIZE) {
       nameless: new Set<string>(),
       small: new Set<string>(),
     };
+    // A theme changes only colours, and both sizes have the same ones. The proofs do not rely on that, and check everything in both.
+    const proofs = inject("proofs");
+    const themes = size === "desk" || proofs ? (["light", "dark"] as const) : (["light"] as const);
     const states: string[] = [];
     const { arrive, leave } = visits();
 
@@ -126,10 +130,13 @@ for (const size of EVERY_SIZE) {
         states.push(state);
         const moving = await page.evaluate(() => document.getAnimations().map((one) => one.constructor.name));
         for (const one of moving) found.moving.add(`${state}: ${one}`);
-        for (const colorScheme of ["light", "dark"] as const) {
+        for (const colorScheme of themes) {
           await page.emulateMedia({ colorScheme });
-          for (const one of await misplaced(page)) found.misplaced.add(`${state}, ${colorScheme}: ${one}`);
-          for (const one of await barriers(page)) found.barriers.add(`${state}, ${colorScheme}: ${one}`);
+          const onlyColours = colorScheme === "dark" && !proofs;
+          const where = `${state}, ${colorScheme}`;
+          if (!onlyColours) for (const one of await misplaced(page)) found.misplaced.add(`${where}: ${one}`);
+          for (const one of await barriers(page, false, onlyColours ? COLOUR_RULES : undefined))
+            found.barriers.add(`${where}: ${one}`);
         }
         for (const one of await inventory(page)) {
           const where = `${state}: ${one.name} ${one.width}×${one.height} ${one.markup}`;

@@ -3,7 +3,7 @@ import { Lab } from "./support/lab.js";
 import { test } from "./support/visit.js";
 
 test("the museum lists its stories, and each leads to its report without fetching it", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive());
+  const lab = await Lab.paused(await arrive());
   const { page, story } = lab;
   const elsewhere: string[] = [];
   page.on("request", (request) => {
@@ -21,7 +21,7 @@ test("the museum lists its stories, and each leads to its report without fetchin
 });
 
 test("the template for a bug report runs as it is", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive());
+  const lab = await Lab.paused(await arrive());
   await lab.show("Stories");
   const own = lab.page.getByRole("region", { name: "Your own story" });
   await own.getByRole("button", { name: "Template for a bug report" }).click();

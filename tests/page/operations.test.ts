@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import { Lab, until } from "./support/lab.js";
-import { EVERY_SIZE, test } from "./support/visit.js";
+import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
 /** The nodes that are lit on the stage. */
 const lit = (lab: Lab) =>
@@ -9,7 +9,7 @@ const lit = (lab: Lab) =>
     .allTextContents()
     .then((names) => names.map((name) => name.split(",")[0] ?? "").sort());
 
-for (const size of EVERY_SIZE) {
+for (const size of PHONE_IN_PROOFS) {
   test(`an operation is followed from its call to its reply, and back from the logs (${size})`, async ({ arrive }) => {
     const lab = await Lab.at(await arrive({ size }));
     const { page } = lab;

@@ -7,7 +7,7 @@ import { test } from "./support/visit.js";
 test("every order of a few events is safe, and with a rule off the shortest way to two leaders opens as a branch", async ({
   arrive,
 }) => {
-  const lab = await Lab.at(await arrive());
+  const lab = await Lab.paused(await arrive());
   const { page } = lab;
   const orders = page.getByRole("region", { name: "Every order" });
   await lab.show("Checks");

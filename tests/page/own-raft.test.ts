@@ -149,7 +149,7 @@ test("a failure that is dropped on the first screen waits for its program, and t
 });
 
 test("a panic has its line in the headline, and its whole trace at the server", async ({ arrive }) => {
-  const { page } = await Lab.at(await arrive());
+  const { page } = await Lab.paused(await arrive());
   await drop(page, failureOf("panic"), program("panic"));
   await page.getByRole("heading", { name: /nil map, in commit \(raft\.go:\d+\)/ }).waitFor();
   await page.getByRole("button", { name: /^S\d, crashed/ }).click();
@@ -161,7 +161,7 @@ test("a panic has its line in the headline, and its whole trace at the server", 
 });
 
 test("a wrong answer of a service opens at the client that got it, which runs the user's clerk", async ({ arrive }) => {
-  const { page } = await Lab.at(await arrive());
+  const { page } = await Lab.paused(await arrive());
   await drop(page, failureOf("no-maybe", "worst moments"), program("no-maybe"));
   await page
     .getByText(/took effect but returned ErrVersion/)
@@ -175,7 +175,7 @@ test("a wrong answer of a service opens at the client that got it, which runs th
 });
 
 test("the file of a failed job runs its test again, and shows what happened", async ({ arrive }) => {
-  const { page } = await Lab.at(await arrive());
+  const { page } = await Lab.paused(await arrive());
   await drop(page, failureOf("mr-fatal", "worst moments"), program("mr-fatal"));
   const failure = page.getByRole("group", { name: "A failure" });
   await failure

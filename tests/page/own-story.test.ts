@@ -1,8 +1,8 @@
 import { expect } from "vitest";
 import { Lab, until } from "./support/lab.js";
-import { EVERY_SIZE, test } from "./support/visit.js";
+import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
-for (const size of EVERY_SIZE) {
+for (const size of PHONE_IN_PROOFS) {
   test(`a run becomes a story, gets words, and is told (${size})`, async ({ arrive }) => {
     const lab = await Lab.at(await arrive({ size }));
     const { page } = lab;
@@ -83,7 +83,7 @@ test("a link opens a story of the page, or brings its own", async ({ arrive }) =
 });
 
 test("a story without an end is cancelled, and the next one runs", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive());
+  const lab = await Lab.paused(await arrive());
   const { page } = lab;
   await lab.show("Stories");
   const own = page.getByRole("region", { name: "Your own story" });

@@ -6,7 +6,7 @@ import { test } from "./support/visit.js";
 const [SLOW, CALM, QUICK, REAL] = [4, 6, 7, 9];
 
 test("by itself a run follows a crash and an election slowly, and hurries in between", async ({ arrive }) => {
-  const page = await arrive();
+  const page = await arrive({ everyFrame: true });
   const lab = await Lab.at(page);
   const speed = async () => Number(await page.getByRole("slider", { name: "Speed" }).inputValue());
   const old = await lab.leader();
@@ -26,7 +26,7 @@ test("by itself a run follows a crash and an election slowly, and hurries in bet
 });
 
 test("nobody waits for the input of a job: it is stored in real time", async ({ arrive }) => {
-  const page = await arrive();
+  const page = await arrive({ everyFrame: true });
   const lab = await Lab.at(page);
   await lab.show("MapReduce");
   await page.getByRole("button", { name: "Run", exact: true }).click();

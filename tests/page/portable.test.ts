@@ -3,7 +3,7 @@ import { encoded } from "./support/code.js";
 import { Lab } from "./support/lab.js";
 import { test } from "./support/visit.js";
 
-// Recorded natively, where tests/tests/own_program.rs replays it: sines, powers and logarithms included.
+// Recorded natively, where tests/engine/own_program.rs replays it: sines, powers and logarithms included.
 test("a job of one's own gives the fingerprint in the browser that it gives natively", async ({ arrive }) => {
   const json = inject("ownProgram");
   expect(JSON.parse(json).fingerprint).toMatch(/^[0-9a-f]{16}$/);

@@ -3,7 +3,7 @@
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { Lab } from "./support/lab.js";
-import { EVERY_SIZE, test } from "./support/visit.js";
+import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
 const RED = "#FFCDD2";
 
@@ -54,7 +54,7 @@ async function open(page: Page, text: string): Promise<void> {
   await page.getByLabel("File of a history").setInputFiles(file);
 }
 
-for (const size of EVERY_SIZE) {
+for (const size of PHONE_IN_PROOFS) {
   test(`the page of a failed test shows operations with a verdict, faults and notes (${size})`, async ({ arrive }) => {
     const lab = await Lab.at(await arrive({ size }));
     const { page } = lab;
@@ -97,7 +97,7 @@ for (const size of EVERY_SIZE) {
 }
 
 test("a test of Raft has only notes, and its own test here", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive());
+  const lab = await Lab.paused(await arrive());
   const { page } = lab;
   await lab.show("History");
   await open(
@@ -126,7 +126,7 @@ test("a test of Raft has only notes, and its own test here", async ({ arrive }) 
 });
 
 test("what is not understood in such a page is named, and nothing is judged silently", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive());
+  const lab = await Lab.paused(await arrive());
   const { page } = lab;
   await lab.show("History");
   await open(page, pageOf([put, operation(0, 4, 5, "scan('x')")], NOTES));

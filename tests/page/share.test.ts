@@ -3,7 +3,7 @@ import { read } from "../../www/test/scanner.js";
 import { decoded, encoded } from "./support/code.js";
 import { JobPanel } from "./support/job.js";
 import { Lab, until } from "./support/lab.js";
-import { EVERY_SIZE, test } from "./support/visit.js";
+import { type Arrive, PHONE_IN_PROOFS, test } from "./support/visit.js";
 
 /** Everything by which a person would tell one moment from another. */
 async function moment(lab: Lab) {
@@ -42,7 +42,19 @@ async function eventfulRun(lab: Lab) {
 
 const hashOf = (link: string) => new URL(link).hash;
 
-for (const size of EVERY_SIZE) {
+let recorded: { link: string; now: number } | undefined;
+
+/** The link to an eventful run, and its moment. The run is played once, for all tests that only open it. */
+async function eventfulLink(arrive: Arrive): Promise<{ link: string; now: number }> {
+  if (!recorded) {
+    const lab = await Lab.at(await arrive());
+    await eventfulRun(lab);
+    recorded = { link: await lab.link(), now: await lab.now() };
+  }
+  return recorded;
+}
+
+for (const size of PHONE_IN_PROOFS) {
   test(`the link opened in a fresh profile shows the same moment (${size})`, async ({ arrive }) => {
     const mine = await Lab.at(await arrive({ size }));
     await eventfulRun(mine);
@@ -104,10 +116,10 @@ test("the QR code holds the link, as large as the window if wanted, and a refuse
 
 test("a run with a job opens from its link", async ({ arrive }) => {
   const mine = await Lab.at(await arrive());
-  await mine.fast();
   await mine.show("MapReduce");
-  await mine.page.getByRole("button", { name: "Run", exact: true }).click();
-  await mine.page.getByText("✓ The output equals the sequential run's.").waitFor();
+  const jobs = new JobPanel(mine.page);
+  await jobs.run.click();
+  await jobs.toTheEnd();
   await mine.pause();
   const now = await mine.now();
   const theirs = await Lab.at(await arrive({ hash: hashOf(await mine.link()) }));
@@ -174,7 +186,7 @@ const UNUSABLE: { what: string; hash: (link: string) => string | Promise<string>
 ];
 
 test("a link that cannot be used is answered with a sentence, and the page works", async ({ arrive }) => {
-  const mine = await Lab.at(await arrive());
+  const mine = await Lab.paused(await arrive());
   const link = await mine.link();
   for (const { what, hash, says } of UNUSABLE) {
     const page = await arrive({ hash: await hash(link) });
@@ -199,9 +211,8 @@ test("a link that cannot be used is answered with a sentence, and the page works
 });
 
 test("a link whose run another engine recorded says so, and can be run anyway", async ({ arrive }) => {
-  const mine = await Lab.at(await arrive());
-  await eventfulRun(mine);
-  const script = JSON.parse(await decoded(hashOf(await mine.link())));
+  const { link } = await eventfulLink(arrive);
+  const script = JSON.parse(await decoded(hashOf(link)));
   expect(script.fingerprint).toMatch(/^[0-9a-f]{16}$/);
   script.fingerprint = script.fingerprint.replace(/./g, (digit: string) => (digit === "0" ? "1" : "0"));
   const lab = await Lab.at(await arrive({ hash: `#run=${await encoded(JSON.stringify(script))}` }));
@@ -218,10 +229,7 @@ test("a link whose run another engine recorded says so, and can be run anyway", 
 });
 
 test("a link pasted into a page that is open already opens there", async ({ arrive }) => {
-  const mine = await Lab.at(await arrive());
-  await eventfulRun(mine);
-  const link = await mine.link();
-  const now = await mine.now();
+  const { link, now } = await eventfulLink(arrive);
   const theirs = await Lab.at(await arrive());
   await theirs.page.goto(link);
   await until(
@@ -233,10 +241,8 @@ test("a link pasted into a page that is open already opens there", async ({ arri
 });
 
 test("a file larger than any link opens", async ({ arrive }) => {
-  const mine = await Lab.at(await arrive());
-  await eventfulRun(mine);
-  const now = await mine.now();
-  const json = await decoded(hashOf(await mine.link()));
+  const { link, now } = await eventfulLink(arrive);
+  const json = await decoded(hashOf(link));
   const theirs = await Lab.at(await arrive());
   await theirs.page.getByRole("banner").getByRole("button", { name: "Share" }).click();
   await theirs.page.getByLabel("Run file").evaluate((input: HTMLInputElement, text) => {

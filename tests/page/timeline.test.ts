@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import { Lab, until } from "./support/lab.js";
-import { EVERY_SIZE, test } from "./support/visit.js";
+import { EVERY_SIZE, PHONE_IN_PROOFS, test } from "./support/visit.js";
 
 const STEPS = 15;
 
@@ -27,7 +27,7 @@ async function listAllSteps(lab: Lab) {
   await lab.page.getByRole("group", { name: "Kinds of step" }).getByRole("button", { name: "Routine" }).click();
 }
 
-for (const size of EVERY_SIZE) {
+for (const size of PHONE_IN_PROOFS) {
   test(`back at the crash, stepping forward gives the same steps again (${size})`, async ({ arrive }) => {
     const lab = await Lab.at(await arrive({ size }));
     await lab.pause();
@@ -46,7 +46,9 @@ for (const size of EVERY_SIZE) {
     expect(await lab.now()).toBe(end);
     expect(await lab.servers()).toEqual(servers);
   });
+}
 
+for (const size of EVERY_SIZE) {
   test(`dragging the timeline back shows an earlier moment, and forth the later one again (${size})`, async ({
     arrive,
   }) => {

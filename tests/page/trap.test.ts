@@ -1,8 +1,8 @@
 import { expect } from "vitest";
 import { Lab, until } from "./support/lab.js";
-import { EVERY_SIZE, test } from "./support/visit.js";
+import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
-for (const size of EVERY_SIZE) {
+for (const size of PHONE_IN_PROOFS) {
   test(`after a trap in the engine a fresh one shows the same moment, and the page says so (${size})`, async ({
     arrive,
   }) => {

@@ -1,12 +1,18 @@
 import { defineConfig } from "vitest/config";
 
+const proofs = Boolean(process.env.PROOFS);
+
 // One browser and one server for all files. A test has a context of its own, so that nothing of another's is left in it;
 // the limits are for a busy machine, since every wait ends as soon as the page shows what it waits for.
 export default defineConfig({
   test: {
-    include: [process.env.PROOFS ? "*.proof.ts" : "*.test.ts"],
+    include: proofs ? ["*.test.ts", "*.proof.ts"] : ["*.test.ts"],
+    provide: { proofs },
     globalSetup: "./support/setup.mjs",
-    maxWorkers: 2,
+    // The state of a test is in the browser, so a worker loads Playwright once and not for each file.
+    isolate: false,
+    // A third test uses the cores while the others wait. The proofs measure times, and leave room for that.
+    maxWorkers: proofs ? 2 : 3,
     testTimeout: 300_000,
     hookTimeout: 60_000,
   },

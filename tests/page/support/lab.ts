@@ -1,4 +1,4 @@
-// The page as a person uses it: its controls are found by role and name (README.md lists them), worked by clicks, taps, drags and keys,
+// The page as a person uses it: its controls are found by role and name, worked by clicks, taps, drags and keys,
 // and read by what they show.
 
 import type { Locator, Page } from "playwright-core";
@@ -17,17 +17,20 @@ export interface Listing {
   stories: { name: string; title: string; text: string }[];
 }
 
-/** How long the page may take to show something on a busy machine, and how often it is looked at, in milliseconds. */
+/** How long the page may take to show something on a busy machine, in milliseconds. */
 const PATIENCE = 60_000;
-const EVERY = 40;
+/** The pause between two looks doubles from the first to the longest, in milliseconds: a search by role costs the page about 5. */
+const FIRST_PAUSE = 20;
+const LONGEST_PAUSE = 80;
 
 /** Waits until what `read` returns satisfies `wanted`, and returns it. */
 export async function until<T>(read: () => Promise<T>, wanted: (value: T) => boolean, claim: string): Promise<T> {
-  for (const end = Date.now() + PATIENCE; ; ) {
+  const end = Date.now() + PATIENCE;
+  for (let pause = FIRST_PAUSE; ; pause = Math.min(2 * pause, LONGEST_PAUSE)) {
     const value = await read();
     if (wanted(value)) return value;
     if (Date.now() > end) throw new Error(`It did not happen that ${claim}; last seen: ${JSON.stringify(value)}`);
-    await new Promise((done) => setTimeout(done, EVERY));
+    await new Promise((done) => setTimeout(done, pause));
   }
 }
 
@@ -42,6 +45,13 @@ export class Lab {
   static async at(page: Page): Promise<Lab> {
     const lab = new Lab(page);
     await lab.leader();
+    return lab;
+  }
+
+  /** Waits for the first leader, and pauses: for a test that does not need the run to play. */
+  static async paused(page: Page): Promise<Lab> {
+    const lab = await Lab.at(page);
+    await lab.pause();
     return lab;
   }
 
@@ -175,16 +185,21 @@ export class Lab {
     await this.settled();
   }
 
-  /** Waits until a paused page has drawn the moment it stopped at: it says the same thing several times over. */
+  /** Waits until the run does not play, and the page has shown the same moment several times in a row. */
   async settled() {
-    let before = -1;
-    let same = 0;
-    const rests = (now: number) => {
-      same = now === before ? same + 1 : 0;
-      before = now;
-      return same >= 4;
+    // This runs in the page, which saves a search by role for each look.
+    const staysStill = async (slider: HTMLInputElement) => {
+      const page = (slider.getRootNode() as ShadowRoot).host.getRootNode() as ShadowRoot;
+      const moment = slider.value;
+      for (let look = 0; look < 4; look++) {
+        await new Promise((done) => setTimeout(done, 50));
+        const plays = page.querySelector("button.play")?.textContent?.includes("Pause");
+        if (plays || !slider.isConnected || slider.value !== moment) return false;
+      }
+      return true;
     };
-    await until(() => this.now(), rests, "the page comes to rest");
+    const time = this.page.getByRole("slider", { name: "Time" });
+    await until(() => time.evaluate(staysStill), Boolean, "the page comes to rest");
   }
 
   /** Moves the slider of a paused run to a moment in microseconds. */

@@ -68,10 +68,9 @@ export function misplaced(page: Page): Promise<string[]> {
       return text.left < -1 || text.right > innerWidth + 1 ? "the window" : null;
     };
     for (const element of all) {
-      if (!shown(element)) continue;
       for (const node of element.childNodes) {
         if (node.nodeType !== Node.TEXT_NODE || !node.textContent?.trim()) continue;
-        if (element.matches("title, style, script, option")) continue;
+        if (element.matches("title, style, script, option") || !shown(element)) continue;
         const range = document.createRange();
         range.selectNodeContents(node);
         for (const box of range.getClientRects()) {

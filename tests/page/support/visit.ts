@@ -3,11 +3,14 @@
 
 import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright-core";
 import { test as base, expect, inject } from "vitest";
+import { limitFrameRate } from "./frames.js";
 
 declare module "vitest" {
   export interface ProvidedContext {
     address: string;
     browser: string;
+    /** Whether this is `make proofs`, which takes none of the shortcuts of `make test`. */
+    proofs: boolean;
     /** Programs that mean no good, as web/script/hostile.json lists them. */
     hostile: readonly Hostile[];
     /** A run with a program, recorded natively: tests/jobs/own-program.json. */
@@ -28,8 +31,10 @@ export const SIZES = {
   phone: { width: 390, height: 844 },
 } as const;
 export type Size = keyof typeof SIZES;
-/** The sizes at which most tests run. */
+/** The sizes for a test of something that has its own layout or controls on a phone. */
 export const EVERY_SIZE: ("desk" | "phone")[] = ["desk", "phone"];
+/** The sizes for a test of something that works the same on a phone: only `make proofs` repeats it there. */
+export const PHONE_IN_PROOFS: ("desk" | "phone")[] = inject("proofs") ? EVERY_SIZE : ["desk"];
 
 export interface Visitor extends Omit<BrowserContextOptions, "viewport"> {
   size?: Size;
@@ -39,6 +44,8 @@ export interface Visitor extends Omit<BrowserContextOptions, "viewport"> {
   first?: boolean;
   /** An error in the console that belongs to what is tested. */
   excused?: RegExp;
+  /** Whether the page draws every frame: for a test of motion, or of a long job, which advances a little in each frame. */
+  everyFrame?: boolean;
 }
 
 let shared: Promise<Browser> | undefined;
@@ -60,10 +67,17 @@ export function visits(): Visits {
   const complaints: string[] = [];
   const pages: Page[] = [];
   const home = new URL(inject("address"));
-  const arrive: Arrive = async ({ size = "desk", hash = "", excused, first = false, ...options } = {}) => {
-    // The service worker would copy the whole page into each new profile. The tests of use without a network allow it.
-    const context = await (await browser()).newContext({ viewport: SIZES[size], serviceWorkers: "block", ...options });
+  const arrive: Arrive = async ({ size = "desk", hash = "", excused, first = false, everyFrame, ...options } = {}) => {
+    const context = await (await browser()).newContext({
+      viewport: SIZES[size],
+      // The service worker would copy the whole page into each new profile. The tests of use without a network allow it.
+      serviceWorkers: "block",
+      // The server would compress megabytes of WebAssembly anew for each visit.
+      extraHTTPHeaders: inject("proofs") ? {} : { "accept-encoding": "identity" },
+      ...options,
+    });
     context.setDefaultTimeout(45_000);
+    if (!everyFrame && !inject("proofs")) await context.addInitScript(limitFrameRate);
     await context.addInitScript(() => {
       document.addEventListener("securitypolicyviolation", (event) => {
         console.error(`content security policy: ${event.violatedDirective} refused ${event.blockedURI}`);

@@ -82,7 +82,7 @@ export class Program {
     this.startsProcesses = contains(bytes, STARTS_PROCESSES, "D");
     if (!modules.has("lab") && !this.tests)
       throw new NotAProgram(
-        `This Go program has neither the file “splitbrain_test.go” nor tests in it. Save that file in the directory of your Raft, and build there with “${BUILD}”.`,
+        `This Go program has neither the file “splitbrain_test.go” nor tests in it. Save that file in the directory of your Raft, and build there with ${BUILD}.`,
       );
     const { bytes: rewritten, ...exports } = rewrite(bytes);
     this.#module = new WebAssembly.Module(rewritten);

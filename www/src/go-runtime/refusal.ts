@@ -3,8 +3,16 @@
 /** The file cannot be used. The message says in plain sentences what is wrong and what to do. */
 export class NotAProgram extends Error {}
 
-export const BUILD = "GOOS=js GOARCH=wasm go test -c -o raft.wasm";
-const BUILD_IT = `Build it with “${BUILD}” in the directory of your Raft`;
+/** Returns the command that builds a lab's folder as `program`, for a POSIX shell and for PowerShell. */
+export const buildCommands = (program: string): { posix: string; powerShell: string } => ({
+  posix: `GOOS=js GOARCH=wasm go test -c -o ${program}`,
+  powerShell: `$env:GOOS="js"; $env:GOARCH="wasm"; go test -c -o ${program}`,
+});
+
+const { posix, powerShell } = buildCommands("raft.wasm");
+/** Both forms of that command in quotes, for a sentence. */
+export const BUILD = `“${posix}” (in PowerShell: “${powerShell}”)`;
+const BUILD_IT = `Build it with ${BUILD} in the directory of your Raft`;
 
 const WASM = [0x00, 0x61, 0x73, 0x6d];
 
@@ -64,14 +72,14 @@ export function refuseForeign(modules: ReadonlySet<string>): void {
   // Go's runtime imports from `gojs` since 1.21, and from `go` before. Our file splitbrain_test.go imports from `lab`.
   if (modules.has("go"))
     throw new NotAProgram(
-      `This program was built with a Go older than 1.21. Install a newer one from go.dev/dl, and build again with “${BUILD}”.`,
+      `This program was built with a Go older than 1.21. Install a newer one from go.dev/dl, and build again with ${BUILD}.`,
     );
   if (modules.has("wasi_snapshot_preview1"))
     throw new NotAProgram(
-      `This program was built for WASI (GOOS=wasip1 or TinyGo), which has no timers as we need them. Build with Go itself: “${BUILD}”.`,
+      `This program was built for WASI (GOOS=wasip1 or TinyGo), which has no timers as we need them. Build with Go itself: ${BUILD}.`,
     );
   if (!modules.has("gojs"))
-    throw new NotAProgram(`This WebAssembly program was not made by Go. Build your Go Raft with “${BUILD}”.`);
+    throw new NotAProgram(`This WebAssembly program was not made by Go. Build your Go Raft with ${BUILD}.`);
   const other = [...modules].find((module) => module !== "gojs" && module !== "lab");
   // A name that does not look like a module's name comes from a damaged file, and is not shown to the user.
   if (other !== undefined && !/^[\w./-]{1,60}$/.test(other)) throw cutShort();

@@ -4,6 +4,7 @@ import { address } from "virtual:files";
 import { html, nothing } from "lit";
 import { until } from "lit/directives/until.js";
 import { textOf } from "../dom/dom.js";
+import { buildCommands } from "../go-runtime/refusal.js";
 
 export interface GoLab {
   /** The name in the choice of labs. */
@@ -67,11 +68,9 @@ const LABS: readonly GoLab[] = [
   },
 ];
 
-/** Returns the command that builds a lab's folder. */
-export const buildCommand = ({ program }: GoLab): string => `GOOS=js GOARCH=wasm go test -c -o ${program}`;
-
 /** Draws the instructions for `lab`. `choose` is called with another lab, and `fileChoice` is the control that opens the built program. */
 export function drawInstructions(lab: GoLab, choose: (lab: GoLab) => void, fileChoice: unknown) {
+  const { posix, powerShell } = buildCommands(lab.program);
   return html`<section>
     <h2>Test your own ${lab.noun}</h2>
     <p>It finds the crash, the split or the lost message that breaks what you wrote for the course's labs, in Go. Nothing leaves this computer.</p>
@@ -81,7 +80,7 @@ export function drawInstructions(lab: GoLab, choose: (lab: GoLab) => void, fileC
       )}</select></label>
     <ol>
       <li>${lab.ourFile ? html`Save ${until(drawDownload(lab.ourFile), "splitbrain_test.go")} beside your <code>${lab.source}</code>. ` : nothing}In
-        ${lab.ourFile ? "that folder" : "the lab's folder"}, type <code>${buildCommand(lab)}</code>
+        ${lab.ourFile ? "that folder" : "the lab's folder"}, type <code>${posix}</code>, or in PowerShell <code>${powerShell}</code>
         (<a href="learn/your-raft.html#year" target="_blank">labs until 2020</a>)</li>
       <li>Drop <code>${lab.program}</code> on this page, or choose it. ${fileChoice}</li>
       <li>${lab.next}</li>

@@ -82,7 +82,8 @@ export function addressesOf({ address, port }, cards = networkInterfaces()) {
  * @returns {Promise<{ address: string, others: string[], close: () => Promise<void> }>}
  */
 export function serve(folder, port, host = "127.0.0.1") {
-  const root = realpathSync(resolve(folder));
+  // `realpath` in `find` asks the system, and only `native` does so too. Windows then corrects the case and expands short names.
+  const root = realpathSync.native(resolve(folder));
   const server = createServer(async (request, response) => {
     const say = (status, headers = {}) => {
       response.writeHead(status, { "content-type": "text/plain; charset=utf-8", ...headers });
@@ -125,11 +126,12 @@ export function serve(folder, port, host = "127.0.0.1") {
 }
 
 /**
- * Serves the page and prints where it is. If it cannot be served, the error says why, and what to type.
+ * Serves the page, and returns the lines that say where it is. If it cannot be served, the error says why, and what to type.
  * @param {string} folder
  * @param {string} port
  * @param {string} host an IP address of this machine, or `localhost`
  * @param {(name: "port" | "host", value: string | number) => string} typed an option as its user types it
+ * @returns {Promise<string[]>}
  */
 export async function announce(folder, port, host, typed) {
   const number = /^\d{1,5}$/.test(port) ? Number(port) : Number.NaN;
@@ -140,7 +142,7 @@ export async function announce(folder, port, host, typed) {
     const { address, others } = await serve(folder, number, host);
     const lines = [`Splitbrain is at ${address}  (Ctrl-C stops it)`];
     if (others.length > 0) lines.push(`Other machines find it at ${others.join(" or ")}`);
-    console.log(`\n  ${lines.join("\n  ")}\n`);
+    return ["", ...lines.map((line) => `  ${line}`), ""];
   } catch (error) {
     const why = {
       EACCES: `Port ${port} is not ours to use. Choose one above 1023, such as ${typed("port", 8081)}.`,
@@ -163,7 +165,8 @@ async function main() {
   try {
     if (!folder) throw new Error("Say which folder to serve: node tools/serve.mjs www/dist");
     const host = isIgnored ? "127.0.0.1" : HOST || "127.0.0.1";
-    await announce(folder, PORT || "8080", host, (name, value) => `${name.toUpperCase()}=${value}`);
+    const lines = await announce(folder, PORT || "8080", host, (name, value) => `${name.toUpperCase()}=${value}`);
+    console.log(lines.join("\n"));
     if (isIgnored) console.log(`  HOST=${HOST} is not an IP address, so only this machine can open the page.\n`);
   } catch (error) {
     console.error(`\n  ${error.message}\n`);

@@ -87,6 +87,16 @@ test("nothing outside the folder is served", async () => {
     assert.equal(await statusOf(path), 404, path);
 });
 
+// Node's own resolution of paths differs from the system's here, as it does on Windows for short names and the case of a drive.
+test("the folder is the one that the system finds", async (t) => {
+  symlinkSync(join(house, "site/assets"), join(house, "assets"));
+  symlinkSync("assets/..", join(house, "alias"));
+  const other = await serve(join(house, "alias"), 0);
+  t.after(other.close);
+  assert.equal((await fetch(other.address)).status, 200);
+  assert.equal((await fetch(`${other.address}secret.txt`)).status, 404);
+});
+
 test("a malformed path is refused and the server lives on", async () => {
   for (const path of ["/%", "/%00", "secret.txt"]) assert.equal(await statusOf(path), 400, path);
   assert.equal(await statusOf("/"), 200);

@@ -6,10 +6,13 @@ const from = (path: string) => join(import.meta.dirname, path);
 // The command `splitbrain` for Node, into the npm package. It uses the engine of the same package.
 export default defineConfig({
   publicDir: false,
+  // The package has no dependencies, so libraries are bundled. `license` writes their notices beside the bundle.
+  ssr: { noExternal: true },
   build: {
     target: "node20",
     ssr: true,
     minify: true,
+    license: { fileName: "LICENSES.md" },
     outDir: from("../web/pkg/cli"),
     emptyOutDir: true,
     rolldownOptions: {

@@ -93,7 +93,7 @@ test("the tests in a program run too", () => {
 
 test("a wrong use and a wrong file are refused with a sentence", () => {
   for (const [words, reason] of [
-    [["tset"], /no command/],
+    [["tset"], /Unknown command 'tset'\. Did you mean test\?/],
     [["test", program("unsuitable")], /^Splitbrain cannot run this Raft: your Make .*\n$/],
     [["test"], /Which program/],
     [["test", "missing.wasm"], /cannot be read/],

@@ -86,12 +86,12 @@ test("a history stays a history, and a wrong use is said and loses nothing", () 
     ["history.edn history.edn", /One history at a time/],
     ["numbers.txt", /^numbers\.txt: /],
     ["two-votes.log --model kv", /^two-votes\.log: /],
-    ["two-votes.log --model kv --json", /--model is for a history, and --json is for logs/],
+    ["two-votes.log --model kv --part 1", /--model is for a history, and --part is for logs/],
     ["two-votes.log --lesson wrong.txt", /^wrong\.txt: .*line 2/i],
     ["two-votes.log --part 2", /no part 2/],
     ["two-votes.log missing.log", /missing\.log cannot be read/],
-    [`--story ${ETCD}`, /s1\.log is no story/],
-    ["--json", /Which logs/],
+    [`--story ${ETCD}`, /s1\.log was not written by Splitbrain/],
+    ["--part 1", /Which logs/],
   ])
     assert.match(splitbrain(`check ${words}`, 3), said);
   assert.equal(text("etcd-plain/s1.log"), before);

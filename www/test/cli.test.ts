@@ -1,26 +1,25 @@
 /// <reference types="node" />
 // The command line: what it understands, and what it says.
 
-import { mkdtempSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import type { LabTest } from "splitbrain/extras";
 import { expect, test } from "vitest";
+import { parseArguments } from "../src/command-line-program/arguments.js";
 import { performAll } from "../src/command-line-program/crew.js";
 import { plain } from "../src/command-line-program/keep.js";
 import { failedFirst } from "../src/command-line-program/last-failures.js";
 import { optionsOf } from "../src/command-line-program/options.js";
 import type { Result } from "../src/command-line-program/perform.js";
 import { line } from "../src/command-line-program/progress.js";
-import { rubricIn } from "../src/command-line-program/rubric.js";
+import { parseRubric } from "../src/command-line-program/rubric.js";
 import { summary } from "../src/command-line-program/summary.js";
 import { Tally } from "../src/command-line-program/tally.js";
 import { courseTests, ownTests, type Run, runsOf, type Test } from "../src/command-line-program/tests.js";
 import { reasonIn } from "../src/go-runtime/reason.js";
 import { failureLink, servedFailureIn } from "../src/view-model/failure-link.js";
 
-const options = (words = "") => optionsOf(["raft.wasm", ...words.split(" ").filter((word) => word !== "")]);
+const options = (words = "") =>
+  optionsOf(parseArguments("test", ["raft.wasm", ...words.split(" ").filter((word) => word !== "")]));
 
 test.each([
   ["", ["1", "2", "2A", "2B", "2C", "2D", "3A", "3B", "4B", "4C"]],
@@ -50,7 +49,7 @@ test.each([
   [["a.wasm", "--suite", "3C", "--year", "2022"], /Choose from 1, 2, 2A, 2B, 2C, 2D, 3A, 3B/],
   [["a.wasm", "--run", "("], /no regular expression/],
 ])("%j is refused with the reason", (words, reason) => {
-  expect(() => optionsOf(words)).toThrow(reason);
+  expect(() => optionsOf(parseArguments("test", words))).toThrow(reason);
 });
 
 const known = [
@@ -124,7 +123,7 @@ test("the summary has the course's form, with averages, and the first failures o
   one.add(1, passed(3, 3, 50, 1000, 0), null);
   one.add(2, passed(4, 3, 60, 2000, 0), null);
   for (const seed of [5, 1, 4, 2, 3]) two.add(seed, failed, `out/${seed}.json`);
-  expect(summary([one, two, new Tally(A)], "raft.wasm", true)).toBe(`Test (3A): one ...
+  expect(summary([one, two, new Tally(A)], "raft.wasm", true).join("\n")).toBe(`Test (3A): one ...
   ... Passed --   3.5  3    55     1500     0
 Test (3B): two ...
   ... FAILED with 5 of 5 seeds
@@ -144,7 +143,9 @@ To see a failure, type “splitbrain play”, and drop raft.wasm and the failure
 test("bad luck is told, and is no failure", () => {
   const tally = new Tally(A);
   tally.add(7, { ...failed, verdict: "unlucky" }, null);
-  expect(summary([tally], "raft.wasm", false)).toMatch(/Unlucky with seed 7\n\n1 run, 0 failed\.\nA run is unlucky/);
+  expect(summary([tally], "raft.wasm", false).join("\n")).toMatch(
+    /Unlucky with seed 7\n\n1 run, 0 failed\.\nA run is unlucky/,
+  );
 });
 
 test("progress fits into a line", () => {
@@ -180,8 +181,7 @@ test("a worker that crashes or hangs is replaced, and costs only its run", async
 });
 
 test("an item of a rubric gives no points for the tests of another lab", () => {
-  const file = join(mkdtempSync(join(tmpdir(), "rubric-")), "rubric.json");
-  writeFileSync(file, JSON.stringify([{ name: "Service", lab: "kvraft", points: 100 }]));
-  const chosen = rubricIn(file, 2023).flatMap(({ choice }) => courseTests(known, choice));
+  const text = JSON.stringify([{ name: "Service", lab: "kvraft", points: 100 }]);
+  const chosen = parseRubric(text, "rubric.json", 2023).flatMap(({ choice }) => courseTests(known, choice));
   expect(chosen.map(({ title }) => title)).toEqual(["Test: one client (3A)"]);
 });

@@ -4,6 +4,7 @@
 import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, dirname, isAbsolute, join, relative, sep } from "node:path";
+import { Misuse, reasonOf } from "./command.js";
 import { go } from "./go.js";
 import { withoutLocalImports } from "./local-imports.js";
 import { goFilesIn, moduleOf, packageIn } from "./repository.js";
@@ -69,19 +70,29 @@ export const foldersOf = (recipe: Recipe, signal: AbortSignal): Promise<string[]
 
 /** Writes the overlay of a recipe into a temporary folder, which exists while `use` runs. */
 async function withOverlay<Value>(recipe: Recipe, use: (prepared: Prepared) => Promise<Value>): Promise<Value> {
-  const scratch = realpathSync(mkdtempSync(join(tmpdir(), "splitbrain-")));
+  const scratch = inTemporary(() => realpathSync(mkdtempSync(join(tmpdir(), "splitbrain-"))));
   try {
     const overlay = { ...recipe.replaced };
     for (const [i, [path, code]] of [...textsOf(recipe)].entries()) {
-      overlay[path] = join(scratch, `${i}-${basename(path)}`);
-      writeFileSync(overlay[path], code);
+      const copy = join(scratch, `${i}-${basename(path)}`);
+      inTemporary(() => writeFileSync(copy, code));
+      overlay[path] = copy;
     }
     const file = join(scratch, "overlay.json");
-    writeFileSync(file, JSON.stringify({ Replace: overlay }));
+    inTemporary(() => writeFileSync(file, JSON.stringify({ Replace: overlay })));
     const settings = { ...layoutOf(recipe), GOTMPDIR: scratch };
     return await use({ scratch, overlay, flags: ["-overlay", file], settings });
   } finally {
     rmSync(scratch, { recursive: true, force: true, maxRetries: 3 });
+  }
+}
+
+/** Throws `Misuse` if a write into the temporary folder fails, since that says nothing about the student's files. */
+function inTemporary<Value>(write: () => Value): Value {
+  try {
+    return write();
+  } catch (error) {
+    throw new Misuse(`The temporary folder ${tmpdir()} cannot be written: ${reasonOf(error)}.`);
   }
 }
 

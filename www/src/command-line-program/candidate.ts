@@ -40,7 +40,7 @@ export async function withCandidate<Verdict>(
   try {
     const offer = await ask<Offer>(first, { own }, timeout, signal);
     signal.throwIfAborted();
-    if (typeof offer === "string") throw new NotAProgram(offer);
+    if ("unfinished" in offer) throw new NotAProgram(offer.why);
     // Reading a program takes about a second, so the crew gets the worker that has done it.
     const ready = [first];
     return await judge({ offer, crew: { timeout, signal, hire: () => ready.pop() ?? start() } });

@@ -1,8 +1,10 @@
 // The worker of `splitbrain check`: it judges one history.
 
 import { parentPort, workerData } from "node:worker_threads";
-import init, { History, type HistoryOptions, type HistoryReport } from "splitbrain/extras";
+import { History, type HistoryOptions, type HistoryReport } from "splitbrain/extras";
 import { errorText } from "../parse-and-format/format.js";
+import { isTrap } from "../worker/contract.js";
+import { loadEngine } from "./engine.js";
 
 export interface Task {
   readonly bytes: Uint8Array<ArrayBuffer>;
@@ -33,7 +35,7 @@ async function modelOf(code: string) {
   return new script.Model(code);
 }
 
-await init();
+loadEngine();
 try {
   const history = History.open(
     task.bytes,
@@ -42,5 +44,6 @@ try {
   );
   postToMain(history.report(task.steps, task.draws, (steps, decided, of) => postToMain({ steps, decided, of })));
 } catch (error) {
+  if (isTrap(error)) throw error;
   postToMain({ refusal: errorText(error), bytes: task.bytes });
 }

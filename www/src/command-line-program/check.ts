@@ -1,59 +1,115 @@
-// `splitbrain check`: judges whether a history is linearizable, or hands files that are no history to the judge of logs. A worker searches, so
-// that this thread can tell the progress and take a signal.
+// `splitbrain check`: checks whether a history is linearizable, or hands files that are no history to the checker of logs. A worker
+// searches, so that this thread can tell the progress and take a signal.
 
-import { existsSync, readdirSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
-import init, { History, type HistoryModel, type HistoryReport } from "splitbrain/extras";
-import { count, errorText } from "../parse-and-format/format.js";
-import { checkLogs, LOG_OPTIONS } from "./check-logs.js";
+import { decodeTextFile, History, type HistoryModel, type HistoryReport, sizeLimits } from "splitbrain/extras";
+import { count } from "../parse-and-format/format.js";
+import type { Arguments } from "./arguments.js";
+import { checkLogs, type LogFile } from "./check-logs.js";
 import type { News, Refusal, Task } from "./check-worker.js";
-import { bytesOf, interruption, Misuse, type Outcome, oneFile, parsed, text, wholeNumber } from "./command.js";
+import { interruption, Misuse, type Outcome, oneFile, wholeNumber } from "./command.js";
+import { declarationOf, OF_HISTORIES, OF_LOGS } from "./commands.js";
+import { loadEngine } from "./engine.js";
+import {
+  joined,
+  type Limit,
+  nameOf,
+  readBytes,
+  readStart,
+  readText,
+  refuseOversized,
+  STANDARD_INPUT,
+  sizeOf,
+} from "./input.js";
+import { outputFile } from "./output.js";
 import { Progress } from "./progress.js";
+import { isDrawing } from "./recognisers.js";
+import { isFolder } from "./repository.js";
 
 const WORKER = new URL("./check-worker.js", import.meta.url);
 const EXIT_CODES = { yes: 0, no: 1, undecided: 2 };
-const HISTORY_OPTIONS = {
-  model: text,
-  initial: text,
-  nil: text,
-  key: text,
-  memory: text,
-  steps: text,
-  porcupine: text,
-};
+/** So many bytes at the start of a large file decide whether it is a history. */
+const SAMPLE = 1 << 20;
 
-type Given = Partial<Record<keyof typeof HISTORY_OPTIONS, string>>;
+type Values = Arguments<"check">["values"];
 
-/** Checks the history or the logs that the command-line arguments `args` name. Exit code: 0 holds, 1 broken, 2 undecided. */
-export async function run(args: readonly string[]): Promise<Outcome> {
-  const { values, positionals } = parsed(args, { ...HISTORY_OPTIONS, ...LOG_OPTIONS });
-  const [forHistory, forLogs] = [HISTORY_OPTIONS, LOG_OPTIONS].map((known) =>
-    Object.keys(values).find((name) => name in known),
+const maxHistory = (): Limit => ({ of: "a history", bytes: sizeLimits().history });
+const maxLog = (): Limit => ({ of: "a log", bytes: sizeLimits().log });
+
+/** Checks the history or the logs that the arguments name. Exit code: 0 holds, 1 broken, 2 undecided. */
+export async function run({ values, given, operands }: Arguments<"check">): Promise<Outcome> {
+  const [forHistory, forLogs] = [OF_HISTORIES, OF_LOGS].map((group) =>
+    given.find((name) => declarationOf("check").options[name]?.group === group),
   );
   if (forHistory && forLogs)
     throw new Misuse(`--${forHistory} is for a history, and --${forLogs} is for logs: use one of them.`);
-  if (forLogs && positionals.length === 0)
+  if (forLogs && operands.length === 0)
     throw new Misuse("Which logs? Name their files, as in “splitbrain check s1.log s2.log s3.log”.");
-  if (forLogs || (!forHistory && positionals.length > 1)) {
-    const files = positionals.map((name) => ({ name, bytes: bytesOf(name) }));
-    const otherwise = forLogs
-      ? `--${forLogs} is for the logs of Raft servers, and no line of such a log was found.`
-      : `One history at a time: “${positionals.slice(1).join(" ")}” is too much.`;
-    if (!forLogs && (await isHistory(files[0]?.bytes))) throw new Misuse(otherwise);
+  loadEngine();
+  if (forLogs) {
+    const otherwise = `--${forLogs} is for the logs of Raft servers, and no line of such a log was found.`;
+    return checkLogs(readLogs(operands), values, otherwise);
+  }
+  if (!forHistory && operands.length > 1) {
+    const files = readLogs(operands);
+    const otherwise = `One history at a time: “${operands.slice(1).join(" ")}” is too much.`;
+    // Scripts give --json with a Jepsen log among the logs of its servers.
+    if (!values.json && files[0] && isHistory(files[0].bytes)) throw new Misuse(otherwise);
     return checkLogs(files, values, otherwise);
   }
-  const name = oneFile(positionals, "history", "check history.edn");
-  const checked = await checkHistory(name, values);
+
+  const file = oneFile(operands, "history", "check history.edn");
+  const name = nameOf(file);
+  const bytes = readHistory(file, !forHistory);
+  const checked =
+    bytes.length > maxHistory().bytes
+      ? { refusal: "it is too large for a history", bytes }
+      : await checkHistory(name, bytes, values);
   if (!("refusal" in checked)) return checked;
   const refusal = `${name}: ${checked.refusal}`;
   if (forHistory) throw new Misuse(refusal);
-  return checkLogs([{ name, bytes: checked.bytes }], {}, refusal);
+  return checkLogs([{ name, bytes: checked.bytes }], values, refusal);
+}
+
+/** Reads logs, but none if one is too large. */
+function readLogs(files: readonly string[]): LogFile[] {
+  for (const file of files) refuseOversized(nameOf(file), sizeOf(file), maxLog());
+  return files.map((file) => ({ name: nameOf(file), bytes: readBytes(file, maxLog()) }));
+}
+
+/** Reads a file, or joins the files of all clients in the folder of a report of etcd. A log can be larger than a history. */
+function readHistory(path: string, mayBeLog: boolean): Uint8Array<ArrayBuffer> {
+  if (path === STANDARD_INPUT || !isFolder(path)) {
+    const isTooLarge = path !== STANDARD_INPUT && sizeOf(path) > maxHistory().bytes;
+    const isLog = mayBeLog && (!isTooLarge || mayBeginLog(readStart(path, SAMPLE)));
+    return readBytes(path, isLog ? maxLog() : maxHistory());
+  }
+  const files = readdirSync(path)
+    .sort()
+    .map((client) => join(path, client, "operations.json"))
+    .filter(existsSync);
+  if (files.length === 0)
+    throw new Misuse(`${path} is a folder without */operations.json, as a report of etcd has: name a file.`);
+  const size = files.reduce((sum, file) => sum + sizeOf(file), 0);
+  refuseOversized(path, size, maxHistory());
+  return joined(files.map((file) => readBytes(file, maxHistory())));
+}
+
+/** Returns true if the start of a file is lines of text that are neither a history nor a list of objects. */
+function mayBeginLog(start: Uint8Array): boolean {
+  try {
+    const { text } = decodeTextFile(start);
+    const lines = text.slice(0, text.lastIndexOf("\n") + 1);
+    return lines !== "" && !/^\s*[[(]\s*\{/.test(lines) && !isHistory(new TextEncoder().encode(lines));
+  } catch {
+    return false;
+  }
 }
 
 /** Returns true if the bytes are a history with operations. A Jepsen log can also have lines of Raft. */
-async function isHistory(bytes = new Uint8Array()): Promise<boolean> {
-  await init();
+function isHistory(bytes: Uint8Array): boolean {
   try {
     return History.open(bytes, {}).operations().length > 0;
   } catch {
@@ -61,9 +117,9 @@ async function isHistory(bytes = new Uint8Array()): Promise<boolean> {
   }
 }
 
-/** Judges the history in `file`, or returns why that cannot be done. */
-async function checkHistory(file: string, given: Given): Promise<Outcome | Refusal> {
-  const { model, initial, nil = "absent", key, memory = "1024", steps = "100000000", porcupine } = given;
+/** Checks a history, or returns why that cannot be done. */
+async function checkHistory(file: string, bytes: Uint8Array<ArrayBuffer>, values: Values): Promise<Outcome | Refusal> {
+  const { model, initial, nil, key, memory, steps, porcupine } = values;
   if (nil !== "absent" && nil !== "unknown") throw new Misuse(`--nil is absent or unknown, not “${nil}”.`);
   const task: Task = {
     options: {
@@ -74,53 +130,41 @@ async function checkHistory(file: string, given: Given): Promise<Outcome | Refus
       memory: Math.min(wholeNumber("memory", memory), 2 ** 32),
     },
     // `--model` names a built-in model, or a JavaScript file with the user's own.
-    code: model && /\.[cm]?js$/.test(model) ? new TextDecoder().decode(bytesOf(model)) : undefined,
+    code: model && /\.[cm]?js$|^-$/i.test(model) ? readText(model) : undefined,
     steps: wholeNumber("steps", steps),
     draws: porcupine !== undefined,
-    bytes: readHistory(file),
+    bytes,
   };
+  const writeDrawing = porcupine === undefined ? undefined : outputFile(porcupine, isDrawing);
 
   const progress = new Progress(`reading ${file}`);
   // `interruption` resolves to an exit code at Ctrl+C or SIGTERM.
-  const reportOrExitCode = await Promise.race([checkInWorker(task, progress), interruption()])
-    .catch((error: unknown) => {
-      throw new Misuse(`${file}: ${errorText(error)}`);
-    })
-    .finally(() => progress.end());
+  const reportOrExitCode = await Promise.race([checkInWorker(task, progress), interruption()]).finally(() =>
+    progress.end(),
+  );
   if (typeof reportOrExitCode === "number")
-    return { text: `undecided: interrupted (${progress.line})`, exitCode: reportOrExitCode };
+    return {
+      lines: [`undecided: interrupted (${progress.line})`],
+      json: { kind: "history", file, verdict: "undecided", interrupted: true },
+      exitCode: reportOrExitCode,
+    };
   if ("refusal" in reportOrExitCode) return reportOrExitCode;
-  if (porcupine !== undefined) writeDrawing(porcupine, reportOrExitCode);
-  return { text: reportOrExitCode.text.trimEnd(), exitCode: EXIT_CODES[reportOrExitCode.verdict] };
-}
-
-/** Reads a file, or joins the files of all clients in the folder of a report of etcd. */
-function readHistory(path: string): Uint8Array<ArrayBuffer> {
-  if (!existsSync(path) || !statSync(path).isDirectory()) return bytesOf(path);
-  const files = readdirSync(path)
-    .sort()
-    .map((client) => join(path, client, "operations.json"))
-    .filter(existsSync);
-  if (files.length === 0)
-    throw new Misuse(`${path} is a folder without */operations.json, as a report of etcd has: name a file.`);
-  return new Uint8Array(Buffer.concat(files.map(bytesOf)));
+  const { text, drawing, ...fields } = reportOrExitCode;
+  writeDrawing?.(drawing ?? "");
+  // The engine has escaped the line breaks in the user's values.
+  const lines = text.trimEnd().split("\n");
+  return { lines, json: { kind: "history", file, ...fields }, exitCode: EXIT_CODES[fields.verdict] };
 }
 
 /** Checks the history in a worker thread, shows the progress, and resolves to the final report. */
 const checkInWorker = (task: Task, progress: Progress): Promise<HistoryReport | Refusal> =>
   new Promise((resolve, reject) => {
-    const worker = new Worker(WORKER, { workerData: task, transferList: [task.bytes.buffer] });
-    worker.on("error", reject).on("message", (news: News) => {
-      if ("verdict" in news || "refusal" in news) resolve(news);
-      else progress.show(`${count(news.steps, "step")}, ${news.decided} of ${count(news.of, "key")} linearizable`);
-    });
+    // With `stderr`, what the engine prints when it fails does not reach the terminal.
+    new Worker(WORKER, { workerData: task, transferList: [task.bytes.buffer], stderr: true })
+      .on("error", reject)
+      .on("exit", () => reject(new Error("the worker thread ended without a verdict")))
+      .on("message", (news: News) => {
+        if ("verdict" in news || "refusal" in news) resolve(news);
+        else progress.show(`${count(news.steps, "step")}, ${news.decided} of ${count(news.of, "key")} linearizable`);
+      });
   });
-
-/** Writes the report's data for the Porcupine visualizer to a file. If that fails, the error still includes the verdict's text. */
-function writeDrawing(file: string, { drawing, text }: HistoryReport): void {
-  try {
-    writeFileSync(file, drawing ?? "");
-  } catch (error) {
-    throw new Misuse(`${text}${file} cannot be written: ${errorText(error)}.`);
-  }
-}

@@ -1,29 +1,65 @@
 // The tables of a class: the points of each student, and which rule broke how often. A *sheet* has the marks of one student.
 
 import { count } from "../parse-and-format/format.js";
-import { printable } from "./feedback.js";
-import { earned, isJudged, type Sheet, totalOf } from "./marks.js";
+import { earned, isJudged, rounded, type Sheet, totalOf } from "./marks.js";
+import type { Skipped } from "./submissions.js";
+import { escapeLine } from "./terminal.js";
 
 type Row = readonly (string | number)[];
 
 const NOT_JUDGED = "not judged";
 
-/** The files of the tables, by their names. Each function gets the sheets of all students, in the order of their names. */
-export const TABLES = {
-  "class.txt": asText,
-  "class.csv": (sheets: readonly Sheet[]) => asCsv(pointRows(sheets)),
-  "rules.csv": (sheets: readonly Sheet[]) => asCsv(ruleRows(sheets)),
+const WHY_SKIPPED: Readonly<Record<Skipped["reason"], string>> = {
+  archive: "it is an archive. Unpack it into a folder",
+  hidden: "its name begins with a dot",
+  metadata: "macOS adds this folder to archives",
+  other: "it is neither a folder nor a .wasm file",
 };
 
-/** Returns both tables as text, and the first reason of each submission that is not judged. */
-function asText(sheets: readonly Sheet[]): string {
+type Table = (sheets: readonly Sheet[], skipped: readonly Skipped[]) => string;
+
+/** The files of the tables, by their names. Each function gets the sheets of all students, in the order of their names. */
+export const TABLES: Readonly<Record<string, Table>> = {
+  "class.txt": (sheets, skipped) => `${classLines(sheets, skipped).map(escapeLine).join("\n")}\n`,
+  "class.csv": (sheets) => asCsv(pointRows(sheets)),
+  "rules.csv": (sheets) => asCsv(ruleRows(sheets)),
+};
+
+/** Returns the results for `--json`. As in the tables, what is not judged has no number. */
+export const resultsJson = (sheets: readonly Sheet[], skipped: readonly Skipped[]) => ({
+  submissions: sheets.map((sheet) => ({
+    student: sheet.student,
+    points: sheet.items.every(isJudged) ? totalOf(sheet).score : null,
+    maxPoints: totalOf(sheet).most,
+    items: sheet.items.map((item) => ({
+      name: item.name,
+      points: isJudged(item) ? earned(item) : null,
+      maxPoints: rounded(item.points),
+      tests: item.marks,
+    })),
+  })),
+  skipped,
+});
+
+export const skippedLines = (skipped: readonly Skipped[]): string[] =>
+  skipped.map(({ name, reason }) => `${name} is skipped: ${WHY_SKIPPED[reason]}.`);
+
+/** Returns both tables, the first reason of each submission that is not judged, and what was skipped. */
+export function classLines(sheets: readonly Sheet[], skipped: readonly Skipped[]): string[] {
   const rules = ruleRows(sheets);
   const open = sheets.flatMap(({ student, items }) => {
     const mark = items.flatMap(({ marks }) => marks).find(({ verdict }) => verdict === NOT_JUDGED);
     return mark ? [oneLine(`${student} is not judged. ${mark.test}: ${mark.why}`).slice(0, 400)] : [];
   });
-  const closing = [`${count(sheets.length, "submission")}, ${open.length} not judged.`, ...open].join("\n");
-  return `${[aligned(pointRows(sheets)), rules.length > 1 ? aligned(rules) : "No rule broke.", closing].join("\n\n")}\n`;
+  return [
+    ...aligned(pointRows(sheets)),
+    "",
+    ...(rules.length > 1 ? aligned(rules) : ["No rule broke."]),
+    "",
+    `${count(sheets.length, "submission")}, ${open.length} not judged.`,
+    ...open,
+    ...skippedLines(skipped),
+  ];
 }
 
 /** Returns a heading, and for each student the points of each item and the total. What is not judged has no number. */
@@ -51,15 +87,15 @@ function ruleRows(sheets: readonly Sheet[]): Row[] {
 }
 
 /** Formats rows as columns: the first at the left, and the others at the right. */
-function aligned(rows: readonly Row[]): string {
+function aligned(rows: readonly Row[]): string[] {
   const cells = rows.map((row) => row.map((cell) => oneLine(String(cell))));
   const widths = (cells[0] ?? []).map((_, column) => Math.max(...cells.map((row) => row[column]?.length ?? 0)));
   const padded = (cell: string, column: number) => cell[column === 0 ? "padEnd" : "padStart"](widths[column] ?? 0);
-  return cells.map((row) => row.map(padded).join("  ")).join("\n");
+  return cells.map((row) => row.map(padded).join("  "));
 }
 
-/** Puts a text on one line that is safe to print. */
-const oneLine = (text: string): string => printable(text).replaceAll(/\s+/g, " ");
+/** Puts a text on one line. It is escaped here already, because the width of a column depends on that. */
+const oneLine = (text: string): string => escapeLine(text.replaceAll(/\s+/g, " "));
 
 /** Formats rows as CSV (RFC 4180). */
 const asCsv = (rows: readonly Row[]): string => rows.map((row) => `${row.map(csvCell).join(",")}\r\n`).join("");

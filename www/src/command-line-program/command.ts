@@ -1,30 +1,52 @@
-// What all commands share: parsing their arguments, reading files, and the result with which they end.
+// What all commands share: the result with which they end, their errors, and interruptions.
 
 import { readFileSync } from "node:fs";
 import { constants } from "node:os";
-import { type ParseArgsConfig, parseArgs } from "node:util";
+import { getSystemErrorMap } from "node:util";
 import { errorText } from "../parse-and-format/format.js";
 
 /** What a command prints at its end, and the code with which it ends. */
 export interface Outcome {
-  readonly text: string;
+  readonly lines: readonly string[];
+  /** What `--json` prints instead of the lines. */
+  readonly json?: object;
   readonly exitCode: number;
 }
 
-/** A wrong use of the command line. The message says in a sentence what is wrong, and what to do. */
-export class Misuse extends Error {}
-
-export const text = { type: "string" } as const;
-export const flag = { type: "boolean", default: false } as const;
-
-/** Parses the command-line arguments `args`. Throws `Misuse` for an unknown option or a missing value. */
-export function parsed<Known extends ParseArgsConfig["options"]>(args: readonly string[], options: Known) {
-  try {
-    return parseArgs({ args: [...args], options, allowPositionals: true });
-  } catch (error) {
-    // Node's first sentence says what is wrong. The others are about its own rules.
-    throw new Misuse(`${errorText(error).split(". ")[0]}.`);
+/** A wrong use of the command, or a failure of its environment. The message says in one line what is wrong, and what to do. */
+export class Misuse extends Error {
+  /** `more` has the lines that follow the message, such as the rest of a compiler's output. */
+  constructor(
+    message: string,
+    readonly more: readonly string[] = [],
+  ) {
+    super(message);
   }
+}
+
+export const NO_MEMORY =
+  "There is not enough memory; under “ulimit -v”, raise the limit or set NODE_OPTIONS=--disable-wasm-trap-handler.";
+
+const REASONS: Readonly<Record<string, string>> = {
+  ENOENT: "there is no such file or folder",
+  EISDIR: "it is a folder",
+  ENOTDIR: "a part of its path is no folder",
+};
+
+/** Returns why a call of the system failed, to follow a colon: `no space left on device`. */
+export function reasonOf(error: unknown): string {
+  const { code = "", errno = 0 } = error as NodeJS.ErrnoException;
+  return REASONS[code] ?? getSystemErrorMap().get(errno)?.[1] ?? errorText(error);
+}
+
+/** Returns the lines that tell the user of any error. */
+export function errorLines(error: unknown): string[] {
+  if (error instanceof Misuse) return [error.message, ...error.more];
+  // JavaScript throws this if it cannot allocate a buffer, a string or the memory of a WebAssembly module.
+  if (error instanceof RangeError) return [NO_MEMORY];
+  const { syscall, path } = Object(error) as NodeJS.ErrnoException;
+  if (syscall && path) return [`${path} cannot be used: ${reasonOf(error)}.`];
+  return [`Splitbrain cannot go on: ${errorText(error).replace(/\.$/, "")}.`];
 }
 
 /**
@@ -43,17 +65,6 @@ export function wholeNumber(option: string, value: string): number {
   return Number(value);
 }
 
-/** Reads a whole file. Throws `Misuse` with the reason if the file cannot be read. */
-export function bytesOf(file: string): Uint8Array<ArrayBuffer> {
-  try {
-    return new Uint8Array(readFileSync(file));
-  } catch (error) {
-    const reasons: Record<string, string> = { ENOENT: "there is no such file", EISDIR: "it is a folder" };
-    const why = reasons[(error as NodeJS.ErrnoException).code ?? ""] ?? errorText(error);
-    throw new Misuse(`${file} cannot be read: ${why}.`);
-  }
-}
-
 /** Waits for Ctrl+C, or for the signal with which a CI system stops a job. Returns the exit code that shells expect then. */
 export const interruption = (): Promise<number> =>
   new Promise((resolve) => {
@@ -69,11 +80,12 @@ export async function interruptible(work: (signal: AbortSignal) => Promise<Outco
   const interrupted = new AbortController();
   const { signal } = interrupted;
   const exitCode = interruption().finally(() => interrupted.abort());
-  const outcome = await work(signal).catch((error: unknown) => {
+  const outcome = await work(signal).catch((error: unknown): Outcome => {
     if (!signal.aborted) throw error;
-    return { text: "Interrupted.", exitCode: 0 };
+    return { lines: ["Interrupted."], exitCode: 0 };
   });
-  return signal.aborted ? { text: outcome.text, exitCode: await exitCode } : outcome;
+  if (!signal.aborted) return outcome;
+  return { ...outcome, json: { ...outcome.json, interrupted: true }, exitCode: await exitCode };
 }
 
 /** Reads the version number from the npm package's package.json. */

@@ -3,9 +3,16 @@
 import { once } from "node:events";
 import type { Worker } from "node:worker_threads";
 import { errorText } from "../parse-and-format/format.js";
-import type { Result } from "./perform.js";
+import { Misuse, NO_MEMORY } from "./command.js";
+import type { Failure, Result } from "./perform.js";
 import type { Run } from "./tests.js";
 import type { Request } from "./worker.js";
+
+/** The exit code of a worker that gets no memory for WebAssembly. */
+export const EXIT_NO_MEMORY = 12;
+
+/** Why a worker gave no answer. */
+export type NoAnswer = Required<Pick<Failure, "why" | "unfinished">>;
 
 export interface Crew {
   readonly size: number;
@@ -38,11 +45,11 @@ export async function performAll(
         worker ??= hire();
         const result = await ask<Result>(worker, next.value, timeout, stop);
         if (stop.aborted) return;
-        if (typeof result === "string") {
+        if ("unfinished" in result) {
           await worker.terminate();
           worker = null;
         }
-        onResult(next.value, typeof result === "string" ? unfinished(result) : result);
+        onResult(next.value, "unfinished" in result ? unfinished(result) : result);
       }
     } finally {
       await worker?.terminate();
@@ -51,22 +58,38 @@ export async function performAll(
   await Promise.all(Array.from({ length: size }, keepWorkerBusy)).finally(() => finished.abort());
 }
 
-/** Sends a request to a worker and waits at most `timeout` seconds, or until `stop` aborts. Returns the answer, or an error message. */
+/**
+ * Sends a request to a worker and waits at most `timeout` seconds, or until `stop` aborts. Throws `Misuse` if the computer has no memory for
+ * the worker.
+ */
 export async function ask<Answer extends object>(
   worker: Worker,
   request: Request,
   timeout: number,
   stop: AbortSignal,
-): Promise<Answer | string> {
+): Promise<Answer | NoAnswer> {
   const limit = timeLimit(timeout);
+  const exited = new AbortController();
+  const onExit = (code: number) => exited.abort(code);
+  worker.once("exit", onExit);
   try {
     worker.postMessage(request);
     // This also ends with an error of the worker.
-    const [answer] = await once(worker, "message", { signal: AbortSignal.any([limit.signal, stop]) });
+    const [answer] = await once(worker, "message", { signal: AbortSignal.any([limit.signal, exited.signal, stop]) });
     return answer;
   } catch (error) {
-    return limit.signal.aborted ? `The run was stopped after ${timeout} seconds of real time.` : errorText(error);
+    // A worker throws a `RangeError` only while it loads the engine. It wraps the errors of its runs.
+    const cannotStart =
+      error instanceof RangeError || (error as NodeJS.ErrnoException).code === "ERR_WORKER_INIT_FAILED";
+    if (cannotStart || exited.signal.reason === EXIT_NO_MEMORY) throw new Misuse(NO_MEMORY);
+    if (limit.signal.aborted)
+      return { why: `The run was stopped after ${timeout} seconds of real time.`, unfinished: "timeout" };
+    return {
+      why: exited.signal.aborted ? "The thread ended without an answer." : errorText(error),
+      unfinished: "crash",
+    };
   } finally {
+    worker.off("exit", onExit);
     limit.cancel();
   }
 }
@@ -81,9 +104,9 @@ export function timeLimit(seconds: number): { signal: AbortSignal; cancel: () =>
   return { signal: limit.signal, cancel: () => clearTimeout(timer) };
 }
 
-/** The result of a run whose worker crashed or was stopped, for the reason `why`. */
-const unfinished = (why: string): Result => ({
+/** The result of a run whose worker crashed or was stopped. */
+const unfinished = (noAnswer: NoAnswer): Result => ({
   verdict: "failed",
   figures: [],
-  failure: { why, at: null, kept: null, isUnfinished: true },
+  failure: { ...noAnswer, at: null, kept: null },
 });

@@ -1,8 +1,7 @@
 // Grades one submission: builds it for each lab in the rubric, runs the tests of each item with each seed, and returns the marks.
 // A *mark* is the verdict of one test over all seeds. It does not depend on the order in which the runs end.
 
-import { writeFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { basename } from "node:path";
 import { guestFile } from "../connection/guest.js";
 import { NotAProgram } from "../go-runtime/refusal.js";
 import { isLimit } from "../go-runtime/suite.js";
@@ -10,10 +9,11 @@ import { refusalIn } from "../view-model/unsuitable.js";
 import { NotBuilt } from "./build.js";
 import { type Candidate, withCandidate } from "./candidate.js";
 import { performAll, timeLimit } from "./crew.js";
-import { keep, plain } from "./keep.js";
+import { failureNamed, keep, plain } from "./keep.js";
 import type { Mark, MarkedItem } from "./marks.js";
 import type { Offer } from "./offer.js";
 import type { Seeds } from "./options.js";
+import type { OutputFolder } from "./output.js";
 import type { Result } from "./perform.js";
 import type { Item } from "./rubric.js";
 import { programOf, type Submission } from "./submissions.js";
@@ -39,7 +39,7 @@ export interface Exam {
 interface Sitting {
   readonly submission: Submission;
   readonly exam: Exam;
-  readonly folder: string;
+  readonly folder: OutputFolder;
   readonly signal: AbortSignal;
 }
 
@@ -50,11 +50,15 @@ interface Performed extends Run {
 /** The name in the table of the class for a failure that names no property. */
 const OTHER_RULE = "a condition of the test";
 
+/** Returns true if `examine` can write a file with this name. */
+export const mayKeep = ({ rubric, seeds }: Exam, name: string): boolean =>
+  rubric.some(({ lab }) => name === `${lab.name}.wasm` || failureNamed(name, seeds)?.startsWith(`${lab.name}-`));
+
 /** Returns the marks of a submission, and writes the files of its failures into `folder`. Throws if `interrupted` aborts. */
 export async function examine(
   submission: Submission,
   exam: Exam,
-  folder: string,
+  folder: OutputFolder,
   interrupted: AbortSignal,
 ): Promise<MarkedItem[]> {
   const limit = timeLimit(exam.limit);
@@ -88,8 +92,7 @@ async function examineProgram(sitting: Sitting, first: Item, items: readonly Ite
       const tests = chosen.filter((test, i) => chosen.findIndex(({ name }) => name === test.name) === i);
       const marks = await markTests(sitting, candidate, tests, lab.name);
       // The page needs the program to open a saved run.
-      if ([...marks.values()].some(({ file }) => file?.endsWith(".json")))
-        writeFileSync(join(folder, program.name), bytes);
+      if ([...marks.values()].some(({ file }) => file?.endsWith(".json"))) folder.write(program.name, bytes);
       return (item: Item) => marksOfItem(item, candidate.offer, marks);
     });
   } catch (error) {
@@ -145,8 +148,8 @@ function markOfTest(test: Test, runs: readonly Performed[], { exam, folder }: Si
       test: test.title,
       verdict: runs.every(({ result }) => result.verdict === "skipped") ? "skipped" : "passed",
     };
-  const { why, rule = OTHER_RULE, isUnfinished } = failure;
-  if (isUnfinished || refusalIn(why)) return { ...notJudged(test.title, refusalIn(why) ?? why), seed: first.seed };
+  const { why, rule = OTHER_RULE, unfinished } = failure;
+  if (unfinished || refusalIn(why)) return { ...notJudged(test.title, refusalIn(why) ?? why), seed: first.seed };
   // Two labs can have tests of one name.
   const file = keep({ test: { ...test, title: `${labName} ${plain(test.title)}` }, seed: first.seed }, failure, folder);
   return {

@@ -2,25 +2,27 @@
 // failure's file, so the same seeds can judge the next submission.
 
 import { count, sentence } from "../parse-and-format/format.js";
-import { earned, isJudged, type Mark, type MarkedItem, type Sheet, totalOf } from "./marks.js";
-import { rounded } from "./rubric.js";
+import { earned, isJudged, type Mark, type MarkedItem, rounded, type Sheet, totalOf } from "./marks.js";
+import { escapeLine } from "./terminal.js";
 
 /** A longer reason is cut. A compiler's errors take a few lines. */
 const MOST_CHARACTERS = 2000;
 const NOT_JUDGED = "NOT JUDGED in full, so these points are only a lower bound. Ask the staff.";
 
+const FORMATS: Readonly<Record<string, (sheet: Sheet) => string>> = {
+  "feedback.txt": asText,
+  "results.json": (sheet) => asJson(forGradescope(sheet)),
+  "classroom.json": (sheet) => asJson(forClassroom(sheet)),
+};
+
+export const FEEDBACK_FILES: readonly string[] = Object.keys(FORMATS);
+
 /** Returns the files for a student, by their names. */
-export const feedbackFiles = (sheet: Sheet): Record<string, string> => ({
-  "feedback.txt": asText(sheet),
-  "results.json": asJson(forGradescope(sheet)),
-  "classroom.json": asJson(forClassroom(sheet)),
-});
+export const feedbackFiles = (sheet: Sheet): Record<string, string> =>
+  Object.fromEntries(Object.entries(FORMATS).map(([name, format]) => [name, format(sheet)]));
 
 /** Formats a value as the text of a JSON file. */
 export const asJson = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`;
-
-/** Replaces the characters that could steer a terminal, except line breaks and tabs. */
-export const printable = (text: string): string => text.replaceAll(/[^\P{Cc}\n\t]/gu, "\uFFFD");
 
 /** Returns the total and each item's points and failures, as text. */
 function asText(sheet: Sheet): string {
@@ -80,7 +82,9 @@ function messageOf({ marks }: MarkedItem): string {
 
 /** Makes the reason of a failure fit to be shown. It can quote what a test printed, and some tests print their seed. */
 function reasonForStudent(why: string): string {
-  const text = printable(why).replaceAll(/\b(seed\W{1,3})\d+/gi, "$1…");
+  const lines = why.replaceAll(/\b(seed\W{1,3})\d+/gi, "$1…").split("\n");
+  // People print these files on terminals too.
+  const text = lines.map(escapeLine).join("\n");
   if (text.length > MOST_CHARACTERS) return `${text.slice(0, MOST_CHARACTERS)} …`;
   // Several lines are a compiler's output.
   return text.includes("\n") || /^\S+\.go:/.test(text) ? text : sentence(text);

@@ -1,20 +1,26 @@
 // `splitbrain file`: writes the file that a student's lab needs beside it.
 
-import { existsSync, writeFileSync } from "node:fs";
+import { existsSync } from "node:fs";
+import { buildCommands } from "../go-runtime/refusal.js";
+import type { Arguments } from "./arguments.js";
 import { Misuse, type Outcome } from "./command.js";
 import { HOST_FILE, RAFT } from "./labs.js";
+import { outputFile } from "./output.js";
 import { labIn } from "./repository.js";
 
 /** Writes splitbrain_test.go for the lab in the current folder, or for Raft if that is no lab's folder. Refuses to overwrite a file. */
-export function run(): Outcome {
+export function run({ operands }: Arguments<"file">): Outcome {
+  if (operands.length > 0)
+    throw new Misuse(`“splitbrain file” writes into the current folder, and takes no “${operands.join(" ")}”.`);
   if (existsSync(HOST_FILE)) throw new Misuse(`There is a file ${HOST_FILE} here already. Delete it to get a new one.`);
   const { name, hostFiles } = labIn(".") ?? RAFT;
   const text = hostFiles[HOST_FILE];
   if (text === undefined)
     throw new Misuse(`The lab ${name} needs no file: its own tests judge it. Type “splitbrain test .”.`);
-  writeFileSync(HOST_FILE, text);
+  outputFile(HOST_FILE, () => false)(text);
+  const { posix, powerShell } = buildCommands(`${name}.wasm`);
   return {
-    text: `${HOST_FILE} is written. Now type:\n\n  GOOS=js GOARCH=wasm go test -c -o ${name}.wasm`,
+    lines: [`${HOST_FILE} is written. Now type:`, "", `  ${posix}`, "", "In PowerShell:", "", `  ${powerShell}`],
     exitCode: 0,
   };
 }

@@ -26,10 +26,13 @@ export class Gallery {
     const folder = mkdtempSync(join(tmpdir(), "splitbrain-"));
     try {
       cpSync(PAGE, folder, { recursive: true });
-      return new Gallery(folder, await serve(folder, port));
+      const server = await serve(folder, port).catch((error: unknown) => {
+        throw new Misuse(`The page cannot be served: ${errorText(error)}. --port 0 takes any free port.`);
+      });
+      return new Gallery(folder, server);
     } catch (error) {
       rmSync(folder, { recursive: true, force: true });
-      throw new Misuse(`The page cannot be served: ${errorText(error)}. --port 0 takes any free port.`);
+      throw error;
     }
   }
 

@@ -2,7 +2,7 @@
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { Misuse } from "./command.js";
+import { Misuse, reasonOf } from "./command.js";
 
 const SETTINGS = {
   GOOS: "js",
@@ -53,7 +53,8 @@ export async function go(
     });
   signal?.addEventListener("abort", end);
   const [exitCode] = await once(child, "close")
-    .catch(() => {
+    .catch((error: NodeJS.ErrnoException) => {
+      if (error.code !== "ENOENT") throw new Misuse(`Go cannot be started: ${reasonOf(error)}.`);
       throw new Misuse(`A folder must be built, but there is no “go” on the PATH. ${INSTALL}`);
     })
     .finally(() => signal?.removeEventListener("abort", end));

@@ -1,74 +1,74 @@
 // `splitbrain grade`: grades the submissions of a class, or one shard of them. A submission that is done in the gradebook (the folder of
 // results) and has not changed is not graded again, so the same command goes on where it was cut off.
 
-import { relative, resolve, sep } from "node:path";
+import { existsSync, realpathSync } from "node:fs";
+import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import { count } from "../parse-and-format/format.js";
-import { interruptible, Misuse, type Outcome, oneFile, parsed, text, version } from "./command.js";
-import { type Exam, examine } from "./examine.js";
+import type { Arguments } from "./arguments.js";
+import { resultsJson, skippedLines } from "./class-table.js";
+import { interruptible, Misuse, type Outcome, oneFile, version } from "./command.js";
+import { DEFAULT_LAB } from "./commands.js";
+import { loadEngine } from "./engine.js";
+import { type Exam, examine, mayKeep } from "./examine.js";
 import { goVersion } from "./go.js";
 import { basisOf, Gradebook, type Receipt, type Shard, shareOf } from "./gradebook.js";
+import { nameOf, readText } from "./input.js";
 import { isJudged, type Sheet } from "./marks.js";
-import { DEFAULT, GRADING, jobsOf, positiveInteger, seedsOf } from "./options.js";
+import { jobsOf, positiveInteger, seedsOf } from "./options.js";
 import { Progress } from "./progress.js";
 import { digestOf } from "./repository.js";
-import { defaultRubric, rubricIn } from "./rubric.js";
-import { type Submission, staffTestsIn, submissionsIn } from "./submissions.js";
-
-const KNOWN = {
-  rubric: text,
-  lab: text,
-  year: { ...text, default: DEFAULT.year },
-  seeds: { ...text, default: GRADING.seeds },
-  tests: text,
-  shard: text,
-  jobs: text,
-  timeout: { ...text, default: DEFAULT.timeout },
-  limit: { ...text, default: GRADING.limit },
-  memory: { ...text, default: GRADING.memory },
-  out: { ...text, default: GRADING.out },
-} as const;
-
-type Values = ReturnType<typeof parsed<typeof KNOWN>>["values"];
+import { defaultRubric, parseRubric } from "./rubric.js";
+import { classIn, type Submission, staffTestsIn } from "./submissions.js";
+import { printNote } from "./terminal.js";
 
 /** A grading in progress. `exam.jobs` is the number of workers for all submissions together. */
 interface Grading {
   readonly exam: Exam;
   readonly settings: Receipt["settings"];
   readonly gradebook: Gradebook;
+  readonly shard: Shard | null;
 }
 
-/** Grades the folder that the command-line arguments `args` name. Returns the table of the class, or a sentence about the shard. */
-export async function run(args: readonly string[]): Promise<Outcome> {
-  const { values, positionals } = parsed(args, KNOWN);
-  const folder = oneFile(positionals, "class", "grade submissions/");
+/** Grades the folder that the arguments name. Returns the table of the class, or a sentence about the shard. */
+export async function run({ values, operands }: Arguments<"grade">): Promise<Outcome> {
+  const folder = oneFile(operands, "class", "grade submissions/");
+  loadEngine();
   const exam = examOf(values);
   const shard = values.shard === undefined ? null : shardOf(values.shard);
-  const all = submissionsIn(folder);
+  const { submissions: all, skipped } = classIn(folder);
   if (contains(folder, values.out) || contains(values.out, folder))
     throw new Misuse(`The results would mix with the submissions. Give --out a folder beside ${folder}.`);
   const settings = await settingsOf(exam, all);
   const gradebook = new Gradebook(values.out);
-  gradebook.begin(shard);
 
   const share = shard ? shareOf(all, shard) : all;
   return interruptible(async (signal) => {
-    const sheets = await gradeAll(share, { exam, settings, gradebook }, signal);
+    const sheets = await gradeAll(share, { exam, settings, gradebook, shard }, signal);
+    if (!shard && !signal.aborted) return gradebook.close(sheets, skipped);
     const done = `${sheets.length} of ${count(share.length, "submission")}`;
-    if (signal.aborted) return { text: `Interrupted after ${done}. The same command goes on from there.`, exitCode: 0 };
-    if (!shard) return gradebook.close(sheets);
-    gradebook.sign({ shard, settings, entrants: all.map(({ student, digest }) => ({ student, digest })) });
-    return { text: `Shard ${values.shard} is done: ${done}. “splitbrain merge” joins the shards.`, exitCode: 0 };
+    const outcome = (line: string): Outcome => ({
+      lines: [...skippedLines(skipped), line],
+      json: { out: values.out, shard, ...resultsJson(sheets, skipped) },
+      exitCode: 0,
+    });
+    if (!shard || signal.aborted) return outcome(`Interrupted after ${done}. The same command goes on from there.`);
+    const entrants = all.map(({ student, digest }) => ({ student, digest }));
+    gradebook.sign({ shard, settings, entrants, ...(skipped.length > 0 ? { skipped } : {}) });
+    return outcome(`Shard ${values.shard} is done: ${done}. “splitbrain merge” joins the shards.`);
   });
 }
 
 /** Checks the options that are the same for all submissions. */
-function examOf(values: Values): Exam {
+function examOf(values: Arguments<"grade">["values"]): Exam {
   const { rubric, lab, tests } = values;
   if (rubric !== undefined && lab !== undefined)
     throw new Misuse("A rubric names its labs. Leave out --lab, or --rubric.");
   const year = positiveInteger("year", values.year);
   return {
-    rubric: rubric === undefined ? defaultRubric((lab ?? GRADING.lab).split(","), year) : rubricIn(rubric, year),
+    rubric:
+      rubric === undefined
+        ? defaultRubric((lab ?? DEFAULT_LAB).split(","), year)
+        : parseRubric(readText(rubric), nameOf(rubric), year),
     seeds: seedsOf(values.seeds),
     staffTests: tests === undefined ? undefined : staffTestsIn(tests),
     timeout: positiveInteger("timeout", values.timeout),
@@ -88,9 +88,17 @@ function shardOf(given: string): Shard {
 
 /** Returns true if `path` is `folder` or lies in it. */
 function contains(folder: string, path: string): boolean {
-  const way = relative(folder, path);
-  return way.split(sep)[0] !== ".." && resolve(way) !== way;
+  const way = relative(realPathOf(resolve(folder)), realPathOf(resolve(path)));
+  return way.split(sep)[0] !== ".." && !isAbsolute(way);
 }
+
+/** Resolves the links in an absolute path, whose last parts need not exist. */
+const realPathOf = (path: string): string =>
+  existsSync(path)
+    ? realpathSync.native(path)
+    : dirname(path) === path
+      ? path
+      : join(realPathOf(dirname(path)), basename(path));
 
 /** Returns all that decides marks except the submissions. The limits do not: a submission that reaches one is not judged. */
 async function settingsOf(
@@ -113,21 +121,32 @@ async function settingsOf(
 }
 
 /** Grades the submissions that are not done, several at a time. Returns the sheets of all that are done then, in the same order. */
-async function gradeAll(submissions: readonly Submission[], grading: Grading, signal: AbortSignal): Promise<Sheet[]> {
-  const { exam, settings, gradebook } = grading;
+async function gradeAll(
+  submissions: readonly Submission[],
+  grading: Grading,
+  interrupted: AbortSignal,
+): Promise<Sheet[]> {
+  const { exam, settings, gradebook, shard } = grading;
   const sheets = new Map<Submission, Sheet>();
   for (const submission of submissions) {
     const sheet = gradebook.sheetOf(submission.student, basisOf(settings, submission));
     if (sheet?.items.every(isJudged)) sheets.set(submission, sheet);
   }
   const waiting = submissions.filter((submission) => !sheets.has(submission));
+  gradebook.begin(
+    shard,
+    waiting.map(({ student }) => ({ student, mayWrite: (name) => mayKeep(exam, name) })),
+  );
   const line = () => `${sheets.size} of ${count(submissions.length, "submission")}`;
+  if (sheets.size > 0) await printNote([`Done before, and unchanged: ${line()}.`]);
   const progress = new Progress(line());
-  if (sheets.size > 0) progress.note(`Done before, and unchanged: ${line()}.`);
 
   // With fewer submissions than jobs, each gets several workers.
   const atOnce = Math.min(exam.jobs, waiting.length);
   const each = { ...exam, jobs: Math.floor(exam.jobs / atOnce) };
+  // After an error the other submissions are stopped, so that no compiler and no temporary folder outlives the command.
+  const failed = new AbortController();
+  const signal = AbortSignal.any([interrupted, failed.signal]);
   const gradeWaiting = async () => {
     for (let next = waiting.shift(); next && !signal.aborted; next = waiting.shift()) {
       const { student } = next;
@@ -141,6 +160,10 @@ async function gradeAll(submissions: readonly Submission[], grading: Grading, si
       progress.show(line());
     }
   };
-  await Promise.all(Array.from({ length: atOnce }, gradeWaiting)).finally(() => progress.end());
+  await Promise.all(
+    Array.from({ length: atOnce }, () => gradeWaiting().catch((error: unknown) => failed.abort(error))),
+  );
+  progress.end();
+  failed.signal.throwIfAborted();
   return submissions.flatMap((submission) => sheets.get(submission) ?? []);
 }

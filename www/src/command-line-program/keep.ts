@@ -1,8 +1,8 @@
 // Keeps the runs that failed, as files.
 
-import { mkdirSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { failureIn } from "../view-model/saved.js";
+import type { Seeds } from "./options.js";
+import type { OutputFolder } from "./output.js";
 import type { Failure } from "./perform.js";
 import type { Run } from "./tests.js";
 
@@ -10,16 +10,21 @@ import type { Run } from "./tests.js";
  * Writes a failed run's file (`failure.kept`: a run for the page, or the program's output) into `folder`, and any trace into a .log file
  * beside it. Returns the first file's path; null if there is nothing to save.
  */
-export function keep({ test, seed }: Run, failure: Failure | null, folder: string): string | null {
+export function keep({ test, seed }: Run, failure: Failure | null, folder: OutputFolder): string | null {
   if (failure?.kept == null) return null;
   const { ending, text } = failure.kept;
-  const path = join(folder, `${plain(test.title)}-${seed}.${ending}`);
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(path, text);
+  const name = `${plain(test.title)}-${seed}`;
   const trace = ending === "json" ? (failureIn(text)?.trace ?? []) : [];
+  const path = folder.write(`${name}.${ending}`, text);
   // For an editor, or for grep.
-  if (trace.length > 0) writeFileSync(path.replace(/json$/, "log"), `${trace.join("\n")}\n`);
+  if (trace.length > 0) folder.write(`${name}.log`, `${trace.join("\n")}\n`);
   return path;
+}
+
+/** If `keep` can give this name to a file for one of these seeds, returns the test's part of the name. */
+export function failureNamed(name: string, { from, to }: Seeds): string | undefined {
+  const [, test, seed] = /^(.*)-(\d+)\.(?:json|log|txt)$/.exec(name) ?? [];
+  return from <= Number(seed) && Number(seed) <= to ? test : undefined;
 }
 
 /** Turns a test's title into a file name: `Test (3B): RPC byte count` becomes `3B-RPC-byte-count`. */

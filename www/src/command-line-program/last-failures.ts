@@ -1,8 +1,9 @@
 // Remembers in a file which runs of a lab failed last time, so that they run first after the next change. A run is a test with a seed.
 
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname } from "node:path";
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import type { Seeds } from "./options.js";
+import type { OutputFolder } from "./output.js";
 import type { Result } from "./perform.js";
 import { type Run, runsOf, type Test } from "./tests.js";
 
@@ -17,13 +18,14 @@ interface Entry {
 const LAST = Number.MAX_SAFE_INTEGER;
 
 export class LastFailures {
-  readonly #file: string | null;
   #entries: readonly Entry[];
 
-  /** Reads the failures in `file`. With null, nothing is read or written. */
-  constructor(file: string | null) {
-    this.#file = file;
-    this.#entries = file === null ? [] : entriesIn(file);
+  /** Reads the failures in the file `name` of a folder. With null, nothing is read or written. */
+  constructor(
+    private readonly folder: OutputFolder,
+    private readonly name: string | null,
+  ) {
+    this.#entries = name === null ? [] : entriesIn(join(folder.path, name));
   }
 
   /** Returns the runs that failed last time among these tests and seeds. The earliest failure is first, because it costs least. */
@@ -36,12 +38,11 @@ export class LastFailures {
 
   /** Records a result at once, so that an interruption loses nothing. A run that does not fail is forgotten. */
   record({ test, seed }: Run, { verdict, failure }: Result): void {
-    if (this.#file === null) return;
+    if (this.name === null) return;
     const others = this.#entries.filter((entry) => entry.test !== test.name || entry.seed !== seed);
     if (verdict !== "failed" && others.length === this.#entries.length) return;
     this.#entries = verdict === "failed" ? [...others, { test: test.name, seed, at: failure?.at ?? LAST }] : others;
-    mkdirSync(dirname(this.#file), { recursive: true });
-    writeFileSync(this.#file, `${JSON.stringify(this.#entries)}\n`);
+    this.folder.write(this.name, `${JSON.stringify(this.#entries)}\n`);
   }
 }
 

@@ -13,9 +13,6 @@ interface Event {
   readonly place: LogPlace;
 }
 
-/** Replaces the control characters in a line, with which text from a log could command the terminal. */
-export const printable = (line: string): string => line.replaceAll(/\p{Cc}/gu, " ");
-
 const where = ({ files }: LogsReport, { file, line }: LogPlace): string => `${files[file]?.name}:${line}`;
 const indented = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
 const section = (title: string, lines: readonly string[]): string[] =>

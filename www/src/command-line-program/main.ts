@@ -1,48 +1,57 @@
 #!/usr/bin/env node
 // The command `splitbrain`.
 
-import { NotAProgram } from "../go-runtime/refusal.js";
-import { Misuse, type Outcome, version } from "./command.js";
-import { HELP, OVERVIEW } from "./help.js";
+import { type Arguments, helpOf, overview, parseArguments, refuseCommand } from "./arguments.js";
+import { errorLines, type Outcome, version } from "./command.js";
+import { type CommandName, declarationOf, isCommand, WRONG_USE } from "./commands.js";
+import { print, printNote } from "./terminal.js";
 
-type Name = keyof typeof HELP;
+type Loader<Name extends CommandName> = () => Promise<{ run(args: Arguments<Name>): Outcome | Promise<Outcome> }>;
 
 /** Each command is loaded when it is used. */
-const COMMANDS: Record<Name, () => Promise<{ run: (args: readonly string[]) => Outcome | Promise<Outcome> }>> = {
+const LOADERS: { [Name in CommandName]: Loader<Name> } = {
   play: () => import("./play.js"),
   test: () => import("./test.js"),
+  file: () => import("./file.js"),
   grade: () => import("./grade.js"),
   merge: () => import("./merge.js"),
-  file: () => import("./file.js"),
   check: () => import("./check.js"),
   story: () => import("./story.js"),
+  completion: () => import("./completion.js"),
 };
 
-const isCommand = (word = ""): word is Name => Object.hasOwn(COMMANDS, word);
-/** A successful outcome that prints `text`. */
-const success = (text: string): Outcome => ({ text, exitCode: 0 });
-
-/** Runs the command that the command-line arguments `argv` name, or returns the help or the version. */
-async function run(argv: readonly string[]): Promise<Outcome> {
-  const [command, ...args] = argv;
-  if (command === undefined || command === "help" || argv.includes("--help") || argv.includes("-h")) {
-    const about = command === "help" ? args[0] : command;
-    return success(isCommand(about) ? HELP[about] : OVERVIEW);
+/** Runs the command that the words name, or returns the help or the version. */
+async function run(words: readonly string[]): Promise<Outcome> {
+  const [first, ...rest] = words;
+  if (first === undefined || first === "help" || words.includes("--help") || words.includes("-h")) {
+    const about = first === "help" ? rest[0] : first;
+    return { lines: isCommand(about) ? helpOf(about) : overview(), exitCode: 0 };
   }
-  if (command === "--version" || command === "-v") return success(version());
-  if (!isCommand(command)) throw new Misuse(`There is no command “${command}”. “splitbrain” alone lists the commands.`);
-  return (await COMMANDS[command]()).run(args);
+  if (first === "--version" || first === "-v") return { lines: [version()], exitCode: 0 };
+  return isCommand(first) ? runCommand(first, rest) : refuseCommand(first);
 }
 
-/** Writes the outcome's text to `stream`, then ends the process and all workers with the outcome's exit code. */
-const printAndExit = (stream: NodeJS.WriteStream, { text, exitCode }: Outcome) =>
-  stream.write(`${text}\n`, () => process.exit(exitCode));
-
-const args = process.argv.slice(2);
-try {
-  printAndExit(process.stdout, await run(args));
-} catch (error) {
-  if (!(error instanceof Misuse || error instanceof NotAProgram)) throw error;
-  // For a history, 2 means “undecided”.
-  printAndExit(process.stderr, { text: error.message, exitCode: args[0] === "check" ? 3 : 2 });
+async function runCommand<Name extends CommandName>(name: Name, words: readonly string[]): Promise<Outcome> {
+  const args = parseArguments(name, words);
+  const outcome = await (await LOADERS[name]()).run(args);
+  if (!args.given.includes("json")) return outcome;
+  return { ...outcome, lines: JSON.stringify(outcome.json, null, 2).split("\n") };
 }
+
+/** Ends the process and all its workers, after the standard error has taken these lines and all earlier ones. */
+const exit = (code: number, lines: readonly string[] = []): Promise<never> =>
+  printNote(lines).then(() => process.exit(code));
+
+const words = process.argv.slice(2);
+const [name] = words;
+// Node's own exit code for an error is 1, which is a verdict of every command.
+const fail = (error: unknown) =>
+  exit((isCommand(name) ? declarationOf(name).wrongUse : undefined) ?? WRONG_USE, errorLines(error));
+process.on("uncaughtException", fail);
+
+run(words)
+  .then(async ({ lines, exitCode }) => {
+    await print(lines);
+    await exit(exitCode);
+  })
+  .catch(fail);

@@ -1,8 +1,6 @@
 // What grading finds out about one submission. A *mark* is the verdict of one test over all seeds, and a *sheet* has all marks of a
 // submission, by the items of the rubric. A sheet holds nothing that depends on the computer or on the time of day.
 
-import { rounded } from "./rubric.js";
-
 export interface Mark {
   /** The test's title, or the step before the tests that went wrong. */
   readonly test: string;
@@ -30,6 +28,9 @@ export interface Sheet {
   readonly basis: string;
   readonly items: readonly MarkedItem[];
 }
+
+/** Rounds points to two digits after the point. */
+export const rounded = (points: number): number => Math.round(points * 100) / 100;
 
 /** Returns the points that an item has earned: the share of its tests that passed. A skipped test does not count. */
 export function earned({ points, marks }: MarkedItem): number {

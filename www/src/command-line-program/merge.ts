@@ -3,10 +3,10 @@
 
 import { existsSync, realpathSync } from "node:fs";
 import { list } from "../parse-and-format/format.js";
-import { Misuse, type Outcome, parsed, text } from "./command.js";
+import type { Arguments } from "./arguments.js";
+import { Misuse, type Outcome } from "./command.js";
 import { basisOf, type Entrant, Gradebook, type Receipt, shareOf } from "./gradebook.js";
 import type { Sheet } from "./marks.js";
-import { GRADING } from "./options.js";
 import { isFolder } from "./repository.js";
 
 /** A complete shard, and the gradebook that has it. */
@@ -14,10 +14,9 @@ interface Found extends Receipt {
   readonly gradebook: Gradebook;
 }
 
-/** Merges the folders that the command-line arguments `args` name. Nothing is written unless all shards fit together. */
-export function run(args: readonly string[]): Outcome {
-  const { values, positionals } = parsed(args, { out: { ...text, default: GRADING.out } });
-  const shards = positionals.flatMap(shardsIn);
+/** Merges the folders that the arguments name. Nothing is written unless all shards fit together. */
+export function run({ values, operands }: Arguments<"merge">): Outcome {
+  const shards = operands.flatMap(shardsIn);
   const [first] = shards;
   if (!first) throw new Misuse("Which shards? Name their folders, as in “splitbrain merge shards/*”.");
   for (const other of shards) refuseUnlike(first, other);
@@ -27,11 +26,23 @@ export function run(args: readonly string[]): Outcome {
   );
 
   const merged = new Gradebook(values.out);
-  merged.begin(null);
-  for (const { from, sheet } of results)
-    if (realpathSync(from.folder) !== realpathSync(merged.folder)) merged.copyFrom(from, sheet);
+  const target = existsSync(merged.folder) ? realpathSync.native(merged.folder) : null;
+  const copies = results.filter(({ from }) => realpathSync.native(from.folder) !== target);
+  merged.begin(
+    null,
+    copies.map(({ from, sheet: { student } }) => {
+      const files = from.filesOf(student);
+      return { student, mayWrite: (name) => files.includes(name) };
+    }),
+  );
+  for (const { from, sheet } of copies) merged.copyFrom(from, sheet);
   const sheets = new Map(results.map(({ sheet }) => [sheet.student, sheet]));
-  return merged.close(first.entrants.flatMap(({ student }) => sheets.get(student) ?? []));
+  // The machines of the shards can differ in what they skip, such as .DS_Store.
+  const skipped = new Map(shards.flatMap(({ skipped = [] }) => skipped.map((entry) => [entry.name, entry])));
+  return merged.close(
+    first.entrants.flatMap(({ student }) => sheets.get(student) ?? []),
+    [...skipped.keys()].sort().flatMap((name) => skipped.get(name) ?? []),
+  );
 }
 
 /** Returns the complete shards in a folder. Throws `Misuse` if there are none. */

@@ -1,9 +1,10 @@
-// Parses the command-line arguments of `splitbrain test`. A *lab* is an assignment in MIT's course 6.5840, a *part* is a section of one as
+// Checks the command-line arguments of `splitbrain test`. A *lab* is an assignment in MIT's course 6.5840, a *part* is a section of one as
 // students call it (3A), and a *suite* is the engine's name for our tests of a part.
 
 import { availableParallelism } from "node:os";
 import { errorText } from "../parse-and-format/format.js";
-import { flag, Misuse, oneFile, parsed, text } from "./command.js";
+import type { Arguments } from "./arguments.js";
+import { Misuse, oneFile } from "./command.js";
 import { LABS, type Lab, partOf, RAFT, SUITES } from "./labs.js";
 import { goFilesIn, isFolder, labIn } from "./repository.js";
 
@@ -40,33 +41,11 @@ export interface Options extends Choice {
   /** The seconds that a run may take on this computer. */
   readonly timeout: number;
   readonly out: string;
-  readonly json: boolean;
 }
 
-/** The values of options that are not given. */
-export const DEFAULT = { year: "2026", seeds: "10", timeout: "300", out: "splitbrain-failures" };
-/** The same for `splitbrain grade`. */
-export const GRADING = { lab: "raft", seeds: "3", limit: "3600", memory: "1024", out: "splitbrain-grades" };
-
-const KNOWN = {
-  own: flag,
-  watch: flag,
-  port: { ...text, default: "0" },
-  suite: text,
-  run: { ...text, default: "" },
-  year: { ...text, default: DEFAULT.year },
-  seeds: { ...text, default: DEFAULT.seeds },
-  "no-adversary": flag,
-  jobs: text,
-  timeout: { ...text, default: DEFAULT.timeout },
-  out: { ...text, default: DEFAULT.out },
-  json: flag,
-} as const;
-
-/** Parses and checks the command-line arguments of `splitbrain test`. Throws a usage error for a wrong one. */
-export function optionsOf(args: readonly string[]): Options {
-  const { values, positionals } = parsed(args, KNOWN);
-  const file = oneFile(positionals, "program", "test raft.wasm");
+/** Checks the command-line arguments of `splitbrain test`. Throws a usage error for a wrong one. */
+export function optionsOf({ values, operands }: Arguments<"test">): Options {
+  const file = oneFile(operands, "program", "test raft.wasm");
   const isBuilt = isFolder(file);
   if (isBuilt && goFilesIn(file).length === 0) {
     const folders = LABS.flatMap((lab) => lab.folders).join(", ");
@@ -81,7 +60,7 @@ export function optionsOf(args: readonly string[]): Options {
   const own = values.own || (isBuilt && !lab?.suites.length);
   const year = positiveInteger("year", values.year);
   return {
-    ...choiceOf({ own, year, suite: values.suite, run: values.run, adversary: !values["no-adversary"] }),
+    ...choiceOf({ own, year, suite: values.suite, run: values.run ?? "", adversary: !values["no-adversary"] }),
     file,
     isFolder: isBuilt,
     lab,
@@ -91,7 +70,6 @@ export function optionsOf(args: readonly string[]): Options {
     jobs: jobsOf(values.jobs),
     timeout: positiveInteger("timeout", values.timeout),
     out: values.out,
-    json: values.json,
   };
 }
 

@@ -15,8 +15,8 @@ export interface Failure {
   readonly kept: { readonly ending: "json" | "txt"; readonly text: string } | null;
   /** The property that broke, in words, if it was one. */
   readonly rule?: string | undefined;
-  /** True if the run has no verdict: it reached a limit of this computer, or the engine failed. */
-  readonly isUnfinished?: boolean;
+  /** Why the run has no verdict: it reached the limit of real time, or its worker died. */
+  readonly unfinished?: "timeout" | "crash";
 }
 
 export interface Result {

@@ -3,21 +3,22 @@
 import { fileURLToPath } from "node:url";
 import { announce } from "../../../tools/serve.mjs";
 import { errorText } from "../parse-and-format/format.js";
-import { interruption, Misuse, type Outcome, parsed, text } from "./command.js";
+import type { Arguments } from "./arguments.js";
+import { interruption, Misuse, type Outcome } from "./command.js";
+import { print } from "./terminal.js";
 
 const PAGE = fileURLToPath(new URL("../page", import.meta.url));
 
-/**
- * Serves the page at the host and port in the command-line arguments `args`, until the process is interrupted. The text of the outcome is
- * empty, because `announce` prints the address.
- */
-export async function run(args: readonly string[]): Promise<Outcome> {
-  const { values, positionals } = parsed(args, { port: text, host: text });
-  if (positionals.length > 0) throw new Misuse(`“splitbrain play” takes no file. Open ${positionals[0]} in the page.`);
-  const { port = "8080", host = "127.0.0.1" } = values;
+/** Serves the page and prints its address. It ends when the process is interrupted. */
+export async function run({ values, operands }: Arguments<"play">): Promise<Outcome> {
+  if (operands.length > 0) throw new Misuse(`“splitbrain play” takes no file. Open ${operands[0]} in the page.`);
+  const exitCode = interruption();
   // `announce` starts the server. The callback formats an option for its error messages.
-  await announce(PAGE, port, host, (name, value) => `--${name} ${value}`).catch((error: unknown) => {
-    throw new Misuse(errorText(error));
-  });
-  return { text: "", exitCode: await interruption() };
+  const lines = await announce(PAGE, values.port, values.host, (name, value) => `--${name} ${value}`).catch(
+    (error: unknown) => {
+      throw new Misuse(errorText(error));
+    },
+  );
+  await print(lines);
+  return { lines: [], exitCode: await exitCode };
 }

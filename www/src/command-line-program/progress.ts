@@ -1,15 +1,15 @@
 // How far a command is, on the standard error.
 
 import { count } from "../parse-and-format/format.js";
+import { printNote, showStatus } from "./terminal.js";
 
-const CLEAR = "\r\x1b[K";
 /** The milliseconds between two lines in a file, a pipe or the log of a CI system. */
 const PAUSE = 5_000;
 
 /** On a terminal this is one line that changes. Elsewhere it is a new line every few seconds. */
 export class Progress {
   readonly #isTerminal = process.stderr.isTTY && !process.env.CI;
-  readonly #timer = this.#isTerminal ? undefined : setInterval(() => this.note(this.line), PAUSE);
+  readonly #timer = this.#isTerminal ? undefined : setInterval(() => printNote([this.line]), PAUSE);
   line = "";
 
   /** Starts to report progress, with `line` as the first text. Call `end` to stop. */
@@ -20,18 +20,13 @@ export class Progress {
   /** Replaces the progress line. A terminal shows the new line at once. */
   show(line: string): void {
     this.line = line;
-    if (this.#isTerminal) process.stderr.write(`${CLEAR}${line}`);
-  }
-
-  /** Writes a permanent line to the standard error, above the progress line. */
-  note(text: string): void {
-    process.stderr.write(this.#isTerminal ? `${CLEAR}${text}\n${this.line}` : `${text}\n`);
+    if (this.#isTerminal) showStatus(line);
   }
 
   /** Stops the periodic output, and erases the progress line on a terminal. */
   end(): void {
     clearInterval(this.#timer);
-    if (this.#isTerminal) process.stderr.write(CLEAR);
+    if (this.#isTerminal) showStatus("");
   }
 }
 

@@ -1,9 +1,10 @@
 // Finds things in a student's repository: the folder of a lab, the lab of a folder, and the files that Go reads.
 
-import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { dirname, join, sep } from "node:path";
+import { MAX_PROGRAM, readBytes } from "./input.js";
 import { LABS, type Lab, yearsOf } from "./labs.js";
+import { hashOf } from "./output.js";
 
 /** Where a lab is. `root` is the folder that holds all labs, usually `src`. */
 export interface Place {
@@ -81,11 +82,8 @@ export function sourcesIn(folder: string): string[] {
     .sort();
 }
 
-/** Returns the SHA-256 of a text or of bytes, in hexadecimal. */
-export const hashOf = (content: string | Uint8Array): string => createHash("sha256").update(content).digest("hex");
-
 /** Returns a hash of a file, or of the names and contents of the Go sources below a folder. */
 export function digestOf(path: string): string {
-  if (!isFolder(path)) return hashOf(readFileSync(path));
+  if (!isFolder(path)) return hashOf(readBytes(path, MAX_PROGRAM));
   return hashOf(JSON.stringify(sourcesIn(path).map((source) => [source, digestOf(join(path, source))])));
 }

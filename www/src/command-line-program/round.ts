@@ -1,20 +1,25 @@
 // A *round* of `splitbrain test`: it builds or reads a program, performs all runs of it, and sums them up. A run is one test with one seed.
 
-import { existsSync, realpathSync, writeFileSync } from "node:fs";
+import { existsSync, realpathSync } from "node:fs";
 import { basename, join } from "node:path";
 import { guestFile } from "../connection/guest.js";
+import { NotAProgram } from "../go-runtime/refusal.js";
 import { refusalIn } from "../view-model/unsuitable.js";
 import type { GuestFile } from "../worker/contract.js";
 import { build, NotBuilt, type Recipe } from "./build.js";
 import { type Candidate, withCandidate } from "./candidate.js";
-import { bytesOf, Misuse } from "./command.js";
+import { Misuse } from "./command.js";
 import { performAll } from "./crew.js";
-import { keep } from "./keep.js";
+import { MAX_PROGRAM, readBytes, STANDARD_INPUT } from "./input.js";
+import { failureNamed, keep, plain } from "./keep.js";
 import { failedFirst, LastFailures } from "./last-failures.js";
 import type { Options } from "./options.js";
+import { OutputFolder } from "./output.js";
 import type { Result } from "./perform.js";
 import { line, Progress } from "./progress.js";
+import { isTestOutput } from "./recognisers.js";
 import { Tally } from "./tally.js";
+import { printNote } from "./terminal.js";
 import { chosenTests, type Run } from "./tests.js";
 
 export interface Round {
@@ -28,17 +33,33 @@ export interface Round {
 export type Linker = (program: GuestFile, file: string) => string;
 
 /**
- * Performs a round. Throws `Misuse` or `NotAProgram` if there is nothing to judge. When `signal` aborts, it returns the results so far, or
+ * Performs a round. Throws `Misuse` if there is nothing to judge. When `signal` aborts, it returns the results so far, or
  * throws the signal's reason if no run has begun.
  */
 export async function performRound(options: Options, signal: AbortSignal, link?: Linker): Promise<Round> {
-  const { file, isFolder, own, timeout, out } = options;
-  const program = isFolder ? await built(options, signal) : await guestFile(basename(file), bytesOf(file));
+  const { isFolder, own, timeout, out } = options;
+  const folder = outputOf(options);
+  const program = isFolder ? await built(options, signal) : await read(options.file);
   const tallies = await withCandidate(program, { own, timeout, signal }, (candidate) =>
-    performRuns(candidate, program, options, link),
-  );
+    performRuns(candidate, program, { ...options, folder }, link),
+  ).catch((error: unknown) => {
+    throw error instanceof NotAProgram ? new Misuse(error.message) : error;
+  });
   return { program, path: isFolder ? join(out, program.name) : program.name, tallies };
 }
+
+/** Returns the folder for the failures. Throws `Misuse` if the files whose names are known before the build cannot be written. */
+export function outputOf(options: Options): OutputFolder {
+  const folder = new OutputFolder(options.out, isTestOutput);
+  folder.check(options.isFolder ? [programName(options), lastFailuresName(options)] : []);
+  return folder;
+}
+
+const programName = ({ lab }: Options): string => `${lab?.name ?? "program"}.wasm`;
+const lastFailuresName = (options: Options): string => programName(options).replace(/wasm$/, "failed");
+
+const read = (file: string): Promise<GuestFile> =>
+  guestFile(file === STANDARD_INPUT ? "program.wasm" : basename(file), readBytes(file, MAX_PROGRAM));
 
 /** Returns how to build the folder that the options name. A host file that the student has put there stays, since they may edit it. */
 export function recipeOf({ file, lab, own }: Options): Recipe {
@@ -50,9 +71,11 @@ export function recipeOf({ file, lab, own }: Options): Recipe {
 /** Builds the folder that the options name. Throws `Misuse` with Go's output if it does not compile. */
 async function built(options: Options, signal: AbortSignal): Promise<GuestFile> {
   try {
-    return await guestFile(`${options.lab?.name ?? "program"}.wasm`, await build(recipeOf(options), signal));
+    return await guestFile(programName(options), await build(recipeOf(options), signal));
   } catch (error) {
-    throw error instanceof NotBuilt ? new Misuse(error.message) : error;
+    if (!(error instanceof NotBuilt)) throw error;
+    const [first = "", ...more] = error.message.split(/\r?\n/);
+    throw new Misuse(first, more);
   }
 }
 
@@ -60,15 +83,17 @@ async function built(options: Options, signal: AbortSignal): Promise<GuestFile> 
 async function performRuns(
   { offer, crew }: Candidate,
   program: GuestFile,
-  options: Options,
+  options: Options & { readonly folder: OutputFolder },
   link?: Linker,
 ): Promise<Tally[]> {
-  const { seeds, out, jobs, isFolder } = options;
-  if (offer.lacks) console.error(offer.lacks.why);
+  const { seeds, folder, jobs, isFolder } = options;
+  if (offer.lacks) await printNote([offer.lacks.why]);
   const tests = chosenTests(offer, options);
   if (tests.length === 0) throw new Misuse("No test has such a name in these labs.");
+  const titles = tests.map(({ title }) => plain(title));
+  folder.check(folder.names().filter((name) => titles.includes(failureNamed(name, seeds) ?? "")));
   const tallies = new Map(tests.map((test) => [test, new Tally(test)]));
-  const last = new LastFailures(isFolder ? join(out, `${basename(program.name, ".wasm")}.failed`) : null);
+  const last = new LastFailures(folder, isFolder ? lastFailuresName(options) : null);
   const total = tests.length * (seeds.to - seeds.from + 1);
   const progress = new Progress(line(0, total, 0, 0));
 
@@ -78,11 +103,12 @@ async function performRuns(
     // If the program cannot run here at all, every other run would fail in the same way.
     const refusal = refusalIn(result.failure?.why ?? "");
     if (refusal) throw new Misuse(refusal);
+    if (result.failure?.unfinished === "crash")
+      throw new Misuse(`The worker thread of “${run.test.title}” with seed ${run.seed} died: ${result.failure.why}`);
     const isFailure = result.verdict === "failed";
-    // `keep` writes the failed run into the folder `out`, and returns the file's path.
-    const file = isFailure ? keep(run, result.failure, out) : null;
+    const file = isFailure ? keep(run, result.failure, folder) : null;
     const opensInPage = file?.endsWith(".json") === true;
-    if (opensInPage && !isProgramKept) writeFileSync(join(out, program.name), program.bytes);
+    if (opensInPage && !isProgramKept) folder.write(program.name, program.bytes);
     isProgramKept ||= opensInPage;
     const tally = tallies.get(run.test);
     tally?.add(run.seed, result, file);
@@ -90,7 +116,8 @@ async function performRuns(
     if (isFailure) failed++;
     if (isFailure && tally?.failures.length === 1) {
       const places = file && isFolder ? [...(link && opensInPage ? [link(program, file)] : []), file] : [];
-      progress.note([`${run.test.title} fails with seed ${run.seed}: ${result.failure?.why}`, ...places].join("\n  "));
+      const heading = `${run.test.title} fails with seed ${run.seed}: ${result.failure?.why}`;
+      void printNote([heading, ...places.map((place) => `  ${place}`)]);
     }
     progress.show(line(++done, total, failed, performance.now() - start));
   };
@@ -105,5 +132,6 @@ async function performRuns(
   } finally {
     progress.end();
   }
+  folder.compact();
   return [...tallies.values()];
 }

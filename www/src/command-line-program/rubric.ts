@@ -2,7 +2,7 @@
 // among its tests, and a test gives its share if it fails with none of the seeds.
 
 import { errorText } from "../parse-and-format/format.js";
-import { bytesOf, Misuse } from "./command.js";
+import { Misuse } from "./command.js";
 import { LABS, type Lab, partsOf, yearsOf } from "./labs.js";
 import { type Choice, choiceOf } from "./options.js";
 
@@ -39,9 +39,6 @@ interface Written {
 const EXAMPLE = '[{ "name": "Election", "lab": "raft", "suite": "3A", "points": 20 }]';
 const POINTS_OF_A_LAB = 100;
 
-/** Rounds points to two digits after the point. */
-export const rounded = (points: number): number => Math.round(points * 100) / 100;
-
 /** Returns the rubric that gives each of these labs 100 points, shared equally among the parts for which we have tests. */
 export function defaultRubric(labNames: readonly string[], year: number): Item[] {
   const written = [...new Set(labNames)].map(labNamed).flatMap((lab): Written[] => {
@@ -56,9 +53,8 @@ export function defaultRubric(labNames: readonly string[], year: number): Item[]
   return written.map((item) => itemOf(item, year));
 }
 
-/** Reads a rubric from a file of JSON. Throws `Misuse` with the place of the first mistake. */
-export function rubricIn(file: string, year: number): Item[] {
-  const text = new TextDecoder().decode(bytesOf(file));
+/** Parses the JSON `text` of a rubric's file. Throws `Misuse` with the place of the first mistake. */
+export function parseRubric(text: string, file: string, year: number): Item[] {
   let place = file;
   try {
     const list: unknown = JSON.parse(text);

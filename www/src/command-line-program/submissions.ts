@@ -1,13 +1,14 @@
 // The submissions of a class, and how each becomes a program. A *submission* is a subfolder, which is a student's repository, or a
 // .wasm file that is built already.
 
-import { readFileSync, realpathSync } from "node:fs";
-import { basename, join } from "node:path";
-import { errorText } from "../parse-and-format/format.js";
+import { readdirSync, realpathSync } from "node:fs";
+import { join } from "node:path";
 import { build, NotBuilt } from "./build.js";
+import { skippedLines } from "./class-table.js";
 import { Misuse } from "./command.js";
+import { MAX_PROGRAM, readBytes } from "./input.js";
 import { LABS, type Lab } from "./labs.js";
-import { digestOf, goFilesIn, isFolder, namesIn, type Place, placeOf, sourcesIn } from "./repository.js";
+import { digestOf, goFilesIn, isFolder, type Place, placeOf, sourcesIn } from "./repository.js";
 
 export interface Submission {
   /** The name of the folder, or of the file without its ending. */
@@ -17,6 +18,15 @@ export interface Submission {
   /** A hash of its contents. */
   readonly digest: string;
 }
+
+/** An entry in the folder of a class that is no submission. */
+export interface Skipped {
+  readonly name: string;
+  readonly reason: "archive" | "hidden" | "metadata" | "other";
+}
+
+const PROGRAM = /\.wasm$/i;
+const ARCHIVE = /\.(zip|tar|tgz|gz|bz2|xz|zst|7z|rar)$/i;
 
 /** What to build of a submission. */
 export interface Target {
@@ -28,24 +38,34 @@ export interface Target {
   readonly staffTests: string | undefined;
 }
 
-/** Lists the submissions in a folder, sorted by name. Throws `Misuse` if there are none, or two of one name. */
-export function submissionsIn(folder: string): Submission[] {
+/** Lists the submissions and the other entries of a folder, sorted by name. Throws `Misuse` if there is no submission, or two of one name. */
+export function classIn(folder: string): { submissions: Submission[]; skipped: Skipped[] } {
   if (!isFolder(folder))
     throw new Misuse(`${folder} is no folder. Name the one that has a subfolder for each student.`);
-  const submissions = namesIn(folder).flatMap((name): Submission[] => {
+  const submissions: Submission[] = [];
+  const skipped: Skipped[] = [];
+  for (const name of readdirSync(folder).sort()) {
     const path = join(folder, name);
     const isRepository = isFolder(path);
-    if (!isRepository && !name.endsWith(".wasm")) return [];
-    return [
-      { student: isRepository ? name : basename(name, ".wasm"), path, isRepository, digest: digestIfReadable(path) },
-    ];
-  });
-  if (submissions.length === 0) throw new Misuse(`${folder} has no submissions: neither a subfolder nor a .wasm file.`);
+    const reason = reasonToSkip(name, isRepository);
+    const student = isRepository ? name : name.replace(PROGRAM, "");
+    if (reason) skipped.push({ name, reason });
+    else submissions.push({ student, path, isRepository, digest: digestIfReadable(path) });
+  }
+  if (submissions.length === 0)
+    throw new Misuse(`${folder} has no submissions: neither a subfolder nor a .wasm file.`, skippedLines(skipped));
   // Some file systems would put the results of “Ann” and “ann” into one folder.
   const names = submissions.map(({ student }) => student.toLowerCase());
   const twice = names.find((name, i) => names.indexOf(name) !== i);
   if (twice !== undefined) throw new Misuse(`${folder} has two submissions of “${twice}”. Rename or remove one.`);
-  return submissions;
+  return { submissions, skipped };
+}
+
+function reasonToSkip(name: string, isRepository: boolean): Skipped["reason"] | null {
+  if (name.startsWith(".")) return "hidden";
+  if (name === "__MACOSX") return "metadata";
+  if (isRepository || PROGRAM.test(name)) return null;
+  return ARCHIVE.test(name) ? "archive" : "other";
 }
 
 /** Returns the hash of a submission. One that cannot be read must not stop the others: its build says what is wrong. */
@@ -84,7 +104,7 @@ export async function programOf(
   try {
     if (!isRepository && own && staffTests !== undefined)
       throw new NotBuilt("This program is built already, so the staff's tests cannot be put into it.", false);
-    if (!isRepository) return new Uint8Array(readFileSync(path));
+    if (!isRepository) return readProgram(path);
     const repository = realpathSync(path);
     const place = placeOf(lab, repository, year);
     if (!place) throw new NotBuilt(`There are no Go files in src/${lab.folders.join(" or src/")}.`, false);
@@ -93,7 +113,17 @@ export async function programOf(
   } catch (error) {
     const { syscall, code } = error as NodeJS.ErrnoException;
     // The system's own message has a path of this computer.
-    throw syscall ? new NotBuilt(`A file cannot be read or written (${code ?? errorText(error)}).`, false) : error;
+    throw syscall ? new NotBuilt(`A file cannot be read or written (${code}).`, false) : error;
+  }
+}
+
+/** Reads a built program. One that is too large or unreadable must not stop the other submissions. */
+function readProgram(path: string): Uint8Array<ArrayBuffer> {
+  try {
+    return readBytes(path, MAX_PROGRAM);
+  } catch (error) {
+    // The results hold no path of this computer.
+    throw error instanceof Misuse ? new NotBuilt(error.message.replace(path, "The file"), false) : error;
   }
 }
 

@@ -17,7 +17,7 @@ const COLUMNS = [
 ] as const;
 
 /** Formats the results of all tests. `program` is the tested file's name; `isInterrupted` is true if runs were left undone. */
-export function summary(tallies: readonly Tally[], program: string, isInterrupted: boolean): string {
+export function summary(tallies: readonly Tally[], program: string, isInterrupted: boolean): string[] {
   const begun = tallies.filter(({ runs }) => runs > 0);
   // Adds up one number of each test that has begun.
   const sum = (of: (tally: Tally) => number) => begun.reduce((total, tally) => total + of(tally), 0);
@@ -36,7 +36,7 @@ export function summary(tallies: readonly Tally[], program: string, isInterrupte
   // A .json file is a saved run that the page can open. Other failures leave only the program's output.
   if (begun.some(({ failures }) => failures.some(({ file }) => file?.endsWith(".json"))))
     lines.push(`To see a failure, type “splitbrain play”, and drop ${program} and the failure's file on the page.`);
-  return lines.join("\n");
+  return lines;
 }
 
 /** Returns the summary lines of one test: its title, then its verdict or its first failures. */

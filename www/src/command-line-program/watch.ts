@@ -3,14 +3,14 @@
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { NotAProgram } from "../go-runtime/refusal.js";
 import { foldersOf } from "./build.js";
-import { interruptible, Misuse, type Outcome } from "./command.js";
+import { errorLines, interruptible, Misuse, type Outcome } from "./command.js";
 import { Gallery } from "./gallery.js";
 import type { Options } from "./options.js";
 import { goFilesIn } from "./repository.js";
-import { performRound, recipeOf } from "./round.js";
+import { outputOf, performRound, recipeOf } from "./round.js";
 import { summary } from "./summary.js";
+import { print } from "./terminal.js";
 
 /** The milliseconds between two looks at the files. Events of the file system are not used: shared and network folders send none. */
 const PAUSE = 150;
@@ -18,6 +18,7 @@ const PAUSE = 150;
 /** Judges the folder that the options name after each change, until the process is interrupted. */
 export const watch = (options: Options): Promise<Outcome> =>
   interruptible(async (interrupted) => {
+    outputOf(options);
     const gallery = await Gallery.open(options.port);
     const recipe = recipeOf(options);
     let folders = [options.file];
@@ -35,21 +36,21 @@ export const watch = (options: Options): Promise<Outcome> =>
     } finally {
       await gallery.close();
     }
-    return { text: "", exitCode: 0 };
+    return { lines: [], exitCode: 0 };
   });
 
 /** Builds and judges the folder once, and prints the summary or the compiler's errors. It ends silently when `outdated` aborts. */
 async function judge(options: Options, gallery: Gallery, outdated: AbortSignal): Promise<void> {
-  console.log(`\nBuilding ${options.file} …`);
-  const text = await performRound(options, outdated, (program, file) => gallery.add(program, file)).then(
+  await print(["", `Building ${options.file} …`]);
+  const lines = await performRound(options, outdated, (program, file) => gallery.add(program, file)).then(
     ({ tallies, path }) => summary(tallies, path, false),
     (error: unknown) => {
-      if (error instanceof Misuse || error instanceof NotAProgram) return error.message;
-      if (outdated.aborted || isFileGone(error)) return "A file is gone.";
+      if (error instanceof Misuse) return errorLines(error);
+      if (outdated.aborted || isFileGone(error)) return ["A file is gone."];
       throw error;
     },
   );
-  if (!outdated.aborted) console.log(`${text}\n\nWaiting for a Go file to change. Ctrl+C ends it.`);
+  if (!outdated.aborted) await print([...lines, "", "Waiting for a Go file to change. Ctrl+C ends it."]);
 }
 
 /** Waits until a Go file in these folders has changed and the editor has stopped writing, or until `interrupted` aborts. */

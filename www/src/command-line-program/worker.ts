@@ -2,10 +2,12 @@
 // program can take.
 
 import { parentPort, workerData } from "node:worker_threads";
-import init, { setGuestProgram } from "splitbrain/extras";
+import { setGuestProgram } from "splitbrain/extras";
 import { Program } from "../go-runtime/program.js";
 import { errorText } from "../parse-and-format/format.js";
 import type { GuestFile } from "../worker/contract.js";
+import { EXIT_NO_MEMORY } from "./crew.js";
+import { loadEngine } from "./engine.js";
 import { offerOf } from "./offer.js";
 import { perform } from "./perform.js";
 import type { Run } from "./tests.js";
@@ -21,7 +23,19 @@ console.error = (line: unknown) => {
   firstConsoleError ??= String(line);
 };
 
-await init();
+// Each simulated process is an instance. The layers between here and there would report its lack of memory as a crash of the program.
+WebAssembly.Instance = new Proxy(WebAssembly.Instance, {
+  construct(Instance, [module, imports]) {
+    try {
+      return new Instance(module, imports);
+    } catch (error) {
+      if (error instanceof RangeError) process.exit(EXIT_NO_MEMORY);
+      throw error;
+    }
+  },
+});
+
+loadEngine();
 // Each worker reads the program, but its machine code exists once in a process: Node finds it by the bytes.
 const program = Program.read(bytes);
 setGuestProgram(hash, program);

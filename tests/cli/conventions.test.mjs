@@ -1,0 +1,104 @@
+// The command behaves like others: help, suggestions, completions, the standard input, file patterns and JSON.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { ours } from "../go/support/class.mjs";
+import { Folder, history, NO_PROGRAM, program } from "./support.mjs";
+
+const folder = new Folder({
+  "good.jsonl": history(1),
+  "stale.jsonl": history(2),
+  "wrong.txt": "title Too soon\nexpect a leader\n",
+  "class/ann.wasm": NO_PROGRAM,
+  "class/bob.wasm": NO_PROGRAM,
+});
+const out = (line, exitCode = 0) => folder.run(line, exitCode).stdout;
+const json = (words, exitCode) => JSON.parse(out(`splitbrain ${words} --json`, exitCode));
+
+test("each help fits into 100 columns", () => {
+  const overview = out("splitbrain");
+  const names = new Set([...overview.matchAll(/^ {2}splitbrain (\w+)/gm)].map(([, name]) => name));
+  assert.deepEqual([...names], ["play", "test", "file", "grade", "merge", "check", "story", "completion"]);
+  for (const name of names) {
+    const help = out(`splitbrain help ${name}`);
+    assert.match(help, new RegExp(`^Usage: splitbrain ${name}.*Exit codes: `, "s"));
+    assert.doesNotMatch(overview + help, /^.{101}/m);
+  }
+  assert.equal(out("splitbrain check x --wrong -h"), out("splitbrain help check"));
+  assert.match(out("splitbrain -v"), /^\d+\.\d+\.\d+\n$/);
+});
+
+test("a typo gets a suggestion and the exit code for wrong use", () => {
+  folder.refuses("splitbrain chek good.jsonl", 2, /Did you mean check\?/);
+  folder.refuses("splitbrain check good.jsonl --modle kv", 3, /Did you mean --model\?/);
+  folder.refuses("splitbrain grade class --seed 3", 2, /Did you mean --seeds\?/);
+  folder.refuses("splitbrain check good.jsonl --porcupine --json", 3, /--porcupine needs a value/);
+  folder.refuses("splitbrain check good.jsonl --model", 3, /argument missing/);
+});
+
+test("bash completes commands, options and their values", () => {
+  const offers = (...words) =>
+    out(`eval "$(splitbrain completion bash)"; COMP_WORDS=(splitbrain ${words.join(" ")}); COMP_CWORD=${words.length}
+      _splitbrain splitbrain '${words.at(-1)}' '${words.at(-2) ?? "splitbrain"}'; echo "\${COMPREPLY[*]}"`).trim();
+  assert.equal(offers("c"), "check completion");
+  assert.equal(offers("test", "x", "--s"), "--suite --seeds");
+  assert.equal(offers("grade", "--lab", "kv"), "kvsrv kvsrv-2024 kvraft");
+  assert.equal(offers("check", "good"), "");
+  for (const shell of ["zsh", "fish", "powershell"]) assert.match(out(`splitbrain completion ${shell}`), /porcupine/);
+  folder.refuses("splitbrain completion csh", 2, /bash, zsh, fish, powershell/);
+});
+
+test("- is the standard input", () => {
+  assert.match(out("cat stale.jsonl | splitbrain check -", 1), /^not linearizable/);
+  assert.match(out("splitbrain check - --lesson lesson-right.txt <lesson.log", 1), /stdin:4: /);
+  assert.match(out("cat lesson-right.txt | splitbrain check lesson.log --lesson -", 1), /BROKEN/);
+  assert.match(out("cat blank-a.txt | splitbrain story -"), /The story holds/);
+  assert.match(out("splitbrain grade class --rubric - --out piped <rubric-a.json", 1), /Prüfung/);
+  folder.refuses("splitbrain check - --lesson - <lesson.log", 3, /only once/);
+  folder.refuses("splitbrain story - --watch <blank-a.txt", 2, /--watch needs files/);
+});
+
+test("patterns are expanded where the shell has not done it, and a literal name wins", () => {
+  for (const name of [
+    "run (1)/s2.log",
+    "run (1)/s1.log",
+    "run (1)/.s3.log",
+    "run (1)/s1.log.old",
+    "odd/s?.log",
+    "odd/s1.log",
+  ])
+    folder.write(name, folder.read("lesson.log"));
+  const files = (pattern) => json(`check '${pattern}' --lesson lesson-right.txt`, 1).files.map(({ name }) => name);
+  assert.deepEqual(files("run (?)/*.log"), ["run (1)/s1.log", "run (1)/s2.log"]);
+  assert.deepEqual(files(folder.at("odd/s?.log")), [folder.at("odd/s?.log")]);
+  folder.refuses("splitbrain check 'none/*.log'", 3, /no file matches/);
+});
+
+test("check and story give typed JSON", () => {
+  const { kind, verdict, operations, failure } = json("check stale.jsonl", 1);
+  assert.deepEqual([kind, verdict, operations, failure.blamed.process], ["history", "no", 2, 1]);
+  assert.equal(json("check good.jsonl --model register --steps 0", 2).verdict, "undecided");
+  assert.deepEqual([json("check lesson.log", 3).kind, json("check lesson.log", 3).outcome], ["logs", "unread"]);
+  const { holds, beats, link } = json("story blank-a.txt", 0);
+  assert.deepEqual([holds, beats[0].at, beats[0].text, link.startsWith("#story=")], [true, 2_000_000, "Done.", true]);
+  assert.equal(json("story wrong.txt", 1).holds, false);
+});
+
+test("grade, merge and test give typed JSON", () => {
+  const shards = [1, 2].map((index) => json(`grade class --shard ${index}/2 --out shards/${index}`, 0));
+  assert.deepEqual(shards[1].shard, { index: 2, of: 2 });
+  const { submissions } = json("merge 'shards/*' --out shards", 1);
+  assert.deepEqual(
+    submissions,
+    shards.flatMap((shard) => shard.submissions),
+  );
+  const [{ student, points, maxPoints, items }] = submissions;
+  assert.deepEqual([student, points, maxPoints, items[0].tests[0].verdict], ["ann", null, 100, "not judged"]);
+  const [{ runs, passed }] = json(`test - --run initial --seeds 1 --jobs 1 <${program("raft")}`, 0).tests;
+  assert.deepEqual([runs, passed, folder.has("splitbrain-failures")], [1, 1, false]);
+});
+
+test("the package has the notices of the libraries in the command", () => {
+  assert.match(readFileSync(ours("web/pkg/cli/LICENSES.md"), "utf8"), /## commander .*Permission is hereby granted/s);
+});

@@ -145,7 +145,7 @@ pub(crate) fn frame(run: &Run) -> Frame {
         headline_step: latest_event.step,
         rules_off: AllRules::of(world).off().map(|rule| rule.name()).collect(),
         mismatch: timeline.mismatch().map(|mismatch| mismatch.to_string()),
-        nodes: node::nodes(world, watch),
+        nodes: node::nodes(world, watch, timeline.config()),
         flights: flight::flights(world),
         links: links(world),
         qualities: qualities(world, timeline.config()),

@@ -7,7 +7,7 @@ use crate::server::{self, Durable, Server};
 use serde::Serialize;
 use splitbrain::cluster::member::words::Names;
 use splitbrain::cluster::member::{self, Member, View, written};
-use splitbrain::cluster::{Kind, Watch};
+use splitbrain::cluster::{Config, Kind, Watch};
 use splitbrain::node::{Batch, NodeId};
 use splitbrain::protocols::mapreduce::Seat;
 use splitbrain::protocols::scripted::interpreter::Event;
@@ -25,6 +25,8 @@ pub struct Node {
     /// The kind of node.
     #[tsify(type = "string")]
     pub kind: Kind,
+    /// The other nodes with which it can exchange messages, in order.
+    pub peers: Vec<NodeId>,
     /// Its status: up, down or paused.
     pub status: State,
     /// The number of times that it has booted.
@@ -144,7 +146,7 @@ pub struct Write {
 
 /// Converts the state of every node for the page, in the order of their numbers. `watch` has the nodes' names and kinds and, in `claims`,
 /// what is known of a user's protocol.
-pub(crate) fn nodes(world: &World<Member>, watch: &Watch) -> Vec<Node> {
+pub(crate) fn nodes(world: &World<Member>, watch: &Watch, config: &Config) -> Vec<Node> {
     let roster = watch.roster();
     // Converts one node; none if the cluster has no node with this number.
     let node = |id: NodeId| {
@@ -159,6 +161,7 @@ pub(crate) fn nodes(world: &World<Member>, watch: &Watch) -> Vec<Node> {
             id,
             name: roster.name(id),
             kind,
+            peers: config.peers_of(id),
             status: match world.status(id) {
                 Status::Up => State::Up,
                 Status::Down => State::Down,

@@ -12,6 +12,7 @@ pub mod member;
 pub mod rules;
 pub mod quorum;
 pub mod roster;
+mod peers;
 pub mod attempts;
 pub mod act;
 pub mod protocol;

@@ -16,7 +16,7 @@ import { NOT_FETCHED } from "../shell/load-later.js";
 import type { Selection } from "../stage/context.js";
 import { fate } from "../stage/flights.js";
 import { type Deed, deedsTo, deedsToFlight, moreDeedsTo } from "../view-model/deeds.js";
-import { DISKS, DRIFTS, driftName, peersOf, rangeName, SLOWNESS } from "../view-model/faults.js";
+import { DISKS, DRIFTS, driftName, rangeName, SLOWNESS } from "../view-model/faults.js";
 import { toggled, whyNoChange } from "../view-model/members.js";
 import { stateOf } from "../view-model/network.js";
 import { nameIn, nodeOf } from "../view-model/view.js";
@@ -308,7 +308,7 @@ export class Inspector extends Panel {
   /** Draws a button for each of the node's peers, and the settings of the link to the chosen peer. */
   #links(node: Node) {
     const { frame, config } = this.view;
-    const peers = peersOf(frame, node);
+    const peers = frame.nodes.filter(({ id }) => node.peers.includes(id));
     // The links that are cut, held or changed in quality are marked, and the first of them is shown by default.
     const unusual = peers.filter(
       (peer) => isLinkChanged(frame, node.id, peer.id) || isLinkChanged(frame, peer.id, node.id),

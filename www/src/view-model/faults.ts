@@ -1,6 +1,6 @@
 // The values offered for latency, loss, disks and clocks, each with its name. `null` stands for the value of the run's configuration.
 
-import type { Config, Frame, LinkQuality, Node, NodeId } from "splitbrain";
+import type { Config, Frame, LinkQuality, NodeId } from "splitbrain";
 import { span } from "../parse-and-format/format.js";
 
 type Range = readonly [number, number];
@@ -92,18 +92,3 @@ export const rangeName = ([from, to]: Range): string => (from === to ? span(from
 /** Describes a clock's drift, which is given in parts per million: `1 % fast`. */
 export const driftName = (ppm: number): string =>
   DRIFTS.find(({ value }) => value === ppm)?.name ?? `${Math.abs(ppm) / 10_000} % ${ppm > 0 ? "fast" : "slow"}`;
-
-/** The kinds of node that each kind talks to. `node` and `caller` are the nodes and the client of a user's protocol. */
-const PEERS: Partial<Record<Node["kind"], readonly Node["kind"][]>> = {
-  server: ["server", "client"],
-  client: ["server"],
-  node: ["node", "caller"],
-  caller: ["node", "caller"],
-  worker: ["coordinator", "store"],
-};
-
-/** Returns the nodes that a node exchanges messages with. */
-export function peersOf(frame: Pick<Frame, "nodes">, node: Node): Node[] {
-  const kinds = PEERS[node.kind] ?? ["coordinator", "store", "worker"];
-  return frame.nodes.filter((one) => one !== node && kinds.includes(one.kind));
-}

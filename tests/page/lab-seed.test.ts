@@ -3,9 +3,8 @@ import { Lab } from "./support/lab.js";
 import { test } from "./support/visit.js";
 
 test("the results of the course's tests always stand under the seed that they ran on", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive());
+  const lab = await Lab.paused(await arrive());
   const { page } = lab;
-  await lab.pause();
   await lab.show("Labs");
   const seed = page.getByRole("spinbutton", { name: "Seed of the tests" });
   await seed.fill("7");

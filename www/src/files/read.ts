@@ -1,6 +1,7 @@
 // Reads users' files. A file that is too large is refused by its size, before it is read. The engine decodes the text, so the page, the
 // command and the library read a file alike.
 
+import type { DecodedText } from "splitbrain";
 import { Engine } from "../connection/watchdog.js";
 import { bytes, errorText, sentence } from "../parse-and-format/format.js";
 
@@ -45,7 +46,7 @@ export async function readText(file: File, limit: Limit): Promise<FileText> {
   return { text, note: note ? `${file.name}: ${note}` : "" };
 }
 
-async function decode(content: Uint8Array): Promise<{ text: string; note?: string }> {
+async function decode(content: Uint8Array): Promise<DecodedText> {
   readsUnderWay++;
   try {
     // The worker may first have to fetch the engine over a slow connection.

@@ -65,7 +65,7 @@ export class HistorySource extends Styled {
   @property({ attribute: false }) hasOperations = false;
   @state() private model = lastChoice;
   @state() private options: HistoryOptions = {};
-  /** What the decoder has assumed about the file of the own model. */
+  /** Why the file of the own model was not opened, or what the decoder has assumed about it. */
   @state() private note = "";
   @state() private error = "";
   @query("#pasted") private pasted!: HTMLTextAreaElement | null;
@@ -154,7 +154,7 @@ export class HistorySource extends Styled {
       @input=${(event: Event) => this.#ownModel.edit(textOf(event))}></textarea>
       <sb-draft-status .draft=${this.#ownModel} file="model.js"
         @restore=${(event: CustomEvent<string>) => this.#replaceModel(event.detail)}></sb-draft-status>
-      ${this.note ? html`<p class="fine" role="note">${this.note}</p>` : nothing}
+      ${this.note ? html`<p class="hold" role="alert">${this.note}</p>` : nothing}
       <div class="row">
         <button title="Judge the open history by this model" ?disabled=${this.source?.kind !== "text"}
           @click=${() => this.#changeOptions({})}>Judge by this model</button>
@@ -176,11 +176,10 @@ export class HistorySource extends Styled {
     if (!file) return;
     try {
       const { text, note } = await readText(file, LIMITS.model);
-      this.error = "";
       this.#ownModel.supplied.add(text);
       this.#replaceModel(text, note);
     } catch (error) {
-      this.error = errorText(error);
+      this.note = errorText(error);
     }
   }
 

@@ -4,10 +4,9 @@
 // are the notable events on the timeline. The *extras* are a second, larger WebAssembly module.
 
 import type { ProxyMarked } from "comlink";
-import type { Config, Micros, NodeId } from "splitbrain";
-import { freshSeed, Playground, setInterpreter } from "splitbrain";
+import type { Config, DecodedText, Micros, NodeId } from "splitbrain";
+import { decodeTextFile, freshSeed, Playground, setInterpreter } from "splitbrain";
 import type { Inside, Printed } from "splitbrain/extras";
-import { decodeText } from "../parse-and-format/decode.js";
 import { configIn } from "../view-model/saved.js";
 import type { Answer, Ask, Text } from "./contract.js";
 import { loadGuest } from "./guest.js";
@@ -48,9 +47,9 @@ export class Host {
   }
 
   /** Returns the text in a user's file. Throws if the bytes are no text. */
-  async decodeText(bytes: Uint8Array): Promise<{ text: string; note?: string }> {
+  async decodeText(bytes: Uint8Array): Promise<DecodedText> {
     await loadEngine();
-    return guarded(() => ({ text: decodeText(bytes) }));
+    return guarded(() => decodeTextFile(bytes));
   }
 
   /** Opens a new run, and advances a Raft until it has a leader, for at most `SETTLE_WITHIN`. Returns the data that `ask` requests. */

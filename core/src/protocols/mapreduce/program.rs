@@ -9,6 +9,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
 use serde::{Deserialize, Serialize};
+use unicode_normalization::char::is_combining_mark;
 
 /// The two phases of a job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -230,10 +231,14 @@ impl fmt::Display for Program {
     }
 }
 
-/// Splits a text into words. A word is a maximal run of letters, as in MIT's lab: `whale's` is two words. (Rust's alphabetic
-/// characters are Go's letters plus some marks and letter-like numerals, which English text does not contain.)
+/// Splits a text into words. A word is a maximal run of letters, as in MIT's lab: `whale's` is two words. Unlike there, the combining marks
+/// and zero-width joiners after a letter belong to its word, since Hindi, Thai and Persian are spelled with them.
 fn words(text: &str) -> impl Iterator<Item = &str> {
-    text.split(|character: char| !character.is_alphabetic()).filter(|word| !word.is_empty())
+    let extends = |c: char| !c.is_ascii() && (is_combining_mark(c) || matches!(c, '\u{200c}' | '\u{200d}'));
+    // A mark without a letter before it, as after an emoji, begins no word.
+    text.split(move |c: char| !c.is_alphabetic() && !extends(c))
+        .map(|run| run.trim_start_matches(|c: char| !c.is_alphabetic()))
+        .filter(|word| !word.is_empty())
 }
 
 /// Returns the distinct texts in sorted order.
@@ -301,6 +306,15 @@ mod tests {
             ]
         );
         assert_eq!(words("12 -- 3").count(), 0);
+    }
+
+    #[test]
+    fn combining_marks_belong_to_their_word() {
+        for word in ["हिन्दी", "น้ำแข็ง", "cafe\u{301}", "re\u{301}sume\u{301}", "தமிழ்", "می\u{200c}روم"]
+        {
+            assert_eq!(words(&format!("{word}, {word}")).collect::<Vec<_>>(), [word, word]);
+        }
+        assert_eq!(words("❤\u{fe0f} 1\u{20e3}a \u{301}").collect::<Vec<_>>(), ["a"]);
     }
 
     #[test]

@@ -23,6 +23,7 @@ pub mod checks;
 pub mod feats;
 pub mod marks;
 pub mod rules;
+pub mod files;
 mod input;
 mod crossing;
 mod engine;

@@ -6,6 +6,7 @@
 
 use crate::engine::engine;
 use crate::error::Mistake;
+use crate::files::read_saved_run;
 use crate::guest::current_guest;
 use crate::job::JobInput;
 use crate::moment::{Moment, Progress};
@@ -51,7 +52,7 @@ impl Run {
     /// contains a user's MapReduce program and `programs` is false, no user's MapReduce program runs in this run, not even one that is
     /// submitted later.
     pub fn from_script(json: &str, texts: Vec<String>, programs: bool) -> Result<Run, Mistake> {
-        let mut script = Script::<Watch>::from_json(json).map_err(|error| Mistake(error.0))?;
+        let mut script = read_saved_run(json).map_err(|error| Mistake(error.0))?;
         // A job has `code` only if a user wrote its program. Unless they are set below, `engine` and `runtime` have no interpreter.
         let holds_program = |act: &Act| matches!(act, Act::Submit { job } if job.spec().app.code().is_some());
         if programs || !script.acts.iter().any(|recorded| holds_program(&recorded.act)) {
@@ -68,7 +69,7 @@ impl Run {
     /// Creates a branch named `label` with the acts of a script, and goes to the moment at which it leaves the present branch. The
     /// script must have the same config as this run.
     pub fn branch(&mut self, json: &str, texts: Vec<String>, label: String) -> Result<Moment, Mistake> {
-        let mut script = Script::<Watch>::from_json(json).map_err(|error| Mistake(error.0))?;
+        let mut script = read_saved_run(json).map_err(|error| Mistake(error.0))?;
         // JSON cannot hold what runs users' code (see `open`), so the script gets that from this run.
         let config = self.timeline.config();
         (script.config.engine, script.config.guests) = (config.engine.clone(), config.guests.clone());

@@ -17,12 +17,13 @@ use serde::de::{DeserializeOwned, DeserializeSeed, Deserializer, Error as _, Map
 use serde_json::{Map, Number, Value};
 
 /// Parses a JSON text into a `T`. Fails if anything follows the value, or if it is nested deeper than 128 levels.
+/// A byte order mark before it is ignored.
 pub fn read<T: DeserializeOwned>(text: &str) -> Result<T, Error> {
-    let mut reader = serde_json::Deserializer::from_str(text);
+    let mut reader = serde_json::Deserializer::from_str(text.trim_start_matches('\u{feff}'));
     // No limits of our own: `serde_json` itself refuses more than 128 levels.
     let limits = Limits { levels: u32::MAX, values: u32::MAX, nulls: true };
     let data = plain(&mut reader, limits).and_then(|data| reader.end().map(|()| data));
-    understand(data.map_err(Error::new)?)
+    understand(data.map_err(Error::of_syntax)?)
 }
 
 /// Deserialises a `T` from parsed JSON. All outside input goes through here, so each type's reader is compiled only once.

@@ -6,6 +6,7 @@ pub mod fingerprint;
 pub mod bytes;
 pub mod tree;
 pub mod summed;
+pub mod text;
 pub mod json;
 pub mod tagged;
 pub mod rules;

@@ -12,6 +12,7 @@ use splitbrain::protocols::kv::Service;
 use splitbrain::protocols::mapreduce::Bytes;
 use splitbrain::sim::timeline::{Script, Timeline};
 use splitbrain_web::engine;
+use splitbrain_web::files::read_saved_run;
 use splitbrain_web::protocol::runtime;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
@@ -75,7 +76,7 @@ impl History {
 
 /// Parses a script. `texts` are the job inputs that it names by hash. Programs that users have written run only if `programs` is true.
 pub(crate) fn read(script: &str, texts: &[String], programs: bool) -> Result<Script<Watch>, JsError> {
-    let mut script = Script::<Watch>::from_json(script).map_err(|error| JsError::new(&error.0))?;
+    let mut script = read_saved_run(script).map_err(|error| JsError::new(&error.0))?;
     let texts: Vec<Bytes> = texts.iter().map(|text| Bytes::from(text.as_str())).collect();
     for recorded in &mut script.acts {
         if let Act::Submit { job } = &mut recorded.act {

@@ -6,10 +6,9 @@
 use crate::{give, work_for};
 use serde::Serialize;
 use splitbrain::check::Property;
-use splitbrain::cluster::Watch;
 use splitbrain::search::protocol::confirm;
 use splitbrain::search::shrink::Shrink;
-use splitbrain::sim::timeline::Script;
+use splitbrain_web::files::read_saved_run;
 use splitbrain_web::protocol::runtime;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -41,7 +40,7 @@ impl Smaller {
     /// If the script is not a run, or if the property holds in it.
     #[wasm_bindgen(constructor)]
     pub fn new(script: &str, property: &str) -> Result<Smaller, JsError> {
-        let mut script = Script::<Watch>::from_json(script)?;
+        let mut script = read_saved_run(script)?;
         // A user's protocol names its own claims, so the name is checked only in a run without a protocol.
         if script.config.protocol.is_none() && Property::ALL.iter().all(|known| known.name() != property) {
             return Err(JsError::new(&format!("there is no property `{property}`")));

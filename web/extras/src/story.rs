@@ -14,6 +14,7 @@ use splitbrain::cluster::scenario::{
 use splitbrain::protocols::scripted::Protocol;
 use splitbrain::search::story::trial_of_story;
 use splitbrain::sim::timeline::{Moment, Place, Script};
+use splitbrain_web::files::read_saved_run;
 use splitbrain_web::protocol::runtime;
 use std::cell::RefCell;
 use tsify::Tsify;
@@ -188,7 +189,7 @@ fn parse(text: &str, programs: Option<bool>, supplied: Option<&Protocol>) -> Res
 /// Parses the script of a run that the page already has open, and attaches the interpreter of protocols. It asks for no permission: a
 /// protocol was allowed to run when the run was opened.
 fn parse_script(script: &str) -> Result<Script<Watch>, JsError> {
-    let mut script = Script::<Watch>::from_json(script)?;
+    let mut script = read_saved_run(script)?;
     script.config.runtime = runtime();
     Ok(script)
 }
@@ -328,7 +329,7 @@ pub fn judge(
     nodes: Option<u16>,
 ) -> Result<JsValue, JsError> {
     let key: JudgeKey = (text.into(), programs, supplied_protocol(code, nodes));
-    let script = Script::from_json(script)?;
+    let script = read_saved_run(script)?;
     JUDGE.with_borrow_mut(|cached| {
         if cached.as_ref().is_none_or(|(cached_key, _)| *cached_key != key) {
             let judge = Judge::new(&parse(text, programs, key.2.as_ref())?)?;

@@ -31,6 +31,12 @@ impl Error {
         Error { place: String::new(), why: why.to_string() }
     }
 
+    /// Creates the error for a text that could not be parsed as JSON.
+    pub(super) fn of_syntax(error: serde_json::Error) -> Error {
+        let cause = if error.is_eof() { "it is empty or cut off" } else { "it cannot be read as JSON" };
+        Error::new(format_args!("{cause}: {error}"))
+    }
+
     /// Puts `step`, a field's name or an index such as `[3]`, at the front of the error's path.
     #[cold]
     #[inline(never)]
@@ -57,7 +63,12 @@ impl serde::de::Error for Error {
     }
 
     fn invalid_type(found: Unexpected<'_>, expected: &dyn Expected) -> Error {
-        Error::new(format_args!("invalid type: {}, expected {expected}", told(found)))
+        // The names of Rust's structs mean nothing to the author of the text.
+        match (found, expected.to_string().starts_with("struct ")) {
+            (Unexpected::Seq, true) => Error::new("it is a JSON list, not an object"),
+            (_, true) => Error::new(format_args!("it is {}, not an object", told(found))),
+            _ => Error::new(format_args!("invalid type: {}, expected {expected}", told(found))),
+        }
     }
 
     fn invalid_value(found: Unexpected<'_>, expected: &dyn Expected) -> Error {

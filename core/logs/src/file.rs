@@ -8,6 +8,8 @@ use crate::text::Text;
 pub(crate) struct File {
     pub(crate) name: String,
     pub(crate) text: Text,
+    /// What the decoder guessed or found damaged.
+    pub(crate) decoder_note: Option<String>,
     /// The index of an earlier file with the same text. This one is then not read.
     pub(crate) copy_of: Option<usize>,
     pub(crate) reading: Reading,

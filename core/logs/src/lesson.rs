@@ -77,12 +77,14 @@ const DENIALS: [&str; 15] = [
 #[derive(Default)]
 pub(crate) struct Lesson {
     pub(crate) rules: Vec<Rule>,
-    /// The examples of `also`.
-    additions: Vec<Example>,
+    /// The lines with `also`.
+    additions: Vec<Rule>,
 }
 
 /// One line of a lesson.
 pub(crate) struct Rule {
+    /// Its number in the lesson, from 1.
+    pub(crate) line: u32,
     pub(crate) meaning: Meaning,
     pub(crate) example: Example,
     /// The kind of message that the example's own words name.
@@ -107,17 +109,21 @@ impl Lesson {
         let lines = lines.filter(|(line, _)| !line.is_empty() && !line.starts_with('#'));
         let fault = |number: u32, why: String| format!("Line {number} of the lesson: {why}.");
         let rules = lines.map(|(line, number)| {
-            Ok((Rule::parse(line, denials).map_err(|why| fault(number, why))?, number))
+            Ok(Rule { line: number, ..Rule::parse(line, denials).map_err(|why| fault(number, why))? })
         });
         let (additions, rules): (Vec<_>, Vec<_>) = rules
             .collect::<Result<Vec<_>, String>>()?
             .into_iter()
-            .partition(|(rule, _)| rule.meaning == Meaning::Also);
-        let additions: Vec<Example> = additions.into_iter().map(|(rule, _)| rule.example).collect();
-        for (rule, number) in &rules {
-            rule.check(&additions).map_err(|why| fault(*number, why))?;
+            .partition(|rule| rule.meaning == Meaning::Also);
+        for rule in &rules {
+            rule.check(&additions).map_err(|why| fault(rule.line, why))?;
         }
-        Ok(Lesson { rules: rules.into_iter().map(|(rule, _)| rule).collect(), additions })
+        Ok(Lesson { rules, additions })
+    }
+
+    /// Returns all rules, and then the lines with `also`.
+    pub(crate) fn lines(&self) -> impl Iterator<Item = &Rule> {
+        self.rules.iter().chain(&self.additions)
     }
 
     /// Returns the first rule that fits a message, with its marks. Rules that only tell names are left out.
@@ -140,7 +146,7 @@ impl Lesson {
 
     /// Adds the marks of the lines with `also`.
     pub(crate) fn complete(&self, marks: &mut Marks, text: &str, words: &Words) {
-        for (more, _) in self.additions.iter().filter_map(|example| example.find(text, words, 0)) {
+        for (more, _) in self.additions.iter().filter_map(|rule| rule.example.find(text, words, 0)) {
             marks.add(more);
         }
     }
@@ -158,7 +164,7 @@ impl Rule {
         let denials =
             denials.iter().copied().filter(|denial| can_be_denied && !has_word(text, denial)).collect();
         let message = if meaning == Meaning::Asks { Message::Vote } else { message_named(text) };
-        Ok(Rule { meaning, example: Example::parse(text)?, message, denials })
+        Ok(Rule { line: 1, meaning, example: Example::parse(text)?, message, denials })
     }
 
     fn is_denied(&self, text: &str, marks: &Marks) -> bool {
@@ -175,9 +181,9 @@ impl Rule {
     }
 
     /// Fails if the field that the meaning requires is marked neither here nor in `additions`.
-    pub(crate) fn check(&self, additions: &[Example]) -> Result<(), String> {
+    pub(crate) fn check(&self, additions: &[Rule]) -> Result<(), String> {
         let is_marked = |field: &Field| {
-            additions.iter().chain([&self.example]).any(|example| example.fields().any(|one| one == *field))
+            additions.iter().chain([self]).any(|rule| rule.example.fields().any(|one| one == *field))
         };
         match self.meaning.required().filter(|field| !is_marked(field)) {
             Some(field) => Err(format!(

@@ -10,7 +10,7 @@ use crate::line::Line;
 use crate::meaning::{Field, Meaning};
 use crate::names::Names;
 use crate::parts::parts;
-use crate::reading::{Lessons, Reading};
+use crate::reading::{Lessons, Match, Reading};
 use crate::report::{FileSummary, PartSummary, Report, Sentence, Verdict};
 use crate::sentences::{Tally, lesson_line};
 use crate::text::Text;
@@ -49,9 +49,16 @@ impl Logs {
     /// # Errors
     /// If it is no text. Nothing changes then.
     pub fn add(&mut self, name: &str, bytes: &[u8]) -> Result<(), String> {
-        let text = Text::decode(bytes).map_err(|why| format!("{name} {why}."))?;
+        let (text, decoder_note) = Text::decode(bytes).map_err(|why| format!("{name} is {}.", why.what))?;
         let copy_of = self.files.iter().position(|file| file.text == text && text.line_count() > 0);
-        self.files.push(File { name: name.into(), text, copy_of, reading: Reading::default(), form: None });
+        self.files.push(File {
+            name: name.into(),
+            text,
+            decoder_note,
+            copy_of,
+            reading: Reading::default(),
+            form: None,
+        });
         (self.findings, self.sentences) = (None, OnceCell::new());
         Ok(())
     }
@@ -244,6 +251,7 @@ impl Logs {
     fn conclude(&mut self) {
         self.files.iter_mut().for_each(File::choose_form);
         let mut remarks: Vec<String> = self.files.iter().flat_map(|file| self.remarks_on(file)).collect();
+        remarks.extend(self.remarks_on_lesson());
         let parts = parts(&self.files, &mut self.names, &mut remarks);
         let inferred = parts.iter().flat_map(|part| &part.facts).filter(|fact| fact.inferred).count();
         if inferred > 0 {
@@ -269,6 +277,26 @@ impl Logs {
         let (verdicts, broken) = judge(&parts);
         self.chosen = broken.iter().position(|&broken| broken).unwrap_or(0);
         self.findings = Some(Findings { parts, broken, verdicts, remarks });
+    }
+
+    /// Returns a remark for each line of the user's lesson that had no effect. A typo in it could hide a broken property.
+    fn remarks_on_lesson(&self) -> impl Iterator<Item = String> {
+        let unused = self.lessons.taught.lines().filter_map(|rule| {
+            let best = self.files.iter().filter_map(|file| file.reading.matches.get(&rule.line)).max();
+            let problem = match best {
+                Some(Match::Used) => return None,
+                Some(Match::Shadowed) => {
+                    "fits only lines of the logs that an earlier line of the pattern takes"
+                }
+                None => "fits no line of the logs",
+            };
+            Some(format!(
+                "Line {} of the log pattern {problem}, so its `{}` is never used.",
+                rule.line,
+                rule.meaning.name()
+            ))
+        });
+        unused.filter(|_| !self.files.is_empty())
     }
 
     fn remarks_on(&self, file: &File) -> Vec<String> {
@@ -301,7 +329,10 @@ impl Logs {
                 count(file.denied().count(), "line")
             )
         });
-        left_out
+        let decoded = file.decoder_note.as_ref().map(|note| format!("{}: {note}", file.name));
+        decoded
+            .into_iter()
+            .chain(left_out)
             .chain(denied)
             .chain(is_silent.then(|| format!("No line of {} was understood.", file.name)))
             .collect()

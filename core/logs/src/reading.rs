@@ -8,7 +8,7 @@ use crate::meaning::{Field, Meaning};
 use crate::names::{Name, Names};
 use crate::stamp::{Calendar, DAY, SECOND, Stamp};
 use crate::text::fingerprint;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The index of a built-in form, or `None` for the person's lesson.
 pub(crate) type Source = Option<usize>;
@@ -58,6 +58,14 @@ pub(crate) struct Run {
     has_sayings: bool,
 }
 
+/// How a line of the user's lesson fits a file.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Match {
+    /// An earlier line of the lesson took every line that it fits.
+    Shadowed,
+    Used,
+}
+
 /// What has been read of one file.
 #[derive(Default)]
 pub(crate) struct Reading {
@@ -66,6 +74,8 @@ pub(crate) struct Reading {
     pub(crate) namings: BTreeSet<Naming>,
     /// The numbers of the lines that fit an example, and were left out for a denial.
     pub(crate) denied: Vec<(Source, u32)>,
+    /// The lines of the user's lesson that fit some line of the file, by their numbers.
+    pub(crate) matches: BTreeMap<u32, Match>,
     /// The runs before `run`.
     pub(crate) runs: Vec<Run>,
     pub(crate) run: Run,
@@ -129,6 +139,8 @@ impl Reading {
         self.read_names(line, words, lessons, names);
         let mut denied = None;
         let found = lessons.find(&line.text, words, &mut denied);
+        let chosen = found.as_ref().filter(|(source, ..)| source.is_none()).map(|(_, rule, _)| rule.line);
+        self.record_matches(&line.text, words, &lessons.taught, chosen);
         if let Some(fit) = denied.filter(|_| !found.as_ref().is_some_and(explains_a_denial)) {
             self.read_denied(place, line, fit, names);
         }
@@ -140,6 +152,19 @@ impl Reading {
         let said = Said { text: &line.text, marks };
         let Some(fact) = said.fact(rule, names) else { return };
         self.keep(Fact { place, ..fact }, source, line, &said, names);
+    }
+
+    /// Records which lines of the user's lesson fit a message. `chosen` is the number of the line that gives the message its meaning.
+    fn record_matches(&mut self, text: &str, words: &Words, lesson: &Lesson, chosen: Option<u32>) {
+        for rule in lesson.lines() {
+            if self.matches.get(&rule.line) != Some(&Match::Used)
+                && rule.example.find(text, words, 0).is_some()
+            {
+                let competes = !matches!(rule.meaning, Meaning::Names | Meaning::Also);
+                let is_shadowed = competes && chosen.is_some_and(|chosen| chosen < rule.line);
+                self.matches.insert(rule.line, if is_shadowed { Match::Shadowed } else { Match::Used });
+            }
+        }
     }
 
     /// Counts a line that is left out for a denial. A win is kept as a fact that tells nothing, since the denial may be about something else.

@@ -32,16 +32,23 @@ fn every_encoding_gives_the_same_lines() {
 }
 
 #[test]
-fn invalid_bytes_are_kept_as_marks_and_other_files_are_refused() {
+fn other_bytes_are_read_as_windows_1252_with_a_remark_and_other_files_are_refused() {
     let mut logs = Logs::default();
-    assert_eq!(logs.add("a.gz", b"\x1f\x8b\x08").unwrap_err(), "a.gz is compressed: unpack it first.");
+    assert_eq!(
+        logs.add("a.gz", b"\x1f\x8b\x08").unwrap_err(),
+        "a.gz is a file compressed with gzip: unpack it first."
+    );
     assert_eq!(
         logs.add("a.png", b"\x89PNG\r\n\x1a\n\0\0\0\x01\x02").unwrap_err(),
-        "a.png is not a text file."
+        "a.png is a picture, not a text."
     );
     logs.add("a.log", b"\0\0\0\0caf\xe9 aaa1 became leader at term 2").unwrap();
     logs.finish();
     assert_eq!((logs.report().files.len(), told(&logs).len()), (1, 1));
+    assert!(logs.lines(0, 1, 1)[0].contains("café"));
+    assert!(
+        logs.report().remarks[0].starts_with("a.log: Line 1 is not UTF-8, so it is read as Windows-1252.")
+    );
 }
 
 #[test]

@@ -198,3 +198,28 @@ fn a_candidate_may_tell_the_term_before_it_rises() {
     let only_forward = &logs.report().verdicts[2];
     assert!(only_forward.sentence.ends_with("so only the terms are judged."), "{}", only_forward.sentence);
 }
+
+#[test]
+fn a_line_of_the_lesson_that_has_no_effect_is_named() {
+    let files = [("a", "node 1 wins round 4"), ("b", "node 2 stands in round 5, shard=3")];
+    let right = "\u{feff}# Ours.\nleads: node {who=1} wins round {term=4}\nstands:\tnode {who=1} stands in round {term=4}\n";
+    let remarks = |more: &str| {
+        let remarks = taught(&format!("{right}{more}"), &files).report().remarks;
+        remarks.into_iter().filter(|remark| remark.contains("log pattern")).collect::<Vec<_>>()
+    };
+    assert_eq!(remarks("also: shard={group=3}"), [""; 0]);
+    for (line, remark) in [
+        ("leads: node {who=1} won round {term=4}", "fits no line of the logs, so its `leads` is never used."),
+        ("also: region={group=3}", "fits no line of the logs, so its `also` is never used."),
+        (
+            "names: node {who=1} is called {name=x1}",
+            "fits no line of the logs, so its `names` is never used.",
+        ),
+        (
+            "follows: wins round {term=4}",
+            "fits only lines of the logs that an earlier line of the pattern takes, so its `follows` is never used.",
+        ),
+    ] {
+        assert_eq!(remarks(line), [format!("Line 4 of the log pattern {remark}")]);
+    }
+}

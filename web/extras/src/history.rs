@@ -12,7 +12,7 @@ use crate::record::drawn_record;
 use js_sys::Function;
 use serde::{Deserialize, Serialize};
 use splitbrain::check::history::{self, File, Options, jepsen, lines, porcupine};
-use splitbrain::check::linearizable::{Judge, Model, Operation, Specification, Value, Verdict};
+use splitbrain::check::linearizable::{Failure, Judge, Model, Operation, Specification, Value, Verdict};
 use splitbrain::protocols::kv::Session;
 use splitbrain_web::server::cut;
 use tsify::Tsify;
@@ -34,6 +34,9 @@ const STEPS_PER_REPORT: u64 = 50_000;
 /// The usual and the largest limit for the states of a search, in MiB. WebAssembly has 4 GiB for everything.
 const MEMORY: u64 = 1024;
 const MOST_MEMORY: u64 = 3072;
+
+/// The number of operations that a report lists beside the blamed one.
+const MAX_UNPLACED: usize = 20;
 
 /// A history of operations.
 #[wasm_bindgen]
@@ -165,6 +168,28 @@ struct HistoryReport {
     text: String,
     /// What Porcupine's page draws, if it was asked for.
     drawing: Option<String>,
+    #[tsify(type = r#"HistoryModel | "own""#)]
+    model: &'static str,
+    /// The number of operations.
+    operations: u32,
+    /// The number of keys.
+    keys: u32,
+    steps: u64,
+    /// What was assumed or passed over when the file was read.
+    notes: Vec<String>,
+    doubt: Option<HistoryDoubt>,
+    shortage: Option<MemoryShortage>,
+    /// Set if the verdict is “no”.
+    failure: Option<HistoryFailure>,
+}
+
+/// The reason why a history is not linearizable.
+#[derive(Serialize, Tsify)]
+struct HistoryFailure {
+    /// The first operation whose answer nothing explains.
+    blamed: HistoryOperation,
+    /// At most 20 other operations that fit into no order with it.
+    unplaced: Vec<HistoryOperation>,
 }
 
 #[wasm_bindgen]
@@ -244,13 +269,8 @@ impl History {
             keys: judge.parts().iter().map(|part| judged_key(&judge, part)).collect(),
             model: history::name_of(self.file.model),
             notes: self.file.notes.clone(),
-            doubt: self
-                .file
-                .doubt(&judge)
-                .map(|doubt| HistoryDoubt { text: doubt.to_string(), initial: doubt.initial() }),
-            shortage: judge
-                .shortage()
-                .map(|shortage| MemoryShortage { text: shortage.to_string(), stuck: shortage.is_stuck }),
+            doubt: self.doubt(&judge),
+            shortage: shortage(&judge),
         };
         Ok(give(&answer)?)
     }
@@ -269,7 +289,19 @@ impl History {
     ) -> Result<JsValue, JsValue> {
         let (file, judge) = (&self.file, self.run_judge(steps, progress)?);
         let drawing = draws.then(|| porcupine::write(&file.history.operations, &judge));
-        Ok(give(&HistoryReport { verdict: verdict_word(&judge), text: file.report(&judge), drawing })?)
+        Ok(give(&HistoryReport {
+            verdict: verdict_word(&judge),
+            text: file.report(&judge),
+            drawing,
+            model: history::name_of(file.model),
+            operations: file.history.operations.len() as u32,
+            keys: judge.parts().len() as u32,
+            steps: judge.steps(),
+            notes: file.notes.clone(),
+            doubt: self.doubt(&judge),
+            shortage: shortage(&judge),
+            failure: judge.failed().map(|(_, failure)| self.failure(failure)),
+        })?)
     }
 
     /// Returns the history as Jepsen's EDN, as lines of JSON, or as the data for Porcupine's visualization. The last form
@@ -347,6 +379,24 @@ impl History {
         }
     }
 
+    fn doubt(&self, judge: &Judge<'_>) -> Option<HistoryDoubt> {
+        self.file.doubt(judge).map(|doubt| HistoryDoubt { text: doubt.to_string(), initial: doubt.initial() })
+    }
+
+    fn failure(&self, Failure { blamed, unplaced, .. }: &Failure) -> HistoryFailure {
+        let operation = |&place: &u32| {
+            let operation = &self.file.history.operations[place as usize];
+            let mut shown = self.operation_for_page(place as usize, operation);
+            // In a page of Porcupine, the text of the report names a client by its number on that page.
+            if let Some(record) = &self.file.record {
+                shown.process = record.clients[operation.process as usize] as f64;
+            }
+            shown
+        };
+        let others = unplaced.iter().filter(|&place| place != blamed).take(MAX_UNPLACED);
+        HistoryFailure { blamed: operation(blamed), unplaced: others.map(operation).collect() }
+    }
+
     /// Converts the operation at the index `place` of the history to the form that the page draws.
     fn operation_for_page(&self, place: usize, operation: &Operation) -> HistoryOperation {
         let mut drawn = HistoryOperation {
@@ -373,6 +423,10 @@ impl History {
         }
         drawn
     }
+}
+
+fn shortage(judge: &Judge<'_>) -> Option<MemoryShortage> {
+    judge.shortage().map(|shortage| MemoryShortage { text: shortage.to_string(), stuck: shortage.is_stuck })
 }
 
 /// Returns the built-in model with this name. The error lists the valid names.

@@ -71,6 +71,16 @@ impl<'a> Datum<'a> {
         }
     }
 
+    /// Like `scalar`, but a number with a fraction keeps its spelling: as keys, `1.1` and `1.10` are names.
+    pub(super) fn key(&self) -> Result<Value, Wrong> {
+        match self {
+            Datum::Word(word) if number::plain(word).is_some_and(|plain| plain.contains('.')) => {
+                Ok(Some((*word).into()))
+            }
+            _ => self.scalar(),
+        }
+    }
+
     /// Converts each item of a list or a set with `scalar`. Nil counts as an empty list. Fails for any other datum, and for nested ones.
     pub(super) fn scalars(&self) -> Result<Vec<Value>, Wrong> {
         match self {

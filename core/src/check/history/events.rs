@@ -3,7 +3,9 @@
 //! A *process* is a client, and `f` is the name of a call, as in Jepsen. A `Reading` collects the operations of one file. Its `model` is
 //! the kind of object that the history is about, such as a queue. A `Wrong` is an error: what was expected, and what was found.
 
+use super::arguments::Arguments;
 use super::datum::{Datum, Wrong, shown};
+use super::order::Times;
 use super::reading::Reading;
 use super::{Malformed, models};
 use crate::check::linearizable::{Call, Model, Operation, Reply, Value};
@@ -20,13 +22,22 @@ pub(super) struct Event<'a> {
     pub(super) f: &'a str,
     /// The key, where a field of its own has it.
     pub(super) key: Option<&'a Datum<'a>>,
-    pub(super) value: &'a Datum<'a>,
+    /// None if the event has no field for it.
+    pub(super) value: Option<&'a Datum<'a>>,
+    pub(super) time: Option<&'a Datum<'a>>,
+}
+
+impl<'a> Event<'a> {
+    fn value_or_nil(&self) -> &'a Datum<'a> {
+        self.value.unwrap_or(&Datum::Nil)
+    }
 }
 
 /// An operation that was invoked and has not come to an end, with the place of its call.
 struct Open {
     operation: Operation,
     f: String,
+    has_value: bool,
     offset: usize,
 }
 
@@ -49,6 +60,8 @@ pub(super) struct Events {
     count: u64,
     /// Known from the first event on.
     keys: Option<Keys>,
+    arguments: Arguments,
+    pub(super) times: Times,
 }
 
 impl Events {
@@ -60,6 +73,10 @@ impl Events {
         offset: usize,
     ) -> Result<(), Wrong> {
         self.count += 1;
+        self.arguments.see(event.value);
+        if let Some(time) = event.time {
+            self.times.add(reading, self.count, time, offset);
+        }
         // Names are compared in lower case, but a user's own model gets the names of its calls as they are written.
         let f = if reading.model == Model::Own { event.f.into() } else { models::lower(event.f) };
         let event = &Event { kind: &models::lower(event.kind), f: &f, ..*event };
@@ -91,11 +108,11 @@ impl Events {
         if matches!(call, Call::Put(..)) {
             return Err(models::foreign(reading.model, f));
         }
-        let key = key.scalar()?;
+        let key = key.key()?;
         // The names `:get` and `:put` mean a store in which a missing key reads as the empty string: see `finish`.
         reading.empty_is_nil |= matches!(f, "get" | "put");
         let operation = Operation { process, key, call, called: self.count, returned: None };
-        self.open.insert(process, Open { operation, f: f.into(), offset });
+        self.open.insert(process, Open { operation, f: f.into(), has_value: event.value.is_some(), offset });
         Ok(())
     }
 
@@ -108,7 +125,8 @@ impl Events {
         offset: usize,
     ) -> Result<(), Wrong> {
         let Event { process, kind, f, .. } = *event;
-        let Some(Open { mut operation, f: invoked_f, offset: call_offset }) = self.open.remove(&process)
+        let Some(Open { mut operation, f: invoked_f, has_value, offset: call_offset }) =
+            self.open.remove(&process)
         else {
             return Err((format!("an :invoke of process {process} first"), format!(":{kind} :{f}")));
         };
@@ -119,17 +137,32 @@ impl Events {
             ));
         }
         if let Some(key) = event.key
-            && key.scalar()? != operation.key
+            && key.key()? != operation.key
         {
             return Err(("the key of the call".into(), shown(key)));
         }
         match kind {
             "fail" => Ok(()),
             "info" if is_drain(reading, f) => Err(unanswered_drain_error()),
-            _ if is_drain(reading, f) => self.add_drain(reading, &operation, event.value, offset),
-            "info" => reading.add(operation, call_offset).map(drop),
+            "info" => {
+                self.arguments.unanswered(&mut operation.call, has_value, call_offset);
+                reading.add(operation, call_offset).map(drop)
+            }
             _ => {
-                operation.returned = Some((self.count, self.reply(reading.model, &operation, event.value)?));
+                let value = event.value_or_nil();
+                let answer = event.value.map(|value| self.strip_key(&operation, value).unwrap_or(value));
+                self.arguments.answered(reading, &mut operation.call, has_value, answer, offset)?;
+                if is_drain(reading, f) {
+                    return self.add_drain(reading, &operation, value, offset);
+                }
+                let reply = self.reply(reading.model, &operation, value)?;
+                if matches!((&operation.call, &reply), (Call::CompareAndSet(..), Reply::Refused)) {
+                    reading.note_at(
+                        offset,
+                        "a :cas that ends with :ok and false is taken as refused: the old value was another.",
+                    );
+                }
+                operation.returned = Some((self.count, reply));
                 reading.add(operation, offset).map(drop)
             }
         }
@@ -159,14 +192,15 @@ impl Events {
         event: &Event<'a>,
         may_split_pair: bool,
     ) -> Result<(&'a Datum<'a>, &'a Datum<'a>), Wrong> {
+        let whole = event.value_or_nil();
         let is_cas = matches!(event.f, "cas" | "compare-and-set");
-        let (found, key, value) = match (event.key, event.value.pair()) {
-            (Some(key), _) => (Keys::InFields, key, event.value),
+        let (found, key, value) = match (event.key, whole.pair()) {
+            (Some(key), _) => (Keys::InFields, key, whole),
             // [old new] is a pair without a key; [key [old new]] is one with a key.
             (None, Some([key, value])) if may_split_pair && (!is_cas || matches!(value, Datum::List(_))) => {
                 (Keys::InValues, key, value)
             }
-            (None, _) => (Keys::Nowhere, &Datum::Nil, event.value),
+            (None, _) => (Keys::Nowhere, &Datum::Nil, whole),
         };
         let expected = match *self.keys.get_or_insert(found) {
             keys if keys == found => return Ok((key, value)),
@@ -174,7 +208,7 @@ impl Events {
             Keys::InValues => "[key value], as in events before",
             Keys::InFields => "a :key, as in events before",
         };
-        Err((expected.into(), shown(event.value)))
+        Err((expected.into(), shown(whole)))
     }
 
     /// Converts the value of an `:ok` to the kind of reply that the operation's call has.
@@ -202,7 +236,9 @@ impl Events {
                     truth.truth().ok_or_else(|| truth.is_not("true or false as the answer of a set"))?,
                 )
             }
-            Call::Acquire | Call::Release if answer().is_ok_and(|answer| answer.truth() == Some(false)) => {
+            Call::Acquire | Call::Release | Call::CompareAndSet(..)
+                if answer().is_ok_and(|answer| answer.truth() == Some(false)) =>
+            {
                 Reply::Refused
             }
             // The value does not matter, but a key in it must be that of the call.
@@ -215,7 +251,7 @@ impl Events {
     /// `operation`.
     fn strip_key<'a>(&self, operation: &Operation, value: &'a Datum<'a>) -> Result<&'a Datum<'a>, Wrong> {
         match (self.keys, value.pair()) {
-            (Some(Keys::InValues), Some([key, answer])) if key.scalar()? == operation.key => Ok(answer),
+            (Some(Keys::InValues), Some([key, answer])) if key.key()? == operation.key => Ok(answer),
             (Some(Keys::InValues), Some([key, _])) => Err(key.is_not("the key of the call")),
             (Some(Keys::InValues), None) => Err(value.is_not("[key value]")),
             _ => Ok(value),
@@ -224,13 +260,18 @@ impl Events {
 
     /// Adds the calls that never ended to `reading`, as operations without an answer; fails for an open `:drain`.
     /// If the history uses `:get` or `:put`, also replaces empty strings by nil in all operations, and drops appends of the empty string.
-    pub(super) fn finish(self, reading: &mut Reading<'_>) -> Result<(), Malformed> {
-        for Open { operation, f, offset } in self.open.into_values() {
+    /// Fails also if values are missing, or if the times of the events contradict their order.
+    pub(super) fn finish(mut self, reading: &mut Reading<'_>) -> Result<(), Malformed> {
+        reading.is_parsed = true;
+        for Open { mut operation, f, has_value, offset } in self.open.into_values() {
             if is_drain(reading, &f) {
                 return Err(reading.at(offset, unanswered_drain_error()));
             }
+            self.arguments.unanswered(&mut operation.call, has_value, offset);
             reading.add(operation, offset).map_err(|wrong| reading.at(offset, wrong))?;
         }
+        self.arguments.check(reading)?;
+        self.times.reconcile(reading)?;
         if reading.empty_is_nil {
             reading.operations.retain_mut(|(operation, _)| replace_empty_by_nil(operation));
         }

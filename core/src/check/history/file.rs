@@ -7,7 +7,8 @@ use super::models::MODELS;
 use super::reading::{FORMS, Reading};
 use super::record::{self, Record};
 use super::syntax::Reader;
-use super::{History, LONGEST, Malformed, encoding};
+use super::{History, LONGEST, Malformed};
+use crate::base::text;
 use crate::check::linearizable::{Judge, Model, Value};
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -77,12 +78,11 @@ impl File {
         if bytes.len() > LONGEST {
             return Err(Malformed::too_long().to_string());
         }
-        let mut notes = Vec::new();
-        let text = encoding::text_of(bytes, &mut notes)?;
+        let text::Decoded { text, note } = text::decode(bytes).map_err(|why| why.to_string())?;
         // `is_one` recognises a page of Porcupine by its first characters.
         let read = if record::is_one(&text) { File::parse_porcupine_page } else { File::parse_history };
         let mut file = read(&text, options).map_err(|why| why.to_string())?;
-        file.notes.append(&mut notes);
+        file.notes.extend(note);
         if file.record.is_some() && options.model == Some(Model::Own) {
             return Err("a page of Porcupine is judged by the model of its test, not by your own".into());
         }
@@ -158,26 +158,23 @@ impl File {
 
     /// Parses a history for the model in `options`, or for the first model that fits. If none fits, returns the error furthest in the text.
     fn parse_history(text: &str, options: &Options) -> Result<File, Malformed> {
-        // One attempt to parse the whole text as a history for this model.
-        let read = |model: Model| -> Result<File, Malformed> {
+        // One attempt to parse the whole text as a history for this model. With an error it returns how far it got.
+        let read = |model: Model| {
             let mut reading = Reading::new(text, model);
             reading.key = options.key.as_deref().map_or("key", |key| key.trim_start_matches(':'));
             reading.nil_is_unknown = options.nil_is_unknown;
-            reading.any_form()?;
+            reading.any_form().map_err(|wrong| ((reading.is_parsed, wrong.line, wrong.column), wrong))?;
             let Reading { has_events, empty_is_nil, .. } = reading;
             let (history, notes) = reading.finish();
             Ok(File { notes, has_events, empty_is_nil, ..File::of(model, history) })
         };
-        if let Some(model) = options.model {
-            return read(model);
-        }
         // etcd's `operations.json` is recognised by the fields of its first record.
-        if super::etcd::is_one(text) {
-            return read(Model::Etcd);
+        if let Some(model) = options.model.or_else(|| super::etcd::is_one(text).then_some(Model::Etcd)) {
+            return read(model).map_err(|(_, wrong)| wrong);
         }
         let mut furthest = match read(Model::Register) {
             Ok(file) => return Ok(file),
-            Err(wrong) => wrong,
+            Err(failure) => failure,
         };
         // The first of `MODELS` is the register, which was tried above.
         for &(model, _name, description, _calls) in &MODELS[1..] {
@@ -186,12 +183,10 @@ impl File {
                     file.notes.insert(0, format!("By its calls, this is a history of {description}."));
                     return Ok(file);
                 }
-                Err(wrong) if (wrong.line, wrong.column) > (furthest.line, furthest.column) => {
-                    furthest = wrong
-                }
+                Err(failure) if failure.0 > furthest.0 => furthest = failure,
                 Err(_) => {}
             }
         }
-        Err(furthest)
+        Err(furthest.1)
     }
 }

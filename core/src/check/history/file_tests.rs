@@ -22,7 +22,7 @@ const LINES: &str = r#"{"process":0,"call":{"write":10},"called":0.25,"returned"
 const ETCD: &str = r#"{"ClientId":3,"Input":{"Type":"range","Range":{"Start":"a"},"Txn":null},"Call":1,"Output":{"Range":{"KVs":null},"Revision":1},"Return":2}"#;
 
 /// Returns the report, or the error.
-fn said(text: impl AsRef<[u8]>, options: &Options) -> String {
+pub(super) fn said(text: impl AsRef<[u8]>, options: &Options) -> String {
     File::read(text.as_ref(), options).map_or_else(
         |why| why,
         |file| {

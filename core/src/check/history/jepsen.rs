@@ -21,7 +21,8 @@
 //! Events of the nemesis are skipped. A read of `nil` says that there was no value; Knossos takes it as unknown, and
 //! [`Options`](super::Options) can do so too.
 //!
-//! Events happen in the order in which they stand; `:index`, where it is given, must go up with it. Values are numbers, strings,
+//! Events happen in the order in which they stand; `:index`, where it is given, must go up with it. If the events have a `:time` and
+//! stand client by client, they are ordered by it. Other contradictions between the two are errors. Values are numbers, strings,
 //! keywords, symbols, `true`, `false` and `nil`. A number and the string of its digits are taken for the same.
 //!
 //! A `Reading` collects the operations and warnings (*notes*) of one file. A `Datum` is a parsed EDN or JSON
@@ -30,10 +31,10 @@
 
 use super::datum::{Datum, Wrong, quoted, shown};
 use super::events::{Event, Events};
-use super::reading::{FORMS, Reading};
+use super::reading::Reading;
 use super::syntax::Reader;
 use super::table::Table;
-use super::{History, Malformed};
+use super::{History, Malformed, jepsen_log};
 use crate::check::linearizable::{Call, Model, Operation, Reply, Value};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::format;
@@ -51,16 +52,15 @@ pub fn read(text: &str, model: Model) -> Result<History, Malformed> {
 
 /// Parses the text of `reading` as Jepsen's events (EDN, JSON, a table or a log), and adds their operations to `reading`.
 pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
-    let (mut events, mut last_index, mut has_values) = (Events::default(), None, false);
+    let (mut events, mut last_index) = (Events::default(), None);
     // Handles the map of one event: checks its `:index`, remembers its unknown fields, and adds it to `events` if a client made it.
     let mut add_event = |reading: &mut Reading<'_>, map: &Datum<'_>, offset: usize| {
         check_index_order(map, &mut last_index)?;
         let Some(event) = parse_event(reading, map)? else { return Ok(()) };
-        has_values |= *event.value != Datum::Nil;
         reading.pass_over(
             map,
             &["process", "type", "f", "value", "index"],
-            (event.kind == "invoke").then_some(offset),
+            event.kind.eq_ignore_ascii_case("invoke").then_some(offset),
         );
         events.add(reading, &event, offset)
     };
@@ -72,24 +72,9 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
     } else if let Some(table) = Table::of(reading.text) {
         table.read(reading, add_event)?;
     } else {
-        // A log line has no named fields, so the check for values in an ignored field does not apply.
-        has_values = true;
-        read_log(reading, &mut events)?;
+        jepsen_log::read(reading, &mut events)?;
     }
-    // Refuse a history whose values seem to be in an ignored field. All its values would be nil, so it would
-    // wrongly pass as linearizable.
-    if !has_values
-        && !matches!(reading.model, Model::Lock | Model::Own)
-        && let Some(other) = reading.passed_over()
-        && reading.operations.iter().any(|(one, _)| !one.call.is_read())
-    {
-        return Err(Malformed::at(
-            reading.text,
-            0,
-            "events with a :value",
-            format!("none: if `{other}` or another field has the values, rename it"),
-        ));
-    }
+    events.times.are_indexed = last_index.is_some();
     events.finish(reading)
 }
 
@@ -107,8 +92,7 @@ fn check_index_order(map: &Datum<'_>, last_index: &mut Option<u64>) -> Result<()
     }
 }
 
-/// Parses a map as a client's event. Returns none for an event of the nemesis, the process with which Jepsen injects faults.
-/// Also returns none, and adds a note to `reading`, if the process is another keyword.
+/// Parses a map as a client's event. Returns none if its process is no client.
 fn parse_event<'a>(reading: &mut Reading<'_>, map: &'a Datum<'a>) -> Result<Option<Event<'a>>, Wrong> {
     if !matches!(map, Datum::Map(_)) {
         return Err(map.is_not("an event as a map"));
@@ -119,72 +103,45 @@ fn parse_event<'a>(reading: &mut Reading<'_>, map: &'a Datum<'a>) -> Result<Opti
         found.name().ok_or_else(|| found.is_not(format!("a keyword as :{name}")))
     };
     let process = map.field("process").ok_or_else(|| map.is_not("an event with a :process"))?;
-    let Some(process) = process.whole() else {
-        return match process {
-            _ if process.name() == Some("nemesis") => Ok(None),
-            // Each such keyword adds a note. After 100 notes it is an error, so that the notes stay few.
-            Datum::Word(word) if word.starts_with(':') && reading.notes.len() < 100 => {
-                reading.note(&format!(
-                    "Passed over: the events of {}. Only a process with a number is a client.",
-                    shown(word)
-                ));
-                Ok(None)
-            }
-            _ => Err(process.is_not("a client's number or :nemesis as :process")),
-        };
-    };
-    let value = map.field("value").unwrap_or(&Datum::Nil);
+    let kind = map.field("type").and_then(Datum::name).unwrap_or_default();
+    let Some(process) = client(reading, process, kind)? else { return Ok(None) };
+    let value = map.field("value");
     // Histories for Elle, Jepsen's checker of transactions, may leave out `:f`, because their only call is `:txn`.
-    let is_transaction = matches!(value, Datum::List(steps) if matches!(steps.first(), Some(Datum::List(_))));
+    let is_transaction =
+        matches!(value, Some(Datum::List(steps)) if matches!(steps.first(), Some(Datum::List(_))));
     let f =
         if is_transaction && map.field("f").is_none() { "txn" } else { word("f", "an event with an :f")? };
     let kind = word("type", "an event with a :type")?;
-    Ok(Some(Event { process, kind, f, key: map.field(reading.key), value }))
+    Ok(Some(Event { process, kind, f, key: map.field(reading.key), value, time: map.field("time") }))
 }
 
-/// Parses the lines of Jepsen's log that contain an event, and adds them to `events`. Other lines are skipped.
-fn read_log(reading: &mut Reading<'_>, events: &mut Events) -> Result<(), Malformed> {
-    let (text, mut offset) = (reading.text, 0);
-    for line in text.split_inclusive('\n') {
-        let start = offset;
-        offset += line.len();
-        let Some((process, kind, f, value)) = split_log_line(line.trim_start_matches('\u{feff}')) else {
-            continue;
-        };
-        // Parse one EDN value. The 1 is its depth of nesting, as for a field of an event's map.
-        let value = Reader::new(value)
-            .datum(1)
-            .map_err(|found| Malformed::at(text, start, "a value in EDN", found))?;
-        reading.has_events = true;
-        events
-            .add(reading, &Event { process, kind, f, key: None, value: &value }, start)
-            .map_err(|wrong| reading.at(start, wrong))?;
+/// Returns the number of the client that made an event of the type `kind`. Returns none for the nemesis, the process with which Jepsen
+/// injects faults. Also returns none, with a note, for another keyword that only informs, as a nemesis does.
+pub(super) fn client(
+    reading: &mut Reading<'_>,
+    process: &Datum<'_>,
+    kind: &str,
+) -> Result<Option<u64>, Wrong> {
+    if let Some(number) = process.whole() {
+        return Ok(Some(number));
     }
-    if !reading.has_events {
-        return Err(Malformed::at(text, 0, FORMS, shown(&text.trim().lines().next().unwrap_or(""))));
-    }
-    Ok(())
-}
-
-/// Splits a log line such as `… 0 :invoke :write 1` into process, type, call and value; none if the line has no event.
-fn split_log_line(line: &str) -> Option<(u64, &str, &str, &str)> {
-    let (mut before, mut rest) = split_first_word(line);
-    while !rest.is_empty() {
-        let (next, after) = split_first_word(rest);
-        if let (Ok(process), Some(kind)) = (before.parse(), next.strip_prefix(':')) {
-            let (f, value) = split_first_word(after);
-            let value = value.trim();
-            return Some((process, kind, f.strip_prefix(':')?, if value.is_empty() { "nil" } else { value }));
+    let is_of_client = ["invoke", "ok"].iter().any(|known| known.eq_ignore_ascii_case(kind));
+    match process {
+        _ if process.name().is_some_and(|name| name.eq_ignore_ascii_case("nemesis")) => Ok(None),
+        // Each such keyword adds a note. After 100 notes it is an error, so that the notes stay few.
+        Datum::Word(word)
+            if word.starts_with(':')
+                && (!is_of_client || word.contains("nemesis"))
+                && reading.notes.len() < 100 =>
+        {
+            reading.note(&format!(
+                "Passed over: the events of {}. Only a process with a number is a client.",
+                shown(word)
+            ));
+            Ok(None)
         }
-        (before, rest) = (next, after);
+        _ => Err(process.is_not("a client's number or :nemesis as :process")),
     }
-    None
-}
-
-/// Splits a text into its first word and the rest.
-fn split_first_word(text: &str) -> (&str, &str) {
-    let text = text.trim_start();
-    text.split_at(text.find(char::is_whitespace).unwrap_or(text.len()))
 }
 
 /// Formats a history as Jepsen's EDN: one event a line, in the order in which they happened. Puts with versions, and calls of etcd or of a

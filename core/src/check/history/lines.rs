@@ -14,7 +14,7 @@
 
 use super::datum::{Datum, Wrong};
 use super::reading::Reading;
-use super::{History, Malformed, etcd, models, number};
+use super::{History, Malformed, arguments, etcd, models, number};
 use crate::check::linearizable::{Call, Model, Operation, Reply};
 use alloc::format;
 use alloc::string::String;
@@ -38,6 +38,9 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
         // Any other field is ignored, with a warning.
         reading.pass_over(record, &["process", "call", "called", "returned"], Some(offset));
         let (operation, [called, returned]) = parse_operation(reading, record)?;
+        if record.field("returned").is_none() {
+            reading.note_at(offset, "there is no field `returned`, so the call is taken as unanswered.");
+        }
         let in_order =
             if returned < called { Err("an answer that comes after the call".into()) } else { Ok(()) };
         in_order
@@ -49,6 +52,7 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
         }
         Ok(())
     })?;
+    reading.is_parsed = true;
     // Refuse a history whose answers seem to be in an ignored field. Without answers it would always pass.
     if let Some(other) = reading.passed_over()
         && reading.operations.iter().all(|(one, _)| one.returned.is_none())
@@ -87,7 +91,7 @@ fn parse_operation(reading: &mut Reading<'_>, record: &Datum<'_>) -> Result<(Ope
         |name: &str| record.field(name).ok_or_else(|| record.is_not(format!("an operation with `{name}`")));
     let process = field("process")?;
     let process = process.whole().ok_or_else(|| process.is_not("a whole number as `process`"))?;
-    let key = record.field(reading.key).map_or(Ok(None), Datum::scalar)?;
+    let key = record.field(reading.key).map_or(Ok(None), Datum::key)?;
     let (call, called) = (parse_call(reading.model, field("call")?)?, parse_time(reading, field("called")?)?);
     let (end, reply) = match record.field("returned") {
         None | Some(Datum::Nil) => (called.clone(), None),
@@ -136,7 +140,13 @@ fn parse_call(model: Model, datum: &Datum<'_>) -> Result<Call, Wrong> {
         ("own", Model::Own, Some([Datum::Text(name), Datum::Text(json)])) => {
             Ok(Call::Own((&**name).into(), (&**json).into()))
         }
-        _ => models::call(model, name, argument),
+        _ => {
+            let mut call = models::call(model, name, argument)?;
+            if datum.name().is_some() && arguments::argument(&mut call).is_some() {
+                return Err(datum.is_not(format!("a call with its value, such as {{\"{name}\": 1}}")));
+            }
+            Ok(call)
+        }
     }
 }
 

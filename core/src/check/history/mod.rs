@@ -11,19 +11,24 @@ pub mod porcupine;
 pub mod record;
 mod file;
 mod report;
-mod encoding;
 mod reading;
 mod syntax;
 mod datum;
 mod number;
 mod models;
 mod table;
+mod jepsen_log;
 mod etcd;
 mod told;
 mod clock;
 mod events;
+mod arguments;
+mod order;
+mod timestamp;
 mod describe;
 mod place;
+#[cfg(test)]
+mod evidence_tests;
 #[cfg(test)]
 mod tests;
 #[cfg(test)]

@@ -6,8 +6,9 @@
 //! without a place: what was expected, and what was found.
 
 use super::datum::{Datum, Wrong, shown};
+use super::place::line_and_column;
 use super::syntax::Reader;
-use super::{History, MOST, Malformed, etcd, jepsen, lines};
+use super::{History, MOST, Malformed, etcd, jepsen, lines, number};
 use crate::check::linearizable::{Call, Model, Operation, Reply};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::format;
@@ -43,7 +44,11 @@ pub(super) struct Reading<'a> {
     pub(super) has_events: bool,
     /// True if calls are `:get` and `:put`, as of a store in which a missing key reads as the empty string.
     pub(super) empty_is_nil: bool,
+    /// True once every record is parsed. An error after that does not mean that the model is wrong.
+    pub(super) is_parsed: bool,
     pub(super) notes: BTreeSet<String>,
+    /// Notes about single lines, each with the offset of its first line and the number of further lines.
+    line_notes: BTreeMap<&'static str, (usize, u64)>,
     ignored_fields: BTreeMap<String, IgnoredField>,
     /// The operations, each with the offset of its answer, or of its call if it has none.
     pub(super) operations: Vec<(Operation, usize)>,
@@ -60,7 +65,7 @@ struct IgnoredField {
 impl<'a> Reading<'a> {
     /// Begins to read `text` as a history for `model`, with the default settings.
     pub(super) fn new(text: &'a str, model: Model) -> Reading<'a> {
-        let (notes, ignored_fields, operations) = Default::default();
+        let (notes, line_notes, ignored_fields, operations) = Default::default();
         Reading {
             text,
             model,
@@ -68,7 +73,9 @@ impl<'a> Reading<'a> {
             nil_is_unknown: false,
             has_events: false,
             empty_is_nil: false,
+            is_parsed: false,
             notes,
+            line_notes,
             ignored_fields,
             operations,
         }
@@ -127,6 +134,11 @@ impl<'a> Reading<'a> {
         if !self.notes.contains(note) {
             self.notes.insert(note.into());
         }
+    }
+
+    /// Adds a note about the line at the byte `offset`. Further lines with the same note are only counted.
+    pub(super) fn note_at(&mut self, offset: usize, note: &'static str) {
+        self.line_notes.entry(note).and_modify(|(_, more)| *more += 1).or_insert((offset, 0));
     }
 
     /// Adds the operation found at the byte `offset` and returns true. If it is a read of nil and `nil_is_unknown` is set, adds a note
@@ -197,10 +209,33 @@ impl<'a> Reading<'a> {
     /// fields.
     pub(super) fn finish(mut self) -> (History, Vec<String>) {
         self.note_ignored_fields();
+        self.note_similar_keys();
+        for (note, &(offset, more)) in &self.line_notes {
+            let (line, _) = line_and_column(self.text, offset);
+            let more = if more == 0 { String::new() } else { format!(" and {more} more") };
+            self.notes.insert(format!("Line {line}{more}: {note}"));
+        }
         self.operations.sort_unstable_by_key(|(operation, offset)| (operation.called, *offset));
         let lines = self.line_numbers();
         let operations = self.operations.into_iter().map(|(operation, _)| operation).collect();
         (History { operations, lines }, self.notes.into_iter().collect())
+    }
+
+    /// Adds a warning if two keys are spellings of one number, since a spreadsheet may have changed one of them.
+    fn note_similar_keys(&mut self) {
+        let keys =
+            || self.operations.iter().filter_map(|(operation, _)| Some(operation.key.as_ref()?.as_str()));
+        let respelled: BTreeMap<_, _> =
+            keys().filter_map(|key| Some((number::plain(key).filter(|plain| plain != key)?, key))).collect();
+        let similar = keys().find_map(|key| {
+            respelled.get(&number::plain(key)?).filter(|&&other| other != key).map(|other| (key, other))
+        });
+        if let Some((key, other)) = similar {
+            let (key, other) = (shown(&key), shown(&other));
+            self.notes.insert(format!(
+                "The keys {key} and {other} are the same number, but are taken as two keys."
+            ));
+        }
     }
 
     /// Adds up to two warnings: one lists the ignored fields that cannot be keys, the other those that could.

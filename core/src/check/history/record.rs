@@ -261,6 +261,23 @@ fn parse_page_data(text: &str) -> Result<(Data, usize), Malformed> {
         let words = super::place::in_plain_words(&inner.to_string());
         Malformed::at(text, at, "the data of Porcupine's page", format!("in `{}`: {words}", error.path()))
     })?;
+    let mut values = reader.into_iter::<serde::de::IgnoredAny>();
+    let end = begin + values.byte_offset();
+    let has_more = if is_bare_json {
+        values.next().is_some()
+    } else {
+        text.match_indices("const data")
+            .filter(|&(place, _)| place >= end)
+            .any(|found| json_after(found).is_some())
+    };
+    if has_more {
+        return Err(Malformed::at(
+            text,
+            end,
+            "the data of one test",
+            "more after it: check one page at a time",
+        ));
+    }
     Ok((data, begin))
 }
 

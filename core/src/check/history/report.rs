@@ -72,12 +72,12 @@ impl File {
             (_, None) => format!("undecided ({size}): give more with --steps\n"),
         };
         if let Some(doubt) = self.doubt(judge) {
-            let option = doubt
-                .initial()
-                .map_or("--nil unknown".into(), |value| format!("--initial='{}'", short(value)));
+            let option = doubt.initial().map_or("--nil unknown".into(), |value| {
+                format!("--initial='{}'", on_one_line(&short(value)))
+            });
             text += &format!("note: {doubt} To read it the other way, add {option}\n");
         }
-        self.notes.iter().fold(text, |text, note| text + "note: " + note + "\n")
+        self.notes.iter().fold(text, |text, note| text + "note: " + &on_one_line(note) + "\n")
     }
 
     /// Returns the assumption that the user should check before believing the verdict “not linearizable”.
@@ -134,10 +134,15 @@ impl File {
         // The record of a test has all operations on one line.
         let line =
             self.history.lines.get(place as usize).map(|line| format!("line {line}: ")).unwrap_or_default();
-        let description = short(operation.to_string());
+        let description = on_one_line(&short(operation.to_string()));
         match self.record.as_ref().and_then(|record| record.clients.get(operation.process as usize)) {
             Some(client) => format!("{line}client {client}: {description}"),
             None => format!("{line}process {}: {description}", operation.process),
         }
     }
+}
+
+/// Escapes control characters, so that a value from the file cannot add a line to the report.
+fn on_one_line(text: &str) -> String {
+    text.chars().map(|c| if c.is_control() { c.escape_default().to_string() } else { c.into() }).collect()
 }

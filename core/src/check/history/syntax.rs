@@ -9,8 +9,9 @@
 use super::Malformed;
 use super::datum::{Datum, shown};
 use alloc::borrow::Cow;
+use alloc::collections::BTreeSet;
 use alloc::format;
-use alloc::string::String;
+use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 /// The most levels of brackets.
@@ -23,6 +24,8 @@ pub(super) struct Reader<'a> {
     /// The byte offset of the next character to read.
     pub(super) at: usize,
     pub(super) is_json: bool,
+    /// True in a cell of a table, where a list may be written as in EDN, JSON or Python.
+    is_cell: bool,
     /// The bracket that ends the list of records, while the reader is in one.
     closing: Option<char>,
 }
@@ -36,7 +39,7 @@ pub(super) struct Record<'a> {
 impl<'a> Reader<'a> {
     /// Creates a reader of EDN.
     pub(super) fn new(text: &'a str) -> Reader<'a> {
-        Reader { text, at: 0, is_json: false, closing: None }
+        Reader { text, at: 0, is_json: false, is_cell: false, closing: None }
     }
 
     /// Creates a reader for a sequence or a list of maps, and detects from the first map whether they are JSON or EDN.
@@ -92,8 +95,16 @@ impl<'a> Reader<'a> {
 
     /// Parses a text that is exactly one value of EDN; none if it is invalid or more follows.
     pub(super) fn only(text: &'a str) -> Option<Datum<'a>> {
-        let mut reader = Reader::new(text);
-        reader.datum(0).ok().filter(|_| reader.peek().is_none())
+        Reader::new(text).whole_text()
+    }
+
+    /// Like [`Reader::only`], but also takes Python's strings, and reads JSON if `is_json` is true.
+    pub(super) fn only_in_cell(text: &'a str, is_json: bool) -> Option<Datum<'a>> {
+        Reader { is_json, is_cell: true, ..Reader::new(text) }.whole_text()
+    }
+
+    fn whole_text(mut self) -> Option<Datum<'a>> {
+        self.datum(0).ok().filter(|_| self.peek().is_none())
     }
 
     /// Reads the next value, which is nested inside `depth` brackets. The error says what was found instead.
@@ -106,13 +117,13 @@ impl<'a> Reader<'a> {
             '(' => self.items(')', depth).map(Datum::List),
             '{' => self.map(depth),
             '"' => self.string('"'),
-            '\'' if self.is_json => self.string('\''),
+            '\'' if self.is_json || self.is_cell => self.string('\''),
             closing @ (']' | ')' | '}') => Err(format!("a `{closing}` that closes nothing")),
             '“' | '”' | '‘' | '’' => {
                 Err("a curly quotation mark: replace these by straight ones".into())
             }
-            // `##Inf` and `##NaN` are words in EDN.
-            '#' if !self.rest().starts_with("##") => self.tagged(depth),
+            // `##Inf` and `##NaN` are words in EDN, and `#N/A` is one in a spreadsheet.
+            '#' if !self.rest().starts_with("##") && !self.rest().starts_with("#N/A") => self.tagged(depth),
             _ => Ok(match (self.word(), self.is_json) {
                 ("nil", _) | ("null" | "None", true) => Datum::Nil,
                 ("True", true) => Datum::Word("true"),
@@ -163,10 +174,16 @@ impl<'a> Reader<'a> {
     fn map(&mut self, depth: u32) -> Result<Datum<'a>, String> {
         let mut items = self.items('}', depth)?.into_iter();
         let mut fields: Vec<(Datum<'a>, Datum<'a>)> = Vec::with_capacity(items.len() / 2);
+        let mut later_keys = BTreeSet::new();
         while let Some(key) = items.next() {
             let value = items.next().ok_or_else(|| format!("{} without a value", shown(&key)))?;
-            // Records have few fields. A large map must not take quadratic time.
-            if fields.iter().take(32).any(|(other, _)| *other == key) {
+            // Records have few fields, which are found by name. A large map must not take quadratic time.
+            let is_same = |other: &Datum<'_>| {
+                *other == key || depth == 0 && key.name().is_some_and(|name| other.name() == Some(name))
+            };
+            let is_repeated = fields.iter().take(32).any(|(other, _)| is_same(other))
+                || fields.len() >= 32 && !later_keys.insert(key.to_string());
+            if is_repeated {
                 return Err(format!("{} twice", shown(&key)));
             }
             fields.push((key, value));
@@ -216,6 +233,13 @@ impl<'a> Reader<'a> {
     fn peek(&mut self) -> Option<char> {
         loop {
             match self.rest().chars().next()? {
+                // Right after a JSON object it separates records. As a comment it would hide the rest of the line.
+                ';' if self.is_json
+                    && self.text[..self.at].ends_with('}')
+                    && self.rest()[1..].trim_start().starts_with('{') =>
+                {
+                    self.at += 1
+                }
                 ';' => self.skip_line(),
                 '/' if self.is_json && self.rest().starts_with("//") => self.skip_line(),
                 // U+FEFF is the byte order mark, and U+001A is the end-of-file mark of DOS.
@@ -235,7 +259,10 @@ impl<'a> Reader<'a> {
             let mut discarded = Reader { at: self.at + 2, ..*self };
             if self.rest().starts_with("#_") && discarded.datum(0).is_ok() {
                 self.at = discarded.at;
-            } else if ["```", "# ", "//"].iter().any(|mark| self.rest().starts_with(mark)) {
+            } else if let Some(after) = self.rest().strip_prefix("```") {
+                self.at = self.text.len()
+                    - after.trim_start_matches(|c| !matches!(c, '\n' | '\r' | '{' | '[')).len();
+            } else if ["# ", "//"].iter().any(|mark| self.rest().starts_with(mark)) {
                 self.skip_line();
             } else {
                 return Some(next);

@@ -1,36 +1,47 @@
 //! Jepsen's events as a spreadsheet saves them: a row of column names, and then a row for each event.
 
 use super::Malformed;
-use super::datum::{Datum, Wrong};
+use super::datum::{Datum, Wrong, shown};
+use super::jepsen_log::mentions_event;
 use super::reading::Reading;
 use super::syntax::Reader;
+use crate::check::linearizable::Model;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// A table whose column names were found.
+/// The columns that have a meaning, besides that of the key. The first three make a row the header.
+const COLUMNS: [&str; 6] = ["process", "type", "f", "value", "time", "index"];
+
+/// A table whose header was found.
 pub(super) struct Table<'a> {
-    names: Vec<String>,
     separator: char,
+    /// The lines above the header.
+    title: &'a str,
+    /// The header and all rows after it.
     rows: &'a str,
+}
+
+/// One cell of a row.
+#[derive(Default)]
+struct Cell {
+    /// What stands between its quotes, or else between its separators.
+    text: String,
+    is_quoted: bool,
 }
 
 impl<'a> Table<'a> {
     /// Finds the header row in the first ten lines, since a title may stand above it, and detects the separator.
     /// Returns none if no line has the columns `process`, `type` and `f`.
     pub(super) fn of(text: &'a str) -> Option<Table<'a>> {
-        let mut rows = text.trim_start_matches('\u{feff}');
-        for line in rows.split_inclusive('\n').take(10) {
-            rows = &rows[line.len()..];
-            for separator in [',', ';', '\t', '|'] {
-                // A header cell as a column name: in lower case, without spaces around it or a leading colon.
-                let name = |cell: &String| cell.trim().trim_start_matches(':').to_ascii_lowercase();
-                let names: Vec<String> =
-                    take_row(&mut { line }, separator).unwrap_or_default().iter().map(name).collect();
-                if ["process", "type", "f"].iter().all(|wanted| names.iter().any(|name| name == wanted)) {
-                    return Some(Table { names, separator, rows });
-                }
+        let mut offset = 0;
+        for line in text.split_inclusive('\n').take(10) {
+            let is_header =
+                |&separator: &char| take_row(&mut { line }, separator).is_ok_and(|row| is_header(&row));
+            if let Some(separator) = [',', ';', '\t', '|'].into_iter().find(is_header) {
+                return Some(Table { separator, title: &text[..offset], rows: &text[offset..] });
             }
+            offset += line.len();
         }
         None
     }
@@ -41,43 +52,163 @@ impl<'a> Table<'a> {
         reading: &mut Reading<'_>,
         mut take: impl FnMut(&mut Reading<'_>, &Datum<'_>, usize) -> Result<(), Wrong>,
     ) -> Result<(), Malformed> {
-        // The column names were converted to lower case, so the key's column gets back the spelling that `reading.key` has.
-        for name in self.names.iter_mut().filter(|name| name.eq_ignore_ascii_case(reading.key)) {
-            *name = reading.key.into();
+        if mentions_event(self.title) {
+            reading.note("The lines above the names of the columns are skipped. If they are events, move the names to the top.");
         }
+        let (has_appends, mut names) = (reading.model == Model::KeyValue && self.has_appends(), Vec::new());
         while !self.rows.is_empty() {
             let offset = reading.text.len() - self.rows.len();
-            // An error at the beginning of this row.
-            let wrong = |expected: String, found: &str| Malformed::at(reading.text, offset, expected, found);
-            let row = take_row(&mut self.rows, self.separator)
-                .ok_or_else(|| wrong("a closing quotation mark".into(), "the end of the text"))?;
-            match row.iter().rposition(|cell| !cell.trim().is_empty()) {
+            let row = take_row(&mut self.rows, self.separator).map_err(|wrong| reading.at(offset, wrong))?;
+            // Files that were joined have a header each.
+            if is_header(&row) {
+                names = column_names(&row, reading.key).map_err(|wrong| reading.at(offset, wrong))?;
+                continue;
+            }
+            match row.iter().rposition(|cell| !cell.text.trim().is_empty()) {
                 None => continue,
-                Some(last) if last >= self.names.len() => {
-                    return Err(wrong(format!("{} columns", self.names.len()), "more"));
+                // The fence of a block in Markdown.
+                Some(0) if row[0].text.starts_with("```") => continue,
+                Some(last) if last >= names.len() => {
+                    return Err(reading.at(offset, (format!("{} columns", names.len()), "more".into())));
                 }
                 Some(_) => reading.has_events = true,
             }
-            if row.iter().any(|cell| is_ambiguous(cell.trim())) {
-                reading.note("Numbers such as 1.000, 1,5, 1 000 or 007 can be read in two ways, so they are compared as they are written. For a priority queue, save them without separators and leading zeros.");
-            }
-            let fields = self.names.iter().zip(&row).filter(|(_, cell)| !cell.trim().is_empty());
-            let map =
-                Datum::Map(fields.map(|(name, cell)| (Datum::Word(name), parse_cell(cell.trim()))).collect());
+            let map = parse_row(reading, &names, &row, has_appends, offset);
             take(reading, &map, offset).map_err(|wrong| reading.at(offset, wrong))?;
         }
         Ok(())
     }
+
+    fn has_appends(&self) -> bool {
+        let (mut rows, mut column) = (self.rows, None);
+        while let (false, Ok(row)) = (rows.is_empty(), take_row(&mut rows, self.separator)) {
+            if is_header(&row) {
+                column = row.iter().position(|cell| cell.is("f"));
+            } else if column.and_then(|column| row.get(column)).is_some_and(|cell| cell.is("append")) {
+                return true;
+            }
+        }
+        false
+    }
 }
 
-/// Parses a cell. The usual spellings of a missing value become nil, and a cell in brackets is read as EDN.
-fn parse_cell(cell: &str) -> Datum<'_> {
-    match cell {
-        "nil" | "null" | "NULL" | "None" | "NA" | "N/A" | "#N/A" | "NaN" => Datum::Nil,
-        _ if cell.starts_with(['[', '(', '{', '#']) => Reader::only(cell).unwrap_or(Datum::Word(cell)),
-        _ if is_ambiguous(cell) => Datum::Text(cell.into()),
-        _ => Datum::Word(cell),
+impl Cell {
+    /// Returns the text without blanks around it or a leading colon.
+    fn name(&self) -> &str {
+        self.text.trim().trim_start_matches(':')
     }
+
+    fn is(&self, name: &str) -> bool {
+        self.name().eq_ignore_ascii_case(name)
+    }
+
+    fn has_outer_blanks(&self) -> bool {
+        self.text.trim().len() < self.text.len()
+    }
+}
+
+fn is_header(row: &[Cell]) -> bool {
+    COLUMNS[..3].iter().all(|name| row.iter().any(|cell| cell.is(name)))
+}
+
+/// Returns the names in lower case, but that of the key as the user spells it. Fails if a column with a meaning is there twice.
+fn column_names(header: &[Cell], key: &str) -> Result<Vec<String>, Wrong> {
+    let is_repeated = |name: &&str| header.iter().filter(|cell| cell.is(name)).count() > 1;
+    if let Some(name) = COLUMNS.into_iter().chain([key]).find(is_repeated) {
+        return Err(("each column once".into(), format!("{} twice", shown(&name))));
+    }
+    Ok(header
+        .iter()
+        .map(|cell| if cell.is(key) { key.into() } else { cell.name().to_ascii_lowercase() })
+        .collect())
+}
+
+/// Converts a row to a map. Keys are texts, whatever they look like. So are values if the table has appends, which join texts.
+fn parse_row<'a>(
+    reading: &mut Reading<'_>,
+    names: &'a [String],
+    row: &'a [Cell],
+    has_appends: bool,
+    offset: usize,
+) -> Datum<'a> {
+    // The cell of the type shows whether the file's writer quotes or pads cells that do not need it.
+    let style = names.iter().zip(row).find(|(name, _)| *name == "type").map(|(_, cell)| cell);
+    let (quotes_all, pads) = style.map_or((false, false), |cell| (cell.is_quoted, cell.has_outer_blanks()));
+    let is_cas = names
+        .iter()
+        .zip(row)
+        .any(|(name, cell)| name == "f" && (cell.is("cas") || cell.is("compare-and-set")));
+    // With a column for the key, the only list of a register or a store is the pair of a compare-and-set.
+    let is_of_values = matches!(reading.model, Model::Register | Model::KeyValue);
+    let may_be_list = is_cas || !is_of_values || !names.iter().any(|name| name == reading.key);
+    let mut fields = Vec::with_capacity(row.len());
+    for (name, cell) in names.iter().zip(row) {
+        let (is_key, is_value) = (name == reading.key, name == "value");
+        let is_text = is_key || is_value && has_appends;
+        let keeps_blanks = if cell.is_quoted { is_key || is_value } else { is_value && has_appends && !pads };
+        let text = if keeps_blanks { &cell.text } else { cell.text.trim() };
+        let list = if is_value && may_be_list { parse_list(text, reading.model) } else { None };
+        let datum = match list {
+            Some(list) => parse_items(list, is_text),
+            None if text.is_empty() && is_value => Datum::Nil,
+            None if text.is_empty() => continue,
+            None if keeps_blanks && cell.has_outer_blanks() => {
+                if !cell.is_quoted {
+                    reading.note_at(
+                        offset,
+                        "the blanks around the value are a part of it, because the table has appends.",
+                    );
+                }
+                Datum::Text(text.into())
+            }
+            None if is_key || is_value && cell.is_quoted && !quotes_all && is_nil(text) => {
+                Datum::Text(text.into())
+            }
+            None => parse_word(text, is_text),
+        };
+        if is_value && !is_text && is_ambiguous(text) {
+            reading.note("Numbers such as 1.000, 1,5, 1 000 or 007 can be read in two ways, so they are compared as they are written. For a priority queue, save them without separators and leading zeros.");
+        }
+        fields.push((Datum::Word(name), datum));
+    }
+    Datum::Map(fields)
+}
+
+/// Parses a cell in brackets. A map is a text like any other, except for a user's own model.
+fn parse_list(text: &str, model: Model) -> Option<Datum<'_>> {
+    let begins_with = |bracket: &str| text.trim_start().starts_with(bracket);
+    if model == Model::Own && ["{", "[", "(", "#{"].into_iter().any(begins_with) {
+        let is_json = text.contains("\":") || text.contains("':");
+        return Reader::only_in_cell(text, is_json).or_else(|| Reader::only_in_cell(text, !is_json));
+    }
+    ["[", "(", "#{"].into_iter().any(begins_with).then(|| Reader::only_in_cell(text, false)).flatten()
+}
+
+/// Reads the words in a list as it would read each alone in a cell.
+fn parse_items(datum: Datum<'_>, is_text: bool) -> Datum<'_> {
+    let parse = |item| parse_items(item, is_text);
+    match datum {
+        Datum::Word(word) => parse_word(word, is_text),
+        Datum::List(items) => Datum::List(items.into_iter().map(parse).collect()),
+        Datum::Set(items) => Datum::Set(items.into_iter().map(parse).collect()),
+        Datum::Map(fields) => {
+            Datum::Map(fields.into_iter().map(|(name, value)| (name, parse(value))).collect())
+        }
+        Datum::Nil | Datum::Text(_) => datum,
+    }
+}
+
+/// Parses a word. With `is_text`, a number keeps its spelling.
+fn parse_word(word: &str, is_text: bool) -> Datum<'_> {
+    match word {
+        _ if is_nil(word) => Datum::Nil,
+        _ if is_text || is_ambiguous(word) => Datum::Text(word.into()),
+        _ => Datum::Word(word),
+    }
+}
+
+fn is_nil(word: &str) -> bool {
+    matches!(word, "nil" | "null" | "NULL" | "None" | "NA" | "N/A" | "#N/A" | "NaN")
 }
 
 /// Returns true for a number that can be read in two ways: it has a decimal comma, leading zeros, or what may separate thousands.
@@ -93,20 +224,37 @@ fn is_ambiguous(cell: &str) -> bool {
     !is_plain && groups.iter().all(|group| group.parse::<u64>().is_ok())
 }
 
-/// Removes the first CSV row (RFC 4180) from `text` and returns its cells; none if a quotation mark is not closed.
-fn take_row(text: &mut &str, separator: char) -> Option<Vec<String>> {
-    let (mut row, mut cell, mut is_quoted) = (Vec::new(), String::new(), false);
-    let mut characters = text.chars();
+/// Removes the first CSV row (RFC 4180) from `text` and returns its cells. Blanks around a quoted cell are allowed.
+fn take_row(text: &mut &str, separator: char) -> Result<Vec<Cell>, Wrong> {
+    let (mut row, mut cell, mut is_in_quotes) = (Vec::new(), Cell::default(), false);
+    // U+FEFF is the byte order mark, and U+001A is the end-of-file mark of DOS.
+    let mut characters = text.trim_start_matches(['\u{feff}', '\u{1a}']).chars();
     while let Some(character) = characters.next() {
         match character {
-            '"' if is_quoted && characters.as_str().starts_with('"') => cell.extend(characters.next()),
-            '"' if is_quoted || cell.trim().is_empty() => is_quoted = !is_quoted,
-            '\n' if !is_quoted => break,
-            _ if character == separator && !is_quoted => row.push(core::mem::take(&mut cell)),
-            _ => cell.push(character),
+            '"' if is_in_quotes && characters.as_str().starts_with('"') => {
+                cell.text.extend(characters.next())
+            }
+            '"' if is_in_quotes => is_in_quotes = false,
+            _ if is_in_quotes => cell.text.push(character),
+            '\n' | '\r' => break,
+            _ if character == separator => row.push(core::mem::take(&mut cell)),
+            _ if cell.is_quoted && character.is_whitespace() => {}
+            _ if cell.is_quoted => {
+                return Err((
+                    "the end of the cell after its closing quotation mark".into(),
+                    shown(&character),
+                ));
+            }
+            '"' if cell.text.trim().is_empty() => {
+                (cell, is_in_quotes) = (Cell { text: String::new(), is_quoted: true }, true);
+            }
+            _ => cell.text.push(character),
         }
+    }
+    if is_in_quotes {
+        return Err(("a closing quotation mark".into(), "the end of the text".into()));
     }
     *text = characters.as_str();
     row.push(cell);
-    (!is_quoted).then_some(row)
+    Ok(row)
 }

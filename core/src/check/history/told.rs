@@ -89,7 +89,8 @@ fn put_at_version(text: &str) -> Option<Told> {
 
 /// Parses `'x', 'a'` into the key and the value, or `'a'` into no key and the value. None if the text is ambiguous or not quoted.
 fn key_and_value(text: &str) -> Option<(Value, &str)> {
-    let inside = text.strip_prefix('\'')?.strip_suffix('\'')?;
+    // An arrow means an answer in an unknown form, which must not become a part of the value.
+    let inside = text.strip_prefix('\'')?.strip_suffix('\'').filter(|inside| !inside.contains("') -> "))?;
     if !inside.contains("', '") {
         return Some((None, inside));
     }

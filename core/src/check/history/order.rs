@@ -1,0 +1,199 @@
+//! Compares the order of the events in a file with their times, and decides which of the two counts.
+//!
+//! A verdict depends only on which operations on a key ended before which others began. So nothing is said about times that go back
+//! between two calls, between two answers, or between different keys. The other cases are:
+//!
+//! | the file | what counts |
+//! | --- | --- |
+//! | has one client after the other, or each answer right after its call | the times, since the file's order says nothing |
+//! | is interleaved, and only some overlaps differ | the file's order: Jepsen reads its clock a moment before it records an event |
+//! | is interleaved, and the times put two operations the other way round | neither: it is an error |
+
+use super::Malformed;
+use super::datum::Datum;
+use super::place::line_and_column;
+use super::reading::Reading;
+use super::timestamp::{self, Timestamp};
+use crate::check::linearizable::Operation;
+use alloc::collections::BTreeMap;
+use alloc::format;
+use alloc::vec::Vec;
+
+/// The times of a file's events.
+#[derive(Default)]
+pub(super) struct Times {
+    /// The time and the byte offset of each event, by its number. It ends with the last event that has a time.
+    stamps: Vec<Option<(Timestamp, u32)>>,
+    latest: Option<Timestamp>,
+    go_back: bool,
+    /// True if the events have an `:index`, which says that their order in the file is meant.
+    pub(super) are_indexed: bool,
+}
+
+/// A call or an answer that has a time.
+#[derive(Clone, Copy)]
+struct Stamped {
+    /// The number of the event in the file.
+    number: u64,
+    time: Timestamp,
+    offset: u32,
+    is_answer: bool,
+    /// The index of its operation.
+    operation: usize,
+    process: u64,
+}
+
+/// The offsets of the first events at which the times and the file's order disagree.
+#[derive(Clone, Copy, Default)]
+struct Conflicts {
+    /// The two differ on whether an operation ended before another began.
+    any: Option<u32>,
+    /// The two put operations in opposite orders, or the time of one client goes back.
+    reversal: Option<u32>,
+}
+
+impl Times {
+    /// Records the time of the event with this number, which is at the byte `offset`.
+    pub(super) fn add(&mut self, reading: &mut Reading<'_>, number: u64, time: &Datum<'_>, offset: usize) {
+        // Jepsen writes -1 for an event that has no time yet.
+        if matches!(time, Datum::Nil | Datum::Word("-1")) {
+            return;
+        }
+        let Some(time) = time.name().and_then(timestamp::parse) else {
+            return reading.note_at(offset, "the time is no plain number or ISO date, so it is not compared with the order of the events.");
+        };
+        self.go_back |= Some(time) < self.latest;
+        self.latest = Some(time);
+        self.stamps.resize(number as usize, None);
+        self.stamps.push(Some((time, offset as u32)));
+    }
+
+    /// Keeps the order of the operations or replaces it by that of their times, with a note. Fails if neither can be trusted.
+    pub(super) fn reconcile(&self, reading: &mut Reading<'_>) -> Result<(), Malformed> {
+        if !self.go_back {
+            return Ok(());
+        }
+        let (keys, are_all_stamped) = self.events_by_key(&reading.operations);
+        let overall = conflicts(keys.iter().map(Vec::as_slice));
+        let Some(first) = overall.any.or(overall.reversal) else { return Ok(()) };
+        let within_parts = conflicts(keys.iter().flat_map(|events| joined_parts(events)));
+        let is_next =
+            |(one, _): &(Operation, usize)| one.returned.iter().all(|(at, _)| *at == one.called + 1);
+        let is_unordered = overall.reversal.is_some()
+            || within_parts.any.is_none()
+            || reading.operations.iter().all(is_next);
+        let error = |offset: u32, found: &str| {
+            let expected = "times that agree with the order of the events";
+            Err(Malformed::at(
+                reading.text,
+                offset as usize,
+                expected,
+                format!("a time that goes back{found}"),
+            ))
+        };
+        if let Some(offset) = within_parts.reversal {
+            return error(
+                offset,
+                ": sort the events by time, or remove the times if the file's order is right",
+            );
+        }
+        let consequence = match (self.are_indexed, overall.reversal) {
+            (true, Some(_)) => return error(first, " while :index goes up: remove the field that is wrong"),
+            (false, _) if is_unordered && !are_all_stamped => {
+                return error(first, ", and events without a time: give each event a time, or none");
+            }
+            (false, _) if is_unordered => {
+                order_by_time(keys, &mut reading.operations);
+                "so the events are ordered by their times, and those of several clients at one time overlap. If the clients had different clocks and the file's order is right, remove the times."
+            }
+            _ => {
+                "but only so far that operations overlap differently. The file's order counts, as in Jepsen. If the times should count, sort the events by them."
+            }
+        };
+        let (line, _) = line_and_column(reading.text, first as usize);
+        reading.note(&format!("The time goes back at line {line}, {consequence}"));
+        Ok(())
+    }
+
+    /// Returns the events of each key that have a time, in the file's order, and true if all events have one.
+    fn events_by_key(&self, operations: &[(Operation, usize)]) -> (Vec<Vec<Stamped>>, bool) {
+        let (mut keys, mut are_all_stamped) = (BTreeMap::<_, Vec<Stamped>>::new(), true);
+        for (index, (operation, _)) in operations.iter().enumerate() {
+            let answer = operation.returned.iter().map(|&(number, _)| (number, true));
+            for (number, is_answer) in answer.chain([(operation.called, false)]) {
+                let Some(&Some((time, offset))) = self.stamps.get(number as usize) else {
+                    are_all_stamped = false;
+                    continue;
+                };
+                let event =
+                    Stamped { number, time, offset, is_answer, operation: index, process: operation.process };
+                keys.entry(&operation.key).or_default().push(event);
+            }
+        }
+        keys.values_mut().for_each(|events| events.sort_unstable_by_key(|event| event.number));
+        (keys.into_values().collect(), are_all_stamped)
+    }
+}
+
+/// Cuts events wherever no client has events on both sides, as between files that were joined.
+fn joined_parts(events: &[Stamped]) -> impl Iterator<Item = &[Stamped]> {
+    let mut last_of_process = BTreeMap::new();
+    for event in events {
+        last_of_process.insert(event.process, event.number);
+    }
+    let mut end = 0;
+    events.chunk_by(move |event, next| {
+        end = end.max(last_of_process[&event.process]);
+        next.number <= end
+    })
+}
+
+/// Finds the first conflicts inside any of these sequences of events.
+fn conflicts<'a>(sequences: impl Iterator<Item = &'a [Stamped]>) -> Conflicts {
+    let mut found = Conflicts::default();
+    for events in sequences {
+        // The latest times so far: of a call, of an answer, and of a call that has been answered.
+        let (mut call, mut answer, mut answered_call) = (None, None, None);
+        let (mut open, mut time_of_process) = (BTreeMap::new(), BTreeMap::new());
+        for event in events {
+            let time = Some(event.time);
+            let mut is_reversed = time < time_of_process.insert(event.process, event.time);
+            let differs = time < if event.is_answer { call } else { answer };
+            if event.is_answer {
+                let (called, preceding_call) = open.remove(&event.operation).unwrap_or_default();
+                is_reversed |= time < preceding_call;
+                (answer, answered_call) = (answer.max(time), answered_call.max(called));
+            } else {
+                open.insert(event.operation, (time, answered_call));
+                call = call.max(time);
+            }
+            for (is_found, first) in [(differs, &mut found.any), (is_reversed, &mut found.reversal)] {
+                if is_found && first.is_none_or(|offset| event.offset < offset) {
+                    *first = Some(event.offset);
+                }
+            }
+        }
+    }
+    found
+}
+
+/// Numbers the calls and answers anew, in the order of their times.
+fn order_by_time(keys: Vec<Vec<Stamped>>, operations: &mut [(Operation, usize)]) {
+    let mut all = Vec::new();
+    for mut events in keys {
+        events.sort_unstable_by_key(|event| (event.time, event.number));
+        for same_time in events.chunk_by(|a, b| a.time == b.time) {
+            // The order of one client's own events is known. Among several clients, calls come first, so that nothing is invented.
+            let is_one_client = same_time.iter().all(|event| event.process == same_time[0].process);
+            all.extend(same_time.iter().map(|&event| (event.is_answer && !is_one_client, event)));
+        }
+    }
+    all.sort_unstable_by_key(|&(is_late, event)| (event.time, is_late, event.number));
+    for ((_, event), number) in all.into_iter().zip(1..) {
+        let (operation, _) = &mut operations[event.operation];
+        match &mut operation.returned {
+            Some((at, _)) if event.is_answer => *at = number,
+            _ => operation.called = number,
+        }
+    }
+}

@@ -31,7 +31,7 @@ pub(super) fn split_last<'a>(text: &'a str, separator: &str) -> Option<(&'a str,
 
 /// The quotes and brackets that are open at a place in a text.
 #[derive(Default)]
-struct Nesting {
+pub(super) struct Nesting {
     quote: Option<char>,
     /// True after a backslash in quotes.
     is_escaped: bool,
@@ -40,12 +40,12 @@ struct Nesting {
 
 impl Nesting {
     /// Returns true if no quote and no bracket is open.
-    fn is_outside(&self) -> bool {
+    pub(super) fn is_outside(&self) -> bool {
         self.quote.is_none() && self.brackets == 0
     }
 
     /// Updates the open quotes and brackets for the next character of the text.
-    fn advance(&mut self, letter: char) {
+    pub(super) fn advance(&mut self, letter: char) {
         match (self.quote, letter) {
             _ if self.is_escaped => self.is_escaped = false,
             (Some(_), '\\') => self.is_escaped = true,

@@ -12,6 +12,7 @@ mod protocol;
 mod deed;
 mod goal;
 mod words;
+mod blanks;
 
 use super::quotes::split_last;
 use super::{Beat, Choice, Line, Question, Scenario, ScenarioError, Source, Who};
@@ -19,6 +20,7 @@ use crate::base::time::Span;
 use crate::cluster::config::Config;
 use crate::cluster::tell::Topic;
 use crate::protocols::scripted::{Program, Protocol, Runtime};
+use alloc::collections::BTreeSet;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -71,6 +73,7 @@ pub(super) fn scenario(
     let mut part = Part::Story;
     for StoryLine { number, text: line, .. } in lines {
         let failed = |why| ScenarioError { line: number, why };
+        let line = &blanks::plain_line(line, program.is_some());
         let (word, rest) = split(line);
         // Lines of the head are allowed only before the first beat. `program::source` has read those about the protocol already.
         if program::is_protocol_setting(word)
@@ -152,9 +155,15 @@ fn attach_answer(lines: &mut [Line], rest: &str, program: Loaded<'_>) -> Read<()
     let Some(Line { beat: Beat::Question(question), .. }) = lines.last_mut() else {
         return Err("an answer follows its question: begin with `question ...`".into());
     };
-    let (text, fact) = split_at_last(rest, ": ", program)
+    // Any blank may follow the colon.
+    let separators = rest.matches(char::is_whitespace).collect::<BTreeSet<_>>();
+    let splits =
+        separators.into_iter().filter_map(|blank| split_at_last(rest, &format!(":{blank}"), program));
+    let (text, fact) = splits
+        .max_by_key(|(text, _)| text.len())
         .ok_or("an answer is `answer its words: the fact that makes it right`")?;
-    question.choices.push(Choice { text: text.trim().into(), fact: fact::fact(fact, program)?, why: None });
+    let fact = fact::fact(&blanks::plain_facts(fact, program.is_some()), program)?;
+    question.choices.push(Choice { text: text.trim().into(), fact, why: None });
     Ok(())
 }
 
@@ -253,6 +262,7 @@ pub(super) const BEATS: &[Form<Reader<Beat>>] = &[
 
 /// Parses one line of a story or a solution.
 pub(super) fn beat(line: &str, program: Loaded<'_>) -> Read<Beat> {
+    let line = &blanks::plain_line(line, program.is_some());
     try_beat(line, program).unwrap_or_else(|| Err(unknown(split(line).0)))
 }
 

@@ -74,8 +74,11 @@ pub(in crate::cluster::scenario) const PROGRAM: &[Form<Setting>] = &[
         "the first text must stand once in the program, and is replaced; write each as in JSON, or as it is between single quotes",
         |rest, line, head| {
             let (from, rest) = quoted(rest).ok_or(Wrong::Form)?;
-            match rest.strip_prefix("to ").and_then(quoted) {
-                Some((to, "")) if !from.is_empty() => head.changes.push((line.number, from, to)),
+            let (word, rest) = split(rest);
+            match quoted(rest) {
+                Some((to, "")) if word == "to" && !from.is_empty() => {
+                    head.changes.push((line.number, from, to))
+                }
                 _ => return Err(Wrong::Form),
             }
             Ok(())
@@ -97,7 +100,8 @@ pub(super) fn lines(text: &str) -> Result<Vec<StoryLine<'_>>, ScenarioError> {
     let mut end = 0;
     let mut numbered_lines = (1..).zip(text.split_inclusive('\n')).map(|(number, line)| {
         end += line.len();
-        (number, line.trim(), end - line.len()..end)
+        // U+FEFF is the byte order mark, and U+001A is the end-of-file mark of DOS.
+        (number, line.trim_matches(['\u{feff}', '\u{1a}']).trim(), end - line.len()..end)
     });
     let mut lines = Vec::new();
     while let Some((number, line, byte_range)) = numbered_lines.next() {

@@ -1,0 +1,116 @@
+// Users' files in the page: what is too large is not read, all text is decoded alike, and what a reader has assumed is shown.
+
+import type { Locator, Page } from "playwright-core";
+import { expect } from "vitest";
+import { Lab } from "./support/lab.js";
+import { test } from "./support/visit.js";
+
+const file = (name: string, buffer: Buffer) => ({ name, mimeType: "text/plain", buffer });
+
+/** Drops files on the page, outside every panel. */
+const drop = (page: Page, files: Record<string, string>) =>
+  page.evaluate((texts) => {
+    const dataTransfer = new DataTransfer();
+    for (const [name, text] of Object.entries(texts)) dataTransfer.items.add(new File([text], name));
+    document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+  }, files);
+
+/** Chooses a file that claims a size of 3 GB. To read it is an error of the page, which fails the test. */
+const chooseHuge = (input: Locator, name: string) =>
+  input.evaluate((one: HTMLInputElement, name) => {
+    const huge = Object.defineProperty(new File(["x"], name), "size", { value: 3e9 });
+    for (const method of ["arrayBuffer", "text", "stream"])
+      Object.defineProperty(huge, method, { value: () => console.error(`${name} was read`) });
+    Object.defineProperty(one, "files", { value: [huge], configurable: true });
+    one.dispatchEvent(new Event("change"));
+    Reflect.deleteProperty(one, "files");
+  }, name);
+
+test("each file chooser refuses a huge file by its size, and says how it has decoded a text", async ({ arrive }) => {
+  const lab = await Lab.paused(await arrive());
+  const { page } = lab;
+  const refuses = async (label: string, name: string) => {
+    await chooseHuge(page.getByLabel(label), name);
+    await page.getByText(new RegExp(`${name} is too large: it has 3000 MB`, "i")).waitFor();
+  };
+  const decodes = async (label: string, name: string, text: string) => {
+    await refuses(label, name);
+    await page.getByLabel(label).setInputFiles(file(name, Buffer.from(text, "latin1")));
+    await page.getByText(new RegExp(`${name}: .*Windows-1252`)).waitFor();
+  };
+
+  await lab.show("History");
+  await refuses("File of a history", "history.edn");
+  await page.getByRole("combobox", { name: "Model" }).selectOption("own");
+  await decodes("JavaScript file", "model.js", "// Prüfung \x80");
+  expect(await page.getByLabel("Your model in JavaScript").inputValue()).toBe("// Prüfung €");
+
+  await lab.show("Stories");
+  await decodes("Story file", "story.txt", "title Prüfung\n");
+  await page.getByRole("textbox", { name: "Story" }).getByText("Prüfung").waitFor();
+  await page.getByLabel("Story file").setInputFiles(file("story.gz", Buffer.from([0x1f, 0x8b, 8, 0])));
+  await page
+    .getByRole("alert")
+    .getByText(/story\.gz was not opened.*gzip/i)
+    .waitFor();
+
+  await lab.show("Labs");
+  await refuses("Choose raft.wasm", "raft.wasm");
+  await refuses("Choose raft.wasm", "failure.json");
+  await lab.button("Share").click();
+  await refuses("Run file", "run.json");
+  await page.keyboard.press("Escape");
+
+  await page.goto(new URL("#protocol=new", page.url()).href);
+  await page.getByTitle(/^Choose a protocol/).click();
+  await decodes("Protocol file", "mine.js", 'show(() => "geprüft");');
+  await lab.server("N1").filter({ hasText: "geprüft" }).waitFor();
+
+  await page.goto(new URL("#logs", page.url()).href);
+  await decodes("Log files", "logs.lesson", "# Prüfung\n");
+});
+
+test("a story beside the page is decoded like a file", async ({ arrive }) => {
+  const { page } = await Lab.paused(await arrive());
+  const story = Buffer.from("\ufefftitle Prüfung\r\nservers 3\r\n> Geprüft.\r\nuntil a leader\r\n", "utf16le");
+  await page.route("**/mine.txt", (route) => route.fulfill({ body: story, contentType: "text/plain" }));
+  await page.goto(new URL("#story=mine.txt", page.url()).href);
+  await new Lab(page).story.getByText("Geprüft.").waitFor();
+});
+
+test("a history that is dropped anywhere is checked, with its notes, and is named among logs", async ({ arrive }) => {
+  const { page } = await Lab.at(await arrive({ first: true }));
+  const events = [
+    { process: 0, type: "invoke", f: "write", value: 1, colour: "red" },
+    { process: 0, type: "ok", f: "write", value: 1, colour: "red" },
+  ];
+  await drop(page, { "array.json": JSON.stringify(events) });
+  const verdict = page.getByRole("region", { name: "Verdict" });
+  await verdict.getByText("1 operation,").waitFor();
+  await verdict.getByRole("note").getByText("colour").waitFor();
+
+  const csv = "process,type,f,value\n0,invoke,write,1\n0,ok,write,1\n0,invoke,read,\n0,ok,read,1\n";
+  await drop(page, { "table.csv": csv });
+  await verdict.getByText("2 operations,").waitFor();
+
+  await drop(page, { "table.csv": csv, "s1.log": "10:00:01 ship 1 has the helm in watch 4\n" });
+  await page.getByRole("alert").getByText("table.csv is not used. It is a history").waitFor();
+});
+
+test("a line of a log pattern that fits nothing is named where it is typed, and above the verdicts", async ({
+  arrive,
+}) => {
+  const page = await arrive({ hash: "#logs" });
+  await page.getByRole("textbox", { name: "Pasted lines" }).fill("10:00:01 ship 1 has the helm in watch 4\n");
+  await page.getByRole("button", { name: "Read these lines" }).click();
+  await page.getByText("Your lesson is still empty").click();
+  await page
+    .getByRole("textbox", { name: "Lesson" })
+    .fill("# Ships\nleads: ship {who=1} has the wheel in watch {term=4}");
+  await page.getByRole("button", { name: "Use this text" }).click();
+  const remark = page.getByRole("region", { name: "Remarks" }).getByText(/line 2/i);
+  await remark.waitFor();
+  await page.getByRole("tab", { name: "Verdicts" }).click();
+  const verdicts = await page.getByRole("list", { name: "Verdicts", exact: true }).boundingBox();
+  expect((await remark.boundingBox())?.y).toBeLessThan(verdicts?.y ?? 0);
+});

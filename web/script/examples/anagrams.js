@@ -2,7 +2,7 @@
 
 // Words with the same letters have the same key: their letters in order.
 function map(key, value, emit) {
-  for (const word of new Set(value.toLowerCase().match(/\p{Letter}{3,}/gu))) {
+  for (const word of new Set(value.toLowerCase().match(/\p{Letter}[\p{Letter}\p{Mark}]{2,}/gu))) {
     const letters = [...word].sort().join("");
     emit(letters, word);
   }

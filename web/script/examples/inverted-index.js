@@ -2,7 +2,7 @@
 
 // The key of a record is the name of its file. Each word of a file is emitted once, however often it is in it.
 function map(file, text, emit) {
-  const words = new Set(text.toLowerCase().match(/\p{Letter}+/gu));
+  const words = new Set(text.toLowerCase().match(/\p{Letter}[\p{Letter}\p{Mark}]*/gu));
   for (const word of words) {
     emit(word, file);
   }

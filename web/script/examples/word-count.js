@@ -1,7 +1,7 @@
 // Word count
 
-// A word is a run of letters, of any alphabet, with apostrophes inside it.
-const word = /\p{Letter}+(?:['’]\p{Letter}+)*/gu;
+// A word is a run of letters and their accents, of any alphabet, with apostrophes inside it.
+const word = /\p{Letter}[\p{Letter}\p{Mark}]*(?:['’]\p{Letter}[\p{Letter}\p{Mark}]*)*/gu;
 
 function map(key, value, emit) {
   for (const [found] of value.matchAll(word)) {

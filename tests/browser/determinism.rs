@@ -4,7 +4,7 @@ use crate::help::breathe;
 use splitbrain::swarm::fingerprint;
 use wasm_bindgen_test::wasm_bindgen_test;
 
-/// What the native engine comes to: a seed, the simulated seconds and the fingerprint on each line. `tests/tests/targets.rs` checks
+/// What the native engine comes to: a seed, the simulated seconds and the fingerprint on each line. `tests/engine/targets.rs` checks
 /// it.
 const NATIVE: &str = include_str!("native.fingerprints");
 

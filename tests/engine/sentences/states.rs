@@ -1,6 +1,6 @@
 //! What each sentence about a state claims, judged by a reading of that state.
 
-use crate::reading::Reading;
+use super::reading::Reading;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::member::View;
 use splitbrain::cluster::quorum::durable;

@@ -167,7 +167,7 @@ fn assert_is_a_true_find(name: &str, hunt: &Hunt) {
 /// With `PROOFS=1` this searches as the page does with one worker: with seed 1, for up to a million tries.
 #[test]
 fn the_search_finds_the_mistakes_from_a_healthy_cluster() {
-    let is_proof = std::env::var_os("PROOFS").is_some();
+    let is_proof = crate::is_proof();
     for (name, settings, quick_seed) in SEARCHES.into_iter().chain(is_proof.then_some(SLOW_SEARCH)) {
         let (seed, most) = if is_proof { (1, 1_000_000) } else { (quick_seed, 20_000) };
         let (here, started) = (healthy(name, settings), ThreadTime::now());

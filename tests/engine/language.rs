@@ -1,5 +1,5 @@
 //! The reference of the scenario language: what it shows can be written, and `docs/scenarios.md` is up to date. To write the page anew:
-//! `UPDATE_GOLDEN=1 cargo test -p splitbrain-tests --test language`.
+//! `UPDATE_GOLDEN=1 cargo test --workspace --test engine language::`.
 
 use splitbrain::base::time::Time;
 use splitbrain::cluster::roster::leader;
@@ -72,6 +72,7 @@ wait 5 s
 
 Lines are read in order. A line that begins with `#` is a comment. Times are written `50 us`, `300 ms` or `2 s`, and servers, clients and
 workers are called `S1`, `C1` and `W1`. `leader` is the server that leads at that moment.
+Tabs and no-break spaces count as spaces between words. In told texts and in values they are kept.
 
 The nodes can also run [a protocol](#a-protocol) in JavaScript. A story then uses that program's own names:
 
@@ -270,9 +271,10 @@ fn random_runs_are_written_as_stories_that_lead_to_the_same_state() {
         let story = write(&script, "A random run").unwrap_or_else(|why| panic!("seed {seed}: {why}"));
         assert_eq!(replayed(&story), script.fingerprint.unwrap(), "seed {seed}:\n{story}");
     };
+    let last = if crate::is_proof() { 200 } else { 30 };
     std::thread::scope(|scope| {
         for first in [1, 2] {
-            scope.spawn(move || (first..=200).step_by(2).for_each(check));
+            scope.spawn(move || (first..=last).step_by(2).for_each(check));
         }
     });
 }

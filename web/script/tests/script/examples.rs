@@ -104,3 +104,13 @@ fn every_example_has_a_title_and_is_run_here() {
         );
     }
 }
+
+#[test]
+fn a_combining_mark_stays_in_its_word() {
+    let words = ["हिन्दी", "cafe\u{301}"];
+    for name in ["word-count", "inverted-index"] {
+        let records = [("a", "हिन्दी, cafe\u{301}.")];
+        let pairs = run(&example(name), &Call::Map { records: &records, skipping: false }).pairs;
+        assert_eq!(pairs.iter().map(|(key, _)| key).collect::<Vec<_>>(), words, "{name}");
+    }
+}

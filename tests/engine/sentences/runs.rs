@@ -1,6 +1,6 @@
 //! Random runs under faults, at whose moments the headline is read.
 
-use crate::reading::Committed;
+use super::reading::Committed;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::roster::leader;
 use splitbrain::cluster::{Act, Config, Member, Watch};

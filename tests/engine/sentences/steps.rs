@@ -1,7 +1,7 @@
 //! What each sentence about a step claims, judged by what the step changed and by the state that came of it.
 
-use crate::reading::Reading;
-use crate::states::Gaps;
+use super::reading::Reading;
+use super::states::Gaps;
 use splitbrain::cluster::Member;
 use splitbrain::cluster::member::{Message, View};
 use splitbrain::cluster::quorum::durable;

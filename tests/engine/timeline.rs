@@ -277,7 +277,7 @@ fn malformed_scripts_are_refused_with_the_place_and_the_reason() {
     );
     let cases = [
         (String::new(), "EOF while parsing a value at line 1 column 0"),
-        ("[]".into(), "expected struct Version"),
+        ("[]".into(), "it is a JSON list"),
         ("{}".into(), "no field `splitbrain`"),
         (r#"{"splitbrain":1}"#.into(), "saved by an older version of Splitbrain"),
         (r#"{"splitbrain":3}"#.into(), "saved by a newer version of Splitbrain"),

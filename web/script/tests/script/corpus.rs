@@ -1,7 +1,7 @@
 //! Programs whose answers are the same on every machine and every target.
 //!
 //! `corpus.json` has the programs, `corpus.golden` a fingerprint of each answer, as JSON. Here they are compared natively; the
-//! module as WebAssembly is compared by `wasm.test.mjs`. `GOLDEN=write cargo test -p splitbrain-script --test corpus` writes the
+//! module as WebAssembly is compared by `wasm.test.mjs`. `GOLDEN=write cargo test --workspace --test script corpus::` writes the
 //! fingerprints anew, and the answers themselves to the target folder, to be looked at.
 
 use std::fmt::Write as _;
@@ -27,7 +27,7 @@ fn fingerprint(text: &str) -> u64 {
 #[test]
 fn every_answer_is_what_it_was_on_every_other_machine() {
     let corpus: Vec<Entry> =
-        serde_json::from_str(include_str!("../corpus.json")).expect("the corpus is JSON");
+        serde_json::from_str(include_str!("../../corpus.json")).expect("the corpus is JSON");
     let mut golden = String::new();
     let mut answers = String::new();
     for Entry { name, code, call } in corpus {

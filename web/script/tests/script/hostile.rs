@@ -7,7 +7,7 @@ use splitbrain::protocols::mapreduce::script::{Answer, Call, Failure, FailureKin
 use splitbrain_script::QuickJs;
 
 /// The list is data, since the page's tests read it as well.
-const HOSTILE: &str = include_str!("../hostile.json");
+const HOSTILE: &str = include_str!("../../hostile.json");
 
 #[derive(Deserialize)]
 struct Hostile {

@@ -57,7 +57,7 @@ fn assert_no_alarm(profile: &Profile, seeds: u64) {
 
 #[test]
 fn correct_servers_raise_no_alarm() {
-    let seeds = if std::env::var_os("PROOFS").is_some() { 200 } else { 4 };
+    let seeds = if crate::is_proof() { 200 } else { 4 };
     for profile in
         [&profile::RAFT, &profile::ENDINGS, &profile::STRANDED, &profile::BATCHES, &profile::COMEBACKS]
     {

@@ -1,5 +1,4 @@
-//! Runs the course's tests: those of Raft on fifty seeds, the others on ten or twenty. Also tests that they can fail, and the
-//! command `cargo labs`.
+//! Runs the course's tests on several seeds. Also tests that they can fail, and the command `cargo labs`.
 
 use splitbrain_mit::{self as mit, Options, Test, Verdict};
 use splitbrain_tests::chapters;
@@ -17,8 +16,10 @@ fn options(suite: &str) -> Options {
     Options { chapters, ..Options::default() }
 }
 
-/// Runs every test of a suite on this many seeds. No test may fail, and only one run may be unlucky.
+/// Runs every test of a suite on this many seeds, or outside `make proofs` on a fifth of them. No test may fail, and only
+/// one run may be unlucky.
 fn run(suite: &str, seeds: u64) {
+    let seeds = if crate::is_proof() { seeds } else { (seeds / 5).max(2) };
     let options = &options(suite);
     let failures = thread::scope(|scope| {
         let halves = [1..=seeds / 2, seeds / 2 + 1..=seeds].map(|seeds| {

@@ -1,0 +1,34 @@
+//! Tests of the engine through its public API. They are one program, so that the engine is linked once and all cores stay busy.
+//!
+//! One module runs alone by its name: `cargo test --workspace --test engine museum::`.
+
+mod course;
+mod difference;
+mod feats;
+mod futures;
+mod headline;
+mod hunt;
+mod jobs;
+mod judge;
+mod labs;
+mod language;
+mod museum;
+mod own_program;
+mod progress;
+mod protocol_stories;
+mod protocols;
+mod sentences;
+mod shards;
+mod stories;
+mod swarm;
+mod sweep;
+mod targets;
+mod timeline;
+
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
+/// Returns true under `make proofs`, where the tests that repeat on many seeds take more of them.
+fn is_proof() -> bool {
+    std::env::var_os("PROOFS").is_some()
+}

@@ -1,0 +1,7 @@
+//! Tests of the interpreter, as one program so that QuickJS is linked once.
+
+mod corpus;
+mod examples;
+mod hostile;
+mod portable;
+mod programs;

@@ -1,5 +1,5 @@
-# All that a newcomer needs: make play, make test, make bench. Each installs what it needs and the machine lacks, says what it is
-# doing, and does again only what a changed file made stale.
+# All that a newcomer needs: make play, make check, make test, make bench. Each installs what it needs and the machine lacks, says
+# what it is doing, and does again only what a changed file made stale.
 
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
@@ -13,24 +13,43 @@ export PORT
 OUT := target/make
 
 # ---- What is made from what ----------------------------------------------------------------------------------------------------
-# Folders are listed beside their files: a file that went away makes stale as well.
-files = $(shell find $(wildcard $(1)) \( -name node_modules -o -name target -o -name dist -o -path web/pkg \) -prune -o -print)
+# Folders are listed beside their files: a file that went away makes stale as well. Manuals are named where they are read.
+files = $(wildcard $(shell find $(wildcard $(1)) \( -name node_modules -o -name target -o -name '*.md' $(2) \) -prune -o -print))
+# The same without Rust's unit tests, which no program contains.
+code = $(call files,$(1),-o -name tests -o -name '*tests.rs')
+EVERYTHING := $(wildcard $(shell git ls-files --cached --others --exclude-standard 2>/dev/null))
 
-RUST_SETUP := Cargo.toml Cargo.lock rust-toolchain.toml
-ENGINE := $(RUST_SETUP) $(call files,core/Cargo.toml core/src core/scenarios core/shelf core/mit core/logs web/Cargo.toml web/allocator web/src web/extras web/script/Cargo.toml web/script/src tools/bindgen) tools/build-wasm.sh tools/clang.sh tools/versions.sh
-RUST := $(RUST_SETUP) rustfmt.toml .cargo/config.toml $(call files,core web tests)
+RUST_SETUP := Cargo.toml Cargo.lock rust-toolchain.toml .cargo/config.toml $(wildcard core/Cargo.toml core/*/Cargo.toml web/Cargo.toml web/*/Cargo.toml)
+CRATE := $(RUST_SETUP) $(call code,core/src) $(wildcard core/shelf/*.js)
+LABS := $(call code,core/mit/src)
+LOGS := $(call code,core/logs/src core/logs/forms)
+INTERPRETER := $(call code,web/script/src)
+BINDING := $(call code,web/src web/allocator/src)
+ENGINE := $(CRATE) $(LABS) $(LOGS) $(INTERPRETER) $(BINDING) $(call code,web/extras/src)
+# The programs behind `cargo sweep`, `cargo labs` and `cargo protocol`.
+RUNNERS := $(CRATE) $(LABS) $(INTERPRETER) tests/Cargo.toml $(call files,tests/src tests/bench)
+RUST := $(RUST_SETUP) $(filter %.rs %/Cargo.toml,$(EVERYTHING))
+
 NPM := node_modules/.package-lock.json
 BIN := node_modules/.bin
+# What Node has built or tested is stale under another version of Node.
+NODE_MARK := $(OUT)/node-$(shell node --version 2>/dev/null)
+NODE := $(NPM) $(NODE_MARK)
+
 WASM := web/pkg/splitbrain_bg.wasm
-PAGE_SETUP := package.json package-lock.json $(NPM)
-PAGE_SOURCES := $(call files,www core/shelf tests/logs/samples/etcd-zap) web/pkg/protocol.d.ts
+WASM_SOURCES := $(ENGINE) $(call files,tools/bindgen) tools/build-wasm.sh tools/clang.sh tools/versions.sh
+CLI_FOLDER := www/src/command-line-program
+PAGE_CODE := $(call files,www/src www/go,-o -path $(CLI_FOLDER)) www/tsconfig.json
+PAGE_SOURCES := $(PAGE_CODE) $(call files,www/build core/shelf core/scenarios web/script/examples) web/pkg/protocol.d.ts
+CLI_SOURCES := $(PAGE_CODE) $(call files,$(CLI_FOLDER)) tools/serve.mjs
 DIST := www/dist/index.html
 ELEMENT := web/pkg/element/element.js
 CLI := web/pkg/cli/splitbrain.js
 PAGE := web/pkg/page/index.html
+PACKAGE := $(ELEMENT) $(CLI) $(PAGE) $(filter web/pkg/% LICENSE-%,$(EVERYTHING))
 # Our Raft in Go, as a student would write it, and versions of it with one mistake each. The page offers one of these to try.
 GO := target/go/raft.wasm
-EVERYTHING := $(call files,.cargo .ci core docs tests tools web www) $(wildcard *.md *.json *.toml LICENSE-* Makefile Cargo.lock)
+GO_SOURCES := $(call files,tests/go/src tests/go/2026 www/go) $(filter-out %.test.mjs tests/go/proofs.mjs,$(wildcard tests/go/*.mjs)) tools/versions.sh
 
 # A build that fails must not leave its target looking fresh.
 .DELETE_ON_ERROR:
@@ -41,30 +60,33 @@ $(NPM): package.json package-lock.json www/package.json web/pkg/package.json
 	@npm ci --no-fund --no-audit
 	@touch $@
 
-$(WASM): $(ENGINE) | $(NPM)
+$(NODE_MARK):
+	@mkdir -p $(@D) && rm -f $(OUT)/node-v* && touch $@
+
+$(WASM): $(WASM_SOURCES) | $(NPM)
 	@tools/setup.sh rust wasm-target clang
 	@echo "▸ the engine, as WebAssembly"
 	@tools/build-wasm.sh
 
 # The element for the pages of others, which uses the engine in the same folder.
-$(ELEMENT): $(WASM) $(PAGE_SETUP) $(PAGE_SOURCES)
+$(ELEMENT): $(WASM) $(NODE) $(PAGE_SOURCES) www/package.config.ts
 	@echo "▸ the element"
 	@$(BIN)/vite build www --config www/package.config.ts
 	@$(BIN)/vite build www --config www/package.config.ts --mode widget
 	@touch $@
 
 # The command `splitbrain`, for Node.
-$(CLI): $(PAGE_SETUP) $(PAGE_SOURCES) tools/serve.mjs
+$(CLI): $(NODE) $(CLI_SOURCES) www/cli.config.ts
 	@echo "▸ the command line"
 	@$(BIN)/vite build www --config www/cli.config.ts
 
-$(GO): $(call files,tests/go www/go) tools/versions.sh | $(NPM)
+$(GO): $(GO_SOURCES) | $(NPM)
 	@tools/setup.sh go
 	@echo "▸ our labs in Go, as WebAssembly"
 	@node tests/go/build.mjs
 	@touch $@
 
-$(DIST): $(WASM) $(GO) $(PAGE_SETUP) $(PAGE_SOURCES)
+$(DIST): $(WASM) $(GO) $(NODE) $(PAGE_SOURCES) $(call files,www/learn www/*.html www/offline.js www/vite.config.ts tests/logs/samples/etcd-zap)
 	@echo "▸ the page"
 	@$(BIN)/vite build www
 	@touch $@
@@ -75,7 +97,7 @@ $(PAGE): $(DIST)
 
 # ---- Commands ------------------------------------------------------------------------------------------------------------------
 
-.PHONY: help play build package archive test test-hosts proofs bench clean
+.PHONY: help play build package archive check test test-page test-hosts proofs bench clean
 
 help: ## this list
 	@echo "Splitbrain: a distributed-systems laboratory in a browser tab"
@@ -101,100 +123,145 @@ clean: ## forget all that was built; tools and npm packages stay
 	rm -rf web/pkg/element web/pkg/widget web/pkg/cli web/pkg/page
 	find web/pkg -type f ! -name package.json ! -name README.md ! -name 'element.*' ! -name widget.d.ts ! -name protocol.d.ts -delete
 
-# ---- make test -----------------------------------------------------------------------------------------------------------------
+# ---- make check, make test -----------------------------------------------------------------------------------------------------
 # One stage, one mark. A stage whose files have not changed since it passed is not run again; `make clean` forgets that.
 
-STAGES := fmt clippy clippy-wasm native processes browser lint types unit tools script protocols logs go packages promises sweep prove page first-load
+QUICK_STAGES := fmt lint types architecture clippy rust-unit stories page-unit tools
+STAGES := $(QUICK_STAGES) clippy-wasm engine doc-tests processes browser script protocols logs cli go-native go \
+	crate package embedding installed promises sweep prove page first-load
 
-test: ## install what is missing (a browser included) and run everything
+# $(call run_stages,NAMES,VARIABLES) runs the stages, also after one has failed, and prints their results.
+run_stages = mkdir -p $(OUT) && touch $(OUT)/started; \
+	$(MAKE) --keep-going --no-print-directory $(1:%=$(OUT)/%.ok) $(2); status=$$?; \
+	tools/summary.sh $(1) && exit $$status
+
+# To build the WebAssembly modules takes minutes, so the page's types and unit tests use those of the last build here.
+check: ## formatting, linters, types, unit tests and stories: the check before a commit
+	@tools/setup.sh rust node
+	@+$(call run_stages,$(QUICK_STAGES),WASM_SOURCES=)
+
+test: ## install what is missing (a browser included) and run everything; STAGES="go cli" runs only those
 	@tools/setup.sh rust wasm-target clang wasm-bindgen wasm-pack semver-checks node browser firefox
-	@# vitest keeps its cache there: made now, or its folder would look changed after the first run.
-	@mkdir -p $(OUT) tests/{page,released,installed}/node_modules && touch $(OUT)/started
 	@# Many stages leave a core idle. The program of the sweeps is built there meanwhile; its own stage reports any error.
-	@nice -n 19 cargo sweep --rules >/dev/null 2>&1 & \
-	$(MAKE) --keep-going --no-print-directory $(STAGES:%=$(OUT)/%.ok); status=$$?; \
-	tools/summary.sh $(STAGES) && exit $$status
+	@$(if $(filter sweep,$(STAGES)),nice -n 19 cargo sweep --rules >/dev/null 2>&1 &)
+	@+$(call run_stages,$(STAGES))
 
-stage = tools/stage.sh $(basename $(notdir $@))
+test-page: $(DIST) $(CLI) ## one file of the page's tests: make test-page FILE=keys
+	@tools/setup.sh browser
+	@$(page_tests) $(FILE:%=%$(if $(findstring .,$(FILE)),,.test.ts))
+
+# `tests` fails if its command reports no test; `tool` has one result, the exit code.
+tests = tools/stage.sh tests $(basename $(notdir $@))
+tool = tools/stage.sh tool $(basename $(notdir $@))
 $(STAGES:%=$(OUT)/%.ok): Makefile tools/stage.sh
 
-$(OUT)/fmt.ok: $(RUST)
-	@$(stage) "Rust is formatted" cargo fmt --all --check
+# With the whole workspace, every stage uses the same features, and so what the others have compiled.
+cargo_test := cargo test --workspace --no-fail-fast --locked
+# It must be given files: only Node 20 searches a folder. By default it leaves one core idle.
+node_test := node --test --test-reporter=spec --test-concurrency=$(shell getconf _NPROCESSORS_ONLN)
+in_chrome := env CHROME="$$(tools/browser.sh --headless)"
+page_tests := $(in_chrome) $(BIN)/vitest run --root tests/page
+# The files of a folder of Vitest, without the folder itself: Vitest creates its cache there.
+vitest_files = $(filter $(1)/%,$(filter-out %.md,$(EVERYTHING)))
+
+$(OUT)/fmt.ok: $(RUST) rustfmt.toml
+	@$(tool) "Rust is formatted" cargo fmt --all --check
+
+$(OUT)/lint.ok: $(NODE) .gitignore $(filter %.ts %.mts %.js %.mjs %.json %.css,$(EVERYTHING))
+	@$(tool) "TypeScript is formatted and linted" $(BIN)/biome check --error-on-warnings
+
+$(OUT)/types.ok: $(WASM) $(NODE) $(CLI_SOURCES) $(filter %.ts %.mjs %.json,$(EVERYTHING))
+	@$(tool) "types" sh -ec 'for project in $(wildcard www/tsconfig.json tests/*/tsconfig.json); do $(BIN)/tsc --noEmit -p $$project; done'
+
+$(OUT)/architecture.ok: $(EVERYTHING)
+	@$(tests) "imports follow the architecture" cargo test --package splitbrain-architecture --locked
 
 $(OUT)/clippy.ok: $(RUST)
-	@$(stage) "clippy has nothing to say" cargo clippy --workspace --all-targets --locked -- -D warnings
+	@$(tool) "clippy has nothing to say" cargo clippy --workspace --all-targets --locked -- -D warnings
 
-$(OUT)/clippy-wasm.ok: $(RUST) tools/clang.sh tools/versions.sh
-	@$(stage) "clippy has nothing to say of the binding as WebAssembly" \
+$(OUT)/rust-unit.ok: $(ENGINE) $(call files,core/src core/mit/src core/logs/src web/src web/*/src)
+	@$(tests) "unit tests in Rust" $(cargo_test) --lib -- --quiet
+
+$(OUT)/stories.ok: $(RUNNERS) $(call files,core/scenarios core/shelf) $(wildcard tests/engine/main.rs tests/engine/*stories.rs)
+	@$(tests) "stories" $(cargo_test) --test engine -- --quiet stories::
+
+$(OUT)/page-unit.ok: $(WASM) $(GO) $(NODE) $(PAGE_SOURCES) $(CLI_SOURCES) $(call files,www/test www/vite.config.ts) docs/embedding.md
+	@$(tests) "unit tests of the page" $(BIN)/vitest run --root www
+
+$(OUT)/tools.ok: $(NODE) $(wildcard tools/*.test.mjs) tools/serve.mjs
+	@$(tests) "unit tests of the tools" $(node_test) tools/*.test.mjs
+
+$(OUT)/clippy-wasm.ok: $(ENGINE) $(call files,tests/browser web/script/tests) tools/clang.sh tools/versions.sh
+	@$(tool) "clippy has nothing to say of the binding as WebAssembly" \
 		bash -c '. tools/versions.sh && . tools/clang.sh && "$$@"' - cargo clippy --package splitbrain-web --package splitbrain-extras \
 		--package splitbrain-script --all-targets --target wasm32-unknown-unknown --locked -- -D warnings
 
 # Lab 1 reads Moby Dick, which an npm package has.
-$(OUT)/native.ok: $(EVERYTHING) $(NPM)
-	@$(stage) "native tests" cargo test --workspace --no-fail-fast --locked
+$(OUT)/engine.ok: $(RUNNERS) $(LOGS) $(NPM) docs/protocols.md docs/scenarios.md docs/stories.md tests/protocols/saved.json \
+		$(call files,tests/engine tests/jobs tests/browser/native.* core/examples core/logs/tests core/scenarios core/shelf web/script)
+	@$(tests) "the engine through its API, natively" $(cargo_test) --test '*' --bins --examples -- --skip stories::
 
-$(OUT)/processes.ok: $(RUST)
-	@$(stage) "three processes, a real clock, files and sockets, and kill -9" \
+$(OUT)/doc-tests.ok: $(ENGINE)
+	@$(tests) "the examples in Rust's documentation" $(cargo_test) --doc
+
+$(OUT)/processes.ok: $(CRATE) $(call files,core/examples/three-processes)
+	@$(tool) "three processes, a real clock, files and sockets, and kill -9" \
 		sh -ec 'cargo build --locked --quiet --workspace --example three-processes; $${CARGO_TARGET_DIR:-target}/debug/examples/three-processes'
 
-$(OUT)/sweep.ok: $(RUST)
-	@$(stage) "seeds of 20 simulated seconds: 2,000 under swarm faults; locks, versions, members, hand-overs, two-phase commit; 15,000 jobs" \
+$(OUT)/browser.ok: $(CRATE) $(LABS) $(BINDING) $(call files,tests/browser tests/jobs) tools/wasm-pack.sh
+	@$(tests) "the binding in headless Chrome" tools/wasm-pack.sh test --headless --chrome --mode no-install web --test browser
+
+$(OUT)/script.ok: $(WASM) $(NODE) $(wildcard web/script/*.json web/script/*.golden web/script/tests/*.mjs)
+	@# With less of a stack than a browser has, so that a program that uses up its own does not use up that one.
+	@$(tests) "user code as WebAssembly answers as it does natively" node --stack-size=700 --test-reporter=spec web/script/tests/wasm.test.mjs
+
+$(OUT)/protocols.ok: $(WASM) $(NODE) $(RUNNERS) core/shelf/shelf.json $(wildcard tests/protocols/*.mjs) tools/serve.mjs
+	@$(tests) "the protocols of the shelf take the same steps natively and in Chrome" $(in_chrome) sh -ec '\
+		cargo build --locked --quiet --workspace --bin protocol; \
+		PROTOCOL=$${CARGO_TARGET_DIR:-target}/debug/protocol SEEDS=3 $(node_test) tests/protocols/*.test.mjs'
+
+$(OUT)/logs.ok: $(WASM) $(CLI) $(call files,tests/logs)
+	@$(tests) "the logs of other servers are read, judged and played" $(node_test) tests/logs/*.test.mjs
+
+$(OUT)/cli.ok: $(GO) $(WASM) $(CLI) $(PAGE) $(call files,tests/cli tests/go/support tests/packages/support tests/released/86b51139)
+	@$(tests) "the command line" $(node_test) tests/cli/*.test.mjs
+
+$(OUT)/go-native.ok: $(call files,tests/go/src) tools/versions.sh | $(GO)
+	@$(tests) "our labs in Go pass their own tests" env GOTOOLCHAIN=local "$$(tools/go.sh)" -C tests/go/src test -v ./...
+
+$(OUT)/go.ok: $(GO) $(WASM) $(CLI) $(PAGE) $(call files,tests/go tests/packages/support)
+	@$(tests) "the labs in Go run as the nodes, and their mistakes are found" $(in_chrome) $(node_test) tests/go/*.test.mjs
+
+$(OUT)/crate.ok: $(CRATE) core/README.md $(call files,core/examples core/LICENSE-*)
+	@$(tool) "the crate can be published as it is" sh -ec '\
+		CARGO_PROFILE_DEV_OPT_LEVEL=0 cargo package --package splitbrain --locked --allow-dirty; \
+		RUSTDOCFLAGS="--deny warnings" cargo doc --package splitbrain --no-deps --locked'
+
+$(OUT)/package.ok: $(PACKAGE)
+	@$(tool) "the npm package can be published as it is" sh -ec '$(BIN)/publint run --strict web/pkg; $(BIN)/attw --pack web/pkg --profile esm-only'
+
+$(OUT)/embedding.ok: $(PACKAGE) $(call files,tests/packages) docs/embedding.md
+	@$(tests) "the element in the pages of others" $(in_chrome) FIREFOX="$$(tools/browser.sh --firefox)" $(node_test) tests/packages/*.test.mjs
+
+$(OUT)/installed.ok: $(PACKAGE) $(call vitest_files,tests/installed) $(call files,tests/packages/support) docs/embedding.md docs/scenarios.md
+	@$(tests) "the installed package" $(in_chrome) $(BIN)/vitest run --root tests/installed
+
+$(OUT)/promises.ok: $(PACKAGE) $(RUNNERS) $(call vitest_files,tests/released) $(call files,core/examples tests/packages/support) CHANGELOG.md tools/semver.sh
+	@$(tests) "programs of earlier releases keep working, and what people stored opens whole" $(in_chrome) $(BIN)/vitest run --root tests/released
+
+$(OUT)/sweep.ok: $(RUNNERS)
+	@$(tool) "seeds of 20 simulated seconds: 2,000 under swarm faults; locks, versions, members, hand-overs, two-phase commit; 15,000 jobs" \
 		sh -ec 'for sweep in swarm:2000 locks:500 versions:200 members:100 endings:200 transactions:200 shards:300 jobs:1000; do \
 			cargo sweep --profile $${sweep%:*} --from 1 --count $${sweep#*:} --seconds 20; done'
 
-$(OUT)/prove.ok: $(RUST)
-	@$(stage) "every rule that is switched off is noticed" cargo sweep --prove
+$(OUT)/prove.ok: $(RUNNERS)
+	@$(tool) "every rule that is switched off is noticed" cargo sweep --prove
 
-$(OUT)/browser.ok: $(RUST) tools/wasm-pack.sh
-	@$(stage) "the binding in headless Chrome" tools/wasm-pack.sh test --headless --chrome --mode no-install web --test browser
-
-$(OUT)/lint.ok: biome.json $(EVERYTHING) $(NPM)
-	@$(stage) "TypeScript is formatted and linted" $(BIN)/biome check --error-on-warnings
-
-$(OUT)/types.ok: $(WASM) $(PAGE_SETUP) $(PAGE_SOURCES) $(call files,tests/page tests/released tests/installed)
-	@$(stage) "types" sh -ec 'for project in $(wildcard www/tsconfig.json tests/*/tsconfig.json); do $(BIN)/tsc --noEmit -p $$project; done'
-
-$(OUT)/unit.ok: $(WASM) $(GO) $(PAGE_SETUP) $(PAGE_SOURCES)
-	@$(stage) "unit tests of the page" $(BIN)/vitest run --root www
-
-$(OUT)/tools.ok: $(call files,tools)
-	@$(stage) "unit tests of the tools" node --test --test-reporter=spec tools
-
-$(OUT)/script.ok: $(WASM) $(call files,web/script)
-	@# With less of a stack than a browser has, so that a program that uses up its own does not use up that one.
-	@$(stage) "user code as WebAssembly answers as it does natively" node --stack-size=700 --test-reporter=spec web/script/tests/wasm.test.mjs
-
-$(OUT)/protocols.ok: $(WASM) $(RUST)
-	@$(stage) "the protocols of the shelf take the same steps natively and in Chrome" sh -ec '\
-		cargo build --locked --quiet --workspace --bin protocol; \
-		PROTOCOL=$${CARGO_TARGET_DIR:-target}/debug/protocol SEEDS=3 CHROME="$$(tools/browser.sh --headless)" node --test --test-reporter=spec tests/protocols'
-
-$(OUT)/logs.ok: $(WASM) $(CLI) $(call files,tests/logs)
-	@$(stage) "the logs of other servers are read, judged and played" node --test --test-reporter=spec tests/logs/*.test.mjs
-
-$(OUT)/go.ok: $(GO) $(WASM) $(CLI) $(PAGE)
-	@$(stage) "the labs in Go run as the nodes, and their mistakes are found" sh -ec '\
-		cd tests/go/src && GOTOOLCHAIN=local "$$(../../../tools/go.sh)" test ./... && cd ../../..; \
-		CHROME="$$(tools/browser.sh)" node --test --test-reporter=spec tests/go'
-
-$(OUT)/packages.ok: $(RUST) $(ELEMENT) $(CLI) $(PAGE) $(wildcard web/pkg/*.json web/pkg/*.md web/pkg/element.* web/pkg/widget.d.ts LICENSE-*) docs/embedding.md $(call files,tests/packages)
-	@$(stage) "the crate and the npm package can be published as they are" sh -ec '\
-		CARGO_PROFILE_DEV_OPT_LEVEL=0 cargo package --package splitbrain --locked --allow-dirty; \
-		RUSTDOCFLAGS="--deny warnings" cargo doc --package splitbrain --no-deps --locked; \
-		CHROME="$$(tools/browser.sh)" FIREFOX="$$(tools/browser.sh --firefox)" node --test --test-reporter=spec tests/packages; \
-		CHROME="$$(tools/browser.sh)" $(BIN)/vitest run --root tests/installed; \
-		$(BIN)/publint run --strict web/pkg; \
-		$(BIN)/attw --pack web/pkg --profile esm-only'
-
-$(OUT)/promises.ok: $(RUST) $(ELEMENT) $(CLI) $(PAGE) $(wildcard web/pkg/*.json web/pkg/element.* web/pkg/widget.d.ts) CHANGELOG.md tools/semver.sh
-	@$(stage) "programs of earlier releases keep working, and what people stored opens whole" \
-		env CHROME="$$(tools/browser.sh)" $(BIN)/vitest run --root tests/released
-
-$(OUT)/page.ok: $(DIST) $(CLI) $(call files,tests/page) tools/serve.mjs
-	@$(stage) "the page in a real browser" env CHROME="$$(tools/browser.sh --headless)" $(BIN)/vitest run --root tests/page
+$(OUT)/page.ok: $(DIST) $(CLI) $(call vitest_files,tests/page) $(call files,tests/jobs) web/script/hostile.json www/test/scanner.ts
+	@$(tests) "the page in a real browser" $(page_tests)
 
 $(OUT)/first-load.ok: $(DIST) tools/first-load.mjs tools/serve.mjs
-	@$(stage) "the first load is small enough" env CHROME="$$(tools/browser.sh)" node tools/first-load.mjs
+	@$(tool) "the first load is small enough" env CHROME="$$(tools/browser.sh)" node tools/first-load.mjs
 
 # ---- make test-hosts -----------------------------------------------------------------------------------------------------------
 # Not a stage of `make test`: it installs JupyterLab and mdBook, about 300 MB.
@@ -209,20 +276,20 @@ $(HOSTS): tests/hosts/requirements.txt
 
 test-hosts: $(ELEMENT) $(HOSTS) ## the element in a notebook of JupyterLab and in a book of mdBook
 	@tools/setup.sh browser
-	@env CHROME="$$(tools/browser.sh)" node --test --test-reporter=spec tests/hosts/*.test.mjs
+	@env CHROME="$$(tools/browser.sh)" $(node_test) tests/hosts/*.test.mjs
 
 # ---- make proofs ---------------------------------------------------------------------------------------------------------------
 
-proofs: $(GO) $(WASM) $(CLI) $(PAGE) ## what takes longer than a test may: hundreds of seeds of the protocols and of our labs in Go, every hostile program in the page, a real etcd, installing from git
+proofs: $(GO) $(WASM) $(CLI) $(PAGE) ## what takes longer than a test may: more seeds, every page test at phone size, a real etcd, installing from git
 	@tools/setup.sh browser
 	@cargo sweep --profile endings --from 1 --count 5000 --seconds 20
 	@for profile in batches late-looks; do cargo sweep --profile $$profile --from 1 --count 1000 --seconds 20 || exit 1; done
-	@env PROOFS=1 cargo test --locked --workspace --test museum --test progress -- --nocapture
+	@env PROOFS=1 cargo test --locked --workspace --test engine -- --nocapture
 	@cargo build --locked --quiet --release --package splitbrain-tests --bin protocol
-	@env PROTOCOL=$${CARGO_TARGET_DIR:-target}/release/protocol SEEDS=1000 CHROME="$$(tools/browser.sh)" node --test --test-reporter=spec tests/protocols
+	@env PROTOCOL=$${CARGO_TARGET_DIR:-target}/release/protocol SEEDS=1000 CHROME="$$(tools/browser.sh)" $(node_test) tests/protocols/*.test.mjs
 	@env CHROME="$$(tools/browser.sh)" node tests/go/proofs.mjs
-	@node --test --test-reporter=spec tests/logs/etcd.proof.mjs
-	@env CHROME="$$(tools/browser.sh)" PROOFS=1 $(BIN)/vitest run --root tests/page --disable-console-intercept
+	@$(node_test) tests/logs/etcd.proof.mjs
+	@PROOFS=1 $(page_tests) --disable-console-intercept
 	@env CHROME="$$(tools/browser.sh)" PROOFS=1 $(BIN)/vitest run --root tests/installed
 
 # ---- make bench ----------------------------------------------------------------------------------------------------------------

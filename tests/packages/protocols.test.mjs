@@ -70,7 +70,12 @@ test("each element of a page keeps its reader's changes over a reload, until the
   await second.getByRole("button", { name: "Dismiss" }).click();
   await second.getByRole("button", { name: "Restore" }).click();
   await node(second, "N2, keeps 0");
-  assert.deepEqual(await tab.evaluate(() => Object.keys(localStorage).filter((key) => key.includes("protocol"))), []);
+  await second.getByText("Your earlier text is set aside.").waitFor();
+  const keys = await tab.evaluate(() => Object.keys(localStorage));
+  assert.equal(
+    keys.find((key) => key.startsWith("splitbrain.protocol/")),
+    undefined,
+  );
   write("register.js", REGISTER);
   assert.deepEqual(wrong, []);
   await tab.close();

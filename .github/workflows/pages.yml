@@ -1,4 +1,4 @@
-# Builds the page and publishes it on GitHub Pages. In the repository's settings, choose "GitHub Actions" as the source of Pages.
+# Runs all tests, then publishes the page on GitHub Pages. In the repository's settings, choose "GitHub Actions" as the source of Pages.
 name: Pages
 
 on:
@@ -8,16 +8,22 @@ on:
 
 permissions:
   contents: read
-  id-token: write
-  pages: write
 
-# A newer push replaces a build that is under way, but never stops a deployment.
+# A newer push replaces one that is waiting, but never stops a deployment.
 concurrency:
   group: pages
   cancel-in-progress: false
 
 jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+
   publish:
+    needs: test
+    permissions:
+      contents: read
+      id-token: write
+      pages: write
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     environment:

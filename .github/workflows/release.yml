@@ -1,4 +1,4 @@
-# Builds the npm package of a tag such as v1.0.0, and attaches it to a release of that name.
+# Runs all tests, then builds the npm package of a tag such as v1.0.0, and attaches it to a release of that name.
 name: Release
 
 on:
@@ -6,10 +6,16 @@ on:
     tags: ["v*"]
 
 permissions:
-  contents: write
+  contents: read
 
 jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+
   package:
+    needs: test
+    permissions:
+      contents: write
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:

@@ -10,9 +10,9 @@ jobs:
   run-autograding-tests:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with: { path: class/student, persist-credentials: false }
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@v6
         with: { go-version: "1.24.0", cache: false }
       - run: npm install --global ./class/student/splitbrain.tgz && go -C class/student/src mod download
       - id: splitbrain

@@ -14,13 +14,13 @@ jobs:
     env:
       SHARD: ${{ matrix.shard }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with: { persist-credentials: false }
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@v6
         with: { go-version: "1.24.0", cache: false }
       - run: npm install --global ./splitbrain.tgz && go -C skeleton/src mod download
       - run: splitbrain grade submissions --rubric rubric.json --shard "$SHARD/4" --out "shards/$SHARD"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: shard-${{ matrix.shard }}
           path: shards/${{ matrix.shard }}
@@ -28,13 +28,13 @@ jobs:
     needs: grade
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with: { persist-credentials: false }
       - run: npm install --global ./splitbrain.tgz
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v7
         with: { pattern: shard-*, path: shards }
       - run: splitbrain merge shards/* --out grades
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         # Exit code 1 says that a submission is not judged. The results are there all the same.
         if: ${{ !cancelled() }}
         with: { name: grades, path: grades }

@@ -74,7 +74,9 @@ impl<'a> Datum<'a> {
     /// Like `scalar`, but a number with a fraction keeps its spelling: as keys, `1.1` and `1.10` are names.
     pub(super) fn key(&self) -> Result<Value, Wrong> {
         match self {
-            Datum::Word(word) if number::plain(word).is_some_and(|plain| plain.contains('.')) => {
+            Datum::Word(word)
+                if word.contains('.') && number::plain(word).is_some_and(|plain| plain.contains('.')) =>
+            {
                 Ok(Some((*word).into()))
             }
             _ => self.scalar(),

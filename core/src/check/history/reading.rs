@@ -227,6 +227,9 @@ impl<'a> Reading<'a> {
             || self.operations.iter().filter_map(|(operation, _)| Some(operation.key.as_ref()?.as_str()));
         let respelled: BTreeMap<_, _> =
             keys().filter_map(|key| Some((number::plain(key).filter(|plain| plain != key)?, key))).collect();
+        if respelled.is_empty() {
+            return;
+        }
         let similar = keys().find_map(|key| {
             respelled.get(&number::plain(key)?).filter(|&&other| other != key).map(|other| (key, other))
         });

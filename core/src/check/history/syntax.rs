@@ -178,9 +178,9 @@ impl<'a> Reader<'a> {
         while let Some(key) = items.next() {
             let value = items.next().ok_or_else(|| format!("{} without a value", shown(&key)))?;
             // Records have few fields, which are found by name. A large map must not take quadratic time.
-            let is_same = |other: &Datum<'_>| {
-                *other == key || depth == 0 && key.name().is_some_and(|name| other.name() == Some(name))
-            };
+            let name = key.name().filter(|_| depth == 0);
+            let is_same =
+                |other: &Datum<'_>| if name.is_some() { other.name() == name } else { *other == key };
             let is_repeated = fields.iter().take(32).any(|(other, _)| is_same(other))
                 || fields.len() >= 32 && !later_keys.insert(key.to_string());
             if is_repeated {

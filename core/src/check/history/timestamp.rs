@@ -8,6 +8,9 @@ pub(super) type Timestamp = (i64, u32);
 
 /// Parses a number, a date with its time (`2024-05-01T12:00:00.5Z`), or a time of day. Returns none for anything else.
 pub(super) fn parse(text: &str) -> Option<Timestamp> {
+    if let Ok(whole) = text.parse() {
+        return Some((whole, 0));
+    }
     if text.contains(':') {
         return date_and_time(text);
     }

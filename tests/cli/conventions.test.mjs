@@ -79,7 +79,8 @@ test("check and story give typed JSON", () => {
   const { kind, verdict, operations, failure } = json("check stale.jsonl", 1);
   assert.deepEqual([kind, verdict, operations, failure.blamed.process], ["history", "no", 2, 1]);
   assert.equal(json("check good.jsonl --model register --steps 0", 2).verdict, "undecided");
-  assert.deepEqual([json("check lesson.log", 3).kind, json("check lesson.log", 3).outcome], ["logs", "unread"]);
+  const logs = json("check lesson.log", 3);
+  assert.deepEqual([logs.kind, logs.outcome], ["logs", "unread"]);
   const { holds, beats, link } = json("story blank-a.txt", 0);
   assert.deepEqual([holds, beats[0].at, beats[0].text, link.startsWith("#story=")], [true, 2_000_000, "Done.", true]);
   assert.equal(json("story wrong.txt", 1).holds, false);
@@ -95,7 +96,7 @@ test("grade, merge and test give typed JSON", () => {
   );
   const [{ student, points, maxPoints, items }] = submissions;
   assert.deepEqual([student, points, maxPoints, items[0].tests[0].verdict], ["ann", null, 100, "not judged"]);
-  const [{ runs, passed }] = json(`test - --run initial --seeds 1 --jobs 1 <${program("raft")}`, 0).tests;
+  const [{ runs, passed }] = json(`test - --run initial.election --seeds 1 --jobs 1 <${program("raft")}`, 0).tests;
   assert.deepEqual([runs, passed, folder.has("splitbrain-failures")], [1, 1, false]);
 });
 

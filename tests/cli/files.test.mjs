@@ -84,8 +84,11 @@ test("the word count keeps combining marks in their word", () => {
 });
 
 test("an oversized file is refused by its size, and an endless input at the limit", () => {
-  const large = new Folder({ "small.log": "nothing\n", "class/ann.wasm": "" });
-  // These files have holes, so they take no space. None of them would fit into the memory that `ulimit -d` leaves.
+  const large = new Folder({
+    "small.log": "nothing\n",
+    "memory.cjs": 'process.on("exit", () => { if (process.resourceUsage().maxRSS > 400_000) process.exitCode = 99; });',
+  });
+  // These files have holes, so they take no space. Reading one would take more than the 400 MB that memory.cjs allows.
   for (const [name, start, mebibytes] of [
     ["history.jsonl", history(1).repeat(10_000), 513],
     ["zeros.edn", "", 513],
@@ -95,7 +98,7 @@ test("an oversized file is refused by its size, and an endless input at the limi
     large.write(name, start);
     truncateSync(large.at(name), mebibytes << 20);
   }
-  const said = (line, exitCode) => large.run(`ulimit -d 500000; ${line}`, exitCode).all;
+  const said = (line, exitCode) => large.run(`NODE_FLAGS="--require ./memory.cjs"; ${line}`, exitCode).all;
   for (const words of ["history.jsonl", "zeros.edn", "history.jsonl --model kv", "- --model kv <history.jsonl"])
     assert.match(said(`splitbrain check ${words}`, 3), /is too large: a history can have at most 512 MiB/);
   assert.match(said("splitbrain check small.log server.log", 3), /^server\.log is too large: a log .* 1024 MiB/);

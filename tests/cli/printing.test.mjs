@@ -67,7 +67,7 @@ const folder = new Folder({
       postMessage.call(parentPort, answer);
     };`,
 });
-const TEST = `test ${program("raft")} --run initial --seeds 1 --jobs 1`;
+const TEST = `test ${program("raft")} --run initial.election --seeds 1 --jobs 1`;
 
 test("a read-only folder is refused before the work", LINUX, () => {
   mkdirSync(folder.at("locked"));

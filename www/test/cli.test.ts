@@ -1,11 +1,12 @@
 /// <reference types="node" />
 // The command line: what it understands, and what it says.
 
+import { EventEmitter } from "node:events";
 import { Worker } from "node:worker_threads";
 import type { LabTest } from "splitbrain/extras";
 import { expect, test } from "vitest";
 import { parseArguments } from "../src/command-line-program/arguments.js";
-import { performAll } from "../src/command-line-program/crew.js";
+import { ask, performAll } from "../src/command-line-program/crew.js";
 import { plain } from "../src/command-line-program/keep.js";
 import { failedFirst } from "../src/command-line-program/last-failures.js";
 import { optionsOf } from "../src/command-line-program/options.js";
@@ -178,6 +179,14 @@ test("a worker that crashes or hangs is replaced, and costs only its run", async
   const stopped = "The run was stopped after 2 seconds of real time.";
   expect(verdicts).toEqual(["passed", "no memory", stopped, "passed", "passed", "passed"]);
   expect(hired).toBeLessThanOrEqual(4);
+});
+
+test("the error of a worker is told, also if its exit comes at the same moment", async () => {
+  const worker = Object.assign(new EventEmitter(), { postMessage: () => {} }) as unknown as Worker;
+  const answer = ask(worker, { own: false }, 100, new AbortController().signal);
+  worker.emit("error", new Error("This file is a text."));
+  worker.emit("exit", 1);
+  expect(await answer).toEqual({ why: "This file is a text.", unfinished: "crash" });
 });
 
 test("an item of a rubric gives no points for the tests of another lab", () => {

@@ -84,10 +84,9 @@ export async function ask<Answer extends object>(
     if (cannotStart || exited.signal.reason === EXIT_NO_MEMORY) throw new Misuse(NO_MEMORY);
     if (limit.signal.aborted)
       return { why: `The run was stopped after ${timeout} seconds of real time.`, unfinished: "timeout" };
-    return {
-      why: exited.signal.aborted ? "The thread ended without an answer." : errorText(error),
-      unfinished: "crash",
-    };
+    // A worker that throws also exits, sometimes before this line runs.
+    const isSilent = (error as Error).name === "AbortError";
+    return { why: isSilent ? "The thread ended without an answer." : errorText(error), unfinished: "crash" };
   } finally {
     worker.off("exit", onExit);
     limit.cancel();

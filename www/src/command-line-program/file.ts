@@ -7,11 +7,13 @@ import { Misuse, type Outcome } from "./command.js";
 import { HOST_FILE, RAFT } from "./labs.js";
 import { outputFile } from "./output.js";
 import { labIn } from "./repository.js";
+import { printNote } from "./terminal.js";
 
 /** Writes splitbrain_test.go for the lab in the current folder, or for Raft if that is no lab's folder. Refuses to overwrite a file. */
 export function run({ operands }: Arguments<"file">): Outcome {
+  // No error: released versions accepted these words.
   if (operands.length > 0)
-    throw new Misuse(`“splitbrain file” writes into the current folder, and takes no “${operands.join(" ")}”.`);
+    printNote([`“${operands.join(" ")}” is ignored: “splitbrain file” writes into the current folder.`]);
   if (existsSync(HOST_FILE)) throw new Misuse(`There is a file ${HOST_FILE} here already. Delete it to get a new one.`);
   const { name, hostFiles } = labIn(".") ?? RAFT;
   const text = hostFiles[HOST_FILE];

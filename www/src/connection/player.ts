@@ -231,8 +231,7 @@ export abstract class Player extends Turns {
         );
         this.take(answer, answer.done ? to : answer.frame.moment.at);
         // Longer strides need fewer calls; shorter ones stop nearer to the goal.
-        const wasQuick = answer.done && performance.now() - started < AHEAD_BUDGET_MS / 2;
-        stride = wasQuick ? Math.min(LONGEST_STRIDE, stride * 2) : Math.max(SHORTEST_STRIDE, stride / 2);
+        stride = answer.done ? Math.min(LONGEST_STRIDE, stride * 2) : Math.max(SHORTEST_STRIDE, stride / 2);
         this.setBusy({ label, fraction: progress(this.view) });
       }
       this.setBusy(null);

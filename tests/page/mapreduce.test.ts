@@ -64,18 +64,15 @@ test("an inverted index of text pasted by hand names the inputs of every word", 
   const add = (name: string, buffer: Buffer) =>
     page.getByLabel("Text files").setInputFiles({ name, mimeType: "text/plain", buffer });
   await add("old.txt", Buffer.from("café", "latin1"));
-  await page.getByText("old.txt is not a text in UTF-8.").waitFor();
+  await page.getByRole("note").getByText("old.txt: Line 1 is not UTF-8, so it is read as Windows-1252.").waitFor();
   await add("wide.txt", Buffer.from("\ufeffcafe\u0301", "utf16le"));
-  await page
-    .getByText(/wide\.txt|1 file/)
-    .first()
-    .waitFor();
+  await page.getByText("2 files", { exact: true }).waitFor();
   await page.getByRole("button", { name: "Run", exact: true }).click();
   await page.getByText("✓ The output equals the sequential run's.").waitFor();
   const output = (await page.getByLabel("Output", { exact: true }).textContent()) ?? "";
   expect(output.split("\n")).toEqual([
     "blue 1 pasted-002",
-    "café 1 wide.txt",
+    "café 2 old.txt,wide.txt",
     "green 2 pasted-001,pasted-002",
     "red 1 pasted-001",
   ]);

@@ -116,10 +116,10 @@ test("the QR code holds the link, as large as the window if wanted, and a refuse
 
 test("a run with a job opens from its link", async ({ arrive }) => {
   const mine = await Lab.at(await arrive());
+  await mine.fast();
   await mine.show("MapReduce");
-  const jobs = new JobPanel(mine.page);
-  await jobs.run.click();
-  await jobs.toTheEnd();
+  await mine.page.getByRole("button", { name: "Run", exact: true }).click();
+  await mine.page.getByText("✓ The output equals the sequential run's.").waitFor();
   await mine.pause();
   const now = await mine.now();
   const theirs = await Lab.at(await arrive({ hash: hashOf(await mine.link()) }));

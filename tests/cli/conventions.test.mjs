@@ -29,6 +29,17 @@ test("each help fits into 100 columns", () => {
   assert.match(out("splitbrain -v"), /^\d+\.\d+\.\d+\n$/);
 });
 
+test("--json reads a file that is both a history and a log as the log, unless an option for histories is given", () => {
+  const events = ["0\t:invoke\t:write\t1", "0\t:ok\t:write\t1"].map((event) => `INFO  jepsen.util - ${event}\n`);
+  folder.write("jepsen.log", events.join(""));
+  folder.write("both.log", events.join("") + readFileSync(ours("tests/logs/samples/etcd-plain/s1.log"), "utf8"));
+  assert.equal(json("check jepsen.log", 0).kind, "history");
+  assert.equal(json("check both.log --nil absent", 0).kind, "history");
+  const { stdout, stderr } = folder.run("splitbrain check both.log --json", 0);
+  assert.ok(JSON.parse(stdout).files[0].facts > 0);
+  assert.match(stderr, /both.log is read as the log.*--nil absent/);
+});
+
 test("a typo gets a suggestion and the exit code for wrong use", () => {
   folder.refuses("splitbrain chek good.jsonl", 2, /Did you mean check\?/);
   folder.refuses("splitbrain check good.jsonl --modle kv", 3, /Did you mean --model\?/);

@@ -54,6 +54,14 @@ export async function checkLogs(files: readonly LogFile[], options: Options, oth
   });
 }
 
+/** Returns true if a text has a line of a Raft server in a known format. */
+export function hasFacts({ name, bytes }: LogFile): boolean {
+  const logs = new ServerLogs();
+  logs.add(name, bytes);
+  while (logs.advance(SLICE) < 1);
+  return logs.report().files.some(({ facts }) => facts > 0);
+}
+
 /** Runs `work`, and turns its error into a usage error with the message that `explain` returns. */
 function orMisuse<T>(work: () => T, explain: (why: string) => string): T {
   try {

@@ -7,7 +7,7 @@ import { Worker } from "node:worker_threads";
 import { decodeTextFile, History, type HistoryModel, type HistoryReport, sizeLimits } from "splitbrain/extras";
 import { count } from "../parse-and-format/format.js";
 import type { Arguments } from "./arguments.js";
-import { checkLogs, type LogFile } from "./check-logs.js";
+import { checkLogs, hasFacts, type LogFile } from "./check-logs.js";
 import type { News, Refusal, Task } from "./check-worker.js";
 import { interruption, Misuse, type Outcome, oneFile, wholeNumber } from "./command.js";
 import { declarationOf, OF_HISTORIES, OF_LOGS } from "./commands.js";
@@ -27,6 +27,7 @@ import { outputFile } from "./output.js";
 import { Progress } from "./progress.js";
 import { isDrawing } from "./recognisers.js";
 import { isFolder } from "./repository.js";
+import { printNote } from "./terminal.js";
 
 const WORKER = new URL("./check-worker.js", import.meta.url);
 const EXIT_CODES = { yes: 0, no: 1, undecided: 2 };
@@ -63,6 +64,11 @@ export async function run({ values, given, operands }: Arguments<"check">): Prom
   const file = oneFile(operands, "history", "check history.edn");
   const name = nameOf(file);
   const bytes = readHistory(file, !forHistory);
+  // In release 86b51139, --json asked for the report on logs. Scripts that give it a file with both must still get that.
+  if (values.json && !forHistory && isHistoryAndLog({ name, bytes })) {
+    printNote([`${name} is read as the log of Raft servers. To check the history in it, add --nil absent.`]);
+    return checkLogs([{ name, bytes }], values, `${name} has no line of a Raft server.`);
+  }
   const checked =
     bytes.length > maxHistory().bytes
       ? { refusal: "it is too large for a history", bytes }
@@ -106,6 +112,12 @@ function mayBeginLog(start: Uint8Array): boolean {
   } catch {
     return false;
   }
+}
+
+/** Only Jepsen's text format can have other lines between its events, so the formats in brackets are not read twice. */
+function isHistoryAndLog(file: LogFile): boolean {
+  const isInBrackets = /^\s*(\{|[[(]\s*\{)/.test(String.fromCharCode(...file.bytes.subarray(0, 64)));
+  return !isInBrackets && isHistory(file.bytes) && hasFacts(file);
 }
 
 /** Returns true if the bytes are a history with operations. A Jepsen log can also have lines of Raft. */

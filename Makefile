@@ -161,6 +161,8 @@ cargo_test := cargo test --workspace --no-fail-fast --locked
 node_test := node --test --test-reporter=spec --test-concurrency=$(shell getconf _NPROCESSORS_ONLN)
 in_chrome := env CHROME="$$(tools/browser.sh --headless)"
 page_tests := $(in_chrome) $(BIN)/vitest run --root tests/page
+# $(call sweep,PROFILE:SEEDS ...)
+sweep = sh -ec 'for one in $(1); do cargo sweep --profile $${one%:*} --from 1 --count $${one\#*:} --seconds 20; done'
 # The files of a folder of Vitest, without the folder itself: Vitest creates its cache there.
 vitest_files = $(filter $(1)/%,$(filter-out %.md,$(EVERYTHING)))
 
@@ -194,7 +196,8 @@ $(OUT)/tools.ok: $(NODE) $(wildcard tools/*.test.mjs) tools/serve.mjs
 $(OUT)/clippy-wasm.ok: $(ENGINE) $(call files,tests/browser web/script/tests) tools/clang.sh tools/versions.sh
 	@$(tool) "clippy has nothing to say of the binding as WebAssembly" \
 		bash -c '. tools/versions.sh && . tools/clang.sh && "$$@"' - cargo clippy --package splitbrain-web --package splitbrain-extras \
-		--package splitbrain-script --all-targets --target wasm32-unknown-unknown --locked -- -D warnings
+		--package splitbrain-script --all-targets --target wasm32-unknown-unknown --locked \
+		--config profile.dev.package.rquickjs-sys.opt-level=0 -- -D warnings
 
 # Lab 1 reads Moby Dick, which an npm package has.
 $(OUT)/engine.ok: $(RUNNERS) $(LOGS) $(NPM) docs/protocols.md docs/scenarios.md docs/stories.md tests/protocols/saved.json \
@@ -250,9 +253,8 @@ $(OUT)/promises.ok: $(PACKAGE) $(RUNNERS) $(call vitest_files,tests/released) $(
 	@$(tests) "programs of earlier releases keep working, and what people stored opens whole" $(in_chrome) $(BIN)/vitest run --root tests/released
 
 $(OUT)/sweep.ok: $(RUNNERS)
-	@$(tool) "seeds of 20 simulated seconds: 2,000 under swarm faults; locks, versions, members, hand-overs, two-phase commit; 15,000 jobs" \
-		sh -ec 'for sweep in swarm:2000 locks:500 versions:200 members:100 endings:200 transactions:200 shards:300 jobs:1000; do \
-			cargo sweep --profile $${sweep%:*} --from 1 --count $${sweep#*:} --seconds 20; done'
+	@$(tool) "seeds of 20 simulated seconds under random faults, with every check on" \
+		$(call sweep,swarm:600 locks:150 versions:100 members:100 endings:100 transactions:200 shards:100 jobs:300)
 
 $(OUT)/prove.ok: $(RUNNERS)
 	@$(tool) "every rule that is switched off is noticed" cargo sweep --prove
@@ -282,8 +284,7 @@ test-hosts: $(ELEMENT) $(HOSTS) ## the element in a notebook of JupyterLab and i
 
 proofs: $(GO) $(WASM) $(CLI) $(PAGE) ## what takes longer than a test may: more seeds, every page test at phone size, a real etcd, installing from git
 	@tools/setup.sh browser
-	@cargo sweep --profile endings --from 1 --count 5000 --seconds 20
-	@for profile in batches late-looks; do cargo sweep --profile $$profile --from 1 --count 1000 --seconds 20 || exit 1; done
+	@$(call sweep,swarm:2000 locks:500 versions:200 shards:300 jobs:1000 endings:5000 batches:1000 late-looks:1000)
 	@env PROOFS=1 cargo test --locked --workspace --test engine -- --nocapture
 	@cargo build --locked --quiet --release --package splitbrain-tests --bin protocol
 	@env PROTOCOL=$${CARGO_TARGET_DIR:-target}/release/protocol SEEDS=1000 CHROME="$$(tools/browser.sh)" $(node_test) tests/protocols/*.test.mjs

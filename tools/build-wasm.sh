@@ -26,7 +26,7 @@ cargo build --package splitbrain-extras --package splitbrain-script "${options[@
 wait "$first"
 
 # Creates NAME.js, NAME.d.ts and NAME_bg.wasm of each.
-cargo run --locked --manifest-path tools/bindgen/Cargo.toml --target-dir target/bindgen -- "$bound" \
+cargo run --locked --manifest-path tools/bindgen/Cargo.toml --target-dir "$BINDGEN_HOME" -- "$bound" \
     "$target/first/$built/splitbrain_web.wasm=splitbrain" "$target/$built/splitbrain_extras.wasm=labs" "$target/$built/splitbrain_script.wasm=script"
 # The types name Symbol.dispose, which not every user's compiler settings include.
 for name in splitbrain labs script; do

@@ -31,5 +31,5 @@ export default defineConfig({
   // The binding finds its wasm file beside itself; pre-bundling would part them.
   optimizeDeps: { exclude: ["splitbrain"] },
   plugins: [styles, files("site"), offline()],
-  test: { include: ["test/**/*.test.ts"], environment: "node" },
+  test: { include: ["test/**/*.test.ts"], environment: "node", maxWorkers: "100%" },
 } as Parameters<typeof defineConfig>[0]);

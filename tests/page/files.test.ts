@@ -31,7 +31,7 @@ test("each file chooser refuses a huge file by its size, and says how it has dec
   const { page } = lab;
   const refuses = async (label: string, name: string) => {
     await chooseHuge(page.getByLabel(label), name);
-    await page.getByText(new RegExp(`${name} is too large: it has 3000 MB`, "i")).waitFor();
+    await page.getByText(new RegExp(`${name} is too large: it has (3000 MB|2862 MiB)`, "i")).waitFor();
   };
   const decodes = async (label: string, name: string, text: string) => {
     await refuses(label, name);

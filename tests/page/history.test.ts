@@ -171,7 +171,7 @@ test("what is no history is answered with line, column and what would be one", a
   await page.getByRole("button", { name: "A healthy register" }).click();
   await verdict(page).waitFor();
   await drop(page, "large.edn", 513);
-  await page.getByRole("alert").getByText("at most 512 MiB are read").waitFor();
+  await page.getByRole("alert").getByText("it has 513 MiB, and a history has at most 512 MiB").waitFor();
 });
 
 test("a verdict names its assumptions, and a user's own model can judge", async ({ arrive }) => {

@@ -18,14 +18,18 @@ export interface FileText {
   readonly note: string;
 }
 
+const MIB = 1 << 20;
+
 /** The decoder has a worker of its own while files are read, because the worker of the run may be busy or be replaced. */
 const decoder = new Engine();
 let readsUnderWay = 0;
 
 /** Throws an error for the user if `size` is over the limit. */
 export function checkSize({ name, size }: Pick<File, "name" | "size">, limit: Limit): void {
-  if (size > limit.bytes)
-    throw new Error(`${name} is too large: it has ${bytes(size)}, and ${limit.of} has at most ${bytes(limit.bytes)}.`);
+  if (size <= limit.bytes) return;
+  // A limit is named in the unit in which the manual states it.
+  const format = limit.bytes % MIB === 0 ? (n: number) => `${Math.ceil(n / MIB)} MiB` : bytes;
+  throw new Error(`${name} is too large: it has ${format(size)}, and ${limit.of} has at most ${format(limit.bytes)}.`);
 }
 
 /** Returns the content of a file. Throws an error for the user, which names the file, if it is too large or unreadable. */

@@ -4,7 +4,7 @@
 # KIND is `tests` for a test runner, which must report at least one test, or `tool` for a program whose exit code is the
 # one result, such as a linter.
 #
-# Writes the output to target/make/NAME.log, `passed failed seconds cpu-seconds` to NAME.result, and, if the stage passed,
+# Writes the output to target/make/NAME.log, `passed failed seconds` to NAME.result, and, if the stage passed,
 # an empty file NAME.ok. That file has the time of the start, so a source file that was saved while the stage ran makes it
 # out of date.
 set -uo pipefail
@@ -16,10 +16,9 @@ rm -f "$mark.ok"
 touch "$mark.began"
 
 printf '\n▸ %s\n' "$sentence"
-TIMEFORMAT='%0R %0U %0S'
-{ time "$@" </dev/null 2>&1 | tee "$mark.log"; } 2>"$mark.result"
-status=$?
-read -r seconds user system < <(tail -n 1 "$mark.result")
+SECONDS=0
+"$@" </dev/null 2>&1 | tee "$mark.log"
+status=${PIPESTATUS[0]}
 
 # Adds up the counts of cargo and wasm-bindgen, Vitest, node:test and `go test -v`. node:test reports a file without tests
 # as one test that passed.
@@ -40,7 +39,7 @@ elif [ "$status" -eq 0 ] && { [ "$passed" -eq 0 ] || [ "$empty" -gt 0 ]; }; then
     status=1
 fi
 if [ "$status" -ne 0 ] && [ "$failed" -eq 0 ]; then failed=1; fi
-echo "$passed $failed $seconds $((user + system))" >"$mark.result"
+echo "$passed $failed $SECONDS" >"$mark.result"
 
 if [ "$status" -eq 0 ]; then mv "$mark.began" "$mark.ok"; else rm -f "$mark.began"; fi
 exit "$status"

@@ -6,10 +6,10 @@ all_passed=0 all_failed=0
 echo
 for name in "$@"; do
     if [ -e "$out/$name.ok" ]; then
-        read -r passed failed seconds cpu <"$out/$name.result"
-        if [ "$out/$name.ok" -nt "$out/started" ]; then note="$seconds s, $cpu s of CPU"; else note="unchanged since it passed"; fi
+        read -r passed failed seconds <"$out/$name.result"
+        if [ "$out/$name.ok" -nt "$out/started" ]; then note="$seconds s"; else note="unchanged since it passed"; fi
     elif [ "$out/$name.result" -nt "$out/started" ]; then
-        read -r passed failed seconds cpu <"$out/$name.result"
+        read -r passed failed seconds <"$out/$name.result"
         note="FAILED, see $out/$name.log"
     else
         # A file that the stage needs could not be built.

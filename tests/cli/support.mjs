@@ -7,6 +7,9 @@ import { dirname, join } from "node:path";
 import { COMMAND, contentsOf, env, ours } from "../go/support/class.mjs";
 import { scratch } from "../packages/support/packed.mjs";
 
+/** The milliseconds after which a command is taken to hang. */
+const HANG = 300_000;
+
 /** A submission that is not judged. It gets all the files of a student, and takes no time. */
 export const NO_PROGRAM = "my homework";
 
@@ -70,7 +73,7 @@ export class Folder {
   run(line, exitCode) {
     const script = `set -o pipefail; splitbrain() { $AS "$NODE" $NODE_FLAGS "$COMMAND" "$@"; }; ${line}`;
     const options = { cwd: this.path, encoding: "utf8", env: { ...env, NODE: process.execPath, COMMAND } };
-    const { status, stdout, stderr } = spawnSync("bash", ["-c", script], options);
+    const { status, stdout, stderr } = spawnSync("bash", ["-c", script], { ...options, timeout: HANG });
     assert.equal(status, exitCode, `${line}\n${stdout}${stderr}`);
     return { stdout, stderr, all: stdout + stderr };
   }

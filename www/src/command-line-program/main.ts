@@ -38,9 +38,21 @@ async function runCommand<Name extends CommandName>(name: Name, words: readonly 
   return { ...outcome, lines: JSON.stringify(outcome.json, null, 2).split("\n") };
 }
 
-/** Ends the process and all its workers, after the standard error has taken these lines and all earlier ones. */
-const exit = (code: number, lines: readonly string[] = []): Promise<never> =>
-  printNote(lines).then(() => process.exit(code));
+/** The milliseconds after which the process is ended although a worker or a server still runs. */
+const EXIT_DELAY = 100;
+
+/**
+ * Ends the process after the standard error has taken these lines and all earlier ones. Only the first call counts.
+ *
+ * On Node 24, an immediate `process.exit` can hang for ever: it waits for V8's background compiler, which may be waiting for this thread to
+ * collect garbage. So the event loop runs on, and usually ends by itself.
+ */
+async function exit(code: number, lines: readonly string[] = []): Promise<void> {
+  if (process.exitCode !== undefined) return;
+  process.exitCode = code;
+  await printNote(lines);
+  setTimeout(() => process.exit(), EXIT_DELAY).unref();
+}
 
 const words = process.argv.slice(2);
 const [name] = words;
@@ -51,7 +63,7 @@ process.on("uncaughtException", fail);
 
 run(words)
   .then(async ({ lines, exitCode }) => {
-    await print(lines);
+    if (process.exitCode === undefined) await print(lines);
     await exit(exitCode);
   })
   .catch(fail);

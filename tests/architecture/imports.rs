@@ -117,7 +117,7 @@ fn a_room_imports_only_what_it_may() {
 
 #[test]
 fn a_forbidden_import_is_found_however_it_is_written() {
-    let found = |text| Module::parse("core/src/sim/world.rs", text).forbidden_imports(&rooms());
+    let found = |text| Module::parse("core/src/sim/world/mod.rs", text).forbidden_imports(&rooms());
     for text in [
         "use crate::protocols::raft::Raft;",
         "#[cfg(test)] mod tests; use crate::protocols::raft::Raft;",
@@ -125,7 +125,7 @@ fn a_forbidden_import_is_found_however_it_is_written() {
         "use super::super::protocols::raft::Raft;",
         "use crate::{base::{json, time}, protocols::raft};",
     ] {
-        assert_eq!(found(text), ["core/src/sim/world.rs: sim must not import raft"], "{text}");
+        assert_eq!(found(text), ["core/src/sim/world/mod.rs: sim must not import raft"], "{text}");
     }
     assert_eq!(found("use crate::protocols;").len(), 1);
     assert_eq!(found("use super::Step; use crate::node; #[cfg(test)] use crate::protocols::raft;"), [""; 0]);
@@ -145,7 +145,7 @@ fn a_checker_sees_a_protocol_only_from_outside() {
 #[test]
 fn nothing_in_the_core_depends_on_an_address_a_rounding_or_a_machine() {
     // What writes or reads data must have a method for every type that serde knows.
-    let serializers = ["core/src/base/fingerprint.rs", "core/src/base/json.rs", "core/src/base/json/data.rs"];
+    let serializers = ["core/src/base/fingerprint.rs", "core/src/base/json/mod.rs", "core/src/base/json/data.rs"];
     for Module { file, source: Source { tokens, .. }, .. } in core_modules() {
         let says = |word: &str| tokens.iter().any(|token| token.contains(word));
         for word in ["HashMap", "HashSet", "unsafe", "isize", "Instant", "SystemTime"] {

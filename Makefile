@@ -193,7 +193,7 @@ $(OUT)/page-unit.ok: $(WASM) $(GO) $(NODE) $(PAGE_SOURCES) $(CLI_SOURCES) $(call
 $(OUT)/tools.ok: $(NODE) $(wildcard tools/*.test.mjs) tools/serve.mjs
 	@$(tests) "unit tests of the tools" $(node_test) tools/*.test.mjs
 
-$(OUT)/clippy-wasm.ok: $(ENGINE) $(call files,tests/browser web/script/tests) tools/clang.sh tools/versions.sh
+$(OUT)/clippy-wasm.ok: $(ENGINE) $(call files,tests/wasm web/script/tests) tools/clang.sh tools/versions.sh
 	@$(tool) "clippy has nothing to say of the binding as WebAssembly" \
 		bash -c '. tools/versions.sh && . tools/clang.sh && "$$@"' - cargo clippy --package splitbrain-web --package splitbrain-extras \
 		--package splitbrain-script --all-targets --target wasm32-unknown-unknown --locked \
@@ -201,7 +201,7 @@ $(OUT)/clippy-wasm.ok: $(ENGINE) $(call files,tests/browser web/script/tests) to
 
 # Lab 1 reads Moby Dick, which an npm package has.
 $(OUT)/engine.ok: $(RUNNERS) $(LOGS) $(NPM) docs/protocols.md docs/scenarios.md docs/stories.md tests/protocols/saved.json \
-		$(call files,tests/engine tests/jobs tests/browser/native.* core/examples core/logs/tests core/scenarios core/shelf web/script)
+		$(call files,tests/engine tests/jobs tests/wasm/native.* core/examples core/logs/tests core/scenarios core/shelf web/script)
 	@$(tests) "the engine through its API, natively" $(cargo_test) --test '*' --bins --examples -- --skip stories::
 
 $(OUT)/doc-tests.ok: $(ENGINE)
@@ -211,7 +211,7 @@ $(OUT)/processes.ok: $(CRATE) $(call files,core/examples/three-processes)
 	@$(tool) "three processes, a real clock, files and sockets, and kill -9" \
 		sh -ec 'cargo build --locked --quiet --workspace --example three-processes; $${CARGO_TARGET_DIR:-target}/debug/examples/three-processes'
 
-$(OUT)/browser.ok: $(CRATE) $(LABS) $(BINDING) $(call files,tests/browser tests/jobs) tools/wasm-pack.sh
+$(OUT)/browser.ok: $(CRATE) $(LABS) $(BINDING) $(call files,tests/wasm tests/jobs) tools/wasm-pack.sh
 	@$(tests) "the binding in headless Chrome" tools/wasm-pack.sh test --headless --chrome --mode no-install web --test browser
 
 $(OUT)/script.ok: $(WASM) $(NODE) $(wildcard web/script/*.json web/script/*.golden web/script/tests/*.mjs)
@@ -226,13 +226,13 @@ $(OUT)/protocols.ok: $(WASM) $(NODE) $(RUNNERS) core/shelf/shelf.json $(wildcard
 $(OUT)/logs.ok: $(WASM) $(CLI) $(call files,tests/logs)
 	@$(tests) "the logs of other servers are read, judged and played" $(node_test) tests/logs/*.test.mjs
 
-$(OUT)/cli.ok: $(GO) $(WASM) $(CLI) $(PAGE) $(call files,tests/cli tests/go/support tests/packages/support tests/released/86b51139)
+$(OUT)/cli.ok: $(GO) $(WASM) $(CLI) $(PAGE) $(call files,tests/cli tests/go/support tests/embedding/support tests/released/86b51139)
 	@$(tests) "the command line" $(node_test) tests/cli/*.test.mjs
 
 $(OUT)/go-native.ok: $(call files,tests/go/src) tools/versions.sh | $(GO)
 	@$(tests) "our labs in Go pass their own tests" env GOTOOLCHAIN=local "$$(tools/go.sh)" -C tests/go/src test -v ./...
 
-$(OUT)/go.ok: $(GO) $(WASM) $(CLI) $(PAGE) $(call files,tests/go tests/packages/support)
+$(OUT)/go.ok: $(GO) $(WASM) $(CLI) $(PAGE) $(call files,tests/go tests/embedding/support)
 	@$(tests) "the labs in Go run as the nodes, and their mistakes are found" $(in_chrome) $(node_test) tests/go/*.test.mjs
 
 $(OUT)/crate.ok: $(CRATE) core/README.md $(call files,core/examples core/LICENSE-*)
@@ -243,13 +243,13 @@ $(OUT)/crate.ok: $(CRATE) core/README.md $(call files,core/examples core/LICENSE
 $(OUT)/package.ok: $(PACKAGE)
 	@$(tool) "the npm package can be published as it is" sh -ec '$(BIN)/publint run --strict web/pkg; $(BIN)/attw --pack web/pkg --profile esm-only'
 
-$(OUT)/embedding.ok: $(PACKAGE) $(call files,tests/packages) docs/embedding.md
-	@$(tests) "the element in the pages of others" $(in_chrome) FIREFOX="$$(tools/browser.sh --firefox)" $(node_test) tests/packages/*.test.mjs
+$(OUT)/embedding.ok: $(PACKAGE) $(call files,tests/embedding) docs/embedding.md
+	@$(tests) "the element in the pages of others" $(in_chrome) FIREFOX="$$(tools/browser.sh --firefox)" $(node_test) tests/embedding/*.test.mjs
 
-$(OUT)/installed.ok: $(PACKAGE) $(call vitest_files,tests/installed) $(call files,tests/packages/support) docs/embedding.md docs/scenarios.md
-	@$(tests) "the installed package" $(in_chrome) $(BIN)/vitest run --root tests/installed
+$(OUT)/installed.ok: $(PACKAGE) $(call vitest_files,tests/package) $(call files,tests/embedding/support) docs/embedding.md docs/scenarios.md
+	@$(tests) "the installed package" $(in_chrome) $(BIN)/vitest run --root tests/package
 
-$(OUT)/promises.ok: $(PACKAGE) $(RUNNERS) $(call vitest_files,tests/released) $(call files,core/examples tests/packages/support) CHANGELOG.md tools/semver.sh
+$(OUT)/promises.ok: $(PACKAGE) $(RUNNERS) $(call vitest_files,tests/released) $(call files,core/examples tests/embedding/support) CHANGELOG.md tools/semver.sh
 	@$(tests) "programs of earlier releases keep working, and what people stored opens whole" $(in_chrome) $(BIN)/vitest run --root tests/released
 
 $(OUT)/sweep.ok: $(RUNNERS)
@@ -270,7 +270,7 @@ $(OUT)/first-load.ok: $(DIST) tools/first-load.mjs tools/serve.mjs
 
 HOSTS := target/hosts/installed
 
-$(HOSTS): tests/hosts/requirements.txt
+$(HOSTS): tests/embedding-hosts/requirements.txt
 	@echo "▸ JupyterLab and mdBook"
 	@python3 -m venv --clear $(@D)
 	@$(@D)/bin/pip install --quiet --requirement $<
@@ -278,7 +278,7 @@ $(HOSTS): tests/hosts/requirements.txt
 
 test-hosts: $(ELEMENT) $(HOSTS) ## the element in a notebook of JupyterLab and in a book of mdBook
 	@tools/setup.sh browser
-	@env CHROME="$$(tools/browser.sh)" $(node_test) tests/hosts/*.test.mjs
+	@env CHROME="$$(tools/browser.sh)" $(node_test) tests/embedding-hosts/*.test.mjs
 
 # ---- make proofs ---------------------------------------------------------------------------------------------------------------
 
@@ -291,7 +291,7 @@ proofs: $(GO) $(WASM) $(CLI) $(PAGE) ## what takes longer than a test may: more 
 	@env CHROME="$$(tools/browser.sh)" node tests/go/proofs.mjs
 	@$(node_test) tests/logs/etcd.proof.mjs
 	@PROOFS=1 $(page_tests) --disable-console-intercept
-	@env CHROME="$$(tools/browser.sh)" PROOFS=1 $(BIN)/vitest run --root tests/installed
+	@env CHROME="$$(tools/browser.sh)" PROOFS=1 $(BIN)/vitest run --root tests/package
 
 # ---- make bench ----------------------------------------------------------------------------------------------------------------
 

@@ -1,4 +1,4 @@
-//! What every target must come to. The files `tests/browser/native.*` say what the native engine does; this test holds them to the
+//! What every target must come to. The files `tests/wasm/native.*` say what the native engine does; this test holds them to the
 //! truth, and the tests in the browser compare with them. They change only when the engine, a protocol, the swarm or a test of the
 //! course does: `UPDATE_GOLDEN=1 cargo test --workspace --test engine targets::` writes them anew.
 

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { build } from "esbuild";
-import { packed } from "../packages/support/packed.mjs";
+import { packed } from "../embedding/support/packed.mjs";
 
 const { folder, home } = packed();
 const { bin } = JSON.parse(readFileSync(join(home, "package.json"), "utf8"));

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { scratch } from "../packages/support/packed.mjs";
+import { scratch } from "../embedding/support/packed.mjs";
 import { commandIn, contentsOf, edit, repository, started, submit } from "./support/class.mjs";
 
 const folder = scratch();

@@ -5,7 +5,7 @@ import { appendFileSync, existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { chromium } from "playwright-core";
-import { scratch } from "../packages/support/packed.mjs";
+import { scratch } from "../embedding/support/packed.mjs";
 import { bugs } from "./bugs.mjs";
 import { commandIn, contentsOf, edit, repository, started } from "./support/class.mjs";
 

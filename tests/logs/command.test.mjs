@@ -5,7 +5,7 @@ import { spawnSync } from "node:child_process";
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { scratch } from "../packages/support/packed.mjs";
+import { scratch } from "../embedding/support/packed.mjs";
 import { HERE } from "./support/logs.mjs";
 
 const COMMAND = join(HERE, "../../web/pkg/cli/splitbrain.js");

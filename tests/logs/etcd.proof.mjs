@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { test } from "node:test";
-import { scratch } from "../packages/support/packed.mjs";
+import { scratch } from "../embedding/support/packed.mjs";
 import { etcdProgram, runWithFaults } from "./support/etcd.mjs";
 import { read, verdicts } from "./support/logs.mjs";
 

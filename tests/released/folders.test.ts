@@ -4,7 +4,7 @@ import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { scratch } from "../packages/support/packed.mjs";
+import { scratch } from "../embedding/support/packed.mjs";
 import { addLabs } from "./labs.js";
 import { having, type Release, ROOT, some, stillOpens } from "./promise.js";
 

@@ -6,7 +6,7 @@ import { basename, join, resolve } from "node:path";
 import init, { setProtocolInterpreter, story } from "splitbrain/labs";
 import initScript, { runProtocol } from "splitbrain/script";
 import { expect } from "vitest";
-import { packed, scratch } from "../packages/support/packed.mjs";
+import { packed, scratch } from "../embedding/support/packed.mjs";
 import { breaks } from "./declarations.js";
 import { addLabs } from "./labs.js";
 import { having, keepsWorking, ROOT, run, some } from "./promise.js";

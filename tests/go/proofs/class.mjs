@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
-import { scratch } from "../../packages/support/packed.mjs";
+import { scratch } from "../../embedding/support/packed.mjs";
 import { bugs, habits } from "../bugs.mjs";
 import { COMMAND, commandIn, contentsOf, edit, env, ours, repository, submit } from "../support/class.mjs";
 

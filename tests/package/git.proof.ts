@@ -5,7 +5,7 @@ import { cpSync, existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
-import { scratch } from "../packages/support/packed.mjs";
+import { scratch } from "../embedding/support/packed.mjs";
 
 const ROOT = join(import.meta.dirname, "../..");
 const ADDRESS = pathToFileURL(ROOT).href;

@@ -8,8 +8,8 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { packed } from "../packages/support/packed.mjs";
-import { open, served, whenOver, works } from "../packages/support/reader.mjs";
+import { packed } from "../embedding/support/packed.mjs";
+import { open, served, whenOver, works } from "../embedding/support/reader.mjs";
 
 const example = (name) => fileURLToPath(new URL(name, import.meta.url));
 /** A program that `make test-hosts` has installed. */

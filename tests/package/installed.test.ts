@@ -8,7 +8,7 @@ import { pathToFileURL } from "node:url";
 import { chromium } from "playwright-core";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { serve } from "../../tools/serve.mjs";
-import { installed, packed } from "../packages/support/packed.mjs";
+import { installed, packed } from "../embedding/support/packed.mjs";
 
 const ROOT = join(import.meta.dirname, "../..");
 const { folder, home } = process.env.PROOFS ? installed(`git+${pathToFileURL(ROOT)}`) : packed();

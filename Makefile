@@ -20,7 +20,7 @@ code = $(call files,$(1),-o -name tests -o -name '*tests.rs')
 EVERYTHING := $(wildcard $(shell git ls-files --cached --others --exclude-standard 2>/dev/null))
 
 RUST_SETUP := Cargo.toml Cargo.lock rust-toolchain.toml .cargo/config.toml $(wildcard core/Cargo.toml core/*/Cargo.toml web/Cargo.toml web/*/Cargo.toml)
-CRATE := $(RUST_SETUP) $(call code,core/src) $(wildcard core/shelf/*.js)
+CRATE := $(RUST_SETUP) $(call code,core/src) $(wildcard core/example-protocols/*.js)
 LABS := $(call code,core/mit/src)
 LOGS := $(call code,core/logs/src core/logs/forms)
 INTERPRETER := $(call code,web/script/src)
@@ -40,7 +40,7 @@ WASM := web/pkg/splitbrain_bg.wasm
 WASM_SOURCES := $(ENGINE) $(call files,tools/bindgen) tools/build-wasm.sh tools/clang.sh tools/versions.sh
 CLI_FOLDER := www/src/command-line-program
 PAGE_CODE := $(call files,www/src www/go,-o -path $(CLI_FOLDER)) www/tsconfig.json
-PAGE_SOURCES := $(PAGE_CODE) $(call files,www/build core/shelf core/scenarios web/script/examples) web/pkg/protocol.d.ts
+PAGE_SOURCES := $(PAGE_CODE) $(call files,www/build core/example-protocols core/scenarios web/script/examples) web/pkg/protocol.d.ts
 CLI_SOURCES := $(PAGE_CODE) $(call files,$(CLI_FOLDER)) tools/serve.mjs
 DIST := www/dist/index.html
 ELEMENT := web/pkg/element/element.js
@@ -184,7 +184,7 @@ $(OUT)/clippy.ok: $(RUST)
 $(OUT)/rust-unit.ok: $(ENGINE) $(call files,core/src core/mit/src core/logs/src web/src web/*/src)
 	@$(tests) "unit tests in Rust" $(cargo_test) --lib -- --quiet
 
-$(OUT)/stories.ok: $(RUNNERS) $(call files,core/scenarios core/shelf) $(wildcard tests/engine/main.rs tests/engine/*stories.rs)
+$(OUT)/stories.ok: $(RUNNERS) $(call files,core/scenarios core/example-protocols) $(wildcard tests/engine/main.rs tests/engine/*stories.rs)
 	@$(tests) "stories" $(cargo_test) --test engine -- --quiet stories::
 
 $(OUT)/page-unit.ok: $(WASM) $(GO) $(NODE) $(PAGE_SOURCES) $(CLI_SOURCES) $(call files,www/test www/vite.config.ts) docs/embedding.md
@@ -201,7 +201,7 @@ $(OUT)/clippy-wasm.ok: $(ENGINE) $(call files,tests/wasm web/script/tests) tools
 
 # Lab 1 reads Moby Dick, which an npm package has.
 $(OUT)/engine.ok: $(RUNNERS) $(LOGS) $(NPM) docs/protocols.md docs/scenarios.md docs/stories.md tests/protocols/saved.json \
-		$(call files,tests/engine tests/jobs tests/wasm/native.* core/examples core/logs/tests core/scenarios core/shelf web/script)
+		$(call files,tests/engine tests/jobs tests/wasm/native.* core/examples core/logs/tests core/scenarios core/example-protocols web/script)
 	@$(tests) "the engine through its API, natively" $(cargo_test) --test '*' --bins --examples -- --skip stories::
 
 $(OUT)/doc-tests.ok: $(ENGINE)
@@ -218,7 +218,7 @@ $(OUT)/script.ok: $(WASM) $(NODE) $(wildcard web/script/*.json web/script/*.gold
 	@# With less of a stack than a browser has, so that a program that uses up its own does not use up that one.
 	@$(tests) "user code as WebAssembly answers as it does natively" node --stack-size=700 --test-reporter=spec web/script/tests/wasm.test.mjs
 
-$(OUT)/protocols.ok: $(WASM) $(NODE) $(RUNNERS) core/shelf/shelf.json $(wildcard tests/protocols/*.mjs) tools/serve.mjs
+$(OUT)/protocols.ok: $(WASM) $(NODE) $(RUNNERS) core/example-protocols/index.json $(wildcard tests/protocols/*.mjs) tools/serve.mjs
 	@$(tests) "the protocols of the shelf take the same steps natively and in Chrome" $(in_chrome) sh -ec '\
 		cargo build --locked --quiet --workspace --bin protocol; \
 		PROTOCOL=$${CARGO_TARGET_DIR:-target}/debug/protocol SEEDS=3 $(node_test) tests/protocols/*.test.mjs'

@@ -186,7 +186,7 @@ async function protocols() {
     const terms = { lasts: 3e6, troubles: ["crashes", "partitions", "messages", "timers", "disks"], busy: true };
     return lab.extras.futures(lab.open(code), terms, 1, 1000).reduce((steps, { costs }) => steps + costs.steps, 0);
   };
-  const value = await page.bestRate(futures, readFileSync("core/shelf/paxos.js", "utf8"));
+  const value = await page.bestRate(futures, readFileSync("core/example-protocols/paxos.js", "utf8"));
   tell({ name: "steps a second: Paxos in JavaScript with its claims", value, unit: "steps/s", aim: "50,000" });
   // Nearly every step is a message that changes two fields and is answered.
   const pingPong = (more) => `

@@ -1,7 +1,7 @@
 // For each protocol of the shelf, by real clicks: its first change breaks the claim that it names, the search finds that, and the run is small.
 
 import { expect } from "vitest";
-import shelf from "../../core/shelf/shelf.json";
+import shelf from "../../core/example-protocols/index.json";
 import { test } from "./support/visit.js";
 import { Workshop } from "./support/workshop.js";
 

@@ -33,10 +33,10 @@ async function replay(scripts) {
   });
 }
 
-for (const { name, nodes } of JSON.parse(readFileSync("core/shelf/shelf.json", "utf8"))) {
+for (const { name, nodes } of JSON.parse(readFileSync("core/example-protocols/index.json", "utf8"))) {
   test(`${name}: ${SEEDS} seeds break no claim, and have the same fingerprints in Chrome`, async () => {
     // The program ends with an error if a claim breaks.
-    const flags = [`core/shelf/${name}.js`, "--nodes", String(nodes), "--count", SEEDS, "--scripts"];
+    const flags = [`core/example-protocols/${name}.js`, "--nodes", String(nodes), "--count", SEEDS, "--scripts"];
     const printed = execFileSync(PROTOCOL, flags, { encoding: "utf8", maxBuffer: 1 << 30 });
     const scripts = printed.split("\n").filter((line) => line.startsWith("{"));
     const native = scripts.map((json) => JSON.parse(json).fingerprint);

@@ -7,9 +7,9 @@ const read = (path: string) => readFileSync(join(import.meta.dirname, "../..", p
 
 /** All protocols in the order of `shelf.json`, and the text of `protocol.d.ts`. */
 export function shelf() {
-  const listed = JSON.parse(read("core/shelf/shelf.json")) as { name: string }[];
+  const listed = JSON.parse(read("core/example-protocols/index.json")) as { name: string }[];
   return {
-    protocols: listed.map((one) => ({ ...one, code: read(`core/shelf/${one.name}.js`) })),
+    protocols: listed.map((one) => ({ ...one, code: read(`core/example-protocols/${one.name}.js`) })),
     types: read("web/pkg/protocol.d.ts"),
   };
 }

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import shelf from "../../core/shelf/shelf.json";
+import shelf from "../../core/example-protocols/index.json";
 import types from "../../web/pkg/protocol.d.ts?raw";
 import { changedLines, difference, toggled } from "../src/protocol-workshop/edits.js";
 import { namesAfter, plannedValue, vocabulary } from "../src/protocol-workshop/words.js";
 
-const programs = import.meta.glob<string>("../../core/shelf/*.js", { query: "?raw", import: "default", eager: true });
+const programs = import.meta.glob<string>("../../core/example-protocols/*.js", { query: "?raw", import: "default", eager: true });
 
 test("every declared word is explained, and is written without its types", () => {
   const { groups, asked } = vocabulary(types);
@@ -30,7 +30,7 @@ test("the names of a program are offered where they fit", () => {
 test("every change of the shelf can be made and taken back, also below a line of the visitor's", () => {
   for (const { name, changes } of shelf)
     for (const change of changes) {
-      const code = programs[`../../core/shelf/${name}.js`] ?? "";
+      const code = programs[`../../core/example-protocols/${name}.js`] ?? "";
       const text = `// mine\n${code}`;
       const made = toggled(code, text, change);
       expect(made).toMatchObject({ isMade: false, text: text.replace(change.from, () => change.to) });

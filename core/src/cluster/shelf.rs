@@ -1,4 +1,4 @@
-//! The shelf: the protocols in `core/shelf` that a story can name, such as `protocol paxos`.
+//! The shelf: the protocols in `core/example-protocols` that a story can name, such as `protocol paxos`.
 
 /// A protocol on the shelf.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -14,9 +14,9 @@ pub struct Shelved {
 /// Declares the shelf: `"name" nodes;` for each protocol.
 macro_rules! shelf {
     ($($name:literal $nodes:literal;)+) => {
-        /// All protocols on the shelf, in the order of `core/shelf/shelf.json`.
+        /// All protocols on the shelf, in the order of `core/example-protocols/index.json`.
         pub const SHELF: &[Shelved] =
-            &[$(Shelved { name: $name, code: include_str!(concat!("../../shelf/", $name, ".js")), nodes: $nodes }),+];
+            &[$(Shelved { name: $name, code: include_str!(concat!("../../example-protocols/", $name, ".js")), nodes: $nodes }),+];
     };
 }
 

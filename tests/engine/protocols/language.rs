@@ -115,7 +115,7 @@ fn chance_differs_between_nodes_steps_seeds_and_lives() {
 
 #[test]
 fn a_run_that_goes_back_or_takes_another_way_sees_nothing_of_the_one_before() {
-    let mut run = Run::of(include_str!("../../../core/shelf/paxos.js"));
+    let mut run = Run::of(include_str!("../../../core/example-protocols/paxos.js"));
     let first = run.wait(3_000).0.world().fingerprint();
     assert_ne!(run.field(N3, "learner.chosen"), "null");
     assert_eq!(run.go_to(Time(50_000)).field(N3, "learner.chosen"), "null");

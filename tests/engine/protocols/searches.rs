@@ -25,11 +25,11 @@ struct Change {
 }
 
 fn shelf() -> Vec<Entry> {
-    serde_json::from_str(include_str!("../../../core/shelf/shelf.json")).unwrap()
+    serde_json::from_str(include_str!("../../../core/example-protocols/index.json")).unwrap()
 }
 
 fn code(name: &str) -> String {
-    std::fs::read_to_string(format!("{}/../core/shelf/{name}.js", env!("CARGO_MANIFEST_DIR"))).unwrap()
+    std::fs::read_to_string(format!("{}/../core/example-protocols/{name}.js", env!("CARGO_MANIFEST_DIR"))).unwrap()
 }
 
 fn forgetful_paxos() -> Config {

@@ -1,8 +1,8 @@
-// The six challenges, as core/shelf/challenges has them: each with its task, its levels, a starter, a solution and an exam.
+// The six challenges, as core/example-protocols/challenges has them: each with its task, its levels, a starter, a solution and an exam.
 // The exam is code that sends the requests and checks the answers; `proctor.js` is the part that runs any exam.
 
 import type { Terms } from "splitbrain/extras";
-import list from "../../../core/shelf/challenges/challenges.json";
+import list from "../../../core/example-protocols/challenges/challenges.json";
 import { withExam } from "./challenge-exam.js";
 
 /** What a level can set a limit for. All but `messages` are in milliseconds. */
@@ -41,8 +41,8 @@ export interface Challenge {
   readonly solution: string;
 }
 
-const FOLDER = "../../../core/shelf/challenges";
-const files = import.meta.glob<string>("../../../core/shelf/challenges/**/*.js", {
+const FOLDER = "../../../core/example-protocols/challenges";
+const files = import.meta.glob<string>("../../../core/example-protocols/challenges/**/*.js", {
   query: "?raw",
   import: "default",
   eager: true,

@@ -117,6 +117,7 @@ pub mod check;
 pub mod cluster;
 pub mod swarm;
 pub mod search;
+mod compat;
 
 /// The earlier name of [`cluster`].
 #[doc(no_inline)]

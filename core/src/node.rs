@@ -260,6 +260,10 @@ pub trait Content: Clone + Debug + Eq + Serialize + 'static {
     }
 }
 
+/// A type without values, for a node that has no requests, outputs or notes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Nothing {}
+
 /// A collector of effects. A node that contains another node passes it a [`Through`], which wraps the inner node's
 /// effects.
 pub trait Outbox<N: Node> {

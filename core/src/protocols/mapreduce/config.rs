@@ -9,6 +9,8 @@ use crate::node::NodeId;
 use alloc::rc::Rc;
 use serde::{Deserialize, Serialize};
 
+pub use crate::node::Nothing;
+
 /// The configuration of a coordinator, its workers and its store. All of them get the same values, except for their own `id`
 /// and `speed`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -169,7 +171,3 @@ pub enum Refused {
     /// The job is invalid.
     Unfit(JobError),
 }
-
-/// A type without values. It stands for the requests and outputs of workers and of the store, which have none.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Nothing {}

@@ -92,7 +92,10 @@ impl History {
         self.returned
     }
 
-    /// Returns all operations.
+    pub(super) fn operations(&self) -> &[Operation] {
+        &self.operations
+    }
+
     pub(super) fn into_operations(self) -> Vec<Operation> {
         self.operations
     }
@@ -122,9 +125,11 @@ pub(super) fn judge_history(history: &History, service: Service) -> Result<(), S
     }
 }
 
-/// Finds the first operation whose answer is not linearizable. Returns its index in the history, and a sentence about the mistake.
-pub(super) fn first_wrong_answer(history: &History, config: &Config) -> Option<(usize, String)> {
-    let all = &history.operations;
+/// Finds the first answer of a user's own service that is not linearizable. Returns its index in `all`, and a diagnosis.
+pub(super) fn first_wrong_answer(all: &[Operation], config: &Config) -> Option<(usize, String)> {
+    if !config.seating.service {
+        return None;
+    }
     let (indexes, operations): (Vec<usize>, Vec<_>) =
         all.iter().enumerate().filter_map(|(index, one)| Some((index, for_checker(one)?))).unzip();
     let judge = linearizable::judge(&operations, model_of(config.service), MAX_STEPS);

@@ -1,6 +1,6 @@
 //! The result of one test: a verdict, and the figures that MIT's tester prints.
 
-use super::history::Operation;
+use super::history::{Operation, first_wrong_answer};
 use alloc::string::String;
 use alloc::vec::Vec;
 use serde::Serialize;
@@ -97,6 +97,19 @@ pub struct Outcome {
     pub history: Vec<Operation>,
     /// If a user's program did not pass: what its servers printed, and where they are stuck.
     pub trace: Vec<String>,
+}
+
+impl Outcome {
+    /// Returns the name of the property that the test violated: the one that a checker found, or `linearizability` if a user's service
+    /// gave a wrong answer. Returns `None` if the test passed, or if it failed on another condition.
+    pub fn violated_property(&self) -> Option<&'static str> {
+        let Verdict::Failed(failure) = &self.report.verdict else { return None };
+        match &failure.violation {
+            Some(violation) => Some(violation.property.name()),
+            // `Failure` is released and cannot gain a field, so the history is checked again. A wrong answer in it replaces any other failure.
+            None => first_wrong_answer(&self.history, &self.script.config).map(|_| "linearizability"),
+        }
+    }
 }
 
 impl Report {

@@ -106,7 +106,7 @@ impl Lab for Clients {
 
     /// Judges the history of a user's own service, and explains its first wrong answer.
     fn first_wrong_answer(&self, config: &Config) -> Option<(String, (Place, u64))> {
-        let (index, why) = config.seating.service.then(|| first_wrong_answer(&self.history, config))??;
+        let (index, why) = first_wrong_answer(self.history.operations(), config)?;
         Some((why, *self.answered.get(&index)?))
     }
 

@@ -233,6 +233,25 @@ fn figure_8_passes_and_fails_without_the_rule_that_it_is_about() {
 }
 
 #[test]
+fn an_outcome_names_the_violated_property() {
+    let without = Options { without: alloc::vec!["current-term-commit".into()], ..Options::default() };
+    let run = |options: &Options| drills::FIGURE_8.run(0, options).unwrap();
+    assert_eq!(run(&Options::default()).violated_property(), None);
+    assert_eq!(run(&without).violated_property(), Some("commits-own-term"));
+
+    let mut outcome = run(&Options { course_only: true, ..without });
+    outcome.script.config.seating.service = true;
+    assert!(!outcome.report.passed() && outcome.violated_property().is_none());
+    outcome.history.push(Operation {
+        client: splitbrain::node::NodeId(0),
+        op: Op::Get { key: "x".into() },
+        called: Time(1),
+        returned: Some((Reply::Value(Some("never written".into())), Time(2))),
+    });
+    assert_eq!(outcome.violated_property(), Some("linearizability"));
+}
+
+#[test]
 fn names_are_the_courses_and_no_two_are_the_same() {
     assert_eq!(
         ALL_SUITES.iter().map(|&suite| all().filter(|test| test.suite == suite).count()).collect::<Vec<_>>(),

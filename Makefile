@@ -27,7 +27,7 @@ INTERPRETER := $(call code,web/script/src)
 BINDING := $(call code,web/src web/allocator/src)
 ENGINE := $(CRATE) $(LABS) $(LOGS) $(INTERPRETER) $(BINDING) $(call code,web/extras/src)
 # The programs behind `cargo sweep`, `cargo labs` and `cargo protocol`.
-RUNNERS := $(CRATE) $(LABS) $(INTERPRETER) tests/Cargo.toml $(call files,tests/src tests/bench)
+RUNNERS := $(CRATE) $(LABS) $(INTERPRETER) tests/Cargo.toml $(call files,tests/runner tests/bench)
 RUST := $(RUST_SETUP) $(filter %.rs %/Cargo.toml,$(EVERYTHING))
 
 NPM := node_modules/.package-lock.json

@@ -54,7 +54,8 @@ fn verdict(text: &str) -> String {
 }
 
 fn shelf_json() -> Vec<Value> {
-    serde_json::from_str(include_str!("../../core/example-protocols/index.json")).expect("the shelf is a list")
+    serde_json::from_str(include_str!("../../core/example-protocols/index.json"))
+        .expect("the shelf is a list")
 }
 
 fn open(protocol: Protocol) -> Timeline<Watch> {

@@ -29,7 +29,8 @@ fn shelf() -> Vec<Entry> {
 }
 
 fn code(name: &str) -> String {
-    std::fs::read_to_string(format!("{}/../core/example-protocols/{name}.js", env!("CARGO_MANIFEST_DIR"))).unwrap()
+    std::fs::read_to_string(format!("{}/../core/example-protocols/{name}.js", env!("CARGO_MANIFEST_DIR")))
+        .unwrap()
 }
 
 fn forgetful_paxos() -> Config {

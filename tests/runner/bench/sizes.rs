@@ -105,7 +105,7 @@ fn cost(lab: &mut Lab, steps: u64) -> (f64, f64) {
 
 pub(crate) fn rows() -> Vec<Row> {
     let Sizes { load, servers, logs } =
-        serde_json::from_str(include_str!("../../../bench/sizes.json")).expect("it describes runs");
+        serde_json::from_str(include_str!("../../bench/sizes.json")).expect("it describes runs");
     let row = |name: String, (nanoseconds, effects): (f64, f64)| {
         Row::new(name, nanoseconds, "ns")
             .aim("flat, but for fan-out")

@@ -1,6 +1,6 @@
-//! The tiny protocol of `orders` as a model for the crate `stateright`.
+//! The tiny protocol of `model_checking` as a model for the crate `stateright`.
 
-use crate::orders::{Told, VOTERS, Voter};
+use crate::model_checking::{Told, VOTERS, Voter};
 use stateright::actor::{Actor, ActorModel, Id, Network, Out, model_timeout};
 use stateright::{Checker, Expectation, Model};
 use std::borrow::Cow;

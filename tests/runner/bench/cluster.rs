@@ -25,7 +25,7 @@ struct Busy {
 }
 
 fn busy() -> Busy {
-    serde_json::from_str(include_str!("../../../bench/busy.json")).expect("it describes a run")
+    serde_json::from_str(include_str!("../../bench/busy.json")).expect("it describes a run")
 }
 
 fn busy_lab(Busy { config, acts, .. }: &Busy) -> Lab {

@@ -1,6 +1,7 @@
 //! `cargo sweep`: runs many seeds with swarm faults, and proves that every rule is needed.
 
 mod args;
+#[path = "../pool.rs"]
 mod pool;
 mod sums;
 mod shards;

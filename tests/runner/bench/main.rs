@@ -15,12 +15,12 @@ mod cluster;
 mod sizes;
 mod suites;
 mod histories;
-mod words;
-mod orders;
+mod word_count;
+mod model_checking;
 #[cfg(feature = "rivals")]
 mod rival_histories;
 #[cfg(feature = "rivals")]
-mod rival_orders;
+mod rival_model_checking;
 
 use measure::{Row, median};
 
@@ -42,8 +42,8 @@ fn main() {
         ("seek", cluster::seeks),
         ("suites", suites::rows),
         ("histories", histories::rows),
-        ("words", words::rows),
-        ("orders", orders::rows),
+        ("words", word_count::rows),
+        ("orders", model_checking::rows),
     ];
     for (name, rows) in groups {
         if wanted.is_empty() || wanted.iter().any(|wanted| wanted == name) {

@@ -148,7 +148,7 @@ fn rival(states: u32) -> String {
 
 #[cfg(feature = "rivals")]
 fn rival(states: u32) -> String {
-    let (theirs, speed) = crate::rival_orders::states();
+    let (theirs, speed) = crate::rival_model_checking::states();
     assert_eq!(theirs, states as usize, "both search the same protocol");
     format!("{states} states; stateright, as many: {speed:.0}")
 }

@@ -1,7 +1,7 @@
 //! `cargo labs`: runs the course's tests, of all years, on any number of seeds.
 
 mod args;
-#[path = "../sweep/pool.rs"]
+#[path = "../pool.rs"]
 mod pool;
 mod table;
 

@@ -26,7 +26,7 @@ LOGS := $(call code,core/logs/src core/logs/forms)
 INTERPRETER := $(call code,web/script/src)
 BINDING := $(call code,web/src web/allocator/src)
 ENGINE := $(CRATE) $(LABS) $(LOGS) $(INTERPRETER) $(BINDING) $(call code,web/extras/src)
-# The programs behind `cargo sweep`, `cargo labs` and `cargo protocol`.
+# The program behind `cargo sweep`, `cargo labs` and `cargo protocol`.
 RUNNERS := $(CRATE) $(LABS) $(INTERPRETER) tests/Cargo.toml $(call files,tests/runner tests/bench)
 RUST := $(RUST_SETUP) $(filter %.rs %/Cargo.toml,$(EVERYTHING))
 
@@ -220,8 +220,8 @@ $(OUT)/script.ok: $(WASM) $(NODE) $(wildcard web/script/*.json web/script/*.gold
 
 $(OUT)/protocols.ok: $(WASM) $(NODE) $(RUNNERS) core/example-protocols/index.json $(wildcard tests/protocols/*.mjs) tools/serve.mjs
 	@$(tests) "the protocols of the shelf take the same steps natively and in Chrome" $(in_chrome) sh -ec '\
-		cargo build --locked --quiet --workspace --bin protocol; \
-		PROTOCOL=$${CARGO_TARGET_DIR:-target}/debug/protocol SEEDS=3 $(node_test) tests/protocols/*.test.mjs'
+		cargo build --locked --quiet --workspace --bin runner; \
+		RUNNER=$${CARGO_TARGET_DIR:-target}/debug/runner SEEDS=3 $(node_test) tests/protocols/*.test.mjs'
 
 $(OUT)/logs.ok: $(WASM) $(CLI) $(call files,tests/logs)
 	@$(tests) "the logs of other servers are read, judged and played" $(node_test) tests/logs/*.test.mjs
@@ -286,8 +286,8 @@ proofs: $(GO) $(WASM) $(CLI) $(PAGE) ## what takes longer than a test may: more 
 	@tools/setup.sh browser
 	@$(call sweep,swarm:2000 locks:500 versions:200 shards:300 jobs:1000 endings:5000 batches:1000 late-looks:1000)
 	@env PROOFS=1 cargo test --locked --workspace --test engine -- --nocapture
-	@cargo build --locked --quiet --release --package splitbrain-tests --bin protocol
-	@env PROTOCOL=$${CARGO_TARGET_DIR:-target}/release/protocol SEEDS=1000 CHROME="$$(tools/browser.sh)" $(node_test) tests/protocols/*.test.mjs
+	@cargo build --locked --quiet --release --package splitbrain-tests --bin runner
+	@env RUNNER=$${CARGO_TARGET_DIR:-target}/release/runner SEEDS=1000 CHROME="$$(tools/browser.sh)" $(node_test) tests/protocols/*.test.mjs
 	@env CHROME="$$(tools/browser.sh)" node tests/go/proofs.mjs
 	@$(node_test) tests/logs/etcd.proof.mjs
 	@PROOFS=1 $(page_tests) --disable-console-intercept

@@ -171,7 +171,7 @@ async function words() {
   tell({ name: "word count over 20 MB, built in, with its texts crossing as JSON", value: spent, unit: "s" });
 }
 
-/** Steps a second of Paxos in JavaScript with its claims, under faults; and the cost of a step that calls a handler at 2 KB of state. */
+/** Steps a second of Paxos in JavaScript with its properties, under faults; and the cost of a step that calls a handler at 2 KB of state. */
 async function protocols() {
   const page = await open();
   await page.run(async () => {
@@ -187,7 +187,7 @@ async function protocols() {
     return lab.extras.futures(lab.open(code), terms, 1, 1000).reduce((steps, { costs }) => steps + costs.steps, 0);
   };
   const value = await page.bestRate(futures, readFileSync("core/example-protocols/paxos.js", "utf8"));
-  tell({ name: "steps a second: Paxos in JavaScript with its claims", value, unit: "steps/s", aim: "50,000" });
+  tell({ name: "steps a second: Paxos in JavaScript with its properties", value, unit: "steps/s", aim: "50,000" });
   // Nearly every step is a message that changes two fields and is answered.
   const pingPong = (more) => `
     const entries = Array.from({ length: 60 }, (_, index) => ({ term: 1, command: "put x " + (1000 + index) }));

@@ -201,7 +201,7 @@ fn slow_back_up_is_noticed_by_one_test_of_lab_2_only() {
 }
 
 fn labs(args: &[&str]) -> Output {
-    Command::new(env!("CARGO_BIN_EXE_labs")).args(args).output().expect("the command starts")
+    Command::new(env!("CARGO_BIN_EXE_runner")).arg("labs").args(args).output().expect("the command starts")
 }
 
 fn told(output: &Output) -> String {
@@ -260,7 +260,7 @@ fn what_cannot_be_meant_is_refused_with_a_hint() {
         (&["--test", "gravity"], "no test has `gravity` in its name: cargo labs --list"),
         (&["--without", "gravity"], "there is no rule `gravity`"),
         (&["--count", "0"], "--count at least 1"),
-        (&["--script"], "--script writes down one test, and 125 are meant"),
+        (&["--script"], "--script needs one test, but 125 are selected"),
         (&["--loud"], "--loud"),
     ] {
         let output = labs(args);

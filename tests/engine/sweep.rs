@@ -4,7 +4,8 @@ use splitbrain::cluster::rules::AnyRule;
 use std::process::{Command, Output};
 
 fn sweep(args: &str) -> Output {
-    let sweep = Command::new(env!("CARGO_BIN_EXE_sweep")).args(args.split_whitespace()).output();
+    let sweep =
+        Command::new(env!("CARGO_BIN_EXE_runner")).arg("sweep").args(args.split_whitespace()).output();
     sweep.expect("the command starts")
 }
 

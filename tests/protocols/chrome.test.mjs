@@ -1,6 +1,6 @@
-// Each protocol of the shelf keeps its claims on many seeds under faults, and Chrome takes the same steps as the native engine.
+// Each example protocol keeps its properties on many seeds under faults, and Chrome takes the same steps as the native engine.
 //
-//   PROTOCOL=target/release/protocol SEEDS=1000 CHROME=/path/to/chromium node --test tests/protocols
+//   RUNNER=target/release/runner SEEDS=1000 CHROME=/path/to/chromium node --test tests/protocols
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -9,7 +9,7 @@ import { after, test } from "node:test";
 import { chromium } from "playwright-core";
 import { serve } from "../../tools/serve.mjs";
 
-const { PROTOCOL, SEEDS, CHROME } = process.env;
+const { RUNNER, SEEDS, CHROME } = process.env;
 const server = await serve("web/pkg", 0);
 const browser = await chromium.launch({ executablePath: CHROME });
 after(() => Promise.all([browser.close(), server.close()]));
@@ -18,7 +18,7 @@ const page = await browser.newPage();
 // The modules must be loaded from a document of their own origin. Any document will do.
 await page.goto(`${server.address}package.json`);
 
-/** Replays scripts in the page, and returns the fingerprint at the end of each. */
+/** Replays saved runs in the page, and returns the fingerprint at the end of each. */
 async function replay(scripts) {
   const [extras, script] = [await import("/labs.js"), await import("/script.js")];
   await Promise.all([extras.default(), script.default()]);
@@ -34,10 +34,10 @@ async function replay(scripts) {
 }
 
 for (const { name, nodes } of JSON.parse(readFileSync("core/example-protocols/index.json", "utf8"))) {
-  test(`${name}: ${SEEDS} seeds break no claim, and have the same fingerprints in Chrome`, async () => {
-    // The program ends with an error if a claim breaks.
+  test(`${name}: ${SEEDS} seeds violate no property, and have the same fingerprints in Chrome`, async () => {
+    // The program ends with an error if a property is violated.
     const flags = [`core/example-protocols/${name}.js`, "--nodes", String(nodes), "--count", SEEDS, "--scripts"];
-    const printed = execFileSync(PROTOCOL, flags, { encoding: "utf8", maxBuffer: 1 << 30 });
+    const printed = execFileSync(RUNNER, ["protocol", ...flags], { encoding: "utf8", maxBuffer: 1 << 30 });
     const scripts = printed.split("\n").filter((line) => line.startsWith("{"));
     const native = scripts.map((json) => JSON.parse(json).fingerprint);
     assert.equal(new Set(native).size, Number(SEEDS));

@@ -1,4 +1,4 @@
-//! What the tests of `splitbrain` and the program `labs` share: the texts for lab 1, and the reading of stories.
+//! What the tests of `splitbrain` and the runner share: the texts for lab 1, and the reading of stories.
 
 pub mod chapters;
 #[cfg(not(target_arch = "wasm32"))]

@@ -47,7 +47,7 @@ fn answered(world: &Cluster) -> u64 {
 
 fn main() {
     let minute = |n: u64| Time::ZERO + Span::secs(60 * n);
-    for (told, max_raft_state, aim) in
+    for (label, max_raft_state, aim) in
         [("snapshots near 8,000 bytes", Some(8_000), Some("1")), ("no snapshots", None, None)]
     {
         let before = HEAP.allocated();
@@ -61,18 +61,18 @@ fn main() {
         kept[1] /= kept[0];
         let rows = [
             (
-                format!("memory of 5 servers and 3 busy clients after a minute, {told}"),
+                format!("memory of 5 servers and 3 busy clients after a minute, {label}"),
                 kept[0] / 1e3,
                 "KB",
                 None,
             ),
             (
-                format!("after an hour and {operations} operations as many such, {told}"),
+                format!("after an hour and {operations} operations as many such, {label}"),
                 kept[1],
                 "times",
                 aim,
             ),
-            (format!("operations a CPU second, {told}"), operations as f64 / seconds, "ops/s", None),
+            (format!("operations a CPU second, {label}"), operations as f64 / seconds, "ops/s", None),
         ];
         for (name, value, unit, aim) in rows {
             let mut row = json!({ "name": name, "value": value, "unit": unit });

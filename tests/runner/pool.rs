@@ -20,8 +20,8 @@ pub(crate) fn each<T: Send>(
             let (send, next, one) = (send.clone(), &next, &one);
             scope.spawn(move || {
                 loop {
-                    let place = next.fetch_add(1, Ordering::Relaxed);
-                    if place >= count || send.send((place, one(from + place))).is_err() {
+                    let index = next.fetch_add(1, Ordering::Relaxed);
+                    if index >= count || send.send((index, one(from + index))).is_err() {
                         return;
                     }
                 }

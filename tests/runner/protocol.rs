@@ -1,5 +1,6 @@
-//! Runs a protocol in JavaScript on many seeds under faults, and tells the first run that breaks a claim, made small.
+//! `cargo protocol`: runs a protocol in JavaScript on many seeds under faults, and shrinks the first counterexample.
 
+use crate::{Status, print};
 use cpu_time::ProcessTime;
 use lexopt::prelude::*;
 use splitbrain::cluster::{Config, Watch};
@@ -8,82 +9,72 @@ use splitbrain::search::protocol;
 use splitbrain::search::shrink::Shrink;
 use splitbrain::sim::timeline::Script;
 use splitbrain_script::Protocols;
-use std::error::Error;
-use std::process::ExitCode;
 use std::rc::Rc;
 
-#[global_allocator]
-static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
-
-const USAGE: &str = "cargo protocol FILE [--nodes 3] [--from 1] [--count 1000] [--change OLD NEW] [--scripts]
+pub(crate) const USAGE: &str = "\
+cargo protocol FILE [--nodes 3] [--from 1] [--count 1000] [--change OLD NEW] [--scripts]
 
 Runs the protocol in FILE under the faults of each seed. --change replaces a text in it first.
 --scripts prints each run as a line of JSON, which the page opens.
-Ends with 1 if a claim breaks, and with 2 if the protocol cannot run.";
+Exits with 1 if a property is violated, and with 2 if the protocol cannot run.
+";
 
-fn main() -> ExitCode {
-    search().unwrap_or_else(|error| {
-        eprintln!("{error}");
-        ExitCode::from(2)
-    })
-}
-
-fn search() -> Result<ExitCode, Box<dyn Error>> {
+pub(crate) fn run(mut parser: lexopt::Parser) -> Status {
     let (mut code, mut nodes, mut from, mut count) = (None, 3, 1, 1_000);
-    let (mut changes, mut prints_scripts) = (Vec::new(), false);
-    let mut arguments = lexopt::Parser::from_env();
-    while let Some(argument) = arguments.next()? {
+    let (mut changes, mut prints_runs) = (Vec::new(), false);
+    while let Some(argument) = parser.next()? {
         match argument {
             Value(file) => code = Some(std::fs::read_to_string(file)?),
-            Long("nodes") => nodes = arguments.value()?.parse()?,
-            Long("from") => from = arguments.value()?.parse()?,
-            Long("count") => count = arguments.value()?.parse::<u64>()?,
-            Long("change") => changes.push((arguments.value()?.string()?, arguments.value()?.string()?)),
-            Long("scripts") => prints_scripts = true,
-            _ => return Err(USAGE.into()),
+            Long("nodes") => nodes = parser.value()?.parse()?,
+            Long("from") => from = parser.value()?.parse()?,
+            Long("count") => count = parser.value()?.parse::<u64>()?,
+            Long("change") => changes.push((parser.value()?.string()?, parser.value()?.string()?)),
+            Long("scripts") => prints_runs = true,
+            other => return Err(other.unexpected().into()),
         }
     }
-    let mut code = code.ok_or(USAGE)?;
+    let mut code = code.ok_or_else(|| lexopt::Error::from("FILE is missing"))?;
     for (old, new) in changes {
         if code.matches(&old).count() != 1 {
-            return Err(format!("`{old}` must stand exactly once in the protocol").into());
+            return Err(format!("`{old}` must occur exactly once in the protocol").into());
         }
         code = code.replace(&old, &new);
     }
     let config =
         Config::of_protocol(Protocol::new(&code, nodes), &Runtime::new(Rc::new(Protocols::default())));
     protocol::trial(&config)?;
-    let (began, mut steps, mut broken) = (ProcessTime::now(), 0, Vec::new());
+    let (began, mut steps, mut violations) = (ProcessTime::now(), 0, Vec::new());
     for seed in from..from + count {
         let run = protocol::run(&config, seed)?;
-        if prints_scripts {
-            println!("{}", run.script().to_json()?);
+        if prints_runs {
+            print(&(run.script().to_json()? + "\n"))?;
         }
         if run.is_given_up() {
-            return Err(format!("seed {seed} was given up after {} steps", run.world.steps()).into());
+            return Err(format!("seed {seed} was aborted after {} steps", run.world.steps()).into());
         }
         steps += run.world.steps();
-        broken.extend(run.broken().map(|violation| (seed, violation.name(), run.script())));
+        violations.extend(run.broken().map(|violation| (seed, violation.name(), run.script())));
     }
     let spent = began.elapsed();
     let rate = u128::from(steps) * 1_000_000 / spent.as_micros().max(1);
-    println!(
-        "{} of {count} seeds break a claim; {steps} steps in {spent:.1?} of CPU, {rate} a second",
-        broken.len()
-    );
-    let Some((seed, claim, script)) = broken.first() else { return Ok(ExitCode::SUCCESS) };
-    println!("seed {seed} breaks “{claim}”");
-    tell_small(script, claim)?;
-    Ok(ExitCode::FAILURE)
+    let summary = format!("{} of {count} seeds violate a property", violations.len());
+    print(&format!("{summary}; {steps} steps in {spent:.1?} of CPU, {rate} a second\n"))?;
+    let Some((seed, property, script)) = violations.first() else { return Ok(true) };
+    print(&format!("seed {seed} violates “{property}”\n"))?;
+    print_counterexample(script, property)?;
+    Ok(false)
 }
 
-/// Makes a run small, and prints it in words.
-fn tell_small(script: &Script<Watch>, claim: &str) -> Result<(), Box<dyn Error>> {
+fn print_counterexample(script: &Script<Watch>, property: &str) -> Status {
     protocol::confirm(script)?;
     let began = ProcessTime::now();
-    let mut shrink = Shrink::named(script, claim)?;
+    let mut shrink = Shrink::named(script, property)?;
     while shrink.advance() {}
-    println!("{} acts, after {} tries in {:.1?} of CPU:", shrink.acts(), shrink.tried(), began.elapsed());
-    shrink.story()?.iter().for_each(|said| println!("  {}", said.text));
-    Ok(())
+    print(&format!(
+        "{} actions, after {} tries in {:.1?} of CPU:\n",
+        shrink.acts(),
+        shrink.tried(),
+        began.elapsed()
+    ))?;
+    print(&shrink.story()?.iter().map(|said| format!("  {}\n", said.text)).collect::<String>())
 }

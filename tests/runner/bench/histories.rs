@@ -1,4 +1,4 @@
-//! Benchmarks of the judge of histories: healthy histories and some with one stale read, traceable ones and some that
+//! Benchmarks of the linearizability checker: healthy histories and some with one stale read, traceable ones and some that
 //! must be searched.
 
 use crate::measure::{Row, cpu_seconds, median};
@@ -22,7 +22,7 @@ struct Kind {
     peers: &'static str,
 }
 
-/// The texts that are written and appended: unique ones, which are judged without a search, or four letters.
+/// The texts that are written and appended: unique ones, which are checked without a search, or four letters.
 enum Texts {
     Own,
     Letters,
@@ -77,13 +77,13 @@ fn row(kind: &Kind) -> Row {
     let value = median(SEEDS, || {
         seed += 1;
         let history = history(seed, kind);
-        let judged = || judge(&history, Model::KeyValue, STEPS).is_linearizable();
-        let (seconds, linearizable) = cpu_seconds(judged);
+        let check = || judge(&history, Model::KeyValue, STEPS).is_linearizable();
+        let (seconds, linearizable) = cpu_seconds(check);
         assert_ne!(linearizable, Some(kind.stale), "{}, seed {seed}", kind.name);
         undecided += u32::from(linearizable.is_none());
         seconds * 1_000.0
     });
-    let row = Row::new(format!("a history judged: {}", kind.name), value, "ms");
+    let row = Row::new(format!("a history checked: {}", kind.name), value, "ms");
     let row = if kind.aim.is_empty() { row } else { row.aim(kind.aim) };
     let left = if undecided > 0 { format!("{undecided} of {SEEDS} undecided") } else { String::new() };
     let peers: Vec<String> = [left, kind.peers.to_string(), rival(&history(1, kind))]
@@ -100,9 +100,9 @@ fn rival(_: &[Operation]) -> String {
 
 #[cfg(feature = "rivals")]
 fn rival(history: &[Operation]) -> String {
-    match crate::rival_histories::judged(history) {
+    match crate::rival_histories::check(history) {
         Some(seconds) => format!("stateright: {:.3}", seconds * 1_000.0),
-        None => format!("stateright: no answer in {} s", crate::rival_histories::PATIENCE.as_secs()),
+        None => format!("stateright: no answer in {} s", crate::rival_histories::TIMEOUT.as_secs()),
     }
 }
 

@@ -1,4 +1,4 @@
-//! Benchmark of the search through every order of events: with our Raft, and with a tiny protocol that the crate
+//! Benchmark of model checking: with our Raft, and with a tiny protocol that the crate
 //! `stateright` also searches. Both must then count the same number of states.
 
 use crate::measure::{Row, cpu_seconds};
@@ -24,28 +24,28 @@ pub(crate) struct Voter {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-pub(crate) enum Told {
+pub(crate) enum VoteMessage {
     Ask(u8),
     Yes(u8),
 }
 
 impl Voter {
     /// Stands for the next term. Returns true if it may stand again.
-    pub(crate) fn stands(&mut self) -> (Told, bool) {
+    pub(crate) fn stands(&mut self) -> (VoteMessage, bool) {
         self.term += 1;
         self.votes = 1;
-        (Told::Ask(self.term), self.term < LAST)
+        (VoteMessage::Ask(self.term), self.term < LAST)
     }
 
     /// Returns the answer to a message, if there is one.
-    pub(crate) fn hears(&mut self, told: Told) -> Option<Told> {
+    pub(crate) fn hears(&mut self, message: VoteMessage) -> Option<VoteMessage> {
         self.heard += 1;
-        match told {
-            Told::Ask(term) if term > self.term => {
+        match message {
+            VoteMessage::Ask(term) if term > self.term => {
                 (self.term, self.votes) = (term, 0);
-                Some(Told::Yes(term))
+                Some(VoteMessage::Yes(term))
             }
-            Told::Yes(term) if term == self.term => {
+            VoteMessage::Yes(term) if term == self.term => {
                 self.votes += 1;
                 None
             }
@@ -54,7 +54,7 @@ impl Voter {
     }
 }
 
-impl Message for Told {
+impl Message for VoteMessage {
     fn kind(&self) -> &'static Kind {
         const { &Kind::request(0, "told", "T") }
     }
@@ -67,7 +67,7 @@ impl Content for Nothing {}
 
 impl Node for Voter {
     type Config = NodeId;
-    type Message = Told;
+    type Message = VoteMessage;
     type Timer = ();
     type Request = ();
     type Output = ();
@@ -88,9 +88,9 @@ impl Node for Voter {
                 }
             }
             Input::Timer(()) => {
-                let (told, again) = self.stands();
+                let (message, again) = self.stands();
                 // It does not know its own id, so it also sends to itself.
-                (0..u16::from(VOTERS)).for_each(|to| out.send(NodeId(to), told));
+                (0..u16::from(VOTERS)).for_each(|to| out.send(NodeId(to), message));
                 if again {
                     out.set_timer((), (Span(1), Span(1)));
                 }
@@ -118,7 +118,7 @@ fn raft() -> Row {
     let (seconds, ()) = cpu_seconds(|| while !search.advance(10_000) {});
     let (states, bytes) = (search.progress().states, search.bytes());
     let row =
-        Row::new("every order: Raft, 3 servers, 10 events", f64::from(states) / seconds, "states/CPU s");
+        Row::new("model checking: Raft, 3 servers, 10 events", f64::from(states) / seconds, "states/CPU s");
     row.aim("500000").peers(format!(
         "{states} states, {} bytes each; stateright's own Raft: 487000",
         bytes / u64::from(states)
@@ -137,7 +137,7 @@ fn voters() -> Row {
         assert!(orders.progress().complete);
         orders.progress().states
     });
-    let row = Row::new("every order: a tiny protocol", f64::from(states) / seconds, "states/CPU s");
+    let row = Row::new("model checking: a tiny protocol", f64::from(states) / seconds, "states/CPU s");
     row.peers(rival(states))
 }
 

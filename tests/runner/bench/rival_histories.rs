@@ -10,7 +10,7 @@ use std::thread;
 use std::time::Duration;
 
 /// The time limit for an answer.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(10);
+pub(crate) const TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The stack size of its thread: it recurses once for each operation.
 const STACK: usize = 256 << 20;
@@ -37,7 +37,7 @@ impl SequentialSpec for Cell {
 
 /// Returns the CPU seconds that it takes; none if it gives no answer in time. Its thread then continues in the
 /// background.
-pub(crate) fn judged(history: &[Operation]) -> Option<f64> {
+pub(crate) fn check(history: &[Operation]) -> Option<f64> {
     let mut keys: BTreeMap<Option<Text>, Vec<Operation>> = BTreeMap::new();
     for operation in history {
         keys.entry(operation.key.clone()).or_default().push(operation.clone());
@@ -60,7 +60,7 @@ pub(crate) fn judged(history: &[Operation]) -> Option<f64> {
         let _ = send.send(start.elapsed().as_secs_f64());
     };
     thread::Builder::new().stack_size(STACK).spawn(judge).expect("a thread starts");
-    receive.recv_timeout(PATIENCE).ok()
+    receive.recv_timeout(TIMEOUT).ok()
 }
 
 fn tester(history: &[Operation]) -> LinearizabilityTester<u64, Cell> {

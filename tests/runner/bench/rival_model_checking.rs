@@ -1,12 +1,12 @@
 //! The tiny protocol of `model_checking` as a model for the crate `stateright`.
 
-use crate::model_checking::{Told, VOTERS, Voter};
+use crate::model_checking::{VOTERS, VoteMessage, Voter};
 use stateright::actor::{Actor, ActorModel, Id, Network, Out, model_timeout};
 use stateright::{Checker, Expectation, Model};
 use std::borrow::Cow;
 
 impl Actor for Voter {
-    type Msg = Told;
+    type Msg = VoteMessage;
     type Timer = ();
     type State = Voter;
     type Storage = ();
@@ -17,15 +17,15 @@ impl Actor for Voter {
         *self
     }
 
-    fn on_msg(&self, _: Id, state: &mut Cow<Voter>, from: Id, told: Told, out: &mut Out<Self>) {
-        if let Some(answer) = state.to_mut().hears(told) {
+    fn on_msg(&self, _: Id, state: &mut Cow<Voter>, from: Id, message: VoteMessage, out: &mut Out<Self>) {
+        if let Some(answer) = state.to_mut().hears(message) {
             out.send(from, answer);
         }
     }
 
     fn on_timeout(&self, _: Id, state: &mut Cow<Voter>, _: &(), out: &mut Out<Self>) {
-        let (told, again) = state.to_mut().stands();
-        (0..usize::from(VOTERS)).for_each(|to| out.send(Id::from(to), told));
+        let (message, again) = state.to_mut().stands();
+        (0..usize::from(VOTERS)).for_each(|to| out.send(Id::from(to), message));
         if again {
             out.set_timer((), model_timeout());
         }

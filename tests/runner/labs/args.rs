@@ -1,98 +1,74 @@
 //! The command line of `cargo labs`.
 
-use lexopt::Parser;
+use crate::args::CommonArgs;
 use lexopt::prelude::*;
-use splitbrain::cluster::rules::AnyRule;
-use splitbrain_mit::{self as mit, Options, Test};
+use lexopt::{Error, Parser};
+use splitbrain_mit::{self as mit, Test};
 
-/// The help text.
 pub(crate) const USAGE: &str = "\
 cargo labs [--from SEED] [--count N]     run the course's tests on N seeds
-  --suite 1,2A,3B    only these labs or parts of them
-  --test NAME        only tests whose name, as the course prints it, or whose function has this in it
-  --without RULE     with a rule off (again for another)
-  --course-only        what the checks find is passed over: the course's own conditions decide
-  --threads T        on T threads (2)
-  --json             tell it as JSON, one line for each test and seed
+  --suite 1,2A,3B    run only these labs or parts of them
+  --test NAME        run only tests whose title or function name contains NAME
+  --without RULE     switch a rule off (repeatable)
+  --course-only      ignore the checkers: only the course's own conditions decide
+  --threads T        use T threads (2)
+  --json             print one line of JSON for each test and seed
 cargo labs --script --test NAME [--from SEED]
-                     write one test's run down, for the page to open
+                     print one test's run as a saved run, which the page opens
 cargo labs --list    list the tests
 ";
 
-/// The parsed command line.
-pub(crate) struct Args {
-    pub(crate) command: Command,
-    pub(crate) tests: Vec<&'static Test>,
-    pub(crate) from: u64,
-    pub(crate) count: u64,
-    pub(crate) options: Options,
-    pub(crate) threads: u32,
-    pub(crate) json: bool,
+#[derive(Default)]
+pub(super) struct Args {
+    pub(super) common: CommonArgs,
+    pub(super) command: Command,
+    pub(super) tests: Vec<&'static Test>,
+    pub(super) course_only: bool,
 }
 
-/// What the command does.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Command {
+#[derive(Default)]
+pub(super) enum Command {
+    #[default]
     Run,
-    Script,
+    SavedRun,
     List,
     Help,
 }
 
-/// Reads the command line. The error says what is wrong with it.
-pub(crate) fn parse() -> Result<Args, String> {
-    let mut args = Args {
-        command: Command::Run,
-        tests: mit::all().collect(),
-        from: 1,
-        count: 1,
-        options: Options::default(),
-        threads: 2,
-        json: false,
-    };
-    read(Parser::from_env(), &mut args).map_err(|why| why.to_string())?;
-    if args.count == 0 || args.from.checked_add(args.count).is_none() {
-        return Err("there are no such seeds: give --count at least 1 and a smaller --from".into());
+impl Args {
+    pub(super) fn parse(parser: Parser) -> Result<Args, Error> {
+        let mut args = Args { tests: mit::all().collect(), ..Args::default() };
+        args.common = CommonArgs::parse(parser, 1, |flag, parser| args.read(flag, parser))?;
+        Ok(args)
     }
-    if !(1..=256).contains(&args.threads) {
-        return Err("use 1 to 256 --threads".into());
-    }
-    Ok(args)
-}
 
-fn read(mut parser: Parser, args: &mut Args) -> Result<(), lexopt::Error> {
-    while let Some(argument) = parser.next()? {
-        match argument {
-            Long("from") => args.from = parser.value()?.parse()?,
-            Long("count") => args.count = parser.value()?.parse()?,
-            Long("threads") => args.threads = parser.value()?.parse()?,
-            Long("suite") => {
-                let meant = super::of_suites(&parser.value()?.string()?)?;
-                args.tests.retain(|test| meant.iter().any(|one| one.name == test.name));
-            }
-            Long("test") => {
-                let name = parser.value()?.string()?;
-                args.tests.retain(|test| mit::named(&name).any(|one| one.name == test.name));
-                if args.tests.is_empty() {
-                    return Err(
-                        format!("no test has `{name}` in its name: cargo labs --list lists them").into()
-                    );
-                }
-            }
-            Long("without") => {
-                let name = parser.value()?.string()?;
-                if AnyRule::named(&name).is_err() {
-                    return Err(format!("there is no rule `{name}`: cargo sweep --rules lists them").into());
-                }
-                args.options.without.push(name);
-            }
-            Long("course-only") => args.options.course_only = true,
-            Long("json") => args.json = true,
-            Long("script") => args.command = Command::Script,
-            Long("list") => args.command = Command::List,
-            Long("help") | Short('h') => args.command = Command::Help,
-            other => return Err(other.unexpected()),
+    fn read(&mut self, flag: &str, parser: &mut Parser) -> Result<bool, Error> {
+        match flag {
+            "suite" => self.keep_suites(&parser.value()?.string()?)?,
+            "test" => self.keep_named(&parser.value()?.string()?)?,
+            "course-only" => self.course_only = true,
+            "script" => self.command = Command::SavedRun,
+            "list" => self.command = Command::List,
+            "help" => self.command = Command::Help,
+            _ => return Ok(false),
         }
+        Ok(true)
     }
-    Ok(())
+
+    fn keep_suites(&mut self, names: &str) -> Result<(), String> {
+        let is_known = |name: &str| mit::ALL_SUITES.iter().any(|suite| suite.eq_ignore_ascii_case(name));
+        if let Some(name) = names.split(',').find(|name| !is_known(name)) {
+            return Err(format!("there is no suite `{name}`: there are {}", mit::ALL_SUITES.join(", ")));
+        }
+        self.tests.retain(|test| names.split(',').any(|name| test.suite.eq_ignore_ascii_case(name)));
+        Ok(())
+    }
+
+    fn keep_named(&mut self, name: &str) -> Result<(), String> {
+        self.tests.retain(|test| mit::named(name).any(|one| one.name == test.name));
+        if self.tests.is_empty() {
+            return Err(format!("no test has `{name}` in its name: cargo labs --list lists them"));
+        }
+        Ok(())
+    }
 }

@@ -1,6 +1,6 @@
 //! The results of the tests, as a table or as lines of JSON.
 
-use crate::args::Args;
+use super::args::Args;
 use splitbrain_mit::{Figures, Report, Verdict};
 use std::fmt::Write;
 use std::time::Duration;
@@ -8,14 +8,13 @@ use std::time::Duration;
 /// The number of seeds in ten thousand that may be unlucky.
 const UNLUCKY_LIMIT: u64 = 50;
 
-/// The number of failures that are printed for each test.
-const TOLD: usize = 3;
+const MAX_PRINTED_FAILURES_PER_TEST: usize = 3;
 
 /// The reports so far, by test.
-pub(crate) struct Table {
+pub(super) struct Table {
     seeds: u64,
     rows: Vec<Row>,
-    json: String,
+    pub(super) json: String,
 }
 
 #[derive(Default)]
@@ -31,17 +30,17 @@ struct Row {
 }
 
 impl Table {
-    pub(crate) fn new(args: &Args) -> Table {
+    pub(super) fn new(args: &Args) -> Table {
         let row = |test: &&splitbrain_mit::Test| Row {
             name: test.name,
             suite: test.suite,
             handout: test.handout,
             ..Row::default()
         };
-        Table { seeds: args.count, rows: args.tests.iter().map(row).collect(), json: String::new() }
+        Table { seeds: args.common.count, rows: args.tests.iter().map(row).collect(), json: String::new() }
     }
 
-    pub(crate) fn add(&mut self, report: Report) {
+    pub(super) fn add(&mut self, report: Report) {
         if let Ok(line) = serde_json::to_string(&report) {
             self.json.push_str(&line);
             self.json.push('\n');
@@ -61,7 +60,7 @@ impl Table {
     }
 
     /// Returns true if no test failed, and no test was unlucky too often.
-    pub(crate) fn is_sound(&self) -> bool {
+    pub(super) fn is_sound(&self) -> bool {
         self.rows.iter().all(|row| {
             let unlucky = row.unlucky.len() as u64;
             // A single unlucky seed is always allowed, also if there are only a few seeds.
@@ -69,11 +68,7 @@ impl Table {
         })
     }
 
-    pub(crate) fn json(&self, _: Duration) -> String {
-        self.json.clone()
-    }
-
-    pub(crate) fn text(&self, cpu: Duration) -> String {
+    pub(super) fn text(&self, cpu: Duration) -> String {
         let mut text = format!(
             "{:86} {:>6} {:>7} {:>6}  {:>7} {:>7} {:>10} {:>7}   handout: s / RPCs / bytes / commits or ops\n",
             "means over all seeds", "passed", "unlucky", "failed", "seconds", "RPCs", "bytes", "commits"
@@ -101,7 +96,11 @@ impl Table {
                 None => writeln!(text, "not in its year"),
             };
         }
-        for report in self.rows.iter().flat_map(|row| row.failed.iter().chain(&row.unlucky).take(TOLD)) {
+        for report in self
+            .rows
+            .iter()
+            .flat_map(|row| row.failed.iter().chain(&row.unlucky).take(MAX_PRINTED_FAILURES_PER_TEST))
+        {
             let (Verdict::Failed(failure) | Verdict::Unlucky(failure)) = &report.verdict else { continue };
             let luck = if failure.unlucky { "unlucky" } else { "failed" };
             let (seed, step, at, why) = (report.seed, failure.step, failure.at, &failure.why);

@@ -1,17 +1,16 @@
 //! `cargo sweep --prove`: shows for every rule that a checker or a budget detects when the rule is off.
 
-use crate::args::Args;
-use crate::pool;
+use super::args::Args;
+use crate::{Status, pool};
 use cpu_time::ThreadTime;
 use splitbrain::cluster::rules::AnyRule;
 use splitbrain::swarm::proof::{Notice, Proof};
 use std::fmt::Write as _;
 use std::io::{self, Write as _};
-use std::process::ExitCode;
 use std::time::Duration;
 
 /// The time limit for detecting that a rule is off, and for showing that the same seeds pass with the rule on.
-const PATIENCE: Duration = Duration::from_secs(30);
+const TIME_LIMIT: Duration = Duration::from_secs(30);
 
 /// The result for one rule.
 struct Proved {
@@ -25,43 +24,48 @@ struct Proved {
 }
 
 /// Tries to prove every rule, and prints the results.
-pub(crate) fn prove(args: &Args) -> io::Result<ExitCode> {
+pub(super) fn prove(args: &Args) -> Status {
     // Random faults seldom turn a lost vote of two-phase commit into harm. A test beside that protocol shows what its rules are for.
     let swept = AnyRule::all().filter(|rule| !matches!(rule, AnyRule::TwoPhaseCommit(_)));
     let rules: Vec<AnyRule> =
         swept.filter(|rule| args.only.as_deref().is_none_or(|only| only == rule.name())).collect();
-    let all: Vec<Proved> = pool::each(0, rules.len() as u64, args.threads, |place| {
-        let proof = Proof::of(rules[place as usize]);
-        attempt(Proof { profile: args.profile.unwrap_or(proof.profile), ..proof }, args.from, args.most)
+    let all: Vec<Proved> = pool::each(0, rules.len() as u64, args.common.threads, |index| {
+        let proof = Proof::of(rules[index as usize]);
+        attempt(
+            Proof { profile: args.profile.unwrap_or(proof.profile), ..proof },
+            args.common.from,
+            args.max_seeds,
+        )
     })
     .collect();
     let out = &mut io::stdout().lock();
     writeln!(
         out,
         "{:26} {:12} {:24} {:>8} {:>6} {:>9}",
-        "without", "profile", "noticed by", "at seed", "seeds", "CPU s"
+        "without", "profile", "detected by", "at seed", "seeds", "CPU s"
     )?;
     for proved in &all {
-        out.write_all(proved.told().as_bytes())?;
+        out.write_all(proved.line().as_bytes())?;
     }
     let cpu: Duration = all.iter().map(|proved| proved.cpu.0 + proved.cpu.1).sum();
     let missed = all.iter().filter(|proved| !proved.holds()).count();
     writeln!(
         out,
-        "{} of {} rules are missed when they are off; {} CPU s",
+        "{} of {} rules are shown to be needed; {} CPU s",
         all.len() - missed,
         all.len(),
         seconds(cpu)
     )?;
-    Ok(if missed == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+    Ok(missed == 0)
 }
 
 /// Tries seeds without the rule until something is detected, then the same seeds with the rule.
-fn attempt(proof: Proof, from: u64, most: u64) -> Proved {
+fn attempt(proof: Proof, from: u64, max_seeds: u64) -> Proved {
     let started = ThreadTime::now();
-    let noticed = (from..from + most).find_map(|seed| proof.without(seed).1.map(|notice| (seed, notice)));
+    let noticed =
+        (from..from + max_seeds).find_map(|seed| proof.without(seed).1.map(|notice| (seed, notice)));
     let without = started.elapsed();
-    let seeds = noticed.as_ref().map_or(most, |(seed, _)| seed - from + 1);
+    let seeds = noticed.as_ref().map_or(max_seeds, |(seed, _)| seed - from + 1);
     let unsound = (from..from + seeds).find_map(|seed| proof.with(seed).err().map(|why| (seed, why)));
     Proved { proof, noticed, unsound, seeds, cpu: (without, started.elapsed() - without) }
 }
@@ -72,10 +76,10 @@ impl Proved {
     }
 
     fn is_slow(&self) -> bool {
-        self.cpu.0 + self.cpu.1 > PATIENCE
+        self.cpu.0 + self.cpu.1 > TIME_LIMIT
     }
 
-    fn told(&self) -> String {
+    fn line(&self) -> String {
         let (by, seed) = match &self.noticed {
             Some((seed, Notice::Broken(violation))) => {
                 (violation.property.name().to_string(), seed.to_string())
@@ -93,7 +97,7 @@ impl Proved {
         );
         if self.is_slow() {
             // Writing to a string cannot fail.
-            let _ = writeln!(text, "  BUT that took more than {} CPU s", PATIENCE.as_secs());
+            let _ = writeln!(text, "  BUT that took more than {} CPU s", TIME_LIMIT.as_secs());
         }
         if let Some((seed, why)) = &self.unsound {
             // Writing to a string cannot fail.

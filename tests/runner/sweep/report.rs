@@ -1,7 +1,7 @@
 //! The report of a sweep, as text and as JSON.
 
-use crate::args::Args;
-use crate::sums::Sums;
+use super::args::Args;
+use super::sums::Sums;
 use serde_json::{Map, Value, json};
 use splitbrain::swarm::calm::MOSTLY;
 use splitbrain::swarm::{Kind, Profile};
@@ -9,13 +9,13 @@ use std::fmt::Write;
 use std::time::Duration;
 
 /// With this many seeds, every kind of event must have happened at least once.
-const MANY: u64 = 1_000;
+const MIN_SEEDS_FOR_COVERAGE: u64 = 1_000;
 
 /// The number of violations that are printed in full.
-const TOLD: usize = 20;
+const MAX_PRINTED_VIOLATIONS: usize = 20;
 
 /// The sums over all seeds, with the settings of the sweep.
-pub(crate) struct Report {
+pub(super) struct Report {
     from: u64,
     seconds: u32,
     profile: &'static Profile,
@@ -24,13 +24,13 @@ pub(crate) struct Report {
 }
 
 impl Report {
-    pub(crate) fn new(args: &Args, sums: Sums) -> Report {
-        let (profile, without) = (args.profile(), args.without.clone());
-        Report { from: args.from, seconds: args.seconds, profile, without, sums }
+    pub(super) fn new(args: &Args, sums: Sums) -> Report {
+        let (profile, without) = (args.profile(), args.common.without.clone());
+        Report { from: args.common.from, seconds: args.seconds, profile, without, sums }
     }
 
     /// Returns true if no property was violated and everything happened that should happen.
-    pub(crate) fn is_sound(&self) -> bool {
+    pub(super) fn is_sound(&self) -> bool {
         self.sums.violations.is_empty() && self.never().is_empty() && !self.is_slow()
     }
 
@@ -39,12 +39,12 @@ impl Report {
     fn is_slow(&self) -> bool {
         let (runs, slow) = self.sums.slower_than(MOSTLY);
         let excess = (100 * slow).saturating_sub(runs);
-        self.sums.seeds >= MANY && excess * excess > 9 * 100 * runs
+        self.sums.seeds >= MIN_SEEDS_FOR_COVERAGE && excess * excess > 9 * 100 * runs
     }
 
     /// Returns what never happened, if there were enough seeds.
     fn never(&self) -> Vec<&'static str> {
-        if self.sums.seeds < MANY {
+        if self.sums.seeds < MIN_SEEDS_FOR_COVERAGE {
             return Vec::new();
         }
         let faults = self.kinds().filter(|&kind| self.sums.faults.of(kind) == 0).map(Kind::name);
@@ -70,7 +70,7 @@ impl Report {
         Kind::ALL.iter().copied().filter(move |&kind| drawn(kind) || kind == Kind::Restart)
     }
 
-    pub(crate) fn text(&self, cpu: Duration) -> String {
+    pub(super) fn text(&self, cpu: Duration) -> String {
         let (sums, mut text) = (&self.sums, String::new());
         let mut line = |name: &str, what: String| {
             // Writing to a string cannot fail.
@@ -91,7 +91,7 @@ impl Report {
             let (_, hundredths) = sums.led_after(per_mille);
             format!("{}.{:02}", hundredths / 100, hundredths % 100)
         });
-        line("elected in the calm", grouped(sums.led_after(1_000).0 as u64));
+        line("elected after faults", grouped(sums.led_after(1_000).0 as u64));
         line("after 50/90/99/100 %", format!("{} time-outs", led.join(" / ")));
         line("faults that changed an outcome", String::new());
         for kind in self.kinds() {
@@ -99,11 +99,11 @@ impl Report {
         }
         line("violations", grouped(sums.violations.len() as u64));
         line("CPU seconds", format!("{}.{:02}", cpu.as_secs(), cpu.subsec_millis() / 10));
-        for broken in sums.violations.iter().take(TOLD) {
+        for broken in sums.violations.iter().take(MAX_PRINTED_VIOLATIONS) {
             let _ = writeln!(text, "seed {}, {} s: {}", broken.seed, self.seconds, broken.told);
         }
-        if sums.violations.len() > TOLD {
-            let _ = writeln!(text, "and {} more", sums.violations.len() - TOLD);
+        if sums.violations.len() > MAX_PRINTED_VIOLATIONS {
+            let _ = writeln!(text, "and {} more", sums.violations.len() - MAX_PRINTED_VIOLATIONS);
         }
         if self.is_slow() {
             let (runs, slow) = sums.slower_than(MOSTLY);
@@ -118,7 +118,7 @@ impl Report {
         text
     }
 
-    pub(crate) fn json(&self, cpu: Duration) -> String {
+    pub(super) fn json(&self, cpu: Duration) -> String {
         let sums = &self.sums;
         let faults: Map<String, Value> =
             self.kinds().map(|kind| (kind.name().into(), sums.faults.of(kind).into())).collect();
@@ -158,11 +158,11 @@ impl Report {
 }
 
 /// Writes a number with commas: `12,345,678`.
-pub(crate) fn grouped(n: u64) -> String {
+pub(super) fn grouped(n: u64) -> String {
     let digits = n.to_string();
     let mut text = String::new();
-    for (place, digit) in digits.chars().enumerate() {
-        if place > 0 && (digits.len() - place).is_multiple_of(3) {
+    for (index, digit) in digits.chars().enumerate() {
+        if index > 0 && (digits.len() - index).is_multiple_of(3) {
             text.push(',');
         }
         text.push(digit);
@@ -183,7 +183,7 @@ mod tests {
     /// A report on seeds in which nothing was counted.
     fn report(profile: &'static Profile, led_after: Vec<u64>) -> Report {
         let mut sums = Sums::default();
-        (sums.seeds, sums.led_after) = (MANY, led_after);
+        (sums.seeds, sums.led_after) = (MIN_SEEDS_FOR_COVERAGE, led_after);
         Report { from: 1, seconds: 20, profile, without: Vec::new(), sums }
     }
 
@@ -207,7 +207,7 @@ mod tests {
     }
 
     #[test]
-    fn a_few_slow_elections_among_a_few_are_chance_and_many_are_not() {
+    fn a_few_slow_elections_among_a_few_are_random_and_many_are_not() {
         let is_slow = |slow: usize, of: usize| {
             let mut led_after = vec![MOSTLY; of];
             led_after[..slow].fill(MOSTLY + 1);

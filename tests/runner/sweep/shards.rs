@@ -5,8 +5,8 @@
 //! different sweeps or engines must not be added up. If the last line is incomplete because the sweep was interrupted,
 //! that shard is run again.
 
-use crate::args::Args;
-use crate::sums::Sums;
+use super::args::Args;
+use super::sums::Sums;
 use serde::{Deserialize, Serialize};
 use splitbrain::swarm;
 use std::fs::{File, OpenOptions};
@@ -32,15 +32,15 @@ struct Shard {
 
 /// Returns the sums over all seeds. Shards in the file are read from there; the others are run with `sweep` and added to
 /// the file.
-pub(crate) fn each(args: &Args, sweep: impl Fn(u64, u64) -> Sums) -> io::Result<Sums> {
+pub(super) fn each(args: &Args, sweep: impl Fn(u64, u64) -> Sums) -> io::Result<Sums> {
     let mut sums = Sums::default();
     let Some(path) = &args.resume else {
-        sums.add(sweep(args.from, args.count));
+        sums.add(sweep(args.common.from, args.common.count));
         return Ok(sums);
     };
     let (mut done, mut file) = open(path, args)?;
-    let end = args.from + args.count;
-    for from in (args.from..end).step_by(args.shard as usize) {
+    let end = args.common.from + args.common.count;
+    for from in (args.common.from..end).step_by(args.shard as usize) {
         let count = u64::from(args.shard).min(end - from);
         let known = done.iter().position(|shard| shard.from == from && shard.sums.seeds == count);
         let shard = match known {
@@ -63,7 +63,7 @@ fn open(path: &Path, args: &Args) -> io::Result<(Vec<Shard>, File)> {
     let swept = Sweep {
         seconds: args.seconds,
         profile: args.profile().name.into(),
-        without: args.without.clone(),
+        without: args.common.without.clone(),
         engine: swarm::fingerprint(1, 2),
     };
     let text = match std::fs::read_to_string(path) {
@@ -77,8 +77,10 @@ fn open(path: &Path, args: &Args) -> io::Result<(Vec<Shard>, File)> {
         None => writeln!(file, "{}", serde_json::to_string(&swept).map_err(io::Error::other)?)?,
         Some(Ok(other)) if other == swept => {}
         Some(_) => {
-            let why =
-                format!("{} holds another sweep, or another engine's: name another file", path.display());
+            let why = format!(
+                "{} holds another sweep, or one of another engine version: use another file",
+                path.display()
+            );
             return Err(io::Error::other(why));
         }
     }

@@ -1,8 +1,7 @@
-//! `cargo sweep --shrink`: for every safety rule of Raft and of the service, finds a run that breaks a property without the rule, and makes
-//! it small.
+//! `cargo sweep --shrink`: for every safety rule of Raft and of the service, finds a counterexample without the rule, and shrinks it.
 
-use crate::args::Args;
-use crate::pool;
+use super::args::Args;
+use crate::{Status, pool};
 use cpu_time::ThreadTime;
 use splitbrain::base::rules::Promise;
 use splitbrain::check::Violation;
@@ -13,25 +12,22 @@ use splitbrain::search::shrink::Shrink;
 use splitbrain::sim::timeline::Script;
 use splitbrain::swarm::proof::Proof;
 use std::io::{self, Write as _};
-use std::process::ExitCode;
 
-/// The aim for the median.
-const MOST_ACTS: usize = 12;
+const MAX_MEDIAN_ACTIONS: usize = 12;
 
-/// A run that was made small.
-struct Small {
+struct Counterexample {
     seed: u64,
     violation: Violation,
     before: usize,
     acts: usize,
     tried: u32,
     seconds: f64,
-    /// The small run as a scenario, or what is wrong with it.
+    /// The shrunk run as a scenario, or what is wrong with it.
     test: Result<String, String>,
 }
 
-/// Prints a line for every rule, and with `--only` the small run as well.
-pub(crate) fn shrink(args: &Args) -> io::Result<ExitCode> {
+/// Prints a line for every rule, and with `--only` the counterexample as well.
+pub(super) fn shrink(args: &Args) -> Status {
     let of_servers = |rule: &AnyRule| {
         matches!(rule, AnyRule::Raft(_) | AnyRule::Kv(_)) && rule.about().promise == Promise::Safety
     };
@@ -42,16 +38,17 @@ pub(crate) fn shrink(args: &Args) -> io::Result<ExitCode> {
     let out = &mut io::stdout().lock();
     writeln!(
         out,
-        "{:26} {:22} {:>5} {:>5} {:>5} {:>6} {:>6}",
-        "without", "breaks", "seed", "acts", "small", "tried", "CPU s"
+        "{:26} {:22} {:>5} {:>5} {:>6} {:>6} {:>6}",
+        "without", "violates", "seed", "found", "shrunk", "tried", "CPU s"
     )?;
     let (mut sizes, mut is_sound) = (Vec::new(), true);
-    let all = pool::each(0, rules.len() as u64, args.threads, |place| {
-        let rule = rules[place as usize];
-        (rule, small(rule, args))
+    let all = pool::each(0, rules.len() as u64, args.common.threads, |index| {
+        let rule = rules[index as usize];
+        (rule, counterexample(rule, args))
     });
-    for (rule, small) in all {
-        let Some(Small { seed, violation, before, acts, tried, seconds, test }) = small else {
+    for (rule, counterexample) in all {
+        let Some(Counterexample { seed, violation, before, acts, tried, seconds, test }) = counterexample
+        else {
             is_sound = false;
             writeln!(out, "{:26} NOTHING", rule.name())?;
             continue;
@@ -59,7 +56,7 @@ pub(crate) fn shrink(args: &Args) -> io::Result<ExitCode> {
         let broken = violation.property.name();
         writeln!(
             out,
-            "{:26} {broken:22} {seed:>5} {before:>5} {acts:>5} {tried:>6} {seconds:>6.1}",
+            "{:26} {broken:22} {seed:>5} {before:>5} {acts:>6} {tried:>6} {seconds:>6.1}",
             rule.name()
         )?;
         match test {
@@ -74,17 +71,17 @@ pub(crate) fn shrink(args: &Args) -> io::Result<ExitCode> {
     }
     sizes.sort_unstable();
     let median = sizes.get(sizes.len() / 2).copied().unwrap_or(0);
-    writeln!(out, "the median has {median} acts")?;
-    Ok(if is_sound && median <= MOST_ACTS { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+    writeln!(out, "the median has {median} actions")?;
+    Ok(is_sound && median <= MAX_MEDIAN_ACTIONS)
 }
 
-fn small(rule: AnyRule, args: &Args) -> Option<Small> {
+fn counterexample(rule: AnyRule, args: &Args) -> Option<Counterexample> {
     let (seed, violation, script) = find(Proof::of(rule), args)?;
     let started = ThreadTime::now();
     let mut shrink = Shrink::new(&script, violation.property).ok()?;
     let before = shrink.acts();
     while shrink.advance() {}
-    Some(Small {
+    Some(Counterexample {
         seed,
         before,
         acts: shrink.acts(),
@@ -98,9 +95,9 @@ fn small(rule: AnyRule, args: &Args) -> Option<Small> {
     })
 }
 
-/// The first seed whose run breaks a property that counts.
+/// The first seed whose run violates a property that counts.
 fn find(proof: Proof, args: &Args) -> Option<(u64, Violation, Script<Watch>)> {
-    (args.from..args.from + args.most).find_map(|seed| {
+    (args.common.from..args.common.from + args.max_seeds).find_map(|seed| {
         let (outcome, script) = proof.run(seed).trial_until(|property| proof.counts(property));
         let broken = outcome.violations.into_iter().find(|violation| proof.counts(violation.property))?;
         Some((seed, broken, script))

@@ -7,35 +7,35 @@ use splitbrain::swarm::tally::Tally;
 
 /// The results of some seeds.
 #[derive(Default, Serialize, Deserialize)]
-pub(crate) struct Sums {
-    pub(crate) seeds: u64,
-    pub(crate) steps: u64,
-    pub(crate) micros: u64,
+pub(super) struct Sums {
+    pub(super) seeds: u64,
+    pub(super) steps: u64,
+    pub(super) micros: u64,
     /// The steps in a simulated second, for each seed.
     paces: Vec<u64>,
-    pub(crate) tally: Tally,
-    pub(crate) faults: Counts,
+    pub(super) tally: Tally,
+    pub(super) faults: Counts,
     /// The time until there was a leader after the faults, in hundredths of the longest election time-out, for each run
     /// whose faults stopped.
-    pub(crate) led_after: Vec<u64>,
-    pub(crate) violations: Vec<Broken>,
+    pub(super) led_after: Vec<u64>,
+    pub(super) violations: Vec<SeedViolation>,
 }
 
 /// A violation of a property.
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Broken {
-    pub(crate) seed: u64,
-    pub(crate) step: u64,
-    pub(crate) at: u64,
-    pub(crate) property: String,
-    pub(crate) why: String,
+pub(super) struct SeedViolation {
+    pub(super) seed: u64,
+    pub(super) step: u64,
+    pub(super) at: u64,
+    pub(super) property: String,
+    pub(super) why: String,
     /// All of that as one line of text.
-    pub(crate) told: String,
+    pub(super) told: String,
 }
 
 impl Sums {
     /// Adds the outcome of one seed.
-    pub(crate) fn count(&mut self, outcome: &Outcome) {
+    pub(super) fn count(&mut self, outcome: &Outcome) {
         self.seeds += 1;
         self.steps += outcome.steps;
         self.micros += outcome.at.0;
@@ -43,7 +43,7 @@ impl Sums {
         self.led_after.extend(outcome.led_after);
         self.tally.add(&outcome.tally);
         self.faults.add(&outcome.faults);
-        self.violations.extend(outcome.violations.iter().map(|violation| Broken {
+        self.violations.extend(outcome.violations.iter().map(|violation| SeedViolation {
             seed: outcome.seed,
             step: violation.moment.step,
             at: violation.moment.at.0,
@@ -54,7 +54,7 @@ impl Sums {
     }
 
     /// Adds the sums of later seeds.
-    pub(crate) fn add(&mut self, other: Sums) {
+    pub(super) fn add(&mut self, other: Sums) {
         self.seeds += other.seeds;
         self.steps += other.steps;
         self.micros += other.micros;
@@ -67,21 +67,21 @@ impl Sums {
 
     /// Returns how many runs had no leader when faults stopped and elected one later, and the time within which this
     /// share of them did so.
-    pub(crate) fn led_after(&self, per_mille: usize) -> (usize, u64) {
+    pub(super) fn led_after(&self, per_mille: usize) -> (usize, u64) {
         let mut spans: Vec<u64> = self.led_after.iter().copied().filter(|&span| span > 0).collect();
         spans.sort_unstable();
-        let place = (spans.len() * per_mille).div_ceil(1_000).max(1) - 1;
-        (spans.len(), spans.get(place).copied().unwrap_or(0))
+        let index = (spans.len() * per_mille).div_ceil(1_000).max(1) - 1;
+        (spans.len(), spans.get(index).copied().unwrap_or(0))
     }
 
     /// Returns the number of runs that had to elect a leader after the faults, and how many of them took longer than this.
-    pub(crate) fn slower_than(&self, hundredths: u64) -> (u64, u64) {
+    pub(super) fn slower_than(&self, hundredths: u64) -> (u64, u64) {
         let count = |least: u64| self.led_after.iter().filter(|&&span| span > least).count() as u64;
         (count(0), count(hundredths))
     }
 
     /// Returns the median of the steps in a simulated second.
-    pub(crate) fn median_pace(&self) -> u64 {
+    pub(super) fn median_pace(&self) -> u64 {
         let mut paces = self.paces.clone();
         paces.sort_unstable();
         paces.get(paces.len() / 2).copied().unwrap_or(0)

@@ -38,10 +38,9 @@ NODE := $(NPM) $(NODE_MARK)
 
 WASM := web/pkg/splitbrain_bg.wasm
 WASM_SOURCES := $(ENGINE) $(call files,tools/bindgen) tools/build-wasm.sh tools/clang.sh tools/versions.sh
-CLI_FOLDER := www/src/command-line-program
-PAGE_CODE := $(call files,www/src www/go,-o -path $(CLI_FOLDER)) www/tsconfig.json
-PAGE_SOURCES := $(PAGE_CODE) $(call files,www/build core/example-protocols core/scenarios web/script/examples) web/pkg/protocol.d.ts
-CLI_SOURCES := $(PAGE_CODE) $(call files,$(CLI_FOLDER)) tools/serve.mjs
+SHARED := $(call files,web/shared/src web/go-host/src web/go-host/go) web/tsconfig.json www/tsconfig.json
+PAGE_SOURCES := $(SHARED) $(call files,www/src www/build core/example-protocols core/scenarios web/script/examples) web/pkg/protocol.d.ts
+CLI_SOURCES := $(SHARED) $(call files,web/cli/src) tools/serve.mjs
 DIST := www/dist/index.html
 ELEMENT := web/pkg/element/element.js
 CLI := web/pkg/cli/splitbrain.js
@@ -49,12 +48,12 @@ PAGE := web/pkg/page/index.html
 PACKAGE := $(ELEMENT) $(CLI) $(PAGE) $(filter web/pkg/% LICENSE-%,$(EVERYTHING))
 # Our Raft in Go, as a student would write it, and versions of it with one mistake each. The page offers one of these to try.
 GO := target/go/raft.wasm
-GO_SOURCES := $(call files,tests/go/src tests/go/2026 www/go) $(filter-out %.test.mjs tests/go/proofs.mjs,$(wildcard tests/go/*.mjs)) tools/versions.sh
+GO_SOURCES := $(call files,tests/go/src tests/go/2026 web/go-host/go) $(filter-out %.test.mjs tests/go/proofs.mjs,$(wildcard tests/go/*.mjs)) tools/versions.sh
 
 # A build that fails must not leave its target looking fresh.
 .DELETE_ON_ERROR:
 
-$(NPM): package.json package-lock.json www/package.json web/pkg/package.json
+$(NPM): package.json package-lock.json www/package.json $(wildcard web/*/package.json)
 	@tools/setup.sh node
 	@echo "▸ npm packages"
 	@npm ci --no-fund --no-audit
@@ -76,9 +75,9 @@ $(ELEMENT): $(WASM) $(NODE) $(PAGE_SOURCES) www/package.config.ts
 	@touch $@
 
 # The command `splitbrain`, for Node.
-$(CLI): $(NODE) $(CLI_SOURCES) www/cli.config.ts
+$(CLI): $(NODE) $(CLI_SOURCES) web/cli/vite.config.ts
 	@echo "▸ the command line"
-	@$(BIN)/vite build www --config www/cli.config.ts
+	@$(BIN)/vite build web/cli
 
 $(GO): $(GO_SOURCES) | $(NPM)
 	@tools/setup.sh go
@@ -126,7 +125,7 @@ clean: ## forget all that was built; tools and npm packages stay
 # ---- make check, make test -----------------------------------------------------------------------------------------------------
 # One stage, one mark. A stage whose files have not changed since it passed is not run again; `make clean` forgets that.
 
-QUICK_STAGES := fmt lint types architecture clippy rust-unit stories page-unit tools
+QUICK_STAGES := fmt lint types architecture clippy rust-unit stories page-unit web-unit tools
 STAGES := $(QUICK_STAGES) clippy-wasm engine doc-tests processes browser script protocols logs cli go-native go \
 	crate package embedding installed promises sweep prove page first-load
 
@@ -172,8 +171,8 @@ $(OUT)/fmt.ok: $(RUST) rustfmt.toml
 $(OUT)/lint.ok: $(NODE) .gitignore $(filter %.ts %.mts %.js %.mjs %.json %.css,$(EVERYTHING))
 	@$(tool) "TypeScript is formatted and linted" $(BIN)/biome check --error-on-warnings
 
-$(OUT)/types.ok: $(WASM) $(NODE) $(CLI_SOURCES) $(filter %.ts %.mjs %.json,$(EVERYTHING))
-	@$(tool) "types" sh -ec 'for project in $(wildcard www/tsconfig.json tests/*/tsconfig.json); do $(BIN)/tsc --noEmit -p $$project; done'
+$(OUT)/types.ok: $(WASM) $(NODE) $(filter %.ts %.mjs %.json,$(EVERYTHING))
+	@$(tool) "types" sh -ec 'for project in $(wildcard www/tsconfig.json web/tsconfig.json tests/*/tsconfig.json); do $(BIN)/tsc --noEmit -p $$project; done'
 
 $(OUT)/architecture.ok: $(EVERYTHING)
 	@$(tests) "imports follow the architecture" cargo test --package splitbrain-architecture --locked
@@ -187,8 +186,11 @@ $(OUT)/rust-unit.ok: $(ENGINE) $(call files,core/src core/mit/src core/logs/src 
 $(OUT)/stories.ok: $(RUNNERS) $(call files,core/scenarios core/example-protocols) $(wildcard tests/engine/main.rs tests/engine/*stories.rs)
 	@$(tests) "stories" $(cargo_test) --test engine -- --quiet stories::
 
-$(OUT)/page-unit.ok: $(WASM) $(GO) $(NODE) $(PAGE_SOURCES) $(CLI_SOURCES) $(call files,www/test www/vite.config.ts) docs/embedding.md
+$(OUT)/page-unit.ok: $(WASM) $(GO) $(NODE) $(PAGE_SOURCES) $(call files,www/test www/vite.config.ts) docs/embedding.md
 	@$(tests) "unit tests of the page" $(BIN)/vitest run --root www
+
+$(OUT)/web-unit.ok: $(WASM) $(GO) $(NODE) $(CLI_SOURCES) $(call files,web/cli/test web/go-host/test web/shared/test)
+	@$(tests) "unit tests of the command, the Go host and their shared code" $(BIN)/vitest run --root web --maxWorkers 100% .test.ts
 
 $(OUT)/tools.ok: $(NODE) $(wildcard tools/*.test.mjs) tools/serve.mjs
 	@$(tests) "unit tests of the tools" $(node_test) tools/*.test.mjs

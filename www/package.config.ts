@@ -19,7 +19,7 @@ export default defineConfig(({ mode }) => {
       assetsInlineLimit: 0,
       modulePreload: false,
       lib: {
-        entry: { [isWidget ? "widget" : "element"]: from(isWidget ? "src/widget.ts" : "src/splitbrain.ts") },
+        entry: { [isWidget ? "widget" : "element"]: from(isWidget ? "src/app/widget.ts" : "src/app/splitbrain.ts") },
         formats: ["es"],
       },
       rolldownOptions: {

@@ -18,7 +18,9 @@ export default defineConfig({
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     rolldownOptions: {
-      input: ["index.html", "embed.html", ...tutorials.map((file) => `learn/${file}`), "src/splitbrain.ts"].map(from),
+      input: ["index.html", "embed.html", ...tutorials.map((file) => `learn/${file}`), "src/app/splitbrain.ts"].map(
+        from,
+      ),
       // The address that authors write into their pages does not change.
       output: {
         entryFileNames: ({ name }) => (name === "splitbrain" ? "splitbrain.js" : "assets/[name]-[hash].js"),

@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { COMMAND, contentsOf, env, ours } from "../go/support/class.mjs";
 import { scratch } from "../embedding/support/packed.mjs";
+import { COMMAND, contentsOf, env, ours } from "../go/support/class.mjs";
 
 /** The milliseconds after which a command is taken to hang. */
 const HANG = 300_000;

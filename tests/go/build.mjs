@@ -9,14 +9,14 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { serviceFile } from "../../www/go/compose.mjs";
+import { serviceFile } from "../../web/go-host/go/compose.mjs";
 import { programs, usual } from "./programs.mjs";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const source = join(root, "tests/go/src");
 const out = join(root, "target/go");
 
-const ours = (file) => readFileSync(join(root, "www/go", file), "utf8");
+const ours = (file) => readFileSync(join(root, "web/go-host/go", file), "utf8");
 
 /** Returns the text of splitbrain_test.go for the package in a folder of src, or null if it gets none. */
 function hostFile(folder) {
@@ -77,7 +77,7 @@ function compile(name, wasm) {
 }
 
 const changed = (file) => statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0;
-const sources = ["tests/go", "www/go"].flatMap((folder) =>
+const sources = ["tests/go", "web/go-host/go"].flatMap((folder) =>
   readdirSync(join(root, folder), { recursive: true }).map((file) => join(root, folder, file)),
 );
 const newest = Math.max(...[...sources, join(root, "tools/versions.sh")].map(changed));

@@ -28,7 +28,7 @@ test("without words it says what there is", () => {
 
 test("it writes the Go file, but not over another one", () => {
   assert.equal(splitbrain("file").status, 0);
-  const ours = readFileSync(new URL("../../www/go/splitbrain_test.go", import.meta.url), "utf8");
+  const ours = readFileSync(new URL("../../web/go-host/go/splitbrain_test.go", import.meta.url), "utf8");
   assert.equal(readFileSync(join(folder, "splitbrain_test.go"), "utf8"), ours);
   assert.equal(splitbrain("file").status, 2);
 });
@@ -54,7 +54,7 @@ test("a broken Raft fails, and its run opens at the failure", async () => {
   const { default: init, Playground, setGuestProgram } = await import(pathToFileURL(join(home, "labs.node.js")));
   // The package has this only inside the command.
   const host = join(folder, "program.mjs");
-  const source = fileURLToPath(new URL("../../www/src/go-runtime/program.ts", import.meta.url));
+  const source = fileURLToPath(new URL("../../web/go-host/src/runtime/program.ts", import.meta.url));
   await build({ entryPoints: [source], bundle: true, format: "esm", outfile: host });
   const { Program } = await import(pathToFileURL(host));
   await init();

@@ -9,8 +9,8 @@ import { mistakes } from "./mapreduce-versions.mjs";
 
 const { outputFiles } = buildSync({
   stdin: {
-    contents: 'export * from "./go-mapreduce/tests.ts"; export { Program } from "./go-runtime/program.ts";',
-    resolveDir: fileURLToPath(new URL("../../www/src", import.meta.url)),
+    contents: 'export * from "./mapreduce/tests.ts"; export { Program } from "./runtime/program.ts";',
+    resolveDir: fileURLToPath(new URL("../../web/go-host/src", import.meta.url)),
   },
   bundle: true,
   format: "esm",

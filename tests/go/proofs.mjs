@@ -14,10 +14,10 @@ const root = fileURLToPath(new URL("../..", import.meta.url));
 const INPUTS = [
   "web/pkg/labs_bg.wasm",
   "tests/go",
-  "www/go",
-  "www/src/go-runtime",
-  "www/src/go-mapreduce",
-  "www/src/command-line-program",
+  "web/go-host/go",
+  "web/go-host/src/runtime",
+  "web/go-host/src/mapreduce",
+  "web/cli/src",
 ];
 
 /** Returns the file at `path`, or all files below that folder, in a fixed order. */

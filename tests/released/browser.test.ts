@@ -1,10 +1,10 @@
 // An author's page and a visitor's storage, both from a release, with today's site.
 
 import { join } from "node:path";
+import { decode, STORY } from "@splitbrain/shared/link.js";
 import { chromium, type Locator, type Page } from "playwright-core";
 import { afterAll, expect } from "vitest";
 import { serve } from "../../tools/serve.mjs";
-import { decode, STORY } from "../../www/src/view-model/share.js";
 import { having, keepsWorking, type Release, ROOT, some, stillOpens } from "./promise.js";
 
 const site = await serve(join(ROOT, "www/dist"), 0);

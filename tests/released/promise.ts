@@ -4,8 +4,8 @@ import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { gunzipSync } from "node:zlib";
+import { errorText } from "@splitbrain/shared/format.js";
 import { test } from "vitest";
-import { errorText } from "../../www/src/parse-and-format/format.js";
 
 export const ROOT = join(import.meta.dirname, "../..");
 

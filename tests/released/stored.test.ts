@@ -2,14 +2,14 @@
 
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { guestFile } from "@splitbrain/go-host/guest-file.js";
+import { Program } from "@splitbrain/go-host/runtime/program.js";
+import { errorText } from "@splitbrain/shared/format.js";
+import { decode, PREFIX, STORY } from "@splitbrain/shared/link.js";
 import init, { Playground, setInterpreter } from "splitbrain";
 import initLabs, * as labs from "splitbrain/labs";
 import initScript, { run as interpret, runProtocol } from "splitbrain/script";
 import { expect } from "vitest";
-import { guestFile } from "../../www/src/connection/guest.js";
-import { Program } from "../../www/src/go-runtime/program.js";
-import { errorText } from "../../www/src/parse-and-format/format.js";
-import { decode, PREFIX, STORY } from "../../www/src/view-model/share.js";
 import { having, ROOT, some, stillOpens } from "./promise.js";
 
 interface Saved {

@@ -5,15 +5,15 @@ import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { deflateRawSync } from "node:zlib";
 import type { Plugin } from "vite";
-import { serviceFile } from "../go/compose.mjs";
+import { serviceFile } from "../../web/go-host/go/compose.mjs";
 import { course } from "./course.js";
-import { shelf } from "./shelf.js";
+import { shelf } from "./example-protocols.js";
 import { addresses, chapters } from "./texts.js";
 
 export type Target = "site" | "package" | "widget";
 
 const PACKAGE = join(import.meta.dirname, "../../web/pkg");
-const WORKER = join(import.meta.dirname, "../src/worker/worker.ts");
+const WORKER = join(import.meta.dirname, "../src/engine/worker/worker.ts");
 const ENGINES = ["splitbrain", "labs", "script"];
 
 const json = (make: () => unknown) => () => JSON.stringify(make());
@@ -24,7 +24,11 @@ const texts = (...paths: string[]) =>
 const ETCD_LOGS = ["s1", "s2", "s3"].map((name) => `../../tests/logs/samples/etcd-zap/${name}.log`);
 /** Makes the file that users save beside their key/value service, for the Go package `name`. */
 const serviceShim = (name: string) => () =>
-  serviceFile(name, copy("../go/splitbrain_test.go")().toString(), copy("../go/service.go.txt")().toString());
+  serviceFile(
+    name,
+    copy("../../web/go-host/go/splitbrain_test.go")().toString(),
+    copy("../../web/go-host/go/service.go.txt")().toString(),
+  );
 
 /** Files that are made while building. What only the laboratory needs is left out of the package. */
 const MADE: Record<string, { file: string; make: () => string | Uint8Array; isLarge: boolean }> = {
@@ -33,9 +37,13 @@ const MADE: Record<string, { file: string; make: () => string | Uint8Array; isLa
   "moby-dick": { file: "texts/moby-dick.json", make: json(chapters), isLarge: true },
   addresses: { file: "texts/addresses.json", make: json(addresses), isLarge: true },
   "logs-etcd": { file: "texts/logs-etcd.json", make: texts(...ETCD_LOGS), isLarge: true },
-  "logs-student": { file: "texts/logs-student.json", make: texts("../src/server-logs/student.log"), isLarge: true },
-  shim: { file: "go/splitbrain_test.go", make: copy("../go/splitbrain_test.go"), isLarge: true },
-  "shim-mr": { file: "go/mr/splitbrain_test.go", make: copy("../go/mapreduce_test.go"), isLarge: true },
+  "logs-student": {
+    file: "texts/logs-student.json",
+    make: texts("../src/features/server-logs/student.log"),
+    isLarge: true,
+  },
+  shim: { file: "go/splitbrain_test.go", make: copy("../../web/go-host/go/splitbrain_test.go"), isLarge: true },
+  "shim-mr": { file: "go/mr/splitbrain_test.go", make: copy("../../web/go-host/go/mapreduce_test.go"), isLarge: true },
   "shim-kvraft": { file: "go/kvraft/splitbrain_test.go", make: serviceShim("kvraft"), isLarge: true },
   "shim-kvsrv": { file: "go/kvsrv/splitbrain_test.go", make: serviceShim("kvsrv"), isLarge: true },
   example: { file: "go/raft.wasm", make: copy("../../target/go/lost-vote.wasm"), isLarge: true },

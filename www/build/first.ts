@@ -23,9 +23,9 @@ let light: Set<string> | undefined;
 
 export const firstFile = {
   name(id: string, graph: Graph): string | null {
-    first ??= needed(from("page.ts"), graph);
+    first ??= needed(from("app/page.ts"), graph);
     // The element before it has started stays small.
-    light ??= needed(from("embed/split-brain.ts"), graph);
+    light ??= needed(from("app/embed/split-brain.ts"), graph);
     return first.has(id) && !light.has(id) ? "page" : null;
   },
 };

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { ANSWERS } from "../src/lessons/answers.js";
+import { ANSWERS } from "../src/features/lessons/answers.js";
 
 test("every answer has a story that shows it", () => {
   const scenarios = join(import.meta.dirname, "../../core/scenarios");

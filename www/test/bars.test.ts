@@ -7,8 +7,8 @@ import {
   nearestInNextLane,
   nextInTime,
   revealed,
-} from "../src/bars-over-time/bars.js";
-import { panned, zoomed } from "../src/bars-over-time/window.js";
+} from "../src/ui/bar-chart/bars.js";
+import { panned, zoomed } from "../src/ui/bar-chart/window.js";
 
 const item = (process: number, called: number, returned: number | null) => ({ process, called, returned });
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { angleOf } from "../src/stage-geometry/ellipse.js";
-import { distance, type Point, polar } from "../src/stage-geometry/geometry.js";
-import { layout } from "../src/stage-geometry/layout.js";
-import { bend } from "../src/view-model/partition.js";
+import { angleOf } from "../src/model/geometry/ellipse.js";
+import { distance, type Point, polar } from "../src/model/geometry/geometry.js";
+import { layout } from "../src/model/geometry/layout.js";
+import { bend } from "../src/model/partition.js";
 
 const along = (a: Point, via: Point, b: Point, t: number): Point => ({
   x: (1 - t) ** 2 * a.x + 2 * t * (1 - t) * via.x + t * t * b.x,

@@ -4,16 +4,16 @@ import { readFile } from "node:fs/promises";
 import initExtras, * as wasm from "splitbrain/extras";
 import initScript, { runProtocol } from "splitbrain/script";
 import { beforeAll, describe, expect, test } from "vitest";
-import { underSameExam, withoutExam } from "../src/protocol-workshop/challenge-exam.js";
-import { goalsOf, judgeLevel, passes, refusal, scriptOf } from "../src/protocol-workshop/challenge-judge.js";
+import type { Extras } from "../src/engine/worker/contract.js";
+import { goalsOf, judgeLevel, passes, refusal, scriptOf } from "../src/features/workshop/challenge-checker.js";
+import { underSameExam, withoutExam } from "../src/features/workshop/challenge-exam.js";
 import {
   CHALLENGES,
   type Challenge,
   challengeNamed,
   examined,
   type Level,
-} from "../src/protocol-workshop/challenges.js";
-import type { Extras } from "../src/worker/contract.js";
+} from "../src/features/workshop/challenges.js";
 
 const extras = wasm as unknown as Extras;
 const SEEDS = Number(process.env.SEEDS ?? 0);

@@ -1,6 +1,6 @@
 import type { LogRow, Node } from "splitbrain";
 import { expect, test } from "vitest";
-import { inWords, onItsWay } from "../src/view-model/commitment.js";
+import { inWords, onItsWay } from "../src/model/commitment.js";
 
 const FIVE = { voters: [0, 1, 2, 3, 4], next: null };
 

@@ -1,10 +1,10 @@
 import type { DiagramEvents, DiagramWords } from "splitbrain/extras";
 import { expect, test } from "vitest";
-import { panned, zoomed } from "../src/bars-over-time/window.js";
-import { Events } from "../src/diagram/events.js";
-import { type Excerpt, mermaid, shiviz, trace } from "../src/diagram/formats.js";
-import { SvgInk } from "../src/diagram/ink.js";
-import { along, followed, LIMITS, revealed, type Scale, timeAt } from "../src/diagram/picture.js";
+import { Events } from "../src/features/diagram/events.js";
+import { type Excerpt, mermaid, shiviz, trace } from "../src/features/diagram/formats.js";
+import { SvgInk } from "../src/features/diagram/ink.js";
+import { along, followed, LIMITS, revealed, type Scale, timeAt } from "../src/features/diagram/picture.js";
+import { panned, zoomed } from "../src/ui/bar-chart/window.js";
 
 const WORDS: DiagramWords = {
   whats: ["start", "receive", "miss", "alarm", "write", "configure", "ask", "fault", "crash", "lose", "fly"],

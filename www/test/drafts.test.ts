@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from "vitest";
-import { Draft } from "../src/drafts/draft.js";
-import { DraftStorage } from "../src/drafts/storage.js";
+import { Draft } from "../src/ui/drafts/draft.js";
+import { DraftStorage } from "../src/ui/drafts/storage.js";
 
 /** The storage that all tabs share, with room for `quota` characters. */
 class Browser {

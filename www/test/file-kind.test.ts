@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { kindOf } from "../src/files/kind.js";
+import { kindOf } from "../src/ui/files/kind.js";
 
 const EVENT = '{"process":0,"type":"invoke","f":"write","value":1}';
 const utf16 = (text: string) => Uint16Array.from(`\ufeff${text}`, (char) => char.charCodeAt(0));

@@ -1,6 +1,6 @@
 import type { Flight } from "splitbrain";
 import { expect, test } from "vitest";
-import { spotOf, travelled } from "../src/stage-geometry/flight.js";
+import { spotOf, travelled } from "../src/model/geometry/flight.js";
 
 const flight = (change: Partial<Flight> = {}): Flight => ({
   id: 1,

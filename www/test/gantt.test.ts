@@ -1,7 +1,16 @@
 import type { Attempt } from "splitbrain";
 import { describe, expect, test } from "vitest";
-import { extentOf, known, lanesByWorker, ordinals, reasonOf, signOf, titleOf, told } from "../src/mapreduce/gantt.js";
-import { isCrash } from "../src/view-model/lanes.js";
+import {
+  extentOf,
+  known,
+  lanesByWorker,
+  ordinals,
+  reasonOf,
+  signOf,
+  titleOf,
+  told,
+} from "../src/features/mapreduce/gantt.js";
+import { isCrash } from "../src/model/lanes.js";
 
 const attempt = (worker: number, from: number, to: number | null, more: Partial<Attempt> = {}): Attempt => ({
   phase: "map",

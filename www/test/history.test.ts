@@ -1,6 +1,6 @@
 import type { HistoryOperation, JudgedHistory } from "splitbrain/extras";
 import { expect, test } from "vitest";
-import { extentOf, pointsOf, standingsOf, windowAround } from "../src/view-model/history.js";
+import { extentOf, pointsOf, standingsOf, windowAround } from "../src/model/history.js";
 
 const operation = (process: number, called: number, returned: number | null): HistoryOperation => ({
   process,

@@ -12,8 +12,8 @@ import {
   taskInWords,
   tileClasses,
   whatNext,
-} from "../src/view-model/jobs.js";
-import type { View } from "../src/view-model/view.js";
+} from "../src/model/jobs.js";
+import type { View } from "../src/model/view.js";
 
 const task = (more: Partial<Task> = {}): Task => ({
   state: "idle",

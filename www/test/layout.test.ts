@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { distance } from "../src/stage-geometry/geometry.js";
-import { type Layout, layout } from "../src/stage-geometry/layout.js";
+import { distance } from "../src/model/geometry/geometry.js";
+import { type Layout, layout } from "../src/model/geometry/layout.js";
 
 const SIZES = [
   [920, 560],

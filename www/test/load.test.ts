@@ -1,6 +1,6 @@
 import type { Node } from "splitbrain";
 import { expect, test } from "vitest";
-import { changed, inBrief, loaded, mixOf, notchOf, PAUSES, renewed, toggled, USUAL } from "../src/view-model/load.js";
+import { changed, inBrief, loaded, mixOf, notchOf, PAUSES, renewed, toggled, USUAL } from "../src/model/load.js";
 
 const client = (id: number, busy: boolean): Node =>
   ({ id, kind: "client", client: { load: busy ? { ...USUAL, keys: 9 } : null } }) as unknown as Node;

@@ -1,6 +1,6 @@
 import type { LogRow } from "splitbrain";
 import { describe, expect, it } from "vitest";
-import { tellLosses } from "../src/view-model/lost.js";
+import { tellLosses } from "../src/model/lost.js";
 
 const entry = (index: number, term: number) => ({ index, term, text: "put x 1", client: null, number: null });
 const entries = (terms: readonly number[], from = 1) => terms.map((term, i) => entry(from + i, term));

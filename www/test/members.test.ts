@@ -1,6 +1,6 @@
 import type { Frame } from "splitbrain";
 import { expect, test } from "vitest";
-import { changeMembers, countDifferent, partOf, toggled } from "../src/view-model/members.js";
+import { changeMembers, countDifferent, partOf, toggled } from "../src/model/members.js";
 
 const frame = (voters: number[], next: number[] | null = null, leader: number | null = 0) =>
   ({ leader, members: { voters, next } }) as unknown as Frame;

@@ -1,6 +1,6 @@
 import type { Job, Mark } from "splitbrain";
 import { describe, expect, test } from "vitest";
-import { calmPace, nearby, paceAt, paced, QUICK, SLOW, slowStretches } from "../src/view-model/pace.js";
+import { calmPace, nearby, paceAt, paced, QUICK, SLOW, slowStretches } from "../src/model/pace.js";
 
 const mark = (kind: Mark["kind"], at: number): Mark => ({ kind, at, step: 0, node: 0, term: 1, role: null, text: "" });
 

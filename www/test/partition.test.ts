@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { gaps, groups, split } from "../src/view-model/partition.js";
+import { gaps, groups, split } from "../src/model/partition.js";
 
 const servers = [
   { id: 0, at: { x: 100, y: 0 } },

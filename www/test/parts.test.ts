@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import reference from "../../docs/embedding.md?raw";
-import { ALL, CONTROLS, PANELS, partsOf } from "../src/view-model/parts.js";
+import { ALL, CONTROLS, PANELS, partsOf } from "../src/model/parts.js";
 
 test("an author chooses controls and panels, and is told of a name that there is not", () => {
   const chosen = partsOf("step, crash", " logs  kv ");

@@ -1,6 +1,7 @@
 // The inspector offers the links between a node and its peers. They must be the links that messages take.
 
-import init, { acts, type Config, Playground, setProtocolInterpreter } from "splitbrain/extras";
+import type { Config } from "splitbrain";
+import init, { acts, Playground, setProtocolInterpreter } from "splitbrain/extras";
 import initScript, { runProtocol } from "splitbrain/script";
 import { expect, test } from "vitest";
 

@@ -1,8 +1,8 @@
+import { isReachable } from "@splitbrain/shared/link.js";
 import { expect, test } from "vitest";
-import { codeOf } from "../src/dialogs/qr.js";
-import { layout } from "../src/presentation/layout.js";
-import { distance } from "../src/stage-geometry/geometry.js";
-import { isReachable } from "../src/view-model/share.js";
+import { layout } from "../src/features/presentation/layout.js";
+import { distance } from "../src/model/geometry/geometry.js";
+import { codeOf } from "../src/ui/qr.js";
 import { read } from "./scanner.js";
 
 test("the code of a link is read back as that link, up to the longest that fits", () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { distance } from "../src/stage-geometry/geometry.js";
-import { PILL_HEIGHT, spread, type Wanted } from "../src/stage-geometry/pills.js";
-import { labelOf, nearestIn, protocolLayout } from "../src/stage-geometry/protocol.js";
+import { distance } from "../src/model/geometry/geometry.js";
+import { PILL_HEIGHT, spread, type Wanted } from "../src/model/geometry/pills.js";
+import { labelOf, nearestIn, protocolLayout } from "../src/model/geometry/protocol.js";
 
 const STAGES = [
   [920, 590],

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { packed } from "../src/timeline/rows.js";
-import { xOf } from "../src/timeline/scale.js";
+import { packed } from "../src/features/timeline/rows.js";
+import { xOf } from "../src/features/timeline/scale.js";
 
 const scale = { left: 0, right: 1000, end: 1000, edge: 1000 };
 const wide = (text: string) => 6 * text.length;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { inWords, rates } from "../src/timeline/served.js";
+import { inWords, rates } from "../src/features/timeline/served.js";
 
 const service = { period: 20_000, answers: [0, 2, 1], average: [0, 40_000, 10_000], longest: [0, 50_000, 10_000] };
 

@@ -1,14 +1,14 @@
+import { bytes, cut, list, seconds, span, tickLabel, ticks } from "@splitbrain/shared/format.js";
 import type { LogRow, Mark } from "splitbrain";
 import { describe, expect, test } from "vitest";
-import { markInvisible } from "../src/code-editor/load.js";
-import { choicesFor, completed, parseOperation, warning } from "../src/parse-and-format/command.js";
-import { bytes, cut, list, seconds, span, tickLabel, ticks } from "../src/parse-and-format/format.js";
-import { arc, segment, side } from "../src/stage-geometry/geometry.js";
-import { type Colour, declarations, EDGE, FILL, hue, ON_FILL, PLAIN } from "../src/style/palette.js";
-import { jump, lanes } from "../src/view-model/lanes.js";
-import { divergent, latest, shorthand } from "../src/view-model/log-window.js";
-import { FASTEST, SLOWEST, speedLabel, speedOf, virtualFor } from "../src/view-model/speed.js";
-import { headline, type View } from "../src/view-model/view.js";
+import { choicesFor, completed, parseOperation, warning } from "../src/model/console-command.js";
+import { arc, segment, side } from "../src/model/geometry/geometry.js";
+import { jump, lanes } from "../src/model/lanes.js";
+import { divergent, latest, shorthand } from "../src/model/log-window.js";
+import { FASTEST, SLOWEST, speedLabel, speedOf, virtualFor } from "../src/model/speed.js";
+import { headline, type View } from "../src/model/view.js";
+import { markInvisible } from "../src/ui/code-editor/load.js";
+import { type Colour, declarations, EDGE, FILL, hue, ON_FILL, PLAIN } from "../src/ui/style/palette.js";
 
 test("the headline tells a single step, if it did anything to tell, and else the latest event", () => {
   const frame = { headline: "S1 leads.", headlineStep: 7, section: "§5.2", moment: { step: 9, at: 0, branch: 0 } };

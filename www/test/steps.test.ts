@@ -1,7 +1,7 @@
 import type { ToldStep } from "splitbrain";
 import { expect, test } from "vitest";
-import { joinSteps } from "../src/view-model/join.js";
-import type { View } from "../src/view-model/view.js";
+import { joinSteps } from "../src/engine/join.js";
+import type { View } from "../src/model/view.js";
 
 const steps = (from: number, to: number) =>
   Array.from({ length: to - from + 1 }, (_, i) => ({ number: from + i })) as ToldStep[];

@@ -1,12 +1,12 @@
 import type { Question } from "splitbrain/extras";
 import { describe, expect, test } from "vitest";
-import type { Connection } from "../src/connection/connection.js";
-import type { Listed } from "../src/connection/stories.js";
-import { firstUnfinished, isChallenge, type Lesson, lessons, minutes } from "../src/lessons/contents.js";
-import { OpenStory } from "../src/lessons/open-story.js";
-import { parse } from "../src/lessons/progress.js";
-import { nextPlace, sceneAt, scenes } from "../src/view-model/narration.js";
-import type { View } from "../src/view-model/view.js";
+import type { Connection } from "../src/engine/connection.js";
+import type { Listed } from "../src/engine/stories.js";
+import { firstUnfinished, isChallenge, type Lesson, lessons, minutes } from "../src/features/lessons/contents.js";
+import { OpenStory } from "../src/features/lessons/open-story.js";
+import { parse } from "../src/features/lessons/progress.js";
+import { nextPlace, sceneAt, scenes } from "../src/model/narration.js";
+import type { View } from "../src/model/view.js";
 
 const listed = (name: string, more: Partial<Listed> = {}): Listed => ({
   name,

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { drawTimeline } from "../src/timeline/draw.js";
+import { drawTimeline } from "../src/features/timeline/draw.js";
 
 afterEach(() => vi.unstubAllGlobals());
 

@@ -1,10 +1,14 @@
 import { expect, test } from "vitest";
 import shelf from "../../core/example-protocols/index.json";
 import types from "../../web/pkg/protocol.d.ts?raw";
-import { changedLines, difference, toggled } from "../src/protocol-workshop/edits.js";
-import { namesAfter, plannedValue, vocabulary } from "../src/protocol-workshop/words.js";
+import { namesAfter, plannedValue, vocabulary } from "../src/features/workshop/api.js";
+import { changedLines, difference, toggled } from "../src/features/workshop/edits.js";
 
-const programs = import.meta.glob<string>("../../core/example-protocols/*.js", { query: "?raw", import: "default", eager: true });
+const programs = import.meta.glob<string>("../../core/example-protocols/*.js", {
+  query: "?raw",
+  import: "default",
+  eager: true,
+});
 
 test("every declared word is explained, and is written without its types", () => {
   const { groups, asked } = vocabulary(types);

@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 
 const contents = 'export { Program } from "./program.js"; export * from "./suite.js";';
-const resolveDir = fileURLToPath(new URL("../../../www/src/go-runtime", import.meta.url));
+const resolveDir = fileURLToPath(new URL("../../../web/go-host/src/runtime", import.meta.url));
 const { outputFiles } = await build({ stdin: { contents, resolveDir }, bundle: true, format: "esm", write: false });
 const { Program, Suite, reasonIn, testsIn } = await import(
   `data:text/javascript;base64,${Buffer.from(outputFiles[0].contents).toString("base64")}`

@@ -1,0 +1,88 @@
+// Every safety rule of Raft and of the service, switched off in the page: how long the search takes to find what breaks.
+// The rules that came with the museum of real bugs are searched for in tests/engine/museum.rs.
+
+import { expect } from "vitest";
+import { hunt } from "./support/guided-search.js";
+import { Lab } from "./support/lab.js";
+import { test } from "./support/visit.js";
+
+const SNAPSHOTS = { "Snapshot near, bytes": "400" };
+const BUSY = { Clients: "6" };
+const MEMBERS = { Servers: "4", "Spare servers": "2" };
+
+const VERSIONS = { "Key/value service": "versions" };
+
+/** The rules as the page names them, with the settings that use each. */
+const RULES: readonly (readonly [rule: string, settings?: Record<string, string>])[] = [
+  ["One vote a term"],
+  ["Term persisted"],
+  ["Vote persisted"],
+  ["Majority to win"],
+  ["Count each voter once"],
+  ["Election restriction"],
+  ["Step down on higher term"],
+  ["Stale requests refused"],
+  ["Stale replies ignored"],
+  ["Log consistency check"],
+  ["Heartbeats checked"],
+  ["Truncate only on conflict"],
+  ["Entries persisted"],
+  ["Match from request"],
+  ["Progress reset at election"],
+  ["Commit only verified"],
+  ["Majority to commit"],
+  ["Current term commit"],
+  ["Apply only committed"],
+  ["Snapshot with state", SNAPSHOTS],
+  ["Snapshot only applied", SNAPSHOTS],
+  ["Snapshot monotone", SNAPSHOTS],
+  ["Keep tail after snapshot", { ...SNAPSHOTS, ...BUSY }],
+  ["Chunk at its offset", { ...SNAPSHOTS, "Snapshot chunk, bytes": "64" }],
+  ["Reads confirmed", { Reads: "read-index" }],
+  ["Read after own commit", { Reads: "read-index" }],
+  ["Lease refuses votes", { Reads: "lease", ...BUSY, "Heartbeat every, ms": "140" }],
+  ["Lease from send time", { Reads: "lease", ...BUSY }],
+  ["Lease ends at transfer", { Reads: "lease", ...BUSY }],
+  ["Both majorities", MEMBERS],
+  ["One change at a time", MEMBERS],
+  ["Change after own commit", MEMBERS],
+  ["Members in snapshot", { ...SNAPSHOTS, ...MEMBERS }],
+  ["Duplicate detection"],
+  ["Sessions on every replica"],
+  ["Answer in session"],
+  ["Retry keeps number"],
+  ["Reads through the log"],
+  ["Answer after apply"],
+  ["Answer only own operation"],
+  ["Sessions in snapshot", SNAPSHOTS],
+  ["Restore before delivery", SNAPSHOTS],
+  ["Versions checked", VERSIONS],
+  ["Maybe after retry", VERSIONS],
+  ["Lock read after maybe", VERSIONS],
+];
+
+/** How long a search may take, in milliseconds. */
+const PATIENCE_MS = 90_000;
+
+for (const [rule, settings] of RULES) {
+  test(`without “${rule}” something breaks`, { timeout: 5 * PATIENCE_MS }, async ({ arrive }) => {
+    const lab = await Lab.at(await arrive());
+    await lab.newRun({ "MapReduce workers": "0", ...settings });
+    await lab.leader();
+    const begun = performance.now();
+    const seconds = () => `${((performance.now() - begun) / 1000).toFixed(1)} s`;
+    const region = await hunt(lab, rule);
+    await region.getByText(/ can break[:.] /).waitFor({ timeout: 2 * PATIENCE_MS });
+    const first = seconds();
+    // The search goes on after a broken promise, for a property that matters to others.
+    const again = region.getByRole("button", { name: "Find a run that breaks it" });
+    await again
+      .waitFor({ timeout: PATIENCE_MS })
+      .catch(() => region.getByRole("button", { name: "Cancel" }).first().click());
+    const found = seconds();
+    await region.getByRole("button", { name: "Copy as a test" }).waitFor({ timeout: PATIENCE_MS });
+    const [property, acts] = await region.locator(".finding strong").allTextContents();
+    console.log(`| ${[rule, first, found, seconds(), property, acts].join(" | ")} |`);
+    expect(Number.parseInt(acts ?? "", 10)).toBeLessThan(30);
+  });
+}

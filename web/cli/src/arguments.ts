@@ -1,0 +1,120 @@
+// Parses the command line and formats the help, with Commander, from the table in commands.ts.
+
+import { sentence } from "@splitbrain/shared/format.js";
+import { Command, CommanderError, Help, Option } from "commander";
+import { Misuse } from "./command.js";
+import { COMMAND_NAMES, type COMMANDS, type CommandName, declarationOf } from "./commands/table.js";
+import { expandPattern } from "./io/globs.js";
+
+type Options<Name extends CommandName> = (typeof COMMANDS)[Name]["options"];
+type Value<Declared> = Declared extends { default: string }
+  ? string
+  : Declared extends { value: string }
+    ? string | undefined
+    : boolean;
+
+export interface Arguments<Name extends CommandName> {
+  readonly values: { readonly [Key in keyof Options<Name>]: Value<Options<Name>[Key]> };
+  /** The names of the options that the user typed. */
+  readonly given: readonly string[];
+  /** The other words, with file patterns expanded. */
+  readonly operands: readonly string[];
+}
+
+const MAX_COLUMNS = 100;
+
+/** Parses the words after a command's name. Throws `Misuse` for an unknown option or a missing value. */
+export function parseArguments<Name extends CommandName>(name: Name, words: readonly string[]): Arguments<Name> {
+  const command = commandOf(name);
+  refuseOptionAsValue(command, words);
+  parse(command, words, `“splitbrain ${name} --help” lists the options.`);
+  const options = command.options.map((option) => ({
+    name: option.name(),
+    isGiven: command.getOptionValueSource(option.attributeName()) === "cli",
+    option,
+  }));
+  const values = options.map(({ name, isGiven, option }) => [
+    name,
+    option.required ? command.getOptionValue(option.attributeName()) : isGiven,
+  ]);
+  return {
+    values: Object.fromEntries(values),
+    given: options.filter(({ isGiven }) => isGiven).map(({ name }) => name),
+    operands: command.args.flatMap(expandPattern),
+  };
+}
+
+/** Throws `Misuse` for a first word that is no command, with the nearest command as a suggestion. */
+export function refuseCommand(word: string): never {
+  const advice = "“splitbrain --help” lists the commands.";
+  const program = quiet(new Command("splitbrain")).option("--version");
+  for (const name of COMMAND_NAMES) program.addCommand(commandOf(name));
+  // Commander would take `--` for the end of the options, and then print its own help.
+  if (word !== "--") parse(program, [word], advice);
+  throw new Misuse(`Unknown command '${word}'. ${advice}`);
+}
+
+/** Returns the lines of a command's help. */
+export function helpOf(name: CommandName): string[] {
+  const helpWidth = Math.min(process.stdout.columns || MAX_COLUMNS, MAX_COLUMNS);
+  const command = commandOf(name).configureHelp({ helpWidth });
+  return `${command.helpInformation()}\n${new Help().boxWrap(declarationOf(name).notes, helpWidth)}`.split("\n");
+}
+
+/** Returns the lines of the help that lists the commands. */
+export function overview(): string[] {
+  const row = (words: string, about: string) => `  splitbrain ${words.padEnd(18)} ${about}`;
+  return [
+    "Splitbrain: a distributed-systems laboratory",
+    "",
+    ...COMMAND_NAMES.flatMap((name) =>
+      declarationOf(name).examples.map(([operands, about]) => row(`${name} ${operands}`, about)),
+    ),
+    "",
+    row("<command> --help", "the options of a command"),
+    row("--version", "the version of Splitbrain"),
+    "",
+    "In the place of a file to read, - is the standard input.",
+    "The npm package is a library too: see its README.",
+  ];
+}
+
+function commandOf(name: CommandName): Command {
+  const { usage, description, options } = declarationOf(name);
+  const command = quiet(new Command(name))
+    .usage(usage)
+    .description(description)
+    .helpOption("-h, --help", "print this help")
+    .allowExcessArguments();
+  command.parent = new Command("splitbrain");
+  for (const [long, { value, about, group, default: usual }] of Object.entries(options)) {
+    const option = new Option(value ? `--${long} <${value}>` : `--${long}`, about);
+    if (usual !== undefined) option.default(usual, usual);
+    command.addOption(group ? option.helpGroup(group) : option);
+  }
+  return command;
+}
+
+/** Makes Commander throw its errors, instead of printing them and ending the process. */
+const quiet = (command: Command): Command => command.exitOverride().configureOutput({ outputError: () => {} });
+
+function parse(command: Command, words: readonly string[], advice: string): void {
+  try {
+    command.parse(words, { from: "user" });
+  } catch (error) {
+    if (!(error instanceof CommanderError)) throw error;
+    // Commander puts its suggestion on a second line, in parentheses.
+    const message = error.message.replace(/^error: /, "").replace(/\n\((.*)\)$/, ". $1");
+    throw new Misuse(`${sentence(message)} ${advice}`);
+  }
+}
+
+/** Refuses `--out --json`, which Commander would read as a folder with the name `--json`. */
+function refuseOptionAsValue({ options }: Command, words: readonly string[]): void {
+  for (const [i, word] of words.entries()) {
+    if (word === "--") return;
+    const next = words[i + 1];
+    if (next?.startsWith("--") && options.some(({ long, required }) => required && long === word))
+      throw new Misuse(`${word} needs a value. If that is “${next}”, write ${word}=${next}.`);
+  }
+}

@@ -1,0 +1,182 @@
+// `splitbrain check`: checks whether a history is linearizable, or hands files that are no history to the checker of logs. A worker
+// searches, so that this thread can tell the progress and take a signal.
+
+import { existsSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { Worker } from "node:worker_threads";
+import { count } from "@splitbrain/shared/format.js";
+import { decodeTextFile, History, type HistoryModel, type HistoryReport, sizeLimits } from "splitbrain/extras";
+import type { Arguments } from "../../arguments.js";
+import { interruption, Misuse, type Outcome, oneFile, wholeNumber } from "../../command.js";
+import { loadEngine } from "../../engine.js";
+import {
+  joined,
+  type Limit,
+  nameOf,
+  readBytes,
+  readStart,
+  readText,
+  refuseOversized,
+  STANDARD_INPUT,
+  sizeOf,
+} from "../../io/input.js";
+import { outputFile } from "../../io/output.js";
+import { Progress } from "../../io/progress.js";
+import { isDrawing } from "../../io/recognisers.js";
+import { printNote } from "../../io/terminal.js";
+import { isFolder } from "../../labs/repository.js";
+import { declarationOf, OF_HISTORIES, OF_LOGS } from "../table.js";
+import { checkLogs, hasFacts, type LogFile } from "./logs.js";
+import type { News, Refusal, Task } from "./worker.js";
+
+const WORKER = new URL("./check-worker.js", import.meta.url);
+const EXIT_CODES = { yes: 0, no: 1, undecided: 2 };
+/** So many bytes at the start of a large file decide whether it is a history. */
+const SAMPLE = 1 << 20;
+
+type Values = Arguments<"check">["values"];
+
+const maxHistory = (): Limit => ({ of: "a history", bytes: sizeLimits().history });
+const maxLog = (): Limit => ({ of: "a log", bytes: sizeLimits().log });
+
+/** Checks the history or the logs that the arguments name. Exit code: 0 holds, 1 broken, 2 undecided. */
+export async function run({ values, given, operands }: Arguments<"check">): Promise<Outcome> {
+  const [forHistory, forLogs] = [OF_HISTORIES, OF_LOGS].map((group) =>
+    given.find((name) => declarationOf("check").options[name]?.group === group),
+  );
+  if (forHistory && forLogs)
+    throw new Misuse(`--${forHistory} is for a history, and --${forLogs} is for logs: use one of them.`);
+  if (forLogs && operands.length === 0)
+    throw new Misuse("Which logs? Name their files, as in “splitbrain check s1.log s2.log s3.log”.");
+  loadEngine();
+  if (forLogs) {
+    const otherwise = `--${forLogs} is for the logs of Raft servers, and no line of such a log was found.`;
+    return checkLogs(readLogs(operands), values, otherwise);
+  }
+  if (!forHistory && operands.length > 1) {
+    const files = readLogs(operands);
+    const otherwise = `One history at a time: “${operands.slice(1).join(" ")}” is too much.`;
+    // Scripts give --json with a Jepsen log among the logs of its servers.
+    if (!values.json && files[0] && isHistory(files[0].bytes)) throw new Misuse(otherwise);
+    return checkLogs(files, values, otherwise);
+  }
+
+  const file = oneFile(operands, "history", "check history.edn");
+  const name = nameOf(file);
+  const bytes = readHistory(file, !forHistory);
+  // In release 86b51139, --json asked for the report on logs. Scripts that give it a file with both must still get that.
+  if (values.json && !forHistory && isHistoryAndLog({ name, bytes })) {
+    printNote([`${name} is read as the log of Raft servers. To check the history in it, add --nil absent.`]);
+    return checkLogs([{ name, bytes }], values, `${name} has no line of a Raft server.`);
+  }
+  const checked =
+    bytes.length > maxHistory().bytes
+      ? { refusal: "it is too large for a history", bytes }
+      : await checkHistory(name, bytes, values);
+  if (!("refusal" in checked)) return checked;
+  const refusal = `${name}: ${checked.refusal}`;
+  if (forHistory) throw new Misuse(refusal);
+  return checkLogs([{ name, bytes: checked.bytes }], values, refusal);
+}
+
+/** Reads logs, but none if one is too large. */
+function readLogs(files: readonly string[]): LogFile[] {
+  for (const file of files) refuseOversized(nameOf(file), sizeOf(file), maxLog());
+  return files.map((file) => ({ name: nameOf(file), bytes: readBytes(file, maxLog()) }));
+}
+
+/** Reads a file, or joins the files of all clients in the folder of a report of etcd. A log can be larger than a history. */
+function readHistory(path: string, mayBeLog: boolean): Uint8Array<ArrayBuffer> {
+  if (path === STANDARD_INPUT || !isFolder(path)) {
+    const isTooLarge = path !== STANDARD_INPUT && sizeOf(path) > maxHistory().bytes;
+    const isLog = mayBeLog && (!isTooLarge || mayBeginLog(readStart(path, SAMPLE)));
+    return readBytes(path, isLog ? maxLog() : maxHistory());
+  }
+  const files = readdirSync(path)
+    .sort()
+    .map((client) => join(path, client, "operations.json"))
+    .filter(existsSync);
+  if (files.length === 0)
+    throw new Misuse(`${path} is a folder without */operations.json, as a report of etcd has: name a file.`);
+  const size = files.reduce((sum, file) => sum + sizeOf(file), 0);
+  refuseOversized(path, size, maxHistory());
+  return joined(files.map((file) => readBytes(file, maxHistory())));
+}
+
+/** Returns true if the start of a file is lines of text that are neither a history nor a list of objects. */
+function mayBeginLog(start: Uint8Array): boolean {
+  try {
+    const { text } = decodeTextFile(start);
+    const lines = text.slice(0, text.lastIndexOf("\n") + 1);
+    return lines !== "" && !/^\s*[[(]\s*\{/.test(lines) && !isHistory(new TextEncoder().encode(lines));
+  } catch {
+    return false;
+  }
+}
+
+/** Only Jepsen's text format can have other lines between its events, so the formats in brackets are not read twice. */
+function isHistoryAndLog(file: LogFile): boolean {
+  const isInBrackets = /^\s*(\{|[[(]\s*\{)/.test(String.fromCharCode(...file.bytes.subarray(0, 64)));
+  return !isInBrackets && isHistory(file.bytes) && hasFacts(file);
+}
+
+/** Returns true if the bytes are a history with operations. A Jepsen log can also have lines of Raft. */
+function isHistory(bytes: Uint8Array): boolean {
+  try {
+    return History.open(bytes, {}).operations().length > 0;
+  } catch {
+    return false;
+  }
+}
+
+/** Checks a history, or returns why that cannot be done. */
+async function checkHistory(file: string, bytes: Uint8Array<ArrayBuffer>, values: Values): Promise<Outcome | Refusal> {
+  const { model, initial, nil, key, memory, steps, porcupine } = values;
+  if (nil !== "absent" && nil !== "unknown") throw new Misuse(`--nil is absent or unknown, not “${nil}”.`);
+  const task: Task = {
+    options: {
+      model: model as HistoryModel | undefined,
+      initial,
+      nilIsUnknown: nil === "unknown",
+      key,
+      memory: Math.min(wholeNumber("memory", memory), 2 ** 32),
+    },
+    // `--model` names a built-in model, or a JavaScript file with the user's own.
+    code: model && /\.[cm]?js$|^-$/i.test(model) ? readText(model) : undefined,
+    steps: wholeNumber("steps", steps),
+    draws: porcupine !== undefined,
+    bytes,
+  };
+  const writeDrawing = porcupine === undefined ? undefined : outputFile(porcupine, isDrawing);
+
+  const progress = new Progress(`reading ${file}`);
+  // `interruption` resolves to an exit code at Ctrl+C or SIGTERM.
+  const reportOrExitCode = await Promise.race([checkInWorker(task, progress), interruption()]).finally(() =>
+    progress.end(),
+  );
+  if (typeof reportOrExitCode === "number")
+    return {
+      lines: [`undecided: interrupted (${progress.line})`],
+      json: { kind: "history", file, verdict: "undecided", interrupted: true },
+      exitCode: reportOrExitCode,
+    };
+  if ("refusal" in reportOrExitCode) return reportOrExitCode;
+  const { text, drawing, ...fields } = reportOrExitCode;
+  writeDrawing?.(drawing ?? "");
+  // The engine has escaped the line breaks in the user's values.
+  const lines = text.trimEnd().split("\n");
+  return { lines, json: { kind: "history", file, ...fields }, exitCode: EXIT_CODES[fields.verdict] };
+}
+
+/** Checks the history in a worker thread, shows the progress, and resolves to the final report. */
+const checkInWorker = (task: Task, progress: Progress): Promise<HistoryReport | Refusal> =>
+  new Promise((resolve, reject) => {
+    // With `stderr`, what the engine prints when it fails does not reach the terminal.
+    new Worker(WORKER, { workerData: task, transferList: [task.bytes.buffer], stderr: true })
+      .on("error", reject)
+      .on("exit", () => reject(new Error("the worker thread ended without a verdict")))
+      .on("message", (news: News) => {
+        if ("verdict" in news || "refusal" in news) resolve(news);
+        else progress.show(`${count(news.steps, "step")}, ${news.decided} of ${count(news.of, "key")} linearizable`);
+      });
+  });

@@ -1,0 +1,49 @@
+// The worker of `splitbrain check`: it judges one history.
+
+import { parentPort, workerData } from "node:worker_threads";
+import { errorText } from "@splitbrain/shared/format.js";
+import { isTrap } from "@splitbrain/shared/trap.js";
+import { History, type HistoryOptions, type HistoryReport } from "splitbrain/extras";
+import { loadEngine } from "../../engine.js";
+
+export interface Task {
+  readonly bytes: Uint8Array<ArrayBuffer>;
+  readonly options: HistoryOptions;
+  /** The user's own model. */
+  readonly code: string | undefined;
+  readonly steps: number;
+  readonly draws: boolean;
+}
+
+/** Why the file cannot be judged as a history. Its bytes come back, because they may be logs, and a pipe cannot be read twice. */
+export interface Refusal {
+  readonly refusal: string;
+  readonly bytes: Uint8Array<ArrayBuffer>;
+}
+
+/** How far the search is, or its result. */
+export type News = { readonly steps: number; readonly decided: number; readonly of: number } | HistoryReport | Refusal;
+
+/** Sends the progress or the result to the main thread. */
+const postToMain = (news: News) => parentPort?.postMessage(news);
+const task: Task = workerData;
+
+/** Compiles the user's JavaScript model with the same interpreter as the page, so that both give the same verdict. */
+async function modelOf(code: string) {
+  const script = await import("splitbrain/script");
+  await script.default();
+  return new script.Model(code);
+}
+
+loadEngine();
+try {
+  const history = History.open(
+    task.bytes,
+    task.options,
+    task.code === undefined ? undefined : await modelOf(task.code),
+  );
+  postToMain(history.report(task.steps, task.draws, (steps, decided, of) => postToMain({ steps, decided, of })));
+} catch (error) {
+  if (isTrap(error)) throw error;
+  postToMain({ refusal: errorText(error), bytes: task.bytes });
+}

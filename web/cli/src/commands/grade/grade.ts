@@ -1,0 +1,169 @@
+// `splitbrain grade`: grades the submissions of a class, or one shard of them. A submission that is done in the gradebook (the folder of
+// results) and has not changed is not graded again, so the same command goes on where it was cut off.
+
+import { existsSync, realpathSync } from "node:fs";
+import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
+import { count } from "@splitbrain/shared/format.js";
+import type { Arguments } from "../../arguments.js";
+import { interruptible, Misuse, type Outcome, oneFile, version } from "../../command.js";
+import { loadEngine } from "../../engine.js";
+import { nameOf, readText } from "../../io/input.js";
+import { Progress } from "../../io/progress.js";
+import { printNote } from "../../io/terminal.js";
+import { goVersion } from "../../labs/go.js";
+import { digestOf } from "../../labs/repository.js";
+import { DEFAULT_LAB } from "../table.js";
+import { jobsOf, positiveInteger, seedsOf } from "../test/options.js";
+import { resultsJson, skippedLines } from "./class-table.js";
+import { basisOf, Gradebook, type Receipt, type Shard, shareOf } from "./gradebook.js";
+import { isJudged, type Sheet } from "./marks.js";
+import { defaultRubric, parseRubric } from "./rubric.js";
+import { type Exam, examine, mayKeep } from "./submission-grader.js";
+import { classIn, type Submission, staffTestsIn } from "./submissions.js";
+
+/** A grading in progress. `exam.jobs` is the number of workers for all submissions together. */
+interface Grading {
+  readonly exam: Exam;
+  readonly settings: Receipt["settings"];
+  readonly gradebook: Gradebook;
+  readonly shard: Shard | null;
+}
+
+/** Grades the folder that the arguments name. Returns the table of the class, or a sentence about the shard. */
+export async function run({ values, operands }: Arguments<"grade">): Promise<Outcome> {
+  const folder = oneFile(operands, "class", "grade submissions/");
+  loadEngine();
+  const exam = examOf(values);
+  const shard = values.shard === undefined ? null : shardOf(values.shard);
+  const { submissions: all, skipped } = classIn(folder);
+  if (contains(folder, values.out) || contains(values.out, folder))
+    throw new Misuse(`The results would mix with the submissions. Give --out a folder beside ${folder}.`);
+  const settings = await settingsOf(exam, all);
+  const gradebook = new Gradebook(values.out);
+
+  const share = shard ? shareOf(all, shard) : all;
+  return interruptible(async (signal) => {
+    const sheets = await gradeAll(share, { exam, settings, gradebook, shard }, signal);
+    if (!shard && !signal.aborted) return gradebook.close(sheets, skipped);
+    const done = `${sheets.length} of ${count(share.length, "submission")}`;
+    const outcome = (line: string): Outcome => ({
+      lines: [...skippedLines(skipped), line],
+      json: { out: values.out, shard, ...resultsJson(sheets, skipped) },
+      exitCode: 0,
+    });
+    if (!shard || signal.aborted) return outcome(`Interrupted after ${done}. The same command goes on from there.`);
+    const entrants = all.map(({ student, digest }) => ({ student, digest }));
+    gradebook.sign({ shard, settings, entrants, ...(skipped.length > 0 ? { skipped } : {}) });
+    return outcome(`Shard ${values.shard} is done: ${done}. “splitbrain merge” joins the shards.`);
+  });
+}
+
+/** Checks the options that are the same for all submissions. */
+function examOf(values: Arguments<"grade">["values"]): Exam {
+  const { rubric, lab, tests } = values;
+  if (rubric !== undefined && lab !== undefined)
+    throw new Misuse("A rubric names its labs. Leave out --lab, or --rubric.");
+  const year = positiveInteger("year", values.year);
+  return {
+    rubric:
+      rubric === undefined
+        ? defaultRubric((lab ?? DEFAULT_LAB).split(","), year)
+        : parseRubric(readText(rubric), nameOf(rubric), year),
+    seeds: seedsOf(values.seeds),
+    staffTests: tests === undefined ? undefined : staffTestsIn(tests),
+    timeout: positiveInteger("timeout", values.timeout),
+    limit: positiveInteger("limit", values.limit),
+    memory: positiveInteger("memory", values.memory),
+    jobs: jobsOf(values.jobs),
+  };
+}
+
+/** Parses the value of `--shard`, such as `2/3`. */
+function shardOf(given: string): Shard {
+  const [, index, of] = (/^([1-9]\d{0,3})\/([1-9]\d{0,3})$/.exec(given) ?? []).map(Number);
+  if (index === undefined || of === undefined || index > of)
+    throw new Misuse(`--shard is i/n with i from 1 to n, such as 2/3, not “${given}”.`);
+  return { index, of };
+}
+
+/** Returns true if `path` is `folder` or lies in it. */
+function contains(folder: string, path: string): boolean {
+  const way = relative(realPathOf(resolve(folder)), realPathOf(resolve(path)));
+  return way.split(sep)[0] !== ".." && !isAbsolute(way);
+}
+
+/** Resolves the links in an absolute path, whose last parts need not exist. */
+const realPathOf = (path: string): string =>
+  existsSync(path)
+    ? realpathSync.native(path)
+    : dirname(path) === path
+      ? path
+      : join(realPathOf(dirname(path)), basename(path));
+
+/** Returns all that decides marks except the submissions. The limits do not: a submission that reaches one is not judged. */
+async function settingsOf(
+  { rubric, seeds, staffTests }: Exam,
+  all: readonly Submission[],
+): Promise<Receipt["settings"]> {
+  const items = rubric.map(({ lab, choice, ...item }) => ({
+    ...item,
+    ...choice,
+    lab: lab.name,
+    run: choice.run.source,
+  }));
+  return {
+    "versions of Splitbrain": version(),
+    "versions of Go": all.some(({ isRepository }) => isRepository) ? await goVersion() : "none",
+    "rubrics or years": JSON.stringify(items),
+    seeds: `${seeds.from}-${seeds.to}`,
+    "tests of the staff": staffTests === undefined ? "none" : digestOf(staffTests),
+  };
+}
+
+/** Grades the submissions that are not done, several at a time. Returns the sheets of all that are done then, in the same order. */
+async function gradeAll(
+  submissions: readonly Submission[],
+  grading: Grading,
+  interrupted: AbortSignal,
+): Promise<Sheet[]> {
+  const { exam, settings, gradebook, shard } = grading;
+  const sheets = new Map<Submission, Sheet>();
+  for (const submission of submissions) {
+    const sheet = gradebook.sheetOf(submission.student, basisOf(settings, submission));
+    if (sheet?.items.every(isJudged)) sheets.set(submission, sheet);
+  }
+  const waiting = submissions.filter((submission) => !sheets.has(submission));
+  gradebook.begin(
+    shard,
+    waiting.map(({ student }) => ({ student, mayWrite: (name) => mayKeep(exam, name) })),
+  );
+  const line = () => `${sheets.size} of ${count(submissions.length, "submission")}`;
+  if (sheets.size > 0) await printNote([`Done before, and unchanged: ${line()}.`]);
+  const progress = new Progress(line());
+
+  // With fewer submissions than jobs, each gets several workers.
+  const atOnce = Math.min(exam.jobs, waiting.length);
+  const each = { ...exam, jobs: Math.floor(exam.jobs / atOnce) };
+  // After an error the other submissions are stopped, so that no compiler and no temporary folder outlives the command.
+  const failed = new AbortController();
+  const signal = AbortSignal.any([interrupted, failed.signal]);
+  const gradeWaiting = async () => {
+    for (let next = waiting.shift(); next && !signal.aborted; next = waiting.shift()) {
+      const { student } = next;
+      const items = await examine(next, each, gradebook.clear(student), signal).catch((error: unknown) => {
+        if (!signal.aborted) throw error;
+      });
+      if (!items) return;
+      const sheet = { student, basis: basisOf(settings, next), items };
+      gradebook.enter(sheet);
+      sheets.set(next, sheet);
+      progress.show(line());
+    }
+  };
+  await Promise.all(
+    Array.from({ length: atOnce }, () => gradeWaiting().catch((error: unknown) => failed.abort(error))),
+  );
+  progress.end();
+  failed.signal.throwIfAborted();
+  return submissions.flatMap((submission) => sheets.get(submission) ?? []);
+}

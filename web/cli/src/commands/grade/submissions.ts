@@ -1,0 +1,137 @@
+// The submissions of a class, and how each becomes a program. A *submission* is a subfolder, which is a student's repository, or a
+// .wasm file that is built already.
+
+import { readdirSync, realpathSync } from "node:fs";
+import { join } from "node:path";
+import { Misuse } from "../../command.js";
+import { MAX_PROGRAM, readBytes } from "../../io/input.js";
+import { build, NotBuilt } from "../../labs/build.js";
+import { digestOf, goFilesIn, isFolder, type Place, placeOf, sourcesIn } from "../../labs/repository.js";
+import { LABS, type Lab } from "../../labs/table.js";
+import { skippedLines } from "./class-table.js";
+
+export interface Submission {
+  /** The name of the folder, or of the file without its ending. */
+  readonly student: string;
+  readonly path: string;
+  readonly isRepository: boolean;
+  /** A hash of its contents. */
+  readonly digest: string;
+}
+
+/** An entry in the folder of a class that is no submission. */
+export interface Skipped {
+  readonly name: string;
+  readonly reason: "archive" | "hidden" | "metadata" | "other";
+}
+
+const PROGRAM = /\.wasm$/i;
+const ARCHIVE = /\.(zip|tar|tgz|gz|bz2|xz|zst|7z|rar)$/i;
+
+/** What to build of a submission. */
+export interface Target {
+  readonly lab: Lab;
+  /** Whether it is for the Go tests in the folder, which need no host file. */
+  readonly own: boolean;
+  readonly year: number;
+  /** The folder with the staff's copies of the test files, which is laid out as `src` is. */
+  readonly staffTests: string | undefined;
+}
+
+/** Lists the submissions and the other entries of a folder, sorted by name. Throws `Misuse` if there is no submission, or two of one name. */
+export function classIn(folder: string): { submissions: Submission[]; skipped: Skipped[] } {
+  if (!isFolder(folder))
+    throw new Misuse(`${folder} is no folder. Name the one that has a subfolder for each student.`);
+  const submissions: Submission[] = [];
+  const skipped: Skipped[] = [];
+  for (const name of readdirSync(folder).sort()) {
+    const path = join(folder, name);
+    const isRepository = isFolder(path);
+    const reason = reasonToSkip(name, isRepository);
+    const student = isRepository ? name : name.replace(PROGRAM, "");
+    if (reason) skipped.push({ name, reason });
+    else submissions.push({ student, path, isRepository, digest: digestIfReadable(path) });
+  }
+  if (submissions.length === 0)
+    throw new Misuse(`${folder} has no submissions: neither a subfolder nor a .wasm file.`, skippedLines(skipped));
+  // Some file systems would put the results of “Ann” and “ann” into one folder.
+  const names = submissions.map(({ student }) => student.toLowerCase());
+  const twice = names.find((name, i) => names.indexOf(name) !== i);
+  if (twice !== undefined) throw new Misuse(`${folder} has two submissions of “${twice}”. Rename or remove one.`);
+  return { submissions, skipped };
+}
+
+function reasonToSkip(name: string, isRepository: boolean): Skipped["reason"] | null {
+  if (name.startsWith(".")) return "hidden";
+  if (name === "__MACOSX") return "metadata";
+  if (isRepository || PROGRAM.test(name)) return null;
+  return ARCHIVE.test(name) ? "archive" : "other";
+}
+
+/** Returns the hash of a submission. One that cannot be read must not stop the others: its build says what is wrong. */
+function digestIfReadable(path: string): string {
+  try {
+    return digestOf(path);
+  } catch {
+    return "unreadable";
+  }
+}
+
+/** Checks the value of `--tests`, and returns the real path of its folder that is laid out as `src` is. */
+export function staffTestsIn(given: string): string {
+  const folder = isFolder(join(given, "src")) ? join(given, "src") : given;
+  const sources = isFolder(folder) ? sourcesIn(folder) : [];
+  if (!sources.some((path) => path.includes("/")))
+    throw new Misuse(
+      `--tests names a folder with Go files at their places in a repository, such as ${given}/raft1/raft_test.go.`,
+    );
+  const work = LABS.flatMap((lab) => lab.folders.map((name) => `${name}/${lab.work}`)).find((path) =>
+    sources.includes(path),
+  );
+  if (work !== undefined)
+    throw new Misuse(
+      `${join(folder, work)} would replace each student's own work. Keep only the tests' files in ${given}.`,
+    );
+  return realpathSync(folder);
+}
+
+/** Returns the program of a submission, built if it is a repository. Throws `NotBuilt`. */
+export async function programOf(
+  { path, isRepository }: Submission,
+  { lab, own, year, staffTests }: Target,
+  signal: AbortSignal,
+): Promise<Uint8Array<ArrayBuffer>> {
+  try {
+    if (!isRepository && own && staffTests !== undefined)
+      throw new NotBuilt("This program is built already, so the staff's tests cannot be put into it.", false);
+    if (!isRepository) return readProgram(path);
+    const repository = realpathSync(path);
+    const place = placeOf(lab, repository, year);
+    if (!place) throw new NotBuilt(`There are no Go files in src/${lab.folders.join(" or src/")}.`, false);
+    const replaced = staffTests === undefined ? {} : replacements(place, staffTests);
+    return await build({ folder: place.folder, repository, hostFiles: own ? {} : lab.hostFiles, replaced }, signal);
+  } catch (error) {
+    const { syscall, code } = error as NodeJS.ErrnoException;
+    // The system's own message has a path of this computer.
+    throw syscall ? new NotBuilt(`A file cannot be read or written (${code}).`, false) : error;
+  }
+}
+
+/** Reads a built program. One that is too large or unreadable must not stop the other submissions. */
+function readProgram(path: string): Uint8Array<ArrayBuffer> {
+  try {
+    return readBytes(path, MAX_PROGRAM);
+  } catch (error) {
+    // The results hold no path of this computer.
+    throw error instanceof Misuse ? new NotBuilt(error.message.replace(path, "The file"), false) : error;
+  }
+}
+
+/** Returns the overlay that removes the student's test files from the lab's folder, and puts each of the staff's files at its place. */
+function replacements({ root, folder }: Place, staffTests: string): Record<string, string> {
+  const theirs = goFilesIn(folder).filter((name) => name.endsWith("_test.go"));
+  return Object.fromEntries([
+    ...theirs.map((name) => [join(folder, name), ""]),
+    ...sourcesIn(staffTests).map((path) => [join(root, path), join(staffTests, path)]),
+  ]);
+}

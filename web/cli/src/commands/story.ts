@@ -1,0 +1,122 @@
+// `splitbrain story`: runs a story, and prints its narration and its link. A *story* is a text file that scripts a run and narrates it.
+// Its *beats* are the paragraphs of the narration. A story *holds* if it has no mistake and the run goes as it says.
+
+import { watchFile } from "node:fs";
+import { count, errorText, seconds } from "@splitbrain/shared/format.js";
+import { encode, STORY } from "@splitbrain/shared/link.js";
+import { isTrap } from "@splitbrain/shared/trap.js";
+import { type Story, setProtocolInterpreter, story, storyProgram } from "splitbrain/extras";
+import type { Arguments } from "../arguments.js";
+import { errorLines, interruption, Misuse, type Outcome, oneFile } from "../command.js";
+import { loadEngine } from "../engine.js";
+import { nameOf, readText, STANDARD_INPUT } from "../io/input.js";
+import { print } from "../io/terminal.js";
+
+/** Runs the story file that the arguments name; with `--watch`, again after each change. */
+export async function run({ values, operands }: Arguments<"story">): Promise<Outcome> {
+  const file = oneFile(operands, "story", "story lost-leader.txt");
+  const base = values.base === undefined ? "" : parseBaseUrl(values.base);
+  const files = values.protocol === undefined ? [file] : [file, values.protocol];
+  if (values.watch && values.json) throw new Misuse("--watch prints for people. Leave out --json, or --watch.");
+  if (values.watch && files.includes(STANDARD_INPUT)) throw new Misuse("--watch needs files, not the standard input.");
+  loadEngine();
+  const first = await runStory(file, base, values.protocol);
+  if (!values.watch) return first;
+
+  const exitCode = interruption();
+  // Prints a result, and says that the command now waits for a change.
+  const show = (lines: readonly string[]) =>
+    print([...lines, "", `Waiting for ${files.join(" or ")} to change. Ctrl+C ends it.`, ""]);
+  // Runs the story again after a change, and prints its result or error.
+  const rerun = async () => show(await runStory(file, base, values.protocol).then(({ lines }) => lines, errorLines));
+  // The path is watched, not the file, because many editors save by putting a new file in the place of the old one.
+  for (const path of files) watchFile(path, { interval: 200 }, rerun);
+  await show(first.lines);
+  return { lines: [], exitCode: await exitCode };
+}
+
+/** Checks that the value of `--base` is an HTTP or HTTPS URL, and returns it without its fragment. */
+function parseBaseUrl(given: string): string {
+  if (!/^https?:\/\//i.test(given) || !URL.canParse(given))
+    throw new Misuse(`--base is the address of the page, such as http://127.0.0.1:8080/, not “${given}”.`);
+  return new URL(given).href.replace(/#.*/, "");
+}
+
+/** Loads the interpreter of protocols. Only a story that has one needs it. */
+async function loadInterpreter(): Promise<void> {
+  const script = await import("splitbrain/script");
+  await script.default();
+  setProtocolInterpreter(script.runProtocol);
+}
+
+/** Returns what the engine returns, or its sentence about a mistake in the story. A trap of the engine is no such mistake. */
+function orMistake<Value>(work: () => Value): { value: Value } | { mistake: string } {
+  try {
+    return { value: work() };
+  } catch (error) {
+    if (isTrap(error)) throw error;
+    return { mistake: errorText(error) };
+  }
+}
+
+/**
+ * Runs a story file, with the program in the file `protocol` if one is named. Returns its narration and its link to the
+ * page at `base`, or its mistake with exit code 1.
+ */
+async function runStory(path: string, base: string, protocol: string | undefined): Promise<Outcome> {
+  const file = nameOf(path);
+  const text = readText(path);
+  const code = protocol === undefined ? undefined : readText(protocol);
+  const program = orMistake(() => storyProgram(text, code));
+  if ("value" in program && program.value) await loadInterpreter();
+  // `true` allows the story's own protocol code to run.
+  const told = "mistake" in program ? program : orMistake(() => story(text, true, code));
+  if ("mistake" in told)
+    return {
+      lines: [`${file}: ${told.mistake}`, "", "The story does not hold."],
+      json: { file, holds: false, error: told.mistake },
+      exitCode: 1,
+    };
+
+  // A link has only the story, so with `--protocol` it would show another program, or none.
+  const link = protocol === undefined ? await linkTo(text, base) : null;
+  const closing =
+    protocol !== undefined
+      ? [`The story holds with ${nameOf(protocol)}.`]
+      : link === null
+        ? ["The story holds. It is too long for a link: put its file beside your page."]
+        : ["The story holds. Its link:", link];
+  const { title, beats, questions, take, goal, corrected } = told.value;
+  return {
+    lines: [...narrationLines(told.value), "", ...closing],
+    json: { file, holds: true, title, beats, questions, take, goal, corrected, link },
+    exitCode: 0,
+  };
+}
+
+/** Returns the link to a story; null if it is too long for one. */
+const linkTo = (text: string, base: string): Promise<string | null> =>
+  encode(text).then(
+    (code) => `${base}${STORY}${code}`,
+    () => null,
+  );
+
+/** Returns the lines to print for a story: the title, the paragraphs and questions in order of time, then the task. */
+function narrationLines({ title, beats, questions, take, goal, corrected }: Story): string[] {
+  // Formats a line with a right-aligned label, such as a time, before its text.
+  const row = (label: string, text: string) => `${label.padStart(10)}  ${text}`;
+  const moments = [...beats.map((beat) => ({ ...beat, choices: [] })), ...questions];
+  // `take` is the sentence to remember, and `goal.par` is the number of actions in the task's solution.
+  return [
+    title,
+    ...moments
+      .sort((a, b) => a.step - b.step || a.at - b.at)
+      .flatMap(({ at, text, choices }) => [
+        row(seconds(at), text),
+        ...choices.map(({ text, right }) => row("", `${right ? "✓" : "✗"} ${text}`)),
+      ]),
+    ...(take ? [row("Take", take)] : []),
+    ...(goal ? [row("Task", `${goal.task} The solution needs ${count(goal.par, "act")}.`)] : []),
+    ...(corrected ? [row("Note", corrected)] : []),
+  ];
+}

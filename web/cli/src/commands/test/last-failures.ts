@@ -1,0 +1,69 @@
+// Remembers in a file which runs of a lab failed last time, so that they run first after the next change. A run is a test with a seed.
+
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { OutputFolder } from "../../io/output.js";
+import type { Result } from "../../labs/run-test.js";
+import { type Run, runsOf, type Test } from "../../labs/tests.js";
+import type { Seeds } from "./options.js";
+
+/** A run that failed: the name of its test, its seed, and the virtual second of the failure. */
+interface Entry {
+  readonly test: string;
+  readonly seed: number;
+  readonly at: number;
+}
+
+/** The time of a failure whose time is not known. */
+const LAST = Number.MAX_SAFE_INTEGER;
+
+export class LastFailures {
+  #entries: readonly Entry[];
+
+  /** Reads the failures in the file `name` of a folder. With null, nothing is read or written. */
+  constructor(
+    private readonly folder: OutputFolder,
+    private readonly name: string | null,
+  ) {
+    this.#entries = name === null ? [] : entriesIn(join(folder.path, name));
+  }
+
+  /** Returns the runs that failed last time among these tests and seeds. The earliest failure is first, because it costs least. */
+  among(tests: readonly Test[], { from, to }: Seeds): Run[] {
+    return this.#entries
+      .filter(({ seed }) => from <= seed && seed <= to)
+      .sort((a, b) => a.at - b.at)
+      .flatMap(({ test: name, seed }) => tests.filter((test) => test.name === name).map((test) => ({ test, seed })));
+  }
+
+  /** Records a result at once, so that an interruption loses nothing. A run that does not fail is forgotten. */
+  record({ test, seed }: Run, { verdict, failure }: Result): void {
+    if (this.name === null) return;
+    const others = this.#entries.filter((entry) => entry.test !== test.name || entry.seed !== seed);
+    if (verdict !== "failed" && others.length === this.#entries.length) return;
+    this.#entries = verdict === "failed" ? [...others, { test: test.name, seed, at: failure?.at ?? LAST }] : others;
+    this.folder.write(this.name, `${JSON.stringify(this.#entries)}\n`);
+  }
+}
+
+/**
+ * Yields each run of these tests and seeds once: those in `failed`, then the other seeds of their tests, then the rest. After an edit, the
+ * same mistake often shows with another seed.
+ */
+export function* failedFirst(failed: readonly Run[], tests: readonly Test[], seeds: Seeds): Generator<Run, undefined> {
+  yield* failed;
+  const hasFailed = (test: Test) => failed.some((run) => run.test === test);
+  for (const group of [tests.filter(hasFailed), tests.filter((test) => !hasFailed(test))])
+    for (const run of runsOf(group, seeds))
+      if (!failed.some(({ test, seed }) => test === run.test && seed === run.seed)) yield run;
+}
+
+/** Reads the entries in a file. A damaged file has none: it only decides the order of runs. */
+function entriesIn(file: string): Entry[] {
+  try {
+    const entries: Entry[] = existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : [];
+    return entries.filter(({ seed }) => Number.isInteger(seed));
+  } catch {
+    return [];
+  }
+}

@@ -1,0 +1,133 @@
+// Checks the command-line arguments of `splitbrain test`. A *lab* is an assignment in MIT's course 6.5840, a *part* is a section of one as
+// students call it (3A), and a *suite* is the engine's name for our tests of a part.
+
+import { availableParallelism } from "node:os";
+import { errorText } from "@splitbrain/shared/format.js";
+import type { Arguments } from "../../arguments.js";
+import { Misuse, oneFile } from "../../command.js";
+import { goFilesIn, isFolder, labIn } from "../../labs/repository.js";
+import { LABS, type Lab, partOf, RAFT, SUITES } from "../../labs/table.js";
+
+export interface Seeds {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Which tests to run. */
+export interface Choice {
+  /** Whether to run the tests in the program instead of ours. */
+  readonly own: boolean;
+  readonly year: number;
+  /** The parts that `--suite` names, in capitals; null for all. */
+  readonly parts: readonly string[] | null;
+  /** The suites of these parts. */
+  readonly labs: readonly string[];
+  /** What the name of a test must contain. */
+  readonly run: RegExp;
+  readonly adversary: boolean;
+}
+
+export interface Options extends Choice {
+  /** The student's program, or the folder of their lab. */
+  readonly file: string;
+  readonly isFolder: boolean;
+  /** The lab in that folder, if it is one of the course's. */
+  readonly lab: Lab | undefined;
+  readonly watch: boolean;
+  /** The port at which `--watch` serves the page; 0 for any. */
+  readonly port: number;
+  readonly seeds: Seeds;
+  readonly jobs: number;
+  /** The seconds that a run may take on this computer. */
+  readonly timeout: number;
+  readonly out: string;
+}
+
+/** Checks the command-line arguments of `splitbrain test`. Throws a usage error for a wrong one. */
+export function optionsOf({ values, operands }: Arguments<"test">): Options {
+  const file = oneFile(operands, "program", "test raft.wasm");
+  const isBuilt = isFolder(file);
+  if (isBuilt && goFilesIn(file).length === 0) {
+    const folders = LABS.flatMap((lab) => lab.folders).join(", ");
+    throw new Misuse(
+      `${file} has no Go files. Name the folder of one lab, such as src/raft. The labs are in ${folders}.`,
+    );
+  }
+  if (values.watch && !isBuilt)
+    throw new Misuse("--watch needs the folder of a lab, as in “splitbrain test --watch src/raft”.");
+  if (values.watch && values.json) throw new Misuse("--watch prints for people. Leave out --json, or --watch.");
+  const lab = isBuilt ? labIn(file) : undefined;
+  const own = values.own || (isBuilt && !lab?.suites.length);
+  const year = positiveInteger("year", values.year);
+  return {
+    ...choiceOf({ own, year, suite: values.suite, run: values.run ?? "", adversary: !values["no-adversary"] }),
+    file,
+    isFolder: isBuilt,
+    lab,
+    watch: values.watch,
+    port: portOf(values.port),
+    seeds: seedsOf(values.seeds),
+    jobs: jobsOf(values.jobs),
+    timeout: positiveInteger("timeout", values.timeout),
+    out: values.out,
+  };
+}
+
+/** Parses the value of `--option` as a whole number from 1 to 9,999,999. Throws a usage error otherwise. */
+export function positiveInteger(option: string, given: string): number {
+  if (!/^[1-9]\d{0,6}$/.test(given)) throw new Misuse(`--${option} is a whole number from 1 on, not “${given}”.`);
+  return Number(given);
+}
+
+/** Parses the value of `--seeds`: a range such as `501-1000`, or `500` for the seeds 1 to 500. */
+export function seedsOf(given: string): Seeds {
+  const [, first, last] = /^(?:(\d{1,9})-)?(\d{1,9})$/.exec(given) ?? [];
+  const seeds = { from: Number(first ?? 1), to: Number(last) };
+  if (last === undefined || seeds.from > seeds.to)
+    throw new Misuse(`--seeds is a number of seeds, such as 500, or a range, such as 7-7 or 501-1000, not “${given}”.`);
+  return seeds;
+}
+
+/** Compiles the value of `--run` as a regular expression that ignores case. */
+function pattern(given: string): RegExp {
+  try {
+    return new RegExp(given, "i");
+  } catch (error) {
+    throw new Misuse(`--run is no regular expression: ${errorText(error)}.`);
+  }
+}
+
+/** Parses the value of `--jobs`. Without one, it is the number of cores. */
+export const jobsOf = (given: string | undefined): number =>
+  given === undefined ? availableParallelism() : positiveInteger("jobs", given);
+
+/** Parses the value of `--port`. */
+function portOf(given: string): number {
+  if (!/^\d{1,5}$/.test(given) || Number(given) > 65535)
+    throw new Misuse(`--port is a number from 0 to 65535, not “${given}”.`);
+  return Number(given);
+}
+
+/** A choice of tests as the user writes it. `suite` lists parts with commas between them, and `run` is a regular expression. */
+type Wish = Pick<Choice, "own" | "year" | "adversary"> & { readonly suite: string | undefined; readonly run: string };
+
+/** Checks a choice of tests. Throws `Misuse` for an unknown part or a wrong regular expression. */
+export function choiceOf({ own, year, adversary, suite, run }: Wish): Choice {
+  const parts = suite?.split(",").map((name) => name.trim().toUpperCase()) ?? null;
+  // The tests in a program can be of any lab, also of one for which we have no suite.
+  const wrong = own ? parts?.find((part) => !/^[1-5][A-D]?$/.test(part)) : undefined;
+  if (wrong !== undefined) throw new Misuse(`The course has no lab “${wrong}”. Its labs have names such as 3A and 4B.`);
+  const labs = own || parts === null ? SUITES : parts.flatMap((part) => suitesOf(part, year));
+  return { own, year, adversary, parts, labs, run: pattern(run) };
+}
+
+/**
+ * Returns the suites of the part that had the name `part` in `year`. There are several if the course has changed the lab but not its name.
+ * Raft's names 2A to 2D are accepted in every year. Throws `Misuse` for an unknown part.
+ */
+function suitesOf(part: string, year: number): string[] {
+  const suites = RAFT.suites.includes(part) ? [part] : SUITES.filter((suite) => partOf(suite, year) === part);
+  if (suites.length > 0) return suites;
+  const known = [...new Set(SUITES.map((suite) => partOf(suite, year)))].sort().join(", ");
+  throw new Misuse(`We have no tests for a lab “${part}” in the course of ${year}. Choose from ${known}.`);
+}

@@ -1,0 +1,35 @@
+// Keeps the runs that failed, as files.
+
+import { failureIn } from "@splitbrain/shared/saved-run.js";
+import type { OutputFolder } from "../../io/output.js";
+import type { Failure } from "../../labs/run-test.js";
+import type { Run } from "../../labs/tests.js";
+import type { Seeds } from "./options.js";
+
+/**
+ * Writes a failed run's file (`failure.kept`: a run for the page, or the program's output) into `folder`, and any trace into a .log file
+ * beside it. Returns the first file's path; null if there is nothing to save.
+ */
+export function keep({ test, seed }: Run, failure: Failure | null, folder: OutputFolder): string | null {
+  if (failure?.kept == null) return null;
+  const { ending, text } = failure.kept;
+  const name = `${plain(test.title)}-${seed}`;
+  const trace = ending === "json" ? (failureIn(text)?.trace ?? []) : [];
+  const path = folder.write(`${name}.${ending}`, text);
+  // For an editor, or for grep.
+  if (trace.length > 0) folder.write(`${name}.log`, `${trace.join("\n")}\n`);
+  return path;
+}
+
+/** If `keep` can give this name to a file for one of these seeds, returns the test's part of the name. */
+export function failureNamed(name: string, { from, to }: Seeds): string | undefined {
+  const [, test, seed] = /^(.*)-(\d+)\.(?:json|log|txt)$/.exec(name) ?? [];
+  return from <= Number(seed) && Number(seed) <= to ? test : undefined;
+}
+
+/** Turns a test's title into a file name: `Test (3B): RPC byte count` becomes `3B-RPC-byte-count`. */
+export const plain = (title: string): string =>
+  title
+    .replace(/^Test /, "")
+    .replaceAll(/['()]/g, "")
+    .replaceAll(/\W+/g, "-");

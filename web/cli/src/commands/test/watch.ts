@@ -1,0 +1,79 @@
+// `splitbrain test --watch`: builds and judges a lab's folder again whenever a Go file that it depends on is saved.
+
+import { statSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { errorLines, interruptible, Misuse, type Outcome } from "../../command.js";
+import { print } from "../../io/terminal.js";
+import { foldersOf } from "../../labs/build.js";
+import { goFilesIn } from "../../labs/repository.js";
+import { Gallery } from "./failure-server.js";
+import type { Options } from "./options.js";
+import { outputOf, performRound, recipeOf } from "./round.js";
+import { summary } from "./summary.js";
+
+/** The milliseconds between two looks at the files. Events of the file system are not used: shared and network folders send none. */
+const PAUSE = 150;
+
+/** Judges the folder that the options name after each change, until the process is interrupted. */
+export const watch = (options: Options): Promise<Outcome> =>
+  interruptible(async (interrupted) => {
+    outputOf(options);
+    const gallery = await Gallery.open(options.port);
+    const recipe = recipeOf(options);
+    let folders = [options.file];
+    try {
+      while (!interrupted.aborted) {
+        // An edit can add an import, so the folders are listed anew.
+        folders = await foldersOf(recipe, interrupted).catch((error: unknown) => {
+          if (!isFileGone(error)) throw error;
+          return folders;
+        });
+        const outdated = new AbortController();
+        const saved = nextSave(folders, interrupted).finally(() => outdated.abort());
+        await Promise.all([saved, judge(options, gallery, outdated.signal)]);
+      }
+    } finally {
+      await gallery.close();
+    }
+    return { lines: [], exitCode: 0 };
+  });
+
+/** Builds and judges the folder once, and prints the summary or the compiler's errors. It ends silently when `outdated` aborts. */
+async function judge(options: Options, gallery: Gallery, outdated: AbortSignal): Promise<void> {
+  await print(["", `Building ${options.file} …`]);
+  const lines = await performRound(options, outdated, (program, file) => gallery.add(program, file)).then(
+    ({ tallies, path }) => summary(tallies, path, false),
+    (error: unknown) => {
+      if (error instanceof Misuse) return errorLines(error);
+      if (outdated.aborted || isFileGone(error)) return ["A file is gone."];
+      throw error;
+    },
+  );
+  if (!outdated.aborted) await print([...lines, "", "Waiting for a Go file to change. Ctrl+C ends it."]);
+}
+
+/** Waits until a Go file in these folders has changed and the editor has stopped writing, or until `interrupted` aborts. */
+async function nextSave(folders: readonly string[], interrupted: AbortSignal): Promise<void> {
+  const first = stateOf(folders);
+  let before = first;
+  while (!interrupted.aborted) {
+    await sleep(PAUSE);
+    const now = stateOf(folders);
+    if (now !== first && now === before) return;
+    before = now;
+  }
+}
+
+/** Returns a text that changes whenever a Go file or a go.mod in these folders is written, added or removed. */
+const stateOf = (folders: readonly string[]): string =>
+  folders
+    .flatMap((folder) => [...goFilesIn(folder), "go.mod", "go.sum"].map((name) => join(folder, name)))
+    .map((path) => {
+      const found = statSync(path, { throwIfNoEntry: false });
+      return `${path} ${found?.ino} ${found?.size} ${found?.mtimeMs}`;
+    })
+    .join("\n");
+
+/** Returns true for the error of a missing file. An editor may replace a file while it is read; the next round begins then anyway. */
+const isFileGone = (error: unknown): boolean => (error as NodeJS.ErrnoException).code === "ENOENT";

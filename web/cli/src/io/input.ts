@@ -1,0 +1,148 @@
+// The one place that reads the files that a user names. `-` is the standard input.
+
+import { closeSync, existsSync, fstatSync, openSync, readSync, realpathSync, statSync } from "node:fs";
+import { errorText } from "@splitbrain/shared/format.js";
+import { isTrap } from "@splitbrain/shared/trap.js";
+import { decodeTextFile } from "splitbrain/extras";
+import { Misuse, reasonOf } from "../command.js";
+import { loadEngine } from "../engine.js";
+import { printNote } from "./terminal.js";
+
+export const STANDARD_INPUT = "-";
+
+/** The largest size of a kind of file. */
+export interface Limit {
+  /** The kind, such as `a history`. */
+  readonly of: string;
+  readonly bytes: number;
+}
+
+const MIB = 1 << 20;
+export const MAX_PROGRAM: Limit = { of: "a program", bytes: 256 * MIB };
+/** For stories, rubrics, log patterns, models and protocols. */
+const MAX_TEXT: Limit = { of: "such a text", bytes: 32 * MIB };
+
+/** The real paths of all files that were read. */
+const inputs = new Set<string>();
+let hasReadStandardInput = false;
+
+/** Returns true if the command has read this file, under any name. */
+export const isInput = (path: string): boolean => inputs.has(realpathSync.native(path));
+
+/** Returns the name of an input in messages. */
+export const nameOf = (file: string): string => (file === STANDARD_INPUT ? "stdin" : file);
+
+/** Returns the size of a file without reading it; 0 if it is not known, as for a pipe. */
+export function sizeOf(file: string): number {
+  const found = orMisuse(file, () => (file === STANDARD_INPUT ? fstatSync(0) : statSync(file)));
+  return found.isFile() ? found.size : 0;
+}
+
+/** Throws `Misuse` if `size` is beyond the limit. */
+export function refuseOversized(name: string, size: number, { of, bytes }: Limit): void {
+  if (size > bytes) throw new Misuse(`${name} is too large: ${of} can have at most ${bytes / MIB} MiB.`);
+}
+
+/** Reads a whole file. Throws `Misuse` if it cannot be read or is too large. A pipe is read only up to the limit. */
+export function readBytes(file: string, limit: Limit): Uint8Array<ArrayBuffer> {
+  refuseOversized(nameOf(file), sizeOf(file), limit);
+  const bytes = readStart(file, limit.bytes + 1);
+  refuseOversized(nameOf(file), bytes.length, limit);
+  return bytes;
+}
+
+/** Reads a text in any encoding that the engine knows, and prints the decoder's note. Throws `Misuse` if it is no text. */
+export function readText(file: string): string {
+  const bytes = readBytes(file, MAX_TEXT);
+  loadEngine();
+  try {
+    const { text, note } = decodeTextFile(bytes);
+    if (note) void printNote([`${nameOf(file)}: ${note}`]);
+    return text;
+  } catch (error) {
+    throw isTrap(error) ? error : new Misuse(`${nameOf(file)}: ${errorText(error)}.`);
+  }
+}
+
+/** Reads the first `most` bytes of a file, or all if it has fewer. */
+export function readStart(file: string, most: number): Uint8Array<ArrayBuffer> {
+  if (file === STANDARD_INPUT) {
+    if (hasReadStandardInput) throw new Misuse("The standard input can be read only once: name - only once.");
+    hasReadStandardInput = true;
+    return orMisuse(file, () => readUpTo(0, most));
+  }
+  return orMisuse(file, () => {
+    const descriptor = openSync(file, "r");
+    try {
+      if (fstatSync(descriptor).isFile()) inputs.add(realPathOf(file));
+      return readUpTo(descriptor, most);
+    } finally {
+      closeSync(descriptor);
+    }
+  });
+}
+
+/** Returns a file's real path. A file behind /dev/stdin can have none: a shell deletes the file of a here-document at once. */
+function realPathOf(file: string): string {
+  try {
+    return realpathSync.native(file);
+  } catch {
+    return file;
+  }
+}
+
+function readUpTo(descriptor: number, most: number): Uint8Array<ArrayBuffer> {
+  const chunks: Uint8Array<ArrayBuffer>[] = [];
+  let length = 0;
+  // A file fits into the first chunk, and is not copied again.
+  for (let size = Math.max(fstatSync(descriptor).size + 1, MIB); length < most; size = MIB) {
+    const chunk = new Uint8Array(Math.min(size, most - length));
+    const filled = fill(chunk, descriptor);
+    chunks.push(chunk.subarray(0, filled));
+    length += filled;
+    if (filled < chunk.length) break;
+  }
+  return joined(chunks);
+}
+
+/** Reads until the chunk is full or the file ends. Returns the number of bytes. */
+function fill(chunk: Uint8Array, descriptor: number): number {
+  let filled = 0;
+  while (filled < chunk.length) {
+    try {
+      const count = readSync(descriptor, chunk, filled, chunk.length - filled, null);
+      if (count === 0) break;
+      filled += count;
+    } catch (error) {
+      const { code } = error as NodeJS.ErrnoException;
+      // That is how a pipe ends on Windows.
+      if (code === "EOF") break;
+      if (code !== "EAGAIN") throw error;
+      // Another program has made the pipe non-blocking, and it has no data yet.
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
+    }
+  }
+  return filled;
+}
+
+/** Joins bytes in a buffer of their own, which can be transferred to a worker. */
+export function joined(parts: readonly Uint8Array<ArrayBuffer>[]): Uint8Array<ArrayBuffer> {
+  if (parts.length === 1 && parts[0]) return parts[0];
+  const whole = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
+  let at = 0;
+  for (const part of parts) {
+    whole.set(part, at);
+    at += part.length;
+  }
+  return whole;
+}
+
+function orMisuse<Value>(file: string, read: () => Value): Value {
+  try {
+    return read();
+  } catch (error) {
+    if (!(error as NodeJS.ErrnoException).syscall) throw error;
+    const why = /[*?]/.test(file) && !existsSync(file) ? "no file matches this pattern" : reasonOf(error);
+    throw new Misuse(`${nameOf(file)} cannot be read: ${why}.`);
+  }
+}

@@ -1,0 +1,81 @@
+// Recognises Splitbrain's files by their contents: single files, and the files of folders without a manifest. Release 86b51139 and earlier
+// ones wrote no manifest, and some archives drop hidden files.
+
+import { existsSync, readFileSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { failureIn, raftIn } from "@splitbrain/shared/saved-run.js";
+import { TABLES } from "../commands/grade/class-table.js";
+import { asJson, feedbackFiles } from "../commands/grade/feedback.js";
+import type { Sheet } from "../commands/grade/marks.js";
+import { namesIn } from "../labs/repository.js";
+import { hashOf, type Recogniser } from "./output.js";
+
+export const isDrawing: Recogniser = (contents) =>
+  String(contents.subarray(0, 15)) === '{"Partitions":[' && String(contents.subarray(-17)) === '"Annotations":[]}';
+
+/** Adds a comment with a checksum below the title of a story. People edit stories, and an edited one must not be replaced. */
+export const withChecksum = (story: string): string =>
+  story.replace("\n", `\n# Written by splitbrain check, ${hashOf(story).slice(0, 8)}\n`);
+
+/** The beginning of a story from logs, before stories had a checksum. */
+const STORY_WITHOUT_CHECKSUM = /^title The elections in .*\nservers \d+\nclients 0\nlatency 10 ms to 10 ms\ndisk 1 ms/;
+
+export const isStory: Recogniser = (contents) => {
+  const text = String(contents);
+  return STORY_WITHOUT_CHECKSUM.test(text) || withChecksum(text.replace(/\n.*\n/, "\n")) === text;
+};
+
+/** Recognises what `splitbrain test` keeps. A program is ours only if a folder was built, which also leaves the list of last failures. */
+export const isTestOutput: Recogniser = (contents, path) => {
+  if (path.endsWith(".failed")) return /^(\[(\{"test":.*\})?\]\n)?$/.test(String(contents));
+  if (path.endsWith(".wasm") && !existsSync(path.replace(/wasm$/, "failed"))) return false;
+  return isOfFailure(contents, path);
+};
+
+/** Recognises what `splitbrain grade` and `splitbrain merge` write. Feedback and tables must be exactly what their sheets give. */
+export const isGradingOutput: Recogniser = (contents, path) => {
+  const [name, folder] = [basename(path), dirname(path)];
+  if (name === "sheet.json") return isJsonWith(["student", "basis", "items"], contents);
+  if (/^shard-\d+-of-\d+\.json$/.test(name)) return isJsonWith(["shard", "settings", "entrants"], contents);
+  if (Object.hasOwn(TABLES, name))
+    return classesIn(folder).some((sheets) => TABLES[name]?.(sheets, []) === String(contents));
+  if (basename(dirname(folder)) !== "students") return isOfFailure(contents, path);
+  return feedbackFiles(sheetIn(dirname(dirname(folder)), basename(folder)))[name] === String(contents);
+};
+
+/** Recognises a failed run, its trace, the output of a failed Go test, and the program that a failed run beside it names. */
+function isOfFailure(contents: Buffer, path: string): boolean {
+  if (path.endsWith(".wasm")) {
+    const hash = hashOf(contents).slice(0, 16);
+    const runs = namesIn(dirname(path)).filter((name) => /-\d+\.json$/.test(name));
+    return runs.some((name) => raftIn(readFileSync(join(dirname(path), name), "utf8"))?.hash === hash);
+  }
+  const text = String(contents);
+  // The output of `go test` itself ends with a line about the package, which ours lacks.
+  if (path.endsWith(".txt"))
+    return /^=== RUN |^(panic|fatal error|stopped): /m.test(text) && !/^(FAIL|ok +)\t/m.test(text);
+  if (!path.endsWith(".log")) return raftIn(text)?.hash !== undefined;
+  return text === `${failureIn(readFileSync(path.replace(/log$/, "json"), "utf8"))?.trace.join("\n")}\n`;
+}
+
+function isJsonWith(fields: readonly string[], contents: Buffer): boolean {
+  const value: object = JSON.parse(String(contents));
+  return fields.every((field) => field in value) && asJson(value) === String(contents);
+}
+
+/** Reads a sheet. The files that were made from it before there were manifests have U+FFFD in the place of a control character. */
+const sheetIn = (gradebook: string, student: string): Sheet =>
+  JSON.parse(readFileSync(join(gradebook, "staff", student, "sheet.json"), "utf8"), (_, value: unknown) =>
+    typeof value === "string" ? value.replaceAll(/[^\P{Cc}\n\t]/gu, "\uFFFD") : value,
+  );
+
+/** Returns the lists of sheets that the tables can be of: all, or those in class.txt, since students who have left keep their folders. */
+function classesIn(gradebook: string): Sheet[][] {
+  const all = namesIn(join(gradebook, "staff"))
+    .filter((student) => existsSync(join(gradebook, "staff", student, "sheet.json")))
+    .map((student) => sheetIn(gradebook, student));
+  const file = join(gradebook, "class.txt");
+  const [table = ""] = existsSync(file) ? readFileSync(file, "utf8").split("\n\n") : [];
+  const rowOf = ({ student }: Sheet) => table.indexOf(`\n${student.replaceAll(/\s+/g, " ")}  `);
+  return [all, all.filter((sheet) => rowOf(sheet) >= 0).sort((a, b) => rowOf(a) - rowOf(b))];
+}

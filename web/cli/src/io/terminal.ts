@@ -1,0 +1,51 @@
+// The one place that writes to the standard output and the standard error. It takes lists of lines and escapes each line, so text from a
+// user's file can neither command the terminal nor begin a line of its own.
+
+import { fstatSync, writeFileSync } from "node:fs";
+import { Misuse, reasonOf } from "../command.js";
+
+/** Control characters except the tab, the marks that reorder text, and the separators of lines and paragraphs. */
+const UNSAFE = /[^\P{Cc}\t]|[\p{Bidi_Control}\p{Zl}\p{Zp}]/gu;
+const ERASE_LINE = "\r\x1b[K";
+
+/** Writes the unsafe characters of a line as JSON does, so that a line of JSON stays valid. */
+export const escapeLine = (line: string): string =>
+  line.replaceAll(UNSAFE, (character) =>
+    character === "\n" ? "\\n" : `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
+
+const textOf = (lines: readonly string[]): string => lines.map((line) => `${escapeLine(line)}\n`).join("");
+
+/** Prints lines on the standard output. Throws `Misuse` if that fails, unless the reader has closed the pipe, as `head` does. */
+export async function print(lines: readonly string[]): Promise<void> {
+  try {
+    // On POSIX systems a full disk can take a part of the text, which Node's stream does not notice.
+    if (process.platform !== "win32" && fstatSync(1).isFile()) writeFileSync(1, textOf(lines));
+    else await write("stdout", textOf(lines));
+  } catch (error) {
+    if (!["EPIPE", "EOF", "ERR_STREAM_DESTROYED"].includes((error as NodeJS.ErrnoException).code ?? ""))
+      throw new Misuse(`The standard output cannot be written: ${reasonOf(error)}.`);
+  }
+}
+
+/** The line of progress that the terminal shows below all others. */
+let status = "";
+
+/** Prints lines on the standard error. A failure is ignored, because there is no other place to report it. */
+export const printNote = (lines: readonly string[]): Promise<void> =>
+  write("stderr", `${status && ERASE_LINE}${textOf(lines)}${status}`).catch(() => {});
+
+/** Replaces the line of progress. Only for a standard error that is a terminal. */
+export function showStatus(line: string): void {
+  status = escapeLine(line);
+  write("stderr", `${ERASE_LINE}${status}`).catch(() => {});
+}
+
+async function write(name: "stdout" | "stderr", text: string): Promise<void> {
+  const stream = process[name];
+  // An error also comes as an event, which would end the process without a listener.
+  if (!stream.listeners("error").includes(ignore)) stream.on("error", ignore);
+  await new Promise<void>((resolve, reject) => stream.write(text, (error) => (error ? reject(error) : resolve())));
+}
+
+function ignore(): void {}

@@ -1,0 +1,50 @@
+// A *candidate* is a program that is ready to be judged: a first worker has read it, and has said which tests it can take.
+
+import { Worker } from "node:worker_threads";
+import type { GuestFile } from "@splitbrain/go-host/guest-file.js";
+import { NotAProgram } from "@splitbrain/go-host/runtime/refusal.js";
+import type { Offer } from "./available-tests.js";
+import { ask, type Crew } from "./worker-pool.js";
+
+const WORKER = new URL("./worker.js", import.meta.url);
+
+export interface Terms {
+  /** Whether to run the tests in the program instead of ours. */
+  readonly own: boolean;
+  /** The real seconds that a worker may take for one answer. */
+  readonly timeout: number;
+  /** The MiB that a worker's JavaScript may take, which includes what the program prints. */
+  readonly memory?: number;
+  readonly signal: AbortSignal;
+}
+
+export interface Candidate {
+  readonly offer: Offer;
+  /** All that a crew for this program needs, except its size. */
+  readonly crew: Omit<Crew, "size">;
+}
+
+/**
+ * Reads the program `file`, and passes it to `judge` as a candidate. Throws `NotAProgram` if it cannot be judged, and the signal's reason
+ * if that aborts before `judge` begins.
+ */
+export async function withCandidate<Verdict>(
+  file: GuestFile,
+  { own, timeout, memory, signal }: Terms,
+  judge: (candidate: Candidate) => Promise<Verdict>,
+): Promise<Verdict> {
+  const resourceLimits = memory === undefined ? {} : { maxOldGenerationSizeMb: memory };
+  // `ask` reports the error of a worker. One that comes while the worker is being ended must not end this process.
+  const start = () => new Worker(WORKER, { workerData: file, resourceLimits }).on("error", () => {});
+  const first = start();
+  try {
+    const offer = await ask<Offer>(first, { own }, timeout, signal);
+    signal.throwIfAborted();
+    if ("unfinished" in offer) throw new NotAProgram(offer.why);
+    // Reading a program takes about a second, so the crew gets the worker that has done it.
+    const ready = [first];
+    return await judge({ offer, crew: { timeout, signal, hire: () => ready.pop() ?? start() } });
+  } finally {
+    await first.terminate();
+  }
+}

@@ -1,0 +1,73 @@
+// Starts the Go on the PATH, so that it builds for WebAssembly, runs none of the code, and fetches nothing.
+
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { Misuse, reasonOf } from "../command.js";
+
+const SETTINGS = {
+  GOOS: "js",
+  GOARCH: "wasm",
+  CGO_ENABLED: "0",
+  GOPROXY: "off",
+  GOVCS: "*:off",
+  GOTOOLCHAIN: "local",
+  GOWORK: "off",
+  // This replaces the user's flags: with -mod=mod, Go would edit go.mod. To stamp a version, Go would start git in the repository.
+  GOFLAGS: "-buildvcs=false",
+};
+
+/** Go 1.21 is the first that can import functions from JavaScript. */
+const OLDEST_MINOR = 21;
+const INSTALL = `Install Go 1.${OLDEST_MINOR} or newer from go.dev/dl.`;
+/** Output beyond this many characters is dropped. */
+const MOST_OUTPUT = 1_000_000;
+
+export interface Call {
+  readonly folder: string;
+  /** More environment variables. */
+  readonly settings?: Readonly<Record<string, string>>;
+  readonly signal?: AbortSignal;
+}
+
+/** Runs `go` with the arguments `args`. When the signal aborts, it ends Go and its compilers, and throws the signal's reason. */
+export async function go(
+  args: readonly string[],
+  { folder, settings, signal }: Call,
+): Promise<{ succeeded: boolean; output: string }> {
+  signal?.throwIfAborted();
+  // A group of processes can be ended as a whole. Windows has none.
+  const isGroup = process.platform !== "win32";
+  const env = { ...process.env, ...SETTINGS, ...settings, PWD: folder };
+  const child = spawn("go", args, { cwd: folder, env, detached: isGroup, stdio: ["ignore", "pipe", "pipe"] });
+  const end = () => {
+    try {
+      if (child.pid !== undefined) process.kill(isGroup ? -child.pid : child.pid, "SIGKILL");
+    } catch {
+      // Go has just ended by itself.
+    }
+  };
+  let output = "";
+  for (const stream of [child.stdout, child.stderr])
+    stream.setEncoding("utf8").on("data", (text: string) => {
+      if (output.length < MOST_OUTPUT) output += text;
+    });
+  signal?.addEventListener("abort", end);
+  const [exitCode] = await once(child, "close")
+    .catch((error: NodeJS.ErrnoException) => {
+      if (error.code !== "ENOENT") throw new Misuse(`Go cannot be started: ${reasonOf(error)}.`);
+      throw new Misuse(`A folder must be built, but there is no “go” on the PATH. ${INSTALL}`);
+    })
+    .finally(() => signal?.removeEventListener("abort", end));
+  signal?.throwIfAborted();
+  return { succeeded: exitCode === 0, output: output.trimEnd() };
+}
+
+/** Returns the version of Go, such as `go1.22.3`. Throws `Misuse` if there is no Go, or if it is too old. */
+export async function goVersion(): Promise<string> {
+  // An old Go does not know the flag in `SETTINGS`.
+  const { output } = await go(["version"], { folder: process.cwd(), settings: { GOFLAGS: "" } });
+  const [version, minor] = /go1\.(\d+)\S*/.exec(output) ?? [];
+  if (version === undefined || Number(minor) < OLDEST_MINOR)
+    throw new Misuse(`The Go on the PATH cannot be used. It says “${output}”. ${INSTALL}`);
+  return version;
+}

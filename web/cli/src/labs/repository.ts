@@ -1,0 +1,89 @@
+// Finds things in a student's repository: the folder of a lab, the lab of a folder, and the files that Go reads.
+
+import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
+import { dirname, join, sep } from "node:path";
+import { MAX_PROGRAM, readBytes } from "../io/input.js";
+import { hashOf } from "../io/output.js";
+import { LABS, type Lab, yearsOf } from "./table.js";
+
+/** Where a lab is. `root` is the folder that holds all labs, usually `src`. */
+export interface Place {
+  readonly root: string;
+  readonly folder: string;
+}
+
+/** Returns true if `path` is a folder that can be looked at, or a link to one. */
+export function isFolder(path: string): boolean {
+  try {
+    return statSync(path).isDirectory();
+  } catch {
+    return false;
+  }
+}
+
+/** Returns the sorted names in a folder, without the hidden ones. */
+export const namesIn = (folder: string): string[] =>
+  readdirSync(folder)
+    .filter((name) => !name.startsWith("."))
+    .sort();
+
+/** Returns the names of the Go files in a folder. Like Go, it ignores names that begin with a dot or an underscore. */
+export const goFilesIn = (folder: string): string[] =>
+  isFolder(folder) ? namesIn(folder).filter((name) => /^[^_].*\.go$/.test(name)) : [];
+
+/** Returns the name of the Go package in a folder; undefined if it has none. */
+export function packageIn(folder: string): string | undefined {
+  for (const file of goFilesIn(folder).filter((name) => !name.endsWith("_test.go"))) {
+    const code = readFileSync(join(folder, file), "utf8").replaceAll(/\/\/.*|\/\*[\s\S]*?\*\//g, "");
+    const name = /^\s*package\s+(\w+)/.exec(code)?.[1];
+    // A package `main` beside a lab is a tool that the build ignores.
+    if (name !== undefined && name !== "main") return name;
+  }
+  return undefined;
+}
+
+/** Returns the lab in a folder, by the folder's name or else by its Go package; undefined if it is none of the course's. */
+export function labIn(folder: string): Lab | undefined {
+  const path = realpathSync(folder).replaceAll(sep, "/");
+  const byFolder = LABS.find(({ folders }) => folders.some((name) => path.endsWith(`/${name}`)));
+  if (byFolder) return byFolder;
+  const goPackage = packageIn(folder);
+  return LABS.find(({ name }) => name === goPackage);
+}
+
+/**
+ * Finds a lab in a repository: below `src`, at the top, or below `src` in one more folder, as archives have it. If the repository has the
+ * folders of several years, that of `year` is taken.
+ */
+export function placeOf(lab: Lab, repository: string, year: number): Place | undefined {
+  const roots = ["src", "", ...namesIn(repository).map((name) => join(name, "src"))];
+  const folders = yearsOf(year) === "since-2025" ? lab.folders.toReversed() : lab.folders;
+  return roots
+    .map((root) => join(repository, root))
+    .flatMap((root) => folders.map((folder) => ({ root, folder: join(root, folder) })))
+    .find(({ folder }) => goFilesIn(folder).length > 0);
+}
+
+/** Returns the nearest folder with a go.mod, from `folder` up to `top` or the root of the disk; undefined if there is none. */
+export function moduleOf(folder: string, top?: string): string | undefined {
+  if (existsSync(join(folder, "go.mod"))) return folder;
+  return folder === top || dirname(folder) === folder ? undefined : moduleOf(dirname(folder), top);
+}
+
+/** Returns the paths, with slashes and sorted, of all files below `folder` that a Go build can read. Links to folders are not followed. */
+export function sourcesIn(folder: string): string[] {
+  return readdirSync(folder, { withFileTypes: true })
+    .filter(({ name }) => !name.startsWith("."))
+    .flatMap((entry) => {
+      if (entry.isDirectory()) return sourcesIn(join(folder, entry.name)).map((path) => `${entry.name}/${path}`);
+      const isSource = /\.(go|s)$|^go\.(mod|sum)$/.test(entry.name);
+      return isSource && statSync(join(folder, entry.name), { throwIfNoEntry: false })?.isFile() ? [entry.name] : [];
+    })
+    .sort();
+}
+
+/** Returns a hash of a file, or of the names and contents of the Go sources below a folder. */
+export function digestOf(path: string): string {
+  if (!isFolder(path)) return hashOf(readBytes(path, MAX_PROGRAM));
+  return hashOf(JSON.stringify(sourcesIn(path).map((source) => [source, digestOf(join(path, source))])));
+}

@@ -1,0 +1,107 @@
+// Runs one test with one seed on a student's program, and returns the result. A *script* is a saved run, as JSON.
+
+import { runMapReduceTest } from "@splitbrain/go-host/mapreduce/tests.js";
+import type { Program } from "@splitbrain/go-host/runtime/program.js";
+import { reasonIn, Suite } from "@splitbrain/go-host/runtime/suite.js";
+import { inWords } from "@splitbrain/shared/format.js";
+import { run, trial } from "splitbrain/extras";
+import type { Run, Test } from "./tests.js";
+
+export interface Failure {
+  readonly why: string;
+  /** The virtual time in seconds; null if it is not known. */
+  readonly at: number | null;
+  /** What is kept of the run, with the ending of the file's name: a run that the page opens, or the program's output. */
+  readonly kept: { readonly ending: "json" | "txt"; readonly text: string } | null;
+  /** The property that broke, in words, if it was one. */
+  readonly rule?: string | undefined;
+  /** Why the run has no verdict: it reached the limit of real time, or its worker died. */
+  readonly unfinished?: "timeout" | "crash";
+}
+
+export interface Result {
+  /** An unlucky run fails as a correct Raft can fail too. */
+  readonly verdict: "passed" | "failed" | "unlucky" | "skipped";
+  /** What the course's tester prints: seconds, servers, requests, bytes, and commands. Of other tests there are only the seconds. */
+  readonly figures: readonly number[];
+  readonly failure: Failure | null;
+  /** Why a skipped test has no verdict. */
+  readonly whySkipped?: string;
+}
+
+/** Simulated seconds under faults. Most broken programs fail much earlier. */
+const UNDER_FAULTS = 20;
+const SECOND = 1_000_000;
+
+/** Runs one test with one seed on the student's program. `file` is the program's file name, and `hash` that file's hash. */
+export function perform({ test, seed }: Run, program: Program, file: string, hash: string): Result {
+  const runners: Record<Test["kind"], () => Result> = {
+    course: () => runCourseTest(test.name, seed, file),
+    job: () => runJob(test.name, seed, program, { name: file, hash }),
+    faults: () => runUnderFaults(seed, file),
+    own: () => runOwnTest(test.name, seed, program),
+  };
+  return runners[test.kind]();
+}
+
+/** Runs our version of the MIT test `name` on the program whose file name is `file`. */
+function runCourseTest(name: string, seed: number, file: string): Result {
+  // The empty lists: no rule is switched off, and no MapReduce input is needed.
+  const { report, script } = run(name, seed, [], [], file);
+  const { took, rpcs, bytes, commits } = report.figures;
+  const { servers } = JSON.parse(script).config;
+  const figures = [took / SECOND, servers, rpcs, bytes ?? 0, commits];
+  if (report.verdict.kind === "passed") return { verdict: "passed", figures, failure: null };
+  const { why, at } = report.verdict.failure;
+  const rule = ruleIn(why);
+  const failure: Failure = { why, rule, at: at / SECOND, kept: { ending: "json", text: script } };
+  return { verdict: report.verdict.kind, figures, failure };
+}
+
+/** Returns the property that the engine's sentence about a failure is about; undefined if it is about another condition of a test. */
+function ruleIn(why: string): string | undefined {
+  // A wrong answer of a service is told as “At 1.245 s C1's “get k” returns …”.
+  return /^At [\d.]+ s C\d+'s /.test(why) ? "linearizability" : /^the property “(.+?)” broke/.exec(why)?.[1];
+}
+
+/** Runs the test of MapReduce that has this title. The file of a failure names the program's `file`, and lets the page run the test again. */
+function runJob(title: string, seed: number, program: Program, file: { name: string; hash: string }): Result {
+  const { verdict, why, seconds, trace } = runMapReduceTest(program, title, seed);
+  if (why === null) return { verdict, figures: [seconds], failure: null };
+  const text = JSON.stringify({ config: { program: file }, job: { name: title, seed }, failure: { why, trace } });
+  return { verdict, figures: [seconds], failure: { why, at: seconds, kept: { ending: "json", text } } };
+}
+
+/** Runs the program whose file name is `file` under random faults. The run fails if a check breaks. */
+function runUnderFaults(seed: number, file: string): Result {
+  const { broken, took, script } = trial(seed, file, UNDER_FAULTS);
+  const figures = [took / SECOND];
+  if (broken === null) return { verdict: "passed", figures, failure: null };
+  // `rule` is the property that broke, with its place in the paper, if the failure has one.
+  const { rule } = broken;
+  const why = rule ? `${inWords(rule.name)} is broken (${rule.citation}): ${broken.why}` : broken.why;
+  return {
+    verdict: "failed",
+    figures,
+    failure: {
+      why,
+      rule: rule ? inWords(rule.name) : ruleIn(why),
+      at: broken.at / SECOND,
+      kept: { ending: "json", text: script },
+    },
+  };
+}
+
+/** Runs the Go test `name` that is compiled into the student's program. */
+function runOwnTest(name: string, seed: number, program: Program): Result {
+  const suite = new Suite(program, { seed, tests: [name] });
+  // Each call runs for about 1000 real milliseconds, and returns true when the test is done.
+  while (!suite.step(1000));
+  const [result] = suite.results;
+  if (result === undefined) throw new Error("a suite that is done has a result");
+  const { outcome, seconds, output } = result;
+  if (outcome === "skipped") return { verdict: outcome, figures: [], failure: null, whySkipped: reasonIn(output) };
+  const kept = { ending: "txt", text: `${output}\n` } as const;
+  const failure = outcome === "failed" ? { why: reasonIn(output), at: seconds, kept } : null;
+  return { verdict: outcome, figures: [seconds], failure };
+}

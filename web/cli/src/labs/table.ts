@@ -1,0 +1,96 @@
+// The table of the labs of MIT's course 6.5840. A *lab* is an assignment, which a student solves in one folder of their repository.
+// A *part* is a section of a lab under the name that students know, such as 3A. That name depends on the year. A *suite* is the engine's
+// name for our tests of a part, which is the same in all years.
+
+import { labsOf, type Years, yearsWith } from "@splitbrain/shared/course-years.js";
+import { serviceFile } from "../../../go-host/go/compose.mjs";
+import mapReduceHost from "../../../go-host/go/mapreduce_test.go?raw";
+import serviceHost from "../../../go-host/go/service.go.txt?raw";
+import raftHost from "../../../go-host/go/splitbrain_test.go?raw";
+
+export interface Lab {
+  /** The name in a rubric and after `--lab`. The built program is called `<name>.wasm`. */
+  readonly name: string;
+  /** Its folder below `src` in a student's repository: the one until 2024 first, and the one since 2025 last. */
+  readonly folders: readonly string[];
+  /** A file in that folder that the student writes. */
+  readonly work: string;
+  /** Its number, in the years that had this lab. */
+  readonly numbers: Partial<Record<Years, string>>;
+  /** The Go files through which our tests run the student's code, by their names. The build adds them to the folder. */
+  readonly hostFiles: Readonly<Record<string, string>>;
+  /** Our tests of it. A lab without any is judged by the Go tests in its folder, as with `--own`. */
+  readonly suites: readonly string[];
+}
+
+export const HOST_FILE = "splitbrain_test.go";
+
+const OWN_TESTS = { hostFiles: {}, suites: [] };
+
+export const RAFT: Lab = {
+  name: "raft",
+  folders: ["raft", "raft1"],
+  work: "raft.go",
+  numbers: { "until-2023": "2", "in-2024": "3", "since-2025": "3" },
+  hostFiles: { [HOST_FILE]: raftHost },
+  suites: ["2A", "2B", "2C", "2D"],
+};
+
+export const LABS: readonly Lab[] = [
+  {
+    name: "mr",
+    folders: ["mr"],
+    work: "worker.go",
+    numbers: { "until-2023": "1", "in-2024": "1", "since-2025": "1" },
+    hostFiles: { [HOST_FILE]: mapReduceHost },
+    suites: ["1"],
+  },
+  {
+    name: "kvsrv",
+    folders: ["kvsrv1"],
+    work: "server.go",
+    numbers: { "since-2025": "2" },
+    hostFiles: { [HOST_FILE]: serviceFile("kvsrv", raftHost, serviceHost) },
+    suites: ["2"],
+  },
+  { name: "kvsrv-2024", folders: ["kvsrv"], work: "server.go", numbers: { "in-2024": "2" }, ...OWN_TESTS },
+  { name: "lock", folders: ["kvsrv1/lock"], work: "lock.go", numbers: { "since-2025": "2" }, ...OWN_TESTS },
+  RAFT,
+  { name: "rsm", folders: ["kvraft1/rsm"], work: "rsm.go", numbers: { "since-2025": "4A" }, ...OWN_TESTS },
+  {
+    name: "kvraft",
+    folders: ["kvraft", "kvraft1"],
+    work: "server.go",
+    numbers: { "until-2023": "3", "in-2024": "4", "since-2025": "4" },
+    hostFiles: { [HOST_FILE]: serviceFile("kvraft", raftHost, serviceHost) },
+    suites: ["3A", "3B", "4B", "4C"],
+  },
+  {
+    name: "shardctrler",
+    folders: ["shardctrler"],
+    work: "server.go",
+    numbers: { "until-2023": "4A", "in-2024": "5A" },
+    ...OWN_TESTS,
+  },
+  {
+    name: "shardkv",
+    folders: ["shardkv", "shardkv1"],
+    work: "client.go",
+    numbers: { "until-2023": "4B", "in-2024": "5", "since-2025": "5" },
+    ...OWN_TESTS,
+  },
+];
+
+/** The suites of all labs. */
+export const SUITES: readonly string[] = LABS.flatMap(({ suites }) => suites);
+
+/** Returns the span of years, with the same numbers of labs, that `year` belongs to. */
+export const yearsOf = (year: number): Years => (year < 2024 ? "until-2023" : year === 2024 ? "in-2024" : "since-2025");
+
+/** Returns the name of a suite's part in `year`: `2A` is `3A` from 2024 on. A part that `year` did not have gets its latest name. */
+export const partOf = (suite: string, year: number): string =>
+  labsOf(yearsWith(suite, yearsOf(year))).find((known) => known.suite === suite)?.lab ?? suite;
+
+/** Returns the names of the parts of `lab` for which we have tests in `year`. */
+export const partsOf = ({ suites }: Lab, year: number): string[] =>
+  labsOf(yearsOf(year)).flatMap(({ suite, lab: part }) => (suites.includes(suite) ? [part] : []));

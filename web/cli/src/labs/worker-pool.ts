@@ -1,0 +1,111 @@
+// A pool of worker threads (a “crew”) that share the test runs. A run is one test with one seed.
+
+import { once } from "node:events";
+import type { Worker } from "node:worker_threads";
+import { errorText } from "@splitbrain/shared/format.js";
+import { Misuse, NO_MEMORY } from "../command.js";
+import type { Failure, Result } from "./run-test.js";
+import type { Run } from "./tests.js";
+import type { Request } from "./worker.js";
+
+/** The exit code of a worker that gets no memory for WebAssembly. */
+export const EXIT_NO_MEMORY = 12;
+
+/** Why a worker gave no answer. */
+export type NoAnswer = Required<Pick<Failure, "why" | "unfinished">>;
+
+export interface Crew {
+  readonly size: number;
+  /** The seconds after which a worker that does not answer is replaced. */
+  readonly timeout: number;
+  /** Starts a new worker thread. */
+  readonly hire: () => Worker;
+  /** Ends all workers when it aborts. */
+  readonly signal?: AbortSignal;
+}
+
+/**
+ * Performs all runs in `size` workers, and passes each result to `onResult`. If a worker crashes or hangs, its run fails as unfinished and
+ * the worker is replaced. When the signal aborts or `onResult` throws, all workers end, and runs in progress have no result.
+ */
+export async function performAll(
+  runs: Iterable<Run>,
+  { size, timeout, hire, signal }: Crew,
+  onResult: (run: Run, result: Result) => void,
+): Promise<void> {
+  // Each worker that is free takes the next run from here.
+  const queue = runs[Symbol.iterator]();
+  const finished = new AbortController();
+  const stop = signal ? AbortSignal.any([signal, finished.signal]) : finished.signal;
+  // Keeps one worker busy until the queue is empty, and replaces it after a crash or a time-out.
+  const keepWorkerBusy = async () => {
+    let worker: Worker | null = null;
+    try {
+      for (let next = queue.next(); !next.done && !stop.aborted; next = queue.next()) {
+        worker ??= hire();
+        const result = await ask<Result>(worker, next.value, timeout, stop);
+        if (stop.aborted) return;
+        if ("unfinished" in result) {
+          await worker.terminate();
+          worker = null;
+        }
+        onResult(next.value, "unfinished" in result ? unfinished(result) : result);
+      }
+    } finally {
+      await worker?.terminate();
+    }
+  };
+  await Promise.all(Array.from({ length: size }, keepWorkerBusy)).finally(() => finished.abort());
+}
+
+/**
+ * Sends a request to a worker and waits at most `timeout` seconds, or until `stop` aborts. Throws `Misuse` if the computer has no memory for
+ * the worker.
+ */
+export async function ask<Answer extends object>(
+  worker: Worker,
+  request: Request,
+  timeout: number,
+  stop: AbortSignal,
+): Promise<Answer | NoAnswer> {
+  const limit = timeLimit(timeout);
+  const exited = new AbortController();
+  const onExit = (code: number) => exited.abort(code);
+  worker.once("exit", onExit);
+  try {
+    worker.postMessage(request);
+    // This also ends with an error of the worker.
+    const [answer] = await once(worker, "message", { signal: AbortSignal.any([limit.signal, exited.signal, stop]) });
+    return answer;
+  } catch (error) {
+    // A worker throws a `RangeError` only while it loads the engine. It wraps the errors of its runs.
+    const cannotStart =
+      error instanceof RangeError || (error as NodeJS.ErrnoException).code === "ERR_WORKER_INIT_FAILED";
+    if (cannotStart || exited.signal.reason === EXIT_NO_MEMORY) throw new Misuse(NO_MEMORY);
+    if (limit.signal.aborted)
+      return { why: `The run was stopped after ${timeout} seconds of real time.`, unfinished: "timeout" };
+    // A worker that throws also exits, sometimes before this line runs.
+    const isSilent = (error as Error).name === "AbortError";
+    return { why: isSilent ? "The thread ended without an answer." : errorText(error), unfinished: "crash" };
+  } finally {
+    worker.off("exit", onExit);
+    limit.cancel();
+  }
+}
+
+/** The longest wait of a timer, in milliseconds. A longer one would end at once. */
+const LONGEST_TIMER = 2 ** 31 - 1;
+
+/** Returns a signal that aborts after `seconds`. Node 20 can lose the timer of `AbortSignal.timeout` inside `AbortSignal.any`. */
+export function timeLimit(seconds: number): { signal: AbortSignal; cancel: () => void } {
+  const limit = new AbortController();
+  const timer = setTimeout(() => limit.abort(), Math.min(seconds * 1000, LONGEST_TIMER));
+  return { signal: limit.signal, cancel: () => clearTimeout(timer) };
+}
+
+/** The result of a run whose worker crashed or was stopped. */
+const unfinished = (noAnswer: NoAnswer): Result => ({
+  verdict: "failed",
+  figures: [],
+  failure: { ...noAnswer, at: null, kept: null },
+});

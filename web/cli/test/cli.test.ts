@@ -1,0 +1,195 @@
+// The command line: what it understands, and what it says.
+
+import { EventEmitter } from "node:events";
+import { Worker } from "node:worker_threads";
+import { reasonIn } from "@splitbrain/go-host/runtime/reason.js";
+import { failureLink, servedFailureIn } from "@splitbrain/shared/failure-link.js";
+import type { LabTest } from "splitbrain/extras";
+import { expect, test } from "vitest";
+import { parseArguments } from "../src/arguments.js";
+import { parseRubric } from "../src/commands/grade/rubric.js";
+import { failedFirst } from "../src/commands/test/last-failures.js";
+import { optionsOf } from "../src/commands/test/options.js";
+import { plain } from "../src/commands/test/save-failures.js";
+import { summary } from "../src/commands/test/summary.js";
+import { line } from "../src/io/progress.js";
+import type { Result } from "../src/labs/run-test.js";
+import { Tally } from "../src/labs/tally.js";
+import { courseTests, ownTests, type Run, runsOf, type Test } from "../src/labs/tests.js";
+import { ask, performAll } from "../src/labs/worker-pool.js";
+
+const options = (words = "") =>
+  optionsOf(parseArguments("test", ["raft.wasm", ...words.split(" ").filter((word) => word !== "")]));
+
+test.each([
+  ["", ["1", "2", "2A", "2B", "2C", "2D", "3A", "3B", "4B", "4C"]],
+  ["--suite 3A,3b", ["2A", "2B"]],
+  ["--suite 2C", ["2C"]],
+  ["--suite 2A --year 2023", ["2A"]],
+])("the labs of “%s” are found by their names in any year", (words, labs) => {
+  expect(options(words).labs).toEqual(labs);
+});
+
+test.each([
+  ["500", { from: 1, to: 500 }],
+  ["7-7", { from: 7, to: 7 }],
+  ["501-1000", { from: 501, to: 1000 }],
+])("--seeds %s is a range", (given, seeds) => {
+  expect(options(`--seeds ${given}`).seeds).toEqual(seeds);
+});
+
+test.each([
+  [["--foo", "raft.wasm"], /Unknown option '--foo'/],
+  [[], /Which program/],
+  [["a.wasm", "b.wasm"], /One program/],
+  [["a.wasm", "--seeds", "9-1"], /a range/],
+  [["a.wasm", "--seeds", "0"], /a range/],
+  [["a.wasm", "--jobs", "none"], /--jobs is a whole number/],
+  [["a.wasm", "--suite", "5A"], /Choose from 1, 2, 3A, 3B, 3C, 3D, 4A, 4B, 4C/],
+  [["a.wasm", "--suite", "3C", "--year", "2022"], /Choose from 1, 2, 2A, 2B, 2C, 2D, 3A, 3B/],
+  [["a.wasm", "--run", "("], /no regular expression/],
+])("%j is refused with the reason", (words, reason) => {
+  expect(() => optionsOf(parseArguments("test", words))).toThrow(reason);
+});
+
+const known = [
+  { suite: "2A", name: "Test (2A): initial election", function: "TestInitialElection2A" },
+  { suite: "2B", name: "Test (2B): basic agreement", function: "TestBasicAgree2B" },
+  { suite: "2C", name: "Test (2C): churn", function: "TestReliableChurn2C" },
+  { suite: "3A", name: "Test: one client (3A)", function: "TestBasic3A" },
+].map((test): LabTest => ({ ...test, handout: null }));
+
+test.each([
+  [
+    "",
+    [
+      "Test (3A): initial election",
+      "Test (3B): basic agreement",
+      "Test (3C): churn",
+      "Test: one client (4A)",
+      "Faults at the worst moments",
+    ],
+  ],
+  ["--year 2023 --suite 2A", ["Test (2A): initial election"]],
+  ["--no-adversary --run churn", ["Test (3C): churn"]],
+  ["--run testbasicagree3b", ["Test (3B): basic agreement"]],
+  ["--run faults", ["Faults at the worst moments"]],
+])("“%s” chooses these tests, with the names of their year", (words, titles) => {
+  expect(courseTests(known, options(words)).map(({ title }) => title)).toEqual(titles);
+});
+
+test("the tests in a program are chosen by their lab, whatever the year", () => {
+  const names = ["TestBasicAgree2B", "TestBasicAgree3B", "TestPersist13C", "TestMine"];
+  const titles = (words: string) => ownTests(names, options(words)).map(({ title }) => title);
+  expect(titles("")).toEqual(names);
+  expect(titles("--suite 3B")).toEqual(["TestBasicAgree2B", "TestBasicAgree3B"]);
+});
+
+test("the tests in a program of any lab all run, unless a part is named", () => {
+  const names = ["TestBasic2", "TestBasic4A", "TestSnapshotRPC4B", "TestConcurrent1_5B", "TestMulti"];
+  const titles = (words: string) => ownTests(names, options(`--own ${words}`)).map(({ title }) => title);
+  expect(titles("")).toEqual(names);
+  expect(titles("--suite 4b,5B")).toEqual(["TestSnapshotRPC4B", "TestConcurrent1_5B"]);
+  expect(titles("--suite 4")).toEqual(["TestBasic4A", "TestSnapshotRPC4B"]);
+});
+
+test("what failed last time runs first, then the other seeds of its test, and each run once", () => {
+  const runs = failedFirst([{ test: B, seed: 2 }], [A, B], { from: 1, to: 2 });
+  expect([...runs].map(({ test, seed }) => test.name + seed)).toEqual(["b2", "b1", "a1", "a2"]);
+});
+
+test("a link to a failure names only files beside the page", () => {
+  const failure = { hash: "0123456789abcdef", program: "raft.wasm", run: "3B-basic-agreement-1.json" };
+  expect(servedFailureIn(failureLink(failure))).toEqual(failure);
+  expect(servedFailureIn(failureLink({ ...failure, program: "../raft.wasm" }))).toBeNull();
+  expect(servedFailureIn(failureLink({ ...failure, hash: "//elsewhere.test" }))).toBeNull();
+});
+
+test.each([
+  ["    a_test.go:9: no leader\n--- FAIL: TestA (5.00s)\nFAIL\n", "a_test.go:9: no leader"],
+  ["hello\npanic: index out of range\n\ngoroutine 1 [running]:\n", "panic: index out of range"],
+  ["", "The test failed without a word."],
+])("the reason in %j is found", (output, reason) => {
+  expect(reasonIn(output)).toBe(reason);
+});
+
+const A: Test = { kind: "course", name: "a", title: "Test (3A): one" };
+const B: Test = { kind: "course", name: "b", title: "Test (3B): two" };
+const passed = (...figures: number[]): Result => ({ verdict: "passed", figures, failure: null });
+const failed: Result = { verdict: "failed", figures: [], failure: { why: "no leader", at: 1.5, kept: null } };
+
+test("the summary has the course's form, with averages, and the first failures of a test", () => {
+  const [one, two] = [new Tally(A), new Tally(B)];
+  one.add(1, passed(3, 3, 50, 1000, 0), null);
+  one.add(2, passed(4, 3, 60, 2000, 0), null);
+  for (const seed of [5, 1, 4, 2, 3]) two.add(seed, failed, `out/${seed}.json`);
+  expect(summary([one, two, new Tally(A)], "raft.wasm", true).join("\n")).toBe(`Test (3A): one ...
+  ... Passed --   3.5  3    55     1500     0
+Test (3B): two ...
+  ... FAILED with 5 of 5 seeds
+      seed 1, at 1.500 s: no leader
+        out/1.json
+      seed 2, at 1.500 s: no leader
+        out/2.json
+      seed 3, at 1.500 s: no leader
+        out/3.json
+      and with seeds 4, 5
+
+Interrupted. 7 runs, 5 failed.
+The numbers are seconds, servers, requests, bytes and commands, on average.
+To see a failure, type “splitbrain play”, and drop raft.wasm and the failure's file on the page.`);
+});
+
+test("bad luck is told, and is no failure", () => {
+  const tally = new Tally(A);
+  tally.add(7, { ...failed, verdict: "unlucky" }, null);
+  expect(summary([tally], "raft.wasm", false).join("\n")).toMatch(
+    /Unlucky with seed 7\n\n1 run, 0 failed\.\nA run is unlucky/,
+  );
+});
+
+test("progress fits into a line", () => {
+  expect(line(0, 50, 0, 0)).toBe("0 of 50 runs");
+  expect(line(10, 50, 2, 30_000)).toBe("10 of 50 runs, 2 failed, about 2 min left");
+  expect(line(50, 50, 0, 30_000)).toBe("50 of 50 runs");
+});
+
+test("a failure's file has the name of its test", () => {
+  expect(plain("Test (2B): RPC counts aren't too high")).toBe("2B-RPC-counts-arent-too-high");
+});
+
+test("a worker that crashes or hangs is replaced, and costs only its run", async () => {
+  // Seed 2 crashes its worker, and seed 3 never answers.
+  const code = `const { parentPort } = require("node:worker_threads");
+    parentPort.on("message", ({ seed }) => {
+      if (seed === 2) throw new Error("no memory");
+      while (seed === 3);
+      parentPort.postMessage({ verdict: "passed", figures: [seed], failure: null });
+    });`;
+  let hired = 0;
+  const hire = () => {
+    hired++;
+    return new Worker(code, { eval: true });
+  };
+  const results: [Run, Result][] = [];
+  const runs = runsOf([A], { from: 1, to: 6 });
+  await performAll(runs, { size: 2, timeout: 2, hire }, (run, result) => results.push([run, result]));
+  const verdicts = results.sort(([a], [b]) => a.seed - b.seed).map(([, { failure }]) => failure?.why ?? "passed");
+  const stopped = "The run was stopped after 2 seconds of real time.";
+  expect(verdicts).toEqual(["passed", "no memory", stopped, "passed", "passed", "passed"]);
+  expect(hired).toBeLessThanOrEqual(4);
+});
+
+test("the error of a worker is told, also if its exit comes at the same moment", async () => {
+  const worker = Object.assign(new EventEmitter(), { postMessage: () => {} }) as unknown as Worker;
+  const answer = ask(worker, { own: false }, 100, new AbortController().signal);
+  worker.emit("error", new Error("This file is a text."));
+  worker.emit("exit", 1);
+  expect(await answer).toEqual({ why: "This file is a text.", unfinished: "crash" });
+});
+
+test("an item of a rubric gives no points for the tests of another lab", () => {
+  const text = JSON.stringify([{ name: "Service", lab: "kvraft", points: 100 }]);
+  const chosen = parseRubric(text, "rubric.json", 2023).flatMap(({ choice }) => courseTests(known, choice));
+  expect(chosen.map(({ title }) => title)).toEqual(["Test: one client (3A)"]);
+});

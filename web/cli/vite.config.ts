@@ -1,0 +1,28 @@
+import { join } from "node:path";
+import { defineConfig } from "vite";
+
+const from = (path: string) => join(import.meta.dirname, path);
+
+// The command `splitbrain` for Node, into the npm package. It uses the engine of the same package.
+export default defineConfig({
+  publicDir: false,
+  // The package has no dependencies, so libraries are bundled. `license` writes their notices beside the bundle.
+  ssr: { noExternal: true },
+  build: {
+    target: "node20",
+    ssr: true,
+    minify: true,
+    license: { fileName: "LICENSES.md" },
+    outDir: from("../pkg/cli"),
+    emptyOutDir: true,
+    rolldownOptions: {
+      input: {
+        splitbrain: from("src/main.ts"),
+        worker: from("src/labs/worker.ts"),
+        "check-worker": from("src/commands/check/worker.ts"),
+      },
+      external: /^splitbrain\//,
+      output: { entryFileNames: "[name].js", chunkFileNames: "[name].js" },
+    },
+  },
+});

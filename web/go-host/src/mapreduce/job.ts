@@ -1,0 +1,249 @@
+// One MapReduce job: a coordinator and its workers, started as the course's tests start them, with one folder, one network and one clock.
+// The processes are `Member`s. Each emits “records” from our file mapreduce_test.go and asks for file operations, and the job answers.
+
+import { resolve } from "../runtime/files.js";
+import type { Program } from "../runtime/program.js";
+import { type Application, type Inputs, makeInputs } from "./applications.js";
+import { Agenda, Chance, inSeconds, MILLISECOND, SECOND } from "./event-queue.js";
+import type { Faults, Moment, Phase } from "./faults.js";
+import { Folder, WORKING_DIRECTORY } from "./folder.js";
+import { Network } from "./network.js";
+import { type Ending, Member, textOf, type World } from "./process.js";
+import { type Operation, USER_ID } from "./system-calls.js";
+import { History } from "./trace.js";
+
+export const REDUCE_TASKS = 10;
+
+export interface Setup {
+  readonly application: Application;
+  readonly workers: number;
+  /** How long a call of map or reduce takes. `subject` is its file or key. */
+  duration(chance: Chance, phase: Phase, subject: string): number;
+  /** Creates the faults of one run. In a test with faults, a worker that ends is replaced after a second. */
+  readonly faults?: (chance: Chance) => Faults;
+}
+
+/** The socket that is offered to a program in the form of 2026. */
+const SOCKET = "/tmp/5840-mr-socket";
+/** Where the course's skeletons listen. Any other socket is found because the program removes its file before it listens. */
+const USUAL_SOCKETS = [
+  ["unix", SOCKET],
+  ["unix", `/var/tmp/5840-mr-${USER_ID}`],
+  ["unix", `/var/tmp/824-mr-${USER_ID}`],
+  ["tcp", "127.0.0.1:1234"],
+] as const;
+
+/** How each moment of a fault is worded. */
+const MOMENTS: Readonly<Record<Moment["kind"], string>> = {
+  start: "at the start of its task",
+  call: "in a call of the application",
+  write: "in the middle of writing",
+  rename: "right before a rename",
+  report: "right before its report",
+};
+
+/** The microseconds after the removal of a file at which a process is asked whether it listens there now. */
+const PROBE_DELAY = 10;
+
+const FIRST_PID = 4000;
+
+export class Job implements World {
+  readonly program: Program;
+  readonly setup: Setup;
+  readonly agenda = new Agenda();
+  readonly folder = new Folder(this.agenda);
+  readonly history = new History(this.agenda);
+  readonly network: Network;
+  readonly inputs: Inputs;
+  readonly coordinator: Member;
+  readonly workers: Member[] = [];
+  /** When each call of map or reduce began and returned. */
+  readonly calls: { readonly worker: string; readonly phase: Phase; readonly from: number; readonly to: number }[] = [];
+  /** When `Done()` returned true; null while it has not. */
+  doneAt: number | null = null;
+  /** Whether the program has the form of 2026, in which its functions take the name of a socket. */
+  takesSocket = false;
+  /** Whether the coordinator was seen to listen on a socket. */
+  hasListened = false;
+  /** Why our file cannot call the user's functions; null if it can. */
+  refusal: string | null = null;
+  /** The names that the coordinator has removed. Before the workers start, it is asked again whether it listens at one of them. */
+  readonly #removed = new Set<string>();
+  readonly #chance: Chance;
+  readonly #faults: Faults | null;
+  /** The number of each worker's calls of map and reduce that have not returned. */
+  readonly #openCalls = new Map<Member, number>();
+
+  constructor(program: Program, setup: Setup, seed: number) {
+    this.program = program;
+    this.setup = setup;
+    this.#chance = new Chance(seed);
+    this.#faults = setup.faults?.(new Chance(this.#chance.bits())) ?? null;
+    this.network = new Network(this.agenda, this.#chance, (call) => this.history.noteCall(call));
+    this.inputs = makeInputs(this.#chance);
+    for (const [file, contents] of this.inputs) this.folder.put(resolve(`${WORKING_DIRECTORY}/${file}`), contents);
+    this.coordinator = new Member(this, "coordinator", FIRST_PID, this.#chance.bits());
+    this.agenda.at(0, () => this.coordinator.start());
+    this.agenda.at(SECOND - MILLISECOND, () => {
+      for (const [kind, address] of USUAL_SOCKETS) this.#probe(this.coordinator, kind, address);
+      for (const name of this.#removed) this.#probe(this.coordinator, "unix", name);
+    });
+    for (let i = 0; i < setup.workers; i++)
+      this.agenda.at(SECOND + this.#chance.between(1, 20 * MILLISECOND), () => this.#startWorker());
+  }
+
+  get members(): Member[] {
+    return [this.coordinator, ...this.workers];
+  }
+
+  /** Frees the memory of all processes. */
+  release(): void {
+    for (const member of this.members) member.release();
+  }
+
+  note(member: Member, text: string): void {
+    this.history.note(member.name, text);
+  }
+
+  onRecord(member: Member, kind: string, fields: readonly Uint8Array[]): void {
+    const [first, second] = [textOf(fields[0]), kind === "data" ? "" : textOf(fields[1])];
+    if (kind === "ready") this.#welcome(member);
+    else if (kind === "takes socket") this.takesSocket = true;
+    else if (kind === "unsuitable") this.refusal = first;
+    else if (kind === "listens") this.#publish(member, first, second);
+    else if (kind === "dialed") this.network.dial(member, first, second);
+    else if (kind === "data") this.#write(member, first, fields[1] ?? new Uint8Array());
+    else if (kind === "close") this.network.close(member, first);
+    else if (kind === "map" || kind === "reduce") this.#call(member, kind, first, second, fields.slice(2).map(textOf));
+    else if (kind === "done") {
+      this.doneAt = this.agenda.now;
+      this.note(member, "says that the job is done: Done() returns true");
+    }
+  }
+
+  /** Lets a file operation take its time, and a fault come before it. */
+  onOperation(member: Member, operation: Operation): void {
+    const { kind, file } = operation;
+    // Go looks at a socket's directory before it listens. That must be over when the probe comes.
+    const isQuick =
+      kind === "stat" && file !== null && this.folder.has(file.path) && this.folder.find(file.path).isDirectory;
+    const proceed = () =>
+      member.after(isQuick ? 1 : this.#chance.between(20, 200), () => this.#complete(member, operation));
+    const attempt = this.history.current(member.name);
+    if (attempt && (kind === "write" || kind === "rename")) this.#pass(member, kind, attempt.phase, proceed);
+    else if (!attempt && file && kind === "open to read" && member !== this.coordinator) {
+      const isInput = [...this.inputs.keys()].some((input) => file.path.endsWith(input.slice("..".length)));
+      const { phase } = this.history.begin(member.name, isInput ? "map" : "reduce");
+      this.#pass(member, "start", phase, proceed);
+    } else proceed();
+  }
+
+  onEnd(member: Member, ending: Ending): void {
+    this.note(member, `${ending.verb} ${ending.details}`.trimEnd());
+    this.history.finish(member.name, ending);
+    this.network.leave(member);
+    if (member === this.coordinator || this.#faults === null) return;
+    this.agenda.after(SECOND, () => {
+      if (this.coordinator.ending === null && this.doneAt === null) this.#startWorker();
+    });
+  }
+
+  #startWorker(): void {
+    const number = this.workers.length + 1;
+    const worker = new Member(this, `W${number}`, FIRST_PID + number, this.#chance.bits());
+    this.workers.push(worker);
+    worker.start();
+  }
+
+  /** Gives a process its role when it is ready for events. */
+  #welcome(member: Member): void {
+    this.note(member, `starts as process ${member.pid}`);
+    this.network.join(member);
+    if (member === this.coordinator) member.send("coordinate", SOCKET, String(REDUCE_TASKS), ...this.inputs.keys());
+    else member.send("work", SOCKET);
+  }
+
+  /** Completes a file operation. Go removes a missing file with a failing `unlink` and `rmdir`, after which the program may listen there. */
+  #complete(member: Member, operation: Operation): void {
+    const { kind, file } = operation;
+    const wasMissing = file !== null && !this.folder.has(file.path);
+    member.complete(operation);
+    if (file === null || (kind !== "unlink" && kind !== "rmdir")) return;
+    if (!wasMissing) this.network.withdraw(file.name);
+    else member.after(PROBE_DELAY, () => this.#probe(member, "unix", file.name));
+    if (member === this.coordinator) this.#removed.add(file.name);
+  }
+
+  /** Asks a process whether the user's code listens at an address. If so, the record "listens" follows. */
+  #probe(member: Member, kind: string, address: string): void {
+    if (!this.network.sockets.has(address)) member.send("probe", kind, address);
+  }
+
+  #publish(member: Member, kind: string, address: string): void {
+    if (this.network.sockets.has(address)) return;
+    this.hasListened ||= member === this.coordinator;
+    this.note(member, `listens on ${address}`);
+    this.network.publish(member, kind, address);
+    // A socket has a file, which some workers look for.
+    const path = resolve(address.startsWith("/") ? address : `${WORKING_DIRECTORY}/${address}`);
+    if (kind === "unix" && this.folder.has(resolve(`${path}/..`))) this.folder.put(path, "");
+  }
+
+  /** Passes on what a process has written to a connection. A worker's first message after map or reduce ends its attempt. */
+  #write(member: Member, connection: string, bytes: Uint8Array): void {
+    const send = () => this.network.write(member, connection, bytes);
+    const attempt = this.history.current(member.name);
+    if (!attempt || this.#openCalls.get(member) || !this.network.isClient(member, connection)) {
+      send();
+      return;
+    }
+    this.#pass(member, "report", attempt.phase, () => {
+      this.history.finish(member.name, "reported");
+      send();
+    });
+  }
+
+  /** Answers a worker's call of map or reduce, named `call`. `rest` is the contents of the file, or the values of the key. */
+  #call(worker: Member, phase: Phase, call: string, subject: string, rest: readonly string[]): void {
+    const { application } = this.setup;
+    const current = this.history.current(worker.name);
+    const isSameTask = current?.phase === phase && (phase === "reduce" || current.subjects.length === 0);
+    if (!isSameTask) this.history.finish(worker.name, "reported");
+    const attempt = isSameTask ? current : this.history.begin(worker.name, phase);
+    attempt.subjects.push(subject);
+    if (phase === "reduce") this.history.reductions.push({ attempt, key: subject, values: rest });
+    const given = phase === "map" ? `${rest[0]?.length} bytes` : `${rest.length} value${rest.length === 1 ? "" : "s"}`;
+    this.note(worker, `calls ${phase} for ${JSON.stringify(subject)} with ${given}`);
+    const result = phase === "map" ? application.map(subject, rest[0] ?? "").flat() : [application.reduce(rest)];
+    const count = (change: number) => this.#openCalls.set(worker, (this.#openCalls.get(worker) ?? 0) + change);
+    count(1);
+    const answer = (delay: number) => {
+      const duration = delay + this.setup.duration(this.#chance, phase, subject);
+      this.calls.push({ worker: worker.name, phase, from: this.agenda.now, to: this.agenda.now + duration });
+      worker.after(duration, () => {
+        count(-1);
+        worker.send("result", call, ...result);
+      });
+    };
+    this.#pass(worker, "call", phase, answer, subject);
+  }
+
+  /** Takes a worker through a moment at which a fault may strike. Unless it crashes, it goes on with `proceed`, which is told any delay. */
+  #pass(worker: Member, kind: Moment["kind"], phase: Phase, proceed: (delay: number) => void, subject = ""): void {
+    const at = this.agenda.now;
+    const fault = this.#faults?.({ kind, phase, worker: worker.name, at, subject });
+    if (!fault) proceed(0);
+    else if (fault.kind === "crash") worker.crash(MOMENTS[kind]);
+    else if (fault.kind === "delay") {
+      this.note(worker, `is slow: that call takes ${inSeconds(fault.duration)} longer`);
+      proceed(fault.duration);
+    } else {
+      this.note(worker, `stalls for ${inSeconds(fault.duration)} ${MOMENTS[kind]}`);
+      this.history.current(worker.name)?.stalls.push({ from: at, to: at + fault.duration });
+      worker.stall(fault.duration, () => {
+        this.note(worker, "goes on");
+        proceed(0);
+      });
+    }
+  }
+}

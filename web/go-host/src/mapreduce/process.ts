@@ -1,0 +1,271 @@
+// One process of a job: the coordinator or a worker. It exchanges messages with our file mapreduce_test.go in the program: it is sent
+// “events” and emits “records”. All that the process does goes through one queue, so a stall holds back all of it, in order.
+
+import { crashOf } from "../runtime/crash.js";
+import { Process } from "../runtime/process.js";
+import type { Program } from "../runtime/program.js";
+import { GoFunction, type Thing } from "../runtime/values.js";
+import type { Agenda } from "./event-queue.js";
+import type { Folder } from "./folder.js";
+import { placeIn, traceOfExit, type Waiting, waitingIn } from "./source-lines.js";
+import { type Operation, type Owner, SystemCalls } from "./system-calls.js";
+
+/** How many bytes of code a process may go through in loops without a pause. An endless loop takes about a second for that. */
+const MOST_WORK = 2_000_000_000;
+/** The place of the global object among a process's references, as `syscall/js` has fixed it. */
+const GLOBAL_OBJECT = 5;
+/** How many of the last printed lines are kept, to explain the end of a process. */
+const KEPT_LINES = 400;
+
+/** How a process has ended. "crashed" is the simulation's doing, and all others are the program's. */
+export interface Ending {
+  readonly kind: "exited" | "crashed" | "gave up" | "panicked" | "looped";
+  readonly at: number;
+  /** The words before and after the time in a sentence: “panicked”, and “in worker.go:12: index out of range”. */
+  readonly verb: string;
+  readonly details: string;
+}
+
+/** What a member needs of its job. */
+export interface World {
+  readonly program: Program;
+  readonly agenda: Agenda;
+  readonly folder: Folder;
+  note(member: Member, text: string): void;
+  onRecord(member: Member, kind: string, fields: readonly Uint8Array[]): void;
+  onOperation(member: Member, operation: Operation): void;
+  onEnd(member: Member, ending: Ending): void;
+}
+
+const utf8 = new TextDecoder("utf-8", { ignoreBOM: true });
+const toUtf8 = new TextEncoder();
+export const textOf = (field: Uint8Array | undefined): string => utf8.decode(field);
+
+export class Member implements Owner {
+  readonly name: string;
+  readonly pid: number;
+  ending: Ending | null = null;
+  readonly #world: World;
+  readonly #process: Process;
+  readonly #queue: (() => void)[] = [];
+  #isBusy = false;
+  #isStalled = false;
+  /** Whether the Go code has stopped for good. The records that it has emitted before may still be in the queue. */
+  #hasStopped = false;
+  /** The time of the process's time-out that is on the agenda. */
+  #due: number | null = null;
+  /** The path of our file in the program's stack traces. */
+  #ourFile = "";
+  #stacks = "";
+  readonly #printed: string[] = [];
+  #printedAt = 0;
+  #partialLine = "";
+
+  constructor(world: World, name: string, pid: number, seed: number) {
+    this.#world = world;
+    this.name = name;
+    this.pid = pid;
+    const machine = world.program.takeMachine();
+    machine.load(world.program.birth);
+    if (world.program.lines) machine.stopWithin(world.program.lines.own);
+    this.#process = Process.create(machine, seed, this);
+    for (const [member, value] of Object.entries(new SystemCalls(world.folder, this).globals()))
+      this.#globals.set(member, value);
+  }
+
+  /** Starts the program. It emits the record "ready" when it can be sent events. */
+  start(): void {
+    this.#enter((process) => process.start(["mr", "-test.run", "^TestSplitbrain$"], { SPLITBRAIN_MAPREDUCE: "1" }));
+  }
+
+  /** Sends an event. One that comes before the record "ready" is dropped. */
+  send(...fields: readonly (string | Uint8Array)[]): void {
+    this.#enter((process) => {
+      const wake = this.#globals.get("splitbrainWake");
+      if (!(wake instanceof GoFunction)) return;
+      process.inbox = encode(fields);
+      process.callGo(wake, []);
+    });
+  }
+
+  /** Performs a file operation, and lets the goroutine that asked for it go on. */
+  complete({ callback, perform }: Operation): void {
+    this.#enter((process) => process.callGo(callback, perform()));
+  }
+
+  /** Does something as a step of this process: at once, or after its stall, or never if it has ended. */
+  do(act: () => void): void {
+    this.#queue.push(act);
+    this.#drain();
+  }
+
+  /** Like `do`, after a delay. */
+  after(delay: number, act: () => void): void {
+    this.#world.agenda.after(delay, () => this.do(act));
+  }
+
+  /** Holds the whole process still for a while. `resume` is its first step after that. */
+  stall(duration: number, resume: () => void): void {
+    this.#isStalled = true;
+    this.#queue.unshift(resume);
+    this.#world.agenda.after(duration, () => {
+      this.#isStalled = false;
+      this.#drain();
+    });
+  }
+
+  /** Kills the process. `moment` says what it was doing, such as “in the middle of writing”. */
+  crash(moment: string): void {
+    this.#end({ kind: "crashed", at: this.#world.agenda.now, verb: "crashed", details: moment });
+  }
+
+  /** Asks the process which of the user's goroutines wait for another one. A stalled or ended process tells none. */
+  waiting(): Waiting[] {
+    this.#stacks = "";
+    this.send("stacks");
+    return waitingIn(this.#stacks, this.#ourFile);
+  }
+
+  /** Frees the memory for another process, unless the end of the process has done so. */
+  release(): void {
+    this.#hasStopped = true;
+    if (this.#process.machine.user === this.#process) this.#world.program.giveBack(this.#process.machine);
+  }
+
+  // ── Calls of the program ───────────────────────────────────────────────────────────────────────────────────────
+
+  emit(bytes: Uint8Array): void {
+    const [first, ...fields] = decode(bytes.slice());
+    const kind = textOf(first);
+    if (kind === "ready") this.#ourFile = textOf(fields[0]);
+    if (kind === "stacks") this.#stacks = textOf(fields[0]);
+    else this.#queue.push(() => this.#world.onRecord(this, kind, fields));
+  }
+
+  print(bytes: Uint8Array): void {
+    const lines = (this.#partialLine + textOf(bytes)).split("\n");
+    this.#partialLine = lines.pop() ?? "";
+    this.#printedAt = this.#world.agenda.now;
+    for (const line of lines) {
+      if (this.#printed.push(line) > KEPT_LINES) this.#printed.shift();
+      this.note(`prints: ${line}`);
+    }
+  }
+
+  request(operation: Operation): void {
+    this.#queue.push(() => this.#world.onOperation(this, operation));
+  }
+
+  note(text: string): void {
+    this.#world.note(this, text);
+  }
+
+  // ── Running ────────────────────────────────────────────────────────────────────────────────────────────────────
+
+  get #globals(): Thing["members"] {
+    return (this.#process.references.at(GLOBAL_OBJECT) as Thing).members;
+  }
+
+  /** Works off the queue, unless an outer call does so already. */
+  #drain(): void {
+    if (this.#isBusy) return;
+    this.#isBusy = true;
+    while (this.#queue.length > 0 && !this.#isStalled && this.ending === null) this.#queue.shift()?.();
+    this.#isBusy = false;
+  }
+
+  /** Queues a call into the Go code, which runs until all its goroutines wait. */
+  #enter(call: (process: Process) => void): void {
+    this.do(() => {
+      if (this.#hasStopped) return;
+      const ending = this.#run(call);
+      if (ending === null) return this.#planTimeout();
+      this.#hasStopped = true;
+      this.#queue.push(() => this.#end(ending));
+    });
+  }
+
+  /** Makes a call into the Go code. Returns how the process has ended; null if it goes on. */
+  #run(call: (process: Process) => void): Ending | null {
+    const process = this.#process;
+    const at = this.#world.agenda.now;
+    process.now = at;
+    process.workLeft = MOST_WORK;
+    try {
+      call(process);
+    } catch (error) {
+      const { names, lines } = this.#world.program;
+      const { isSpent, reason } = crashOf(error, process, names);
+      if (!isSpent) return { kind: "panicked", at, verb: "broke down", details: `(${reason})` };
+      const place = placeIn(lines?.trace(process.machine) ?? "", this.#ourFile);
+      // The compiler may give a loop's jump the line of a statement beside it.
+      const near = place.replace(/^in /, ", near ");
+      return { kind: "looped", at, verb: "was stopped", details: `in a loop that never waits${near}` };
+    }
+    return process.exitCode === null ? null : this.#explainExit(process.exitCode, at);
+  }
+
+  /** Tells a panic, a `log.Fatal` and an `os.Exit` apart, and finds the line of each. */
+  #explainExit(code: number, at: number): Ending {
+    if (code === 0) return { kind: "exited", at, verb: "exited", details: "" };
+    const { lines } = this.#world.program;
+    const trace = lines ? traceOfExit(this.#process.machine, lines) : "";
+    const printed = this.#printed.join("\n");
+    const panic = trace === "" ? /^(?:panic|fatal error): (.*)/m.exec(printed) : null;
+    if (panic) {
+      const place = placeIn(printed.slice(panic.index), this.#ourFile);
+      return { kind: "panicked", at, verb: "panicked", details: `${place}: ${panic[1]}` };
+    }
+    const place = placeIn(trace, this.#ourFile);
+    if (!/^log\.(\(\*Logger\)\.)?Fatal/m.test(trace))
+      return { kind: "gave up", at, verb: `exited with code ${code}`, details: place };
+    // A log that goes elsewhere has printed nothing, and an older line would mislead.
+    const message = this.#printedAt === at ? this.#printed.at(-1)?.replace(/^[\d/]{10} [\d:.]+ /, "") : undefined;
+    return { kind: "gave up", at, verb: "called log.Fatal", details: message ? `${place}: “${message}”` : place };
+  }
+
+  /** Puts the process's time-out on the agenda, if it is a new one. */
+  #planTimeout(): void {
+    const { due } = this.#process;
+    if (due === this.#due) return;
+    this.#due = due;
+    if (due === null) return;
+    this.#world.agenda.at(due, () =>
+      this.#enter((process) => {
+        if (this.#due !== due) return;
+        this.#due = null;
+        process.wake();
+      }),
+    );
+  }
+
+  #end(ending: Ending): void {
+    if (this.#partialLine !== "") this.note(`prints: ${this.#partialLine}`);
+    this.ending = ending;
+    this.release();
+    this.#world.onEnd(this, ending);
+  }
+}
+
+/** Encodes an event: each field follows its length, which takes four bytes. */
+function encode(fields: readonly (string | Uint8Array)[]): Uint8Array {
+  const parts = fields.map((field) => (typeof field === "string" ? toUtf8.encode(field) : field));
+  const bytes = new Uint8Array(parts.reduce((sum, { length }) => sum + 4 + length, 0));
+  const view = new DataView(bytes.buffer);
+  let at = 0;
+  for (const part of parts) {
+    view.setUint32(at, part.length, true);
+    bytes.set(part, at + 4);
+    at += 4 + part.length;
+  }
+  return bytes;
+}
+
+/** Splits a record, which has the form of an event, into its fields. */
+function decode(bytes: Uint8Array): Uint8Array[] {
+  const view = new DataView(bytes.buffer, bytes.byteOffset);
+  const fields: Uint8Array[] = [];
+  for (let at = 0; at < bytes.length; at += 4 + view.getUint32(at, true))
+    fields.push(bytes.subarray(at + 4, at + 4 + view.getUint32(at, true)));
+  return fields;
+}

@@ -1,0 +1,49 @@
+// Finds the lines of the user's code in Go's stack traces. `ourFile` is the path that splitbrain_test.go has in those traces: the user's
+// files are the others in its folder, or below it. A “place” is a file's name and a line, such as “worker.go:12”.
+
+import type { Lines } from "../runtime/lines.js";
+import type { Machine } from "../runtime/machine.js";
+
+/** Go counts code positions in return addresses from this number on. */
+const FIRST_POSITION = 0x1000 << 16;
+
+/** Says where the first goroutine of a trace is, as “in a.go:1, called from b.go:2”; empty if none of the user's code is in it. */
+export function placeIn(trace: string, ourFile: string): string {
+  const folder = ourFile.slice(0, ourFile.lastIndexOf("/") + 1);
+  const [frames = ""] = trace.slice(Math.max(0, trace.search(/^goroutine \d+/m))).split(/\n\n|\ncreated by /);
+  const places = [...frames.matchAll(/^\t(.+\.go):(\d+)/gm)]
+    .filter(([, file = ""]) => file.startsWith(folder) && file !== ourFile)
+    .map(([, file = "", line]) => `${file.slice(folder.length)}:${line}`);
+  return places.length === 0 ? "" : `in ${places.slice(0, 2).join(", called from ")}`;
+}
+
+/** A goroutine of the user that waits. */
+export interface Waiting {
+  readonly reason: "a lock" | "a channel" | "a condition or a WaitGroup";
+  readonly place: string;
+}
+
+/** Lists the goroutines in the result of `runtime.Stack` that wait for another goroutine, in a call that the user's code has made. */
+export function waitingIn(stacks: string, ourFile: string): Waiting[] {
+  return stacks.split("\n\n").flatMap((trace): Waiting[] => {
+    const place = placeIn(trace, ourFile);
+    // A call through net/rpc waits on a channel too, but for another process.
+    if (place === "" || /^net\/(rpc\.\(\*Client\)|rpc\.Dial|http\.ReadResponse)/m.test(trace)) return [];
+    if (/^sync\.\(\*(RW)?Mutex\)\.R?Lock/m.test(trace)) return [{ reason: "a lock", place }];
+    if (/^sync\.\(\*(Cond|WaitGroup)\)\.Wait/m.test(trace)) return [{ reason: "a condition or a WaitGroup", place }];
+    return /^goroutine \d+ \[(chan |select)/.test(trace) ? [{ reason: "a channel", place }] : [];
+  });
+}
+
+/**
+ * Returns the stack trace of the goroutine that has called `os.Exit`; empty if none has. Go prints no trace then, but the stack is still in
+ * the memory. Where its innermost return address lies depends on the version of Go, so the first few words are tried.
+ */
+export function traceOfExit({ view, size, stackPointer }: Machine, lines: Lines): string {
+  for (let at = stackPointer(); at < stackPointer() + 64 && at + 8 <= size; at += 8) {
+    const stoppedAt = view.getUint32(at, true) - FIRST_POSITION - 1;
+    const trace = lines.trace({ view, size, stoppedAt, stackPointer: () => at + 8 } as Machine);
+    if (/^os\.Exit\(/m.test(trace)) return trace;
+  }
+  return "";
+}

@@ -1,0 +1,268 @@
+// A running Go program: its machine, its clock, its random generator, and what it holds of the host. It runs only when it is called,
+// until all of its goroutines wait. Its clock and its random numbers depend only on the seed and the calls, so it can be repeated exactly.
+// A `Machine` is a WebAssembly instance with its memory. “Work” counts the bytes of code executed in loops. A `Thing` is our stand-in for a
+// JavaScript object. A function is “handed out” when Go passes it to the host with `js.FuncOf`.
+
+import { type Caller, goSide, surroundings } from "./environment.js";
+import { Files } from "./files.js";
+import type { Contents, Machine } from "./machine.js";
+import { References } from "./references.js";
+import { type GoFunction, Thing, type Value } from "./values.js";
+import type { Pace } from "./work-clock.js";
+
+/** Nanoseconds that pass with each look at the clock. A loop that waits for a time would never end if the clock stood still. */
+const CLOCK_READ_NANOS = 1_000;
+/** The date at virtual time 0, in seconds since 1970: 1 January 2026. */
+const EPOCH_SECONDS = 1_767_225_600;
+const SECOND = 1_000_000_000;
+const MILLISECOND = 1_000_000;
+const MICROSECOND = 1_000;
+
+/** Where a program finds its arguments. Go keeps 8192 bytes free for them; half of that is for the texts, and half for their addresses. */
+const ARGUMENTS = 4096;
+const MOST_TEXT = 4096;
+
+/** What comes out of a program. The bytes are valid during the call only. */
+export interface Listener {
+  print(bytes: Uint8Array): void;
+  emit(bytes: Uint8Array): void;
+}
+
+/** The plain part of a process, which is copied as a whole. */
+interface State {
+  /** Virtual time in nanoseconds. */
+  now: number;
+  /** Nanoseconds by which this process's date is ahead. */
+  skew: number;
+  randomState: number;
+  /** Go keeps one time-out at a time. */
+  timer: { readonly id: number; readonly due: number } | null;
+  timers: number;
+  exitCode: number | null;
+}
+
+export interface SavedProcess {
+  readonly contents: Contents;
+  readonly state: Readonly<State>;
+  readonly references: References;
+  readonly files: Files;
+}
+
+/** The place of `syscall/js`'s own object among the references. */
+const GO = 6;
+
+/** The event for the first function that a program hands out. It has no arguments, and is the same one always, which saves references. */
+const LOOK = new Thing({ id: 1, this: null, args: new Thing({ length: 0 }, true) }, true);
+/** Go has no function 0. This number stands for a deadlock. */
+const DEADLOCK = new Thing({ id: 0 }, true);
+
+export class Process implements Caller {
+  readonly machine: Machine;
+  readonly references: References;
+  readonly files: Files;
+  /** The event that the program is to fetch. */
+  inbox: Uint8Array | null = null;
+  readonly #state: State;
+  /** Says how long work takes, and lets goroutines take turns. Without it the computer is infinitely fast. It is not saved. */
+  #pace: Pace | null = null;
+  readonly #listener: Listener;
+
+  /** Creates a process on a machine that holds the program's initial memory. */
+  static create(machine: Machine, seed: number, listener: Listener, pace: Pace | null = null): Process {
+    const state = { now: 0, skew: 0, randomState: seed, timer: null, timers: 0, exitCode: null };
+    // The places of these values are part of `syscall/js`.
+    const references = new References([Number.NaN, 0, null, true, false, surroundings(), goSide()]);
+    const process = new Process(machine, state, references, new Files(), listener);
+    process.#pace = pace;
+    // Each process's date is ahead by a random part of a millisecond, so that processes do not all read the same date.
+    process.#state.skew = process.#nextRandom() % MILLISECOND;
+    return process;
+  }
+
+  /** Loads a snapshot made by `save` into a machine, and returns the process that continues from it. */
+  static restore(machine: Machine, saved: SavedProcess, listener: Listener): Process {
+    machine.load(saved.contents);
+    return new Process(machine, { ...saved.state }, saved.references.copy(), saved.files.copy(), listener);
+  }
+
+  /** Makes this process the machine's user, so that the program's calls come to it. */
+  private constructor(machine: Machine, state: State, references: References, files: Files, listener: Listener) {
+    this.machine = machine;
+    machine.user = this;
+    this.references = references;
+    this.files = files;
+    this.#state = state;
+    this.#listener = listener;
+  }
+
+  /**
+   * Takes a snapshot that shares unchanged pages with `before`. Only a process that waits can be saved: while it runs,
+   * a part of it is on the browser's own stack.
+   */
+  save(before: Contents): SavedProcess {
+    return {
+      contents: this.machine.save(before.image),
+      state: { ...this.#state },
+      references: this.references.copy(),
+      files: this.files.copy(),
+    };
+  }
+
+  /** The code with which the program has exited; null while it has not. */
+  get exitCode(): number | null {
+    return this.#state.exitCode;
+  }
+
+  /** The time at which the process wants to be woken, in microseconds; null if it waits for nothing. */
+  get due(): number | null {
+    const { timer } = this.#state;
+    return timer && Math.ceil(timer.due / MICROSECOND);
+  }
+
+  /** The virtual time in microseconds. */
+  get now(): number {
+    return Math.floor(this.#state.now / MICROSECOND);
+  }
+
+  /** Advances the clock to `micros`. It never goes back: a process that was busy for long may be ahead already. */
+  set now(micros: number) {
+    this.#state.now = Math.max(this.#state.now, micros * MICROSECOND);
+  }
+
+  /** Puts the date ahead by so many microseconds. The clock of timers stays. */
+  advanceDate(micros: number): void {
+    this.#state.skew += micros * MICROSECOND;
+  }
+
+  /** Sets how many bytes of code the program may execute in loops before it is stopped. */
+  set workLeft(work: number) {
+    this.machine.work = work;
+  }
+
+  // ── Calls into the program ─────────────────────────────────────────────────────────────────────────────────────
+
+  /** Starts the program with the command-line arguments `args` and these environment variables, and runs it until it waits. */
+  start(args: readonly string[], environment: Readonly<Record<string, string>> = {}): void {
+    const { bytes, view } = this.machine;
+    let at = ARGUMENTS;
+    // Appends a zero-terminated text to the arguments in Go's memory, and returns its address.
+    const appendString = (text: string): number => {
+      const from = at;
+      const encoded = new TextEncoder().encode(`${text}\0`);
+      if (at + encoded.length > ARGUMENTS + MOST_TEXT) throw new RangeError("the arguments are too long");
+      bytes.set(encoded, at);
+      at = (at + encoded.length + 7) & ~7;
+      return from;
+    };
+    const settings = Object.entries(environment).map(([name, value]) => `${name}=${value}`);
+    // As in C: the addresses of the arguments, a zero, the addresses of the environment variables, and another zero.
+    const addresses = [...args.map(appendString), 0, ...settings.map(appendString), 0];
+    for (const [i, address] of addresses.entries()) view.setBigUint64(at + 8 * i, BigInt(address), true);
+    this.machine.run(args.length, at);
+  }
+
+  /** Wakes the process because its time-out is due. */
+  wake(): void {
+    this.#state.timer = null;
+    this.machine.resume();
+  }
+
+  /**
+   * Calls the first function that the program has handed out. In splitbrain_test.go it fetches the event in the inbox,
+   * and reports changes of the Raft's state.
+   */
+  look(): void {
+    this.#sendEvent(LOOK);
+  }
+
+  /**
+   * Tells Go's runtime that no event will ever come. Call it if the process has no time-out. Go prints what its goroutines wait for, and
+   * exits.
+   */
+  tellDeadlock(): void {
+    this.#sendEvent(DEADLOCK);
+  }
+
+  /** Calls a function that the program has handed out, and returns its result. */
+  callGo({ id }: GoFunction, args: readonly Value[]): Value {
+    const event = new Thing({ id, this: null, args: [...args], result: undefined });
+    // The goroutines of a process with a pace may never all wait.
+    this.#sendEvent(event, this.#pace ? "answerCaller" : "resume");
+    return event.members.get("result");
+  }
+
+  /** Hands an event to Go's runtime, and runs the program with the machine's method `run`. */
+  #sendEvent(event: Thing, run: "resume" | "answerCaller" = "resume"): void {
+    this.#goObject.members.set("_pendingEvent", event);
+    this.machine[run]();
+  }
+
+  // ── Calls of the program ───────────────────────────────────────────────────────────────────────────────────────
+
+  /**
+   * Returns the virtual time in nanoseconds. Each reading advances it a little, and by the time that the work since the
+   * last one took.
+   */
+  readClock(): number {
+    const state = this.#state;
+    state.now += CLOCK_READ_NANOS;
+    if (this.#pace) state.now += this.#pace.timeOfWork(state.now);
+    return state.now;
+  }
+
+  /** Reads the clock as a date: the time since 1970. */
+  readDate(): { readonly seconds: number; readonly nanoseconds: number } {
+    const time = this.readClock() + this.#state.skew;
+    return { seconds: EPOCH_SECONDS + Math.floor(time / SECOND), nanoseconds: time % SECOND };
+  }
+
+  /** Sets the process's only time-out, in place of an earlier one, and returns its number. */
+  setTimer(milliseconds: number): number {
+    const id = ++this.#state.timers;
+    this.#state.timer = { id, due: this.#state.now + milliseconds * MILLISECOND };
+    return id;
+  }
+
+  /** Cancels the time-out, unless a newer one has replaced the one with this number. */
+  clearTimer(id: number): void {
+    if (this.#state.timer?.id === id) this.#state.timer = null;
+  }
+
+  /** Records that the program has exited with `code`, and cancels its time-out. */
+  exit(code: number): void {
+    this.#state.exitCode = code;
+    this.#state.timer = null;
+  }
+
+  /** Fills the bytes with random numbers that follow from the seed. */
+  fillWithChance(bytes: Uint8Array): void {
+    for (let i = 0; i < bytes.length; i += 4) {
+      const drawn = this.#nextRandom();
+      for (let j = 0; j < 4 && i + j < bytes.length; j++) bytes[i + j] = drawn >>> (8 * j);
+    }
+  }
+
+  /** Passes on text that the program has printed. */
+  print(bytes: Uint8Array): void {
+    this.#listener.print(bytes);
+  }
+
+  /** Passes on a record that the program has written for the engine. */
+  emit(bytes: Uint8Array): void {
+    this.#listener.emit(bytes);
+  }
+
+  /** The object through which `syscall/js` receives its events. */
+  get #goObject(): Thing {
+    return this.references.at(GO) as Thing;
+  }
+
+  /** Returns the next 32 random bits (the generator “splitmix32”). Any seed is good, and similar seeds give unrelated numbers. */
+  #nextRandom(): number {
+    this.#state.randomState = (this.#state.randomState + 0x9e3779b9) | 0;
+    let bits = this.#state.randomState;
+    bits = Math.imul(bits ^ (bits >>> 16), 0x21f0aaad);
+    bits = Math.imul(bits ^ (bits >>> 15), 0x735a2d97);
+    return (bits ^ (bits >>> 15)) >>> 0;
+  }
+}

@@ -1,0 +1,42 @@
+// The names of MIT's labs over the years. The engine's tests of Raft and of the service with sessions have the names that they had
+// until 2023; those that are new since 2025 have the names of today.
+
+/** The years in which the labs had the same numbers. */
+export const YEARS = {
+  "since-2025": "2025 or later",
+  "in-2024": "2024",
+  "until-2023": "2023 or earlier",
+} as const;
+export type Years = keyof typeof YEARS;
+
+/** The number of each lab of the engine, in the years that had it. */
+const LABS: Readonly<Record<string, Partial<Record<Years, string>>>> = {
+  "1": { "since-2025": "1", "in-2024": "1", "until-2023": "1" },
+  "2": { "since-2025": "2" },
+  "2A": { "since-2025": "3A", "in-2024": "3A", "until-2023": "2A" },
+  "2B": { "since-2025": "3B", "in-2024": "3B", "until-2023": "2B" },
+  "2C": { "since-2025": "3C", "in-2024": "3C", "until-2023": "2C" },
+  "2D": { "since-2025": "3D", "in-2024": "3D", "until-2023": "2D" },
+  "3A": { "in-2024": "4A", "until-2023": "3A" },
+  "3B": { "in-2024": "4B", "until-2023": "3B" },
+  "4A": { "since-2025": "4A" },
+  "4B": { "since-2025": "4B" },
+  "4C": { "since-2025": "4C" },
+  "5A": { "since-2025": "5A" },
+  "5B": { "since-2025": "5B" },
+  "5C": { "since-2025": "5C" },
+};
+
+/** Lists the labs of these years in order. `suite` is a lab's name in the engine, and `lab` its number in those years. */
+export const labsOf = (years: Years): readonly { readonly suite: string; readonly lab: string }[] =>
+  Object.entries(LABS)
+    .flatMap(([suite, numbers]) => (numbers[years] === undefined ? [] : [{ suite, lab: numbers[years] }]))
+    .sort((a, b) => (a.lab < b.lab ? -1 : 1));
+
+/** Returns `years` if the course had the lab `suite` then, else the latest years in which it had that lab. */
+export const yearsWith = (suite: string, years: Years): Years =>
+  [years, ...(Object.keys(YEARS) as Years[])].find((years) => LABS[suite]?.[years] !== undefined) ?? years;
+
+/** Renumbers the Raft lab in a name for the given years: `TestReElection2A` becomes `TestReElection3A` from 2024 on. */
+export const inYears = (name: string, years: Years): string =>
+  years === "until-2023" ? name : name.replace(/2([A-D])\b/, "3$1");

@@ -1,0 +1,118 @@
+// Reads what the page must know about a *script*, which is a saved run as JSON, before the engine opens it: the moment to show, the
+// users' JavaScript programs, and the input texts of its MapReduce jobs.
+
+import type { Config } from "splitbrain";
+import { count, list, seconds } from "./format.js";
+
+/** Parses a script's JSON. Returns an empty object if it is invalid; the engine reports that error later. */
+function fieldsOf(json: string): Record<string, Record<string, unknown> | null | undefined> {
+  try {
+    return JSON.parse(json) ?? {};
+  } catch {
+    return {};
+  }
+}
+
+/** The moment at which a script was saved; null if it names none. */
+export function savedMoment(json: string): { at: number; step: number } | null {
+  const { at, step } = fieldsOf(json).saved ?? {};
+  return typeof at === "number" && typeof step === "number" ? { at, step } : null;
+}
+
+/** Why a test of a user's Raft failed in this run, and what its servers printed; null if the script does not say. */
+export function failureIn(json: string): { why: string; trace: string[] } | null {
+  const { why, trace } = fieldsOf(json).failure ?? {};
+  return typeof why === "string" && Array.isArray(trace) ? { why, trace } : null;
+}
+
+/** The configuration in a script; an empty one if it is missing or the JSON is invalid. */
+export const configIn = (json: string) => (fieldsOf(json).config ?? {}) as Partial<Config>;
+
+/** The user's Raft that runs as the servers of this run, if there is one. */
+export const raftIn = (json: string) => fieldsOf(json).config?.program as { name: string; hash: string } | undefined;
+
+/** The test of a user's MapReduce, by its title, and the seed on which it failed; null if the file is no record of such a failure. */
+export function jobIn(json: string): { name: string; seed: number } | null {
+  const { name, seed } = fieldsOf(json).job ?? {};
+  return typeof name === "string" && typeof seed === "number" ? { name, seed } : null;
+}
+
+/** The user's protocol that the nodes of this run follow, if there is one. */
+export const protocolIn = (json: string) => configIn(json).protocol;
+
+/** A user program in a run, and the times at which jobs with it are submitted. */
+export interface Program {
+  readonly code: string;
+  readonly times: readonly number[];
+}
+
+/** The most programs that a run may have. A person must be able to read all of them before running them. */
+const MOST_PROGRAMS = 20;
+/** The number of submissions whose times are listed. */
+const TIMES_LISTED = 3;
+
+/**
+ * Returns each program in a run once. The whole script is searched, so that no program can run that the user has not seen. A run in which
+ * none is found gets no interpreter. Throws an error if there are too many programs.
+ */
+export function programsIn(json: string): Program[] {
+  const found = new Map<string, number[]>();
+  /** Records a program and, unless `when` is null, a time at which it is submitted. */
+  const addProgram = (code: string, when: number | null) => {
+    const times = found.get(code) ?? [];
+    if (when !== null) times.push(when);
+    found.set(code, times);
+  };
+  /** Searches a JSON value recursively for programs. `at` is the time of the nearest enclosing object that has one. */
+  const visit = (value: unknown, at: number | null) => {
+    if (typeof value !== "object" || value === null) return;
+    const when = "at" in value && typeof value.at === "number" ? value.at : at;
+    for (const [name, inner] of Object.entries(value)) {
+      if (name === "script" && typeof inner === "object" && inner !== null && typeof inner.code === "string")
+        addProgram(inner.code, when);
+      else visit(inner, when);
+    }
+  };
+  try {
+    visit(JSON.parse(json), null);
+  } catch {
+    // The script is no JSON or is nested too deeply. The engine reports that.
+  }
+  if (found.size > MOST_PROGRAMS)
+    throw new Error(
+      `This run holds ${count(found.size, "different program")}, and this page opens runs with up to ${MOST_PROGRAMS}, ` +
+        "because each must be read before it runs. Ask for a run with fewer",
+    );
+  return [...found].map(([code, times]) => ({ code, times }));
+}
+
+/** The times at which jobs with a program are submitted: `, submitted at 1.000 s and 2.000 s`. */
+export function submissions({ times }: Program): string {
+  if (times.length === 0) return "";
+  const listed = times.slice(0, TIMES_LISTED).map(seconds);
+  const more = times.length - listed.length;
+  return `, submitted at ${list(more > 0 ? [...listed, count(more, "other moment")] : listed)}`;
+}
+
+/** The texts that come with the page. */
+export type Collection = "chapters" | "eighths" | "addresses";
+
+const COLLECTIONS: readonly (readonly [Collection, RegExp])[] = [
+  ["chapters", /^chapter-\d/],
+  ["eighths", /^chapters-\d/],
+  ["addresses", /^address-\d/],
+];
+
+/** Returns the collections of bundled texts that a run's script names without including their content. */
+export function collectionsIn(json: string): Collection[] {
+  const missing: string[] = [];
+  try {
+    JSON.parse(json, (_, value) => {
+      if (typeof value?.name === "string" && !("text" in value)) missing.push(value.name);
+      return value;
+    });
+  } catch {
+    // The script is no JSON or is nested too deeply. The engine reports that.
+  }
+  return COLLECTIONS.flatMap(([collection, name]) => (missing.some((one) => name.test(one)) ? collection : []));
+}

@@ -1,0 +1,75 @@
+// The commands of an author's text: `beat 3`, `crash leader`. A command moves in time (`TIME_COMMANDS`), is about the program of a protocol
+// (`PROGRAM_COMMANDS`), or is an action on the cluster. A beat is one numbered text of a story, with its moment in the run.
+
+import { STORY } from "@splitbrain/shared/link.js";
+import type { Action } from "splitbrain";
+import type { Connection } from "../../engine/connection.js";
+import { extras } from "../../engine/extras.js";
+import { linkOf } from "../shell/address.js";
+import { type Host, loadProtocol, open } from "./opening.js";
+
+/**
+ * Runs a command: one of `TIME_COMMANDS` or `PROGRAM_COMMANDS`, or an action such as `crash leader`, after which the run plays. Throws a
+ * helpful error for a wrong command.
+ */
+export async function command(host: Host, text: string): Promise<void> {
+  const { connection, page } = host;
+  const [, word = "", rest = ""] = /^(\S*)\s*(.*)$/s.exec(text.trim()) ?? [];
+  if (PROGRAM_COMMANDS.includes(word)) return (await loadProtocol()).steerProgram(host, word, rest);
+  switch (word) {
+    case "play":
+      // Unlike `play`, `toggle` plays a story only to its next beat or question.
+      if (!connection.playing) connection.toggle();
+      return;
+    case "pause":
+      return connection.pause();
+    case "step":
+      return connection.step();
+    case "back":
+      return connection.stepBack();
+    case "skip": {
+      const [, amount, unit] = /^(\d+(?:\.\d+)?) ?(ms|s)$/.exec(rest) ?? [];
+      if (!amount) throw new Error("Say how much time to skip, as in: skip 2 s, or skip 500 ms.");
+      return connection.seek((connection.view?.now ?? 0) + Math.round(Number(amount) * (unit === "s" ? 1e6 : 1e3)));
+    }
+    case "open":
+      // In a link a space stands for a hyphen. A story's own text has several lines.
+      return open(host, linkOf(rest.includes("\n") ? rest : rest.replaceAll(" ", "-")));
+    case "beat":
+      // An edit of the program has ended the story. The reader's text stays in the editor.
+      if (!connection.story && connection.view?.config.protocol && page.link.startsWith(STORY))
+        await open(host, page.link);
+      if (!connection.story) throw new Error("No story is open here, so it has no beats.");
+      return connection.story.seek(Number(rest));
+    default:
+      // If the run is still playing towards a beat, jump there first.
+      await connection.arrive();
+      // A server that boots at this very moment has yet to set its timers.
+      if (word === "fire" || word === "postpone") await connection.seek(connection.view?.now ?? 0);
+      // `enact` applies the actions even if the story's task would not allow them to the reader.
+      await connection.enact(...(await parseActions(connection, text, word)));
+      // The reader should see what the action causes.
+      connection.play();
+  }
+}
+
+const TIME_COMMANDS = ["beat", "play", "pause", "step", "back", "skip", "open"];
+const PROGRAM_COMMANDS = ["change", "restore", "rerun", "find", "show"];
+
+/** Translates a command such as `crash leader` into actions. If its first `word` is unknown, the error lists all commands. */
+async function parseActions(connection: Connection, text: string, word: string): Promise<Action[]> {
+  // `extras.acts` replays the run in another worker, to find out what a word such as `leader` means at this moment. If the run has user
+  // code that may run, that worker first needs the JavaScript interpreter, which `allowPrograms` loads.
+  if (connection.programs === "run") await extras.allowPrograms();
+  try {
+    return await extras.acts(await connection.script(), text);
+  } catch (error) {
+    // “Deeds” is the chapter of the story language that lists the actions. The first word of each example is its command.
+    const actionEntries = (await extras.language()).find(({ title }) => title === "Deeds")?.entries ?? [];
+    const actionWords = new Set(actionEntries.map(({ example }) => example.split(" ", 1)[0] ?? ""));
+    if (actionWords.has(word)) throw error;
+    // The parser's error would list keywords that only a story may use, and would omit our own commands.
+    const otherCommands = connection.view?.config.protocol ? [...TIME_COMMANDS, ...PROGRAM_COMMANDS] : TIME_COMMANDS;
+    throw new Error(`“${word}” is no command. Use ${[...new Set([...otherCommands, ...actionWords])].join(", ")}.`);
+  }
+}

@@ -1,0 +1,141 @@
+// A cluster as a part of the author's page: it takes commands one after the other, pauses while it is out of view, and reports events.
+
+import type { ClusterEvents } from "splitbrain/element";
+import type { Connection } from "../../engine/connection.js";
+import { nameIn } from "../../model/view.js";
+import { NOT_FETCHED } from "../../ui/panel.js";
+import type { Page } from "../page.js";
+import { loadLater } from "../shell/load-later.js";
+import { embeddedStyle } from "../style/embedded.js";
+import { chooseControls, type Host, open } from "./opening.js";
+
+/** Makes a page open what its element names, with the right controls. Call it before the page is shown. */
+export function prepare(page: Page, element: Element): void {
+  chooseControls(page, element);
+  // The page calls `first` to open its first run.
+  page.first = (connection) => open({ element, page, connection }, page.link);
+}
+
+/** Adds the styles and the scrolling that a cluster needs inside an author's page. */
+export function applyEmbeddedLayout({ shadowRoot }: Element): void {
+  const { styleSheet } = embeddedStyle;
+  if (shadowRoot && styleSheet) shadowRoot.adoptedStyleSheets = [...shadowRoot.adoptedStyleSheets, styleSheet];
+  // In a single column the selected node is shown right below the stage, wherever the reader has scrolled to.
+  shadowRoot?.addEventListener("sb-select", () => shadowRoot.querySelector(".layout")?.scrollTo({ top: 0 }));
+}
+
+export class Embedded {
+  readonly #host: Host;
+  readonly #report: () => void;
+  /** Ends when all earlier commands are done. */
+  #queue: Promise<unknown>;
+  /** Whether the cluster is far from the window. */
+  #isOffScreen = false;
+  /** Whether it was paused for that. */
+  #isPausedOffScreen = false;
+
+  /** Commands wait until `started` resolves. `emit` emits an event of the cluster to the author's page. */
+  constructor(host: Host, started: Promise<void>, emit: Emit) {
+    this.#host = host;
+    this.#queue = started;
+    this.#report = reporter(host.connection, emit);
+  }
+
+  /** Emits an event for each change since the last call, such as a new leader or a commit. */
+  changed(): void {
+    this.#report();
+  }
+
+  /** Follows the change of an attribute, after the page has read it. Another story, protocol or number of nodes is opened. */
+  attributeChanged(name: string): void {
+    const { page, element } = this.#host;
+    chooseControls(page, element);
+    if (["story", "protocol", "nodes"].includes(name)) this.#enqueue(() => open(this.#host, page.link)).catch(() => {});
+  }
+
+  /** Runs a command such as `beat 3` or `crash leader` after all earlier ones. On an error it shows a notice and rejects. */
+  do(command: string): Promise<void> {
+    return this.#enqueue(async () => {
+      // The code for commands is fetched when it is first needed.
+      const commands = await loadLater();
+      if (!commands) throw new Error(NOT_FETCHED);
+      await commands.command(this.#host, command);
+    });
+  }
+
+  /** Queues `work` behind all earlier commands, so that they never overlap. A failure does not stop later work. */
+  #enqueue(work: () => Promise<void>): Promise<void> {
+    const turn = this.#queue.then(() => this.#runNow(work));
+    this.#queue = turn.catch(() => {});
+    return turn;
+  }
+
+  /** Runs `work` now, then pauses or resumes the cluster as its visibility requires. An error is shown to the reader and thrown again. */
+  async #runNow(work: () => Promise<void>): Promise<void> {
+    const { connection } = this.#host;
+    // `playsOn` is true if the run plays without a moment at which it is to stop.
+    const wasPlaying = connection.playsOn;
+    try {
+      await work();
+    } catch (error) {
+      connection.tellError(error);
+      if (wasPlaying) connection.play();
+      throw error;
+    }
+    this.#pauseOrResume();
+  }
+
+  /**
+   * Records whether the cluster is far outside the viewport. Once earlier commands are done, pauses it if it is, and resumes it if it is
+   * back.
+   */
+  rest(away: boolean): void {
+    this.#isOffScreen = away;
+    void this.#queue.then(() => this.#pauseOrResume());
+  }
+
+  /** Pauses a cluster that was scrolled out of view, and resumes it when it is back. */
+  #pauseOrResume(): void {
+    const { connection } = this.#host;
+    if (this.#isOffScreen && connection.playing) {
+      this.#isPausedOffScreen = true;
+      connection.pause();
+    } else if (!this.#isOffScreen && this.#isPausedOffScreen) {
+      this.#isPausedOffScreen = false;
+      // Unlike `play`, `toggle` plays a story only to its next text or question.
+      if (!connection.playing) connection.toggle();
+    }
+  }
+}
+
+type Emit = <E extends keyof ClusterEvents>(name: E, detail: ClusterEvents[E]["detail"]) => void;
+
+/**
+ * Returns a function to call after each change of the cluster. It emits, through `emit`, each event whose detail has changed since the last
+ * call.
+ */
+function reporter(connection: Connection, emit: Emit): () => void {
+  const lastDetails = new Map<keyof ClusterEvents, string>();
+  // Emits the event `name` if its detail differs from the last one. A null detail is remembered, but not emitted.
+  const emitIfChanged = <E extends keyof ClusterEvents>(name: E, detail: ClusterEvents[E]["detail"] | null) => {
+    const json = JSON.stringify(detail);
+    if (lastDetails.get(name) === json) return;
+    lastDetails.set(name, json);
+    if (detail) emit(name, detail);
+  };
+  return () => {
+    const { view, story } = connection;
+    if (!view) return;
+    const { frame, checks } = view;
+    // A beat is one numbered text of the story; `acts` is the number of actions that the reader needed for its task.
+    emitIfChanged("beat", story && { beat: story.sceneAt(view) + 1, of: story.scenes.length });
+    const term = frame.nodes.find(({ id }) => id === frame.leader)?.server?.term;
+    emitIfChanged("leader", term === undefined ? null : { name: nameIn(frame, frame.leader), term });
+    const index = Math.max(0, ...frame.nodes.map(({ server }) => server?.commitIndex ?? 0));
+    emitIfChanged("commit", index > 0 ? { index } : null);
+    const broken = checks.find(({ holds }) => !holds);
+    emitIfChanged("violation", broken ? { property: broken.name, means: broken.sentence } : null);
+    const judged = story?.judged;
+    emitIfChanged("solved", judged?.state === "solved" ? { acts: judged.spent } : null);
+  };
+}

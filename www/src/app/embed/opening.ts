@@ -1,0 +1,69 @@
+// What an author's element opens: its story, its protocol, or both. The code for protocols is fetched only if it has one.
+
+import { STORY } from "@splitbrain/shared/link.js";
+import type { Connection } from "../../engine/connection.js";
+import { NOT_FETCHED } from "../../ui/panel.js";
+import type { Page } from "../page.js";
+import { openLink } from "../shell/address.js";
+import { loadLater } from "../shell/load-later.js";
+import type { SplitBrain } from "./split-brain.js";
+
+/** An author's element, with the page that it shows and the connection of that page. */
+export interface Host {
+  readonly element: Element;
+  readonly page: Page;
+  readonly connection: Connection;
+}
+
+/** Returns an element's attribute `protocol`, or else the program between its tags; empty if it has neither. */
+export function protocolOf(element: Element): string {
+  const text = element.querySelector(':scope > script[type="text/splitbrain-protocol"]')?.textContent;
+  return element.getAttribute("protocol") || (text ? `${text}\n` : "");
+}
+
+/** Whether the element's programs may come from a stranger, as in the address of a frame. They then run only after a click. */
+export const needsConsent = (element: Element): boolean => element.hasAttribute("confirm");
+
+/** Sets the page's controls to the usual ones for a protocol, if the element has a protocol and no attribute `controls`. */
+export function chooseControls(page: Page, element: Element): void {
+  if (protocolOf(element) && !element.hasAttribute("controls"))
+    page.parts = { ...page.parts, controls: new Set(["editor", "claims", "step", "break"]) };
+}
+
+/** Imports the module that opens a protocol and runs its commands. Rejects with a sentence for the reader if it cannot be fetched. */
+export const loadProtocol = () => import("./protocol.js").catch(() => Promise.reject(new Error(NOT_FETCHED)));
+
+/** Opens the run or the story in the URL fragment `link`, which may be empty, with the element's protocol. Throws if that fails. */
+export async function open(host: Host, link: string): Promise<void> {
+  const { element, page, connection } = host;
+  connection.draftScope = draftScopeOf(element);
+  // A story's link begins with `#story=`. Other links, such as a saved run, bring their own protocol if they have one.
+  const isStory = link.startsWith(STORY);
+  if (link && !isStory) return openLink(connection, link);
+  if (protocolOf(element) || (isStory && page.parts.controls.has("editor")))
+    return (await loadProtocol()).openProtocol(host, link);
+  if (!isStory) return;
+  const storyModule = await loadLater();
+  if (!storyModule) throw new Error(NOT_FETCHED);
+  // With a third argument, even an empty one, the story's code runs without the reader's consent.
+  await storyModule.openLinked(connection, link, needsConsent(element) ? undefined : {});
+}
+
+/**
+ * Returns the name under which the reader's drafts are kept. It is made of the page's address and the element's name, so the author can add other elements
+ * and edit the program. Elements with the same name are counted.
+ */
+function draftScopeOf(element: Element): string {
+  const name = nameOf(element);
+  const all: Element[] = [...(element.constructor as typeof SplitBrain).connected];
+  const place = all.filter((other) => nameOf(other) === name).indexOf(element);
+  return `page/${location.pathname}${location.search}#${name} ${place}`;
+}
+
+/**
+ * Returns the element's id, protocol and story as one string. A text of several lines gives its first line, or nothing if there is an id.
+ */
+function nameOf(element: Element): string {
+  const shorten = (text: string) => (text.includes("\n") && element.id ? "" : text.trim().split("\n", 1)[0]);
+  return JSON.stringify([element.id, shorten(protocolOf(element)), shorten(element.getAttribute("story") ?? "")]);
+}

@@ -1,0 +1,136 @@
+// The protocol of an author's element: where its code comes from, and how it is opened.
+
+import { cut, errorText } from "@splitbrain/shared/format.js";
+import { extras } from "../../engine/extras.js";
+import { authorsFile, linkedText, openLinked } from "../../features/lessons/linked.js";
+import { savedProtocol } from "../../features/workshop/drafts.js";
+import { shelf } from "../../features/workshop/examples.js";
+import type { Source } from "../../features/workshop/sources.js";
+import { configOf } from "../../features/workshop/trial.js";
+import { workshopOf } from "../../features/workshop/workshop.js";
+import { type Host, needsConsent, protocolOf } from "./opening.js";
+import { protocolStyle } from "./protocol-style.js";
+
+export { steerProgram } from "./program.js";
+
+/** So many nodes run an author's program, unless the element says how many. */
+const USUAL_NODES = 3;
+const MOST_NODES = 25;
+/** The title of a program that has no file. */
+const UNNAMED = "the protocol of this cluster";
+
+/** A protocol as an element names it. */
+interface NamedProtocol extends Omit<Source, "key"> {
+  /** Whether it is from the shelf, and so needs no consent. */
+  readonly isOurs: boolean;
+  /** What the decoder has assumed about its file. */
+  readonly note?: string;
+}
+
+/** Opens the element's protocol, or the story in the URL fragment `link` with that protocol. Throws an error that says what is wrong. */
+export async function openProtocol(host: Host, link: string): Promise<void> {
+  const { element, connection } = host;
+  addStyle(host);
+  const given = await loadNamedProtocol(element);
+  if (link) return openStory(host, link, given);
+  if (!given) return;
+  const source = { ...given, key: connection.draftScope };
+  await withConsent(host, given, async () => {
+    // A draft is the reader's saved edit. It records the author's code that it began with.
+    const original = savedProtocol(source.key)?.original ?? source.code;
+    await workshopOf(connection)
+      .open(source)
+      .catch((error: unknown) => {
+        throw source.title === UNNAMED ? error : new Error(`“${source.title}”: ${errorText(error)}`);
+      });
+    if (original !== source.code)
+      connection.say(
+        "The author has changed this program since you edited it. “Restore the original” shows the new one.",
+      );
+    connection.remark(given.note ?? "");
+  });
+}
+
+/** Adds the styles for a protocol to the element's page, unless it has them already. */
+function addStyle({ page: { shadowRoot } }: Host): void {
+  const { styleSheet } = protocolStyle;
+  if (shadowRoot && styleSheet && !shadowRoot.adoptedStyleSheets.includes(styleSheet))
+    shadowRoot.adoptedStyleSheets = [...shadowRoot.adoptedStyleSheets, styleSheet];
+}
+
+/**
+ * Opens the story in the URL fragment `link`. `given` is the element's own protocol, or null. If the story has a protocol, the editor gets
+ * that one with the story's changes, or the reader's version of it.
+ */
+async function openStory(host: Host, link: string, given: NamedProtocol | null): Promise<void> {
+  const { element, connection } = host;
+  const program = given ? { code: given.code, nodes: given.nodes } : {};
+  // An error in the story is ignored here, because `openLinked` reports it with the file's name.
+  const storyProtocol = await extras
+    .storyProgram(await linkedText(link), program.code, program.nodes)
+    .catch(() => null);
+  // With a third argument, even an empty one, `openLinked` runs the story's code without the reader's consent.
+  if (!storyProtocol) return openLinked(connection, link, needsConsent(element) ? undefined : program);
+  await withConsent(host, storyProtocol, async () => {
+    const { title = UNNAMED, changes = [] } = given ?? {};
+    const { code, nodes } = storyProtocol;
+    const workshop = workshopOf(connection);
+    const source = { key: connection.draftScope, title, changes, code, nodes };
+    workshop.setSource(source, savedProtocol(source.key)?.nodes ?? nodes);
+    await openLinked(connection, link, program);
+    connection.remark(given?.note ?? "");
+  });
+}
+
+/** Calls `run` at once if the code needs no consent. Otherwise asks the reader and returns at once: the dialog calls `run` on a yes. */
+async function withConsent(
+  { element, connection }: Host,
+  { code, nodes, isOurs }: Pick<NamedProtocol, "code" | "nodes" | "isOurs">,
+  run: () => Promise<void>,
+): Promise<void> {
+  if (isOurs || !needsConsent(element)) return run();
+  // The dialog reads `json` only to find the protocol. `times` says when MapReduce jobs are submitted, so it is empty here.
+  const json = JSON.stringify({ config: configOf(code, nodes) });
+  connection.askFirst({ json, programs: [{ code, times: [] }], open: run });
+}
+
+/**
+ * Returns the protocol that an element names: a text of several lines, a file, or one of those that come with the page (the shelf). Returns
+ * null if it names none, and throws for an unknown name.
+ */
+async function loadNamedProtocol(element: Element): Promise<NamedProtocol | null> {
+  const named = protocolOf(element);
+  if (!named) return null;
+  const nodes = nodesOf(element);
+  const own = { nodes: nodes ?? USUAL_NODES, changes: [], isOurs: false };
+  if (named.includes("\n")) return { ...own, title: UNNAMED, code: unindented(named) };
+  if (named.includes(".")) {
+    const { text, note } = await authorsFile(named, "protocol");
+    return { ...own, title: cut(named, 80), code: text, note };
+  }
+  const { protocols } = await shelf();
+  const shelved = protocols.find(({ name }) => name === named);
+  if (shelved) return { ...shelved, nodes: nodes ?? shelved.nodes, isOurs: true };
+  const names = protocols.map(({ name }) => name).join(", ");
+  throw new Error(`There is no protocol “${cut(named, 60)}”. Name a file, such as mine.js, or choose from: ${names}.`);
+}
+
+/** Returns the number in the attribute `nodes`; null if there is no such attribute. Throws if it is wrong. */
+function nodesOf(element: Element): number | null {
+  const text = element.getAttribute("nodes");
+  if (text === null) return null;
+  const nodes = Number(text);
+  if (Number.isInteger(nodes) && nodes >= 1 && nodes <= MOST_NODES) return nodes;
+  throw new Error(`“${cut(text, 20)}” is no number of nodes. Choose one from 1 to ${MOST_NODES}.`);
+}
+
+/** Removes the empty lines around a program, and the indentation that all its lines share. */
+function unindented(text: string): string {
+  const lines = text
+    .replace(/^\s*\n/, "")
+    .trimEnd()
+    .split(/\r?\n/);
+  const indents = lines.filter((line) => line.trim()).map((line) => line.search(/\S/));
+  const shared = indents.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
+  return lines.map((line) => `${line.slice(shared)}\n`).join("");
+}

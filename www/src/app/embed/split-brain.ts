@@ -1,0 +1,170 @@
+// <split-brain>: a cluster in any page. Until it comes near the window it is a still picture and costs a few kilobytes. Then it fetches the
+// rest of the code and the engine.
+
+import type { Cluster } from "splitbrain/element";
+import { declarations } from "../../ui/style/palette.js";
+import type { Page } from "../page.js";
+import type { Embedded } from "./embedded.js";
+
+/** A cluster that was removed for this many milliseconds is ended. Notebooks remove what is scrolled away, and put it back later. */
+const END_AFTER_MS = 30_000;
+/** How near the window a cluster is started, and how far away it is paused. */
+const NEAR = "300px";
+
+const sheet = new CSSStyleSheet();
+sheet.replaceSync(`
+:host { ${declarations()} display: block; position: relative; container-type: inline-size; height: 440px; min-width: min(100%, 300px);
+    --stage: initial; --rows: initial;
+  direction: ltr; text-align: start; letter-spacing: normal; text-transform: none; white-space: normal; }
+:host([controls*="timeline"]) { height: 600px; }
+:host([protocol]), :host(:state(protocol)) { height: 720px; }
+:host([controls="all"]) { height: auto; }
+:host([theme="light"]) { color-scheme: light; }
+:host([theme="dark"]) { color-scheme: dark; }
+:host([hidden]) { display: none; }
+.still { box-sizing: border-box; height: 100%; padding: 16px; overflow: auto; display: grid; gap: 12px; place-content: center; justify-items: center;
+  text-align: center; font: 14px/1.5 system-ui, sans-serif; color: var(--soft); background: var(--ground); }
+.still p { unicode-bidi: plaintext; }
+.still svg { width: min(100%, 260px); fill: none; stroke: var(--faint); stroke-width: 2; }
+.still text { fill: var(--soft); stroke: none; text-anchor: middle; font-size: 13px; }
+`);
+
+const SERVERS = 5;
+
+/**
+ * Creates the placeholder for a cluster that has not started: a drawing of servers, and the content that the author put into the element.
+ */
+function stillPicture(): HTMLElement {
+  const box = document.createElement("div");
+  box.className = "still";
+  const places = Array.from({ length: SERVERS }, (_, i) => {
+    const angle = (2 * Math.PI * i) / SERVERS;
+    return { name: `S${i + 1}`, x: Math.round(130 + 90 * Math.sin(angle)), y: Math.round(110 - 80 * Math.cos(angle)) };
+  });
+  box.innerHTML = `<svg viewBox="0 0 260 210" aria-hidden="true">${places
+    .map(({ name, x, y }) => `<circle cx="${x}" cy="${y}" r="21"/><text x="${x}" y="${y + 5}">${name}</text>`)
+    .join("")}</svg><p><slot>A cluster of servers, which starts when it comes into view.</slot></p>`;
+  return box;
+}
+
+export class SplitBrain extends HTMLElement implements Cluster {
+  static readonly observedAttributes = ["story", "theme", "controls", "panel", "protocol", "nodes"];
+  /** All that are in the page, in shadow roots too. */
+  static readonly connected = new Set<SplitBrain>();
+  /** Called when another one comes into the page, perhaps with more text around it. */
+  static joined: () => void = () => {};
+
+  readonly #root = this.attachShadow({ mode: "open" });
+  readonly #states = this.attachInternals().states;
+  /** What is shown, once its code is there. */
+  #page: Page | null = null;
+  #embedded: Embedded | null = null;
+  #loading: Promise<Page> | null = null;
+  #isNear = false;
+  #endTimer: ReturnType<typeof setTimeout> | undefined;
+  readonly #viewportObserver = new IntersectionObserver((seen) => this.#setNear(seen.at(-1)?.isIntersecting ?? false), {
+    rootMargin: NEAR,
+  });
+
+  /** Shows the still picture. Nothing is fetched yet. */
+  constructor() {
+    super();
+    this.#root.adoptedStyleSheets = [sheet];
+    this.#root.append(stillPicture());
+  }
+
+  /** Registers the element and cancels its pending end. The full application starts at once; a cluster starts near the viewport. */
+  connectedCallback() {
+    clearTimeout(this.#endTimer);
+    SplitBrain.connected.add(this);
+    SplitBrain.joined();
+    // CSS cannot select the host by its children, so an inline protocol is recorded as a custom state.
+    if (this.querySelector('[type="text/splitbrain-protocol"]')) this.#states.add("protocol");
+    if (this.#isFullApplication) void this.start();
+    else this.#viewportObserver.observe(this);
+  }
+
+  /** Ends the cluster and shows the still picture again, unless the element returns to the page within `END_AFTER_MS` milliseconds. */
+  disconnectedCallback() {
+    this.#viewportObserver.disconnect();
+    SplitBrain.connected.delete(this);
+    this.#endTimer = setTimeout(() => {
+      this.#page?.end();
+      this.#page = null;
+      this.#embedded = null;
+      this.#loading = null;
+      this.#root.replaceChildren(stillPicture());
+    }, END_AFTER_MS);
+  }
+
+  /** Passes a changed attribute on to the running page. Before the start there is nothing to do: the page reads them all then. */
+  attributeChangedCallback(name: string, before: string | null, now: string | null) {
+    if (before === now || !this.#page) return;
+    // Only the full application opens a new story here. An embedded cluster queues that in `attributeChanged`.
+    if (name !== "story" || this.#embedded) this.#page.read(this);
+    else if (now) void this.#page.open(now);
+    this.#embedded?.attributeChanged(name);
+  }
+
+  /** Starts the cluster if needed, and runs a command such as `crash leader`. With `controls="all"` the command is ignored. */
+  async do(command: string): Promise<void> {
+    await this.start();
+    await this.#embedded?.do(command);
+  }
+
+  /** Fetches the code and shows the cluster. Later calls return the same promise, unless the fetch failed. */
+  start(): Promise<Page> {
+    this.#loading ??= this.#load().catch((error: unknown) => {
+      // The next call tries again.
+      this.#loading = null;
+      throw error;
+    });
+    return this.#loading;
+  }
+
+  /** Whether this element is the full application, and not a cluster that is embedded in an author's page. */
+  get #isFullApplication(): boolean {
+    return this.getAttribute("controls") === "all";
+  }
+
+  /** Imports the application's code, and replaces the still picture with the running cluster. */
+  async #load(): Promise<Page> {
+    // Only a cluster in an author's page takes commands and reports events.
+    const [{ Page }, embedding] = await Promise.all([
+      import("../page.js"),
+      this.#isFullApplication ? null : import("./embedded.js"),
+    ]);
+    const page = new Page();
+    page.setAttribute("exportparts", "stage, story, panel, controls, editor, claims");
+    page.read(this);
+    embedding?.prepare(page, this);
+    this.#root.replaceChildren(page);
+    if (embedding) {
+      // Emits an event of the cluster on this element, for the author's scripts.
+      const emit = (name: string, detail: unknown) => this.dispatchEvent(new CustomEvent(name, { detail }));
+      // `join` creates the observer, and calls its `changed` after every change of the run.
+      this.#embedded = page.join(
+        (connection, started) => new embedding.Embedded({ element: this, page, connection }, started, emit),
+      );
+      // `rest(true)` pauses the cluster while it is far from the viewport.
+      this.#embedded.rest(!this.#isNear);
+      embedding.applyEmbeddedLayout(page);
+    }
+    this.#page = page;
+    return page;
+  }
+
+  /** Starts or resumes the cluster when it comes near the viewport, and pauses it when it leaves. */
+  #setNear(isNear: boolean) {
+    this.#isNear = isNear;
+    this.#embedded?.rest(!isNear);
+    if (!isNear || this.#page) return;
+    this.start().catch(() => {
+      const words = this.#root.querySelector("p");
+      if (words) words.textContent = "This cluster could not be fetched. Check the connection, and reload the page.";
+    });
+  }
+}
+
+// A page may load this from two places. The first one stays.
+if (!customElements.get("split-brain")) customElements.define("split-brain", SplitBrain);

@@ -1,0 +1,12 @@
+// The tutorials: pages of ours that use the element as the pages of others do. After the first visit they need no network either.
+
+import "./splitbrain.js";
+
+if (import.meta.env.PROD && "serviceWorker" in navigator) {
+  // The message makes the service worker cache all files of the site, also the code that runs stories.
+  void navigator.serviceWorker
+    .register("../../offline.js")
+    .then(() => navigator.serviceWorker.ready)
+    .then(({ active }) => active?.postMessage("keep everything"))
+    .catch(() => {});
+}

@@ -1,0 +1,40 @@
+// Reads the URL fragment, which can hold a saved run (`PREFIX`), a story (`STORY`: a narrated run, written as text), the name of a
+// protocol, or a failure that `splitbrain test --watch` serves (`FAILURE`).
+
+import { FAILURE } from "@splitbrain/shared/failure-link.js";
+import { decode, PREFIX, STORY } from "@splitbrain/shared/link.js";
+import type { Connection } from "../../engine/connection.js";
+import { PROTOCOL } from "../../model/fragments.js";
+import { NOT_FETCHED } from "../../ui/panel.js";
+import { loadBench, loadLater } from "./load-later.js";
+
+/** Whether a fragment names or holds a run, a story, a protocol or a failure. */
+export const isLink = (hash: string) => [PREFIX, STORY, PROTOCOL, FAILURE].some((kind) => hash.startsWith(kind));
+
+/**
+ * Converts the attribute `story` to a URL fragment. The attribute is a name (`raft/election`), a file (`lost-leader.txt`), a
+ * link with or without its `#`, or a story's own text of several lines.
+ */
+export function linkOf(story: string): string {
+  const fragment = `#${story.slice(story.indexOf("#") + 1)}`;
+  return isLink(fragment) && !story.includes("\n") ? fragment : STORY + story;
+}
+
+/** Returns the URL fragment for an element's attribute `story`, or for the story in its `<script>` child; empty if it has neither. */
+export function linkIn(element: Element): string {
+  const text = element.querySelector(':scope > script[type="text/splitbrain-story"]')?.textContent;
+  // The line break makes `linkOf` take the text as a story, even if it has only one line.
+  const story = element.getAttribute("story") || (text && `${text}\n`);
+  return story ? linkOf(story) : "";
+}
+
+/** Opens the run or the story in the URL fragment `hash`, for which `isLink` must hold. Throws if it cannot be opened. */
+export async function openLink(connection: Connection, hash: string): Promise<void> {
+  if (hash.startsWith(PREFIX)) return connection.openScript(await decode(hash.slice(PREFIX.length)));
+  if (hash.startsWith(PROTOCOL)) return (await loadBench()).openNamed(connection, hash.slice(PROTOCOL.length));
+  if (hash.startsWith(FAILURE)) return (await import("./served-failure.js")).openServedFailure(hash);
+  // The code for stories is in the part of the page that is imported on demand.
+  const later = await loadLater();
+  if (!later) throw new Error(NOT_FETCHED);
+  await later.openLinked(connection, hash);
+}

@@ -1,0 +1,198 @@
+// The top bar: the buttons that act on the cluster, and those of the page.
+//
+// `parts` says what is shown. `parts.all` is true in the full application, and false when it is embedded in another page. `parts.small`
+// is true in the simple view, which has the time controls below the cluster and not in this bar. A *story* is a narrated run.
+
+import { seconds } from "@splitbrain/shared/format.js";
+import { html, nothing } from "lit";
+import type { Connection } from "../../engine/connection.js";
+import type { Parts, Tab } from "../../model/parts.js";
+import { shape, type View } from "../../model/view.js";
+import { LOGO } from "../../ui/logo.js";
+import type { LogsDoor } from "./logs-launcher.js";
+import { type ThemeChoice, themeAfter } from "./theme.js";
+import { timeControls } from "./time-controls.js";
+
+export type DialogName = "sb-new-run" | "sb-members" | "sb-partition" | "sb-share" | "sb-keys" | "sb-break-menu";
+
+/** What the page does for its bar. */
+export interface Bar {
+  readonly connection: Connection;
+  readonly view: View | null;
+  readonly parts: Parts;
+  readonly theme: ThemeChoice;
+  /** Whether the welcome screen is shown. */
+  readonly doors: boolean;
+  readonly logs: LogsDoor;
+  open(dialog: DialogName): void;
+  showTab(tab: Tab): void;
+  /** Starts the full-screen view for a projector. */
+  present(): void;
+  /** Opens the editor for protocols. */
+  write(): void;
+  /** Switches to the simple view, or with false to the view with all details. */
+  setSmall(small: boolean): void;
+  setTheme(theme: ThemeChoice): void;
+}
+
+/** Draws the top bar, with the controls that `bar.parts` enables. */
+export function header(bar: Bar) {
+  const { connection, view } = bar;
+  const { all, controls } = bar.parts;
+  if (bar.parts.small) return simpleHeader(bar);
+  return html`<header part="controls" role=${all ? nothing : "group"} aria-label=${all ? nothing : "Controls"}>
+    ${all ? LOGO : nothing}
+    ${timeControls(connection, bar.parts)}
+    ${controls.has("crash") && view ? crashButtons(connection, view) : nothing}
+    <span class="space"></span>
+    ${all ? wayBack(connection) : nothing} ${bar.logs.wasOpen ? logsButton(bar) : nothing}
+    <span class="facts">${all && view ? runSummary(view) : nothing} ${controls.has("checks") && view ? verdictButton(bar, view) : nothing}</span>
+    ${controls.has("break") ? breakSomething(bar) : nothing}
+    ${
+      all
+        ? html`${newRunButton(bar)} ${shareButton(bar)}
+            <button
+              class="icon present"
+              aria-label="Present"
+              title="Fill the screen, for a projector (e)"
+              ?disabled=${!view}
+              @click=${() => bar.present()}
+            >${PRESENT_ICON}</button>
+            ${themeButton(bar)} ${detailsButton(bar)} ${keysButton(bar)}`
+        : nothing
+    }
+  </header>`;
+}
+
+const PRESENT_ICON = html`<svg viewBox="0 0 14 14" width="14" aria-hidden="true">
+  <path d="M1 5V1h4M9 1h4v4M13 9v4H9M5 13H1V9" fill="none" stroke="currentColor" stroke-width="1.6" />
+</svg>`;
+
+/** Draws the top bar of the simple view. It has fewer buttons on the welcome screen and while a story is open. */
+function simpleHeader(bar: Bar) {
+  const { connection, view, doors: isWelcomeScreen } = bar;
+  if (isWelcomeScreen)
+    return html`<header>${LOGO}<span class="space"></span>${shareButton(bar)} ${keysButton(bar)}</header>`;
+  const clusterButtons = html`${view ? crashButtons(connection, view) : nothing}
+    <button title="Let a client write a key, and follow it to every server (2)" ?disabled=${!view} @click=${() => bar.showTab("kv")}>Put a key</button>
+    <button
+      class="job"
+      title="Count the words of a book with MapReduce, on workers that may crash (4)"
+      ?disabled=${!view}
+      @click=${() => bar.showTab("mapreduce")}
+    >Run a job</button>`;
+  return html`<header>${LOGO} ${connection.story ? nothing : clusterButtons} ${breakSomething(bar)}
+    <span class="space"></span>
+    ${wayBack(connection)} ${bar.logs.wasOpen || !connection.story ? logsButton(bar) : nothing}
+    ${
+      connection.story
+        ? nothing
+        : html`<button title="Short lessons that ask before they show (8)" @click=${() => bar.showTab("stories")}>Learn</button>
+            <button class="own" title="Run and judge what you wrote for the MIT labs (9)" @click=${() => bar.showTab("labs")}>Your lab</button>
+            <button class="job" title="Write a protocol in JavaScript, or change Paxos (l)" @click=${bar.write}>Protocols</button>
+            ${newRunButton(bar)}`
+    }
+    <button class="present" title="Fill the screen, for a projector (e)" ?disabled=${!view} @click=${() => bar.present()}>Present</button>
+    ${shareButton(bar)} ${detailsButton(bar)} ${keysButton(bar)}</header>`;
+}
+
+/** Draws a button that crashes the leader and, if a server is down, a button that restarts it. */
+function crashButtons(connection: Connection, { frame }: View) {
+  const leader = frame.nodes.find(({ id }) => id === frame.leader);
+  const down = frame.nodes.find(({ kind, status }) => kind === "server" && status === "down");
+  return html`<button
+    title="It forgets all that is not on its disk"
+    ?disabled=${!leader}
+    @click=${() => leader && void connection.act({ do: "crash", node: leader.id })}
+  >Crash ${leader ? leader.name : "the leader"}</button>
+    ${
+      down
+        ? html`<button
+            title="It comes back with what is on its disk"
+            @click=${() => void connection.act({ do: "restart", node: down.id })}
+          >Restart ${down.name}</button>`
+        : nothing
+    }`;
+}
+
+/** Draws the button “Break something” with its menu of faults. */
+export const breakSomething = ({ connection, view, parts, open }: Bar) =>
+  html`<span class="break"><button
+    aria-haspopup="menu"
+    aria-expanded="false"
+    title="Break something (f)"
+    ?disabled=${!view}
+    @click=${() => open("sb-break-menu")}
+  >
+    <span>Break<span class="rest"> something</span></span><kbd aria-hidden="true">f</kbd></button><sb-break-menu
+      .connection=${connection}
+      .view=${view}
+      ?embedded=${!parts.all}
+    ></sb-break-menu></span>`;
+
+/** Draws the button that returns to the visitor's own run, if a story or another run has replaced that run. */
+export function wayBack(connection: Connection) {
+  // `left` lists the runs that the visitor has left, the latest last.
+  const run = connection.left.at(-1);
+  return run
+    ? html`<button
+        class="back"
+        title="Go on with your own run, which you left at ${seconds(run.at)}"
+        @click=${() => void connection.takeBack()}
+      >◂<span class="hidden-text">Back to</span> my run</button>`
+    : nothing;
+}
+
+/** Draws the button that opens the logs of the user's own servers. Before they were open, only a wide bar has room for it. */
+const logsButton = ({ logs }: Bar) =>
+  html`<button class=${logs.wasOpen ? "back" : "roomy"} title="Draw and judge the logs of your own servers (v)" @click=${() => void logs.open()}>${
+    logs.wasOpen ? html`◂<span class="hidden-text">Back to</span> my logs` : "Your logs"
+  }</button>`;
+
+/** Draws the seed of the run and the size of its cluster. */
+const runSummary = ({ config }: View) =>
+  html`<span class="shape"><span class="seed">seed <b class="mono">${config.seed}</b> · </span>${shape(config)}</span>`;
+
+/** Draws the button that says how many properties hold or are broken, and opens the Checks panel. */
+function verdictButton(bar: Bar, { frame, config }: View) {
+  const { holds, broken } = frame.verdict;
+  const bad = broken > 0;
+  const n = bad ? broken : holds;
+  const verb = bad ? "broken" : n === 1 ? "holds" : "hold";
+  // The answers of a user's own service are judged by its tests and under History, so they are not among these properties.
+  const ofWhat = config.seating?.service ? " of Raft" : "";
+  return html`<button class="verdict ${bad ? "bad" : ""}" title="Open the checks" @click=${() => bar.showTab("checks")}>
+    <i aria-hidden="true">${bad ? "✕" : "✓"}</i> <span>${n}<span class="rest"> ${n === 1 ? "property" : "properties"}${ofWhat}</span> ${verb}</span></button>`;
+}
+
+const newRunButton = ({ view, open }: Bar) =>
+  html`<button
+    title="Choose the servers, the clients, the network and the disks of a new run (n)"
+    ?disabled=${!view}
+    @click=${() => open("sb-new-run")}
+  ><span>New<span class="rest"> run</span></span> <kbd aria-hidden="true">n</kbd></button>`;
+
+export const shareButton = ({ view, open }: Bar) =>
+  html`<button title="Share, save or open a run (s)" ?disabled=${!view} @click=${() => open("sb-share")}>Share <kbd aria-hidden="true">s</kbd></button>`;
+
+/** Draws the button that opens the list of keyboard shortcuts. */
+export const keysButton = ({ open }: Bar) =>
+  html`<button class="icon" aria-label="Keys" title="All keys (?)" @click=${() => open("sb-keys")}>?</button>`;
+
+/** Draws the button that switches between the simple view (`small`) and the view with all details. */
+export const detailsButton = ({ parts: { small }, setSmall }: Bar) =>
+  html`<button
+    title=${small ? "Show the logs, the checks, the rules, the workers and every control (x)" : "Show only the cluster (x)"}
+    @click=${() => setSmall(!small)}
+  ><span>${small ? "All" : "Fewer"}<span class="rest"> details</span></span></button>`;
+
+/** Draws the button that shows the colour theme and changes to the next one. */
+function themeButton({ theme, setTheme }: Bar) {
+  const next = themeAfter(theme);
+  return html`<button
+    class="icon theme"
+    aria-label="Theme: ${theme}"
+    title="Theme: ${theme}. Change to ${next}"
+    @click=${() => setTheme(next)}
+  >${theme === "system" ? "◐" : theme === "light" ? "☀" : "☾"}</button>`;
+}

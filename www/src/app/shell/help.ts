@@ -1,0 +1,86 @@
+// The dialog that lists the page's keys, and what the signs on the stage mean.
+
+import { css, html } from "lit";
+import { customElement } from "lit/decorators.js";
+import { Dialog } from "../../ui/dialog.js";
+
+/** The keys as people read them. What they do is in shell/page-keys.ts. */
+const KEYS: readonly (readonly [string, string])[] = [
+  ["space", "Play or pause"],
+  ["→", "One step forward"],
+  ["←", "One step back"],
+  [", and .", "Slower, faster"],
+  ["a", "Slow where something happens, quick in between"],
+  ["[ and ]", "Previous, next election"],
+  ["f", "Break something"],
+  ["p", "Partition the servers…"],
+  ["m", "Change the members of the cluster…"],
+  ["h", "Heal: open all links"],
+  ["c", "Crash or restart the selected node"],
+  ["i", "Isolate the selected node"],
+  ["t", "Fire the selected server's timer"],
+  ["1 – 9", "Logs, Key/value, History, MapReduce, Checks, Steps, Rules, Stories, Labs"],
+  ["d", "Another picture: ring, diagram, two futures"],
+  ["x", "All details, or only the cluster"],
+  ["e", "Present on the whole screen; Escape leaves"],
+  ["w", "Why? The causes of what just happened"],
+  ["n", "New run…"],
+  ["l", "Write a protocol; there, choose another one"],
+  ["v", "View the logs of your own servers"],
+  ["s", "Share, save or open a run"],
+  ["Tab, then arrows", "Among servers, clients and workers; Enter selects"],
+  ["Escape", "Close what is open, or deselect"],
+  ["?", "This list"],
+];
+
+/** The keys beside a protocol. What they do is in protocol-workshop/bench.ts. */
+const PROTOCOL_KEYS: typeof KEYS = [
+  ["g", "Into the editor. Escape, then Tab, leaves it"],
+  ["k", "Reference of protocols"],
+  ["o", "Change one thing…"],
+  ["b", "Find a run that breaks it"],
+  ["q", "Make a request…"],
+  ["r", "From the start, with the same faults"],
+  ["z", "The planned requests, from the start"],
+  ["Ctrl Space", "In the editor: complete a word, and explain it"],
+  ["Ctrl Enter", "In the editor: find a run that breaks it, or judge a challenge"],
+];
+
+/** What stands on messages, nodes and controls. */
+const SIGNS: readonly (readonly [string, string])[] = [
+  ["V", "A candidate asks for a vote"],
+  ["A", "The leader sends entries of its log"],
+  ["S", "The leader sends a snapshot"],
+  ["K", "A client sends an operation"],
+  ["T", "A worker asks for a task, or reports one"],
+  ["F", "A file is read or written"],
+  ["+ and –", "The answer: yes or done; no or refused"],
+  ["a dot", "A heartbeat, or its answer"],
+  ["t3 · 5", "On the disk of a server: term 3 and 5 log entries"],
+  ["#1", "The first operation of a client"],
+  ["J and D", "The coordinator of the MapReduce job, and the store of its files"],
+  ["1/10", "The run goes at a tenth of real time. “auto” slows it down where something happens"],
+];
+
+@customElement("sb-keys")
+export class Keys extends Dialog {
+  static override styles = css`
+    th {
+      white-space: nowrap;
+    }
+  `;
+  protected readonly heading = "Keys and signs";
+
+  /** Draws the tables of keys and signs. The keys for a protocol appear only if the run has one. */
+  protected body() {
+    const table = (label: string, rows: typeof KEYS) =>
+      html`<table aria-label=${label}>${rows.map(([key, what]) => html`<tr><th scope="row" class="mono">${key}</th><td>${what}</td></tr>`)}</table>`;
+    return html`${this.connection.view?.config.protocol ? table("Keys for a protocol", PROTOCOL_KEYS) : ""}
+      ${table("Keys", KEYS)}
+      <p class="soft">With a mouse or a finger: drag a line between servers or a loop around some to separate them;
+        drag a message along its way, to its receiver or off its line; drag a fault above the timeline to another time.
+        Click a link to cut it or to change its quality, and a message for all that can be done to it. Keys work while Splitbrain has the focus.</p>
+      <h3>What the signs mean</h3>
+      ${table("Signs", SIGNS)}`;
+  }
+}

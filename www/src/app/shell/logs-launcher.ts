@@ -1,0 +1,70 @@
+// The way into the view of a user's own server logs, and back. The view and its engine are fetched when it is first opened.
+
+import { html, nothing } from "lit";
+import type { Connection } from "../../engine/connection.js";
+import { isLogs, LOGS } from "../../model/fragments.js";
+import { NOT_FETCHED } from "../../ui/panel.js";
+import type { Theme } from "../../ui/style/palette.js";
+import type { Page } from "../page.js";
+
+export class LogsDoor {
+  /** Whether the logs have the window. */
+  isOpen = false;
+  /** Whether they have had it in this visit. The view then stays in the page, so that it keeps its place. */
+  wasOpen = false;
+  /** The fragment of the address that the cluster had, and whether its run played. */
+  #before = { hash: "", played: false };
+
+  constructor(
+    readonly page: Page,
+    readonly connection: Connection,
+  ) {}
+
+  /** Fetches the view and starts its engine. Returns null if the view cannot be fetched. */
+  async prepare() {
+    const view = await import("../../features/server-logs/view.js").catch(() => null);
+    view?.warmUp();
+    return view;
+  }
+
+  /** Shows the logs, and pauses the run. `files` are added to them, and so is a lesson in the address. */
+  async open(files: readonly File[] = []): Promise<void> {
+    const { hash } = location;
+
+    const view = await this.prepare();
+    if (!view) return this.connection.say(NOT_FETCHED, "error");
+    if (!this.isOpen) this.#before = { hash: isLogs(hash) ? "" : hash, played: false };
+    // With an entry of its own, the browser's Back leads to the cluster.
+    if (!isLogs(location.hash)) history.pushState(null, "", LOGS);
+    this.page.setAddress(LOGS);
+    this.isOpen = this.wasOpen = true;
+    this.connection.dismiss();
+    void this.#pauseRun();
+    this.page.requestUpdate();
+    await view.receive(files, isLogs(hash) ? hash.slice(LOGS.length + 1) : "");
+  }
+
+  /** Pauses the run, as soon as there is one. */
+  async #pauseRun(): Promise<void> {
+    await this.page.started;
+    if (!this.isOpen) return;
+    this.#before.played ||= this.connection.playing;
+    this.connection.pause();
+  }
+
+  /** Shows the cluster again. Its run plays on if it played before, unless a story has taken its place. */
+  close(): void {
+    if (!this.isOpen) return;
+    this.isOpen = false;
+    this.page.setAddress(isLogs(location.hash) ? this.#before.hash : location.hash);
+    if (this.#before.played && !this.connection.story) this.connection.play();
+    this.page.requestUpdate();
+    this.page.focus({ preventScroll: true });
+  }
+
+  /** Draws the view, once it has been opened. */
+  draw(theme: Theme) {
+    if (!this.wasOpen) return nothing;
+    return html`<sb-server-logs ?hidden=${!this.isOpen} .connection=${this.connection} .theme=${theme} @sb-close=${() => this.close()}></sb-server-logs>`;
+  }
+}

@@ -1,0 +1,46 @@
+// What a reload of the page brings back: the run with its moment, the story that was open, and the runs that the visitor can go back to.
+
+import type { Connection } from "../../engine/connection.js";
+import { keep, kept } from "../../engine/session-run.js";
+import { NOT_FETCHED } from "../../ui/panel.js";
+import { loadLater } from "./load-later.js";
+
+/** Saves the run in this tab's session storage, so that a reload restores it. `hash` is the URL fragment that was last opened. */
+export function keepRun(connection: Connection, hash: string): void {
+  // `script` is the run as JSON, and `programs` says whether the user lets its programs run. `left` lists the runs to go back to.
+  const { view, recorded: script, programs, left, story } = connection;
+  if (!view || script === null) return;
+  const { at, step } = view.frame.moment;
+  keep({
+    run: { script, programs, at, step },
+    left,
+    story: story?.context.listed?.text ?? null,
+    hash,
+  });
+}
+
+/**
+ * Reopens the run that `keepRun` saved for this URL. Returns false if there is none, or if it was too large or cannot be opened; a notice
+ * then says why.
+ */
+export async function bringBack(connection: Connection): Promise<boolean> {
+  const saved = kept(location.hash);
+  if (saved === "too large")
+    connection.say("Your last run was too large for the browser to keep. Share can save such a run as a file.");
+  if (saved === null || saved === "too large") return false;
+  try {
+    // A story (a narrated run) and a user's own Raft (`program`) need code that is imported on demand.
+    const isPlainRun = saved.story === null && !saved.run.script.includes('"program":{');
+    if (isPlainRun) await connection.restore(saved.run);
+    else {
+      const later = await loadLater();
+      if (!later) throw new Error(NOT_FETCHED);
+      await later.reopen(connection, saved);
+    }
+    connection.restoreLeft(saved.left);
+    return true;
+  } catch (error) {
+    connection.tellError(error);
+    return false;
+  }
+}

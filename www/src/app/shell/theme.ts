@@ -1,0 +1,29 @@
+// The theme that a visitor has chosen, which this browser keeps, or else that of the page.
+
+import { store, stored } from "../../ui/dom/storage.js";
+import type { Theme } from "../../ui/style/palette.js";
+
+const THEMES = ["system", "light", "dark"] as const;
+export type ThemeChoice = (typeof THEMES)[number];
+
+export const DARK = "(prefers-color-scheme: dark)";
+
+/** Returns the theme of the page around an element, from its CSS `color-scheme`. If that allows both, the system's preference decides. */
+export function themeAround(element: Element): Theme {
+  const scheme = getComputedStyle(element).colorScheme;
+  const isDark = /dark/.test(scheme) && (!/light/.test(scheme) || matchMedia(DARK).matches);
+  return isDark ? "dark" : "light";
+}
+
+const KEY = "splitbrain.theme";
+
+/** Returns the theme choice with this name; "system" for a missing or unknown name. */
+export const themeOf = (name: string | null): ThemeChoice => THEMES.find((theme) => theme === name) ?? "system";
+
+/** Returns the theme that the visitor chose earlier in this browser; null if none is stored. */
+export const storedTheme = (): ThemeChoice | null => THEMES.find((theme) => theme === stored(KEY)) ?? null;
+export const storeTheme = (theme: ThemeChoice): void => store(KEY, theme);
+
+/** Returns the next choice in the theme button's cycle: system, light, dark. */
+export const themeAfter = (theme: ThemeChoice): ThemeChoice =>
+  THEMES[(THEMES.indexOf(theme) + 1) % THEMES.length] ?? "system";

@@ -1,0 +1,54 @@
+// The events of the space-time diagram, from a worker that goes through the run again.
+
+import type { Diagram, DiagramTold } from "splitbrain/extras";
+import type { Place } from "../model/narration.js";
+import { ExtrasWorker, prepare, type SavedRun } from "./extras.js";
+import type { Remote } from "./worker/contract.js";
+
+export class DiagramWorker {
+  readonly #worker = new ExtrasWorker();
+  #diagram: Remote<Diagram> | null = null;
+
+  /**
+   * Replays a run for a limited real time, and returns the diagram's data so far. Call it again until `seen` is not null.
+   * `run` is the run to replay, or null if it has not changed. `to` is the moment at which the replay ends.
+   * In the result, `seen` has the events between `from` and `until` (microseconds), `reached` is the time replayed so far, `outages` are
+   * the times when nodes were down, and `words` are the names of the kinds of event.
+   */
+  async look({ run, to, from, until }: { run: SavedRun | null; to: Place; from: number; until: number }) {
+    const { extras } = this.#worker;
+    if (run) {
+      // The replay needs the user's own Raft (the guest), if there is one, and the input texts of the run's jobs.
+      await extras.loadGuest();
+      const texts = await prepare(extras, run);
+      // An existing diagram takes the changed run. The first run opens a new one.
+      await this.#diagram?.follow(run.script, texts, run.programs);
+      this.#diagram ??= await extras.Diagram.open(run.script, texts, run.programs);
+    }
+    const diagram = this.#diagram;
+    if (!diagram) throw new Error("No run is open.");
+    // `goOn` replays a limited number of steps, and returns true once it has reached `to`.
+    const events = (await diagram.goOn(to.at, to.step)) ? diagram.between(from, until) : null;
+    const [seen, reached, outages, words] = await Promise.all([
+      events,
+      diagram.until(),
+      diagram.outages(),
+      diagram.ownWords(),
+    ]);
+    return { seen, reached, outages, words };
+  }
+
+  /**
+   * Describes a step or, with `to`, the undelivered message that the step sent to that node. Returns null if no run is open or there is no
+   * such event.
+   */
+  async tell(step: number, to: number | null): Promise<DiagramTold | null> {
+    return this.#diagram?.tell(step, to) ?? null;
+  }
+
+  /** Ends the worker. The next call of `look` must bring the run. */
+  discard(): void {
+    this.#worker.engine.discard();
+    this.#diagram = null;
+  }
+}

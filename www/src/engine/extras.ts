@@ -1,0 +1,115 @@
+// The extras, the second WebAssembly module, as the page calls them. They run in a worker, and their objects stay there:
+//
+//     const hunt = await new extras.Hunt(await openRun(extras, start), seed);
+//     const progress = await hunt.advance(200);
+
+import { proxy } from "comlink";
+import type { Difference, Playground } from "splitbrain/extras";
+import type { Place } from "../model/narration.js";
+import { textsIn } from "./texts.js";
+import { Engine, EngineLost, GivenUp } from "./watchdog.js";
+import { type Call, type Extras, type Handle, isHandle, type Remote } from "./worker/contract.js";
+
+/** The handle behind each remote object, and the number of handles so far. */
+const handles = new WeakMap<object, Handle>();
+let handleCount = 0;
+
+/** A worker that runs the extras. It starts at the first call. After a trap or a time-out the next call starts another one. */
+export class ExtrasWorker {
+  readonly engine = new Engine();
+  readonly extras = this.#makeProxy(null, []) as Extras;
+
+  /** `patience` is the time-out of each call in milliseconds. */
+  constructor(readonly patience = 60_000) {}
+
+  /** Returns a proxy that forwards calls to the worker. `path` lists the property names from `target`, or from the module if null. */
+  #makeProxy(target: Handle | null, path: readonly string[]): object {
+    return new Proxy(class {}, {
+      // Without `then`, `await` does not take the proxy for a promise.
+      get: (_, name) =>
+        typeof name === "symbol" || name === "then" ? undefined : this.#makeProxy(target, [...path, name]),
+      apply: (_, _this, args) => this.#call({ target, path, isConstructor: false }, args),
+      construct: (_, args) => this.#call({ target, path, isConstructor: true }, args),
+    });
+  }
+
+  /**
+   * Calls a function of the extras in the worker. `args` are the arguments: plain data, remote objects of this worker, or callbacks that
+   * return nothing. After a trap or a time-out the worker is discarded, and the error is thrown.
+   */
+  async #call(call: Omit<Call, "result">, args: readonly unknown[]): Promise<unknown> {
+    let hasAnswered = false;
+    const transferable = args.map((value) => {
+      if (typeof value !== "function") return value;
+      // A callback has a channel of its own, so its message can come after the answer. It is ignored then.
+      return handles.get(value) ?? proxy((...callbackArgs: unknown[]) => void (hasAnswered || value(...callbackArgs)));
+    });
+    try {
+      // If the call returns a WebAssembly object, the worker keeps it under this handle and answers with the handle.
+      const result = { wasmObject: ++handleCount };
+      const answer = await this.engine.call(
+        (host) => host.callExtras({ ...call, result }, ...transferable),
+        this.patience,
+      );
+      if (!isHandle(answer)) return answer;
+      const object = this.#makeProxy(answer, []);
+      handles.set(object, answer);
+      return object;
+    } catch (error) {
+      // `GivenUp` means that the call was cancelled. The worker is not at fault then, and may have been replaced already.
+      if (error instanceof EngineLost && !(error instanceof GivenUp)) this.engine.discard();
+      throw error;
+    } finally {
+      hasAnswered = true;
+    }
+  }
+}
+
+const shared = new ExtrasWorker();
+
+/** The extras for short calls, such as those of stories. Long work belongs in a `Search`. */
+export const { extras } = shared;
+
+/** Cancels all calls of `extras` that are under way. */
+export const cancelExtras = (): void => shared.engine.discard();
+
+/** A run as a script. `programs` is true if the user programs in it may run. */
+export interface SavedRun {
+  readonly script: string;
+  readonly programs: boolean;
+}
+
+/** A run, and the moment in it from which a search starts. */
+export interface Start extends SavedRun {
+  readonly place: Place;
+}
+
+/** Loads the user's lab in Go into the worker, and the interpreter if the run's user programs may run. Returns the bundled input texts that the run's jobs read. */
+export async function prepare(extras: Extras, { script, programs }: SavedRun): Promise<string[]> {
+  await extras.loadGuest();
+  if (programs) await extras.allowPrograms();
+  return (await textsIn(script)).map(({ text }) => text);
+}
+
+/** Opens a run in a worker, and replays it to the moment `place`. It first loads the user's own Raft (the guest), if there is one. */
+export async function openRun(extras: Extras, { script, programs, place }: Start): Promise<Remote<Playground>> {
+  await extras.loadGuest();
+  // `allowPrograms` loads the JavaScript interpreter into the worker.
+  if (programs) await extras.allowPrograms();
+  // `textsIn` fetches the bundled input texts, of which the script has only the hashes.
+  const run = await extras.Playground.fromScript(script, await textsIn(script), programs);
+  await seek(run, place);
+  return run;
+}
+
+/** Takes a run in a worker to a moment. */
+export async function seek(run: Remote<Playground>, { at, step }: Place): Promise<void> {
+  // Each call works for at most 1000 ms of real time.
+  while (!(await run.seek(at, step, 1000)).done);
+}
+
+/** Returns the first difference between two branches, given as scripts; null if there is none. `programs`: their user programs may run. */
+export async function firstDifference(here: string, there: string, programs: boolean): Promise<Difference | null> {
+  // Both scripts are passed as one JSON list, so that `prepare` finds the input texts of both.
+  return extras.difference(here, there, await prepare(extras, { script: `[${here},${there}]`, programs }), programs);
+}

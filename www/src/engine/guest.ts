@@ -1,0 +1,23 @@
+// The guest: a user's own Raft, which runs as the servers of the cluster. It stays in this browser.
+
+import type { Abilities, GuestFile } from "@splitbrain/go-host/guest-file.js";
+import type { Config } from "splitbrain";
+
+/** How a program is run in a new run. */
+export const SEATING = { datesApart: true, snapshotsBetween: true };
+
+/** Returns the settings with which a program that has these abilities takes the seats in a new run of so many servers. */
+export function seatsFor({ service }: Abilities, servers: number): Partial<Config> {
+  if (!service) return { servers, seating: SEATING };
+  return {
+    servers: service.form === "single" ? 1 : servers,
+    service: service.form === "sessions" ? "sessions" : "versions",
+    seating: { datesApart: true, service: true },
+  };
+}
+
+/** The program that was opened last, and what it can do. Workers get it before their next call. */
+export const guest: { raft: GuestFile | null; can: Abilities } = {
+  raft: null,
+  can: { serves: false, tests: [], startsProcesses: false },
+};

@@ -1,0 +1,46 @@
+// The list of stories and the chapters of lessons that are made of them. It is fetched when it is first needed.
+
+import { address } from "virtual:files";
+import { once } from "../model/once.js";
+
+/** A story of the list. */
+export interface Listed {
+  /** The name of its file, such as `raft/election`. */
+  readonly name: string;
+  readonly title: string;
+  /** The section of the paper that it is about. */
+  readonly paper: string;
+  /** Its first paragraph. */
+  readonly claim: string;
+  /** The number of questions that it asks. */
+  readonly questions: number;
+  /** The task at its end; empty if it has none. With a task and no question, it is a challenge. */
+  readonly goal: string;
+  /** The text of the scenario, which the engine runs. */
+  readonly text: string;
+  /** If this is set, the story's protocol runs without a question. `code` is a program from outside, and `nodes` run it. */
+  readonly program?: { readonly code?: string; readonly nodes?: number };
+}
+
+/** A chapter of our lessons. */
+export interface Chapter {
+  readonly title: string;
+  readonly about: string;
+  /** The names of its stories, in order. */
+  readonly lessons: readonly string[];
+}
+
+export interface Listing {
+  readonly course: readonly Chapter[];
+  /** All stories, also those that are in no chapter. */
+  readonly stories: readonly Listed[];
+  /** A story to begin with, for a bug report of one's own. */
+  readonly template: string;
+}
+
+/** Returns the chapters and all stories. If they cannot be fetched, the error's message is shown to the user, and the next call tries again. */
+export const listing = once(async () => {
+  const response = await fetch((await address("stories")) ?? "").catch(() => null);
+  if (!response?.ok) throw new Error("The stories could not be fetched. Check the connection and try again.");
+  return (await response.json()) as Listing;
+});

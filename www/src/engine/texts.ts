@@ -1,0 +1,49 @@
+// The texts for MapReduce jobs that come with the page. They are fetched when they are first needed.
+
+import { address } from "virtual:files";
+import { type Collection, collectionsIn } from "@splitbrain/shared/saved-run.js";
+import { once } from "../model/once.js";
+import type { Text } from "./worker/contract.js";
+
+/** The number of files if Moby Dick is wanted in few large ones. */
+const EIGHTHS = 8;
+
+/** Fetches the chapters of Moby Dick at the first call, and remembers them. */
+const mobyDick = once(() => fetchTexts("moby-dick", "The chapters of Moby Dick"));
+/** Fetches the collection of texts named “addresses” at the first call, and remembers it. */
+const addresses = once(() => fetchTexts("addresses", "The addresses"));
+
+/** Returns the texts in order. If they cannot be fetched, the error's message is shown to the user, and the next call tries again. */
+export async function bundledTexts(collection: Collection): Promise<Text[]> {
+  if (collection === "addresses") return addresses();
+  const chapters = await mobyDick();
+  return collection === "chapters" ? chapters : joinIntoEighths(chapters);
+}
+
+/** Fetches and returns the bundled texts that the jobs in a script refer to by hash. */
+export async function textsIn(script: string): Promise<Text[]> {
+  return (await Promise.all(collectionsIn(script).map(bundledTexts))).flat();
+}
+
+/** Joins the chapters to eight files with about the same number of chapters. */
+function joinIntoEighths(chapters: readonly Text[]): Text[] {
+  // The chapter's number, taken from its name.
+  const number = (text: Text | undefined) => text?.name.replace(/^\D+/, "") ?? "";
+  return Array.from({ length: EIGHTHS }, (_, i) => {
+    const part = chapters.slice((chapters.length * i) / EIGHTHS, (chapters.length * (i + 1)) / EIGHTHS);
+    return {
+      name: `chapters-${number(part[0])}-${number(part.at(-1))}`,
+      text: part.map((chapter) => chapter.text).join("\n"),
+    };
+  });
+}
+
+/** Fetches a file of texts. `title` names them in an error. */
+async function fetchTexts(file: "moby-dick" | "addresses", title: string): Promise<Text[]> {
+  const url = await address(file);
+  const response = url ? await fetch(url).catch(() => null) : undefined;
+  if (response === null)
+    throw new Error(`${title} could not be fetched. Check the connection, or paste a text of your own.`);
+  if (!response?.ok) throw new Error(`${title} are missing from this site. Paste a text of your own.`);
+  return (await response.json()) as Text[];
+}

@@ -1,0 +1,126 @@
+// A worker with an engine. It starts at the first call, and is replaced after a trap or when it does not answer.
+
+import { address } from "virtual:files";
+import type { GuestFile } from "@splitbrain/go-host/guest-file.js";
+import { type Remote, wrap } from "comlink";
+import { guest } from "./guest.js";
+import { TRAP, type WorkerHost } from "./worker/contract.js";
+
+/** The engine trapped or did not answer in time. The message is shown to the user. */
+export class EngineLost extends Error {}
+
+/** The engine trapped, for example because it had no memory left. */
+export class Trapped extends EngineLost {}
+
+/** The user cancelled a call, and the engine was stopped for that. */
+export class GivenUp extends EngineLost {}
+
+/** The time-out of an ordinary call. Most calls have a budget of about a hundredth of this. */
+const PATIENCE_MS = 8_000;
+
+export class Engine {
+  /** Whether the engine may run user programs. A call can then take long. */
+  interprets = false;
+  /** Comlink's proxy is kept, since Comlink closes the connection when the proxy is garbage-collected. */
+  #started: Promise<{ readonly worker: Worker; readonly host: Remote<WorkerHost> }> | null = null;
+  /** Is aborted with an `EngineLost` when the worker is lost. */
+  #abortController = new AbortController();
+  #calledAt: number | null = null;
+  /** The guest that the worker has. */
+  #sentGuest: GuestFile | null = null;
+  /** Whether there will be no worker any more. */
+  isOver = false;
+
+  /**
+   * Runs `useWorker` with a time-out of `patience` milliseconds. It first starts the worker if needed, and sends it the user's own Raft
+   * (the guest) if that has changed. Rejects with `EngineLost` if the worker must be replaced, else with the engine's own error.
+   */
+  async call<T>(useWorker: (host: Remote<WorkerHost>) => Promise<T>, patience: number = PATIENCE_MS): Promise<T> {
+    if (this.isOver) throw new GivenUp("the cluster was removed");
+    const { signal } = this.#abortController;
+    signal.throwIfAborted();
+    this.#started ??= this.#start().catch((error: unknown) => {
+      this.#started = null;
+      throw error;
+    });
+    const started = this.#started;
+    // Makes this call fail, without waiting for the worker's answer.
+    let failCall: (reason: EngineLost) => void = () => {};
+    const lost = new Promise<never>((_, reject) => {
+      failCall = reject;
+    });
+    const onAbort = () => failCall(signal.reason);
+    signal.addEventListener("abort", onAbort);
+    const onTimeout = () => failCall(new EngineLost(`no answer for ${Math.round(patience / 1000)} seconds`));
+    const timer = Number.isFinite(patience) ? setTimeout(onTimeout, patience) : undefined;
+    this.#calledAt = performance.now();
+    try {
+      const answer = started.then(async ({ host }) => {
+        if (guest.raft !== this.#sentGuest) {
+          this.#sentGuest = guest.raft;
+          if (guest.raft) await host.setGuest(guest.raft);
+        }
+        return useWorker(host);
+      });
+      return await Promise.race([answer, lost]);
+    } catch (error) {
+      // The worker gives an error the name `TRAP` if a WebAssembly module has crashed.
+      if (error instanceof Error && error.name === TRAP) throw new Trapped(error.message);
+      throw error;
+    } finally {
+      clearTimeout(timer);
+      signal.removeEventListener("abort", onAbort);
+      this.#calledAt = null;
+    }
+  }
+
+  /** How long the current call has taken, in milliseconds; 0 if no call is under way. */
+  get silence(): number {
+    return this.#calledAt === null ? 0 : performance.now() - this.#calledAt;
+  }
+
+  /** Rejects the current call and all later ones, until the worker is replaced. */
+  giveUp(): void {
+    this.#abortController.abort(new GivenUp("it was cancelled"));
+  }
+
+  /** Terminates the worker. All later calls throw `GivenUp`. */
+  end(): void {
+    this.discard();
+    this.isOver = true;
+  }
+
+  /** Terminates the worker, and rejects any call under way with `GivenUp`. The next call starts another worker. */
+  discard(): void {
+    this.giveUp();
+    void this.#started?.then(({ worker }) => worker.terminate());
+    this.#started = null;
+    this.#sentGuest = null;
+    this.interprets = false;
+    this.#abortController = new AbortController();
+  }
+
+  /** Starts the Web Worker, and sends it the URLs of the WebAssembly modules. */
+  async #start() {
+    const abortController = this.#abortController;
+    const code = await address("worker");
+    const worker = workerAt(code ?? "");
+    worker.addEventListener("error", (event) =>
+      abortController.abort(new EngineLost(event.message || "the engine could not be loaded")),
+    );
+    const host = wrap<WorkerHost>(worker);
+    // The modules are the engine, the extras (`labs`) and the interpreter of users' JavaScript (`script`).
+    const [splitbrain, labs, script] = await Promise.all([address("splitbrain"), address("labs"), address("script")]);
+    void host.locate({ splitbrain, labs, script });
+    return { worker, host };
+  }
+}
+
+/** Starts a worker from a URL. Browsers refuse a URL of another origin, so that one is imported by a small local script. */
+function workerAt(address: string): Worker {
+  const options = { type: "module", name: "splitbrain" } as const;
+  if (address.startsWith("blob:") || new URL(address, location.href).origin === location.origin)
+    return new Worker(address, options);
+  const code = new Blob([`import ${JSON.stringify(address)};`], { type: "text/javascript" });
+  return new Worker(URL.createObjectURL(code), options);
+}

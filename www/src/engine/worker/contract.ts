@@ -1,0 +1,100 @@
+// The contract between the page and a worker: all that the page may ask, and what comes back. The other files of this folder run in the
+// worker, and the page imports none of them.
+
+import type { Ahead, Config, Frame, Mark, ToldStep } from "splitbrain";
+import type * as exported from "splitbrain/extras";
+import type { View } from "../../model/view.js";
+import type { additions } from "./extras.js";
+
+export type { WorkerHost } from "./worker.js";
+
+// ── The run that is shown ──────────────────────────────────────────────────────────────────────────────────────────
+
+/** An input file of a job. */
+export interface Text {
+  name: string;
+  text: string;
+}
+
+/** What an answer holds besides the frame. */
+export interface Ask {
+  /** The window of log indexes in view. */
+  logs: { from: number | "latest"; count: number };
+  /** At most `limit` steps after this number. The page has the earlier ones. */
+  steps: { branch: number; after: number; limit: number };
+  /** The timeline marks of a branch from this place on. */
+  marks: { branch: number; from: number };
+  /** The number of client operations. */
+  operations: number;
+  /** How clients were served over time. */
+  service: boolean;
+  /** The attempts at the job's tasks. */
+  attempts: boolean;
+  /** Whether the marks that will follow are wanted. */
+  ahead: boolean;
+  /** Whether anything besides the frame is wanted now. */
+  whole: boolean;
+}
+
+export interface Answer {
+  frame: Frame;
+  done: boolean;
+  fraction: number;
+  /** What the panels show, if it is wanted now. */
+  panels?: Pick<View, "logs" | "checks" | "rules" | "feats" | "branches" | "operations" | "attempts" | "service">;
+  steps?: { branch: number; after: number; list: ToldStep[] };
+  marks?: { branch: number; from: number; list: Mark[] };
+  /** The run after a change: its configuration, and its script, from which a new engine can be started. */
+  changed?: { config: Config; script: string };
+  ahead?: Ahead;
+}
+
+// ── The extras ─────────────────────────────────────────────────────────────────────────────────────────────────────
+
+/** All that `web/extras` exports, and the worker's `additions`, as the page calls them: `await new extras.Hunt(run, 1)`. */
+export type Extras = Remote<typeof exported & typeof additions>;
+
+/** An object that stays in its worker. Its methods and constructors return promises, and a getter is called like a method. */
+export type Remote<T> = {
+  readonly [K in keyof T]: T[K] extends (...values: infer A) => infer R
+    ? (...values: AllOnPage<A>) => Promise<OnPage<Awaited<R>>>
+    : T[K] extends { prototype: WasmObject }
+      ? Remote<T[K]> & RemoteConstructor<T[K]>
+      : () => Promise<T[K]>;
+};
+type RemoteConstructor<T> = T extends new (
+  ...values: infer A
+) => infer R
+  ? new (
+      ...values: AllOnPage<A>
+    ) => Promise<Remote<R>>
+  : unknown;
+type OnPage<T> = T extends WasmObject ? Remote<T> : T;
+type AllOnPage<A> = { [I in keyof A]: OnPage<A[I]> };
+
+/** An instance of a class in Rust. It lives until `free` is called or its worker ends. */
+export interface WasmObject {
+  free(): void;
+}
+
+/** Stands for a `WasmObject` in a message. */
+export interface Handle {
+  readonly wasmObject: number;
+}
+
+/** Whether a value in a message is a handle, which stands for an object that stays in the worker. */
+export const isHandle = (value: unknown): value is Handle => typeof (value as Handle | null)?.wasmObject === "number";
+
+/** A call of the extras. */
+export interface Call {
+  /** The object that is called; null for the module itself. */
+  readonly target: Handle | null;
+  /** The names that lead from the target to the function, such as `["History", "ofRun"]`. */
+  readonly path: readonly string[];
+  readonly isConstructor: boolean;
+  /** The handle of the result, if that is a `WasmObject`. The page chooses it, so that a new worker never repeats one. */
+  readonly result: Handle;
+}
+
+/** The name of the error after which the worker must be replaced. */
+export const TRAP = "EngineTrap";

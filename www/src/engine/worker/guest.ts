@@ -1,0 +1,64 @@
+// The guest, a user's own Raft, inside a worker. Its file is read when it is first needed there, and what runs it is fetched then.
+
+import type { Abilities, GuestFile } from "@splitbrain/go-host/guest-file.js";
+import type { Program } from "@splitbrain/go-host/runtime/program.js";
+import type { GuestProgram } from "splitbrain/extras";
+import { loadExtras } from "./modules.js";
+
+let guest: { readonly file: GuestFile; reading: Promise<Program> | null } | null = null;
+
+/** Stores the guest's compiled file, in place of an earlier one. It is parsed at its first use. */
+export function setGuest(file: GuestFile): void {
+  guest = { file, reading: null };
+}
+
+/** Parses the guest, if there is one, and registers it with the extras, the WebAssembly module that can run it as servers. */
+export async function loadGuest(): Promise<void> {
+  if (guest) (await loadExtras()).setGuestProgram(guest.file.hash, (await readProgram()) as GuestProgram);
+}
+
+/**
+ * Finds out whether the guest can be a server, which of its Go tests can run here, and whether it lacks snapshots. This may run the guest.
+ */
+export async function guestAbilities(): Promise<Abilities> {
+  const program = await readProgram();
+  const { serves, startsProcesses } = program;
+  const tests =
+    program.tests && !startsProcesses ? (await import("@splitbrain/go-host/runtime/suite.js")).testsIn(program) : [];
+  if (program.isMapReduce) {
+    const { MAPREDUCE_TESTS } = await import("@splitbrain/go-host/mapreduce/tests.js");
+    return { serves, tests: [], startsProcesses: false, jobs: MAPREDUCE_TESTS.map(({ title }) => title) };
+  }
+  if (program.service) {
+    await loadGuest();
+    const service = { form: program.service, tests: (await loadExtras()).serviceTests() };
+    return { serves, tests, startsProcesses, service };
+  }
+  const lacksSnapshots = serves && !(await import("@splitbrain/go-host/runtime/probe.js")).probe(program).snapshots;
+  return { serves, tests, startsProcesses, lacksSnapshots };
+}
+
+/** Runs the Go test named `test` that is compiled into the guest, in virtual time. Returns its result. */
+export async function runGuestTest(test: string, seed: number) {
+  const { Suite } = await import("@splitbrain/go-host/runtime/suite.js");
+  const suite = new Suite(await readProgram(), { seed, tests: [test] });
+  // `step` takes a budget of real time, and returns true when the test is done.
+  while (!suite.step(Number.POSITIVE_INFINITY));
+  return suite.results[0];
+}
+
+/** Runs the test of MapReduce that has this title on the guest. Returns its result. */
+export async function runGuestJob(title: string, seed: number) {
+  const { runMapReduceTest } = await import("@splitbrain/go-host/mapreduce/tests.js");
+  return runMapReduceTest(await readProgram(), title, seed);
+}
+
+/**
+ * Parses the guest's file at the first call, and returns the same result afterwards. Throws if there is no guest or its file is unsuitable.
+ */
+function readProgram(): Promise<Program> {
+  if (!guest) throw new Error("No Raft of your own is open yet.");
+  const { file } = guest;
+  guest.reading ??= import("@splitbrain/go-host/runtime/program.js").then(({ Program }) => Program.read(file.bytes));
+  return guest.reading;
+}

@@ -1,0 +1,168 @@
+// The calls of the worker for the run. It owns the engine's `Playground`, and answers with all that the page needs to draw.
+//
+// A `Playground` is one open simulation. A *frame* is the cluster's state at one moment, a *script* is a saved run as JSON, and *marks*
+// are the notable events on the timeline. The *extras* are a second, larger WebAssembly module.
+
+import { configIn } from "@splitbrain/shared/saved-run.js";
+import type { ProxyMarked } from "comlink";
+import type { Config, DecodedText, Micros, NodeId } from "splitbrain";
+import { decodeTextFile, freshSeed, Playground, setInterpreter } from "splitbrain";
+import type { Inside, Printed } from "splitbrain/extras";
+import type { Answer, Ask, Text } from "./contract.js";
+import { loadGuest } from "./guest.js";
+import { allowPrograms, guarded, loadEngine, loadExtras, loadInterpreter } from "./modules.js";
+
+/** A new run starts when its first leader is elected. The search for that takes strides of this length, up to this limit. */
+const SETTLE_WITHIN: Micros = 3_000_000;
+const SETTLE_STRIDE: Micros = 10_000;
+
+/** How far the page looks ahead, and for how many milliseconds it may search. */
+const HORIZON: Micros = 1_000_000;
+const AHEAD_BUDGET_MS = 5;
+
+/** The size of a log in bytes at which servers take a snapshot. It is reached after some thirty operations. */
+const SNAPSHOT_NEAR = 1_500;
+
+export class Host {
+  #playground: Playground | undefined;
+
+  /** Lets the page call any method of the open run. An error after which the engine is unusable gets the name `TRAP`. */
+  readonly run = new Proxy({} as Playground & ProxyMarked, {
+    get:
+      (_, method) =>
+      (...values: unknown[]) =>
+        guarded(() => Reflect.apply(Reflect.get(this.#openRun(), method), this.#openRun(), values)),
+  });
+
+  /** Returns the default configuration of a new run, with snapshots switched on. */
+  async defaults(): Promise<Config> {
+    await loadEngine();
+    return { ...Playground.defaultConfig(), maxRaftState: SNAPSHOT_NEAR };
+  }
+
+  /** Returns a random seed for a new run. */
+  async freshSeed(): Promise<number> {
+    await loadEngine();
+    return guarded(freshSeed);
+  }
+
+  /** Returns the text in a user's file. Throws if the bytes are no text. */
+  async decodeText(bytes: Uint8Array): Promise<DecodedText> {
+    await loadEngine();
+    return guarded(() => decodeTextFile(bytes));
+  }
+
+  /** Opens a new run, and advances a Raft until it has a leader, for at most `SETTLE_WITHIN`. Returns the data that `ask` requests. */
+  async open(config: Config, ask: Ask): Promise<Answer> {
+    const { Playground } = await engineFor(config, true);
+    return guarded(() => {
+      this.#replaceRun(Playground.open(config));
+      const engine = this.#openRun();
+      const settleUntil = config.protocol ? 0 : SETTLE_WITHIN;
+      for (let at = SETTLE_STRIDE; at <= settleUntil && engine.frame().leader === null; at += SETTLE_STRIDE) {
+        // 1000 is the budget in real milliseconds.
+        engine.runUntil(at, 1000);
+      }
+      return this.#answer(ask, true);
+    });
+  }
+
+  /** Opens the saved run `json`. `texts` are the input files of its jobs, and `programs` is true if its user programs may run. */
+  async openScript(json: string, texts: Text[], programs: boolean, ask: Ask): Promise<Answer> {
+    const { Playground } = await engineFor(configIn(json), programs);
+    if (programs) await this.interpret();
+    return guarded(() => {
+      this.#replaceRun(Playground.fromScript(json, texts, programs));
+      return this.#answer(ask, true);
+    });
+  }
+
+  /** Returns the state and the goroutine stacks of a server that runs the visitor's own Raft in Go; null if it is down or runs our Raft. */
+  async inside(node: NodeId): Promise<Inside | null> {
+    const { inside } = await loadExtras();
+    return guarded(() => inside(this.#openRun(), node));
+  }
+
+  /** Returns the console output of a server that runs the visitor's own Raft in Go. */
+  async printed(node: NodeId): Promise<Printed[]> {
+    const { printed } = await loadExtras();
+    return guarded(() => printed(this.#openRun(), node));
+  }
+
+  /** Loads the interpreter of user programs, and registers it with the engine. */
+  async interpret(): Promise<void> {
+    setInterpreter((await loadInterpreter()).run);
+  }
+
+  /** Returns the data that `ask` requests about the current moment. With `changed`, it adds the run's configuration and script. */
+  look(ask: Ask, changed = false): Answer {
+    return guarded(() => this.#answer(ask, changed));
+  }
+
+  /** Moves the run towards a time and step, for at most `budget` real milliseconds. `done` in the answer says whether it arrived. */
+  seek(at: Micros, step: number | undefined, budget: number, ask: Ask): Answer {
+    return guarded(() => {
+      const { done, thousandths } = this.#openRun().seek(at, step, budget);
+      return { ...this.#answer(ask), done, fraction: thousandths / 1000 };
+    });
+  }
+
+  /** Returns the open run. Throws if there is none. */
+  #openRun(): Playground {
+    if (this.#playground === undefined) throw new Error("No run is open yet.");
+    return this.#playground;
+  }
+
+  /** Makes `next` the open run, and frees the WebAssembly memory of the previous one. */
+  #replaceRun(next: Playground): void {
+    this.#playground?.free();
+    this.#playground = next;
+  }
+
+  /** Collects the cluster's state and the data that `ask` requests. Steps and marks that the page has already are left out. */
+  #answer(ask: Ask, changed = false): Answer {
+    const engine = this.#openRun();
+    const frame = engine.frame();
+    const answer: Answer = { frame, done: true, fraction: 1 };
+    if (changed) answer.changed = { config: engine.config(), script: engine.script() };
+    // The notable events that will follow if the user does nothing more to the cluster.
+    if (ask.ahead) answer.ahead = engine.ahead(frame.moment.at + HORIZON, AHEAD_BUDGET_MS);
+    // Without `whole`, the page wants no data for its panels now.
+    if (!ask.whole) return answer;
+    const branch = frame.moment.branch;
+
+    // A crashed server has only the log on its disk (`durable`).
+    const longest = Math.max(0, ...frame.nodes.map((node) => node.server?.lastIndex ?? node.durable?.lastIndex ?? 0));
+    const from = ask.logs.from === "latest" ? Math.max(1, longest - ask.logs.count + 1) : ask.logs.from;
+    answer.panels = {
+      logs: { from, longest, rows: engine.logs(from, ask.logs.count) },
+      checks: engine.checks(),
+      rules: engine.rules(),
+      feats: engine.feats(),
+      branches: engine.branches(),
+      operations: ask.operations > 0 ? engine.operations(ask.operations) : [],
+      attempts: ask.attempts ? engine.attempts() : [],
+      service: ask.service ? engine.service() : null,
+    };
+
+    const pageHasUntil = ask.steps.branch === branch && ask.steps.after <= frame.moment.step ? ask.steps.after : 0;
+    const after = Math.max(pageHasUntil, frame.moment.step - ask.steps.limit, 0);
+    answer.steps = { branch, after, list: engine.stepsSince(after, ask.steps.limit) };
+
+    const marksFrom = ask.marks.branch === branch ? ask.marks.from : 0;
+    answer.marks = { branch, from: marksFrom, list: engine.marks(marksFrom) };
+    return answer;
+  }
+}
+
+/**
+ * Loads the WebAssembly module for a configuration. Only the larger module, the extras, can run a user's own Raft (`config.program`, which
+ * `loadGuest` registers), a user's JavaScript protocol (`config.protocol`) or a sharded service, which has replicas.
+ * `programs` is true if users' JavaScript may run.
+ */
+async function engineFor(config: Partial<Config>, programs: boolean): Promise<{ Playground: typeof Playground }> {
+  await Promise.all([loadEngine(), config.protocol && programs && allowPrograms()]);
+  if (!config.program && !config.protocol && !config.others?.replica) return { Playground };
+  await loadGuest();
+  return loadExtras();
+}

@@ -1,0 +1,76 @@
+// The WebAssembly modules of a worker: the engine; the extras, and the interpreter of user programs, which are fetched when they are first
+// needed.
+
+import { errorText } from "@splitbrain/shared/format.js";
+import { isTrap } from "@splitbrain/shared/trap.js";
+import init from "splitbrain";
+import { once } from "../../model/once.js";
+import { TRAP } from "./contract.js";
+
+type Engine = "splitbrain" | "labs" | "script";
+
+/** The addresses of the WebAssembly files. The page knows them: a worker's own address says nothing about them. */
+let addresses: Partial<Record<Engine, string | undefined>> = {};
+
+/** Stores the URLs of the WebAssembly files. The page calls this before any module is loaded. */
+export function locate(all: typeof addresses): void {
+  addresses = all;
+}
+
+/** Returns the options that make a module's `init` load the module from its URL. */
+const initOptions = (engine: Engine) => ({ module_or_path: addresses[engine] });
+
+/** Resolves when the engine can be called. */
+export const loadEngine = once(() => init(initOptions("splitbrain")));
+
+/** Loads the extras once, and resolves to that module: MIT's tests, the stories, the searches and the history checker. */
+export const loadExtras = once(async () => {
+  try {
+    const extras = await import("splitbrain/extras");
+    await extras.default(initOptions("labs"));
+    return extras;
+  } catch {
+    throw new Error("The labs could not be fetched. Check the connection and try again.");
+  }
+});
+
+/** Resolves to the interpreters of user programs: `run` for MapReduce, and `runProtocol` for protocols. */
+export const loadInterpreter = once(async () => {
+  try {
+    const { default: init, run, runProtocol } = await import("splitbrain/script");
+    await init(initOptions("script"));
+    return { run, runProtocol };
+  } catch {
+    throw new Error(
+      "What runs programs of your own could not be fetched. Check the connection and try again, or choose an application that is built in.",
+    );
+  }
+});
+
+/** Gives the extras the interpreters of user programs. */
+export async function allowPrograms(): Promise<void> {
+  const [extras, { run, runProtocol }] = await Promise.all([loadExtras(), loadInterpreter()]);
+  extras.setInterpreter(run);
+  extras.setProtocolInterpreter(runProtocol);
+}
+
+/** Calls into a WebAssembly module. An error is thrown again, with the name `TRAP` if the module has crashed. */
+export function guarded<T>(call: () => T): T {
+  try {
+    return call();
+  } catch (error) {
+    throw forPage(error);
+  }
+}
+
+/**
+ * Converts an error for the page. Its name is `TRAP` if the module has crashed, now or in an earlier call, so that the worker must be
+ * replaced.
+ */
+export function forPage(error: unknown): Error {
+  const message = errorText(error);
+  // wasm-bindgen throws these two messages for an object that an earlier crash has left borrowed or freed.
+  const hasTrapped = isTrap(error) || /recursive use of an object|null pointer passed to rust/.test(message);
+  if (hasTrapped) return Object.assign(new Error(message), { name: TRAP });
+  return error instanceof Error ? error : new Error(message);
+}

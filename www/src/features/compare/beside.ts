@@ -1,0 +1,434 @@
+// The scene “Two futures”: this run and another branch of it at the same moment, their first difference, and their logs entry by entry.
+// A story can stand there in place of the branch. Then each has its headline above it.
+//
+// A *branch* is one course of a run; acting in the past begins a new one. A *story* is a prepared run with paragraphs of text, and a *tale*
+// is a story that is open. The *companion* is a second engine that holds the other run. `here` is this run's view, and `there` the other's.
+
+import { cut, errorText, seconds, sentence } from "@splitbrain/shared/format.js";
+import { html, nothing } from "lit";
+import { customElement, property, state } from "lit/decorators.js";
+import { guard } from "lit/directives/guard.js";
+import type { Action, Branch } from "splitbrain";
+import type { Difference } from "splitbrain/extras";
+import type { Connection } from "../../engine/connection.js";
+import { firstDifference } from "../../engine/extras.js";
+import { type Listed, listing } from "../../engine/stories.js";
+import type { Highlight } from "../../model/operation-trace.js";
+import { headline, nodeOf, ringOf, type View } from "../../model/view.js";
+import { textOf } from "../../ui/dom/dom.js";
+import { Resized } from "../../ui/dom/resized.js";
+import { Panel } from "../../ui/panel.js";
+import { hues } from "../../ui/style/controls.js";
+import type { Theme } from "../../ui/style/palette.js";
+import { Companion } from "./companion.js";
+import { commonStep, differing, drawDifference, otherOf, startOf, summaryOf } from "./differences.js";
+import { drawLogs, logsStyle } from "./logs.js";
+import { beatBeside, openTale, saidBeside, type Tale, TWO_PHASE_COMMIT, usualBeside } from "./story.js";
+import { besideStyle } from "./style.js";
+
+/** The space on both sides of the scene, in pixels. */
+const MARGIN = 48;
+
+/** Both runs at one moment. */
+interface Pair {
+  readonly here: View;
+  readonly there: View;
+  /** By how much the clock of the other run is ahead. */
+  readonly ahead: number;
+  /** The nodes that differ. */
+  readonly highlight: Highlight;
+}
+
+@customElement("sb-beside")
+export class Beside extends Panel {
+  static override styles = [hues, logsStyle, besideStyle];
+
+  @property() theme: Theme = "light";
+
+  /** The branch that the user has chosen for the other side, by its number, or the story, by its name. */
+  @state() private chosen: string | null = null;
+  @state() private stories: readonly Listed[] = [];
+  /** The story on the other side, once it is open. */
+  @state() private tale: Tale | null = null;
+  /** What is drawn. Both sides change together, so that their clocks always agree. */
+  @state() private pair: Pair | null = null;
+  /** Null if the runs are equal; undefined until that is known. */
+  @state() private difference: Difference | null | undefined;
+  @state() private problem: string | null = null;
+  @state() private width = 0;
+
+  #companion: Companion | null = null;
+  /** The branch that the companion holds or opens, and whether it is open. */
+  #otherRun = { name: "", isOpen: false };
+  #isSyncing = false;
+  #swapping = false;
+  /** The two runs that were compared last. */
+  #comparedKey = "";
+  #comparedConfig: View["config"] | null = null;
+
+  /** Keeps `width`, the room for the table of logs, up to date when the element is resized. */
+  constructor() {
+    super();
+    new Resized(this, (width) => {
+      this.width = Math.round(width) - MARGIN;
+    });
+  }
+
+  /** Creates the companion, a second engine that holds the other run, and fetches the stories that can be shown there. */
+  override connectedCallback() {
+    super.connectedCallback();
+    this.#companion = new Companion(() =>
+      this.connection.say(
+        this.tale
+          ? "The story beside your run is only shown. Open it in the tab Stories to do something there."
+          : "The other branch is only shown. Swap the two to do something there.",
+      ),
+    );
+    this.#otherRun = { name: "", isOpen: false };
+    // Without a network there are no stories to choose from, but branches all the same.
+    void listing().then(
+      ({ stories }) => {
+        this.stories = stories;
+      },
+      () => {},
+    );
+  }
+
+  /** Ends the second engine's worker. */
+  override disconnectedCallback() {
+    super.disconnectedCallback();
+    this.#companion?.end();
+    this.#companion = null;
+  }
+
+  /** The story that is chosen for the other side. */
+  get #story(): Listed | undefined {
+    // Without a choice, a run of two-phase commit gets Raft's election beside it, and any other run gets no story.
+    const name = this.chosen ?? usualBeside(this.view);
+    return this.stories.find((story) => story.name === name);
+  }
+
+  /** The branch that is shown beside this run; undefined if a story is shown, or if there is no other branch. */
+  get #otherBranch(): Branch | undefined {
+    // If no branch is chosen (NaN), `otherOf` takes the current branch's parent, or else the newest other branch.
+    return this.#story ? undefined : otherOf(this.view.branches, Number(this.chosen ?? Number.NaN));
+  }
+
+  /** The number of the branch that this run is on. */
+  get #current(): number {
+    return this.view.frame.moment.branch;
+  }
+
+  /**
+   * Keeps the other side in step with this run: opens the chosen story or branch if it is not open yet, looks for a branch's first
+   * difference again after a change, and moves it to the moment shown.
+   */
+  protected override willUpdate() {
+    const story = this.#story;
+    if (story) {
+      // `opened` counts the runs that the page has opened, so the other side is opened again for each new run.
+      const name = `${this.view.opened} ${story.name}`;
+      if (name !== this.#otherRun.name)
+        void this.#openOtherSide(name, (companion) => this.#openStory(companion, story));
+      void this.#syncOtherSide();
+      return;
+    }
+    const other = this.#otherBranch;
+    if (!other || this.#swapping) return;
+    const name = `${this.view.opened} ${other.id}`;
+    if (name !== this.#otherRun.name)
+      void this.#openOtherSide(name, (companion) => this.#openBranch(companion, other.id));
+    // Every change of the run comes with a new configuration.
+    const compared = `${name} ${this.#current}`;
+    if (compared !== this.#comparedKey || this.view.config !== this.#comparedConfig)
+      void this.#compare(other.id, compared);
+    void this.#syncOtherSide();
+  }
+
+  // ── The other run ──────────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Opens a branch of this run in the second engine, `companion`. Returns null, because a branch has no story. */
+  async #openBranch(companion: Companion, branch: number) {
+    // `programs` is the user's consent to run the code in this run. It holds for the other branch too.
+    await companion.openScript(await this.connection.script(branch), this.connection.programs);
+    return null;
+  }
+
+  /** Pauses this run, and opens a story in the second engine, `companion`. */
+  #openStory(companion: Companion, story: Listed): Promise<Tale> {
+    this.connection.pause();
+    return openTale(companion, story, this.view.now);
+  }
+
+  /** Opens the other side's run by calling `open`. `name` identifies that run. The result is dropped if a newer call was made. */
+  async #openOtherSide(name: string, open: (companion: Companion) => Promise<Tale | null>) {
+    const otherRun = { name, isOpen: false };
+    this.#otherRun = otherRun;
+    this.problem = null;
+    if (this.tale || this.#story) this.pair = null;
+    try {
+      const tale = this.#companion && (await open(this.#companion));
+      if (otherRun !== this.#otherRun) return;
+      this.tale = tale;
+      otherRun.isOpen = true;
+      void this.#syncOtherSide();
+    } catch (error) {
+      if (otherRun === this.#otherRun) this.problem = sentence(errorText(error));
+    }
+  }
+
+  /**
+   * Moves the second engine to the moment that this run shows, and draws both. Moments that pass meanwhile are skipped. Errors go to
+   * `problem`.
+   */
+  async #syncOtherSide() {
+    if (this.#isSyncing) return;
+    this.#isSyncing = true;
+    try {
+      while (this.#otherRun.isOpen && !this.#swapping && !this.#isPairCurrent) {
+        const [companion, here, otherRun, other, tale] = [
+          this.#companion,
+          this.view,
+          this.#otherRun,
+          this.#otherBranch,
+          this.tale,
+        ];
+        if (!companion || !(tale || other)) break;
+        // `logsFrom` is the first log index in view. Both branches need the same one, so that their entries can be compared.
+        companion.logsFrom = tale ? "latest" : this.connection.logsFrom;
+        // The last step that both branches share; -1 beside a story.
+        const common = other ? commonStep(here.branches, this.#current, other.id) : -1;
+        // `follow` works for a limited real time, and returns false if it has not arrived yet. Before the step `common` it matches the two
+        // runs by step, and after it by time.
+        const isThere = await companion.follow(here, common, tale?.ahead);
+        if (isThere && companion.view && otherRun === this.#otherRun)
+          this.#setPair(here, companion.view, tale?.ahead ?? 0);
+      }
+    } catch (error) {
+      if (this.#companion) this.problem = sentence(errorText(error));
+    } finally {
+      this.#isSyncing = false;
+    }
+  }
+
+  /** Whether the pair that is drawn is up to date: it has this run's current view and the current offset between the clocks. */
+  get #isPairCurrent(): boolean {
+    return this.view === this.pair?.here && this.pair.ahead === (this.tale?.ahead ?? 0);
+  }
+
+  /** Sets the two views that are drawn. The clock of `there` is `ahead` microseconds ahead of the clock of `here`. */
+  #setPair(here: View, there: View, ahead: number) {
+    // Nodes of different systems are not compared.
+    const nodes = this.tale ? [] : differing(here.frame, there.frame);
+    this.pair = { here, there, ahead, highlight: { nodes, entries: [] } };
+  }
+
+  /**
+   * Stores the first difference between the current branch and `branch` in `difference`. `compared` is a key that detects outdated results.
+   */
+  async #compare(branch: number, compared: string) {
+    const config = this.view.config;
+    [this.#comparedKey, this.#comparedConfig] = [compared, config];
+    this.difference = undefined;
+    // False once a newer comparison has begun.
+    const isLatest = () => compared === this.#comparedKey && config === this.#comparedConfig;
+    try {
+      const [here, there] = [await this.connection.script(this.#current), await this.connection.script(branch)];
+      const difference = await firstDifference(here, there, this.connection.programs === "run");
+      if (isLatest()) this.difference = difference;
+    } catch (error) {
+      if (isLatest()) this.problem = sentence(errorText(error));
+    }
+  }
+
+  // ── Doing ──────────────────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Applies actions at this moment on a new branch, and shows the old branch beside it. */
+  async #actOnNewBranch(...actions: Action[]) {
+    const { connection } = this;
+    const { playing } = connection;
+    const { now, frame } = this.view;
+    this.chosen = String(this.#current);
+    // An act at the end of a run is no branch: it goes on with that run. After one step more it is an act in the past.
+    if (frame.moment.step >= frame.end.step) {
+      await connection.step();
+      await connection.seek(now, frame.moment.step);
+    }
+    await connection.act(...actions);
+    if (playing) connection.play();
+  }
+
+  /** Starts a branch with a new random seed at this moment. */
+  readonly #branchWithNewSeed = async () => {
+    await this.#actOnNewBranch({ do: "reseed", seed: await this.connection.freshSeed() });
+  };
+
+  /** Exchanges the two sides: the other branch becomes the current one, at the same time of the run. */
+  readonly #swap = async () => {
+    const other = this.#otherBranch;
+    if (!other) return;
+    const { now } = this.view;
+    this.#swapping = true;
+    try {
+      this.chosen = String(this.#current);
+      await this.connection.switchBranch(other.id);
+      await this.connection.seek(now);
+    } finally {
+      this.#swapping = false;
+      this.requestUpdate();
+    }
+  };
+
+  /** Shifts the story's clock, so that its next (1) or previous (-1) paragraph is beside the moment that this run shows. */
+  #moveStoryParagraph(by: 1 | -1) {
+    const { tale, view } = this;
+    const to = tale && beatBeside(tale, view.now, by);
+    if (!to) return;
+    this.connection.pause();
+    this.tale = { ...tale, ahead: to.at - view.now };
+  }
+
+  // ── Drawing ────────────────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Draws this run beside the chosen story, or beside the other branch with their first difference and their logs. */
+  override render() {
+    if (this.#story) return this.#drawWithStory(this.#story);
+    const other = this.#otherBranch;
+    if (!other) return this.#drawEmpty();
+    const { pair } = this;
+    const [here, there] = [pair?.here ?? this.view, pair?.there ?? null];
+    const start = this.difference ? startOf(this.difference) : null;
+    const differs = here.frame.protocol ? "state" : "role or term";
+    // Draws what one side did at the first difference.
+    const what = (side: keyof Difference, view: View | null) =>
+      this.difference ? drawDifference(this.difference, side, view?.now ?? 0) : nothing;
+    return html`
+      <div class="row small bar">
+        ${this.#drawChoice()}
+        <button title="Go on with the other branch, and show this one beside it" @click=${this.#swap}>⇄ Swap</button>
+        <button title="Draw chance anew from this moment on" @click=${this.#branchWithNewSeed}>Another future from here</button>
+      </div>
+      ${this.problem ? html`<p class="problem hold" role="alert">${this.problem}</p>` : nothing}
+      <div class="both ${here.frame.protocol ? "protocol" : ""}">
+        ${this.#drawSide("This run", here, this.connection, what("here", here))}
+        <div class="between">${
+          start
+            ? html`<button
+                class=${here.now >= start.at ? "since" : ""}
+                title="Go to the first difference"
+                @click=${() => this.connection.goTo(start.at, start.step)}
+              ><b aria-hidden="true">≠</b> ${seconds(start.at)}</button>`
+            : html`<span class="soft">${this.difference === null ? "no difference" : "comparing…"}</span>`
+        }
+        ${pair && pair.highlight.nodes.length > 0 ? html`<small class="soft">ringed: another ${differs}</small>` : nothing}</div>
+        ${this.#drawSide("The other branch", there, this.#companion, what("there", there))}
+      </div>
+      <div class="logs scroll">${
+        there && !here.frame.protocol
+          ? guard([here.logs, there.logs, this.width], () => drawLogs(here, there, this.width))
+          : nothing
+      }</div>`;
+  }
+
+  /** Draws this run beside a story, each below its headline. */
+  #drawWithStory({ title }: Listed) {
+    const { pair, tale } = this;
+    const [here, there] = [pair?.here ?? this.view, pair?.there ?? null];
+    // Draws the button that moves the story to its next (1) or previous (-1) paragraph, which the page calls a beat.
+    const beat = (by: 1 | -1, name: string, sign: string) =>
+      html`<button
+        aria-label=${name}
+        title="${name} beside this moment"
+        ?disabled=${!tale || !beatBeside(tale, here.now, by)}
+        @click=${() => this.#moveStoryParagraph(by)}
+      >${sign}</button>`;
+    return html`
+      <div class="row small bar">${this.#drawChoice()} ${beat(-1, "Its previous beat", "◂")} ${beat(1, "Its next beat", "▸")}</div>
+      ${this.problem ? html`<p class="problem hold" role="alert">${this.problem}</p>` : nothing}
+      <div class="both">
+        ${this.#drawSide("This run", here, this.connection, html`<b>${headline(here).text}</b>`)}
+        <div class="between"><span class="soft">one clock</span></div>
+        ${this.#drawSide(
+          title,
+          there,
+          this.#companion,
+          there && tale
+            ? html`<b>${headline(there).text}</b><span class="soft">${saidBeside(tale, here.now)}</span>`
+            : nothing,
+        )}
+      </div>`;
+  }
+
+  /** Draws the drop-down list of the branches and stories that can be shown beside this run. */
+  #drawChoice() {
+    const shown = this.#story?.name ?? String(this.#otherBranch?.id ?? "");
+    const option = (value: string, text: string) =>
+      html`<option value=${value} .selected=${value === shown}>${cut(text, 60)}</option>`;
+    const branches = this.view.branches.filter(({ current }) => !current);
+    return html`<label>Beside it <select aria-label="Beside this run" @change=${(event: Event) => {
+      this.chosen = textOf(event);
+    }}>
+      ${shown === "" ? option("", "choose a story…") : nothing}
+      ${branches.length > 0 ? html`<optgroup label="Branches of this run">${branches.map(({ id, label }) => option(String(id), label))}</optgroup>` : nothing}
+      ${this.stories.length > 0 ? html`<optgroup label="Stories">${this.stories.map(({ name, title }) => option(name, title))}</optgroup>` : nothing}
+    </select></label>`;
+  }
+
+  /** Draws one of the two runs: the heading `name`, the description `what`, and the cluster. `view` is null while it loads. */
+  #drawSide(name: string, view: View | null, connection: Connection | null, what: unknown) {
+    // This listener blocks clicks and keys on the other run's stage, which is read-only.
+    const refuseInput = connection === this.connection ? nothing : this.#companion?.refuseInput;
+    // Beside a story each side has its headline.
+    const isCompared = !this.#story;
+    return html`<section role="group" aria-label=${name}>
+      <h2>${name}${
+        view
+          ? html` <time>${seconds(view.now)}</time> ${
+              isCompared ? html`<span>${summaryOf(view.frame)}</span>` : nothing
+            }`
+          : nothing
+      }</h2>
+      <p class="what ${isCompared ? "" : "told"}">${what}</p>
+      ${
+        view
+          ? html`<sb-stage
+              fits
+              .connection=${connection}
+              .view=${view}
+              .highlight=${this.pair?.highlight ?? null}
+              .playing=${this.connection.playing}
+              .theme=${this.theme}
+              @click=${refuseInput}
+              @keydown=${refuseInput}
+              @sb-select=${refuseInput}
+            ></sb-stage>`
+          : html`<p class="soft" role="status">Replaying it…</p>`
+      }
+    </section>`;
+  }
+
+  /** Draws the scene while there is nothing to compare with: buttons that start a second branch or choose a story. */
+  #drawEmpty() {
+    const { frame } = this.view;
+    // The node that the button offers to crash: the leader or, as a user's protocol has none, its first node that is up.
+    const target = frame.protocol ? ringOf(frame).find(({ status }) => status === "up") : nodeOf(frame, frame.leader);
+    return html`<div class="empty">
+      <p>There is only one run so far. Go back in time and do something else: the old run stays as a branch, and both are shown here.</p>
+      <p class="row">
+        <button class="primary" @click=${this.#branchWithNewSeed}>Another future from here</button>
+        ${
+          target
+            ? html`<button @click=${() => void this.#actOnNewBranch({ do: "crash", node: target.id })}>What if ${target.name} crashed now?</button>`
+            : nothing
+        }
+      </p>
+      <p>Or put another system beside this one, and let both go on by one clock.</p>
+      <p class="row">
+        <button @click=${() => {
+          this.chosen = TWO_PHASE_COMMIT;
+        }}>Two-phase commit</button>
+        ${this.#drawChoice()}
+      </p>
+    </div>`;
+  }
+}

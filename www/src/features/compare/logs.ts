@@ -1,0 +1,141 @@
+// The logs of both runs, entry by entry: for each server a line of this run above one of the other.
+
+import { cut } from "@splitbrain/shared/format.js";
+import { css, html } from "lit";
+import { shorthand, WINDOW } from "../../model/log-window.js";
+import { nameIn, type View } from "../../model/view.js";
+import { hue } from "../../ui/style/palette.js";
+import { type Cell, compareLogs } from "./differences.js";
+
+const SIGNS = { same: "", differs: "≠", missing: "∅", saved: "", none: "" } as const;
+const WORDS = { same: "", differs: "differs", missing: "missing", saved: "in a snapshot", none: "" } as const;
+
+/** The width of the names before the entries, and the least width of an entry, in pixels. */
+const NAMES_WIDTH = 66;
+const MIN_ENTRY_WIDTH = 46;
+const MOST_ENTRIES = 12;
+
+/** Draws a table, at most `width` pixels wide, that compares the log entries of this run (`here`) and the other (`there`). */
+export function drawLogs(here: View, there: View, width: number) {
+  const columns = Math.max(3, Math.min(MOST_ENTRIES, Math.floor((width - NAMES_WIDTH) / MIN_ENTRY_WIDTH)));
+  const columnWidth = (width - NAMES_WIDTH) / columns;
+  // A cell has 6 pixels of padding, and a character is 6.4 pixels wide.
+  const maxChars = Math.floor((columnWidth - 6) / 6.4);
+  // `logs.longest` is the highest last index among the logs of a run.
+  const longest = Math.max(here.logs.longest, there.logs.longest);
+  if (longest === 0) return html`<p class="soft quiet">Every log is empty in both runs.</p>`;
+  // A view has only `WINDOW` entries of each log, from the index `logs.from` on. The table shows the last ones that both views have.
+  const from = Math.max(here.logs.from, there.logs.from);
+  const last = Math.min(longest, from + WINDOW - 1);
+  const first = Math.max(from, last - columns + 1);
+  const count = last - first + 1;
+  const compared = compareLogs(here.logs.rows, there.logs.rows, first, count);
+  // Draws the log of the server `name` in one run as a table row. Only the first of a server's two rows shows the name.
+  const drawRow = (
+    name: string,
+    run: string,
+    cells: readonly Cell[],
+    isFirst: boolean,
+  ) => html`<tr class=${isFirst ? "first" : ""}>
+    <th scope="row">${isFirst ? html`<b>${name}</b>` : html`<span class="hidden-text">${name}</span>`} <span>${run}</span></th>
+    ${cells.map((cell) => drawCell(cell, maxChars))}</tr>`;
+  return html`<table .style=${`width: ${NAMES_WIDTH + count * columnWidth}px`}>
+    <caption>Logs of both runs, entry by entry${first > 1 ? html`<span class="fine">: ◂ in the panel Logs shows earlier ones</span>` : ""}</caption>
+    <thead><tr><td></td>${Array.from({ length: count }, (_, i) => html`<th scope="col">${first + i}</th>`)}</tr></thead>
+    <tbody>${compared.map((row) => {
+      const name = nameIn(here.frame, row.server);
+      return [drawRow(name, "this", row.here, true), drawRow(name, "other", row.there, false)];
+    })}</tbody></table>`;
+}
+
+/** Draws one log entry as a table cell. `maxChars` is the number of characters that fit. */
+function drawCell({ entry, committed, state }: Cell, maxChars: number) {
+  const words = [entry && !committed ? "not committed" : "", WORDS[state]].filter(Boolean).join(", ");
+  // This CSS class gives the cell the colour of the entry's term. `shorthand` below turns `put x 1` into `x=1`.
+  const term = entry ? `h${hue(entry.term)}` : "";
+  const title = entry ? `term ${entry.term}: ${entry.text}${words && `, ${words}`}` : words;
+  return html`<td><span class=${`cell ${state} ${term} ${committed ? "" : "open"}`} title=${title}><i aria-hidden="true">${SIGNS[state]}</i>${
+    entry ? cut(shorthand(entry.text), maxChars - (state === "differs" ? 2 : 0)) : ""
+  }<span class="hidden-text"> ${words}</span></span></td>`;
+}
+
+export const logsStyle = css`
+  table {
+    table-layout: fixed;
+    font-size: 11px;
+    line-height: 15px;
+  }
+  caption {
+    text-align: left;
+    color: var(--soft);
+    font-size: 12px;
+    font-weight: 600;
+    padding-bottom: 2px;
+  }
+  td,
+  th {
+    padding: 0 3px 1px 0;
+  }
+  thead th {
+    text-align: center;
+  }
+  thead td,
+  tbody th {
+    width: 66px;
+  }
+  tbody th {
+    white-space: nowrap;
+  }
+  tbody th b {
+    display: inline-block;
+    width: 20px;
+    color: var(--ink);
+  }
+  tbody th span:last-child {
+    float: right;
+    padding-right: 4px;
+  }
+  tr.first > * {
+    padding-top: 4px;
+  }
+  .cell {
+    display: block;
+    height: 17px;
+    border: 1px solid transparent;
+    border-radius: 4px;
+    text-align: center;
+    font: 10.5px/15px var(--mono);
+    white-space: nowrap;
+    overflow: hidden;
+    position: relative;
+  }
+  .cell i {
+    font-style: normal;
+    font-weight: 700;
+    margin-right: 2px;
+  }
+  /* What is equal in both runs stays in the background. */
+  .same {
+    border-color: var(--edge);
+    color: var(--soft);
+  }
+  .differs {
+    background: var(--fill);
+    border-color: var(--edge);
+    color: var(--on);
+  }
+  .open {
+    border-style: dashed;
+  }
+  .differs.open {
+    background: color-mix(in srgb, var(--fill), transparent 84%);
+    color: var(--ink);
+  }
+  .missing {
+    border: 1px dotted var(--soft);
+    color: var(--soft);
+  }
+  .saved {
+    background: var(--sunk);
+  }
+`;

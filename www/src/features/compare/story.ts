@@ -1,0 +1,46 @@
+// A story beside the run: two-phase commit beside Raft, for example. Both go on by one clock, and each begins at a moment of its own.
+// A story is a scripted run with a narration. A scene, or beat, is the text that it shows at one moment. `Listed` is a story's entry in the
+// list of stories, and a `Tale` is a story that is open in the second engine (`Companion`).
+
+import { protocolIn } from "@splitbrain/shared/saved-run.js";
+import type { Listed } from "../../engine/stories.js";
+import { isReached, type Place, type Scene, scenes } from "../../model/narration.js";
+import type { View } from "../../model/view.js";
+import { run as runStory } from "../lessons/program.js";
+import type { Companion } from "./companion.js";
+
+/** The default stories to compare with: `RAFT` for a run of two-phase commit, and `TWO_PHASE_COMMIT` for a run of Raft. */
+const RAFT = "raft/election";
+export const TWO_PHASE_COMMIT = "two-phase-commit/blocked";
+
+/** Returns the name of the default story to compare with: Raft's election for a run of two-phase commit, else null. */
+export const usualBeside = ({ frame }: View): string | null =>
+  frame.nodes.some(({ kind }) => kind === "participant") ? RAFT : null;
+
+export interface Tale {
+  readonly scenes: readonly Scene[];
+  /** What is added to the time of this run to get that of the story. */
+  readonly ahead: number;
+}
+
+/** Opens a story in the second engine. Its first scene after a fault is aligned with this run's time `now` (microseconds). */
+export async function openTale(companion: Companion, listed: Listed, now: number): Promise<Tale> {
+  const story = await runStory(listed);
+  // "run" lets the story's protocol run without asking the user. It has run already, in `runStory`.
+  await companion.openScript(story.script, protocolIn(story.script) ? "run" : null);
+  const all = scenes(story);
+  const fault = companion.view?.marks.find(({ kind }) => kind === "fault");
+  // `isReached` is true for a scene at or after the fault.
+  const begin = all.find((scene) => fault && isReached(scene, fault)) ?? all[0] ?? story.end;
+  return { scenes: all, ahead: begin.at - now };
+}
+
+/** Returns the story's next (1) or previous (-1) scene, seen from this run's time `now` in microseconds. */
+export function beatBeside({ scenes, ahead }: Tale, now: number, by: 1 | -1): Place | undefined {
+  const at = now + ahead;
+  return by > 0 ? scenes.find((scene) => scene.at > at) : scenes.findLast((scene) => scene.at < at);
+}
+
+/** Returns the text of the story's latest scene at this run's time `now` (microseconds); empty before its first scene. */
+export const saidBeside = ({ scenes, ahead }: Tale, now: number): string =>
+  scenes.findLast((scene) => scene.at <= now + ahead)?.paragraphs.join(" ") ?? "";

@@ -1,0 +1,96 @@
+// Saves what the diagram shows as a file: a picture, or the events for another tool.
+
+import { html } from "lit";
+import { download } from "../../ui/dom/dom.js";
+import { plain } from "../../ui/style/palette.js";
+import { drawDiagram } from "./draw.js";
+import type { Event } from "./events.js";
+import { type Excerpt, mermaid, shiviz, trace } from "./formats.js";
+import { SvgInk } from "./ink.js";
+import type { Picture } from "./picture.js";
+
+const FORMS = [
+  { id: "svg", name: "SVG picture" },
+  { id: "png", name: "PNG picture" },
+  { id: "mermaid", name: "Mermaid sequence" },
+  { id: "shiviz", name: "ShiViz log" },
+  { id: "trace", name: "Perfetto trace" },
+] as const;
+export type Form = (typeof FORMS)[number]["id"];
+
+const TEXT_FORMATS = {
+  mermaid: { write: mermaid, ending: "mmd", type: "text/plain" },
+  shiviz: { write: shiviz, ending: "log", type: "text/plain" },
+  trace: { write: trace, ending: "json", type: "application/json" },
+} as const;
+
+/** Draws the list “Save as”, which calls `choose` with a file format. */
+export function formChoice(choose: (form: Form) => void) {
+  const onChange = (event: InputEvent) => {
+    const select = event.target as HTMLSelectElement;
+    const form = select.value as Form;
+    select.value = "";
+    choose(form);
+  };
+  return html`<select aria-label="Save what is in view" title="Save what is in view" @change=${onChange}>
+    <option value="">Save as…</option>
+    ${FORMS.map(({ id, name }) => html`<option value=${id}>${name}</option>`)}
+  </select>`;
+}
+
+/** Downloads the part of the diagram that is in view, in the file format `form`. `edit` changes what a text file is made of. */
+export async function save(form: Form, shown: Picture, edit = (excerpt: Excerpt) => excerpt): Promise<void> {
+  // A file does not highlight the selected event (`lit`).
+  const picture = { ...shown, lit: null };
+  if (form === "svg") download("splitbrain.svg", [svg(picture)], "image/svg+xml");
+  else if (form === "png") await savePng(picture);
+  else {
+    const { write, ending, type } = TEXT_FORMATS[form];
+    download(`splitbrain.${ending}`, [write(edit(eventsInView(picture)))], type);
+  }
+}
+
+/** Collects the events in view for a text file. Throws if there are none, or too many. */
+function eventsInView({ events, scale, lanes }: Picture): Excerpt {
+  // `events` is null if there were too many to fetch, or if none are fetched yet.
+  if (!events) throw new Error("There are too many events in view for a file. Zoom in first.");
+  const nodes = new Set(lanes.map(({ node }) => node));
+  const found: Event[] = [];
+  for (let place = events.firstAt(scale.from); place < events.firstAt(scale.to); place++) {
+    const event = events.event(place);
+    if (event.node === null || nodes.has(event.node)) found.push(event);
+  }
+  if (found.length === 0) throw new Error("There is nothing in view. Zoom out first.");
+  return { events: found, nodes: lanes };
+}
+
+/** Returns the diagram as the text of an SVG file. */
+function svg(picture: Picture): string {
+  const measure = document.createElement("canvas").getContext("2d");
+  const ink = new SvgInk((text, font) => {
+    if (!measure) throw new Error("This browser cannot draw.");
+    measure.font = font;
+    return measure.measureText(text);
+  });
+  drawDiagram(ink, picture);
+  const { width, height } = picture.scale;
+  const [from = 0, to = 0] = [picture.scale.from, picture.scale.to].map((at) => picture.axis?.real(at) ?? at);
+  const title = `Messages between ${picture.lanes.map(({ name }) => name).join(", ")} from ${from / 1e6} s to ${to / 1e6} s`;
+  return ink.picture(width, height, plain("ground", picture.theme), title);
+}
+
+/** Downloads the diagram as a PNG file, at twice its size in CSS pixels. */
+async function savePng(picture: Picture): Promise<void> {
+  const { width, height } = picture.scale;
+  const canvas = document.createElement("canvas");
+  [canvas.width, canvas.height] = [2 * width, 2 * height];
+  const ink = canvas.getContext("2d");
+  if (!ink) throw new Error("This browser cannot draw.");
+  ink.scale(2, 2);
+  ink.fillStyle = plain("ground", picture.theme);
+  ink.fillRect(0, 0, width, height);
+  drawDiagram(ink, picture);
+  const blob = await new Promise<Blob | null>((done) => canvas.toBlob(done));
+  if (!blob) throw new Error("This browser cannot write the picture: make the window smaller.");
+  download("splitbrain.png", [blob], "image/png");
+}

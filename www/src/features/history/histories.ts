@@ -1,0 +1,143 @@
+// The history in the history panel: its source, its operations and the verdict.
+// A history is the list of client operations with their times and results. `work`, of the base class, runs a task in a worker, whose
+// WebAssembly module is `extras`. `report` shows the progress.
+
+import { count } from "@splitbrain/shared/format.js";
+import type { History, HistoryOperation, HistoryOptions, JudgedHistory, LabTest, TestRecord } from "splitbrain/extras";
+import type { Connection } from "../../engine/connection.js";
+import { prepare } from "../../engine/extras.js";
+import { Search } from "../../engine/search.js";
+import { Trapped } from "../../engine/watchdog.js";
+import type { Extras, Remote } from "../../engine/worker/contract.js";
+
+/** The steps of a search before the user is asked whether to continue. */
+const FIRST_STEPS = 5_000_000;
+
+export type Form = "edn" | "lines" | "porcupine";
+
+export type Source =
+  /** A run up to the moment at which its script was saved. `programs`: whether its programs may run. */
+  | { readonly kind: "run"; readonly script: string; readonly step: number; readonly programs: boolean }
+  /** A file, a sample, or what was pasted. `code`: the user's own model, if it is judged by that. */
+  | {
+      readonly kind: "text";
+      readonly name: string;
+      readonly file: Blob;
+      readonly options: HistoryOptions;
+      readonly code: string | null;
+    };
+
+class Histories extends Search {
+  source: Source | null = null;
+  operations: readonly HistoryOperation[] = [];
+  /** What the record of a test tells besides its operations; null for any other history. */
+  record: TestRecord | null = null;
+  /** MIT's tests as we have them, if there is a record. */
+  tests: readonly LabTest[] = [];
+  judged: JudgedHistory | null = null;
+  /** Whether the user stopped the search. */
+  stopped = false;
+
+  protected override readonly patience = Number.POSITIVE_INFINITY;
+  protected override readonly keepsWorkers = true;
+  #maxSteps = FIRST_STEPS;
+  /** The history that was read last, with its source and the worker that has it. */
+  #opened: { readonly history: Remote<History>; readonly source: Source; readonly extras: Extras } | null = null;
+
+  /** Reads a history and checks its linearizability. With `isLater` (a later moment of the same run) the old one is shown meanwhile. */
+  open(source: Source, isLater = false): Promise<void> {
+    this.source = source;
+    if (!isLater) Object.assign(this, { operations: [], record: null, tests: [], judged: null });
+    this.#maxSteps = FIRST_STEPS;
+    return this.judge();
+  }
+
+  /** Checks the history again from the beginning, with ten times the limit on search steps. */
+  goOn(): Promise<void> {
+    this.#maxSteps *= 10;
+    return this.judge();
+  }
+
+  /** Searches for a linearization of the history from the beginning, and stores the verdict in `judged`. */
+  judge(): Promise<void> {
+    this.stopped = false;
+    return this.work(async ([extras]) => {
+      const history = await this.#loadHistory(extras);
+      // A test of Raft has no operations. To call that linearizable would sound as if the test had passed.
+      if (this.record && this.operations.length === 0) return;
+      const maxSteps = this.#maxSteps;
+      this.report({ words: "Judging it", done: 0, of: maxSteps });
+      this.judged = await history.judge(maxSteps, (done, decided, keys) => {
+        // `done` counts the steps of the search. `decided` of the history's `keys` have a verdict so far.
+        const ofKeys = keys > 1 ? `, ${decided} of ${keys} keys decided` : "";
+        this.report({ words: `Judging it: ${count(done, "step")}${ofKeys}`, done, of: maxSteps });
+      });
+    });
+  }
+
+  /** Returns the history as the text of a file in the format `form`; undefined after an error or a cancellation. */
+  write(form: Form): Promise<string | undefined> {
+    return this.work(async ([extras]) => {
+      const history = await this.#loadHistory(extras);
+      const maxSteps = this.#maxSteps;
+      this.report({ words: "Writing the file" });
+      return history.write(form, maxSteps, (done) =>
+        this.report({ words: "Judging it again, for the file", done, of: maxSteps }),
+      );
+    });
+  }
+
+  /** Stops the search, and sets `stopped` if there is no verdict yet. The operations are kept. */
+  override cancel(): void {
+    this.stopped = this.judged === null;
+    // The next search takes ten times as many steps as this number.
+    this.#maxSteps = Math.max(FIRST_STEPS, this.judged?.steps ?? 0);
+    super.cancel();
+  }
+
+  /** Terminates the worker to free its memory. The operations and the verdict are kept, and the next search starts a new worker. */
+  rest(): void {
+    super.cancel();
+  }
+
+  /** Puts an error into a sentence for the user. A trap of the engine is reported as a lack of memory. */
+  protected override explain(error: unknown): string {
+    if (error instanceof Trapped) return "There was not enough memory for this history. Try a shorter part of it.";
+    return super.explain(error);
+  }
+
+  /**
+   * Returns the worker's object for the history in `source`. If the worker lacks it, reads it, fills `operations`, `record` and `tests`,
+   * and clears the verdict. Throws if there is no source.
+   */
+  async #loadHistory(extras: Extras): Promise<Remote<History>> {
+    const { source } = this;
+    if (!source) throw new Error("No history is open.");
+    // A history lives in the memory of one worker, so it is gone if that worker was replaced.
+    const earlier = this.#opened?.extras === extras ? this.#opened : null;
+    if (earlier?.source === source) return earlier.history;
+    this.report({ words: "Reading the history" });
+    this.#opened = null;
+    await earlier?.history.free();
+    // Shows the progress of replaying a run to collect its operations.
+    const showReplayProgress = (done: number, _: number, of: number) =>
+      this.report({ words: "Running it again", done, of });
+    const history =
+      source.kind === "text"
+        ? await extras.readHistory(source.file, source.options, source.code)
+        : await extras.History.ofRun(source.script, await prepare(extras, source), source.programs, showReplayProgress);
+    const [operations, record] = await Promise.all([history.operations(), history.record()]);
+    Object.assign(this, { operations, record, tests: record?.test ? await extras.tests() : [], judged: null });
+    this.#opened = { history, source, extras };
+    return history;
+  }
+}
+
+const historiesByConnection = new WeakMap<Connection, Histories>();
+
+/** Returns the state of the history panel for a cluster, and creates it at the first call. The state outlives the panel's element. */
+export function historiesOf(connection: Connection): Histories {
+  const histories = historiesByConnection.get(connection) ?? new Histories();
+  historiesByConnection.set(connection, histories);
+  return histories;
+}

@@ -1,0 +1,158 @@
+// The sliders of the steady load: how many clients are under load, and what they do. Releasing a slider is an action of the run.
+// A client under load sends one operation after another by itself. A `Mix` is the load's settings: the pause, the keys and the shares.
+
+import { count, span } from "@splitbrain/shared/format.js";
+import { css, html } from "lit";
+import { customElement, property, state } from "lit/decorators.js";
+import type { Node } from "splitbrain";
+import type { Service } from "../../model/console-command.js";
+import { changed, inBrief, loaded, type Mix, mixOf, notchOf, PAUSES, percent, renewed } from "../../model/load.js";
+import { textOf } from "../../ui/dom/dom.js";
+import { Connected } from "../../ui/panel.js";
+
+interface Slider {
+  readonly name: string;
+  readonly title: string;
+  readonly max: number;
+  readonly min?: number;
+  readonly step?: number;
+  readonly value: number;
+  /** Formats the slider's value for display. */
+  readonly format: (value: number) => string;
+  /** Converts the slider's value to a change of the load's settings. */
+  readonly toChange: (value: number) => Partial<Mix>;
+}
+
+/** The settings that are shares, in thousandths. `only` names the service that has the setting, unless both do. */
+const SHARES: readonly { field: keyof Mix; name: string; title: string; only?: Service }[] = [
+  { field: "hot", name: "On the first key", title: "The share of operations that go to k0 in any case" },
+  { field: "writes", name: "Writes", title: "The share of operations that write; the others read" },
+  { field: "cas", name: "Compare-and-sets", title: "The share of writes that compare and set", only: "sessions" },
+  { field: "deletes", name: "Deletes", title: "The share of writes that delete", only: "sessions" },
+  {
+    field: "locks",
+    name: "Locks",
+    title: "In place of how many operations a client takes the lock “lock”, or gives it back",
+    only: "versions",
+  },
+];
+
+@customElement("sb-load")
+export class LoadSliders extends Connected {
+  static override styles = css`
+    summary {
+      text-wrap: pretty;
+    }
+    .sliders {
+      display: grid;
+      grid-template-columns: max-content minmax(80px, 1fr) 72px;
+      gap: 4px 12px;
+      align-items: center;
+      margin-top: 10px;
+    }
+    input[type="range"] {
+      width: 100%;
+      min-width: 0;
+    }
+  `;
+
+  @property({ attribute: false }) clients: readonly Node[] = [];
+  @property({ attribute: false }) service: Service = "sessions";
+  /** The settings and the number of clients while a slider is moved; null once the run has them. */
+  @state() private draggedMix: Mix | null = null;
+  @state() private draggedClientCount: number | null = null;
+
+  /** The settings for the next client that comes under load. */
+  get mix(): Mix {
+    return this.draggedMix ?? mixOf(this.clients);
+  }
+
+  /** The number of clients that are under load. */
+  get #loadedClientCount(): number {
+    return this.clients.filter((node) => node.client?.load).length;
+  }
+
+  /** Draws the folding section with a summary of the load, a slider for the number of clients under load, and one for each setting. */
+  override render() {
+    const { mix } = this;
+    const sliders: Slider[] = [
+      {
+        name: "Pause",
+        title: "From an answer to the next call",
+        max: PAUSES.length - 1,
+        // `every` is the pause in microseconds. The slider's value (“notch”) is an index into `PAUSES`, the pauses that are offered.
+        value: notchOf(mix.every),
+        format: (notch) => span(PAUSES[notch] ?? 0),
+        toChange: (notch) => ({ every: PAUSES[notch] ?? mix.every }),
+      },
+      {
+        name: "Keys",
+        title: "Over how many keys: k0, k1, …",
+        min: 1,
+        max: 20,
+        value: mix.keys,
+        format: String,
+        toChange: (keys) => ({ keys }),
+      },
+      ...SHARES.filter(({ only }) => !only || only === this.service).map(({ field, name, title }) => ({
+        name,
+        title,
+        max: 1000,
+        step: 50,
+        value: mix[field],
+        format: percent,
+        toChange: (share: number) => ({ [field]: share }),
+      })),
+    ];
+    const busy = this.draggedClientCount ?? this.#loadedClientCount;
+    return html`<details><summary>Steady load: <span class="soft">${inBrief(busy, mix)}</span></summary>
+      <div class="sliders" role="group" aria-label="Steady load">
+        <label class="fine" for="clients">Clients under load</label>
+        <input
+          id="clients"
+          type="range"
+          min="0"
+          max=${this.clients.length}
+          .value=${String(busy)}
+          title="How many clients are under load"
+          aria-valuetext=${count(busy, "client")}
+          @input=${(event: Event) => {
+            this.draggedClientCount = numberOf(event);
+          }}
+          @change=${this.#setClients}
+        /><output class="number fine">${busy} of ${this.clients.length}</output>
+        ${sliders.map((one, i) => this.#slider(one, i))}
+      </div></details>`;
+  }
+
+  /** Draws slider number `i`. Dragging it changes only the settings shown, and releasing it applies them to the run. */
+  #slider({ name, title, min = 0, max, step = 1, value, format, toChange }: Slider, i: number) {
+    return html`<label class="fine" for="slider-${i}">${name}</label>
+      <input id="slider-${i}" type="range" min=${min} max=${max} step=${step} .value=${String(value)} title=${title} aria-valuetext=${format(value)}
+        @input=${(event: Event) => {
+          this.draggedMix = changed(this.mix, toChange(numberOf(event)));
+        }} @change=${() => void this.#applyMix()} /><output class="number fine">${format(value)}</output>`;
+  }
+
+  /** Starts or stops clients' loads, so that as many clients are under load as the slider says. */
+  async #setClients(event: Event) {
+    const wanted = numberOf(event);
+    const actions = loaded(this.clients, wanted, this.mix);
+    if (actions.length > 0) await this.connection.act(...actions).catch(() => {});
+    if (this.draggedClientCount === wanted) this.draggedClientCount = null;
+  }
+
+  /** Changes the load of all clients under load. If there are none, the settings are kept for the next one. */
+  async #applyMix() {
+    const { mix } = this;
+    // One action for each client under load, which gives it the new settings.
+    const actions = renewed(this.clients, mix);
+    if (actions.length === 0) return;
+    await this.connection.act(...actions).catch(() => {});
+    // A slider that was moved meanwhile has settings that the run does not have yet.
+    if (this.draggedMix === mix) this.draggedMix = null;
+  }
+}
+
+/** Returns the value of the slider that sent the event. */
+const numberOf = (event: Event): number => Number(textOf(event));

@@ -1,0 +1,99 @@
+// The instructions for building a user's lab in Go as a program for this page. They differ by lab, so the user chooses one.
+
+import { address } from "virtual:files";
+import { buildCommands } from "@splitbrain/go-host/runtime/refusal.js";
+import { html, nothing } from "lit";
+import { until } from "lit/directives/until.js";
+import { textOf } from "../../ui/dom/dom.js";
+
+export interface GoLab {
+  /** The name in the choice of labs. */
+  readonly label: string;
+  /** What the user has written, to follow “your own”. */
+  readonly noun: string;
+  /** A file that the user writes in the lab's folder. */
+  readonly source: string;
+  /** The name of the built program. */
+  readonly program: string;
+  /** Our file for that folder, by its name in `virtual:files`; null if the tests in the folder judge the lab. */
+  readonly ourFile: Parameters<typeof address>[0] | null;
+  /** What happens when the program is open. */
+  readonly next: string;
+}
+
+const SEATS = "Click “Look for trouble”, and a run that breaks it opens at the step where it broke.";
+
+export const RAFT_LAB: GoLab = {
+  label: "Raft",
+  noun: "Raft",
+  source: "raft.go",
+  program: "raft.wasm",
+  ourFile: "shim",
+  next: `Your program takes the seats of the servers. ${SEATS}`,
+};
+
+const LABS: readonly GoLab[] = [
+  {
+    label: "MapReduce",
+    noun: "MapReduce",
+    source: "mr/worker.go",
+    program: "mr.wasm",
+    ourFile: "shim-mr",
+    next: "Click “Look for trouble”. Your workers crash and stall, and the output must still be that of a sequential run.",
+  },
+  {
+    label: "Key/value server, since 2025",
+    noun: "key/value server",
+    source: "kvsrv1/server.go",
+    program: "kvsrv.wasm",
+    ourFile: "shim-kvsrv",
+    next: `Your program takes the seats of the server and its clients. ${SEATS}`,
+  },
+  RAFT_LAB,
+  {
+    label: "Key/value service on Raft",
+    noun: "key/value service",
+    source: "server.go",
+    program: "kvraft.wasm",
+    ourFile: "shim-kvraft",
+    next: `Your program takes the seats of the servers and their clients. ${SEATS}`,
+  },
+  {
+    label: "Shards, or any other, until 2025",
+    noun: "lab",
+    source: "code",
+    program: "lab.wasm",
+    ourFile: null,
+    next: "Click “Run the tests in your folder”. They run in virtual time, and a seed that fails always fails.",
+  },
+];
+
+/** Draws the instructions for `lab`. `choose` is called with another lab, and `fileChoice` is the control that opens the built program. */
+export function drawInstructions(lab: GoLab, choose: (lab: GoLab) => void, fileChoice: unknown) {
+  const { posix, powerShell } = buildCommands(lab.program);
+  return html`<section>
+    <h2>Test your own ${lab.noun}</h2>
+    <p>It finds the crash, the split or the lost message that breaks what you wrote for the course's labs, in Go. Nothing leaves this computer.</p>
+    <label class="row" title="The lab that you want to test (arrow keys, or its first letter)">Your lab <select
+      @change=${(event: Event) => choose(LABS[Number(textOf(event))] ?? lab)}>${LABS.map(
+        (one, i) => html`<option value=${i} ?selected=${one === lab}>${one.label}</option>`,
+      )}</select></label>
+    <ol>
+      <li>${lab.ourFile ? html`Save ${until(drawDownload(lab.ourFile), "splitbrain_test.go")} beside your <code>${lab.source}</code>. ` : nothing}In
+        ${lab.ourFile ? "that folder" : "the lab's folder"}, type <code>${posix}</code>, or in PowerShell <code>${powerShell}</code>
+        (<a href="learn/your-raft.html#year" target="_blank">labs until 2020</a>)</li>
+      <li>Drop <code>${lab.program}</code> on this page, or choose it. ${fileChoice}</li>
+      <li>${lab.next}</li>
+    </ol>
+    <p class="soft"><a href="learn/your-raft.html" target="_blank">What it finds, what it cannot, and help</a></p>
+    <p class="soft">In another language, or with only what it printed: <a href="#logs" title="Draw and judge the logs of your own servers (v)">read its logs</a>.</p>
+  </section>`;
+}
+
+/** Draws the link that downloads our file, or only the file's name where it is not served, as in an embedded element. */
+async function drawDownload(name: NonNullable<GoLab["ourFile"]>) {
+  const url = await address(name);
+  return url
+    ? html`<a href=${url} download="splitbrain_test.go" title="The file through which this page runs your code">splitbrain_test.go</a>`
+    : "splitbrain_test.go";
+}

@@ -1,0 +1,156 @@
+// Tests the guest, a user's own Raft, on many seeds: with MIT's tests, with its own tests, and under faults. The guest is also stored
+// here, so that a reload of the page does not ask for its file again.
+
+import { reasonIn } from "@splitbrain/go-host/runtime/reason.js";
+import { refusalIn } from "@splitbrain/go-host/unsuitable.js";
+import { inYears } from "@splitbrain/shared/course-years.js";
+import { count } from "@splitbrain/shared/format.js";
+import { del, get, set } from "idb-keyval";
+import { guest } from "../../engine/guest.js";
+import { Search } from "../../engine/search.js";
+import { EngineLost, GivenUp, Trapped } from "../../engine/watchdog.js";
+import type { Extras } from "../../engine/worker/contract.js";
+import { mit } from "./course-tests.js";
+
+/** One run: one of MIT's tests by its name, a test of MapReduce by its title, a test of the program's own, or a run under faults. */
+export interface Task {
+  readonly kind: "test" | "job" | "own" | "trial";
+  readonly name: string;
+  readonly seed: number;
+}
+
+/** What went wrong in a run. */
+export interface Finding {
+  readonly task: Task;
+  readonly why: string;
+  /** The rule of the paper that was broken, and where it stands. */
+  readonly rule?: { readonly name: string; readonly sentence: string; readonly citation: string } | null;
+  /** The run, which opens at the moment of the failure. A test of the program's own has its output instead. */
+  readonly script?: string;
+  readonly output?: string;
+}
+
+export interface Tally {
+  readonly passed: number;
+  readonly findings: readonly Finding[];
+  /** Why a run of this test was skipped, if one was. */
+  readonly skipped?: string;
+}
+
+/** A run without a verdict, and the reason. */
+interface Skip {
+  readonly skipped: string;
+}
+
+/** How long a run under faults is, in virtual seconds. */
+const TRIAL_SECONDS = 20;
+
+class GuestTests extends Search {
+  /** The results by the name of the test, in the order in which the tests began. */
+  readonly tallies = new Map<string, Tally>();
+
+  /** Each worker has a cluster of its own, which takes about 200 MB. */
+  protected override readonly mostWorkers = 6;
+  /** The slowest tests take half a minute. */
+  protected override readonly patience = 240_000;
+
+  /** All failures so far. */
+  get findings(): Finding[] {
+    return [...this.tallies.values()].flatMap((tally) => tally.findings);
+  }
+
+  /** Clears the results, and runs these tasks on the open guest in several workers. `onFirstFailure` is called for the first failure. */
+  async run(tasks: readonly Task[], onFirstFailure: (finding: Finding) => void): Promise<void> {
+    this.tallies.clear();
+    const program = guest.raft?.name ?? "";
+    const waiting = tasks.values();
+    let done = 0;
+    // Shows the number of finished runs, and the test's name as it is in the user's year of MIT's course.
+    const showProgress = ({ kind, name }: Task) => {
+      const currentTest = kind === "trial" ? "" : `, now ${inYears(name, mit.years ?? "since-2025")}`;
+      this.report({ words: `${done} of ${count(tasks.length, "run")}${currentTest}`, done, of: tasks.length });
+    };
+    // Runs tasks in one worker until none is left. All workers share the iterator `waiting`. Throws if the guest cannot be a server at all.
+    const runWaitingTasks = async (extras: Extras) => {
+      for (const task of waiting) {
+        showProgress(task);
+        const result = await runTask(extras, program, task);
+        const finding = result && "why" in result ? result : null;
+        // A refusal is the sentence `Splitbrain cannot run this Raft: …`. Every other run would fail in the same way.
+        const refusal = refusalIn(finding?.why ?? "");
+        if (refusal) throw new Error(refusal);
+        if (finding && this.findings.length === 0) onFirstFailure(finding);
+        this.#record(task, result);
+        done++;
+        showProgress(task);
+      }
+    };
+    // `work` starts the workers, and stores an error in `problem` instead of throwing it.
+    await this.work((workers) => Promise.all(workers.map(runWaitingTasks)));
+  }
+
+  /** Cancels any running tests, and clears all results and the error. */
+  clear(): void {
+    this.cancel();
+    this.tallies.clear();
+    this.problem = null;
+  }
+
+  /** Adds one run to the results of its test. `result` is null if the run passed. */
+  #record({ name }: Task, result: Finding | Skip | null) {
+    const tally = this.tallies.get(name) ?? { passed: 0, findings: [] };
+    if (result === null) this.tallies.set(name, { ...tally, passed: tally.passed + 1 });
+    else
+      this.tallies.set(name, { ...tally, ...("why" in result ? { findings: [...tally.findings, result] } : result) });
+  }
+}
+
+/** Runs one task in the worker `extras`, on the guest whose file name is `program`. Returns the failure; null if there is none. */
+async function runTask(extras: Extras, program: string, task: Task): Promise<Finding | Skip | null> {
+  const { kind, name, seed } = task;
+  try {
+    // `loadGuest` makes the guest the program of the simulated servers. The guest's own tests do not use those servers.
+    if (kind === "test" || kind === "trial") await extras.loadGuest();
+    switch (kind) {
+      case "test": {
+        // The empty lists are the rules to switch off and the input texts for MapReduce.
+        const { report, script } = await extras.run(name, seed, [], [], program);
+        // Only the verdict "failed" counts. The verdict "unlucky" can also happen to a correct program.
+        return report.verdict.kind === "failed" ? { task, why: report.verdict.failure.why, script } : null;
+      }
+      case "trial": {
+        const { broken, script } = await extras.trial(seed, program, TRIAL_SECONDS);
+        return broken ? { task, why: broken.why, rule: broken.rule, script } : null;
+      }
+      case "job": {
+        const { why, trace } = await extras.runGuestJob(name, seed);
+        return why === null ? null : { task, why, output: trace.join("\n") };
+      }
+      case "own": {
+        const result = await extras.runGuestTest(name, seed);
+        if (result === undefined || result.outcome === "passed") return null;
+        const why = reasonIn(result.output);
+        return result.outcome === "skipped" ? { skipped: why } : { task, why, output: result.output };
+      }
+    }
+  } catch (error) {
+    // A run that does not answer counts against the guest. A trap of our engine does not.
+    if (!(error instanceof EngineLost) || error instanceof GivenUp || error instanceof Trapped) throw error;
+    return { task, why: `The run was stopped: ${error.message}.` };
+  }
+}
+
+export const guestTests = new GuestTests();
+
+const STORAGE_KEY = "splitbrain.raft";
+
+/** Saves the open guest in IndexedDB, or deletes the saved one if no guest is open. Storage errors are ignored. */
+export async function storeGuest(): Promise<void> {
+  await (guest.raft ? set(STORAGE_KEY, { ...guest }) : del(STORAGE_KEY)).catch(() => {});
+}
+
+/** Loads the guest that `storeGuest` saved, unless a guest is open already. Storage errors are ignored. */
+export async function restoreGuest(): Promise<void> {
+  const last = await get<typeof guest>(STORAGE_KEY).catch(() => undefined);
+  if (last && !guest.raft) Object.assign(guest, last);
+}

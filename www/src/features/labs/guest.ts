@@ -1,0 +1,498 @@
+// The guest, a user's own lab in Go, in the panel Labs: open the program, run it as the servers, and test it.
+// `guest.raft` is the open program file, and `guest.can` says what it is able to do. `guestTests` runs tasks, each of which is one test on
+// one seed, and collects the failures as findings.
+// A seed fixes a run's random choices. A task's kind is `trial` (a run under faults), `test` (a test of MIT's course), `job` (one of MapReduce) or `own` (a Go
+// test from the user's folder).
+
+import { address } from "virtual:files";
+import type { Abilities } from "@splitbrain/go-host/guest-file.js";
+import { guestFile } from "@splitbrain/go-host/guest-file.js";
+import { WITHOUT_SNAPSHOTS } from "@splitbrain/go-host/unsuitable.js";
+import { inYears, type Years } from "@splitbrain/shared/course-years.js";
+import { bytes, count, errorText, sentence } from "@splitbrain/shared/format.js";
+import { jobIn, raftIn } from "@splitbrain/shared/saved-run.js";
+import { css, html, LitElement, nothing } from "lit";
+import { customElement, property, state } from "lit/decorators.js";
+import type { LabTest } from "splitbrain/extras";
+import type { Connection } from "../../engine/connection.js";
+import { ExtrasWorker } from "../../engine/extras.js";
+import { guest, seatsFor } from "../../engine/guest.js";
+import { showStage, textOf } from "../../ui/dom/dom.js";
+import { chosenFiles, dropped } from "../../ui/files/drops.js";
+import { LIMITS } from "../../ui/files/limits.js";
+import { readBytes, readText } from "../../ui/files/read.js";
+import { findingStyle, statusOf } from "../../ui/search-panel.js";
+import { controls } from "../../ui/style/controls.js";
+import { mit } from "./course-tests.js";
+import { drawInstructions, type GoLab, RAFT_LAB } from "./guest-instructions.js";
+import { type Finding, guestTests, restoreGuest, storeGuest, type Task } from "./guest-tests.js";
+import "./printout.js";
+
+/** The runs under faults, with their name among the results. */
+const TROUBLE = { kind: "trial", name: "Faults at the worst moments" } as const;
+/** How much of a run is played before its failure, in microseconds. */
+const REPLAY_LEAD = 300_000;
+
+/** For each property that can break, the section of the tutorial `lost-entry.html` that explains it. */
+const HELP: Readonly<Record<string, string>> = {
+  "election-safety": "two-leaders",
+  "role-changes": "two-leaders",
+  "single-vote": "voted-twice",
+  "only-forward": "voted-twice",
+  "state-machine-safety": "disappears",
+  "same-state": "order",
+  "in-order": "snapshot-index",
+  "exactly-once": "twice",
+  "leader-in-time": "never-settles",
+  "answer-in-time": "no-commit",
+};
+
+/** Says in a sentence or two how a program runs here. */
+function whatItRunsAs({ serves, service, jobs }: Abilities): string {
+  const question = "Is it right? Each seed tries it under other faults.";
+  if (jobs)
+    return `Your coordinator and workers run as processes with a shared folder, apart from the cluster on the stage. ${question}`;
+  if (service)
+    return `Your program runs as the ${service.form === "single" ? "server" : "servers"} and the clients of the cluster. ${question}`;
+  if (serves) return `Your program runs as the servers of the cluster. ${question}`;
+  return "It cannot be a server, because the file “splitbrain_test.go” was not beside it when it was built. Its own tests can run.";
+}
+
+/** Divides the tests of MapReduce, by their titles, into the one under the worst faults and those of the course. */
+function tasksOfJobs(titles: readonly string[]): [trouble: Omit<Task, "seed">[], course: Omit<Task, "seed">[]] {
+  const tasks = titles.map((name) => ({ kind: "job", name }) as const);
+  const isTrouble = ({ name }: { name: string }) => name.toLowerCase() === TROUBLE.name.toLowerCase();
+  return [tasks.filter(isTrouble), tasks.filter((task) => !isTrouble(task))];
+}
+
+/** Returns true if the file is a saved run, and not a compiled program. */
+const isRun = ({ name }: File) => /\.json$/i.test(name);
+
+@customElement("sb-own-raft")
+export class GuestView extends LitElement {
+  static override styles = [
+    controls,
+    findingStyle,
+    css`
+      section + section {
+        margin-top: 18px;
+      }
+      ol {
+        margin: 0 0 12px;
+        padding-left: 20px;
+        list-style: decimal;
+      }
+      a {
+        color: var(--accent);
+      }
+      li {
+        margin: 8px 0;
+      }
+      .drop,
+      .going,
+      .finding {
+        margin: 10px 0;
+      }
+      .drop .row + p {
+        margin: 8px 0 0;
+      }
+      .row + :is(.row, p) {
+        margin-top: 10px;
+      }
+      code {
+        font: 12px/1.5 var(--mono);
+        background: var(--sunk);
+        border-radius: 4px;
+        padding: 2px 5px;
+        overflow-wrap: anywhere;
+      }
+      .drop {
+        border: 1px dashed var(--faint);
+        border-radius: 10px;
+        padding: 8px;
+      }
+      h2 {
+        font-size: 14px;
+        color: var(--ink);
+      }
+      .drop button {
+        padding-inline: 9px;
+      }
+      /* The field for the file looks like the buttons beside it. */
+      .drop label {
+        display: inline-flex;
+        align-items: center;
+        min-height: max(32px, var(--touch));
+        padding: 0 9px;
+        border: 1px solid var(--line);
+        border-radius: 8px;
+        font-size: 13px;
+        cursor: pointer;
+      }
+      .drop label:hover {
+        border-color: var(--faint);
+        background: var(--sunk);
+      }
+      .drop label:focus-within {
+        outline: 2px solid var(--accent);
+        outline-offset: 1px;
+      }
+      .row {
+        flex-wrap: wrap;
+      }
+      input[type="number"] {
+        width: 84px;
+      }
+      .finding p {
+        margin: 0 0 4px;
+      }
+      td,
+      th {
+        vertical-align: top;
+        padding: 5px 6px 5px 0;
+        text-align: left;
+      }
+      tbody tr + tr > * {
+        border-top: 1px solid var(--line);
+      }
+      tbody th {
+        color: var(--ink);
+        font-weight: 400;
+      }
+    `,
+  ];
+
+  @property({ attribute: false }) connection!: Connection;
+  /** The visitor's year of the course, which names the tests. */
+  @property() years: Years = "since-2025";
+  @state() private seeds = 60;
+  /** The tasks that failed with the previously opened program. */
+  @state() private failedBefore: readonly Task[] = [];
+  @state() private servers = 5;
+  @state() private problem: string | null = null;
+  @state() private reading = false;
+  /** The files that were chosen together, such as the test programs of all labs. */
+  @state() private files: readonly File[] = [];
+  /** The lab whose instructions are shown. */
+  @state() private lab = RAFT_LAB;
+  /** The URL of our example program. */
+  @state() private exampleUrl: string | undefined;
+  /** The JSON of a saved run that waits until the user opens its program. */
+  #pendingRun: string | null = null;
+
+  /** Has this element redrawn whenever the tests make progress. */
+  constructor() {
+    super();
+    guestTests.redraws(this);
+  }
+
+  /**
+   * Opens files that are dropped on the page, also those dropped before this panel was shown. Restores the program of an earlier visit, and
+   * fetches the list of the course's tests and the address of the example.
+   */
+  override connectedCallback() {
+    super.connectedCallback();
+    dropped.arrived = () => {
+      void this.#openFiles(dropped.files);
+      dropped.files = [];
+    };
+    dropped.arrived();
+    void Promise.all([mit.list(), restoreGuest()]).then(() => this.requestUpdate());
+    void address("example").then((example) => {
+      this.exampleUrl = example;
+    });
+  }
+
+  /** Stops taking the files that are dropped on the page. */
+  override disconnectedCallback() {
+    super.disconnectedCallback();
+    dropped.arrived = () => {};
+  }
+
+  /** Draws the instructions while no program is open, and otherwise the open program's tests and results. */
+  override render() {
+    // A program that is being read is shown when its servers run.
+    if (!guest.raft) return this.#drawInstructions();
+    if (this.reading)
+      return html`<section><p role="status">Reading ${guest.raft.name} and starting its servers…</p></section>`;
+    return this.#drawOpenProgram(guest.raft.name, guest.raft.bytes.length);
+  }
+
+  // ── Opening ────────────────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Draws the instructions for building and opening a program, while none is open. */
+  #drawInstructions() {
+    const example = html`<button title="A small Raft of ours in Go. It forgets something when it crashes"
+      ?disabled=${this.reading} @click=${this.#tryExample}>Try one of ours, which has a bug</button>`;
+    const hasExample = this.exampleUrl && this.lab === RAFT_LAB;
+    const choose = (lab: GoLab) => {
+      this.lab = lab;
+    };
+    return drawInstructions(
+      this.lab,
+      choose,
+      this.#fileChoice(`Choose ${this.lab.program}`, hasExample ? example : nothing),
+    );
+  }
+
+  /** Draws the file chooser with the label `choose`, and the content `beside` next to it. */
+  #fileChoice(choose: string, beside: unknown = nothing) {
+    return html`<div class="drop">
+      <div class="row"><label>${choose}<input class="hidden-text" type="file" accept=".wasm,.json" multiple
+        @change=${(event: Event) => void this.#openFiles(chosenFiles(event))} /></label>${beside}</div>
+      ${
+        this.files.length > 1
+          ? html`<div class="row" role="group" aria-label="Files">${this.files.map(
+              (file) => html`<button aria-pressed=${guest.raft?.name === file.name} title="Open this file"
+                @click=${() => void this.#openFile(file)}>${file.name}</button>`,
+            )}</div>`
+          : nothing
+      }
+      ${this.reading ? html`<p role="status">Reading the program…</p>` : nothing}
+      ${this.problem ? html`<p role="alert" class="broken">${this.problem}</p>` : nothing}
+    </div>`;
+  }
+
+  /** Opens the first compiled program among the chosen files, and then the first saved run (`.json`). */
+  async #openFiles(files: readonly File[]) {
+    if (files.length === 0) return;
+    this.files = files;
+    await restoreGuest();
+    for (const file of [files.find((one) => !isRun(one)), files.find(isRun)]) if (file) await this.#openFile(file);
+  }
+
+  /** Opens a saved run. If the run needs a program that is not open, it waits until the user opens that program. */
+  async #openRun(json: string) {
+    // The name and the hash of the program that ran as the servers; undefined for a run of the built-in Raft.
+    const wanted = raftIn(json);
+    const isMissing = wanted && wanted.hash !== guest.raft?.hash;
+    this.#pendingRun = isMissing ? json : null;
+    this.problem = isMissing
+      ? `This run needs ${wanted.name}, as it was built when it failed. Drop that file too, and the run opens.`
+      : null;
+    if (isMissing) return;
+    // A job of MapReduce is no run of the cluster. Its file says which test and seed to run again.
+    const job = jobIn(json);
+    if (job) return this.#runTasks([{ kind: "job", ...job }]);
+    await this.connection.openScript(json).catch(() => {});
+    showStage((this.getRootNode() as ShadowRoot).host);
+  }
+
+  /** Opens a file that the user chose or dropped: a saved run, or a compiled Go program. */
+  async #openFile(file: File) {
+    if (!isRun(file)) return this.#loadProgram(file.name, () => readBytes(file, LIMITS.lab));
+    try {
+      const { text, note } = await readText(file, LIMITS.run);
+      await this.#openRun(text);
+      this.connection.remark(note);
+    } catch (error) {
+      this.problem = errorText(error);
+    }
+  }
+
+  /** Downloads our example Raft, which has a bug, and opens it as if it were the user's program. */
+  readonly #tryExample = () =>
+    this.#loadProgram("raft.wasm", async () => {
+      const response = await fetch(this.exampleUrl ?? "");
+      if (!response.ok) throw new Error("The example could not be fetched. Check the connection and try again.");
+      return new Uint8Array(await response.arrayBuffer());
+    });
+
+  /** Loads a compiled Go program as the guest, and starts a run with it if it can be a server. On an error the old guest stays. */
+  async #loadProgram(name: string, load: () => Promise<Uint8Array<ArrayBuffer>>) {
+    const before = guest.raft;
+    this.reading = true;
+    this.problem = null;
+    // A temporary worker loads the program and finds out what it can do. `serves` means that it can run as a server.
+    const { extras, engine } = new ExtrasWorker();
+    try {
+      guest.raft = await guestFile(name, await load());
+      guest.can = await extras.guestAbilities();
+      this.failedBefore = guestTests.findings.map((finding) => finding.task);
+      guestTests.clear();
+      // Keeps the program in this browser for the next visit.
+      void storeGuest();
+      if (this.#pendingRun && raftIn(this.#pendingRun)?.hash === guest.raft.hash) await this.#openRun(this.#pendingRun);
+      else if (guest.can.serves) await this.#startRun();
+      // The stage must not go on showing the failure of another program beside this one's results.
+      else if (this.connection.view?.config.program) await this.connection.open(await this.connection.defaults());
+    } catch (error) {
+      guest.raft = before;
+      this.problem = errorText(error);
+    } finally {
+      engine.end();
+      this.reading = false;
+    }
+  }
+
+  /** Starts a new run whose servers are the user's program. Does nothing if no program is open. */
+  readonly #startRun = async () => {
+    if (!guest.raft) return;
+    const { name, hash } = guest.raft;
+    const config = {
+      ...(await this.connection.defaults()),
+      workers: 0,
+      program: { name, hash },
+      ...seatsFor(guest.can, this.servers),
+    };
+    await this.connection.open(config).catch(() => {});
+  };
+
+  // ── Judging ────────────────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Draws the test buttons and the results for the open program, whose file has this name and `size` in bytes. */
+  #drawOpenProgram(name: string, size: number) {
+    const { isRunning } = guestTests;
+    const { serves, service, jobs, startsProcesses, lacksSnapshots, tests: ownTests } = guest.can;
+    const tests =
+      service?.tests ?? mit.tests.filter(({ suite }) => (lacksSnapshots ? /^2[A-C]$/ : /^2[A-D]$/).test(suite));
+    const [trouble, course] = jobs
+      ? tasksOfJobs(jobs)
+      : [[TROUBLE], tests.map(({ name }) => ({ kind: "test", name }) as const)];
+    return html`<section>
+        <h2>${name} <span class="soft">${bytes(size)}</span></h2>
+        <p>${whatItRunsAs(guest.can)}</p>
+        <div class="row">
+          ${
+            serves || jobs
+              ? html`<button class="primary" ?disabled=${isRunning}
+                title="Crashes and other faults at the worst moments: each seed is another run"
+                @click=${() => this.#runOnSeeds(trouble)}>Look for trouble</button>
+                <button ?disabled=${isRunning} title="The course's tests of this lab, in virtual time"
+                  @click=${() => this.#runOnSeeds(course)}>Run the course's tests</button>`
+              : nothing
+          }
+          ${
+            ownTests.length > 0
+              ? html`<button ?disabled=${isRunning} title="The ${ownTests.length} tests in the folder of your lab, just as they are, in virtual time"
+                @click=${() => this.#runOnSeeds(ownTests.map((name) => ({ kind: "own", name })))}>Run the tests in your folder</button>`
+              : nothing
+          }
+          ${
+            this.failedBefore.length > 0
+              ? html`<button ?disabled=${isRunning} title="The same tests on the same seeds as those that failed before you changed your program"
+                @click=${() => this.#runTasks(this.failedBefore)}>Run what failed again</button>`
+              : nothing
+          }
+          <label class="row" title="Each seed is another run">Seeds <input type="number" min="1" max="10000" step="1" aria-label="Number of seeds"
+            .value=${String(this.seeds)} @change=${(event: Event) => {
+              this.seeds = Math.max(1, Math.min(10_000, Math.round(Number(textOf(event))) || 1));
+            }} /></label>
+        </div>
+        ${lacksSnapshots ? html`<p class="soft">${WITHOUT_SNAPSHOTS}</p>` : nothing}
+        ${startsProcesses ? html`<p class="soft">The tests in your folder cannot run here: since 2026 they start each server as a process.</p>` : nothing}
+        ${statusOf(guestTests, { label: "Judging", bar: "Runs done" })}
+        ${this.#results(tests)}
+      </section>
+      <section>
+        <div class="row">
+          ${serves ? this.#serversChoice(service?.form === "single") : nothing}
+          <button title="Forget this program; the run stays as it is" @click=${this.#close}>Close it</button>
+        </div>
+        ${this.#fileChoice("Built it anew? Choose it, or drop it here")}
+      </section>`;
+  }
+
+  /** Returns a test's name with the lab number of the visitor's course year. */
+  #nameInCourseYear(name: string) {
+    return inYears(name, this.years);
+  }
+
+  /** Draws the choice of the number of servers, and the button that starts a run with the user's program on them. */
+  #serversChoice(hasOneServer: boolean) {
+    return html`<label class="row" ?hidden=${hasOneServer}>Servers <select aria-label="Number of servers" @change=${(
+      event: Event,
+    ) => {
+      this.servers = Number(textOf(event));
+    }}>${[3, 5, 7].map((n) => html`<option ?selected=${n === this.servers}>${n}</option>`)}</select></label>
+      <button title="Start a run whose servers are this program" @click=${this.#startRun}>Start a run with it</button>`;
+  }
+
+  /** Runs a single test on the chosen number of seeds, or several tests on a twentieth of that number each. */
+  #runOnSeeds(tests: readonly Omit<Task, "seed">[]) {
+    // Seed by seed, so that every test has run once before any runs again. A run under faults is short; a whole suite takes a minute.
+    const seeds = tests.length === 1 ? this.seeds : Math.ceil(this.seeds / 20);
+    const tasks = Array.from({ length: seeds }, (_, i) => tests.map((one) => ({ ...one, seed: i + 1 }))).flat();
+    this.#runTasks(tasks);
+  }
+
+  /** Runs the tasks, and opens the first run that fails. */
+  #runTasks(tasks: readonly Task[]) {
+    void guestTests.run(tasks, (finding) => void this.#openFailedRun(finding));
+  }
+
+  /** Draws the first three failures, and a table of the passes and failed seeds of each test. */
+  #results(tests: readonly LabTest[]) {
+    if (guestTests.tallies.size === 0) return nothing;
+    const { findings } = guestTests;
+    /** Returns the name to show for a test: a course test gets the lab number of the visitor's year, and others stay as they are. */
+    const title = (name: string) => (tests.some((test) => test.name === name) ? this.#nameInCourseYear(name) : name);
+    const runs = [...guestTests.tallies.values()].reduce((sum, tally) => sum + tally.passed, 0);
+    return html`
+      ${
+        findings.length === 0 && !guestTests.isRunning && !guestTests.problem
+          ? html`<p role="status"><strong>No failure in ${count(runs, "run")}.</strong>
+            That is a good sign, and no proof: more seeds find rarer mistakes.</p>`
+          : nothing
+      }
+      ${findings.slice(0, 3).map((finding) => this.#drawFailure(finding, title(finding.task.name)))}
+      <table class="small" aria-label="Results">
+        <thead><tr><th scope="col">test</th><th scope="col">passed</th><th scope="col">failed on seed</th></tr></thead>
+        <tbody>${[...guestTests.tallies].map(
+          ([
+            name,
+            { passed, findings, skipped },
+          ]) => html`<tr><th scope="row">${title(name)}${skipped ? html` <span class="soft">skipped: ${skipped}</span>` : nothing}</th>
+            <td class=${findings.length === 0 && passed > 0 ? "good" : ""}>${passed}</td>
+            <td>${findings.map(
+              (finding) =>
+                html`<button class="link" title=${finding.why} @click=${() => void this.#openFailedRun(finding)}>${finding.task.seed}</button> `,
+            )}</td></tr>`,
+        )}</tbody>
+      </table>`;
+  }
+
+  /** Draws one failure of the test `title`: its reason, the broken rule, and links to the run and to help. */
+  #drawFailure(finding: Finding, title: string) {
+    const { why, rule, script, output, task } = finding;
+    const help = rule && HELP[rule.name];
+    // The sentence about a job is whole already, and may begin with the name of a file.
+    return html`<div class="finding" role="group" aria-label="A failure">
+      <p><strong>${task.kind === "job" ? why : sentence(why)}</strong></p>
+      ${rule ? html`<p class="soft">${rule.sentence} (${rule.citation})</p>` : nothing}
+      <p class="soft">${title}, seed ${task.seed}. ${
+        script
+          ? html`<button class="link" title="Open the run, and play the moments before the failure"
+            @click=${() => void this.#replay(finding)}>See how it came to that</button>`
+          : nothing
+      }</p>
+      ${
+        help
+          ? html`<p class="soft"><a href="learn/lost-entry.html#${help}" target="_blank">What usually causes this, and which lines to check</a></p>`
+          : nothing
+      }
+      ${output ? html`<details><summary>${task.kind === "job" ? "What happened, in order" : "Output"}</summary><sb-printout .text=${output}></sb-printout></details>` : nothing}
+    </div>`;
+  }
+
+  /** Opens the run of a failure a little earlier, and plays to it. */
+  async #replay(finding: Finding) {
+    await this.#openFailedRun(finding);
+    // The run has opened at the moment of its failure.
+    const { at, step } = this.connection.view?.frame.moment ?? { at: 0, step: 0 };
+    await this.connection.seek(Math.max(0, at - REPLAY_LEAD));
+    this.connection.playTo(at, step);
+  }
+
+  /** Opens the run of a failure, if it has one. */
+  async #openFailedRun({ script }: Finding) {
+    if (script) await this.connection.openFound(script);
+  }
+
+  /** Forgets the program, its stored copy and its test results. */
+  readonly #close = () => {
+    guest.raft = null;
+    void storeGuest();
+    guestTests.clear();
+  };
+}

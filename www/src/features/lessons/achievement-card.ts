@@ -1,0 +1,64 @@
+// The card that tells in free play what the visitor has just managed, and where to read more.
+// A feat is such an achievement, for example a split vote.
+
+import { css, html } from "lit";
+import { customElement, property } from "lit/decorators.js";
+import { send } from "../../ui/dom/dom.js";
+import { Panel } from "../../ui/panel.js";
+import { type Done, remember } from "./achievements.js";
+import { cardStyle } from "./style.js";
+
+@customElement("sb-feat")
+export class FeatCard extends Panel {
+  static override styles = [
+    cardStyle,
+    css`
+      :host {
+        padding: 10px 16px;
+      }
+      .card {
+        display: flex;
+        gap: 8px;
+        align-items: start;
+        color: inherit;
+        padding: 8px 8px 8px 12px;
+      }
+      p {
+        flex: 1;
+        margin: 4px 0;
+      }
+      .soft {
+        white-space: nowrap;
+      }
+    `,
+  ];
+
+  /** What was managed and is not dismissed, the last one first. */
+  @property({ attribute: false }) done: readonly Done[] = [];
+  /** The name of the feat that was announced last. */
+  #announcedName = "";
+
+  /** When a new feat is shown, saves the feats in this browser and has the page announce the new one (`sb-told`). */
+  protected override updated() {
+    const [last] = this.done;
+    if (!last || this.#announcedName === last.name) return;
+    this.#announcedName = last.name;
+    remember(this.done.map(({ name }) => name));
+    send(this, "sb-told", `${last.sentence} ${last.managed.text}`);
+  }
+
+  /** Draws the latest feat, with links to its causes and to more ideas. Dismissing it hides all feats up to its step. */
+  override render() {
+    const [last] = this.done;
+    if (!last) return html``;
+    // `managed` has the step that achieved the feat, and what happened in it. `sentence` describes the feat, and `section` cites the paper.
+    const { step, text } = last.managed;
+    return html`<div class="card good" role="region" aria-label="Managed">
+      <span class="mark" aria-hidden="true">★</span>
+      <p><b>${last.sentence}</b> ${text}
+        <button class="link" title="Walk up the causes" @click=${() => send(this, "sb-why", step)}>Why?</button>
+        <span class="soft">· ${last.section} ·</span>
+        <button class="link" title="What else you can bring about" @click=${() => send(this, "sb-tab", "stories")}>More ideas</button></p>
+      <button class="icon" aria-label="Dismiss what you managed" title="Dismiss" @click=${() => this.connection.tellFeatsAfter(step)}>✕</button></div>`;
+  }
+}

@@ -1,0 +1,178 @@
+// The acts that a task allows: what they are called, what the visitor clicks for them, and how many are left.
+// An act is something that the visitor does to the cluster, named by a keyword such as `crash`. A task's allowance lists the keywords, each
+// with how often it may be used.
+
+import { count, inWords, list } from "@splitbrain/shared/format.js";
+import type { Action } from "splitbrain";
+import type { Goal } from "splitbrain/extras";
+import { wordOf } from "../../model/action-buttons.js";
+
+/** What an act is done to, or with which part of the page. */
+export type Place =
+  | "node"
+  | "link"
+  | "message"
+  | "menu"
+  | "heal"
+  | "partition"
+  | "members"
+  | "kv"
+  | "rules"
+  | "mapreduce";
+
+interface Kind {
+  /** What it is called after “you may”. */
+  readonly name: string;
+  readonly at: Place;
+}
+
+/** Builds entries of `ACTS` for acts that are done at the same part of the page. `names` maps each keyword to its description. */
+const actsAt = (at: Place, names: Record<string, string>) =>
+  Object.entries(names).map(([word, name]): [string, Kind] => [word, { name, at }]);
+
+/** Every act by its word in an allowance. */
+const ACTS: ReadonlyMap<string, Kind> = new Map([
+  ...actsAt("node", {
+    anything: "do anything else",
+    crash: "crash a node",
+    restart: "restart a node",
+    pause: "pause a node",
+    resume: "let a paused node go on",
+    fire: "let a timer run out",
+    postpone: "put a timer off",
+    isolate: "isolate a node",
+    slow: "slow a node down",
+    drift: "change the speed of a clock",
+    disk: "change the speed of a disk",
+    stall: "stop a disk",
+    unstall: "let a stopped disk go on",
+    wipe: "wipe a disk",
+    ask: "ask a node for something",
+    start: "give a server a command",
+    snapshot: "take a snapshot",
+    transfer: "hand the leadership over",
+    join: "let a group join",
+    leave: "let a group leave",
+  }),
+  ...actsAt("menu", {
+    links: "change the quality of links",
+    lie: "make a disk lie",
+    flush: "make the disks honest again",
+    network: "change the whole network",
+    reseed: "let chance begin anew",
+  }),
+  ...actsAt("link", {
+    cut: "cut a link",
+    open: "open a link",
+  }),
+  ...actsAt("message", {
+    hold: "hold messages back",
+    drop: "drop a message",
+    duplicate: "copy a message",
+    corrupt: "damage a message",
+    deliver: "deliver a message now",
+    release: "release a message",
+    delay: "delay a message",
+    hurry: "hurry a message",
+  }),
+  ...actsAt("heal", { heal: "heal the network" }),
+  ...actsAt("partition", { partition: "partition the network" }),
+  ...actsAt("members", { members: "change the members" }),
+  ...actsAt("kv", {
+    put: "put a key",
+    get: "get a key",
+    append: "append to a key",
+    cas: "swap the value of a key",
+    delete: "delete a key",
+    "put-at": "put a key at a version",
+    lock: "take a lock",
+    unlock: "give a lock back",
+    load: "start a steady load",
+    quiet: "end a steady load",
+  }),
+  ...actsAt("rules", { rule: "switch a rule" }),
+  ...actsAt("mapreduce", { speed: "change the speed of a worker", submit: "submit a job" }),
+]);
+
+/** Returns the description of the act with the keyword `word`, such as `crash`, and where on the page it is done. */
+export const kindOf = (word: string): Kind => ACTS.get(word) ?? { name: inWords(word).toLowerCase(), at: "node" };
+
+/** Returns true if `action` repeats the link action `previous` in the opposite direction. Such a pair counts as one act. */
+const isOtherDirection = (previous: Action | undefined, action: Action): boolean =>
+  previous?.do === "link" &&
+  action.do === "link" &&
+  previous.from === action.to &&
+  previous.to === action.from &&
+  previous.state === action.state;
+
+/** What a task allows at a moment. */
+export class Allowed {
+  readonly #allowance: Goal["allowance"];
+  readonly #done: readonly number[];
+
+  /** `done`: how often each item of the allowance was done. */
+  constructor(allowance: Goal["allowance"], done: readonly number[]) {
+    this.#allowance = allowance;
+    this.#done = done;
+  }
+
+  /** Returns the index of the allowance item for the act `word`, or else of the item `anything`; -1 if there is neither. */
+  #indexOf(word: string): number {
+    /** Returns the index of the allowance item with exactly this keyword; -1 if there is none. */
+    const indexOfKeyword = (name: string) => this.#allowance.findIndex(({ what }) => what === name);
+    const own = indexOfKeyword(word);
+    return own >= 0 ? own : indexOfKeyword("anything");
+  }
+
+  /** Returns how often the act with the keyword `word` is allowed in total: 0 if never, infinity if there is no limit. */
+  most(word: string): number {
+    const item = this.#allowance[this.#indexOf(word)];
+    return item ? (item.most ?? Number.POSITIVE_INFINITY) : 0;
+  }
+
+  /** Returns how many more times the act with the keyword `word` is allowed. */
+  left(word: string): number {
+    return this.most(word) - (this.#done[this.#indexOf(word)] ?? 0);
+  }
+
+  /** Returns true if the task allows at least one of the acts with these keywords, even if its number is used up. */
+  some(...words: string[]): boolean {
+    return words.some((word) => this.most(word) > 0);
+  }
+
+  /** Returns true if the task allows these kinds of action, even if their number is used up. */
+  has(actions: readonly Action[]): boolean {
+    return actions.every((action) => this.most(wordOf(action)) > 0);
+  }
+
+  /** Returns a sentence that says why the task forbids these actions, or that too few are left; null if they are allowed. */
+  refusal(actions: readonly Action[]): string | null {
+    const usesByItem = new Map<number, number>();
+    let previous: Action | undefined;
+    for (const action of actions) {
+      // Cutting or opening a link in both directions is two actions, but uses up only one act.
+      const isSameActReversed = isOtherDirection(previous, action);
+      previous = isSameActReversed ? undefined : action;
+      if (isSameActReversed) continue;
+      const word = wordOf(action);
+      const { name } = kindOf(word);
+      if (this.most(word) === 0) return `This task does not let you ${name}. ${this.may()}`;
+      const item = this.#indexOf(word);
+      const uses = (usesByItem.get(item) ?? 0) + 1;
+      usesByItem.set(item, uses);
+      if (this.left(word) < uses)
+        return `In this task you may ${name} ${times(this.most(word))}, and no more. Let time go on, or start again.`;
+    }
+    return null;
+  }
+
+  /** Returns a sentence that lists the acts that the visitor may still do. */
+  may(): string {
+    const possible = this.#allowance.filter(({ what }) => this.left(what) > 0);
+    if (possible.length === 0) return "You have done all that you may: let time go on, or start again.";
+    return `You may ${list(possible.map(({ what }) => kindOf(what).name))}.`;
+  }
+}
+
+/** Says how often in words: “once”, “3 times”. */
+const times = (n: number) => (n === 1 ? "once" : count(n, "time"));

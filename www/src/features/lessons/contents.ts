@@ -1,0 +1,107 @@
+// The lessons as a table of contents: which story comes where, which one is next, and how one is opened.
+// `Listed` is a story's entry in the list of stories, with its text. `Listing` is that whole list with the course's chapters.
+
+import type { Connection } from "../../engine/connection.js";
+import { type Chapter, type Listed, type Listing, listing } from "../../engine/stories.js";
+import { OpenStory } from "./open-story.js";
+import { programOf, run as runStory } from "./program.js";
+import { isLaboratory, type Progress, progress, saveProgress } from "./progress.js";
+import { watch } from "./quiz.js";
+
+/** The place of a story among the lessons. */
+export interface Lesson {
+  readonly story: Listed;
+  readonly chapter: Chapter;
+  /** Its number in the chapter, from 1. */
+  readonly number: number;
+}
+
+/** The lessons of all chapters in order. */
+export function lessons({ course, stories }: Listing): Lesson[] {
+  const named = new Map(stories.map((story) => [story.name, story]));
+  return course.flatMap((chapter) =>
+    chapter.lessons.flatMap((name, i) => {
+      const story = named.get(name);
+      return story ? [{ story, chapter, number: i + 1 }] : [];
+    }),
+  );
+}
+
+/** Returns true if a story is a challenge: it has a task and no questions. */
+export const isChallenge = ({ questions, goal }: Pick<Listed, "questions" | "goal">): boolean =>
+  questions === 0 && goal !== "";
+
+/** The lesson at which to go on: the first one that is not done. Returns null if all are done. */
+export const firstUnfinished = (all: readonly Lesson[], { done }: Pick<Progress, "done">): Lesson | null =>
+  all.find(({ story }) => !done.has(story.name)) ?? null;
+
+/** The words read in a minute, and the seconds that a question or a task takes. */
+const WORDS_PER_MINUTE = 160;
+const SECONDS_PER_QUESTION = 25;
+const SECONDS_PER_TASK = 60;
+
+/** About how many minutes a story takes. */
+export function minutes({ text, questions, goal }: Pick<Listed, "text" | "questions" | "goal">): number {
+  // Counts the words of the lines that the reader sees: narration (`>`), questions, answers and the task.
+  const words = (text.match(/^(?:>|question|answer|goal) .*$/gm) ?? []).join(" ").split(/\s+/).length;
+  return Math.max(
+    1,
+    Math.round(words / WORDS_PER_MINUTE + (questions * SECONDS_PER_QUESTION + (goal ? SECONDS_PER_TASK : 0)) / 60),
+  );
+}
+
+/**
+ * Opens a story as a run, at its beginning or where its task begins. If the story is a lesson, saves it as the last one opened. A
+ * stranger's code in it runs only after the user agrees; `listed.program` is set for code that needs no such question.
+ */
+export async function openStory(
+  connection: Connection,
+  listed: Listed,
+  from: "beginning" | "task" = "beginning",
+): Promise<void> {
+  const [program, list] = await Promise.all([programOf(listed), listing()]);
+  // `program` is the JavaScript protocol that the story's nodes run, if any. Code that comes with the page (`isOurs`, or in a listed story)
+  // is trusted.
+  const needsConsent =
+    program && !program.isOurs && !listed.program && !list.stories.some(({ text }) => text === listed.text);
+  if (needsConsent) {
+    const { code, nodes } = program;
+    // Shows the code in the consent dialog. If the user agrees, `open` calls this function again with the code marked as allowed.
+    connection.askFirst({
+      json: JSON.stringify({ config: { protocol: { nodes, script: { code } } } }),
+      programs: [{ code, times: [] }],
+      open: () => openStory(connection, { ...listed, program: {} }, from),
+    });
+    return;
+  }
+  const story = await runStory(listed);
+  const all = lessons(list);
+  // Only the full application (the “laboratory”) has lessons. A story that is embedded in another page stands alone.
+  const lessonIndex = isLaboratory() ? all.findIndex((lesson) => lesson.story.name === listed.name) : -1;
+  const open = new OpenStory(connection, story, {
+    listed,
+    lesson: all[lessonIndex] ?? null,
+    next: (lessonIndex >= 0 && all[lessonIndex + 1]) || null,
+  });
+  // From now on, the open story is told of the user's actions, so that it notices when the run no longer follows it.
+  watch(connection);
+  if (lessonIndex >= 0) saveProgress({ last: listed.name });
+  await connection.openStory(open, story.script, (from === "task" ? story.goal : open.scenes[0]) ?? story.end);
+  // `corrected` is a sentence that says which line runs differently than in an earlier release. Only a user's own story shows it.
+  if (story.corrected && isLaboratory() && !list.stories.some(({ name }) => name === listed.name))
+    connection.say(story.corrected);
+}
+
+/** Opens the first lesson that is not done, or the first lesson if all are done. */
+export async function goOn(connection: Connection): Promise<void> {
+  const all = lessons(await listing());
+  const lesson = firstUnfinished(all, progress()) ?? all[0];
+  if (lesson) await openStory(connection, lesson.story);
+}
+
+/** The title of the lesson at which a visitor who has begun the lessons can go on; null if nothing is begun or all is done. */
+export async function nextLesson(): Promise<string | null> {
+  const { done, last } = progress();
+  if (done.size === 0 && last === null) return null;
+  return firstUnfinished(lessons(await listing()), progress())?.story.title ?? null;
+}

@@ -1,0 +1,197 @@
+// The card of a task: what to bring about, with which acts, and how far the run has come.
+// An act is something that the visitor does to the cluster. `judged` is the latest verdict on the run, and `story.shown` is true while our
+// solution is shown instead of the visitor's attempt.
+// `judged.spent` counts the acts used, and `judged.due` is the time at which waiting solves the task. Each item of `goal.allowance` has an
+// act's keyword (`what`) and how often it is allowed (`most`; null for no limit). `goal.par` counts the acts of our solution.
+
+import { count, list, span } from "@splitbrain/shared/format.js";
+import { css, html, nothing, type TemplateResult } from "lit";
+import { customElement, property } from "lit/decorators.js";
+import type { Judged, Goal as Task } from "splitbrain/extras";
+import { send } from "../../ui/dom/dom.js";
+import { Connected } from "../../ui/panel.js";
+import { kindOf, type Place } from "./allowed-actions.js";
+import type { OpenStory } from "./open-story.js";
+import { isLaboratory } from "./progress.js";
+import { cardStyle } from "./style.js";
+
+/** Acts up to this number are drawn one by one. */
+const MAX_DOTS = 6;
+
+/** What to click for an act that is done to a link or a message on the stage. */
+const ON_STAGE: Partial<Record<Place, string>> = {
+  link: "a link",
+  message: "a message on its way",
+};
+
+@customElement("sb-goal")
+export class Goal extends Connected {
+  static override styles = [
+    cardStyle,
+    css`
+      .allowed {
+        margin: 0 0 10px;
+        gap: 6px 18px;
+        font-size: 13px;
+      }
+      .allowed li {
+        display: inline-flex;
+        align-items: center;
+        gap: 5px;
+      }
+      .allowed i {
+        width: 10px;
+        height: 10px;
+        border-radius: 50%;
+        border: 1.5px solid var(--accent);
+      }
+      .allowed i.spent {
+        background: var(--accent);
+      }
+      .state {
+        min-height: 1.45em;
+      }
+      ol {
+        list-style: decimal;
+        margin: 0 0 10px;
+        padding-left: 20px;
+      }
+      li {
+        text-wrap: pretty;
+      }
+    `,
+  ];
+
+  @property({ attribute: false }) story!: OpenStory;
+  @property({ attribute: false }) goal!: Task;
+  @property({ attribute: false }) judged: Judged | null = null;
+  @property({ type: Number }) hints = 0;
+
+  /** Draws the task as open, failed or solved, or the steps of our solution, with the hints so far and the buttons that fit that state. */
+  override render() {
+    const { goal, story, judged } = this;
+    const state = story.shown ? "open" : (judged?.state ?? "open");
+    if (state === "solved") return this.#drawSolved(judged?.spent ?? 0);
+    return html`<div class="card ${state === "failed" ? "hold" : ""}" role="group" aria-label="Task">
+      <h3>${goal.task}</h3>
+      ${
+        story.shown
+          ? html`<p class="state" role="status">This run solves it:</p><ol aria-label="Solution">${goal.deeds.map((deed) => html`<li>${deed}</li>`)}</ol>`
+          : state === "failed"
+            ? html`<p class="state" role="alert"><span class="mark">✗</span> ${judged?.why}</p>`
+            : html`${this.#drawAllowedActs()} ${this.#drawStatus()}`
+      }
+      ${this.hints > 0 && !story.shown ? html`<ol aria-label="Hints">${goal.hints.slice(0, this.hints).map((hint) => html`<li>${hint}</li>`)}</ol>` : nothing}
+      ${this.#drawButtons(state)}</div>`;
+  }
+
+  /** Draws the buttons of an unsolved task: try again, play on, show a hint, start again, and watch the solution, as far as they apply. */
+  #drawButtons(state: Judged["state"]) {
+    const { goal, story, judged } = this;
+    const { view } = this.connection;
+    const isAttempting = state === "open" && !story.shown;
+    return html`<div class="row">
+        ${state === "failed" || story.shown ? this.#againButton(story.shown ? "Try it yourself" : "Try again", "primary") : nothing}
+        ${
+          isAttempting && judged?.spent && !this.connection.playing
+            ? html`<button class="primary" title="Let time go on (Space)" @click=${() => this.connection.play()}>See what happens</button>`
+            : nothing
+        }
+        ${
+          this.hints < goal.hints.length && !story.shown
+            ? html`<button
+                title="Show ${this.hints === 0 ? "a hint" : "one more hint"}"
+                @click=${() => story.hint()}
+              >Hint <span class="soft">${this.hints + 1} of ${goal.hints.length}</span></button>`
+            : nothing
+        }
+        ${isAttempting && view && story.hasBegun(view) ? this.#againButton("Start again") : nothing}
+        ${story.shown ? nothing : html`<button title="Open a run that reaches the goal" @click=${() => void story.solve()}>Watch a solution</button>`}
+      </div>`;
+  }
+
+  /** Draws a button that goes back to where the task begins. */
+  #againButton(name: string, look?: "primary") {
+    return html`<button class=${look ?? nothing} title="Go back to where the task begins" @click=${() => void this.story.again()}>${name}</button>`;
+  }
+
+  /** Draws the task's status line: how long to wait, what is still missing or, before the first act, where to click. */
+  #drawStatus() {
+    const { goal, judged } = this;
+    if (judged?.due)
+      return html`<p class="state soft">It must stay so for ${span(judged.due - judged.at)} more. ${
+        this.connection.playing
+          ? "You only need to wait, so time runs faster."
+          : "You only need to wait: let time go on."
+      }</p>`;
+    const places = new Set(goal.allowance.filter(({ most }) => most !== 0).map(({ what }) => kindOf(what).at));
+    // `frame.protocol` is set if the nodes run a user's own protocol instead of Raft.
+    const noun = this.connection.view?.frame.protocol ? "node" : "server";
+    const onStage = [...places].flatMap((place) => (place === "node" ? `a ${noun}` : (ON_STAGE[place] ?? [])));
+    const where = onStage.length > 0 ? `Click ${list(onStage, "or")} to act on it.` : "Click what you want to do.";
+    const partitionHint = places.has("partition") ? ` Draw a line through the ring to separate ${noun}s.` : "";
+    const menuHint = places.has("menu") ? " The button “Break something” has more." : "";
+    return html`<p class="state soft">${judged?.spent ? judged.why : `${where}${partitionHint}${menuHint} You have ${span(goal.within)} of the cluster's time.`}</p>`;
+  }
+
+  /** Draws the list of allowed acts, each with how many uses are left, and then the forbidden ones. */
+  #drawAllowedActs() {
+    const { allowance } = this.goal;
+    const forbidden = allowance.filter(({ most }) => most === 0).map(({ what }) => what);
+    return html`<ul class="row soft allowed" aria-label="Allowed acts"><li>You may</li>${allowance.map(
+      ({ what, most }, i) => {
+        if (most === 0) return nothing;
+        // `judged.done` counts the uses of each item of the allowance, in the same order.
+        const spent = this.judged?.done[i] ?? 0;
+        const left = most === null ? "as often as you like" : `${most - spent} of ${most} left`;
+        return html`<li title=${left}>${this.#drawActName(what)}
+        ${most !== null && most <= MAX_DOTS ? Array.from({ length: most }, (_, n) => html`<i class=${n < spent ? "spent" : ""}></i>`) : nothing}
+        <span class=${most === null || most > MAX_DOTS ? "" : "hidden-text"}>${left}</span></li>`;
+      },
+    )}${forbidden.map((what) => html`<li>${what === "rule" ? "Rules stay on" : `You may not ${kindOf(what).name}`}</li>`)}</ul>`;
+  }
+
+  /** Draws the name of the allowed action `what`. If the action has a dialog, a panel or a shortcut, the name is a link to it. */
+  #drawActName(what: string): TemplateResult | string {
+    const { name, at } = kindOf(what);
+    /** Draws the act's name as a link that has the tooltip `title` and calls `go`. */
+    const link = (title: string, go: () => void) =>
+      html`<button class="link" title=${title} @click=${go}>${name}</button>`;
+    switch (at) {
+      case "heal":
+        return link("Open all links (h)", () => void this.connection.act({ do: "heal" }));
+      case "partition":
+        return link("Choose who is on which side (p)", () => send(this, "sb-partition", null));
+      case "members":
+        return link("Choose who votes (m)", () => send(this, "sb-members", null));
+      case "kv":
+      case "rules":
+      case "mapreduce":
+        return link("Open the panel that does it", () => send(this, "sb-tab", at));
+      default:
+        return name;
+    }
+  }
+
+  /** Draws the card of a solved task. It compares `spent`, the number of actions used, with the number in our solution. */
+  #drawSolved(spent: number) {
+    const { par } = this.goal;
+    const comparison =
+      spent < par
+        ? `That is fewer than the ${par} of our solution!`
+        : spent === par
+          ? "Our solution needs no fewer."
+          : `It can be done with ${par}.`;
+    return html`<div class="card good" role="group" aria-label="Task">
+      <h3><span class="mark">★</span> Well done. The task is solved.</h3>
+      <p role="status">You needed ${count(spent, "act")}${
+        this.goal.allowance.some(({ most }) => most === null)
+          ? ", not counting what you may do as often as you like"
+          : ""
+      }. ${comparison}</p>
+      <div class="row">
+        ${isLaboratory() ? html`<button title="A link that opens this run" @click=${() => send(this, "sb-share", null)}>Share your solution</button>` : nothing}
+        ${spent > par ? this.#againButton("Try with fewer") : nothing}
+      </div></div>`;
+  }
+}

@@ -1,0 +1,105 @@
+// Stories that come with an address or an element: `#story=raft/election` opens one of the page's, `#story=lost-leader.txt` a file beside the
+// page, and a code holds the text of another.
+
+import { bytes, errorText, sentence } from "@splitbrain/shared/format.js";
+import { decode, readLimited, STORY } from "@splitbrain/shared/link.js";
+import type { Connection } from "../../engine/connection.js";
+import type { Kept } from "../../engine/session-run.js";
+import { type Listed, listing } from "../../engine/stories.js";
+import { LIMITS } from "../../ui/files/limits.js";
+import { checkSize, type FileText, readText } from "../../ui/files/read.js";
+import { restoreGuest } from "../labs/guest-tests.js";
+import { openStory } from "./contents.js";
+
+/** Builds an entry like those in the list of stories, from the text of a user's own story. */
+export function listedAs(text: string): Listed {
+  /** Returns the rest of the story's first line that begins with the keyword `word`; empty if there is none. */
+  const field = (word: string) => new RegExp(`^\\s*${word} (.+)$`, "m").exec(text)?.[1] ?? "";
+  const questions = text.match(/^\s*question /gm)?.length ?? 0;
+  // No story of the page has this name.
+  return {
+    name: "own/story",
+    title: field("title"),
+    paper: field("paper"),
+    claim: "",
+    questions,
+    goal: field("goal"),
+    text,
+  };
+}
+
+/**
+ * Opens the story that a URL fragment `#story=…` names or contains. Throws if it is missing or has an error. `program` can replace the code
+ * and the node count of the story's protocol; if it is given, the code runs without a question to the user.
+ */
+export async function openLinked(connection: Connection, hash: string, program?: Listed["program"]): Promise<void> {
+  const reference = hash.slice(STORY.length);
+  const custom = await customStory(reference);
+  /** Opens this story, with the caller's `program` if there is one. */
+  const open = (listed: Listed) => openStory(connection, program ? { ...listed, program } : listed);
+  if (custom === null) return open(await findBuiltIn(reference));
+  await open(listedAs(custom.text)).catch((error: unknown) => {
+    throw new Error(isFile(reference) ? `${reference}, ${errorText(error)}` : sentence(errorText(error)));
+  });
+  connection.remark(custom.note);
+}
+
+/** Returns the text of the story that a URL fragment `#story=…` names or contains. Throws if there is none. */
+export async function linkedText(hash: string): Promise<string> {
+  const reference = hash.slice(STORY.length);
+  return ((await customStory(reference)) ?? (await findBuiltIn(reference))).text;
+}
+
+/** Returns true if the value after `#story=` is a file's address: a single line that contains a dot. */
+const isFile = (reference: string) => reference.includes(".") && !reference.includes("\n");
+
+/** Returns the story text for the value after `#story=`: inline, from a file, or decoded. Returns null for a built-in story's name. */
+async function customStory(reference: string): Promise<FileText | null> {
+  if (reference.includes("\n")) return { text: reference, note: "" };
+  if (isFile(reference)) return authorsFile(reference, "story");
+  // Only a built-in story's name has a slash. Anything else is a story's text, encoded for a link.
+  return reference.includes("/") ? null : { text: await decode(reference), note: "" };
+}
+
+/** Finds a built-in story by its name, such as `raft/election`. Throws if there is none. */
+async function findBuiltIn(reference: string): Promise<Listed> {
+  const listed = (await listing()).stories.find(({ name }) => name === reference);
+  if (!listed)
+    throw new Error(`There is no story “${reference.slice(0, 80)}” here. The tab Stories lists all of them.`);
+  return listed;
+}
+
+/** Reopens a run after a reload of the page, together with its story and the user's own Raft, if it had them. */
+export async function reopen(connection: Connection, { run, story: text }: Pick<Kept, "run" | "story">): Promise<void> {
+  await restoreGuest();
+  if (text === null) return connection.restore(run);
+  const { stories } = await listing();
+  // The story was open before the reload, so its code was allowed to run.
+  await openStory(connection, stories.find((story) => story.text === text) ?? { ...listedAs(text), program: {} });
+  // The story has opened at its beginning. This replaces its run by the saved one, at the saved moment (`run.at` and `run.step`).
+  if (connection.story) await connection.openStory(connection.story, run.script, run);
+}
+
+/** Returns the text of an author's file. Its address is relative to the page. Throws an error that says what is wrong with it. */
+export async function authorsFile(address: string, what: "story" | "protocol"): Promise<FileText> {
+  const name = address.slice(0, 80);
+  const url = URL.canParse(address, document.baseURI) ? new URL(address, document.baseURI) : null;
+  if (url?.origin !== location.origin)
+    throw new Error(`The ${what} “${name}” is not on the site of this page. Put its file beside the page.`);
+  // A file that its author has changed is fetched anew when the page is loaded again.
+  const response = await fetch(url, { mode: "same-origin", cache: "no-cache" }).catch(() => null);
+  if (!response)
+    throw new Error(`The ${what} “${name}” could not be fetched. Check the connection, and reload the page.`);
+  if (!response.ok)
+    throw new Error(`There is no file “${name}” here: the site answered ${response.status} for ${url.pathname}.`);
+  const limit = LIMITS[what];
+  checkSize({ name, size: Number(response.headers.get("content-length")) }, limit);
+  // A site need not say how large a file is.
+  const tooLarge = `${name} is too large: ${limit.of} has at most ${bytes(limit.bytes)}.`;
+  const content = response.body ? [await readLimited(response.body, limit.bytes, tooLarge)] : [];
+  const read = await readText(new File(content, name), limit);
+  // Some sites answer with a page of theirs if a file is missing.
+  if (/^\s*</.test(read.text))
+    throw new Error(`There is a web page and no ${what} at ${url.pathname}. Check the address “${name}”.`);
+  return read;
+}

@@ -1,0 +1,377 @@
+// An open story: what it has told and asked so far, and how its run plays on. What a moment shows follows from the moment itself, so that a
+// user can go back and forth.
+// A scene (a “beat” to the user) is the text that is told at one moment. A `Place` is a moment of the run: a time and a step number.
+// `isReached(a, b)` is true if the moment `a` is at or after `b`.
+
+import { savedMoment } from "@splitbrain/shared/saved-run.js";
+import type { Goal, Judged, Question, Story } from "splitbrain/extras";
+import type { Connection } from "../../engine/connection.js";
+import type { Listed } from "../../engine/stories.js";
+import {
+  answeredAt,
+  askedAt,
+  isReached,
+  nextPlace,
+  type Place,
+  type Scene,
+  sceneAt,
+  scenes,
+} from "../../model/narration.js";
+import type { Tab } from "../../model/parts.js";
+import type { View } from "../../model/view.js";
+import { Allowed } from "./allowed-actions.js";
+import type { Lesson } from "./contents.js";
+import { judge } from "./program.js";
+import { finish } from "./progress.js";
+
+/** Playing to a moment speeds up over time. With this head start, in real milliseconds, it is fast from the beginning. */
+const HEAD_START_MS = 12_000;
+
+/** The pause between two verdicts while the run plays, in milliseconds. */
+const JUDGE_EVERY_MS = 200;
+
+/** Where a story stands among the others. */
+export interface Context {
+  /** Its entry in the list of stories; null for a quiz, which is in no list. */
+  readonly listed: Listed | null;
+  /** Its place among the lessons; null if it is in no chapter. */
+  readonly lesson: Lesson | null;
+  /** The lesson after it. */
+  readonly next: Lesson | null;
+}
+
+/** A question that the user has answered or skipped. */
+export interface Answered {
+  readonly question: Question;
+  /** The place of the user's answer in the list of choices; null if the question was skipped. */
+  readonly answer: number | null;
+  /** The scene in which it was asked. */
+  readonly scene: number;
+  /** Whether the run has reached the moment that shows the right answer. */
+  readonly isKnown: boolean;
+}
+
+export class OpenStory {
+  readonly title: string;
+  readonly paper: string;
+  /** The address of the bug report that the story tells. The engine has checked that it begins with `https://`. */
+  readonly report: string | null;
+  readonly scenes: readonly Scene[];
+  readonly questions: readonly Question[];
+  /** The sentence to take along, which is shown at the end. */
+  readonly take: string | null;
+  /** The task at the end, in which the user acts. */
+  readonly goal: Goal | null;
+  readonly end: Place;
+  /** The panel that the story is about, which opens with it. */
+  readonly panel: Tab | null;
+  readonly context: Context;
+  /** The branch of the story. */
+  branch = 0;
+  /** The number of hints that the user has asked for. */
+  hints = 0;
+  /** The index of the choice that is selected but not yet submitted; null if none is selected. */
+  picked: number | null = null;
+  /** Whether a solution is shown. */
+  shown = false;
+  /** The latest verdict on the user's run; null before the task begins. */
+  judged: Judged | null = null;
+  /** Called whenever something changed that is not in the view. */
+  changed: () => void = () => {};
+
+  readonly #connection: Connection;
+  /** The run of the story. */
+  readonly #script: string;
+  /** The answers that were given, as places in the list of choices; null if a question was skipped. */
+  readonly #answers = new Map<Question, number | null>();
+  /** The beginning of the scene in which the user changed the run; null if it was not changed. */
+  #divergedAt: Place | null = null;
+  #judging = false;
+  #isFastForwarding = false;
+
+  constructor(
+    connection: Connection,
+    story: Pick<Story, "title" | "paper" | "panel" | "beats" | "questions" | "take" | "goal" | "end" | "script"> &
+      Partial<Pick<Story, "report">>,
+    context: Context = { listed: null, lesson: null, next: null },
+  ) {
+    this.#connection = connection;
+    this.#script = story.script;
+    this.title = story.title;
+    this.paper = story.paper;
+    this.report = story.report ?? null;
+    this.scenes = scenes(story);
+    this.questions = story.questions;
+    this.take = story.take;
+    this.goal = story.goal;
+    this.end = story.end;
+    this.panel = story.panel as Tab | null;
+    this.context = context;
+  }
+
+  /** Creates a story that is only one question, about the run that is open. */
+  static quiz(connection: Connection, question: Question): OpenStory {
+    const story = {
+      title: "Quiz",
+      paper: "",
+      panel: null,
+      beats: [],
+      questions: [question],
+      take: null,
+      goal: null,
+      script: "",
+    };
+    const quiz = new OpenStory(connection, { ...story, end: answeredAt(question) });
+    quiz.branch = connection.view?.frame.moment.branch ?? 0;
+    return quiz;
+  }
+
+  /** True if this is a single question in free play, made by `quiz`, and no written story. */
+  get isQuiz(): boolean {
+    return this.context.listed === null;
+  }
+
+  // ── What a moment shows ────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Whether the run is still the one that the story tells. */
+  isFollowed(view: View): boolean {
+    return this.#divergedAt === null && view.frame.moment.branch === this.branch;
+  }
+
+  /** Returns the index of the scene at the moment shown. If the user has changed the run, it is the scene of the first change. */
+  sceneAt(view: View): number {
+    return this.#divergedAt === null ? sceneAt(this.scenes, view.frame.moment) : sceneAt(this.scenes, this.#divergedAt);
+  }
+
+  /** Returns the question that waits for an answer at the moment shown; null if there is none. */
+  asked(view: View): Question | null {
+    const { moment } = view.frame;
+    /** Returns true if the question is unanswered, the run follows the story, and the moment lies between asking and revealing it. */
+    const isOpen = (question: Question) =>
+      !this.#answers.has(question) &&
+      this.isFollowed(view) &&
+      isReached(moment, askedAt(question)) &&
+      isReached(answeredAt(question), moment);
+    return this.questions.find(isOpen) ?? null;
+  }
+
+  /** Returns the latest question with the user's answer. Returns null if it is unanswered, or once the scene after it has ended. */
+  answered(view: View): Answered | null {
+    const { moment, end } = view.frame;
+    const question = this.questions.findLast((one) => isReached(moment, askedAt(one)));
+    const answer = question && this.#answers.get(question);
+    if (!question || answer === undefined) return null;
+    const scene = sceneAt(this.scenes, askedAt(question));
+    if (this.sceneAt(view) - scene > 1) return null;
+    // `end` is the furthest moment that the run has reached, so an answer stays revealed when the user goes back.
+    return { question, answer, scene, isKnown: isReached(end, answeredAt(question)) };
+  }
+
+  /** Returns true if the run has reached the story's task, and no question is open. */
+  isTask(view: View): boolean {
+    return this.goal !== null && isReached(view.frame.moment, this.goal) && this.asked(view) === null;
+  }
+
+  /** Returns true if the user has begun the task: the moment shown is later than the task's start, in time or in steps. */
+  hasBegun({ frame: { moment } }: View): boolean {
+    return this.goal !== null && (moment.step > this.goal.step || moment.at > this.goal.at);
+  }
+
+  /** Returns the acts that the open task allows; null if no task is open, so that everything is allowed. */
+  allowed(view: View): Allowed | null {
+    const isOpen = !this.shown && (this.judged?.state ?? "open") === "open";
+    return this.goal && isOpen && this.isTask(view) ? new Allowed(this.goal.allowance, this.judged?.done ?? []) : null;
+  }
+
+  /** Returns true if a story without a task has been followed to its end, and no question is open. */
+  isOver(view: View): boolean {
+    return (
+      this.goal === null && this.isFollowed(view) && this.asked(view) === null && isReached(view.frame.moment, this.end)
+    );
+  }
+
+  // ── Going on ───────────────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Selects the choice with this index in the open question. `goOn` submits it. */
+  pick(choice: number): void {
+    this.picked = choice;
+    this.changed();
+  }
+
+  /**
+   * Plays to the story's next scene or question. An open question first gets the picked answer, or is skipped. Returns false if nothing
+   * follows, or if the user has changed the run.
+   */
+  goOn(): boolean {
+    const { view } = this.#connection;
+    if (!view || !this.isFollowed(view)) return false;
+    const asked = this.asked(view);
+    if (asked) {
+      this.#answers.set(asked, this.picked);
+      this.picked = null;
+      this.changed();
+      // The moment shown already reveals the answer, so the run stays here while the user reads it.
+      if (isReached(view.frame.moment, answeredAt(asked))) return true;
+    }
+    const next = this.next(view);
+    // A step of 0 means that only the time matters.
+    if (next) this.#connection.playTo(next.at, next.step || undefined);
+    return next !== null;
+  }
+
+  /** Plays on without answering the open question. */
+  skip(): void {
+    this.picked = null;
+    this.goOn();
+  }
+
+  /**
+   * Returns the moment at which playing stops next: a scene, a question, the moment that reveals a wrong or skipped answer, or the end.
+   * Returns null after the end.
+   */
+  next(view: View): Place | null {
+    const stops = this.questions.flatMap((question) => {
+      const answer = this.#answers.get(question);
+      if (answer === undefined) return [askedAt(question), answeredAt(question)];
+      const isRight = answer !== null && question.choices[answer]?.right;
+      return isRight || isReached(view.frame.end, answeredAt(question)) ? [] : [answeredAt(question)];
+    });
+    return nextPlace([...this.scenes, ...stops, this.end], view.frame.moment);
+  }
+
+  /** Goes to the beginning of this scene, or of the one before. */
+  back(): void {
+    const { view } = this.#connection;
+    if (!view) return;
+    const sceneIndex = this.sceneAt(view);
+    const scene = this.scenes[sceneIndex];
+    // If the run is past the scene's own moment, it goes back to that moment. If it is exactly there, it goes to the scene before.
+    const to = scene && !isReached(scene, view.frame.moment) ? scene : this.scenes[sceneIndex - 1];
+    if (to) this.#connection.goTo(to.at, to.step);
+  }
+
+  /**
+   * Goes to a scene, counted from 1, and marks earlier unanswered questions as skipped. It plays to the next scene, and jumps to any other.
+   * Throws if there is no such scene.
+   */
+  async seek(number: number): Promise<void> {
+    const scene = this.scenes[number - 1];
+    const { view } = this.#connection;
+    if (!scene || !view) throw new Error(`This story has no such beat. Choose one from 1 to ${this.scenes.length}.`);
+    // A question that the user jumps over is skipped. It is asked when the user goes back.
+    for (const question of this.questions) {
+      if (!isReached(scene, answeredAt(question))) this.#answers.delete(question);
+      else if (!this.#answers.has(question)) this.#answers.set(question, null);
+    }
+    if (!this.isFollowed(view)) await this.#open(this.#script, scene);
+    // `number` counts from 1 and `sceneAt` from 0, so this is the next scene.
+    else if (number === this.sceneAt(view) + 2 && !matchMedia("(prefers-reduced-motion: reduce)").matches)
+      this.#connection.playTo(scene.at, scene.step || undefined, HEAD_START_MS);
+    else {
+      this.#connection.pause();
+      await this.#connection.seek(scene.at, scene.step);
+    }
+  }
+
+  /** Notes that the user has done something to the cluster. Before the end of the story, the run then no longer follows it. */
+  acted(): void {
+    const { view } = this.#connection;
+    if (!view || isReached(view.frame.moment, this.end)) return;
+    this.#divergedAt ??= this.scenes[this.sceneAt(view)] ?? null;
+    this.changed();
+  }
+
+  /** Opens the run of the story again, at the scene in which the user left it. */
+  async resume(): Promise<void> {
+    await this.#open(this.#script, this.#divergedAt ?? this.end);
+  }
+
+  // ── The task ───────────────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Reveals one more hint for the task. */
+  hint(): void {
+    this.hints++;
+    this.changed();
+  }
+
+  /** Goes back to where the task begins. What was done since is dropped. */
+  async again(): Promise<void> {
+    this.judged = null;
+    this.shown = false;
+    await this.#open(this.#script, this.goal ?? this.end);
+  }
+
+  /** Opens the solution's run at the beginning of the task, and plays it. A story with questions then counts as finished. */
+  async solve(): Promise<void> {
+    if (!this.goal) return;
+    this.shown = true;
+    // A story without questions (a challenge) counts as finished only when the user solves it.
+    const { listed } = this.context;
+    if (listed && this.questions.length > 0) finish(listed.name, null);
+    await this.#open(this.goal.solution, this.goal);
+    // The solution's script records the moment at which it was saved, and playback stops there.
+    const end = savedMoment(this.goal.solution);
+    if (end) this.#connection.playTo(end.at, end.step);
+  }
+
+  /** Opens the run `script` (the story's own, or the solution) at the moment `from`. The run then counts as following the story again. */
+  async #open(script: string, from: Place): Promise<void> {
+    this.#divergedAt = null;
+    this.branch = 0;
+    await this.#connection.openStory(this, script, from);
+    this.changed();
+  }
+
+  /** Plays quickly to the time `due` (microseconds), at which waiting solves the task. With null it returns to the usual speed. */
+  #fastForward(due: number | null): void {
+    const connection = this.#connection;
+    // `playsOn` is true while the run plays without a target moment. Pausing and playing again drops the target and its speed.
+    if (due !== null && connection.playsOn) connection.playTo(due, undefined, HEAD_START_MS);
+    else if (due === null && this.#isFastForwarding && connection.playing) {
+      connection.pause();
+      connection.play();
+    }
+    this.#isFastForwarding = due !== null;
+  }
+
+  /**
+   * Judges whether the user's run has solved the task, and stores the verdict in `judged`. Repeats that until the run stands still. Pauses
+   * when the task is solved or has failed, and saves a solved task in the progress.
+   */
+  async judge(): Promise<void> {
+    const { listed } = this.context;
+    if (!this.goal || !listed || this.shown || this.#judging) return;
+    this.#judging = true;
+    try {
+      let judgedMoment = "";
+      for (;;) {
+        const { view, story } = this.#connection;
+        const { at, step, branch } = view?.frame.moment ?? { at: 0, step: 0, branch: 0 };
+        const currentMoment = `${at} ${step} ${branch}`;
+        if (
+          !view ||
+          story !== this ||
+          currentMoment === judgedMoment ||
+          !this.isTask(view) ||
+          this.judged?.state === "solved"
+        )
+          break;
+        judgedMoment = currentMoment;
+        const stateBefore = this.judged?.state ?? "open";
+        const actsBefore = this.judged?.spent ?? 0;
+        this.judged = await judge(listed, await this.#connection.script());
+        if (this.judged.state !== stateBefore && this.judged.state !== "open") this.#connection.pause();
+        this.#fastForward(this.judged.due);
+        if (this.judged.state === "solved") finish(listed.name, this.judged.spent);
+        // A refresh updates the remaining acts in the inspector, and reports a solved task to an embedding page.
+        if (this.judged.state !== stateBefore || this.judged.spent !== actsBefore) void this.#connection.refresh();
+        this.changed();
+        if (this.#connection.playing) await new Promise((done) => setTimeout(done, JUDGE_EVERY_MS));
+      }
+    } catch {
+      // A notice shows why the run could not be saved or judged. The next change tries again.
+    } finally {
+      this.#judging = false;
+    }
+  }
+}

@@ -1,0 +1,107 @@
+// The story that the visitor writes. There is one, and this browser keeps it.
+
+import { errorText, sentence } from "@splitbrain/shared/format.js";
+import type { ScriptProblem } from "splitbrain";
+import { type Connection, Handled } from "../../engine/connection.js";
+import { extras } from "../../engine/extras.js";
+import { listing } from "../../engine/stories.js";
+import type { Draft } from "../../ui/drafts/draft.js";
+import { draftAt } from "../../ui/drafts/store.js";
+import { openStory } from "./contents.js";
+import { listedAs } from "./linked.js";
+
+const KEY = "splitbrain-story";
+const TITLE = "My story";
+
+class OwnStory {
+  /** An error in the text, at its line if it has one. */
+  problem: ScriptProblem | null = null;
+  busy = false;
+  /** True until a text that was just written has been brought into view. */
+  isNew = false;
+  /** Called whenever any of this changed. */
+  changed: () => void = () => {};
+
+  get draft(): Draft {
+    return draftAt(KEY);
+  }
+
+  get text(): string {
+    return this.draft.text;
+  }
+
+  /** Takes what the user has typed, and clears the error. */
+  edit(text: string): void {
+    this.draft.edit(text);
+    this.problem = null;
+    this.changed();
+  }
+
+  /** Takes another version of the story, and clears the error. What the user has written is set aside. */
+  replace(text: string): void {
+    this.draft.replace(text);
+    this.problem = null;
+    this.changed();
+  }
+
+  /** Like `replace`, for a text that the page has made or that is in a file. */
+  begin(text: string): void {
+    this.draft.supplied.add(text);
+    this.replace(text);
+  }
+
+  /** Pauses the run, and replaces the text with a story that describes the run up to this moment. An error is stored in `problem`. */
+  async write(connection: Connection): Promise<void> {
+    connection.pause();
+    await this.working(async () => {
+      // `extras` is the worker that writes stories. For a run whose nodes run a user's JavaScript protocol, it needs the interpreter.
+      if (connection.view?.config.protocol) await extras.allowPrograms();
+      const text = await extras.writeStory(await connection.script(), TITLE);
+      this.isNew = true;
+      this.begin(text);
+    });
+  }
+
+  /** Replaces the text with the template for a bug report. An error is stored in `problem`. */
+  async beginReport(): Promise<void> {
+    await this.working(async () => {
+      const { template } = await listing();
+      this.isNew = true;
+      this.begin(template);
+    });
+  }
+
+  /** Opens the text as a story and runs it. Code in it runs without a question, as it is the user's own. An error goes to `problem`. */
+  async run(connection: Connection): Promise<void> {
+    // `listedAs` wraps the text as an entry of the story list. Setting `program`, even empty, skips the consent dialog.
+    await this.working(() => openStory(connection, { ...listedAs(this.text), program: {} }));
+  }
+
+  /**
+   * Runs `work` with `busy` set, and stores its error in `problem`, unless the user was already told of it (`Handled`). Does nothing if
+   * other work is under way.
+   */
+  async working(work: () => Promise<void>): Promise<void> {
+    if (this.busy) return;
+    this.busy = true;
+    this.problem = null;
+    this.changed();
+    try {
+      await work();
+    } catch (error) {
+      if (!(error instanceof Handled)) this.fail(errorText(error));
+    } finally {
+      this.busy = false;
+      this.changed();
+    }
+  }
+
+  /** Stores an error message in `problem`. A prefix such as `line 4: ` becomes the problem's line. */
+  fail(message: string): void {
+    const found = /^line (\d+): (.*)$/s.exec(message);
+    this.problem = { line: found ? Number(found[1]) : null, column: null, message: sentence(found?.[2] ?? message) };
+    this.changed();
+  }
+}
+
+export const ownStory = new OwnStory();

@@ -1,0 +1,34 @@
+// Runs and judges the text of a story. If its nodes run a protocol, the interpreter is loaded first.
+// A story is a scripted run with narration. A protocol is JavaScript that its nodes run in place of Raft. `extras` is the part of the
+// engine that runs stories, in a web worker.
+
+import type { Judged, Story, StoryProgram } from "splitbrain/extras";
+import { extras } from "../../engine/extras.js";
+import type { Listed } from "../../engine/stories.js";
+
+/** Returns the protocol of a story without running it; null if the story has none. */
+export const programOf = ({ text, program }: Listed): Promise<StoryProgram | null> =>
+  extras.storyProgram(text, program?.code, program?.nodes);
+
+/**
+ * Simulates a story's text, and returns its run with the scenes, questions and task. Its protocol's code runs unconfirmed, so ask
+ * the user first if the code may be a stranger's.
+ */
+export async function run(listed: Listed): Promise<Story> {
+  return extras.story(listed.text, ...(await prepareProtocolArguments(listed)));
+}
+
+/** Judges whether the user's run, saved as `script`, has solved or failed the task of the story `listed`, or is still open. */
+export async function judge(listed: Listed, script: string): Promise<Judged> {
+  return extras.judge(listed.text, script, ...(await prepareProtocolArguments(listed)));
+}
+
+/**
+ * Loads the interpreter if the story has a protocol. Returns the last arguments for `extras.story` and `extras.judge`: whether it has one,
+ * and the code and node count that replace the story's own, if any.
+ */
+async function prepareProtocolArguments(listed: Listed) {
+  const hasProgram = Boolean(await programOf(listed));
+  if (hasProgram) await extras.allowPrograms();
+  return [hasProgram, listed.program?.code, listed.program?.nodes] as const;
+}

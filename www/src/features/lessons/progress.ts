@@ -1,0 +1,61 @@
+// The visitor's progress through the lessons. It is kept in this browser; without storage it lasts until the page is closed.
+// A lesson is a story, that is, a scripted run. An act is one thing that the visitor does to the cluster, such as a crash.
+
+import { store, stored } from "../../ui/dom/storage.js";
+import { LESSONS_KEY } from "../../ui/visitor.js";
+
+export interface Progress {
+  /** The finished stories by name. For a story with a goal, the fewest acts with which it was solved. */
+  readonly done: ReadonlyMap<string, number | null>;
+  /** The story that was opened last. */
+  readonly last: string | null;
+  /** Whether the page asks questions in free play. */
+  readonly quiz: boolean;
+}
+
+const NONE: Progress = { done: new Map(), last: null, quiz: false };
+
+let cached: Progress | undefined;
+
+/** Returns the visitor's progress. It is read from local storage at the first call. */
+export function progress(): Progress {
+  cached ??= parse(stored(LESSONS_KEY));
+  return cached;
+}
+
+/** Returns true if this page is the full application. A cluster that is embedded in an author's page stores no progress. */
+export const isLaboratory = () => document.querySelector('split-brain[controls="all"]') !== null;
+
+/** Merges `change` into the progress. Only the full application also writes it to local storage. */
+export function saveProgress(change: Partial<Progress>): void {
+  cached = { ...progress(), ...change };
+  if (isLaboratory()) store(LESSONS_KEY, JSON.stringify({ ...cached, done: [...cached.done] }));
+}
+
+/** Saves that a story is finished. `acts` is the number of acts that solved its task, or null; the lowest number is kept. */
+export function finish(name: string, acts: number | null): void {
+  const done = new Map(progress().done);
+  const before = done.get(name);
+  done.set(name, acts === null ? (before ?? null) : Math.min(acts, before ?? acts));
+  saveProgress({ done });
+}
+
+/** Parses the JSON that `saveProgress` stores. Missing or invalid parts get their initial values. */
+export function parse(text: string | null): Progress {
+  let parsed: unknown;
+  try {
+    parsed = JSON.parse(text ?? "null");
+  } catch {
+    return NONE;
+  }
+  if (typeof parsed !== "object" || parsed === null) return NONE;
+  const { done, last, quiz } = parsed as Record<keyof Progress, unknown>;
+  /** Returns true for a valid entry of `done`: a story's name with a number of acts or null. */
+  const isEntry = (entry: unknown): entry is [string, number | null] =>
+    Array.isArray(entry) && typeof entry[0] === "string" && (entry[1] === null || Number.isFinite(entry[1]));
+  return {
+    done: new Map(Array.isArray(done) ? done.filter(isEntry) : []),
+    last: typeof last === "string" ? last : null,
+    quiz: quiz === true,
+  };
+}

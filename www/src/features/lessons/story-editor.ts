@@ -1,0 +1,180 @@
+// Stories that a visitor writes: made of the run on the stage, or opened from a file; edited, and run beside the text.
+// A story is a text that scripts a run: how the cluster begins, what is done to it, and the narration.
+
+import { css, html, nothing } from "lit";
+import { customElement, state } from "lit/decorators.js";
+import type { Forms } from "splitbrain/extras";
+import { cancelExtras, extras } from "../../engine/extras.js";
+import { loadEditor } from "../../ui/code-editor/load.js";
+import { snippet } from "../../ui/dom/copy.js";
+import { download, fileOf, textOf } from "../../ui/dom/dom.js";
+import "../../ui/drafts/status.js";
+import { errorText } from "@splitbrain/shared/format.js";
+import { encode, STORY } from "@splitbrain/shared/link.js";
+import { LIMITS } from "../../ui/files/limits.js";
+import { readText } from "../../ui/files/read.js";
+import { Panel } from "../../ui/panel.js";
+import { ownStory } from "./own-story.js";
+
+/** Draws a text, with the parts between backquotes as `<code>`. */
+const withCode = (text: string) => text.split("`").map((part, i) => (i % 2 === 1 ? html`<code>${part}</code>` : part));
+
+@customElement("sb-own-story")
+export class OwnStory extends Panel {
+  static override styles = css`
+    section > * + * {
+      margin-top: 10px;
+    }
+    textarea {
+      width: 100%;
+      min-height: 240px;
+    }
+    dl {
+      grid-template-columns: minmax(0, 1fr);
+      margin: 0 0 10px;
+      font: inherit;
+    }
+    dt {
+      font: 12px / 1.5 var(--mono);
+      color: var(--ink);
+      overflow-wrap: anywhere;
+    }
+    dd {
+      margin: 0 0 6px;
+      font-size: 12.5px;
+      color: var(--soft);
+    }
+  `;
+
+  @state() private forms: readonly Forms[] | null = null;
+  @state() private editorState: "none" | "loading" | "loaded" | "failed" = "none";
+
+  /** Has this element redrawn whenever the story changes. */
+  override connectedCallback() {
+    super.connectedCallback();
+    ownStory.changed = () => this.requestUpdate();
+  }
+
+  /** Scrolls to the editor once after a story has been made from the run. */
+  protected override updated() {
+    if (!ownStory.isNew) return;
+    ownStory.isNew = false;
+    this.scrollIntoView({ block: "start" });
+  }
+
+  /** Draws the buttons that begin a story, its editor, and any error. The editor comes with the first text, and stays if that is deleted. */
+  override render() {
+    const { problem, busy } = ownStory;
+    if (ownStory.text || ownStory.draft.asides.length > 0) void this.#fetchEditor();
+    return html`<section aria-label="Your own story">
+      <h2>Your own story</h2>
+      <p class="soft">A story says how a cluster begins and what is done to it. Make one of the run on the stage, and put your words to it.</p>
+      <div class="row">
+        <button
+          title="Writes the cluster and all that was done to it, up to this moment"
+          ?disabled=${busy}
+          @click=${() => void ownStory.write(this.connection)}
+        >Make this run a story</button>
+        <button
+          title="Opens a story that was saved as a file"
+          @click=${() => this.renderRoot.querySelector<HTMLInputElement>("input[type=file]")?.click()}
+        >Open a file…</button>
+        <button
+          title="Begins a story like those of the museum: what was seen, the run that shows it, and what mends it"
+          ?disabled=${busy}
+          @click=${() => void ownStory.beginReport()}
+        >Template for a bug report</button>
+        <input type="file" accept="text/plain,.txt" hidden aria-label="Story file" @change=${this.#openFile} />
+      </div>
+      ${this.editorState === "none" ? nothing : this.#drawDraft()}
+      ${
+        problem
+          ? html`<p class="hold" role="alert">${problem.line === null ? "" : `Line ${problem.line}: `}${withCode(problem.message)}</p>`
+          : nothing
+      }</section>`;
+  }
+
+  /** Draws the story's editor, its buttons, and the reference of the story language. */
+  #drawDraft() {
+    const { busy } = ownStory;
+    return html`${this.#editor()}
+      <sb-draft-status .draft=${ownStory.draft} file="story.txt" @restore=${(event: CustomEvent<string>) => ownStory.replace(event.detail)}></sb-draft-status>
+      <div class="row">
+        <button
+          class="primary"
+          title="Opens it as a run, with your words (Ctrl Enter)"
+          aria-busy=${busy}
+          ?disabled=${busy}
+          @click=${() => void ownStory.run(this.connection)}
+        >${busy ? "Running…" : "Run the story"}</button>
+        ${busy ? html`<button title="Stops it. The text stays" @click=${cancelExtras}>Cancel</button>` : nothing}
+        <button title="Saves the text as a file" @click=${() => download("story.txt", [ownStory.text])}>Save as file</button>
+        <button title="A link that opens the page with this story" ?disabled=${busy} @click=${() => void this.#copy("link")}>Copy link</button>
+        <button title="Lines of HTML that show the story in a page of yours" ?disabled=${busy} @click=${() => void this.#copy("snippet")}>Copy snippet</button>
+      </div>
+      <p class="fine">A line that begins with <code>&gt;</code> is told to the reader. The editor proposes how a line can go on.</p>
+      ${this.forms ? html`<details><summary>All that can be written</summary>${this.forms.map((chapter) => this.#chapter(chapter))}</details>` : nothing}`;
+  }
+
+  /** Draws one chapter of the story language's reference: examples and their meanings. */
+  #chapter({ title, about, entries }: Forms) {
+    return html`<h2>${title}</h2><p class="soft">${about}</p>
+      <dl>${entries.map(({ example, means }) => html`<dt>${example}</dt>${means ? html`<dd>${withCode(means)}</dd>` : nothing}`)}</dl>`;
+  }
+
+  /** Draws the code editor for the story, or a placeholder while the editor loads. */
+  #editor() {
+    if (this.editorState === "loaded" && this.forms)
+      return html`<sb-code
+        label="Story"
+        .forms=${this.forms}
+        .code=${ownStory.text}
+        .problem=${ownStory.problem}
+        @edit=${(event: CustomEvent<string>) => ownStory.edit(event.detail)}
+        @run=${() => void ownStory.run(this.connection)}
+      ></sb-code>`;
+    if (this.editorState !== "failed") return html`<p class="fine" role="status">Fetching the editor…</p>`;
+    // If the editor could not be fetched, a plain text field replaces it.
+    return html`<textarea class="mono" aria-label="Story" spellcheck="false" .value=${ownStory.text} @input=${(event: Event) => ownStory.edit(textOf(event))}
+      @keydown=${(event: KeyboardEvent) => event.stopPropagation()}></textarea>`;
+  }
+
+  /** Fetches the code editor and the story language's reference (`forms`) at the first call. `editorState` records whether both arrived. */
+  async #fetchEditor() {
+    if (this.editorState !== "none") return;
+    this.editorState = "loading";
+    const forms = extras.language().catch(() => null);
+    const isLoaded = await loadEditor(this.connection);
+    this.forms = await forms;
+    this.editorState = isLoaded && this.forms ? "loaded" : "failed";
+  }
+
+  /** Copies a link that opens the page with the story, or a snippet that shows it in another page. */
+  async #copy(what: "link" | "snippet") {
+    await ownStory.working(async () => {
+      // The URL fragment `#story=` followed by the whole text, encoded.
+      const fragment = STORY + (await encode(ownStory.text));
+      const title = /^\s*title (.+)$/m.exec(ownStory.text)?.[1] ?? "A story";
+      const text = what === "link" ? location.href.replace(/#.*$/, "") + fragment : snippet(fragment, title);
+      try {
+        await navigator.clipboard.writeText(text);
+      } catch {
+        throw new Error(`The browser does not let the page copy the ${what}. Save the story as a file instead.`);
+      }
+      this.connection.say(`The ${what} to your story is copied. Nothing is sent anywhere: the text travels inside it.`);
+    });
+  }
+
+  /** Replaces the story's text with that of the chosen file. Shows an error if the file is unreadable or too large. */
+  async #openFile(event: Event) {
+    const file = fileOf(event);
+    if (!file) return;
+    try {
+      const { text, note } = await readText(file, LIMITS.story);
+      ownStory.begin(text);
+      if (note) this.connection.say(note);
+    } catch (error) {
+      ownStory.fail(errorText(error));
+    }
+  }
+}

@@ -1,0 +1,100 @@
+// The logs as a presentation shows them: the last entries of each server with their terms, large enough for the back of a room.
+
+import { cut } from "@splitbrain/shared/format.js";
+import { css, html, nothing } from "lit";
+import type { LogRow } from "splitbrain";
+import { divergent, shorthand } from "../../model/log-window.js";
+import { lostBy, tellLosses } from "../../model/lost.js";
+import { nameIn, type View } from "../../model/view.js";
+import { hue } from "../../ui/style/palette.js";
+
+/** The number of entries that have room, and the letters of an operation. */
+const COLUMNS = 5;
+const LETTERS = 4;
+
+/** Returns true if the logs are worth showing: an entry is not committed yet, or two logs conflict. */
+export const haveNews = ({ logs: { rows } }: View): boolean =>
+  rows.some((row) => row.lastIndex > row.commitIndex) || divergent(rows).size > 0;
+
+/** Draws a table with a row for each server and the last `COLUMNS` indexes of the longest log, and sentences on lost entries. */
+export function drawLogs({ logs, frame, now }: View) {
+  const last = Math.max(COLUMNS, logs.longest);
+  const indexes = Array.from({ length: COLUMNS }, (_, i) => last - COLUMNS + 1 + i);
+  const gone = tellLosses(logs.rows, now, (node) => nameIn(frame, node));
+  return html`<div class="logs"><table aria-label="Logs: the term and the operation of each entry">
+    <thead><tr><td></td>${indexes.map((index) => html`<th scope="col">${index}</th>`)}</tr></thead>
+    <tbody>${logs.rows.map(
+      (row) =>
+        html`<tr><th scope="row">${nameIn(frame, row.server)}</th>${indexes.map((index) => html`<td>${drawEntry(row, index, now)}</td>`)}</tr>`,
+    )}</tbody></table>
+    ${gone.map((text) => html`<p>${text}</p>`)}</div>`;
+}
+
+/** Draws the entry at `index` of a server's log. An entry that was lost there shortly before `now` (microseconds) is struck out. */
+function drawEntry(row: LogRow, index: number, now: number) {
+  const entry = row.entries.find((one) => one.index === index);
+  const lost = lostBy(row, now)?.entries.find((one) => one.index === index);
+  const isOpen = index > row.commitIndex;
+  // Below, `row.first` is the first index after the snapshot, `h…` is the class of a term's colour, and `shorthand` writes `put x 1` as
+  // `x=1`.
+  const note = isOpen ? html`<span class="hidden-text"> not committed</span>` : nothing;
+  return html`${
+    entry
+      ? html`<span class="entry h${hue(entry.term)} ${isOpen ? "open" : ""}"><b>${entry.term}</b> ${cut(shorthand(entry.text), LETTERS)}${note}</span>`
+      : index < row.first
+        ? html`<span class="hidden-text">in a snapshot</span>`
+        : nothing
+  }${lost ? html`<s class="h${hue(lost.term)}"><b>${lost.term}</b> ${cut(shorthand(lost.text), LETTERS)}</s>` : nothing}`;
+}
+
+export const logsStyle = css`
+  .logs {
+    align-self: center;
+    width: calc(22 * var(--u));
+    padding-right: calc(1.4 * var(--u));
+  }
+  .logs p {
+    margin: calc(0.5 * var(--u)) 0 0;
+    line-height: 1.3;
+  }
+  table {
+    table-layout: fixed;
+    font-size: inherit;
+  }
+  th,
+  td {
+    padding: calc(0.12 * var(--u));
+    text-align: center;
+  }
+  tr > :first-child {
+    width: calc(2 * var(--u));
+    text-align: left;
+  }
+  tbody th {
+    line-height: calc(1.8 * var(--u));
+    color: var(--ink);
+  }
+  .entry,
+  s {
+    display: block;
+    line-height: calc(1.7 * var(--u));
+    font-family: var(--mono);
+    white-space: nowrap;
+    border-radius: calc(0.3 * var(--u));
+  }
+  .entry {
+    background: var(--fill);
+    border: 2px solid var(--edge);
+    color: var(--on);
+  }
+  .entry.open {
+    background: color-mix(in srgb, var(--fill), transparent 86%);
+    border-style: dashed;
+    color: var(--ink);
+  }
+  s {
+    line-height: 1.3;
+    color: var(--soft);
+    text-decoration-thickness: 2px;
+  }
+`;

@@ -1,0 +1,158 @@
+// The rules panel: every rule of the protocols can be switched off. The page marks a run without a rule as not the real protocol.
+
+import { count, inWords } from "@splitbrain/shared/format.js";
+import { css, html, nothing } from "lit";
+import { customElement, state } from "lit/decorators.js";
+import type { Rule } from "splitbrain";
+import { isChecked, textOf } from "../../ui/dom/dom.js";
+import type { HuntView } from "../search/guided.js";
+import "../search/guided.js";
+import { onlyRaft } from "../../ui/only-raft.js";
+import { drawEmpty, Panel } from "../../ui/panel.js";
+
+/** The kinds of rules, by what can happen without them. */
+const KINDS: readonly { kind: Rule["kind"]; name: string; consequence: string }[] = [
+  { kind: "safety", name: "Safety", consequence: "without it something wrong can happen, and a check reports it" },
+  { kind: "liveness", name: "Liveness", consequence: "without it the cluster may stop making progress" },
+  { kind: "cost", name: "Cost", consequence: "without it the cluster needs more messages or time" },
+];
+
+const NONE_FOUND = "No rule was found. Search for a word in its name or description, or for a section such as §5.4.";
+
+@customElement("sb-rules")
+export class Rules extends Panel {
+  static override styles = css`
+    .row + .row,
+    sb-hunt {
+      margin-top: 10px;
+    }
+    sb-hunt + .row {
+      margin-top: 14px;
+    }
+    label {
+      display: grid;
+      grid-template-columns: 30px minmax(0, 1fr) auto;
+      align-items: start;
+      gap: 2px 6px;
+      padding: 8px 0;
+      min-height: 44px;
+      cursor: pointer;
+    }
+    label + label,
+    .find + label {
+      border-top: 1px solid var(--line);
+    }
+    label input {
+      margin-top: 2px;
+    }
+    b {
+      font-weight: 600;
+    }
+    h3 {
+      margin: 12px 0 2px;
+    }
+    h3 span {
+      font-weight: 400;
+    }
+    .meaning {
+      grid-column: 2 / 4;
+      text-wrap: pretty;
+    }
+    .find {
+      margin: 0 0 8px 36px;
+    }
+    .off b {
+      color: var(--hold);
+    }
+  `;
+
+  @state() private searchText = "";
+  @state() private kind: Rule["kind"] | null = null;
+
+  /** Draws how many rules are off, the search for a run that breaks, the filters, and the matching rules by protocol and kind. */
+  override render() {
+    // Nodes that run a user's own protocol have no rules to switch off.
+    if (this.view.frame.protocol) return onlyRaft("the rules of Raft and MapReduce");
+    const { rules, frame } = this.view;
+    if (rules.length === 0) return drawEmpty("This engine has no rules to switch off.");
+    const off = frame.rulesOff.length;
+    const found = rules.filter((rule) => this.#matchesFilters(rule));
+    return html`
+      <section>
+        <div class="row"><p class=${off > 0 ? "hold" : "soft"} role="status">
+          ${
+            off > 0
+              ? `${off} off: this run is not the real protocol. The page says so to everybody who opens it.`
+              : "All on. Switch one off, and let the page find a run that breaks without it."
+          }</p>
+          ${off > 0 ? html`<button title="Back to the real protocol" @click=${this.#switchAllOn}>Switch all on</button>` : nothing}</div>
+        <sb-hunt brief .connection=${this.connection} .view=${this.view}></sb-hunt>
+        <div class="row" role="group" aria-label="Find a rule">
+          <input type="search" aria-label="Search the rules" placeholder="Search ${rules.length} rules" .value=${this.searchText} @input=${(
+            event: Event,
+          ) => {
+            this.searchText = textOf(event);
+          }} />
+          ${KINDS.map(
+            ({ kind, name, consequence }) =>
+              html`<button aria-pressed=${this.kind === kind} title="${name}: ${consequence}" @click=${() => {
+                this.kind = this.kind === kind ? null : kind;
+              }}>${name}</button>`,
+          )}
+        </div>
+      </section>
+      ${found.length === 0 ? drawEmpty(NONE_FOUND) : nothing}
+      ${[...new Set(found.map((rule) => rule.protocol))].map((protocol) => {
+        const protocolRules = found.filter((rule) => rule.protocol === protocol);
+        return html`<section><h2 class="title">${protocol}</h2>${KINDS.map((kind) =>
+          this.#group(
+            kind,
+            protocolRules.filter((rule) => rule.kind === kind.kind),
+          ),
+        )}</section>`;
+      })}`;
+  }
+
+  /** Returns true if a rule matches the search text and the chosen kind. */
+  #matchesFilters(rule: Rule): boolean {
+    const words = `${inWords(rule.name)} ${rule.name} ${rule.section} ${rule.sentence}`.toLowerCase();
+    return (this.kind === null || rule.kind === this.kind) && words.includes(this.searchText.trim().toLowerCase());
+  }
+
+  /** Draws the rules of one kind, such as Safety, under their heading. */
+  #group({ name, consequence }: (typeof KINDS)[number], rules: readonly Rule[]) {
+    if (rules.length === 0) return nothing;
+    return html`<h3 class="fine" title=${consequence}>${name} <span>· ${count(rules.length, "rule")}</span></h3>${rules.map((rule) => this.#rule(rule))}`;
+  }
+
+  /** Draws a rule with its switch. A rule that is off has a button that searches for a failing run. */
+  #rule(rule: Rule) {
+    return html`<label class=${rule.on ? "" : "off"}>
+      <input type="checkbox" role="switch" .checked=${rule.on} aria-label=${inWords(rule.name)}
+        @change=${(event: Event) => void this.connection.act({ do: "rule", rule: rule.name, on: isChecked(event) })} />
+      <b>${inWords(rule.name)}${rule.on ? nothing : " (off)"}</b><span class="soft">${rule.section}</span>
+      <span class="meaning fine">${rule.sentence}</span>
+    </label>
+    ${
+      rule.on
+        ? nothing
+        : html`<div class="small find"><button
+            title="Looks for the crashes, splits and late messages that break a property now"
+            @click=${this.#searchForFailingRun}
+          >Find a run that breaks without it</button></div>`
+    }`;
+  }
+
+  /** Starts the search for a run that breaks a property, and scrolls to its progress. */
+  readonly #searchForFailingRun = () => {
+    const hunt = this.renderRoot.querySelector<HuntView>("sb-hunt");
+    void hunt?.begin();
+    hunt?.scrollIntoView({ block: "center" });
+  };
+
+  /** Switches every rule that is off back on, in the current run. */
+  #switchAllOn() {
+    const off = this.view.rules.filter((rule) => !rule.on);
+    void this.connection.act(...off.map((rule) => ({ do: "rule" as const, rule: rule.name, on: true })));
+  }
+}

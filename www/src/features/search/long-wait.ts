@@ -1,0 +1,87 @@
+// Looks for the shortest run in which a client waits longer than a limit, from the moment shown.
+
+import { count } from "@splitbrain/shared/format.js";
+import { css, html, nothing } from "lit";
+import { customElement } from "lit/decorators.js";
+import type { WaitProgress } from "splitbrain/extras";
+import { openRun, type Start } from "../../engine/extras.js";
+import { Search, SLICE_MS } from "../../engine/search.js";
+import { SearchPanel, statusOf } from "../../ui/search-panel.js";
+
+/** The number of runs that a search tries. */
+const RUNS = 3_000;
+
+class LongWait extends Search {
+  /** The limit of the last search, in seconds. */
+  limit = 1;
+  reached: WaitProgress | null = null;
+
+  /** Searches from `start` for the run with the fewest faults in which a client waits longer than `limit` seconds. */
+  begin(start: Start, limit: number): Promise<void> {
+    Object.assign(this, { limit, reached: null });
+    return this.work(async ([extras]) => {
+      const search = await new extras.LongWait(await openRun(extras, start), Math.round(limit * 1e6), RUNS);
+      while (!this.reached?.done) {
+        this.reached = await search.advance(SLICE_MS);
+        this.report({ words: count(this.reached.tried, "run"), done: this.reached.tried, of: RUNS });
+      }
+    });
+  }
+}
+
+const longWait = new LongWait();
+
+@customElement("sb-long-wait")
+export class LongWaitView extends SearchPanel {
+  static override styles = css`
+    input {
+      width: 6em;
+    }
+    .finding :is(p, ol) {
+      margin: 0 0 8px;
+    }
+  `;
+
+  protected readonly searches = [longWait];
+
+  override render() {
+    const { isRunning, limit, reached } = longWait;
+    return html`<section aria-label="A long wait">
+      <h2>A long wait</h2>
+      <p>Looks for the fewest faults of single servers that keep a client waiting, from the moment shown.</p>
+      <form class="row" @submit=${this.#begin}>
+        <label title="Simulated time from the client's request, without an answer">Longer than
+          <input name="limit" type="number" required min="0.001" max="60" step="any" value=${limit} /> seconds</label>
+        <button class="primary" title="The run itself does not change (Enter)" ?disabled=${isRunning}>Find the shortest run</button>
+      </form>
+      ${statusOf(longWait, { label: "Looking for a long wait", bar: "Runs tried" })}
+      ${reached && !isRunning ? this.#result(reached, limit) : nothing}
+    </section>`;
+  }
+
+  /**
+   * Draws the result of the search: the run with the fewest faults and a button that opens it, or that no wait exceeded `limit` seconds.
+   */
+  #result({ tried, client, script, faults }: WaitProgress, limit: number) {
+    // `script` is the saved run with the long wait, and is missing if none was found.
+    if (!script) return html`<p role="status">${client} was answered within ${limit} s in ${count(tried, "run")}.</p>`;
+    const cause =
+      faults.length > 0
+        ? `after ${count(faults.length, "fault")}, the fewest in ${count(tried, "run")}:`
+        : "without any fault.";
+    return html`<div class="finding">
+      <p role="status">${client} waits longer than ${limit} s ${cause}</p>
+      <ol>${faults.map((fault) => html`<li>${fault}.</li>`)}</ol>
+      <button title="Opens it as a branch of this run" @click=${() => this.openBranch(script, `${client} waits ${limit} s`)}>See the client wait</button>
+    </div>`;
+  }
+
+  /** Searches with the limit in the form, and scrolls to the result. */
+  async #begin(event: SubmitEvent) {
+    event.preventDefault();
+    const limit = Number(new FormData(event.target as HTMLFormElement).get("limit"));
+    await longWait.begin(await this.startHere(), limit);
+    await this.updateComplete;
+    this.renderRoot.querySelector(".finding")?.scrollIntoView({ block: "nearest" });
+  }
+}

@@ -1,0 +1,187 @@
+// Teaching a form of logs: their different sentences, of which the user explains two or three, and the lesson that comes of it.
+
+import { count, cut, errorText } from "@splitbrain/shared/format.js";
+import { encode } from "@splitbrain/shared/link.js";
+import { css, html, nothing, type TemplateResult } from "lit";
+import { customElement, state } from "lit/decorators.js";
+import { live } from "lit/directives/live.js";
+import { repeat } from "lit/directives/repeat.js";
+import type { LogSentence } from "splitbrain/extras";
+import { LOGS } from "../../model/fragments.js";
+import { copyOrShow } from "../../ui/dom/copy.js";
+import { download, textOf } from "../../ui/dom/dom.js";
+import { drawRemarks, isUnderstood, OUTCOMES } from "./answer.js";
+import { drawDraftStatus, ReadingElement } from "./element.js";
+import { reading } from "./reading.js";
+import type { Sentence, Taught } from "./sentence.js";
+import "./sentence.js";
+
+/** The number of sentences that are shown at first, and added by a click. */
+const PAGE = 20;
+
+const wordsOf = ({ pieces }: LogSentence) => pieces.map(({ text }) => text).join("");
+
+@customElement("sb-log-teaching")
+export class Teaching extends ReadingElement {
+  static override styles = css`
+    section {
+      padding-block: 12px;
+    }
+    section:not(:first-child) {
+      border-top: 1px solid var(--line);
+    }
+    .verdicts {
+      display: flex;
+      flex-wrap: wrap;
+      gap: 0 14px;
+      margin-bottom: 8px;
+      font-size: 12.5px;
+    }
+    textarea {
+      width: 100%;
+      margin-top: 8px;
+    }
+    details,
+    sb-draft-status[shown] {
+      margin-top: 8px;
+    }
+    details > .fine {
+      margin-top: 6px;
+    }
+    .remarks p {
+      font-size: 12.5px;
+      overflow-wrap: anywhere;
+    }
+    .known li {
+      margin-top: 6px;
+      overflow-wrap: anywhere;
+    }
+  `;
+
+  @state() private search = "";
+  @state() private shown = PAGE;
+  @state() private copied: string | TemplateResult = "";
+  /** Whether the first sentence takes the focus, which the one that was just taught had. */
+  #passesFocus = false;
+  /** A text that was typed and is not used yet would otherwise seem lost. */
+  readonly #beginsOpen = reading.lesson.isEdited;
+
+  protected override updated() {
+    void reading.askSentences();
+    if (!this.#passesFocus || reading.teachable?.of !== reading.drawn) return;
+    this.#passesFocus = false;
+    if (!this.shadowRoot?.activeElement) this.renderRoot.querySelector<Sentence>("sb-log-sentence")?.focus();
+  }
+
+  override render() {
+    const { teachable, drawn } = reading;
+    const wanted = this.search.trim().toLowerCase();
+    const found = (teachable?.sentences ?? []).filter((sentence) => wordsOf(sentence).toLowerCase().includes(wanted));
+    const [known, unknown] = [found.filter(({ meaning }) => meaning), found.filter(({ meaning }) => !meaning)];
+    const setSearch = (event: Event) => {
+      this.search = textOf(event);
+    };
+    return html`<section>
+        <h2 class="title">These are the sentences in your log</h2>
+        ${
+          drawn && isUnderstood(drawn.report)
+            ? this.#drawVerdicts()
+            : html`<p class="soft">Find those that say who <b>leads</b>, who <b>votes</b> and who <b>stands</b> for election.
+                Check the guess, and confirm it. Skip all others.</p>
+              <p class="fine">A history of operations, such as Jepsen's, is no log: open it in the cluster's panel History.</p>`
+        }
+        <div class="row small">
+          <input type="search" aria-label="Search the sentences" placeholder="Search, for example “vote”" title="Shows only sentences with this text"
+            @input=${setSearch} />
+          <button title="Takes back the last change of the lesson (u)" ?disabled=${!reading.lesson.canUndo} @click=${() => void reading.undo()}>Undo</button>
+        </div>
+        ${this.#drawLesson()} ${known.length > 0 ? this.#drawKnown(known) : nothing}
+      </section>
+      ${drawn && reading.lesson.size > 0 ? drawRemarks(drawn.report) : nothing}
+      ${teachable ? this.#drawUnknown(unknown) : html`<section><p role="status">Looking for the sentences…</p></section>`}`;
+  }
+
+  /** Draws the verdicts in a few words, so that they are seen to grow. */
+  #drawVerdicts() {
+    return html`<ul class="verdicts" aria-label="Verdicts so far">${reading.drawn?.report.verdicts.map(
+      ({ title, outcome }) => {
+        const { sign, words, style } = OUTCOMES[outcome];
+        return html`<li class=${style} title=${words}><span aria-hidden="true">${sign}</span> ${title}<span class="hidden-text">: ${words}</span></li>`;
+      },
+    )}</ul>`;
+  }
+
+  #drawUnknown(sentences: readonly LogSentence[]) {
+    if (sentences.length === 0)
+      return html`<section><p class="empty">${this.search ? "No other sentence has this text." : "Every sentence is understood."}</p></section>`;
+    const rest = sentences.length - this.shown;
+    const showMore = () => {
+      this.shown += PAGE;
+    };
+    return html`${repeat(
+      sentences.slice(0, this.shown),
+      (sentence) => `${sentence.place.file} ${sentence.place.line} ${wordsOf(sentence)}`,
+      (
+        sentence,
+      ) => html`<sb-log-sentence role="group" aria-label=${cut(wordsOf(sentence), 120)} .sentence=${sentence} .meanings=${reading.teachable?.meanings}
+        @teach=${(event: CustomEvent<Taught>) => void this.#teach(sentence, event.detail)}></sb-log-sentence>`,
+    )}
+      ${
+        rest > 0
+          ? html`<section><button title="Shows the next sentences"
+        @click=${showMore}>More of the other ${count(rest, "sentence")}</button></section>`
+          : nothing
+      }`;
+  }
+
+  async #teach(sentence: LogSentence, { meaning, fields }: Taught) {
+    const { teachable } = reading;
+    if (teachable?.of !== reading.drawn || reading.isRunning) return;
+    await reading.teachSentence(teachable.sentences.indexOf(sentence), meaning, fields);
+    this.#passesFocus = true;
+  }
+
+  #drawKnown(sentences: readonly LogSentence[]) {
+    const title = (meaning: string | null) =>
+      reading.teachable?.meanings.find(({ name }) => name === meaning)?.title ?? meaning;
+    return html`<details><summary>${count(sentences.length, "sentence is", "sentences are")} understood</summary><ul class="known">${sentences.map(
+      (sentence) =>
+        html`<li><span class="mono">${cut(wordsOf(sentence), 160)}</span><br />
+          <span class="fine">${title(sentence.meaning)}, ${count(sentence.count, "line")}</span></li>`,
+    )}</ul></details>`;
+  }
+
+  /** Draws the lesson as a text that can be edited, saved and sent. */
+  #drawLesson() {
+    const { draft, isEdited, size } = reading.lesson;
+    const edit = (event: Event) => {
+      reading.lesson.edit(textOf(event));
+      this.requestUpdate();
+    };
+    return html`<details ?open=${this.#beginsOpen}>
+      <summary>Your lesson${size > 0 ? ` has ${count(size, "line")}: edit, save or send it` : " is still empty"}</summary>
+      <textarea class="mono" rows="5" wrap="off" spellcheck="false" aria-label="Lesson" placeholder="leads: S{who=1} won term {term=4}"
+        .value=${live(draft.text)} @input=${edit}></textarea>
+      <div class="row small">
+        <button class="primary" title="Reads the logs with this text" ?disabled=${!isEdited} @click=${() => void reading.teach(draft.text)}>Use this text</button>
+        <button title="A file that can be dropped on this page" ?disabled=${draft.text === ""} @click=${() => download("logs.lesson", [draft.text])}>Save as file</button>
+        <button title="A link that opens this page with the lesson" ?disabled=${size === 0} @click=${this.#copyLink}>Copy link</button>
+        <span role="status">${this.copied}</span>
+      </div>
+      <p class="fine">${draft.isSaved ? "This browser keeps it for your next logs." : ""}
+        It quotes one line of each sentence that you taught, and nothing else of the logs.</p>
+    </details>
+    ${drawDraftStatus()}`;
+  }
+
+  readonly #copyLink = async () => {
+    try {
+      this.copied = await copyOrShow(
+        `${location.href.replace(/#.*$/, "")}${LOGS}=${await encode(reading.lesson.text)}`,
+        "Link to this lesson",
+      );
+    } catch (error) {
+      this.copied = errorText(error).replace("run", "lesson");
+    }
+  };
+}

@@ -1,0 +1,347 @@
+// The user's logs and what the engine has read in them. The engine has a worker of its own, which keeps the lines. There is one reading, and
+// it lasts while the cluster is shown.
+
+import { bytes, count, errorText, sentence } from "@splitbrain/shared/format.js";
+import { decode } from "@splitbrain/shared/link.js";
+import type { LogFinding, LogMeaning, LogPlace, LogPlay, LogSentence, ServerLogs } from "splitbrain/extras";
+import { Search } from "../../engine/search.js";
+import { EngineLost } from "../../engine/watchdog.js";
+import type { Extras, Remote } from "../../engine/worker/contract.js";
+import { LIMITS } from "../../ui/files/limits.js";
+import { readText } from "../../ui/files/read.js";
+import { Drawn } from "./drawn.js";
+import { type Example, exampleFiles, freeName, isLesson, LARGEST, type LogFile, logIn } from "./files.js";
+import { Lesson } from "./patterns.js";
+
+/** How long the note about a sentence that was taught is shown, in milliseconds. */
+const NOTE_MS = 4_000;
+
+/** The bytes that are read between two reports of progress. */
+const SLICE = 2_000_000;
+
+/** The chosen line, and the fact that the picture shows for it. */
+export interface Chosen {
+  readonly place: LogPlace;
+  /** The line's fact, or else that of the nearest line that tells one. */
+  readonly fact: number | null;
+}
+
+class Reading extends Search {
+  files: readonly LogFile[] = [];
+  readonly lesson = new Lesson();
+  /** What was read; null without files, and until they are read. */
+  drawn: Drawn | null = null;
+  chosen: Chosen | null = null;
+  /** What was refused of the last things that the user brought, in sentences. */
+  refusals: readonly string[] = [];
+  /** What has just been done, in a sentence. */
+  note: string | null = null;
+  /** The files that were there when the last ones were added. */
+  older: readonly LogFile[] = [];
+  /** What can be taught, once it was asked for. The indexes of the sentences mean something only while `of` is `drawn`. */
+  teachable: {
+    readonly of: Drawn;
+    readonly sentences: readonly LogSentence[];
+    readonly meanings: readonly LogMeaning[];
+  } | null = null;
+
+  protected override readonly keepsWorkers = true;
+  /** The engine's object, with the worker that it lives in and the files that it has. */
+  #engine: { readonly extras: Extras; readonly logs: Remote<ServerLogs>; readonly files: readonly LogFile[] } | null =
+    null;
+  /** The reading for which `teachable` was asked. */
+  #askedFor: Drawn | null = null;
+  /** Ends when all that the user has brought so far is unpacked and read. */
+  #arrivals: Promise<unknown> = Promise.resolve();
+  #isWarm = false;
+
+  // ── Bringing ───────────────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Starts the engine, unless it has been started, so that it is there when files come. If that fails, their reading tells why. */
+  warmUp(): void {
+    if (this.#isWarm) return;
+    this.#isWarm = true;
+    this.#arrivals = this.#arrivals.then(async () => {
+      await this.work(([extras]) => this.#open(extras));
+      this.dismiss();
+    });
+  }
+
+  /** Adds logs and lessons, after those that came before. `code` is the lesson of a link, or empty. Our examples make way for logs. */
+  add(files: readonly File[], code = ""): Promise<unknown> {
+    this.#arrivals = this.#arrivals.then(async () => {
+      this.#forgetMessages();
+      if (this.isRunning) this.cancel();
+      this.report({ words: "Opening the files…" });
+      const own = this.files.filter(({ isExample }) => !isExample);
+      const all = [...own];
+      const lessons = code
+        ? [await decode(code).catch((error: unknown) => this.#refuse("The lesson in the link", error))]
+        : [];
+      const notes: string[] = [];
+      for (const file of files)
+        try {
+          if (isLesson(file)) {
+            const { text, note } = await readText(file, LIMITS.pattern);
+            lessons.push(text);
+            notes.push(note);
+          } else all.push({ ...(await logIn(file, LARGEST - sizeOf(all))), name: freeName(file.name, all) });
+        } catch (error) {
+          this.#refuse(file.name, error);
+        }
+      // The user has cancelled.
+      if (!this.isRunning) return;
+      // Work that seems to be under way would cost the engine its worker.
+      this.progress = null;
+      if (all.length > own.length) [this.files, this.older] = [all, own];
+      await this.#read(this.lesson.with(lessons.join("\n")));
+      if (lessons.some(Boolean) && this.refusals.length === 0) {
+        const state = this.lesson.draft.isSaved ? "is kept" : "is used, but this browser did not save it";
+        notes.unshift(`The lesson ${state}. It has ${count(this.lesson.size, "line")} now.`);
+      }
+      this.note = notes.join(" ").trim() || null;
+      this.redraw();
+    });
+    return this.#arrivals;
+  }
+
+  /** Reads an example in place of the files that are there. */
+  async tryExample(example: Example): Promise<void> {
+    try {
+      const [files] = await Promise.all([exampleFiles(example), this.#arrivals]);
+      await this.setFiles(files);
+    } catch (error) {
+      this.problem = errorText(error);
+      this.redraw();
+    }
+  }
+
+  /** Reads these files in place of those that are there. */
+  async setFiles(files: readonly LogFile[]): Promise<void> {
+    this.#forgetMessages();
+    this.files = files;
+    await this.#read(this.lesson.text);
+  }
+
+  /** Reads the logs with this lesson, and keeps it. Returns false if the engine refuses it; the lesson then stays as it was. */
+  async teach(text: string): Promise<boolean> {
+    this.#forgetMessages();
+    await this.#read(text);
+    return this.lesson.text === text;
+  }
+
+  /** Adds to the lesson what the sentence with this index means. `fields` says what each of its slots is. */
+  async teachSentence(index: number, meaning: string, fields: readonly (string | null)[]): Promise<void> {
+    const line = await this.#ask((logs) => logs.lessonLine(index, meaning, [...fields]));
+    const factsBefore = this.#linesUnderstood;
+    if (line === null || !(await this.teach(this.lesson.with(line)))) return;
+    const note = `Learned. ${count(Math.max(0, this.#linesUnderstood - factsBefore), "more line is", "more lines are")} understood.`;
+    this.note = note;
+    this.redraw();
+    // The note covers lines, and the headline has the same number.
+    setTimeout(() => {
+      if (this.note !== note) return;
+      this.note = null;
+      this.redraw();
+    }, NOTE_MS);
+  }
+
+  /** Puts another version of the lesson into its editor, and reads the logs with it unless the engine refuses it. */
+  async restore(text: string): Promise<void> {
+    this.lesson.replace(text);
+    await this.teach(text);
+  }
+
+  async undo(): Promise<void> {
+    if (this.isRunning) return;
+    this.lesson.undo();
+    await this.teach(this.lesson.text);
+  }
+
+  /** Stops reading. The files stay, so that they can be read again. */
+  override cancel(): void {
+    this.#engine = null;
+    this.#show(null);
+    super.cancel();
+  }
+
+  dismiss(): void {
+    this.#forgetMessages();
+    this.redraw();
+  }
+
+  get #linesUnderstood(): number {
+    return this.drawn?.report.files.reduce((sum, { facts }) => sum + facts, 0) ?? 0;
+  }
+
+  #forgetMessages(): void {
+    this.refusals = [];
+    this.older = [];
+    this.note = null;
+    this.problem = null;
+  }
+
+  /** Records why something that the user brought is not used. An error that is the engine's own is thrown on. */
+  #refuse(what: string, error: unknown): "" {
+    if (error instanceof EngineLost) throw error;
+    const why = errorText(error);
+    this.refusals = [
+      ...this.refusals,
+      why.includes(what) ? `${why.replace(/\.$/, "")}.` : `${what} is not used. ${sentence(why)}`,
+    ];
+    return "";
+  }
+
+  // ── Reading ────────────────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Reads all files with a lesson, and shows the part that the engine chooses: the first broken one. */
+  async #read(lesson: string): Promise<void> {
+    const isDone = await this.work(async ([extras]) => {
+      const logs = await this.#open(extras);
+      await this.#setLesson(logs, lesson);
+      if (this.files.length === 0) return this.#show(null);
+      const words = `Reading ${bytes(sizeOf(this.files))}…`;
+      for (let done = 0; done < 1; done = await logs.advance(SLICE)) this.report({ words, done, of: 1 });
+      return this.#showChosenPart(logs);
+    });
+    if (!isDone && this.problem) this.#show(null);
+  }
+
+  /** Returns the engine's object with the present files in it. A file that it refuses is taken from the list. */
+  async #open(extras: Extras): Promise<Remote<ServerLogs>> {
+    const old = this.#engine;
+    if (old?.extras === extras && old.files === this.files) return old.logs;
+    this.#engine = null;
+    if (old?.extras === extras) await old.logs.free();
+    const logs = await new extras.ServerLogs();
+    for (const file of this.files) {
+      this.report({ words: `Opening ${file.name}…` });
+      await logs.add(file.name, new Uint8Array(await file.content.arrayBuffer())).catch((error: unknown) => {
+        this.#refuse(file.name, error);
+        this.files = this.files.filter((other) => other !== file);
+      });
+    }
+    if (this.older.length === this.files.length) this.older = [];
+    this.#engine = { extras, logs, files: this.files };
+    this.#show(null);
+    return logs;
+  }
+
+  /** Gives the engine a lesson, and keeps it. If the engine refuses it, it gets the one that was kept, or else none. */
+  async #setLesson(logs: Remote<ServerLogs>, text: string): Promise<void> {
+    try {
+      await logs.teach(text);
+      this.lesson.set(text);
+    } catch (error) {
+      this.#refuse("This lesson", error);
+      await logs.teach(this.lesson.text).catch(() => logs.teach(""));
+    }
+  }
+
+  async #showChosenPart(logs: Remote<ServerLogs>): Promise<true> {
+    const drawn = await Drawn.of(await logs.facts(), await logs.report());
+    // This call throws if the user has cancelled meanwhile.
+    await logs.tell(0);
+    return this.#show(drawn);
+  }
+
+  /** Shows what was read, at its first finding if it has one. */
+  #show(drawn: Drawn | null): true {
+    this.drawn = drawn;
+    if (!drawn) this.teachable = null;
+    const breach = drawn && firstFinding(drawn.report);
+    this.chosen = drawn && breach ? { place: drawn.placeOf(breach.fact), fact: breach.fact } : null;
+    this.redraw();
+    return true;
+  }
+
+  /** Shows another group or test. */
+  async showPart(part: number): Promise<void> {
+    const logs = this.#engine?.logs;
+    if (!logs || this.isRunning || part === this.drawn?.report.part) return;
+    await this.work(async () => {
+      await logs.choose(part);
+      await this.#showChosenPart(logs);
+    });
+  }
+
+  // ── Asking ─────────────────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Chooses a fact with its line; null chooses nothing. */
+  chooseFact(fact: number | null): void {
+    this.chosen = fact === null || !this.drawn ? null : { place: this.drawn.placeOf(fact), fact };
+    this.redraw();
+  }
+
+  /** Chooses a line, in the part `part` if that is given. */
+  async chooseLine(place: LogPlace, part?: number): Promise<void> {
+    if (part !== undefined) await this.showPart(part);
+    this.chosen = { place, fact: this.drawn?.factNear(place) ?? null };
+    this.redraw();
+  }
+
+  /** Returns a line's file and number: `s1.log:17`. */
+  nameOf({ file, line }: LogPlace): string {
+    return `${this.drawn?.report.files[file]?.name}:${line}`;
+  }
+
+  /** Returns `count` lines from a place on. */
+  async lines({ file, line }: LogPlace, count: number): Promise<string[]> {
+    return (await this.#ask((logs) => logs.lines(file, line, count))) ?? [];
+  }
+
+  /** Returns a fact in words; null while the logs are read. */
+  async tell(fact: number): Promise<string | null> {
+    return this.isRunning ? null : this.#ask((logs) => logs.tell(fact));
+  }
+
+  /** Returns the elections of the chosen part as a story; null if that fails. */
+  play(): Promise<LogPlay | null> {
+    return this.#ask((logs) => logs.play());
+  }
+
+  /** Fetches `teachable` for the present reading, unless it was asked for. */
+  async askSentences(): Promise<void> {
+    const { drawn } = this;
+    if (!drawn || this.isRunning || this.#askedFor === drawn) return;
+    this.#askedFor = drawn;
+    const found = await this.#ask(async (logs) => ({
+      sentences: await logs.sentences(),
+      meanings: await logs.meanings(),
+    }));
+    if (this.drawn !== drawn || !found) return;
+    this.teachable = { ...found, of: drawn };
+    this.redraw();
+  }
+
+  /** Asks the engine. Returns null if it fails, and tells the user why, unless the engine was replaced meanwhile. */
+  async #ask<T>(ask: (logs: Remote<ServerLogs>) => Promise<T>): Promise<T | null> {
+    const engine = this.#engine;
+    try {
+      return engine && (await ask(engine.logs));
+    } catch (error) {
+      if (engine !== this.#engine || this.isRunning) return null;
+      if (error instanceof EngineLost) this.cancel();
+      this.problem = this.explain(error);
+      this.redraw();
+      return null;
+    }
+  }
+}
+
+const sizeOf = (files: readonly LogFile[]) => files.reduce((sum, { content }) => sum + content.size, 0);
+
+/** Returns the earliest finding that breaks a property, in `part` if that is given. Later ones often only follow from it. */
+export function firstBreach({ verdicts }: Drawn["report"], part?: number): LogFinding | undefined {
+  return verdicts
+    .flatMap(({ outcome, findings }) => (outcome === "broken" ? findings : []))
+    .filter((finding) => part === undefined || finding.part === part)
+    .sort((a, b) => a.part - b.part || a.fact - b.fact)[0];
+}
+
+/** Returns the finding that the chosen part opens on: its first breach, or else what looks like one. */
+export const firstFinding = (report: Drawn["report"]): LogFinding | undefined =>
+  firstBreach(report, report.part) ??
+  report.verdicts.flatMap(({ findings }) => findings).find(({ part }) => part === report.part);
+
+export const reading = new Reading();

@@ -1,0 +1,73 @@
+// Draws the ways to bring logs (a file chooser, a field to paste into, our examples), and the list of those that are there.
+
+import { bytes, count } from "@splitbrain/shared/format.js";
+import { html, nothing } from "lit";
+import { chosenFiles } from "../../ui/files/drops.js";
+import { drawDraftStatus } from "./element.js";
+import { EXAMPLES } from "./files.js";
+import { reading } from "./reading.js";
+
+/** Reads a text as one more log. */
+export function addText(text: string): void {
+  if (text.trim()) void reading.add([new File([text], "pasted")]);
+}
+
+/** Draws a button that opens the browser's choice of files. */
+export function fileChoice(label: string, style = "") {
+  const open = ({ currentTarget }: Event) => ((currentTarget as Element).nextElementSibling as HTMLElement).click();
+  return html`<button class=${style} title="Logs as text or packed as .gz, and lessons. They can also be dropped anywhere (o)" @click=${open}>${label}</button>
+    <input type="file" multiple hidden aria-label="Log files" @change=${(event: Event) => void reading.add(chosenFiles(event))} />`;
+}
+
+function pasteField() {
+  const submit = (event: SubmitEvent) => {
+    event.preventDefault();
+    const form = event.target as HTMLFormElement;
+    addText(form.querySelector("textarea")?.value ?? "");
+    form.reset();
+  };
+  return html`<form @submit=${submit}>
+    <textarea class="mono" rows="3" required spellcheck="false" wrap="off" aria-label="Pasted lines" placeholder="Or paste lines here"></textarea>
+    <div><button title="Reads the pasted lines as one log">Read these lines</button></div>
+  </form>`;
+}
+
+/** Draws what is shown while there are no logs. */
+export const drawWelcome = () => html`<div class="welcome">
+  <h1>Drop your logs, and see what your servers did.</h1>
+  <p>One picture, judged by the rules of Raft. Nothing leaves this computer.</p>
+  <div class="drop">
+    <p>Drop the files of all servers anywhere on this page</p>
+    ${fileChoice("Choose files…", "primary")}
+    <p class="fine">etcd, TiKV, Consul, Nomad, Vault, Zeebe, CCF and students' dslogs are known. Any other form is taught by pointing at two or three lines.
+      ${reading.lesson.size > 0 ? `Your lesson of ${count(reading.lesson.size, "line")} is used too.` : ""}</p>
+  </div>
+  ${drawDraftStatus()} ${pasteField()}
+  <h2>Try an example</h2>
+  <div class="examples">${EXAMPLES.map(
+    ({ name, title, about }) =>
+      html`<button title="Fetches these logs of ours"
+        @click=${() => void reading.tryExample(name)}><b>${title}</b> <span class="soft">${about}</span></button>`,
+  )}</div>
+</div>`;
+
+/** Draws the files, each with what was read in it and a button that removes it. */
+export function drawFiles() {
+  const { files, drawn } = reading;
+  const row = ({ name, content }: (typeof files)[number], i: number) => {
+    const read = drawn?.report.files[i];
+    const understood = read?.facts
+      ? `${read.facts.toLocaleString("en")} understood${read.form ? ` as ${read.form}` : ""}`
+      : "none understood";
+    return html`<li class="row">
+      <p><b>${name}</b><br /><span class="soft">${bytes(content.size)}${read ? `, ${count(read.lines, "line")}, ${understood}` : ""}</span></p>
+      <button aria-label="Remove ${name}" title="Read the logs without this file"
+        @click=${() => void reading.setFiles(files.filter((_, other) => other !== i))}>Remove</button>
+    </li>`;
+  };
+  return html`<section>
+    <ul class="files small" aria-label="Files">${files.map(row)}</ul>
+    ${files.length > 1 ? html`<p><button title="Begin anew. The lesson stays" @click=${() => void reading.setFiles([])}>Remove all</button></p>` : nothing}
+    ${pasteField()}
+  </section>`;
+}

@@ -1,0 +1,335 @@
+// The layout of the logs' view. On a wide screen the panels stand beside the picture and the lines, else below them.
+
+import { css } from "lit";
+import { tabs } from "../../ui/style/tabs.js";
+
+export const viewStyle = css`
+  :host {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr) clamp(420px, 32vw, 560px);
+    height: 100dvh;
+  }
+  header {
+    grid-column: 1 / 3;
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    min-height: 52px;
+    padding: 6px 16px;
+    border-bottom: 1px solid var(--line);
+    background: var(--card);
+  }
+  .logo {
+    font-weight: 700;
+    letter-spacing: -0.02em;
+    font-size: 17px;
+    margin-right: 6px;
+  }
+  .logo b {
+    color: var(--accent);
+  }
+  .space {
+    flex: 1;
+  }
+  main {
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+  }
+  main:focus-visible {
+    outline: none;
+  }
+  main.alone {
+    grid-column: 1 / 3;
+    overflow: auto;
+  }
+  main > .empty {
+    flex: 1;
+    display: grid;
+    place-content: center;
+    margin: 0 24px 16px;
+  }
+  .say {
+    padding: 14px 24px 10px;
+    overflow-wrap: anywhere;
+  }
+  h1 {
+    font-size: 20px;
+    line-height: 1.3;
+    margin: 0 0 2px;
+    font-weight: 600;
+    letter-spacing: -0.01em;
+    text-wrap: pretty;
+  }
+  .say p {
+    margin: 0;
+    color: var(--soft);
+  }
+  .say select {
+    max-width: min(320px, 100%);
+  }
+  sb-logs-picture {
+    flex: 1;
+    min-height: 0;
+    padding-bottom: 0;
+  }
+  sb-log-lines {
+    flex: none;
+    height: clamp(160px, 29dvh, 340px);
+  }
+  main > .empty + sb-log-lines {
+    height: 50dvh;
+  }
+  aside {
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+    border-left: 1px solid var(--line);
+    background: var(--card);
+  }
+  ${tabs}
+  .tabs {
+    padding: 8px 10px 0;
+  }
+  .tabs button {
+    padding: 7px 8px 9px;
+  }
+  .panel {
+    flex: 1;
+    overflow-wrap: anywhere;
+  }
+  .panel section {
+    font-size: 13px;
+  }
+  code {
+    font: 12px var(--mono);
+  }
+  .verdicts > li,
+  .remarks:has(+ .verdicts),
+  .played {
+    border-bottom: 1px solid var(--line);
+  }
+  .verdicts > li {
+    padding: 11px 18px 5px;
+    font-size: 13px;
+    color: var(--ink);
+    font-weight: 400;
+  }
+  .verdicts h2 {
+    display: flex;
+    gap: 8px;
+    margin-bottom: 3px;
+    font-size: 14px;
+    color: var(--ink);
+  }
+  .verdicts h2 i {
+    width: 12px;
+    flex: none;
+    font-style: normal;
+  }
+  .verdicts h2 b {
+    margin-left: auto;
+    font-size: 13px;
+    font-weight: 600;
+    white-space: nowrap;
+  }
+  .verdicts > li > :is(p, details) {
+    margin: 0 0 8px 20px;
+  }
+  .finding {
+    margin: 6px 0 10px;
+    padding: 2px 0 2px 17px;
+    border-left: 3px solid var(--hold);
+  }
+  .broken .finding {
+    border-color: var(--broken);
+  }
+  .finding dl {
+    font: inherit;
+    gap: 4px 10px;
+    margin-bottom: 6px;
+  }
+  .finding dd button.link {
+    margin-right: 6px;
+  }
+  .finding b {
+    font-weight: 600;
+  }
+  button.link.mono {
+    font: 12px var(--mono);
+  }
+  button.link:focus-visible {
+    outline: 2px solid var(--accent);
+  }
+  .beats {
+    padding: 8px;
+  }
+  .beats button {
+    width: 100%;
+    justify-content: start;
+    align-items: baseline;
+    gap: 12px;
+    border-color: transparent;
+    text-align: left;
+    white-space: normal;
+  }
+  .beats .mono {
+    flex: none;
+  }
+  .beats button[aria-current="true"] {
+    border-color: var(--accent);
+  }
+  .files li {
+    margin-bottom: 10px;
+  }
+  form {
+    gap: 8px;
+  }
+  .welcome {
+    width: min(740px, 100%);
+    margin: auto;
+    padding: 20px 16px;
+  }
+  .welcome h1 {
+    font-size: 26px;
+    margin-bottom: 6px;
+    letter-spacing: -0.02em;
+  }
+  .welcome > p {
+    font-size: 16px;
+    color: var(--soft);
+  }
+  .welcome .drop {
+    margin: 16px 0 12px;
+    padding: 24px 24px 14px;
+    border: 2px dashed var(--faint);
+    background: var(--card);
+    text-align: center;
+    font-size: 16px;
+  }
+  .welcome .drop .fine {
+    margin-top: 14px;
+    text-wrap: balance;
+  }
+  .welcome sb-draft-status[shown] {
+    margin-bottom: 12px;
+  }
+  .welcome h2 {
+    margin-top: 20px;
+  }
+  .examples {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(260px, 1fr));
+    gap: 8px;
+  }
+  .examples button {
+    display: grid;
+    justify-content: start;
+    gap: 0;
+    padding: 9px 14px;
+    text-align: left;
+    white-space: normal;
+  }
+  .examples b {
+    font-size: 15px;
+  }
+  .message {
+    position: fixed;
+    z-index: 20;
+    left: 24px;
+    bottom: 16px;
+    display: flex;
+    align-items: start;
+    gap: 14px;
+    max-width: min(560px, calc(100vw - 24px));
+    max-height: 50dvh;
+    overflow: auto;
+    padding: 8px 8px 8px 16px;
+    background: var(--card);
+    border: 1px solid var(--line);
+    border-left: 4px solid var(--accent);
+    border-radius: 10px;
+    box-shadow: 0 12px 40px rgb(0 0 0 / 0.22);
+    overflow-wrap: anywhere;
+  }
+  .message.going {
+    display: grid;
+    align-items: center;
+    gap: 6px 10px;
+    width: 420px;
+    padding-bottom: 12px;
+    /* Short work shows no progress. */
+    animation: late 0s 300ms backwards;
+  }
+  @keyframes late {
+    from {
+      opacity: 0;
+    }
+  }
+  .message.error {
+    border-left-color: var(--hold);
+  }
+  .message p {
+    margin: 5px 0;
+  }
+  @container (max-width: 1000px) {
+    :host {
+      display: flex;
+      flex-direction: column;
+      height: auto;
+      min-height: 100dvh;
+    }
+    header {
+      position: sticky;
+      top: 0;
+      z-index: 10;
+    }
+    .say {
+      padding-inline: 14px;
+    }
+    sb-logs-picture {
+      flex: none;
+      scroll-margin-top: 62px;
+    }
+    sb-log-lines {
+      height: 240px;
+    }
+    /* The sentences to teach come at once. */
+    main > .empty,
+    main > .empty + sb-log-lines {
+      display: none;
+    }
+    aside {
+      flex: 1;
+      border-left: 0;
+      border-top: 1px solid var(--line);
+    }
+    .panel {
+      flex: none;
+      min-height: 420px;
+      overflow: visible;
+    }
+  }
+  @container (max-width: 760px) {
+    header {
+      padding: 6px 10px;
+      gap: 6px;
+    }
+    .logo {
+      display: none;
+    }
+    .rest {
+      position: absolute;
+      clip-path: inset(50%);
+    }
+    h1 {
+      font-size: 17px;
+    }
+    .welcome h1 {
+      font-size: 23px;
+    }
+    .message {
+      left: 12px;
+    }
+  }
+`;

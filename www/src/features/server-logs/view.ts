@@ -1,0 +1,267 @@
+// The view of a user's own server logs, which takes the whole window: the answer, the picture and the lines, with a column of panels beside them.
+
+import { count, errorText, sentence } from "@splitbrain/shared/format.js";
+import { html, nothing, type PropertyValues } from "lit";
+import { customElement, property, state } from "lit/decorators.js";
+import { keyed } from "lit/directives/keyed.js";
+import type { LogPlay } from "splitbrain/extras";
+import { type Connection, Handled } from "../../engine/connection.js";
+import { listing } from "../../engine/stories.js";
+import { isNarrow } from "../../ui/dom/dom.js";
+import { consume, indexAfterKey, keys } from "../../ui/dom/focus.js";
+import { LOGO } from "../../ui/logo.js";
+import type { Theme } from "../../ui/style/palette.js";
+import { openStory } from "../lessons/contents.js";
+import { listedAs } from "../lessons/linked.js";
+import { drawHeadline, drawStory, drawVerdicts, isUnderstood } from "./answer.js";
+import type { Drawn } from "./drawn.js";
+import { lineLink, ReadingElement } from "./element.js";
+import { reading } from "./reading.js";
+import { addText, drawFiles, drawWelcome, fileChoice } from "./sources.js";
+import { viewStyle } from "./style.js";
+import "./lines.js";
+import "./picture.js";
+import "./pattern-editor.js";
+
+const TABS = ["Verdicts", "What happened", "Teach", "Files"] as const;
+type Tab = (typeof TABS)[number];
+
+/** Starts the engine, so that it is there when files come. */
+export const warmUp = (): void => reading.warmUp();
+
+/** Takes the files that were dropped on the page, and the code of a lesson in its address, which may be empty. */
+export async function receive(files: readonly File[], code: string): Promise<void> {
+  if (files.length > 0 || code) await reading.add(files, code);
+}
+
+@customElement("sb-server-logs")
+export class ServerLogsView extends ReadingElement {
+  static override styles = viewStyle;
+
+  @property({ attribute: false }) connection!: Connection;
+  @property() theme: Theme = "light";
+  @property({ type: Boolean }) override hidden = false;
+  @state() private tab: Tab = "Verdicts";
+  /** What came of “Play this here”, and for which reading. */
+  @state() private played: { readonly of: Drawn; readonly play: LogPlay } | null = null;
+  @state() private opensStory = false;
+
+  /** The files for which the panel was last chosen. */
+  #files: unknown = null;
+
+  constructor() {
+    super();
+    this.addEventListener(
+      "sb-picture",
+      () => isNarrow() && this.renderRoot.querySelector("sb-logs-picture")?.scrollIntoView(),
+    );
+  }
+
+  /** Listens to the document, since the focus may be on no control: for example after the button that had it has gone. */
+  override connectedCallback() {
+    super.connectedCallback();
+    document.addEventListener("keydown", this.#onKeyDown);
+    document.addEventListener("paste", this.#onPaste);
+  }
+
+  override disconnectedCallback() {
+    super.disconnectedCallback();
+    document.removeEventListener("keydown", this.#onKeyDown);
+    document.removeEventListener("paste", this.#onPaste);
+  }
+
+  /** New files open with their verdicts, or with their sentences if none of them is understood. */
+  protected override willUpdate() {
+    const { drawn, files, isRunning } = reading;
+    if (files.length === 0) this.tab = "Verdicts";
+    if (!drawn || isRunning || files === this.#files) return;
+    this.#files = files;
+    if (!isUnderstood(drawn.report)) this.tab = "Teach";
+    else if (this.tab !== "Files") this.tab = "Verdicts";
+  }
+
+  protected override updated(changed: PropertyValues) {
+    if (!changed.has("hidden")) return;
+    // In one column the cluster and the logs scroll the same window.
+    window.scrollTo(0, 0);
+    if (!this.hidden) this.renderRoot.querySelector("main")?.focus({ preventScroll: true });
+  }
+
+  // ── Drawing ────────────────────────────────────────────────────────────────────────────────────────────────────
+
+  override render() {
+    const { drawn, files } = reading;
+    return html`<header>
+        ${LOGO}<button title="Back to the cluster. Your logs stay (v)"
+          @click=${this.#close}>◂ <span><span class="rest">Back to the </span>cluster</span></button>
+        <span class="space"></span>
+        ${files.length > 0 ? fileChoice("Add files…") : nothing}
+        ${
+          drawn?.length
+            ? html`<button class="primary" title="Our Raft plays the elections of these logs, as far as it would do the same (p)" aria-busy=${this.opensStory}
+                @click=${this.#play}>${this.opensStory ? "Opening…" : "Play this here"}</button>`
+            : nothing
+        }
+      </header>
+      <main tabindex="-1" class=${drawn ? "" : "alone"}>${drawn ? this.#drawLogs(drawn) : this.#drawWithoutLogs()}</main>
+      ${drawn ? this.#drawSide(drawn) : nothing} ${this.#drawMessages()}`;
+  }
+
+  #drawLogs(drawn: Drawn) {
+    return html`${drawHeadline(drawn)}
+      ${
+        drawn.length > 0
+          ? html`<sb-logs-picture .drawn=${drawn} .theme=${this.theme}></sb-logs-picture>`
+          : html`<p class="empty">The picture grows here with each sentence that you teach.</p>`
+      }
+      <sb-log-lines .drawn=${drawn}></sb-log-lines>`;
+  }
+
+  #drawWithoutLogs() {
+    const { files, isRunning } = reading;
+    if (files.length === 0) return drawWelcome();
+    return html`<div class="welcome">
+      <h1>${isRunning ? "Your logs are being read." : "Your logs are not read yet."}</h1>
+      ${
+        isRunning
+          ? nothing
+          : html`<p><button class="primary" title="Reads these files from their beginning"
+        @click=${() => void reading.setFiles(files)}>Read them</button></p>${drawFiles()}`
+      }
+    </div>`;
+  }
+
+  #drawSide(drawn: Drawn) {
+    const onKeyDown = (event: KeyboardEvent) => {
+      const next = indexAfterKey(event.key, TABS.indexOf(this.tab), TABS.length, { ArrowRight: 1, ArrowLeft: -1 });
+      if (next === null) return;
+      consume(event, () => this.#show(TABS[next] as Tab));
+      this.renderRoot.querySelector<HTMLElement>(`#tab-${next}`)?.focus();
+    };
+    return html`<aside aria-label="Panels of the logs">
+      <div class="tabs" role="tablist" aria-label="Panels of the logs" @keydown=${onKeyDown}>${TABS.map(
+        (
+          tab,
+          i,
+        ) => html`<button role="tab" id="tab-${i}" aria-controls="panel" aria-selected=${tab === this.tab} tabindex=${tab === this.tab ? 0 : -1}
+          title="${tab} (${i + 1})" @click=${() => this.#show(tab)}>${tab}</button>`,
+      )}</div>
+      ${keyed(
+        this.tab,
+        html`<div class="panel" role="tabpanel" id="panel"
+        aria-labelledby="tab-${TABS.indexOf(this.tab)}" tabindex="0">${this.#drawPanel(drawn)}</div>`,
+      )}
+    </aside>`;
+  }
+
+  #drawPanel(drawn: Drawn) {
+    if (this.tab === "Teach") return html`<sb-log-teaching></sb-log-teaching>`;
+    if (this.tab === "Files") return drawFiles();
+    if (this.tab === "What happened") return drawStory(drawn);
+    const leads = {
+      rules: this.connection.view?.rules ?? [],
+      openStory: (name: string) => void this.#openOurStory(name),
+    };
+    return html`${this.played?.of === drawn ? drawPlayed(this.played.play) : nothing} ${drawVerdicts(drawn, leads)}`;
+  }
+
+  /** Draws the progress with its button “Cancel”, and what is said of the last things that the user brought. */
+  #drawMessages() {
+    const { progress, problem, refusals, note, older, files } = reading;
+    if (progress)
+      return html`<div class="message going" role="group" aria-label="Reading the logs"><span>${progress.words}</span>
+        <button title="Stops reading. The files stay (Escape)" @click=${() => reading.cancel()}>Cancel</button>
+        <progress aria-label="Reading the logs" max="1" value=${progress.done ?? nothing}></progress></div>`;
+    const errors = [...refusals, ...(problem ? [problem] : [])];
+    if (errors.length === 0 && !note && older.length === 0) return nothing;
+    const onlyNew = () => void reading.setFiles(files.filter((file) => !older.includes(file)));
+    return html`<div class="message ${errors.length > 0 ? "error" : ""}" role=${errors.length > 0 ? "alert" : "status"}>
+      <div>${[...errors, ...(note ? [note] : [])].map((text) => html`<p>${text}</p>`)}${
+        older.length > 0
+          ? html`<p>The new logs are judged with the ${count(older.length, "earlier file")}, as one run of one cluster.
+              <button class="link" title="Removes the earlier files" @click=${onlyNew}>Read only the new ones</button></p>`
+          : nothing
+      }</div>
+      <button aria-label="Dismiss" title="Dismiss (Escape)" @click=${() => reading.dismiss()}>✕</button></div>`;
+  }
+
+  // ── Doing ──────────────────────────────────────────────────────────────────────────────────────────────────────
+
+  #show(tab: Tab) {
+    this.tab = tab;
+  }
+
+  readonly #close = () => this.dispatchEvent(new Event("sb-close"));
+
+  /** Opens the elections of the logs as a story, and says where it stops. Without any election, the panel says why. */
+  readonly #play = () =>
+    this.#leaveFor(async () => {
+      const [of, play] = [reading.drawn, await reading.play()];
+      if (!of || !play) return false;
+      [this.played, this.tab] = [{ of, play }, "Verdicts"];
+      if (play.elections === 0 && !play.stop) return false;
+      await openStory(this.connection, listedAs(play.story));
+      const { stop } = play;
+      if (!stop) return true;
+      const where = `This story stops at ${reading.nameOf(stop.place)} of your logs.`;
+      this.connection.say(`${where} ${sentence(stop.why)}`, "failure");
+      reading.chooseFact(stop.fact);
+      return true;
+    });
+
+  /** Opens one of our stories by its name, which may lack its folder. */
+  #openOurStory(wanted: string) {
+    return this.#leaveFor(async () => {
+      const listed = (await listing()).stories.find(({ name }) => name === wanted || name.endsWith(`/${wanted}`));
+      if (!listed) throw new Error(`There is no story “${wanted}” here.`);
+      await openStory(this.connection, listed);
+      return true;
+    });
+  }
+
+  /** Shows the cluster if `open` has opened a story in it. An error is shown here. */
+  async #leaveFor(open: () => Promise<boolean>) {
+    if (this.opensStory || reading.isRunning) return;
+    this.opensStory = true;
+    try {
+      if (await open()) this.#close();
+    } catch (error) {
+      if (!(error instanceof Handled)) reading.problem = sentence(errorText(error));
+    } finally {
+      this.opensStory = false;
+    }
+  }
+
+  readonly #keys = keys({
+    v: this.#close,
+    o: () => this.renderRoot.querySelector<HTMLElement>("input[type=file]")?.click(),
+    p: () => reading.drawn?.length && void this.#play(),
+    u: () => reading.lesson.canUndo && void reading.undo(),
+    Escape: () => (reading.isRunning ? reading.cancel() : reading.dismiss()),
+    ...Object.fromEntries(TABS.map((tab, i) => [i + 1, () => this.#show(tab)])),
+  });
+
+  /** A key that went to the body comes a second time, because `main.ts` passes it on to the page. */
+  readonly #onKeyDown = (event: KeyboardEvent) => this.hidden || event.target === document.body || this.#keys(event);
+
+  /** Reads what is pasted outside a field: files, or the text of a log. */
+  readonly #onPaste = (event: ClipboardEvent) => {
+    const [target] = event.composedPath();
+    if (this.hidden || !event.clipboardData || (target instanceof Element && target.matches("input, textarea"))) return;
+    if (event.clipboardData.files.length > 0) void reading.add([...event.clipboardData.files]);
+    else addText(event.clipboardData.getData("text"));
+  };
+}
+
+const playedToTheEnd = ({ elections }: LogPlay) =>
+  elections === 0
+    ? "These logs tell no election that could be played."
+    : `Our Raft plays the ${count(elections, "election")} of this story as your logs tell.`;
+
+/** Draws what came of playing the logs. */
+function drawPlayed(play: LogPlay) {
+  const { stop, remarks } = play;
+  return html`<section class="played" aria-label="Played here"><h2>Played here</h2>
+    <p role="status">${stop ? html`The story stops at ${lineLink(stop.place)}. ${sentence(stop.why)}` : playedToTheEnd(play)}</p>
+    ${remarks.map((remark) => html`<p class="soft">${remark}</p>`)}</section>`;
+}

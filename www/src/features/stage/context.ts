@@ -1,0 +1,64 @@
+// What the drawing functions of the stage get, the button that every node is drawn in, and the texts and boxes that they share.
+
+import { type SVGTemplateResult, svg } from "lit";
+import type { Flight, Frame, LogRow, Node, NodeId } from "splitbrain";
+import { n, type Point } from "../../model/geometry/geometry.js";
+import type { Box, Layout, Shape } from "../../model/geometry/layout.js";
+import type { Highlight } from "../../model/operation-trace.js";
+import type { Selection } from "../../model/selection.js";
+import type { MARKS } from "./flights.js";
+
+/** How the stage places the cluster and draws its nodes. The presentation has a look of its own. */
+export interface Look {
+  layout(width: number, height: number, shape: Shape): Layout;
+  server(context: Context, node: Node): SVGTemplateResult;
+  client(context: Context, node: Node): SVGTemplateResult;
+  /** How messages are drawn, and found under a pointer, if not by the usual marks. */
+  readonly flights?: typeof MARKS;
+}
+
+export interface Context {
+  readonly frame: Frame;
+  /** Whether a question is open, whose answer the drawing must not give away. */
+  readonly asks: boolean;
+  /** The part of every server's log that the page has at hand. */
+  readonly logs: readonly LogRow[];
+  readonly now: number;
+  readonly layout: Layout;
+  readonly selected: Selection;
+  /** The nodes that are highlighted. */
+  readonly highlight: Highlight | null;
+  /** The node that Tab reaches. Arrow keys change it. */
+  readonly focus: NodeId;
+  /** Whether the page is paused. */
+  readonly still: boolean;
+  /** The message that a pointer drags, and where it is. */
+  readonly pulled: { readonly flight: Flight["id"] | null; readonly to: Point } | null;
+  /** Selects a node. */
+  pick(node: NodeId): void;
+  /** Handles a key that is pressed while this node has the focus. */
+  key(event: KeyboardEvent, node: NodeId): void;
+}
+
+/** Makes the drawing of a node a button that selects the node. Screen readers get `title` in place of the drawing. */
+export function nodeButton(context: Context, { id, status }: Node, classes: string, title: string, drawing: unknown) {
+  const isSelected = context.selected !== null && "node" in context.selected && context.selected.node === id;
+  const marks = `${isSelected ? " selected" : ""}${context.highlight?.nodes.includes(id) ? " highlighted" : ""}`;
+  return svg`<g class="${classes} ${status}${marks}" role="button" tabindex=${context.focus === id ? 0 : -1} data-node=${id}
+    aria-pressed=${isSelected} @click=${() => context.pick(id)} @keydown=${(event: KeyboardEvent) => context.key(event, id)}>
+    <title>${title}</title>
+    <g aria-hidden="true">${drawing}</g>
+  </g>`;
+}
+
+/** Draws a text with these CSS classes, at the font size `size`. */
+export const drawText = (classes: string, x: number, y: number, size: number, text: string) =>
+  svg`<text class=${classes} x=${n(x)} y=${n(y)} font-size=${n(size)}>${text}</text>`;
+
+/** Draws one line of the label beside a node. `anchor` is the part of the text that stands at `x`, and `classes` are further CSS classes. */
+export const drawLabelLine = (x: number, y: number, anchor: string, text: unknown, classes = "") =>
+  svg`<text class="term ${classes}" x=${n(x)} y=${n(y)} text-anchor=${anchor}>${text}</text>`;
+
+/** Draws the box of a card, with corners of the radius `corner`. */
+export const drawCardBox = ({ x, y, width, height }: Box, corner: number) =>
+  svg`<rect class="card" x=${n(x)} y=${n(y)} width=${n(width)} height=${n(height)} rx=${corner} />`;

@@ -1,0 +1,91 @@
+// The stage of a cluster whose nodes run a user's protocol. The protocol's `show` gives each node its colour and its label.
+
+import { list } from "@splitbrain/shared/format.js";
+import { nothing, type SVGTemplateResult, svg } from "lit";
+import type { Node } from "splitbrain";
+import { arc, n, type Point } from "../../model/geometry/geometry.js";
+import type { Box } from "../../model/geometry/layout.js";
+import { protocolLayout } from "../../model/geometry/protocol.js";
+import { hue } from "../../ui/style/palette.js";
+import { type Context, drawCardBox, drawText, type Look, nodeButton } from "./context.js";
+import { fitted, labelFor, ROOMY, troubleOf, widthOf } from "./label.js";
+import { drawPills, pillAt } from "./pills.js";
+
+/** The size of the drawing in a presentation. It is enlarged to fill its room. */
+const PRESENTED = { width: 480, height: 300 };
+/** The size of the word below the name. */
+const CAPTION_SIZE = 10.5;
+
+export const PROTOCOL: Look = {
+  // A protocol's nodes are no Raft servers, so they are counted in `others`. `low` asks for room for a story's card below the ring.
+  layout: (width, height, { others = 0, low }) => protocolLayout(width, height, others, low),
+  server: drawNode,
+  client: drawClient,
+  flights: { draw: drawPills, at: pillAt },
+};
+
+export const PRESENTED_PROTOCOL: Look = {
+  ...PROTOCOL,
+  /** Lays the nodes out in a smaller room, so that the drawing appears enlarged when it fills the presentation. */
+  layout(width, height, shape) {
+    const zoom = Math.max(1, Math.min(width / PRESENTED.width, height / PRESENTED.height));
+    // The stage takes its height from a `narrow` layout. That is wanted only if no height was given, which `height` 0 means.
+    // Otherwise the reduced width could count as narrow, and the drawing would not fill the stage.
+    return { ...PROTOCOL.layout(width / zoom, height / zoom, shape), narrow: height === 0 };
+  },
+};
+
+/** Draws a node as a circle with its name, its timers as arcs around it, and its label. */
+function drawNode(context: Context, node: Node): SVGTemplateResult {
+  const { layout } = context;
+  const { nodeR: r, timerR } = layout;
+  const at = layout.at.get(node.id) as Point;
+  const { role = "", number = 0 } = node.shown ?? {};
+  const trouble = troubleOf(node);
+  const [timer] = node.timers;
+  // The word below the name, if it fits: why the node does not work, or else the name of its first timer.
+  const caption =
+    r < ROOMY
+      ? ""
+      : fitted(trouble, r * 1.8, CAPTION_SIZE) ||
+        (timer && widthOf(timer.name, CAPTION_SIZE) < r * 1.7 ? timer.name : "");
+  const size = Math.max(7, Math.min(20, r * (r < 18 ? 0.8 : 0.55)));
+  const timers = list(node.timers.map(({ name }) => `“${name}”`));
+  const title = [node.name, trouble, role, timers && `timer ${timers}`].filter(Boolean).join(", ");
+  const drawing = svg`
+    <circle class="halo" cx=${n(at.x)} cy=${n(at.y)} r=${n(timerR + 5)} />
+    ${node.timers.slice(0, 2).map((one, i) => drawTimer(context, one, at, i))}
+    <circle class="body" cx=${n(at.x)} cy=${n(at.y)} r=${n(r)} />
+    <text class="name" x=${n(at.x)} y=${n(at.y + size * (caption ? 0.1 : 0.35))} font-size=${n(size)}>${node.name}</text>
+    ${caption ? svg`<text class="role" x=${n(at.x)} y=${n(at.y + r * 0.45)} font-size=${CAPTION_SIZE}>${caption}</text>` : nothing}`;
+
+  const label = labelFor(layout, node);
+  return svg`${nodeButton(context, node, `server h${hue(number)}`, title, drawing)}
+    <g class=${node.status === "down" ? "beside down" : "beside"} aria-hidden="true">
+      <text x=${n(label.x)} y=${n(label.y)} font-size=${label.size} text-anchor="middle" pointer-events="auto">${label.text}<title>${role}</title></text>
+    </g>`;
+}
+
+/** Draws the time left on a node's timer number `index`. The second timer is a thin arc outside the first. */
+function drawTimer(
+  { layout: { nodeR, timerR }, now }: Context,
+  { armedAt, firesAt }: Node["timers"][number],
+  at: Point,
+  index: number,
+) {
+  const fractionLeft = firesAt > armedAt ? (firesAt - now) / (firesAt - armedAt) : 0;
+  // The CSS class `heartbeat` makes the arc thin and dashed.
+  const kind = index > 0 || nodeR < 16 ? "timer heartbeat" : "timer";
+  return svg`<path class=${kind} d=${arc(at, timerR + 5 * index, fractionLeft)} />`;
+}
+
+/** Draws the card of the client, with the number of its requests that are answered. */
+function drawClient(context: Context, node: Node): SVGTemplateResult {
+  const box = context.layout.cards.get(node.id) as Box;
+  // For the client, the engine puts that number into `role`, as “2 of 3 answered”, and lists its requests in `fields`.
+  const statusText = troubleOf(node) || (node.shown?.fields.length ? node.shown.role : "no request yet");
+  const drawing = svg`${drawCardBox(box, 10)}
+    ${drawText("bold", box.x + 10, box.y + 18, 12.5, node.name)}
+    ${drawText("soft", box.x + 10, box.y + 34, 11.5, fitted(statusText, box.width - 16, 11.5))}`;
+  return nodeButton(context, node, "client", `${node.name}, ${statusText}`, drawing);
+}

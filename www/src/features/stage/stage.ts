@@ -1,0 +1,472 @@
+// The stage: the picture of the cluster at the moment shown. Nodes and links are SVG, with the messages (“flights”) on a canvas above
+// them. A click selects. A *stroke* is a drag of the pointer, which strokes.ts interprets. A *look* is a set of functions that place and
+// draw the nodes.
+
+import { html, LitElement, nothing, svg } from "lit";
+import { customElement, property, query, state } from "lit/decorators.js";
+import type { Node, NodeId } from "splitbrain";
+import type { Connection } from "../../engine/connection.js";
+import { distance, type Point } from "../../model/geometry/geometry.js";
+import { type Layout, layout, NARROW, type Shape } from "../../model/geometry/layout.js";
+import { isOver } from "../../model/jobs.js";
+import { type Pair, pairs } from "../../model/network.js";
+import type { Highlight } from "../../model/operation-trace.js";
+import type { Selection } from "../../model/selection.js";
+import { isClaiming, nameIn, ringOf, type View } from "../../model/view.js";
+import { send } from "../../ui/dom/dom.js";
+import { consume, indexAfterKey } from "../../ui/dom/focus.js";
+import { Resized } from "../../ui/dom/resized.js";
+import { NOT_FETCHED } from "../../ui/panel.js";
+import { controls, hues } from "../../ui/style/controls.js";
+import type { Theme } from "../../ui/style/palette.js";
+import { drawCard, drawClient, drawStart, drawWaiting } from "./cards.js";
+import type { Context, Look } from "./context.js";
+import { cutInWords, drawPartition } from "./cut-line.js";
+import { FINGER, fate, MARKS } from "./flights.js";
+import { drawLinks } from "./links.js";
+import type * as Others from "./other.js";
+import { drawServer } from "./server.js";
+import { CALM } from "./simple-view.js";
+import type * as Strokes from "./strokes.js";
+import { stageStyle } from "./style.js";
+import type * as Tiles from "./tiles.js";
+
+/** A shorter stroke counts as a click, in pixels. One that drags something may be shorter. */
+const SHORTEST_STROKE = 40;
+const SHORTEST_DRAG = 10;
+const ARROWS = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 } as const;
+
+/** Returns true if the pointer stayed so near its start that the gesture is a click, and not a drag. */
+const isClick = ({ from, path, line, flight }: Stroke): boolean =>
+  path.every((at) => distance(from, at) < (line || flight !== null ? SHORTEST_DRAG : SHORTEST_STROKE));
+
+interface Stroke extends Strokes.Stroke {
+  /** Whether the run goes on after the stroke. It stands still meanwhile, so that a message does not arrive before the click is over. */
+  readonly resumes: boolean;
+}
+
+/** The look of the stage on the page. */
+const PAGE: Look = { layout, server: drawServer, client: drawClient };
+
+@customElement("sb-stage")
+export class Stage extends LitElement {
+  static override styles = [controls, hues, stageStyle];
+
+  @property({ attribute: false }) connection!: Connection;
+  @property({ attribute: false }) view: View | null = null;
+  @property({ attribute: false }) selected: Selection = null;
+  @property({ attribute: false }) highlight: Highlight | null = null;
+  @property({ type: Boolean }) playing = false;
+  @property() theme: Theme = "light";
+  /** How the nodes are placed and drawn; null for the page's own ways. */
+  @property({ attribute: false }) look: Look | null = null;
+  /** Whether only the cluster is shown, without idle clients and workers. */
+  @property({ type: Boolean }) small = false;
+  /** Whether the drawing fits into the given room on a narrow stage too, and does not take the height that it needs. */
+  @property({ type: Boolean }) fits = false;
+
+  @state() private width = 0;
+  @state() private height = 0;
+  @state() private focusNode: NodeId = 0;
+  @state() private focusLink = 0;
+  @state() private stroke: Stroke | null = null;
+  /** The position of the mouse. */
+  @state() private pointer: Point | null = null;
+  @state() private menu: { pair: Pair; at: Point } | null = null;
+
+  /** The drawings of nodes that are not Raft's or MapReduce's; null until they are fetched. */
+  @state() private others: typeof Others | null = null;
+  /** The same for the tasks of a job. */
+  @state() private tiles: typeof Tiles | null = null;
+
+  @query("canvas") private canvas!: HTMLCanvasElement | null;
+  @query("svg") private drawing!: SVGSVGElement | null;
+
+  #layout: { key: string; value: Layout } | null = null;
+  /** The drawings that were asked for, each with the number of the run that needed it. */
+  readonly #requestedImports = new Set<string>();
+
+  /** Keeps `width` and `height` equal to the element's size, so that the stage is laid out again when that changes. */
+  constructor() {
+    super();
+    // On a wide screen the page gives the stage its height; on a narrow one the stage takes the height that it needs.
+    new Resized(this, (width, height) => {
+      this.width = Math.round(width);
+      this.height = Math.round(height);
+    });
+  }
+
+  /** The functions that place and draw the nodes: a protocol's, those given by the parent, or those of the simple or the detailed view. */
+  get #look(): Look {
+    if (this.others && this.view?.frame.protocol)
+      return this.look ? this.others.PRESENTED_PROTOCOL : this.others.PROTOCOL;
+    return this.look ?? (this.small ? CALM : PAGE);
+  }
+
+  /** The functions that draw the messages and find the one under a pointer: those of the look, or else the usual ones. */
+  get #messagePainter(): typeof MARKS {
+    return this.#look.flights ?? MARKS;
+  }
+
+  /** Collects what the drawing functions need; null until there is a view and a size. The layout is cached. */
+  get #context(): Context | null {
+    const view = this.view;
+    if (!view || this.width === 0) return null;
+    const { frame } = view;
+    // A height of 0 lets the layout take the height that it needs.
+    const height = this.width < NARROW && !this.fits ? 0 : this.height;
+    const shape = this.#shapeOf(view);
+    if (frame.job && !this.tiles) void this.#importDrawings("tiles", () => import("./tiles.js"));
+    if (shape.others > 0 && !this.others) {
+      void this.#importDrawings("others", () => import("./other.js"));
+      return null;
+    }
+    const key = [
+      this.width,
+      height,
+      this.small,
+      !frame.protocol,
+      frame.shards?.groups.length,
+      ...Object.values(shape),
+    ].join();
+    if (this.#layout?.key !== key) {
+      const sharded = frame.shards && this.others?.layoutOfShards(this.width, height, frame);
+      this.#layout = { key, value: sharded ?? this.#look.layout(this.width, height, shape) };
+    }
+    return {
+      frame,
+      // Whether a story's question is open, whose answer the drawing must not give away.
+      asks: !!this.connection.story?.asked(view),
+      logs: view.logs.rows,
+      now: view.now,
+      layout: this.#layout.value,
+      selected: this.selected,
+      highlight: this.highlight,
+      focus: this.focusNode,
+      still: !this.playing,
+      pulled: this.stroke && !isClick(this.stroke) ? this.stroke : null,
+      pick: (node) => this.#select({ node }),
+      key: (event, node) => this.#onNodeKey(event, node),
+    };
+  }
+
+  /** Counts the nodes of each kind and the tasks that the layout must place. `others` are nodes that are not Raft's or MapReduce's. */
+  #shapeOf({ config, frame }: View): Shape & { readonly others: number } {
+    const { clients, workers } = config;
+    const servers = config.servers + (config.spares ?? 0);
+    // A small picture leaves the workers out until a job is submitted.
+    const hidesWorkers = (this.small || (this.fits && clients > 0)) && frame.job === null && !isClaiming(frame);
+    return {
+      servers,
+      clients,
+      workers: hidesWorkers ? 0 : workers,
+      coordinators: config.coordinator === "replicated" ? 2 : 1,
+      others: ringOf(frame).length - servers,
+      tasks: frame.job ? frame.job.maps.length + frame.job.reduces.length : 0,
+      working: !isOver(frame.job),
+      // The ring leaves room for the card of an open story.
+      low: this.connection.story !== null,
+    };
+  }
+
+  /** Imports drawing code on demand into the field `name`. It tries once for each run; a failure is shown in a notice. */
+  async #importDrawings(name: "others" | "tiles", load: () => Promise<object>) {
+    const key = `${name} ${this.view?.opened}`;
+    if (this.#requestedImports.has(key)) return;
+    this.#requestedImports.add(key);
+    const drawings = await load().catch(() => this.connection.say(NOT_FETCHED, "error"));
+    if (drawings) Object.assign(this, { [name]: drawings });
+  }
+
+  /** CSS pixels for each pixel of the drawing. */
+  get #zoom(): number {
+    return this.#layout ? this.width / this.#layout.value.width : 1;
+  }
+
+  /** Tells the page that a node or a message is selected. A selected node also becomes the one that Tab reaches. */
+  #select(selection: Selection) {
+    if (selection && "node" in selection) this.focusNode = selection.node;
+    send(this, "sb-select", selection);
+  }
+
+  /** Draws the links, the partition, the nodes and the job as SVG, with the tooltip and the link menu. `updated` draws the messages. */
+  override render() {
+    const context = this.#context;
+    if (!context) return html`<div class="box"></div>`;
+    const { layout: place, frame } = context;
+    const { stroke } = this;
+    // How far the line of a partition is dragged, if the stroke began on it.
+    const moved = stroke?.line ? { x: stroke.to.x - stroke.from.x, y: stroke.to.y - stroke.from.y } : null;
+    // The preview of the stroke: `drawn` is its SVG path, and `told` says what it would do.
+    const meaning = stroke && !isClick(stroke) ? this.#strokes?.meaning(context, stroke) : null;
+    return html`
+      ${this.#drawHealBanner()}
+      <div
+        class="box"
+        @pointerenter=${this.#loadStrokes}
+        @pointerdown=${this.#onPointerDown}
+        @pointermove=${this.#onPointerMove}
+        @pointerup=${this.#onPointerUp}
+        @pointercancel=${this.#cancelStroke}
+        @pointerleave=${this.#onPointerLeave}
+      >
+        <svg viewBox="0 0 ${place.width} ${place.height}" role="group" aria-label="The cluster">
+          ${frame.shards ? this.others?.drawShards(context, frame.shards, (action) => void this.connection.act(action)) : nothing}
+          <g role="group" aria-label="Links">
+            ${drawLinks(
+              context,
+              this.focusLink,
+              (pair, { x, y }) => {
+                // The menu comes with the later panels, or now. It fills as soon as its code is there.
+                void import("../faults/link-menu.js").catch(() => {});
+                this.menu = { pair, at: { x: x * this.#zoom, y: y * this.#zoom } };
+              },
+              (event, index) => this.#onLinkKey(event, index),
+            )}
+          </g>
+          ${frame.nodes.map((node) => drawWaiting(context, node))} ${drawPartition(context, moved)}
+          <g role="group" aria-label="Nodes">${frame.nodes.map((node) => this.#drawNode(context, node))}</g>
+          ${frame.job ? this.tiles?.drawTiles(context, frame.job) : drawStart(context, () => send(this, "sb-tab", "mapreduce"))}
+          ${meaning?.drawn ? svg`<path class="drawing" d=${meaning.drawn} />` : nothing}
+        </svg>
+        <canvas aria-hidden="true"></canvas>
+        ${meaning ? html`<div class="tip" aria-hidden="true">${meaning.told}</div>` : this.#drawTooltip(context)}
+      </div>
+      ${this.#linkMenu()}
+    `;
+  }
+
+  /** Draws a node in the style of its kind. Draws nothing if the layout has no position for it. */
+  #drawNode(context: Context, node: Node) {
+    const { at, cards } = context.layout;
+    if (!at.has(node.id)) return nothing;
+    if (context.frame.shards) return this.others?.drawShardNode(context, node);
+    // A `caller` is the client of a user's protocol.
+    if (node.kind === "client" || node.kind === "caller") return this.#look.client(context, node);
+    if (cards.has(node.id)) return drawCard(context, node);
+    return node.kind === "server" || context.frame.protocol
+      ? this.#look.server(context, node)
+      : this.others?.drawOther(context, node);
+  }
+
+  /** After each render, paints the messages on the canvas, places the tooltip, and sets the height of a narrow stage. */
+  protected override updated() {
+    const context = this.#context;
+    if (!context) return;
+    if (this.canvas) this.#messagePainter.draw(this.canvas, context, this.theme, this.#zoom);
+    this.#placeTip();
+    this.toggleAttribute("large", this.look !== null);
+    this.#setHeight(context.layout.narrow && !this.fits ? context.layout.height : null);
+  }
+
+  /** Moves the tooltip next to the pointer, within the stage. */
+  #placeTip() {
+    const tip = this.renderRoot.querySelector<HTMLElement>(".tip");
+    if (!tip || !this.pointer) return;
+    const x = this.pointer.x * this.#zoom;
+    const y = this.pointer.y * this.#zoom;
+    tip.style.left = `${Math.max(4, Math.min(x + 14, this.width - tip.offsetWidth - 4))}px`;
+    tip.style.top = `${y > tip.offsetHeight + 16 ? y - tip.offsetHeight - 12 : y + 18}px`;
+  }
+
+  /** Fixes the height of the drawing in pixels, for a narrow page. With null the page's layout decides the height. */
+  #setHeight(height: number | null) {
+    this.toggleAttribute("narrow", height !== null);
+    const box = this.renderRoot.querySelector<HTMLElement>(".box");
+    const wanted = height === null ? "" : `${height}px`;
+    if (box && box.style.height !== wanted) box.style.height = wanted;
+  }
+
+  // ── Links ──────────────────────────────────────────────────────────────────────────────────────────────────────
+
+  /** While links are cut or hold messages, draws a summary of that and the button that opens all links. */
+  #drawHealBanner() {
+    const frame = this.view?.frame;
+    // `links` lists only the links that are not open.
+    if (!frame || frame.links.length === 0) return nothing;
+    return html`<div class="chip ${frame.protocol ? "right" : ""}"><span>${cutInWords(frame)}</span>
+      <button title="Open all links (h)" @click=${() => void this.connection.act({ do: "heal" })}>Heal <kbd aria-hidden="true">h</kbd></button></div>`;
+  }
+
+  /** Draws the menu of the link that was clicked, if one is open. */
+  #linkMenu() {
+    const { menu, view } = this;
+    if (!menu || !view) return nothing;
+    return html`<sb-link-menu
+      .connection=${this.connection}
+      .view=${view}
+      .pair=${menu.pair}
+      .at=${menu.at}
+      @sb-close=${() => this.#closeMenu()}
+    ></sb-link-menu>`;
+  }
+
+  /** Closes the link menu, and gives the keyboard focus back to the links. */
+  #closeMenu() {
+    this.menu = null;
+    this.renderRoot.querySelector<SVGElement>(`[data-link="${this.focusLink}"]`)?.focus();
+  }
+
+  // ── Keys ───────────────────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Handles a key on a focused node: Enter or Space selects it, and the arrows move to another node. */
+  #onNodeKey(event: KeyboardEvent, node: NodeId) {
+    const ids = [...this.renderRoot.querySelectorAll<SVGElement>("[data-node]")].map((drawn) =>
+      Number(drawn.dataset.node),
+    );
+    if (event.key === "Enter" || event.key === " ") this.#select({ node });
+    else {
+      const next = indexAfterKey(event.key, ids.indexOf(node), ids.length, ARROWS);
+      if (next === null) return;
+      this.focusNode = ids[next] ?? node;
+      void this.updateComplete.then(() =>
+        this.renderRoot.querySelector<SVGElement>(`[data-node="${this.focusNode}"]`)?.focus(),
+      );
+    }
+    consume(event);
+  }
+
+  /** Handles a key on the focused link number `index`: the arrows, Home and End move to another link. */
+  #onLinkKey(event: KeyboardEvent, index: number) {
+    if (!this.view) return;
+    const next = indexAfterKey(event.key, index, pairs(this.view.frame).length, ARROWS);
+    if (next === null) return;
+    consume(event);
+    this.focusLink = next;
+    void this.updateComplete.then(() => this.renderRoot.querySelector<SVGElement>(`[data-link="${next}"]`)?.focus());
+  }
+
+  // ── The mouse and fingers ──────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Converts a pointer's position to the coordinates of the drawing. */
+  #pointerPosition(event: PointerEvent): Point {
+    const box = this.drawing?.getBoundingClientRect();
+    // An author's page may scale the whole element, as slides do.
+    const zoom = (this.#zoom * this.getBoundingClientRect().width) / this.width;
+    return { x: (event.clientX - (box?.left ?? 0)) / zoom, y: (event.clientY - (box?.top ?? 0)) / zoom };
+  }
+
+  /** Starts a drag gesture (“stroke”), unless the pointer is pressed on a node. Pressing a message pauses the run. */
+  #onPointerDown(event: PointerEvent) {
+    if (event.button !== 0) return;
+    this.pointer = null;
+    const targets = event.composedPath().filter((target) => target instanceof Element);
+    if (this.menu && !targets.some((target) => target.localName === "sb-link-menu")) this.menu = null;
+    const context = this.#context;
+    const at = this.#pointerPosition(event);
+    const flight = context
+      ? this.#messagePainter.at(context, at, event.pointerType === "mouse" ? undefined : FINGER)
+      : undefined;
+    // The class `start` marks the buttons that start a MapReduce job, or a change of the groups.
+    const onNode = targets.some((target) => target.hasAttribute("data-node") || target.classList.contains("start"));
+    if (onNode) return;
+    // Whether the press is on the line of a partition.
+    const line = targets.some((target) => target.classList.contains("grip"));
+    this.stroke = {
+      from: at,
+      to: at,
+      path: [at],
+      line,
+      flight: flight?.id ?? null,
+      resumes: !!flight && this.connection.playing,
+    };
+    if (flight) this.connection.pause();
+  }
+
+  /** Whether the next click is ignored, because its press selected a message or ended a stroke. */
+  #skipClick = false;
+
+  #strokes: typeof Strokes | null = null;
+
+  /** Imports the code that interprets drag gestures. After a failure, the next call tries again. */
+  readonly #loadStrokes = async () => {
+    this.#strokes ??= await import("./strokes.js").catch(() => null);
+  };
+
+  /** Extends the drag gesture that is under way, or tracks the mouse for the tooltip. */
+  #onPointerMove(event: PointerEvent) {
+    const at = this.#pointerPosition(event);
+    if (this.stroke) {
+      this.stroke = { ...this.stroke, to: at, path: [...this.stroke.path, at] };
+      this.pointer = at;
+      // This is a stroke and no click, so it is followed outside the stage too.
+      if (!isClick(this.stroke)) (event.currentTarget as HTMLElement).setPointerCapture(event.pointerId);
+    }
+    // A finger cannot hover.
+    else if (event.pointerType === "mouse") this.pointer = at;
+  }
+
+  /** Ends a gesture. A click selects the message under it; a drag moves a message or changes the partition. */
+  async #onPointerUp(event: PointerEvent) {
+    const to = this.#pointerPosition(event);
+    const stroke = this.stroke && { ...this.stroke, to };
+    const context = this.#context;
+    this.stroke = null;
+    this.pointer = null;
+    if (!stroke || !context) return;
+    if (isClick(stroke)) {
+      if (stroke.flight === null) return;
+      this.#skipClick = true;
+      this.#select({ flight: stroke.flight });
+      return;
+    }
+    this.#skipClick = true;
+    await this.#loadStrokes();
+    const meaning = this.#strokes?.meaning(context, stroke);
+    if (!meaning) this.connection.say(NOT_FETCHED, "error");
+    else if (meaning.actions.length > 0) {
+      void this.connection.act(...meaning.actions);
+      // The page announces this sentence to screen readers.
+      send(this, "sb-told", meaning.told);
+    } else if (stroke.flight === null) this.connection.say(`${meaning.told}.`);
+    if (stroke.resumes) this.connection.toggle();
+  }
+
+  /** Abandons the drag gesture, and resumes the run if the gesture paused it. */
+  #cancelStroke() {
+    if (this.stroke?.resumes) this.connection.toggle();
+    this.stroke = null;
+    this.pointer = null;
+  }
+
+  /** Hides the tooltip when the pointer leaves the stage. */
+  #onPointerLeave() {
+    this.pointer = null;
+  }
+
+  /** Draws the tooltip of the message under the mouse, if there is one. */
+  #drawTooltip(context: Context) {
+    const at = this.pointer;
+    const flight = at && !this.stroke ? this.#messagePainter.at(context, at) : undefined;
+    if (!at || !flight) return nothing;
+    const route = `${nameIn(context.frame, flight.from)} → ${nameIn(context.frame, flight.to)}`;
+    const hint = `${fate(flight, context.now)} · drag it along its way or off it, or click it`;
+    return html`<div class="tip" aria-hidden="true"><b>${route}</b> ${flight.text}<span>${hint}</span></div>`;
+  }
+
+  /** Adds the listeners that keep a drag of a message from scrolling the page, and that swallow the click after a gesture. */
+  override firstUpdated() {
+    // A finger on a message drags it, and does not scroll the page.
+    this.addEventListener("touchstart", (event) => this.stroke?.flight != null && event.preventDefault(), {
+      passive: false,
+    });
+    // A finger's stroke is not followed by a click, so the mark is removed at the next press.
+    this.renderRoot.addEventListener(
+      "pointerdown",
+      () => {
+        this.#skipClick = false;
+      },
+      { capture: true },
+    );
+    this.renderRoot.addEventListener(
+      "click",
+      (event) => {
+        // A click by a key or a screen reader has `detail` 0, and is never skipped.
+        const skip = this.#skipClick && (event as MouseEvent).detail > 0;
+        this.#skipClick = false;
+        if (skip) event.stopPropagation();
+      },
+      { capture: true },
+    );
+  }
+}

@@ -1,0 +1,61 @@
+// A step as a row of a list: its time, a sentence, and the section of the paper.
+
+import { seconds } from "@splitbrain/shared/format.js";
+import { css, html, nothing, type TemplateResult } from "lit";
+import type { ToldStep } from "splitbrain";
+
+export const stepStyle = css`
+  .steps li {
+    display: grid;
+    grid-template-columns: 68px minmax(0, 1fr) auto;
+    gap: 2px 10px;
+    padding: 5px 0;
+    font-size: 13px;
+    align-items: baseline;
+  }
+  .steps .said::first-letter {
+    text-transform: uppercase;
+  }
+  .steps .said {
+    overflow-wrap: anywhere;
+  }
+  .steps .fault .said {
+    color: var(--hold);
+  }
+  .steps .quiet .said {
+    color: var(--soft);
+  }
+  .steps .detail {
+    grid-column: 2 / 4;
+  }
+  .steps .extra {
+    display: inline-flex;
+    gap: 10px;
+    font-size: 12px;
+    white-space: nowrap;
+  }
+  .steps .now {
+    box-shadow: -8px 0 0 var(--card), -10px 0 0 var(--accent);
+  }
+`;
+
+export interface StepOptions {
+  readonly why?: (step: ToldStep) => void;
+  readonly go?: (step: ToldStep) => void;
+  readonly detail?: boolean;
+  readonly now?: boolean;
+}
+
+/** Draws a step as a list item. `go` and `why` add buttons, `detail` adds the state changes, and `now` marks the current step. */
+export function stepRow(step: ToldStep, { why, go, detail = false, now = false }: StepOptions = {}): TemplateResult {
+  // `changes` describes the state that the step changed, and `notes` are the reasons that the node gave for its decisions.
+  const facts = detail ? [...step.changes, ...step.notes] : [];
+  const time = html`<time class="mono soft">${seconds(step.at)}</time>`;
+  return html`<li class="${step.kind} ${now ? "now" : ""}" aria-current=${now ? "step" : nothing} data-step=${step.number}>
+    ${go ? html`<button class="link" title="Go to step ${step.number}" @click=${() => go(step)}>${time}</button>` : time}
+    <span class="said">${step.text}</span>
+    <span class="extra">${step.section ? html`<span class="soft">${step.section}</span>` : nothing}
+      ${why ? html`<button class="link" @click=${() => why(step)}>why?<span class="hidden-text"> step ${step.number}</span></button>` : nothing}</span>
+    ${facts.length > 0 ? html`<span class="detail fine">${facts.join(" · ")}</span>` : nothing}
+  </li>`;
+}

@@ -1,0 +1,433 @@
+// The faults of the run as bars above the timeline. A bar can be moved, ended at another time or removed; then the run goes another way from
+// there, as a new branch.
+//
+// A `Period` is one fault from `at` to `until` (null while it lasts). It is read from the *acts* (actions) in the run's *script* (its
+// saved JSON): `begun` and `ended` are the indexes of the acts that began and ended it, and `mend` is the act that would end it. A
+// *draft* is the preview of a moved bar.
+
+import { count, seconds, span } from "@splitbrain/shared/format.js";
+import { css, html, LitElement, nothing, type PropertyValues } from "lit";
+import { customElement, property, state } from "lit/decorators.js";
+import type { Micros } from "splitbrain";
+import type { Connection } from "../../engine/connection.js";
+import { nameIn, type View } from "../../model/view.js";
+import { FONT } from "../../ui/dom/canvas.js";
+import { send } from "../../ui/dom/dom.js";
+import { textWidth } from "../../ui/dom/measure.js";
+import { controls } from "../../ui/style/controls.js";
+import { moved, type Period, type Place, periods, type Recorded } from "./periods.js";
+import { packed, type Row } from "./rows.js";
+import { furthest, type Scale, type Track, xOf } from "./scale.js";
+
+/** The end of a bar that can be dragged on its own, in pixels. A finger needs more. */
+const GRIP = 9;
+const FINGER = 20;
+/** A shorter drag is a click, in pixels. */
+const CLICK = 4;
+/** After the last arrow key the run changes, in milliseconds. */
+const KEY_PAUSE_MS = 700;
+
+/** What is dragged: the whole bar or its end. */
+type Grabbed = "bar" | "end";
+
+interface Drag {
+  readonly period: Period;
+  readonly grabbed: Grabbed;
+  /** Where the pointer was pressed, in pixels. */
+  readonly x: number;
+}
+
+@customElement("sb-fault-track")
+export class FaultTrack extends LitElement {
+  static override styles = [
+    controls,
+    css`
+      :host {
+        --row: 15px;
+        position: absolute;
+        inset: 0 0 auto;
+        z-index: 1;
+      }
+      .fault {
+        position: absolute;
+        display: flex;
+        align-items: center;
+        white-space: nowrap;
+        min-width: 7px;
+        height: calc(var(--row) - 1px);
+        padding: 0 0 0 5px;
+        font-size: 10.5px;
+        line-height: 1;
+        border: 1px solid var(--hold);
+        border-left-width: 3px;
+        border-radius: 3px;
+        background: color-mix(in oklab, var(--hold), var(--card) 82%);
+        color: var(--ink);
+        touch-action: none;
+        cursor: grab;
+      }
+      /* A bar is as long as its fault and rather thin, so the pointer may miss it by a little. */
+      .fault::after {
+        content: "";
+        position: absolute;
+        inset: -3px -4px;
+      }
+      .fault:hover {
+        background: color-mix(in oklab, var(--hold), var(--card) 68%);
+        border-color: var(--hold);
+      }
+      .fault.open {
+        border-right-style: dashed;
+      }
+      .fault.drafted {
+        box-shadow: 0 2px 8px rgb(0 0 0 / 0.25);
+        z-index: 2;
+      }
+      .fault:focus-visible {
+        outline-offset: 1px;
+        z-index: 2;
+      }
+      .beside b {
+        position: absolute;
+        left: calc(100% + 4px);
+      }
+      .fault b {
+        font-weight: inherit;
+      }
+      .grip {
+        position: absolute;
+        inset: 0 -3px 0 auto;
+        width: 9px;
+        cursor: ew-resize;
+      }
+      .menu,
+      .tip {
+        position: absolute;
+        bottom: calc(100% + 6px);
+        z-index: 4;
+        padding: 6px 10px;
+        border-radius: 8px;
+        background: var(--card);
+        border: 1px solid var(--line);
+        box-shadow: 0 4px 16px rgb(0 0 0 / 0.16);
+        font-size: 12.5px;
+        white-space: nowrap;
+      }
+      .menu p {
+        margin: 0 0 6px;
+        white-space: normal;
+      }
+      @container (max-width: 760px) {
+        :host {
+          --row: 28px;
+        }
+        .fault::after {
+          inset: -8px;
+        }
+      }
+    `,
+  ];
+
+  @property({ attribute: false }) connection!: Connection;
+  @property({ attribute: false }) view!: View;
+  @property({ attribute: false }) scale!: Scale;
+  /** Where the bar that is being moved would go. */
+  @state() private draft: { readonly period: Period; readonly to: Exclude<Place, null> } | null = null;
+  @state() private drag: Drag | null = null;
+  /** The bar that Tab reaches, and whether its menu is open. */
+  @state() private focused = 0;
+  @state() private menu = false;
+
+  #actCache: { readonly script: string; readonly list: readonly Recorded[] } = { script: "", list: [] };
+  #periodCache: { acts: readonly Recorded[]; happened: number; list: Period[] } = { acts: [], happened: 0, list: [] };
+  #lastTrackJson = "";
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  /** The faults that have begun by the furthest moment of this branch. The list is cached until the script or that moment changes it. */
+  get #periods(): Period[] {
+    const { frame, config } = this.view;
+    const script = this.connection.recorded;
+    if (script !== null && script !== this.#actCache.script) this.#actCache = { script, list: JSON.parse(script).acts };
+    const { list: acts } = this.#actCache;
+    // A scripted lesson (a story) has acts that have not happened yet, even at the time of the last step.
+    const { at: end, step } = frame.end;
+    // `after` is the number of the step that an act follows.
+    const happened = acts.filter(({ at, after }) => at < end || (at === end && after < step)).length;
+    if (acts !== this.#periodCache.acts || happened !== this.#periodCache.happened) {
+      const nodes = frame.nodes.map(({ id }) => id);
+      const list = periods(acts.slice(0, happened), { config, nodes, name: (id) => nameIn(frame, id) });
+      this.#periodCache = { acts, happened, list };
+    }
+    return this.#periodCache.list;
+  }
+
+  /** Draws a bar for each fault, and the tooltip or menu. `updated` gives the bars their positions. */
+  override render() {
+    const list = this.#periods;
+    // Gives each bar a row and a place for its label, so that they do not overlap.
+    const rows = packed(list, this.scale, furthest(this.view), widthOf);
+    return html`<div role="group" aria-label="Faults">${list.map((one, i) => this.#drawBar(one, i, rows[i]?.name ?? null))}</div>${this.#tipOrMenu()}`;
+  }
+
+  /** Draws the bar of the fault with the index `index`. `name` says where its label goes; null for no label. */
+  #drawBar(period: Period, index: number, name: Row["name"]) {
+    const draft = this.draft?.period === period ? this.draft.to : null;
+    const { at, until } = draft ?? period;
+    const canEnd = period.mend !== null;
+    return html`<div role="button" class="fault ${until === null ? "open" : ""} ${draft ? "drafted" : ""} ${name ?? ""}" data-act=${period.begun[0] ?? 0}
+      tabindex=${index === this.#focused ? 0 : -1}
+      aria-label="${period.text}, ${times({ at, until })}" aria-haspopup="dialog" aria-expanded=${this.menu && index === this.#focused}
+      aria-keyshortcuts="ArrowLeft ArrowRight Delete"
+      title="${period.text}, ${times({ at, until })}. Drag it to another time${canEnd ? ", or its end" : ""}; Delete removes it"
+      @pointerdown=${(event: PointerEvent) => this.#onPointerDown(event, period, index)} @pointermove=${this.#onPointerMove} @pointerup=${this.#onPointerUp}
+      @pointercancel=${this.#cancelDrag} @click=${(event: MouseEvent) => this.#onClick(event, index)} @focus=${() => {
+        this.focused = index;
+      }} @keydown=${(event: KeyboardEvent) => this.#onKey(event, period, index)}>
+      ${name ? html`<b>${period.text}</b>` : nothing}${canEnd ? html`<span class="grip"></span>` : nothing}</div>`;
+  }
+
+  /** The index of the bar that Tab reaches, limited to the bars that exist. */
+  get #focused(): number {
+    return Math.min(this.focused, this.#periodCache.list.length - 1);
+  }
+
+  /** Draws a tooltip that says what moving the dragged bar would change, or else the open menu of the focused bar. */
+  #tipOrMenu() {
+    const { draft } = this;
+    const chosen = this.#periods[this.#focused];
+    if (draft) return html`<div class="tip" aria-hidden="true">${changeInWords(draft.period, draft.to)}</div>`;
+    if (!this.menu || !chosen) return nothing;
+    return html`<div class="menu small" role="dialog" aria-label=${chosen.text} @keydown=${this.#menuKey} @focusout=${this.#closeOnFocusOut}>
+      <p>${chosen.text}, ${times(chosen)}</p>
+      <div class="row">
+        <button title="Show the moment at which it began" @click=${() => this.connection.goTo(chosen.at)}>Go there</button>
+        <button title="The same run without it, as a new branch (Delete)" @click=${() => this.#branchWithChange(chosen, null)}>Remove</button>
+        <button title="Close (Escape)" @click=${() => this.#closeMenu()}>Done</button>
+      </div></div>`;
+  }
+
+  /**
+   * Positions the bars in their rows, tells the timeline their height and times (`sb-track`) if those changed, and focuses a menu that has
+   * just opened.
+   */
+  protected override updated(changed: PropertyValues) {
+    const list = this.#periods;
+    const rows = packed(list, this.scale, furthest(this.view), widthOf);
+    const bars = this.renderRoot.querySelectorAll<HTMLElement>(".fault");
+    const rowHeight = (bars[0]?.offsetHeight ?? 0) + 1;
+    bars.forEach((bar, i) => {
+      const period = list[i];
+      const { at, until } = (this.draft?.period === period && this.draft?.to) || (period ?? { at: 0, until: 0 });
+      const left = xOf(this.scale, at);
+      bar.style.left = `${left}px`;
+      bar.style.width = `${xOf(this.scale, until ?? Math.max(furthest(this.view), at)) - left}px`;
+      bar.style.top = `${(rows[i]?.row ?? 0) * rowHeight}px`;
+    });
+    const height = rowHeight * Math.max(0, ...rows.map(({ row }) => row + 1));
+    const track = { height, times: list.flatMap(({ at, until }) => [at, until]) };
+    if (JSON.stringify(track) !== this.#lastTrackJson) {
+      this.#lastTrackJson = JSON.stringify(track);
+      this.dispatchEvent(new CustomEvent<Track>("sb-track", { detail: track }));
+    }
+    this.#placeTipOrMenu();
+    if (changed.has("menu") && this.menu) this.renderRoot.querySelector<HTMLElement>(".menu button")?.focus();
+  }
+
+  /** Puts the tip or the menu above its bar, within the timeline. */
+  #placeTipOrMenu() {
+    const popup = this.renderRoot.querySelector<HTMLElement>(".tip, .menu");
+    const bar = this.draft?.to ?? this.#periods[this.#focused];
+    if (!popup || !bar) return;
+    popup.style.left = `${Math.max(0, Math.min(xOf(this.scale, bar.at), this.offsetWidth - popup.offsetWidth))}px`;
+  }
+
+  // ── The mouse and fingers ──────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Starts to drag the bar with the index `index`, or only its end if the pointer is near that end. */
+  #onPointerDown(event: PointerEvent, period: Period, index: number) {
+    this.#wasDragged = false;
+    if (event.button !== 0 || this.#isChanging) return;
+    const bar = event.currentTarget as HTMLElement;
+    bar.setPointerCapture(event.pointerId);
+    const { right, width } = bar.getBoundingClientRect();
+    const grip = Math.min(width / 2, event.pointerType === "mouse" ? GRIP : FINGER);
+    const isEnd = period.mend !== null && right - event.clientX < grip;
+    this.focused = index;
+    this.drag = { period, grabbed: isEnd ? "end" : "bar", x: event.clientX };
+  }
+
+  /** Moves the preview of the dragged bar with the pointer. */
+  readonly #onPointerMove = (event: PointerEvent) => {
+    if (!this.drag) return;
+    const { period, grabbed, x } = this.drag;
+    const by = event.clientX - x;
+    if (Math.abs(by) < CLICK && !this.draft) return;
+    this.menu = false;
+    this.#previewMove(period, grabbed, (by * this.scale.end) / (this.scale.right - this.scale.left));
+  };
+
+  /** Ends a drag, and changes the run if the bar was moved. */
+  readonly #onPointerUp = () => {
+    this.#wasDragged = this.drag !== null && this.draft !== null;
+    this.drag = null;
+    if (this.#wasDragged) this.#applyDraft();
+  };
+
+  /** Abandons a move by pointer or by keys: the bar goes back, and the run stays as it is. */
+  readonly #cancelDrag = () => {
+    clearTimeout(this.#timer);
+    this.drag = null;
+    this.draft = null;
+  };
+
+  /** Handles a click, unless it is the end of a drag. A screen reader clicks without a pointer, and `detail` is then 0. */
+  #onClick(event: MouseEvent, index: number) {
+    if (!this.#wasDragged || event.detail === 0) this.#toggleMenu(index);
+  }
+
+  /** Opens or closes the menu of the bar with the index `index`. */
+  #toggleMenu(index: number) {
+    this.focused = index;
+    this.menu = !this.menu;
+  }
+
+  // ── Keys ───────────────────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Handles keys on bar `index`: ← → move it (with Shift, its end), ↑ ↓ go to another bar, Enter opens its menu, Delete removes it. */
+  #onKey(event: KeyboardEvent, period: Period, index: number) {
+    const direction = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+    const next = { ArrowUp: index - 1, ArrowDown: index + 1 }[event.key];
+    if (direction) {
+      const from = this.draft?.period === period ? this.draft.to : period;
+      this.#previewMove(
+        { ...period, ...from },
+        event.shiftKey ? "end" : "bar",
+        (direction * this.scale.end) / 200,
+        period,
+      );
+      clearTimeout(this.#timer);
+      this.#timer = setTimeout(() => this.#applyDraft(), KEY_PAUSE_MS);
+    } else if (next !== undefined) this.#focusBar(Math.max(0, Math.min(next, this.#periods.length - 1)));
+    else if (event.key === "Enter" || event.key === " ") this.#toggleMenu(index);
+    else if (event.key === "Delete" || event.key === "Backspace") this.#branchWithChange(period, null);
+    else if (event.key === "Escape" && (this.draft || this.menu)) {
+      this.#cancelDrag();
+      this.menu = false;
+    } else return;
+    event.preventDefault();
+    event.stopPropagation();
+  }
+
+  /** Closes the menu on Escape, and keeps all keys pressed in it from the page's shortcuts. */
+  readonly #menuKey = (event: KeyboardEvent) => {
+    event.stopPropagation();
+    if (event.key === "Escape") this.#closeMenu();
+  };
+
+  /** Closes the menu when the focus leaves it. */
+  readonly #closeOnFocusOut = (event: FocusEvent) => {
+    if (!(event.currentTarget as Element).contains(event.relatedTarget as Element | null)) this.menu = false;
+  };
+
+  /** Closes the menu, and returns the focus to its bar. */
+  #closeMenu() {
+    this.menu = false;
+    this.#focusBar(this.#focused);
+  }
+
+  /** Moves the keyboard focus to the bar with the index `index`, unless a menu is open. */
+  #focusBar(index: number) {
+    // The run may have taken a while to change. A menu that was opened meanwhile keeps the focus, without which it would close.
+    if (this.menu) return;
+    this.focused = index;
+    void this.updateComplete.then(() => {
+      if (!this.menu) this.renderRoot.querySelectorAll<HTMLElement>(".fault")[index]?.focus();
+    });
+  }
+
+  // ── Changing the run ───────────────────────────────────────────────────────────────────────────────────────────
+
+  /** Whether the pointer last dragged a bar. The click that follows is then ignored; that of a finger may come much later. */
+  #wasDragged = false;
+  /** Whether the run is being changed. The bar's draft is still shown, and must not be applied again. */
+  #isChanging = false;
+
+  /**
+   * Sets `draft`, the preview of the bar `period`. It takes the times of `from`, and shifts the whole bar or only its end by `by`, within
+   * the run. `from` differs from `period` when keys move a preview further. The run does not change yet.
+   */
+  #previewMove(from: Period, grabbed: Grabbed, by: Micros, period = from) {
+    const minDuration = this.scale.end / 500;
+    const { at, until } = from;
+    const end = furthest(this.view);
+    if (grabbed === "end") {
+      if (period.mend === null) return;
+      const to = Math.round(Math.max(at + minDuration, (until ?? end) + by));
+      this.draft = { period, to: { at, until: to < end ? to : until === null ? null : end } };
+      return;
+    }
+    // A fault that another one replaced ends where that one begins.
+    const hasFixedEnd = period.until !== null && period.ended.length === 0;
+    const latestStart = hasFixedEnd ? (until ?? end) - minDuration : end - (until === null ? 0 : until - at);
+    const to = Math.round(Math.max(0, Math.min(latestStart, at + by)));
+    this.draft = { period, to: { at: to, until: until === null || hasFixedEnd ? until : until + to - at } };
+  }
+
+  /** Changes the run, so that the fault happens where its bar was moved to. */
+  #applyDraft() {
+    clearTimeout(this.#timer);
+    const { draft } = this;
+    if (draft) this.#branchWithChange(draft.period, draft.to);
+  }
+
+  /** Starts a branch in which a fault has the times `to`, or is removed if `to` is null. Then goes to the moment that changed. */
+  async #branchWithChange(period: Period, to: Place) {
+    this.menu = false;
+    this.#isChanging = true;
+    const description = changeInWords(period, to);
+    // The new end if only the end has moved, else the new start, or the old start of a removed fault.
+    const moment = (to?.at === period.at ? to.until : to?.at) ?? period.at;
+    try {
+      // `moved` rewrites the script. `from` is the time of the first difference; later acts on single messages are dropped.
+      const { json, from, left: droppedActs } = moved(await this.connection.script(), period, to, furthest(this.view));
+      await this.connection.branchAs(json, description);
+      await this.connection.seek(moment);
+      if (droppedActs > 0)
+        this.connection.say(
+          `What you did to ${count(droppedActs, "message")} after ${seconds(from)} is left out: other messages are on their way now. ` +
+            "The run as it was is still among the branches.",
+        );
+      // The page announces this sentence to screen readers.
+      send(this, "sb-told", `${description}. The run goes another way from ${seconds(from)}, as a new branch`);
+    } catch {
+      // A notice has shown the error.
+    }
+    this.#isChanging = false;
+    this.draft = null;
+    const at = to?.at;
+    const movedIndex = this.#periods.findIndex((one) => one.at === at && one.text === period.text);
+    this.#focusBar(Math.max(0, movedIndex));
+  }
+}
+
+/** Says when a fault began and ended: `from 1.000 s to 2.000 s`, or `since 1.000 s` if it has not ended. */
+const times = ({ at, until }: Pick<Period, "at" | "until">): string =>
+  until === null ? `since ${seconds(at)}` : `from ${seconds(at)} to ${seconds(until)}`;
+
+/** Describes moving a fault to the times `to`, or removing it if `to` is null, as a sentence without its full stop. */
+function changeInWords({ text, at, until, ended }: Period, to: Place): string {
+  if (!to) return `Without “${text}”`;
+  const by = to.at - at;
+  if (by !== 0) return `${text} ${span(Math.abs(by))} ${by < 0 ? "earlier" : "later"}, at ${seconds(to.at)}`;
+  if (to.until === null || to.until === until) return `${text} as before`;
+  return `${text} until ${seconds(to.until)}${ended.length === 0 ? "" : `, not ${seconds(until ?? 0)}`}`;
+}
+
+const widths = new Map<string, number>();
+
+/** The width of a bar's text in pixels. */
+function widthOf(text: string): number {
+  const width = widths.get(text) ?? textWidth(text, `10.5px ${FONT}`);
+  widths.set(text, width);
+  return width;
+}

@@ -1,0 +1,241 @@
+// The faults of a run as periods, such as a crash until the restart. They are read from the run's script. A period that is moved
+// or removed gives the script of another run.
+//
+// A *script* is a saved run as JSON, and its *acts* are the actions that were done to the cluster. To *mend* is to repair.
+
+import { count } from "@splitbrain/shared/format.js";
+import type { Action, Config, Micros, NodeId } from "splitbrain";
+
+/** An act as a script records it: when it was done, and after which step. */
+export interface Recorded {
+  readonly at: Micros;
+  readonly after: number;
+  readonly act: Action;
+}
+
+/** A fault from its beginning to its end. */
+export interface Period {
+  /** The places in the script of the acts that began it, and of those that ended it. */
+  readonly begun: readonly number[];
+  readonly ended: readonly number[];
+  /** Whether no other fault ended by the same acts. */
+  readonly isAlone: boolean;
+  readonly at: Micros;
+  /** Null if it has not ended. */
+  readonly until: Micros | null;
+  readonly text: string;
+  /** The act that would end it; null if another fault took its place. */
+  readonly mend: Action | null;
+}
+
+/** Where a period is moved to; null removes it. */
+export type Place = Pick<Period, "at" | "until"> | null;
+
+/** An act with this number follows every step at its time, whatever the steps are numbered there. */
+const AFTER_ALL_STEPS = Number.MAX_SAFE_INTEGER;
+
+/** What an act breaks and mends. A part of the cluster is written as `crash 2` or `link 0>3`. */
+interface Effect {
+  readonly text?: string;
+  readonly breaks: readonly string[];
+  /** Whether the act repairs this part. */
+  mends(part: string): boolean;
+  readonly mend?: Action;
+}
+
+/** What is needed to understand a script. */
+export interface Cluster {
+  readonly config: Config;
+  readonly nodes: readonly NodeId[];
+  name(node: NodeId): string;
+}
+
+/** Finds the faults among the acts of a script, each with the acts that began and ended it. */
+export function periods(acts: readonly Recorded[], cluster: Cluster): Period[] {
+  const found: (Omit<Period, "isAlone"> & { begun: number[]; ended: number[]; parts: Set<string> })[] = [];
+  acts.forEach(({ at, act }, index) => {
+    const effect = effectOf(act, cluster);
+    if (!effect) return;
+    const { breaks, mend } = effect;
+    // A fault ends when all its `parts` are repaired, or are broken anew by this act, which then replaces it.
+    for (const fault of found) {
+      const brokenBefore = fault.parts.size;
+      for (const part of fault.parts) if (effect.mends(part) || breaks.includes(part)) fault.parts.delete(part);
+      if (fault.parts.size === brokenBefore) continue;
+      // Several acts at one time can end a fault together. Earlier partial repairs do not count as its end.
+      fault.ended = fault.ended.filter((before) => acts[before]?.at === at).concat(index);
+      if (fault.parts.size > 0) continue;
+      Object.assign(fault, { until: at }, breaks.length > 0 && { ended: [], mend: null });
+    }
+    if (breaks.length === 0 || !mend) return;
+    // Links that are cut at once are one fault.
+    const last = found.at(-1);
+    const first = acts[last?.begun[0] ?? 0]?.act;
+    if (act.do === "link" && last?.at === at && first?.do === "link" && first.state === act.state) {
+      last.begun.push(index);
+      for (const part of breaks) last.parts.add(part);
+      Object.assign(last, {
+        text: `${count(last.parts.size, "way")} ${act.state === "cut" ? "cut" : "held"}`,
+        mend: { do: "heal" },
+      });
+      return;
+    }
+    const text = effect.text ?? act.do;
+    found.push({ begun: [index], ended: [], at, until: null, text, mend, parts: new Set(breaks) });
+  });
+  const endingActs = found.flatMap(({ until, ended }) => (until === null ? [] : ended));
+  return found.map(({ parts, ...period }) => {
+    const ended = period.until === null ? [] : period.ended;
+    const isAlone = ended.every((index) => endingActs.indexOf(index) === endingActs.lastIndexOf(index));
+    return { ...period, ended, isAlone };
+  });
+}
+
+/**
+ * Rewrites the script `json`, so that a fault has the times `to` (null removes it) and the run ends at `end`. Also returns
+ * `from`, the time of the first difference, and `left`, the number of later acts on single messages. Those acts are dropped,
+ * because messages have other numbers in the new run.
+ */
+export function moved(
+  json: string,
+  period: Period,
+  to: Place,
+  end: Micros,
+): { json: string; from: Micros; left: number } {
+  // The fingerprint is a hash of the old run's steps. It is left out, because the new run would not match it.
+  const { fingerprint, ...script } = JSON.parse(json) as { acts: Recorded[]; fingerprint?: unknown };
+  const { begun, ended, isAlone, mend } = period;
+  // The new time of each act of this fault, by its index; null removes the act. An ending act that other faults share is not removed.
+  const newTimes = new Map<number, Micros | null>(begun.map((index) => [index, to?.at ?? null]));
+  for (const index of ended) if (to || isAlone) newTimes.set(index, to?.until ?? null);
+  const changes = [...newTimes].filter(([index, at]) => script.acts[index]?.at !== at);
+  const needsEndingAct = ended.length === 0 && mend !== null && to !== null && to.until !== null;
+  const changedTimes = changes.flatMap(([index, at]) => [script.acts[index]?.at ?? end, at ?? end]);
+  const from = Math.min(...changedTimes, needsEndingAct ? (to.until ?? end) : end);
+  /** Whether an act concerns a single message, at or after the first difference between the two runs. */
+  const isOnLaterMessage = ({ at, act }: Recorded) => act.do === "flight" && at >= from;
+  const acts = script.acts.flatMap((one, index) => {
+    const at = newTimes.has(index) ? (newTimes.get(index) ?? null) : one.at;
+    return at === null || isOnLaterMessage(one) ? [] : [{ ...one, at }];
+  });
+  if (needsEndingAct) acts.push({ at: to.until ?? end, after: AFTER_ALL_STEPS, act: mend });
+  // From the first difference on, the steps have other numbers, so acts are placed by their time alone.
+  const sorted = acts
+    .sort((a, b) => a.at - b.at)
+    .map((one) => (one.at < from ? one : { ...one, after: AFTER_ALL_STEPS }));
+  return {
+    json: JSON.stringify({ ...script, acts: sorted, saved: { at: end, step: AFTER_ALL_STEPS } }),
+    from,
+    left: script.acts.filter(isOnLaterMessage).length,
+  };
+}
+
+/** Returns the effect of an act that repairs exactly these parts of the cluster, and breaks none. */
+const repairing = (...parts: string[]): Effect => ({ breaks: [], mends: (part) => parts.includes(part) });
+
+/** Returns the effect of an act that breaks these parts, and repairs those in `repairs`. `mend` is the act that undoes it. */
+function breaking(text: string, breaks: readonly string[], mend: Action, repairs: readonly string[] = []): Effect {
+  return { ...repairing(...repairs), text, breaks, mend };
+}
+
+/** Returns which parts of the cluster an action breaks and repairs, and the action that undoes it; null if it is not tracked. */
+function effectOf(act: Action, { config, nodes, name }: Cluster): Effect | null {
+  switch (act.do) {
+    case "crash":
+    case "wipe": {
+      const text = `${name(act.node)} ${act.do === "crash" ? "crashed" : "lost its disk"}`;
+      return breaking(text, [`crash ${act.node}`], { do: "restart", node: act.node }, [`pause ${act.node}`]);
+    }
+    case "restart":
+      return repairing(`crash ${act.node}`);
+    case "pause":
+      return breaking(`${name(act.node)} paused`, [`pause ${act.node}`], { do: "resume", node: act.node });
+    case "resume":
+      return repairing(`pause ${act.node}`);
+    case "stall":
+      return breaking(`${name(act.node)}'s disk stalled`, [`stall ${act.node}`], { do: "unstall", node: act.node });
+    case "unstall":
+      return repairing(`stall ${act.node}`);
+    case "slow":
+    case "drift":
+    case "disk": {
+      const part = `${act.do} ${act.node}`;
+      const { what, value, usual } = settingOf(act, config);
+      // A latency is a pair of numbers, so the values are compared as text.
+      if (String(value) === String(Object.values(usual))) return repairing(part);
+      return breaking(`${name(act.node)}${what}`, [part], { ...act, ...usual });
+    }
+    case "link": {
+      const part = `link ${act.from}>${act.to}`;
+      if (act.state === "open") return repairing(part);
+      const text = `${name(act.from)} → ${name(act.to)} ${act.state === "cut" ? "cut" : "held"}`;
+      return breaking(text, [part], { ...act, state: "open" });
+    }
+    case "partition": {
+      /** Returns the links between different groups if `apart` is true, else the links within each group. */
+      const linksOf = (apart: boolean) =>
+        act.groups.flatMap((one) =>
+          act.groups.flatMap((other) =>
+            (one !== other) === apart ? one.flatMap((from) => other.map((to) => `link ${from}>${to}`)) : [],
+          ),
+        );
+      const text = act.groups.map((group) => group.map(name).join(" ")).join(" | ");
+      return breaking(text, linksOf(true), { do: "heal" }, linksOf(false));
+    }
+    case "isolate": {
+      const others = nodes.filter((other) => other !== act.node);
+      const links = others.flatMap((other) => [`link ${act.node}>${other}`, `link ${other}>${act.node}`]);
+      return breaking(`${name(act.node)} cut off`, links, { do: "heal" });
+    }
+    case "heal":
+      return { breaks: [], mends: (part) => part.startsWith("link ") };
+    case "quality":
+      return qualityEffect(act, config, name);
+    default:
+      return null;
+  }
+}
+
+/** Returns the value that an act gives to a setting of a node, the setting's usual value, and the words for a wrong one. */
+function settingOf(act: Extract<Action, { do: "slow" | "drift" | "disk" }>, config: Config) {
+  if (act.do === "slow") return { what: " slow", value: act.by, usual: { by: 0 } };
+  if (act.do === "drift") return { what: "'s clock wrong", value: act.ppm, usual: { ppm: 0 } };
+  return { what: "'s disk slow", value: act.latency, usual: { latency: config.diskLatency } };
+}
+
+const MEASURES = { latency: "slow", loss: "lossy", duplication: "doubling", reordering: "out of order" } as const;
+
+/** Returns the effect of a change of link quality. A value that differs from the run's configuration counts as a fault. */
+function qualityEffect(act: Extract<Action, { do: "quality" }>, config: Config, name: Cluster["name"]): Effect {
+  const { from = null, to = null } = act;
+  const measuresSet = (Object.keys(MEASURES) as (keyof typeof MEASURES)[]).filter(
+    (measure) => (act[measure] ?? null) !== null,
+  );
+  /** Returns the value that the run's configuration gives this measure. */
+  const configured = (measure: keyof typeof MEASURES) => config[measure] ?? 0;
+  const faulty = measuresSet.filter((measure) => String(act[measure]) !== String(configured(measure)));
+  const links =
+    from === null
+      ? to === null
+        ? "Links"
+        : `Links to ${name(to)}`
+      : to === null
+        ? `Links of ${name(from)}`
+        : `${name(from)} → ${name(to)}`;
+  /** Whether the act sets the measure and the link of this part, such as `loss 0>3`, and so ends an earlier fault there. */
+  const covers = (part: string) => {
+    const [measure, ends = ""] = part.split(" ");
+    const [a, b] = ends.split(">");
+    return (
+      measuresSet.some((one) => one === measure) &&
+      (from === null || a === String(from)) &&
+      (to === null || b === String(to))
+    );
+  };
+  return {
+    text: `${links} ${faulty.map((measure) => MEASURES[measure]).join(", ")}`,
+    breaks: faulty.map((measure) => `${measure} ${from ?? "*"}>${to ?? "*"}`),
+    mends: covers,
+    mend: { do: "quality", from, to, ...Object.fromEntries(faulty.map((measure) => [measure, configured(measure)])) },
+  };
+}

@@ -1,0 +1,152 @@
+// Lists what the user can do to a node or to a message in flight. Each *deed* is one button, with the actions that it sends to the
+// engine. A *fate* is an action on a message. A node of the kind `caller` is the client of a user's protocol.
+
+import { span } from "@splitbrain/shared/format.js";
+import type { Action, Flight, Frame, Node } from "splitbrain";
+import { travelled } from "./geometry/flight.js";
+import { DOOR_PART, retimed } from "./pull.js";
+import { isolated, timersOf, toggles, whyNothing } from "./toggles.js";
+import { nameIn } from "./view.js";
+
+export interface Deed {
+  readonly name: string;
+  readonly title: string;
+  readonly key?: string;
+  readonly actions: readonly Action[];
+  /** Why it is not possible at this moment, as a sentence. */
+  readonly why?: string | null;
+}
+
+/** How much longer a timer runs after it was put off, in microseconds. */
+const POSTPONE_BY = 200_000;
+
+/** The reason why a button is disabled for the crashed node `name`. */
+const crashedReason = (name: string) => `${name} has crashed. Restart it first.`;
+
+/** Returns the main buttons for a node: its own requests, crash or restart, fire a timer, isolate, and pause. */
+export function deedsTo(frame: Frame, node: Node): Deed[] {
+  const { id, name, status } = node;
+  // The actions of the keys c and i: crash or restart, and isolate or reconnect, as the node's state requires.
+  const keyActions = toggles(frame, id);
+  const isDown = status === "down";
+  const timers = timersOf(node);
+  const whyNoTimer = whyNothing(frame, id, "fire");
+  /** Returns the button that fires the timer with this name at once. `key` is its keyboard shortcut, if it has one. */
+  const fire = (timer: string, key?: string): Deed => ({
+    name: `Let its ${timer} timer run out`,
+    title:
+      timer === "election" && node.server
+        ? "It then asks the others for their votes"
+        : "It does what it waits for at once",
+    ...(key ? { key } : {}),
+    actions: [{ do: "fire", node: id, timer }],
+    why: whyNoTimer,
+  });
+  return [
+    // The requests of a protocol have a value, and the inspector has a form for them.
+    ...((!frame.protocol && node.asks) || []).map((ask) => ({
+      name: ask.title,
+      title: ask.title,
+      actions: [{ do: "ask" as const, node: id, what: ask.name }],
+      why: status === "up" ? null : `${name} does not run at this moment.`,
+    })),
+    {
+      name: isDown ? "Restart" : "Crash",
+      title: isDown ? "It boots from its disk" : "It loses everything that is not on its disk",
+      key: "c",
+      actions: keyActions.crash,
+      why: whyNothing(frame, id, "crash"),
+    },
+    // A server that has just started has no timer yet. It gets the button all the same, disabled with that reason.
+    ...(timers.length === 0 && node.kind === "server" && !isDown ? [fire("election", "t")] : []),
+    ...timers.map((timer, i) => fire(timer.name, i === 0 ? "t" : undefined)),
+    isolated(frame, id)
+      ? { name: "Reconnect", title: "Open all its links", key: "i", actions: keyActions.isolate }
+      : { name: "Isolate", title: "Cut all its links", key: "i", actions: keyActions.isolate },
+    status === "paused"
+      ? {
+          name: `Let ${name} go on`,
+          title: "It continues where it stopped",
+          actions: [{ do: "resume", node: id }],
+        }
+      : {
+          name: `Pause ${name}`,
+          title: "Its process stops, and messages to it wait. The others go on",
+          actions: [{ do: "pause", node: id }],
+          why: isDown ? crashedReason(name) : null,
+        },
+  ];
+}
+
+/** Returns the less common buttons for a node: postpone a timer, and stop or resume its disk. */
+export function moreDeedsTo(node: Node): Deed[] {
+  const { id, kind, stalled, status, name } = node;
+  const timers = timersOf(node).map((timer) => ({
+    name: `Put its ${timer.name} timer off by ${span(POSTPONE_BY)}`,
+    title: "It runs out that much later",
+    actions: [{ do: "postpone" as const, node: id, timer: timer.name, by: POSTPONE_BY }],
+    why: status === "up" ? null : `${name} does not run at this moment.`,
+  }));
+  if (kind === "client" || kind === "caller") return timers;
+  return [
+    ...timers,
+    stalled
+      ? {
+          name: "Let its disk go on",
+          title: "Its writes complete again",
+          actions: [{ do: "unstall", node: id }],
+        }
+      : {
+          name: "Stop its disk",
+          title: "Writes begin but never complete",
+          actions: [{ do: "stall", node: id }],
+        },
+  ];
+}
+
+/** Returns the buttons for a message in flight, such as deliver, drop and delay. `now` is the time shown, in microseconds. */
+export function deedsToFlight(frame: Frame, now: number, flight: Flight): Deed[] {
+  type Fate = Extract<Action, { do: "flight" }>["fate"];
+  /** Returns a button that does each of `fates` to the message, in order. */
+  const deed = (name: string, title: string, ...fates: Fate[]): Deed => ({
+    name,
+    title,
+    actions: fates.map((fate) => ({ do: "flight", flight: flight.id, fate })),
+  });
+  const held = flight.arrivesAt === null;
+  // `hurry` is how many microseconds sooner the message arrives: here if it skips half of its remaining way, and in `atDoor` if it
+  // skips to just before its receiver.
+  const { hurry } = retimed(flight, now, (1 + travelled(flight, now)) / 2);
+  const atDoor = retimed(flight, now, DOOR_PART);
+  return [
+    deed("Deliver now", "It arrives at once", "deliver"),
+    deed("Drop", "Lose it", "drop"),
+    held
+      ? deed("Release", "Let it go on", "release")
+      : deed("Hold", "Keep it where it is until it is released", "hold"),
+    deed("Duplicate", "It arrives twice", "duplicate"),
+    deed("Delay 100 ms", "It arrives that much later", { delay: 100_000 }),
+    ...(held || flight.lost
+      ? []
+      : [
+          deed(`${span(hurry)} sooner`, "Moves it on by half of the rest of its way", { hurry }),
+          deed(
+            "Hold at the door",
+            `It waits just before ${nameIn(frame, flight.to)} until it is released`,
+            { hurry: atDoor.hurry },
+            "hold",
+          ),
+        ]),
+    deed("Corrupt", "Its checksum will not match, so it is lost", "corrupt"),
+  ];
+}
+
+/** Returns the keyword by which a lesson's task allows or limits an action, such as `crash`, `cut` or `drop`. */
+export function wordOf(action: Action): string {
+  if (action.do === "link") return action.state;
+  if (action.do === "request") return "ask";
+  if (action.do === "quality") return "links";
+  if (action.do !== "flight") return action.do;
+  // A fate with a value, such as `{ delay: 100 }`, is named by its key.
+  return typeof action.fate === "string" ? action.fate : (Object.keys(action.fate)[0] ?? "");
+}

@@ -1,0 +1,73 @@
+// The steady load that clients can be put under: its settings, and the actions that start, change and end it.
+
+import { count, span } from "@splitbrain/shared/format.js";
+import type { Action, Load, Node } from "splitbrain";
+
+export type Mix = Pick<Load, "every" | "keys" | "hot" | "writes" | "cas" | "deletes" | "locks">;
+
+export const USUAL: Mix = { every: 60_000, keys: 5, hot: 0, writes: 600, cas: 0, deletes: 0, locks: 0 };
+
+/** Pauses between two operations, in microseconds. */
+export const PAUSES = [5_000, 10_000, 20_000, 60_000, 120_000, 250_000, 500_000, 1_000_000] as const;
+
+/** Returns the slider position (an index into `PAUSES`) for a pause of `every` microseconds, rounded up. */
+export const notchOf = (every: number): number => {
+  const notch = PAUSES.findIndex((pause) => pause >= every);
+  return notch < 0 ? PAUSES.length - 1 : notch;
+};
+
+/** Returns the load settings of the first client that is under load; `USUAL` if none is. */
+export function mixOf(clients: readonly Node[]): Mix {
+  return clients.find((node) => node.client?.load)?.client?.load ?? USUAL;
+}
+
+/**
+ * Returns `mix` with a setting changed. `cas` and `deletes` are thousandths of the writes: if their sum exceeds 1000, the one that was not
+ * changed shrinks.
+ */
+export function changed(mix: Mix, change: Partial<Mix>): Mix {
+  const next = { ...mix, ...change };
+  if (next.cas + next.deletes <= 1000) return next;
+  return change.cas === undefined ? { ...next, cas: 1000 - next.deletes } : { ...next, deletes: 1000 - next.cas };
+}
+
+/** Returns the action that puts a client under a steady load with these settings. */
+const startLoad = (node: Node, { every, keys, hot, writes, cas, deletes, locks }: Mix): Action => ({
+  do: "load",
+  client: node.id,
+  every,
+  keys,
+  hot,
+  writes,
+  cas,
+  deletes,
+  locks,
+});
+
+/** Returns the actions that give the settings `mix` to all clients that are under load. */
+export const renewed = (clients: readonly Node[], mix: Mix): Action[] =>
+  clients.filter((node) => node.client?.load).map((node) => startLoad(node, mix));
+
+/** Returns the actions that leave `wanted` clients under load. They start or stop as few clients as possible. */
+export function loaded(clients: readonly Node[], wanted: number, mix: Mix): Action[] {
+  // A crashed client has no `client` state. The action `quiet` ends a client's load.
+  const up = clients.filter((node) => node.client);
+  const busy = up.filter((node) => node.client?.load);
+  const idle = up.filter((node) => !node.client?.load);
+  if (wanted >= busy.length) return idle.slice(0, wanted - busy.length).map((node) => startLoad(node, mix));
+  return busy.slice(wanted).map((node) => ({ do: "quiet", client: node.id }));
+}
+
+/** Returns the action that ends a client's load, or starts it if the client has none. */
+export const toggled = (node: Node, mix: Mix): Action =>
+  node.client?.load ? { do: "quiet", client: node.id } : startLoad(node, mix);
+
+/** Formats a share in thousandths as a percentage. */
+export const percent = (share: number): string => `${Math.round(share / 10)}%`;
+
+/** Describes the load in one line. `busy` is the number of clients under load. */
+export function inBrief(busy: number, mix: Mix): string {
+  if (busy === 0) return "no client is under load";
+  const writes = mix.writes === 0 ? "only reads" : `${percent(mix.writes)} writes`;
+  return `${count(busy, "client")}, a pause of ${span(mix.every)}, ${count(mix.keys, "key")}, ${writes}`;
+}

@@ -1,0 +1,128 @@
+// All that the page knows about one moment. Panels draw it. It is replaced as a whole and never changed.
+
+import { count } from "@splitbrain/shared/format.js";
+import type {
+  Ahead,
+  Attempt,
+  Branch,
+  Check,
+  Config,
+  Feat,
+  Frame,
+  LogRow,
+  Mark,
+  Node,
+  Rule,
+  Service,
+  ToldStep,
+  Way,
+} from "splitbrain";
+
+export interface View {
+  /** The number of the run: 1 for the first one that this page has opened. */
+  readonly opened: number;
+  readonly config: Config;
+  readonly frame: Frame;
+  /** The virtual time that is shown, in microseconds. */
+  readonly now: number;
+  readonly logs: { readonly from: number; readonly longest: number; readonly rows: readonly LogRow[] };
+  /** The last steps of this branch up to now, oldest first. */
+  readonly steps: readonly ToldStep[];
+  readonly marks: readonly Mark[];
+  readonly checks: readonly Check[];
+  readonly rules: readonly Rule[];
+  /** What can be brought about in free play, and how each of it happened in this run. */
+  readonly feats: readonly Feat[];
+  /** What follows if nobody acts, as seen from a moment at or before this one; null if it is not known. */
+  readonly ahead: (Ahead & { readonly from: number }) | null;
+  readonly branches: readonly Branch[];
+  /** The latest operations of clients, newest first, if a panel has asked for them. */
+  readonly operations: readonly Way[];
+  /** The attempts at the tasks of the job, oldest first, if a panel has asked for them. */
+  readonly attempts: readonly Attempt[];
+  /** How clients were served over time, if it is shown. */
+  readonly service: Service | null;
+  /** The nodes before the last step, after stepping; the inspector shows what has changed. */
+  readonly before: readonly Node[] | null;
+}
+
+export interface Headline {
+  readonly text: string;
+  readonly step: number | null;
+  readonly section: string | null;
+}
+
+export interface Busy {
+  readonly label: string;
+  /** 0 to 1. */
+  readonly fraction: number;
+}
+
+export interface Notice {
+  /** A `failure` says why the opened run failed. It stands below the headline, where it covers no server. */
+  readonly kind: "info" | "error" | "failure";
+  readonly text: string;
+}
+
+/**
+ * Returns the sentence above the cluster. If the user has just made a single step (`before` is set) and that step is notable, it
+ * describes that step. Otherwise it describes the most important recent event.
+ */
+export function headline({ before, frame, steps }: Pick<View, "before" | "frame" | "steps">): Headline {
+  const last = steps.at(-1);
+  if (before && last?.number === frame.moment.step && last.kind !== "quiet" && last.kind !== "disk")
+    return { text: last.text, step: last.number, section: last.section };
+  return { text: frame.headline, step: frame.headlineStep, section: frame.section };
+}
+
+/** Describes the size of a cluster: `5 servers · 2 clients · 4 workers`. */
+export const shape = ({ servers, spares = 0, clients, workers }: Config) =>
+  [count(servers + spares, "server"), clients && count(clients, "client"), workers && count(workers, "worker")]
+    .filter(Boolean)
+    .join(" · ");
+
+/** Returns the node with this id; undefined if there is no id or no such node. */
+export const nodeOf = (frame: Frame, id: number | null | undefined): Node | undefined =>
+  id === null || id === undefined ? undefined : frame.nodes.find((node) => node.id === id);
+
+/** The kinds of node that stand beside the ring of servers, with drawings of their own. */
+const BESIDE = ["client", "caller", "coordinator", "store", "worker"];
+
+/** The nodes on the ring: the servers, then nodes of kinds for which the page has no drawing. */
+export const ringOf = (frame: Pick<Frame, "nodes">): readonly Node[] =>
+  frame.nodes.filter((node) => !BESIDE.includes(node.kind));
+
+/** Returns the name of a node, such as `S1`, or "none" if there is no id. */
+export const nameIn = (frame: Frame, id: number | null | undefined): string =>
+  id === null || id === undefined ? "none" : (nodeOf(frame, id)?.name ?? `node ${id}`);
+
+/** Returns a node's name for narrow places: `J` for the coordinator, `J2` for its standby, and `D` for the file store. */
+export const shortName = ({ kind, name }: Node): string =>
+  kind === "coordinator" ? (name === "standby" ? "J2" : "J") : kind === "store" ? "D" : name;
+
+/** Describes a coordinator's “seat”, which is its role among its replicas: alone, standing by, taking over or in charge. */
+export const seatOf = ({ coordinator }: Node): string => {
+  const seat = coordinator?.seat ?? "alone";
+  return seat === "alone" ? "coordinator" : seat === "standby" ? "stands by" : seat.replace("-", " ");
+};
+
+/**
+ * Returns true if a MapReduce job was submitted but has not begun, because a coordinator still waits for the job's number (`claiming`). A
+ * coordinator that was replaced is ignored.
+ */
+export const isClaiming = ({ nodes }: Frame): boolean => {
+  /** Whether a coordinator of a later epoch is in charge, and so has replaced the one of `epoch`. */
+  const isReplaced = (epoch: number) =>
+    nodes.some(({ coordinator: other }) => other?.seat === "in-charge" && other.epoch > epoch);
+  return nodes.some(({ coordinator }) => coordinator?.claiming && !isReplaced(coordinator.epoch));
+};
+
+/** Whether there is a coordinator that hands out tasks. */
+export const isInCharge = ({ nodes }: Frame): boolean =>
+  nodes.some(({ coordinator }) => coordinator?.seat === "alone" || coordinator?.seat === "in-charge");
+
+/**
+ * Returns the number of a task's attempt for display, from 1. A coordinator that takes over continues counting at the next multiple of
+ * 100,000; this removes that offset.
+ */
+export const nth = (attempt: number): number => attempt % 100_000;

@@ -1,0 +1,68 @@
+// Helpers that several elements need: fields, downloads, and events for the whole page.
+
+import type { Highlight, OperationRef } from "../../model/operation-trace.js";
+import type { Selection } from "../../model/selection.js";
+
+/** The events that elements send to the page, with their details. */
+interface PageEvents {
+  /** Selects a node or a message; null deselects. */
+  "sb-select": Selection;
+  /** Opens a panel by its id. */
+  "sb-tab": string;
+  /** Opens an operation in the key/value panel; null closes it. */
+  "sb-follow": OperationRef | null;
+  /** Highlights nodes and log entries; null ends the highlight. */
+  "sb-highlight": Highlight | null;
+  /** Shows the causes of a step by its number. */
+  "sb-why": number;
+  /** Opens the dialog that shares the run. */
+  "sb-share": null;
+  /** Shows the run beside another one. */
+  "sb-beside": null;
+  /** Opens the dialog for the members. */
+  "sb-members": null;
+  /** Opens the partition dialog. */
+  "sb-partition": null;
+  /** Opens the editor for protocols. */
+  "sb-write": null;
+  /** Announces a sentence to screen readers. */
+  "sb-told": string;
+}
+
+/** Sends an event to the page, out of every shadow root on the way. */
+export function send<E extends keyof PageEvents>(from: EventTarget | null, name: E, detail: PageEvents[E]): void {
+  from?.dispatchEvent(new CustomEvent(name, { detail, bubbles: true, composed: true }));
+}
+
+/** Whether the page puts everything in one column, the panels below the stage. */
+export const isNarrow = (): boolean => matchMedia("(max-width: 1000px)").matches;
+
+/** Scrolls the cluster's drawing into view, if the window is so narrow that the panels are below it. */
+export function showStage(panel: Element): void {
+  const page = panel.getRootNode() as ShadowRoot;
+  if (isNarrow()) page.querySelector(".main")?.scrollIntoView();
+}
+
+/** The text of the field that an event comes from. */
+export const textOf = (event: Event): string => (event.target as HTMLInputElement).value;
+
+/** Whether the checkbox that an event comes from is ticked. */
+export const isChecked = (event: Event): boolean => (event.target as HTMLInputElement).checked;
+
+/** The first file of a file input. The input is emptied, so that choosing the same file again is an event too. */
+export function fileOf(event: Event): File | undefined {
+  const input = event.target as HTMLInputElement;
+  const file = input.files?.[0];
+  input.value = "";
+  return file;
+}
+
+/** Makes the browser download `parts`, joined, as a file with this name and MIME type. */
+export function download(name: string, parts: readonly BlobPart[], type = "text/plain"): void {
+  const url = URL.createObjectURL(new Blob([...parts], { type }));
+  const anchor = document.createElement("a");
+  anchor.href = url;
+  anchor.download = name;
+  anchor.click();
+  setTimeout(() => URL.revokeObjectURL(url), 1000);
+}

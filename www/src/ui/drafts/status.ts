@@ -1,0 +1,176 @@
+// What an editor says about its draft: that it is not saved, that another tab has changed it, and which versions were set aside.
+// It draws nothing while all is well. The event `restore` asks the editor to take the text in its detail.
+
+import { count } from "@splitbrain/shared/format.js";
+import { css, html, nothing, type PropertyValues } from "lit";
+import { customElement, property, state } from "lit/decorators.js";
+import { repeat } from "lit/directives/repeat.js";
+import { markInvisible } from "../code-editor/load.js";
+import { download } from "../dom/dom.js";
+import { Styled } from "../panel.js";
+import type { Draft } from "./draft.js";
+import type { Aside } from "./storage.js";
+
+/** “Show” draws at most this many characters. */
+const MAX_SHOWN = 100_000;
+
+@customElement("sb-draft-status")
+export class DraftStatus extends Styled {
+  static override styles = css`
+    /* An empty element takes no room in its editor's layout, but stays a live region. */
+    :host(:not([shown])) {
+      position: absolute;
+    }
+    /* On a phone the controls of time cover the bottom of the window. */
+    :host {
+      scroll-margin-bottom: 64px;
+    }
+    .notes {
+      display: grid;
+      grid-template-columns: minmax(0, 1fr);
+      gap: 6px;
+      outline: none;
+    }
+    .note {
+      gap: 6px 12px;
+      padding: 8px 10px;
+      border: 1px solid var(--line);
+      border-radius: 8px;
+      background: var(--ground);
+      color: var(--ink);
+      font-size: 12.5px;
+      line-height: 1.4;
+      text-align: left;
+    }
+    .note.warning {
+      border-color: color-mix(in oklab, var(--hold), transparent 45%);
+      background: color-mix(in oklab, var(--hold), var(--card) 92%);
+    }
+    .warning b {
+      color: var(--hold);
+    }
+    .note > p {
+      flex: 1 1 230px;
+    }
+    .note > .row {
+      gap: 6px;
+    }
+    pre {
+      flex: 1 1 100%;
+      min-width: 0;
+      max-height: 150px;
+    }
+  `;
+
+  @property({ attribute: false }) draft!: Draft;
+  /** The name of the file that “Download” writes. */
+  @property() file = "text.txt";
+  /** The id of the aside whose text is shown. */
+  @state() private shownId: string | null = null;
+  /** The id of the aside whose button “Discard” was pressed once. */
+  @state() private discardingId: string | null = null;
+  #notes: readonly Element[] = [];
+
+  readonly #redraw = (): void => this.requestUpdate();
+
+  override connectedCallback() {
+    super.connectedCallback();
+    this.requestUpdate();
+  }
+
+  override disconnectedCallback() {
+    super.disconnectedCallback();
+    this.draft.listeners.delete(this.#redraw);
+  }
+
+  protected override willUpdate(changed: PropertyValues<this>) {
+    changed.get("draft")?.listeners.delete(this.#redraw);
+    if (this.isConnected) this.draft.listeners.add(this.#redraw);
+  }
+
+  /** Scrolls to a new note if the user is working in the editor, which may end below the window. */
+  protected override updated() {
+    const before = this.#notes;
+    this.#notes = [...this.renderRoot.querySelectorAll(".note")];
+    this.toggleAttribute("shown", this.#notes.length > 0);
+    const hasFocus = (this.getRootNode() as ShadowRoot).activeElement !== null;
+    if (hasFocus && this.#notes.some((note) => !before.includes(note))) this.scrollIntoView({ block: "nearest" });
+  }
+
+  override render() {
+    const { isSaved, newerText, asides } = this.draft;
+    return html`<div class="notes small" tabindex="-1" aria-live="polite">
+      ${isSaved ? nothing : this.#drawFailure()} ${newerText === null ? nothing : this.#drawNewer(newerText)}
+      ${repeat(
+        asides,
+        ({ id }) => id,
+        (aside) => this.#drawAside(aside),
+      )}
+    </div>`;
+  }
+
+  #drawFailure() {
+    const { draft } = this;
+    return html`<div class="note warning row" role="group" aria-label="Not saved">
+      <p role="alert"><b><span aria-hidden="true">⚠</span> This text is not saved.</b> The browser's storage is full or blocked. Download the text before you reload or leave.</p>
+      <div class="row">
+        <button title="Save the text in the editor as a file" @click=${() => download(this.file, [draft.text])}>Download</button>
+        <button title="Write the text to the browser's storage again" @click=${() => this.#act(() => draft.retry())}>Try again</button>
+      </div>
+    </div>`;
+  }
+
+  #drawNewer(text: string) {
+    return html`<div class="note warning row" role="group" aria-label="Changed in another tab">
+      <p><b>Another tab has changed this text.</b> If you type here, its version is set aside.</p>
+      <button title="Put the other tab's text into the editor. The text that is here is set aside"
+        @click=${() => this.#restore(text)}>Load its version</button>
+    </div>`;
+  }
+
+  #drawAside(aside: Aside) {
+    const { id, text, cause, at } = aside;
+    const when = new Date(at).toLocaleString("en", { dateStyle: "medium", timeStyle: "short" });
+    const [isShown, isDiscarding] = [id === this.shownId, id === this.discardingId];
+    const toggle = () => {
+      this.shownId = isShown ? null : id;
+    };
+    const discard = () => {
+      this.discardingId = isDiscarding ? null : id;
+      if (isDiscarding) this.#act(() => this.draft.discard(aside));
+    };
+    return html`<div class="note row ${cause === "conflict" ? "warning" : ""}" role="group" aria-label="Version set aside on ${when}">
+      <p>${
+        cause === "conflict"
+          ? html`<b>Two tabs changed this text.</b> The other version is set aside.`
+          : html`<b>Your earlier text is set aside.</b>`
+      }<br /><span class="soft">${count(text.trimEnd().split("\n").length, "line")} · ${when}</span></p>
+      <div class="row">
+        <button title="Read this version" aria-expanded=${isShown} @click=${toggle}>${isShown ? "Hide" : "Show"}</button>
+        <button title="Put this version into the editor. The text that is there is set aside" @click=${() => this.#restore(text)}>Restore</button>
+        <button title="Save this version as a file" @click=${() => download(this.file, [text])}>Download</button>
+        <button class=${isDiscarding ? "danger" : ""} title="Delete this version for good"
+          @click=${discard}>${isDiscarding ? "Really?" : "Discard"}</button>
+      </div>
+      ${isShown ? drawText(text) : nothing}
+    </div>`;
+  }
+
+  #restore(text: string): void {
+    this.#act(() => this.dispatchEvent(new CustomEvent("restore", { detail: text })));
+  }
+
+  /** Does something that may remove the pressed button, and keeps the focus beside the editor. */
+  #act(act: () => void): void {
+    act();
+    void this.updateComplete.then(() => {
+      if (!this.shadowRoot?.activeElement)
+        this.renderRoot.querySelector<HTMLElement>(".notes")?.focus({ preventScroll: true });
+    });
+  }
+}
+
+function drawText(text: string) {
+  const rest = text.length > MAX_SHOWN ? "\n… Download the text to read the rest." : "";
+  return html`<pre tabindex="0" role="group" aria-label="Text of this version" aria-live="off">${markInvisible(text.slice(0, MAX_SHOWN))}${rest}</pre>`;
+}

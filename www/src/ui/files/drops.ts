@@ -1,0 +1,35 @@
+// Files that the user drops or chooses.
+
+export const DROP_EVENTS = ["dragover", "dragleave", "drop"] as const;
+
+/**
+ * Returns a listener for all `DROP_EVENTS`, which gives dropped files to `take`. Of nested zones, the innermost takes them. The element
+ * that `box` returns has the class `over` while files are dragged over the zone.
+ */
+export function dropZone(take: (files: File[]) => void, box?: (event: Event) => Element | null) {
+  return (event: DragEvent): void => {
+    if (event.defaultPrevented || !event.dataTransfer?.types.includes("Files")) return;
+    // Else the browser would leave the page and open the file.
+    event.preventDefault();
+    box?.(event)?.classList.toggle("over", event.type === "dragover");
+    if (event.type === "drop") take([...event.dataTransfer.files]);
+  };
+}
+
+/** The files of a file input. The input is emptied, so that choosing the same file again is an event too. */
+export function chosenFiles(event: Event): File[] {
+  const input = event.target as HTMLInputElement;
+  const files = [...(input.files ?? [])];
+  input.value = "";
+  return files;
+}
+
+/** Dropped files that wait for their panel, and the callback that notifies that panel. */
+export interface Inbox {
+  files: readonly File[];
+  arrived: () => void;
+}
+
+/** The programs and saved runs for the panel Labs. */
+export const dropped: Inbox = { files: [], arrived: () => {} };
+export const droppedHistories: Inbox = { files: [], arrived: () => {} };

@@ -1,0 +1,19 @@
+// The largest file of each kind that the page reads.
+
+import { LARGEST_SCRIPT } from "@splitbrain/shared/link.js";
+import type { Limit } from "./read.js";
+
+export const LIMITS = {
+  /** The engine's own limits. */
+  run: { bytes: 32 << 20, of: "a saved run" },
+  history: { bytes: 512 << 20, of: "a history" },
+  /** The same as in a link. */
+  story: { bytes: LARGEST_SCRIPT, of: "a story" },
+  pattern: { bytes: LARGEST_SCRIPT, of: "a log pattern" },
+  /** More than the interpreter accepts, so that a program that is a little too long can be shortened in the editor. */
+  protocol: { bytes: 2_000_000, of: "a protocol" },
+  model: { bytes: 2_000_000, of: "a model" },
+  /** The engine needs seconds to read more. */
+  jobInput: { bytes: 4_000_000, of: "the input of a job" },
+  lab: { bytes: 200_000_000, of: "a compiled lab" },
+} as const satisfies Record<string, Limit>;

@@ -128,16 +128,16 @@ fn check(args: &Args) -> Result<(String, u8), String> {
     let file = File::read(&bytes, &args.options).map_err(|why| format!("{shown}: {why}"))?;
     drop(bytes);
     // The judge searches for a linearization. `within` limits its memory in bytes, and `advance` runs at most so many steps.
-    let mut judge = file.judge().within(args.memory.saturating_mul(1 << 20));
-    judge.advance(args.steps);
+    let mut checker = file.checker().within(args.memory.saturating_mul(1 << 20));
+    checker.advance(args.steps);
     if let Some(out) = &args.porcupine {
-        let drawing = porcupine::write(&file.history.operations, &judge);
+        let drawing = porcupine::write(&file.history.operations, &checker);
         std::fs::write(out, drawing).map_err(|why| format!("{}: {why}", out.display()))?;
     }
-    let code = match judge.is_linearizable() {
+    let code = match checker.is_linearizable() {
         Some(true) => 0,
         Some(false) => 1,
         None => 2,
     };
-    Ok((file.report(&judge), code))
+    Ok((file.report(&checker), code))
 }

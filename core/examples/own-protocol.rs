@@ -8,8 +8,8 @@ use splitbrain::base::time::{Span, Time};
 use splitbrain::check::Verdicts;
 use splitbrain::node::{Content, FileOp, Files, Input, Kind, Message, Node, NodeId, Outbox};
 use splitbrain::search::own::{Finding, System, find};
-use splitbrain::sim::{Deed, World};
-use splitbrain::swarm::dice::Dice;
+use splitbrain::sim::{World, WorldEvent};
+use splitbrain::swarm::rng::Rng;
 
 // ---- The node ----
 
@@ -94,16 +94,16 @@ impl<const SAVES_FIRST: bool> System for Counters<SAVES_FIRST> {
     }
 
     /// Chooses the next client request of a random run: an increment at a random node.
-    fn request(_: &World<Self::Node>, dice: &mut Dice) -> Option<(NodeId, Increment)> {
-        Some((NodeId(dice.below(NODES as u32) as u16), Increment))
+    fn request(_: &World<Self::Node>, rng: &mut Rng) -> Option<(NodeId, Increment)> {
+        Some((NodeId(rng.below(NODES as u32) as u16), Increment))
     }
 
     /// Runs after each step. Counts the "done" outputs that nodes handed to clients, and reports a violation
     /// if a running node counts fewer of its own increments than it has confirmed.
     fn check(&mut self, world: &World<Self::Node>, verdicts: &mut Verdicts) {
         // A deed is an effect that the step carried out. `Handed` is an output, and the only output of a counter is "done".
-        for deed in &world.last_step().deeds {
-            if let Deed::Handed { node, .. } = deed {
+        for event in &world.last_step().deeds {
+            if let WorldEvent::Handed { node, .. } = event {
                 self.0[node.index()] += 1;
             }
         }

@@ -104,7 +104,7 @@ pub enum Input<N: Node> {
     Call {
         /// The request.
         request: N::Request,
-        /// A random key that the world draws for this call alone. The node expands it with [`crate::base::chance`] if the
+        /// A random key that the world draws for this call alone. The node expands it with [`crate::base::rng`] if the
         /// request needs chance.
         key: u64,
     },

@@ -1,7 +1,7 @@
 //! A client of the three servers. It sends one request at a time and repeats it until a server answers.
 
 use crate::Failure;
-use crate::sockets::{PATIENCE, read_frame, write_frame};
+use crate::sockets::{TIMEOUT, read_frame, write_frame};
 use crate::store::Put;
 use crate::wire::{Answer, Ask, Hello, Status, decode, encode};
 use splitbrain::protocols::raft::Index;
@@ -30,9 +30,9 @@ impl Client {
 
     /// Opens a connection and sends the first frame, which says who has opened it.
     pub(crate) fn connect(address: SocketAddr, hello: Hello) -> io::Result<TcpStream> {
-        let mut stream = TcpStream::connect_timeout(&address, PATIENCE)?;
+        let mut stream = TcpStream::connect_timeout(&address, TIMEOUT)?;
         stream.set_nodelay(true)?;
-        stream.set_write_timeout(Some(PATIENCE))?;
+        stream.set_write_timeout(Some(TIMEOUT))?;
         stream.set_read_timeout(Some(ANSWER_TIMEOUT))?;
         write_frame(&mut stream, &encode(&hello))?;
         Ok(stream)

@@ -129,11 +129,11 @@ mod tests {
         for state in [state(), HardState::default()] {
             let bytes = encode(&state);
             assert_eq!(decode(&bytes), Some(state));
-            for place in 0..bytes.len() {
+            for position in 0..bytes.len() {
                 let mut damaged = bytes.clone();
-                damaged[place] ^= 0x10;
-                assert_eq!(decode(&damaged), None, "byte {place}");
-                assert_eq!(decode(&bytes[..place]), None, "{place} bytes");
+                damaged[position] ^= 0x10;
+                assert_eq!(decode(&damaged), None, "byte {position}");
+                assert_eq!(decode(&bytes[..position]), None, "{position} bytes");
             }
         }
     }

@@ -12,7 +12,7 @@ use crate::store::{Put, Store};
 use crate::wire::{self, Answer, Ask, Status};
 use crate::{Failure, SERVERS};
 use splitbrain::base::bytes::Bytes;
-use splitbrain::base::chance::Chance;
+use splitbrain::base::rng::KeyedRng;
 use splitbrain::base::time::Time;
 use splitbrain::node::{Effect, Input, Node, NodeId};
 use splitbrain::protocols::raft::{Config, Index, Output, Raft, Request, Role, Term, Timer};
@@ -34,7 +34,7 @@ pub(crate) struct Host {
     began: Instant,
     timers: BTreeMap<Timer, Instant>,
     /// The source of random time-outs. `draws` counts them, so that each gets another random number.
-    chance: Chance,
+    rng: KeyedRng,
     draws: u64,
     store: Store,
     applied: Index,
@@ -87,7 +87,7 @@ impl Host {
             timers: BTreeMap::new(),
             // The standard library seeds its hash maps with random numbers from the operating system. This takes one of
             // them as the seed.
-            chance: Chance::new(RandomState::new().build_hasher().finish()),
+            rng: KeyedRng::new(RandomState::new().build_hasher().finish()),
             draws: 0,
             store,
             installed: 0,
@@ -165,7 +165,7 @@ impl Host {
                 Effect::SetTimer { which, within } => {
                     self.draws += 1;
                     // `within` is the shortest and the longest delay, in microseconds. Draw one from that range.
-                    let delay = self.chance.key(self.draws).within(within);
+                    let delay = self.rng.key(self.draws).within(within);
                     self.timers.insert(which, Instant::now() + Duration::from_micros(delay.0));
                 }
                 Effect::CancelTimer(which) => {

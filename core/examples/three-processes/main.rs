@@ -70,7 +70,7 @@ fn run(args: Args) -> Result<(), Failure> {
             println!("committed at index {index}");
             Ok(())
         }
-        Args { node: None, peers, dir: None, put: None } if peers.is_empty() => story::tell(),
+        Args { node: None, peers, dir: None, put: None } if peers.is_empty() => story::demonstrate(),
         _ => {
             Err("give nothing, or --node N --dir DIR [--peers A,B,C], or --peers A,B,C --put KEY=VALUE"
                 .into())

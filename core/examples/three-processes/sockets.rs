@@ -93,7 +93,7 @@ pub(crate) struct Peers {
 const QUEUE: usize = 256;
 
 /// The time-out for opening a connection and for writing a frame.
-pub(crate) const PATIENCE: Duration = Duration::from_millis(200);
+pub(crate) const TIMEOUT: Duration = Duration::from_millis(200);
 
 impl Peers {
     pub(crate) fn new(own: NodeId, addresses: Vec<SocketAddr>) -> Peers {

@@ -5,7 +5,7 @@ use crate::client::Client;
 use crate::sockets::write_frame;
 use crate::wire::{Hello, Status};
 use crate::{Failure, SERVERS};
-use splitbrain::base::chance::Chance;
+use splitbrain::base::rng::KeyedRng;
 use splitbrain::node::NodeId;
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader, Write};
@@ -23,7 +23,7 @@ const DEADLINE: Duration = Duration::from_secs(60);
 const WAIT_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Runs the demonstration in a temporary folder, which is kept only if the demonstration fails.
-pub(crate) fn tell() -> Result<(), Failure> {
+pub(crate) fn demonstrate() -> Result<(), Failure> {
     thread::spawn(|| {
         thread::sleep(DEADLINE);
         eprintln!("three-processes: after {} s it is still not over", DEADLINE.as_secs());
@@ -249,7 +249,7 @@ impl Story {
     /// Sends invalid data to each server, because any program that knows a port can do so.
     fn send_garbage(&self) -> Result<(), Failure> {
         for (n, server) in (0..).zip(&self.servers) {
-            let noise: Vec<u8> = (0..1_000).map(|place| Chance::new(n).key(place).draw() as u8).collect();
+            let noise: Vec<u8> = (0..1_000).map(|index| KeyedRng::new(n).key(index).draw() as u8).collect();
             // The server may close the connection before it has read everything.
             TcpStream::connect(server.address)?.write_all(&noise).ok();
             // A frame begins with its length in four bytes, so this announces a frame of 4 GB.

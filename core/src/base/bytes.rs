@@ -74,8 +74,8 @@ impl Bytes {
             return self.clone();
         }
         // Converts a byte offset to an index that is not beyond the end.
-        let place = |at: u64| usize::try_from(at.min(self.len())).unwrap_or(self.bytes.len());
-        Bytes::new(self.bytes.get(place(from)..place(upto)).unwrap_or(&[]))
+        let position = |at: u64| usize::try_from(at.min(self.len())).unwrap_or(self.bytes.len());
+        Bytes::new(self.bytes.get(position(from)..position(upto)).unwrap_or(&[]))
     }
 
     /// Returns the number of pieces of `size` bytes.

@@ -1,7 +1,7 @@
 //! The foundations: small values and tools that depend on no protocol and not on the simulation.
 
 pub mod time;
-pub mod chance;
+pub mod rng;
 pub mod fingerprint;
 pub mod bytes;
 pub mod tree;
@@ -11,3 +11,5 @@ pub mod json;
 pub mod tagged;
 pub mod rules;
 pub mod notes;
+
+pub use crate::compat::base::*;

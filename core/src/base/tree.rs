@@ -108,13 +108,13 @@ fn insert<K: Ord, V>(link: &mut Link<K, V>, entry: Rc<(K, V)>) -> Option<Rc<(K, 
     old
 }
 
-/// Removes and returns the entry at index `place` of this subtree, counted from the smallest key.
-fn remove<K, V>(link: &mut Link<K, V>, place: usize) -> Option<Rc<(K, V)>> {
+/// Removes and returns the entry at index `position` of this subtree, counted from the smallest key.
+fn remove<K, V>(link: &mut Link<K, V>, position: usize) -> Option<Rc<(K, V)>> {
     let node = unshared(link.as_mut()?);
     let before = size(&node.left);
-    let removed = match place.cmp(&before) {
-        Ordering::Less => remove(&mut node.left, place),
-        Ordering::Greater => remove(&mut node.right, place - before - 1),
+    let removed = match position.cmp(&before) {
+        Ordering::Less => remove(&mut node.left, position),
+        Ordering::Greater => remove(&mut node.right, position - before - 1),
         // The next entry takes its place, if there is one below.
         Ordering::Equal => match remove(&mut node.right, 0) {
             Some(next) => Some(mem::replace(&mut node.entry, next)),
@@ -150,16 +150,16 @@ impl<K, V> Tree<K, V> {
         *self = Tree::new();
     }
 
-    /// Returns the entry at the index `place` in the order of the keys; none if there are not that many.
-    fn at(&self, mut place: usize) -> Option<(&K, &V)> {
+    /// Returns the entry at the index `position` in the order of the keys; none if there are not that many.
+    fn at(&self, mut position: usize) -> Option<(&K, &V)> {
         let mut link = &self.0;
         while let Some(node) = link {
             let before = size(&node.left);
-            link = match place.cmp(&before) {
+            link = match position.cmp(&before) {
                 Ordering::Less => &node.left,
                 Ordering::Equal => return Some((&node.entry.0, &node.entry.1)),
                 Ordering::Greater => {
-                    place -= before + 1;
+                    position -= before + 1;
                     &node.right
                 }
             };
@@ -179,26 +179,26 @@ impl<K, V> Tree<K, V> {
 
     /// Returns all entries, smallest key first.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (&K, &V)> {
-        (0..size(&self.0)).filter_map(|place| self.at(place))
+        (0..size(&self.0)).filter_map(|position| self.at(position))
     }
 }
 
 impl<K: Ord, V> Tree<K, V> {
     /// Returns the index of a key in sorted order, or as an error the index at which it would be inserted.
     fn find(&self, key: &K) -> Result<usize, usize> {
-        let (mut link, mut place) = (&self.0, 0);
+        let (mut link, mut position) = (&self.0, 0);
         while let Some(node) = link {
             let before = size(&node.left);
             link = match key.cmp(&node.entry.0) {
                 Ordering::Less => &node.left,
-                Ordering::Equal => return Ok(place + before),
+                Ordering::Equal => return Ok(position + before),
                 Ordering::Greater => {
-                    place += before + 1;
+                    position += before + 1;
                     &node.right
                 }
             };
         }
-        Err(place)
+        Err(position)
     }
 
     /// Returns the value under a key.
@@ -222,9 +222,9 @@ impl<K: Ord, V> Tree<K, V> {
     /// Returns the entries whose keys lie in a range, smallest key first. A range that ends before it starts has none.
     pub fn range(&self, range: impl RangeBounds<K>) -> impl DoubleEndedIterator<Item = (&K, &V)> {
         // The index of the first entry with a larger key.
-        let after = |key| self.find(key).map_or_else(|place| place, |place| place + 1);
+        let after = |key| self.find(key).map_or_else(|position| position, |position| position + 1);
         // The index of the first entry with this key or a larger one.
-        let before = |key| self.find(key).unwrap_or_else(|place| place);
+        let before = |key| self.find(key).unwrap_or_else(|position| position);
         let from = match range.start_bound() {
             Bound::Included(key) => before(key),
             Bound::Excluded(key) => after(key),
@@ -235,7 +235,7 @@ impl<K: Ord, V> Tree<K, V> {
             Bound::Excluded(key) => before(key),
             Bound::Unbounded => size(&self.0),
         };
-        (from..upto).filter_map(|place| self.at(place))
+        (from..upto).filter_map(|position| self.at(position))
     }
 
     /// Puts a value under a key, in place of what was there.
@@ -285,8 +285,8 @@ impl<K: Ord + Clone, V: Clone> Tree<K, V> {
 
     /// Removes the value under a key and returns it.
     pub fn remove(&mut self, key: &K) -> Option<V> {
-        let place = self.find(key).ok()?;
-        Some(Rc::unwrap_or_clone(remove(&mut self.0, place)?).1)
+        let position = self.find(key).ok()?;
+        Some(Rc::unwrap_or_clone(remove(&mut self.0, position)?).1)
     }
 }
 
@@ -346,7 +346,7 @@ impl<K: Debug, V: Debug> Debug for Tree<K, V> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::chance::Chance;
+    use crate::base::rng::KeyedRng;
     use alloc::collections::BTreeMap;
     use alloc::vec::Vec;
     use core::ops::Bound;
@@ -369,7 +369,7 @@ mod tests {
         let (mut tree, mut map) = (Tree::new(), BTreeMap::new());
         let mut past: Vec<(Tree<u32, u64>, BTreeMap<u32, u64>)> = Vec::new();
         for n in 0..6_000u64 {
-            let draw = Chance::new(5).key(n);
+            let draw = KeyedRng::new(5).key(n);
             let key = draw.key(0).below(300);
             // It grows at first, then shrinks.
             let growth = if n < 3_000 { 7 } else { 3 };

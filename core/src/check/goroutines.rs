@@ -71,8 +71,8 @@ impl Goroutine<'_> {
 
     /// Describes the two innermost frames: `termAt (raft.go:101), called from replicate (raft.go:280)`.
     fn whereabouts(&self) -> String {
-        let told = self.frames.iter().take(2).map(|Frame { name, place }| format!("{name} ({place})"));
-        told.collect::<Vec<_>>().join(", called from ")
+        let frames = self.frames.iter().take(2).map(|Frame { name, place }| format!("{name} ({place})"));
+        frames.collect::<Vec<_>>().join(", called from ")
     }
 }
 

@@ -14,9 +14,11 @@ use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+pub use crate::compat::check::guest::*;
+
 /// The properties that are judged when the servers run a user's program: those of this module and those of the service. The others
 /// are about what happens inside a server of ours.
-pub const JUDGED: [Property; 11] = [
+pub const CHECKED: [Property; 11] = [
     Property::ElectionSafety,
     Property::RoleChanges,
     Property::StateMachineSafety,
@@ -31,7 +33,7 @@ pub const JUDGED: [Property; 11] = [
 ];
 
 /// The properties that are judged step by step when the program is a whole key/value service. What its Raft delivers is then not visible.
-pub const JUDGED_IN_A_SERVICE: [Property; 5] = [
+pub const CHECKED_IN_A_SERVICE: [Property; 5] = [
     Property::ElectionSafety,
     Property::RoleChanges,
     Property::OnlyForward,
@@ -56,12 +58,12 @@ pub struct Checker<C> {
     /// Whether any vote was seen. A program may have names for its messages that say nothing to us.
     knows_votes: bool,
     /// A command in words.
-    told: fn(&C) -> String,
+    describe: fn(&C) -> String,
 }
 
 impl<C: Command> Checker<C> {
-    /// Creates a checker for a cluster of `voters` servers. `told` formats a command for the message of a violation.
-    pub fn new(voters: u16, told: fn(&C) -> String) -> Checker<C> {
+    /// Creates a checker for a cluster of `voters` servers. `describe` formats a command for the message of a violation.
+    pub fn new(voters: u16, describe: fn(&C) -> String) -> Checker<C> {
         Checker {
             leaders: Rc::default(),
             votes: Tree::new(),
@@ -70,7 +72,7 @@ impl<C: Command> Checker<C> {
             first: Rc::default(),
             voters,
             knows_votes: false,
-            told,
+            describe,
         }
     }
 
@@ -169,10 +171,10 @@ impl<C: Command> Checker<C> {
         match self.delivered.entry(index).and_then(Entry::command) {
             Some(known) if known == command => {}
             Some(known) => {
-                let place = usize::try_from(index - 1).unwrap_or(usize::MAX);
-                let other = self.first.get(place).copied().unwrap_or(server);
+                let position = usize::try_from(index - 1).unwrap_or(usize::MAX);
+                let other = self.first.get(position).copied().unwrap_or(server);
                 verdicts.broken(Property::StateMachineSafety, &[server, other], || {
-                    let (here, there) = ((self.told)(command), (self.told)(known));
+                    let (here, there) = ((self.describe)(command), (self.describe)(known));
                     format!(
                         "At index {index} {} delivered “{here}”, but {} had delivered “{there}”.",
                         Server(server),

@@ -133,7 +133,7 @@ impl Liveness {
 
     /// Reports a violation for each time limit that has passed, and records when the highest term first has a leader.
     /// Until the earliest limit is due, this only compares two times.
-    pub fn judge(&mut self, verdicts: &mut Verdicts) {
+    pub fn check(&mut self, verdicts: &mut Verdicts) {
         let now = verdicts.now().at;
         if self.led_at.is_none() && self.led_term == Some(self.highest_term) {
             self.led_at = Some(now);
@@ -202,7 +202,7 @@ impl Liveness {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Moment;
+    use crate::check::StepTime;
     use crate::protocols::kv::store::Op;
     use alloc::rc::Rc;
     use alloc::vec::Vec;
@@ -234,8 +234,8 @@ mod tests {
     /// Returns the properties that are violated at this many seconds of the run.
     fn broken_at(liveness: &mut Liveness, seconds: u64) -> Vec<Property> {
         let mut verdicts = Verdicts::new();
-        verdicts.begin_step(Moment { step: seconds, at: Time(seconds * 1_000_000) });
-        liveness.judge(&mut verdicts);
+        verdicts.begin_step(StepTime { step: seconds, at: Time(seconds * 1_000_000) });
+        liveness.check(&mut verdicts);
         verdicts.violations().iter().map(|violation| violation.property).collect()
     }
 

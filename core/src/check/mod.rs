@@ -7,8 +7,8 @@
 //!
 //! In reading order: [`raft`] checks the five properties of the Raft paper's Figure 3 and the promises on which they
 //! rest, and [`guest`] what shows of them in a user's program; [`service`] the key/value service; [`mapreduce`] jobs and
-//! their files; [`liveness`] what must happen once faults have stopped; and [`stays`] that a stable leader is then not
-//! replaced; [`claims`] what a user's protocol says of itself. Each reports to [`Verdicts`], which keeps the first violation of every [`Property`]. [`linearizable`] and
+//! their files; [`liveness`] what must happen once faults have stopped; and [`stability`] that a stable leader is then not
+//! replaced; [`protocol`] what a user's protocol says of itself. Each reports to [`Verdicts`], which keeps the first violation of every [`Property`]. [`linearizable`] and
 //! [`history`] judge histories of any system.
 //!
 //! A *sweep* runs many random scenarios, one for each seed. A *claim* is a property that a user states for a protocol of their own.
@@ -20,8 +20,8 @@ pub mod service;
 pub mod shards;
 pub mod mapreduce;
 pub mod liveness;
-pub mod stays;
-pub mod claims;
+pub mod stability;
+pub mod protocol;
 pub mod linearizable;
 pub mod history;
 
@@ -32,6 +32,8 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt;
 use serde::{Serialize, Serializer};
+
+pub use crate::compat::check::*;
 
 /// Declares the properties: `Variant "name" When "citation" "sentence";` for each.
 macro_rules! properties {
@@ -170,7 +172,7 @@ properties! {
 }
 
 impl Property {
-    /// Returns true if only sweeps judge the property, and runs that ask for it. These are the properties of progress, and also `leader-stays` and
+    /// Returns true if only sweeps judge the property, and runs that ask for it. These are the properties of progress, and also `leader-stability` and
     /// `paced-retries`, which forbid needless elections and retries.
     pub fn is_liveness(self) -> bool {
         self.when() != When::Always
@@ -217,7 +219,7 @@ impl Serialize for Property {
 
 /// A step of a run, with its time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-pub struct Moment {
+pub struct StepTime {
     /// The step's number.
     pub step: u64,
     /// Its virtual time.
@@ -233,7 +235,7 @@ pub struct Violation {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub claim: Option<&'static str>,
     /// The step in which the violation was detected.
-    pub moment: Moment,
+    pub moment: StepTime,
     /// The nodes involved; the one that acted comes first. Empty if no particular node is to blame.
     pub nodes: Vec<NodeId>,
     /// What happened, in a sentence that a student understands.
@@ -255,7 +257,7 @@ impl Violation {
 /// Writes `the property “election safety” broke in step 812 at 3.401 s: S1 was elected ...`.
 impl fmt::Display for Violation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Moment { step, at } = self.moment;
+        let StepTime { step, at } = self.moment;
         if let Some(claim) = self.claim {
             return write!(f, "the claim “{claim}” broke in step {step} at {at}: {}", self.why);
         }
@@ -274,22 +276,22 @@ pub struct Verdicts {
     found: Vec<Rc<Violation>>,
     /// The step that is being judged.
     #[serde(skip)]
-    now: Moment,
+    now: StepTime,
 }
 
 impl Verdicts {
     /// Creates a list without violations.
     pub const fn new() -> Verdicts {
-        Verdicts { found: Vec::new(), now: Moment { step: 0, at: Time::ZERO } }
+        Verdicts { found: Vec::new(), now: StepTime { step: 0, at: Time::ZERO } }
     }
 
     /// Sets the step that is being judged. Violations that are recorded from now on get its number and time.
-    pub fn begin_step(&mut self, step: Moment) {
+    pub fn begin_step(&mut self, step: StepTime) {
         self.now = step;
     }
 
     /// Returns the step that is being judged.
-    pub fn now(&self) -> Moment {
+    pub fn now(&self) -> StepTime {
         self.now
     }
 
@@ -356,8 +358,8 @@ mod tests {
     fn every_property_has_a_name_of_its_own_and_one_sentence() {
         let names: BTreeSet<_> = Property::ALL.iter().map(|property| property.name()).collect();
         assert_eq!(names.len(), Property::ALL.len());
-        for (place, property) in Property::ALL.iter().enumerate() {
-            assert_eq!(*property as usize, place, "listed in the order of declaration");
+        for (index, property) in Property::ALL.iter().enumerate() {
+            assert_eq!(*property as usize, index, "listed in the order of declaration");
             assert!(property.sentence().ends_with('.') && !property.citation().is_empty());
         }
     }
@@ -365,7 +367,7 @@ mod tests {
     #[test]
     fn only_the_first_violation_of_a_property_is_kept_and_tells_where_it_was() {
         let mut verdicts = Verdicts::new();
-        let moment = |step| Moment { step, at: Time(step * 1_000) };
+        let moment = |step| StepTime { step, at: Time(step * 1_000) };
         verdicts.begin_step(moment(7));
         verdicts.broken(Property::SingleVote, &[NodeId(1)], || "twice".to_string());
         verdicts.begin_step(moment(8));

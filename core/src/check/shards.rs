@@ -160,7 +160,7 @@ impl Checker {
         let has_returned = before.is_some_and(|before| before.history.count() < after.history.count());
         if let Some(last) = after.history.last().filter(|_| has_returned) {
             let floor = self.floors.get(&node).copied().unwrap_or_default();
-            if let Err((property, why)) = self.judge_answer(&last.op, &last.reply, floor) {
+            if let Err((property, why)) = self.check_answer(&last.op, &last.reply, floor) {
                 verdicts.broken(property, &[node], || why);
             }
         }
@@ -175,7 +175,7 @@ impl Checker {
     }
 
     /// Records an answer, and fails with the property that it breaks. `floor` is the key's highest known version when `op` began.
-    fn judge_answer(&mut self, op: &Op, reply: &Reply, floor: u64) -> Result<(), (Property, String)> {
+    fn check_answer(&mut self, op: &Op, reply: &Reply, floor: u64) -> Result<(), (Property, String)> {
         let key = op.key();
         let stale = |version| {
             let found = if version == 0 { "no value".into() } else { format!("version {version}") };

@@ -2,6 +2,16 @@
 //!
 //! Each module here has the earlier names of the module that it is named after, which re-exports them with one line.
 
+/// Defines earlier names of methods, each as `fn old(arguments) -> Result = new;`.
+macro_rules! renamed_methods {
+    ($(fn $old:ident($($argument:ident: $type:ty),*) $(-> $result:ty)? = $new:ident;)+) => {$(
+        #[doc = concat!("The earlier name of [`Self::", stringify!($new), "`].")]
+        pub fn $old($($argument: $type),*) $(-> $result)? {
+            Self::$new($($argument),*)
+        }
+    )+};
+}
+
 pub(crate) mod base;
 pub(crate) mod protocols;
 pub(crate) mod sim;

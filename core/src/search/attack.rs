@@ -4,21 +4,21 @@
 //! gets far enough to show a mistake. Every fault is a recorded act, so a run that is found can be replayed and made small.
 //!
 //! An *act* is a fault or a request from outside. A *strike* is one use of a tactic. A cluster's *patience* is about how long a node waits
-//! before it gives up on another. `Dice::happens(n)` is true `n` times in a thousand.
+//! before it gives up on another. `Rng::happens(n)` is true `n` times in a thousand.
 
-use super::futures::Trouble;
+use super::random::FaultCategory;
 use super::searchable::Searchable;
 use crate::base::time::{Span, Time};
 use crate::check::Violation;
 use crate::node::{Node, NodeId};
-use crate::sim::timeline::{Recorded, Script};
-use crate::sim::{Cause, Deed, Fault, FlightAction, FlightId, Gate, Status, World};
-use crate::swarm::dice::{Dice, Spans};
+use crate::sim::timeline::{Recorded, SavedRun};
+use crate::sim::{Cause, Fault, FlightAction, FlightId, Gate, Status, World, WorldEvent};
+use crate::swarm::rng::{Rng, Spans};
 use alloc::string::String;
 use alloc::vec::Vec;
 
 /// A run is given up after this many steps, so that a protocol that floods its network cannot hold up a search.
-const MOST_STEPS: u64 = 100_000;
+const MAX_STEPS: u64 = 100_000;
 
 /// A run that an adversary continues.
 #[derive(Clone, Debug)]
@@ -37,13 +37,13 @@ pub struct Attack<S: Searchable> {
 
 /// Declares the tactics: for each its variant, its category and its weight.
 macro_rules! tactics {
-    ($($(#[$doc:meta])* $tactic:ident $trouble:ident $weight:literal;)+) => {
+    ($($(#[$doc:meta])* $tactic:ident $category:ident $weight:literal;)+) => {
         /// A kind of fault.
         #[derive(Clone, Copy, Debug)]
         enum Tactic { $($(#[$doc])* $tactic,)+ }
 
         /// The tactics, each with its category and its weight.
-        const TACTICS: &[(Tactic, Trouble, u32)] = &[$((Tactic::$tactic, Trouble::$trouble, $weight)),+];
+        const TACTICS: &[(Tactic, FaultCategory, u32)] = &[$((Tactic::$tactic, FaultCategory::$category, $weight)),+];
     };
 }
 
@@ -67,14 +67,14 @@ tactics! {
 
 /// The adversary of one run.
 struct Adversary {
-    dice: Dice,
+    rng: Rng,
     tactics: Vec<(Tactic, u32)>,
     /// The nodes that may fail.
     targets: Vec<NodeId>,
     /// The lengths of faults.
     spans: Spans,
     /// The number of strikes that it may still make.
-    strikes_left: u32,
+    faults_left: u32,
     /// The faults that end earlier ones, each with its time.
     repairs: Vec<(Time, Fault)>,
 }
@@ -95,7 +95,7 @@ impl<S: Searchable> Attack<S> {
         acts: Vec<Recorded<S::Act>>,
     ) -> Attack<S> {
         let (violations_before, step_limit) =
-            (subject.verdicts().violations().len(), world.steps() + MOST_STEPS);
+            (subject.verdicts().violations().len(), world.steps() + MAX_STEPS);
         Attack { config, subject, world, acts, violations_before, step_limit }
     }
 
@@ -110,33 +110,33 @@ impl<S: Searchable> Attack<S> {
     }
 
     /// Returns the run in the form in which it is saved and replayed, ending at this moment.
-    pub fn script(&self) -> Script<S> {
-        Script::of(self.config.clone(), self.acts.clone(), &self.subject, &self.world)
+    pub fn saved_run(&self) -> SavedRun<S> {
+        SavedRun::of(self.config.clone(), self.acts.clone(), &self.subject, &self.world)
     }
 
-    /// Runs for the time `lasts` with random requests, and random faults of the categories `troubles`; `seed` determines both. Stops early
-    /// at a violation or at the limit on steps. Faults may still last when it returns: `calm` ends them.
-    pub fn strike(&mut self, seed: u64, lasts: Span, troubles: &[Trouble]) {
+    /// Runs for the time `lasts` with random requests, and random faults of the categories `categories`; `seed` determines both. Stops early
+    /// at a violation or at the limit on steps. Faults may still last when it returns: `recover` ends them.
+    pub fn inject(&mut self, seed: u64, lasts: Span, categories: &[FaultCategory]) {
         let (end, patience) = (self.world.now() + lasts, S::patience(&self.config));
         let targets = self.world.ids().filter(|&node| self.subject.may_fail(node)).collect();
-        let mut adversary = Adversary::new(seed, troubles, targets, patience);
+        let mut adversary = Adversary::new(seed, categories, targets, patience);
         // Of 1,000 steps that change or save a node's state, this many are followed by a strike; of other steps a tenth as many.
-        let strikes_per_mille = adversary.dice.pick(&[15, 40, 100, 250]).unwrap_or(0);
+        let faults_per_mille = adversary.rng.pick(&[15, 40, 100, 250]).unwrap_or(0);
         // Strikes also come at random times, as requests do. These are the longest pauses between two of them.
-        let strike_gap = Span(patience.0 * u64::from(adversary.dice.between(1, 12)) / 4);
-        let request_gap = Span(patience.0 / u64::from(adversary.dice.between(1, 10)));
-        let mut next_strike = self.world.now() + adversary.dice.within(Span::ZERO, strike_gap);
-        let mut next_request = self.world.now() + adversary.dice.within(Span::ZERO, request_gap);
+        let fault_gap = Span(patience.0 * u64::from(adversary.rng.between(1, 12)) / 4);
+        let request_gap = Span(patience.0 / u64::from(adversary.rng.between(1, 10)));
+        let mut next_fault = self.world.now() + adversary.rng.within(Span::ZERO, fault_gap);
+        let mut next_request = self.world.now() + adversary.rng.within(Span::ZERO, request_gap);
         while !self.is_over() {
             let next_repair = adversary.repairs.iter().map(|&(at, _)| at).min().unwrap_or(end);
             let mut faults = Vec::new();
-            if self.step(next_repair.min(next_strike).min(next_request).min(end)) {
+            if self.step(next_repair.min(next_fault).min(next_request).min(end)) {
                 let step = self.world.last_step();
                 // `change` is set if the node's visible state changed, and `Durable` means that one of its writes was completed.
                 let changes_state = step.change.is_some() || matches!(step.cause, Cause::Durable { .. });
-                let per_mille = if changes_state { strikes_per_mille } else { strikes_per_mille / 10 };
-                if adversary.dice.happens(per_mille) {
-                    faults = adversary.strike(&self.world, step.node());
+                let per_mille = if changes_state { faults_per_mille } else { faults_per_mille / 10 };
+                if adversary.rng.happens(per_mille) {
+                    faults = adversary.inject(&self.world, step.node());
                 }
             } else if self.world.now() >= end {
                 return;
@@ -144,12 +144,12 @@ impl<S: Searchable> Attack<S> {
                 faults.extend(
                     adversary.repairs.extract_if(.., |(at, _)| *at <= next_repair).map(|(_, fault)| fault),
                 );
-            } else if self.world.now() >= next_strike {
-                next_strike += adversary.dice.within(Span(1), strike_gap);
-                faults = adversary.strike(&self.world, None);
+            } else if self.world.now() >= next_fault {
+                next_fault += adversary.rng.within(Span(1), fault_gap);
+                faults = adversary.inject(&self.world, None);
             } else {
-                next_request += adversary.dice.within(Span(1), request_gap);
-                if let Some(request) = self.subject.request(&self.world, &mut adversary.dice) {
+                next_request += adversary.rng.within(Span(1), request_gap);
+                if let Some(request) = self.subject.request(&self.world, &mut adversary.rng) {
                     self.act(request);
                 }
             }
@@ -158,7 +158,7 @@ impl<S: Searchable> Attack<S> {
     }
 
     /// Ends all faults, and runs until nothing is left to check, for at most an hour. `latency` is how long messages usually take.
-    pub fn calm(&mut self, latency: (Span, Span)) {
+    pub fn recover(&mut self, latency: (Span, Span)) {
         for repair in repairs(&self.world, latency) {
             self.act(repair.into());
         }
@@ -203,15 +203,15 @@ impl<S: Searchable> Attack<S> {
 }
 
 impl Adversary {
-    /// Draws an adversary. It uses about half of the tactics that `troubles` allows, and at least one. `targets` are the nodes that may
+    /// Draws an adversary. It uses about half of the tactics that `categories` allows, and at least one. `targets` are the nodes that may
     /// fail, and `patience` sets the scale for how long faults last.
-    fn new(seed: u64, troubles: &[Trouble], targets: Vec<NodeId>, patience: Span) -> Adversary {
-        let mut dice = Dice::new(seed, 0);
-        let allowed = TACTICS.iter().filter(|(_, trouble, _)| troubles.contains(trouble));
+    fn new(seed: u64, categories: &[FaultCategory], targets: Vec<NodeId>, patience: Span) -> Adversary {
+        let mut rng = Rng::new(seed, 0);
+        let allowed = TACTICS.iter().filter(|(_, category, _)| categories.contains(category));
         let allowed: Vec<(Tactic, u32)> = allowed.map(|&(tactic, _, weight)| (tactic, weight)).collect();
         // One tactic is always in use, with the weight 4. Each allowed tactic also joins with a chance of 40%.
-        let guaranteed = dice.weighted(&allowed).map(|tactic| (tactic, 4));
-        let tactics = allowed.into_iter().filter(|_| dice.happens(400)).chain(guaranteed).collect();
+        let guaranteed = rng.weighted(&allowed).map(|tactic| (tactic, 4));
+        let tactics = allowed.into_iter().filter(|_| rng.happens(400)).chain(guaranteed).collect();
         // Returns this many thousandths of the patience.
         let part = |thousandths: u64| Span(patience.0 * thousandths / 1_000);
         let spans = Spans {
@@ -219,29 +219,28 @@ impl Adversary {
             medium: (part(40), part(1_000)),
             long: (part(1_000), part(4_000)),
         };
-        let strikes_left = dice.pick(&[3, 6, 12, 24, 60]).unwrap_or(0);
-        Adversary { dice, tactics, targets, spans, strikes_left, repairs: Vec::new() }
+        let faults_left = rng.pick(&[3, 6, 12, 24, 60]).unwrap_or(0);
+        Adversary { rng, tactics, targets, spans, faults_left, repairs: Vec::new() }
     }
 
     /// Draws the faults of one tactic, and plans their end. The list is empty if the tactic has no target or all strikes are used.
     /// `actor` is the node of the step just taken, which is the most likely target.
-    fn strike<N: Node>(&mut self, world: &World<N>, actor: Option<NodeId>) -> Vec<Fault> {
+    fn inject<N: Node>(&mut self, world: &World<N>, actor: Option<NodeId>) -> Vec<Fault> {
         let (faults, repairs) = self.draw(world, actor).unwrap_or_default();
-        self.strikes_left -= u32::from(!faults.is_empty());
+        self.faults_left -= u32::from(!faults.is_empty());
         // `span` draws a short, a medium or a long time from these ranges.
-        let end = world.now() + self.dice.span(&self.spans);
+        let end = world.now() + self.rng.span(&self.spans);
         self.repairs.extend(repairs.into_iter().map(|repair| (end, repair)));
         faults
     }
 
     /// Draws faults of one tactic, and the faults that end them; none if all strikes are used or the tactic cannot be applied now.
     fn draw<N: Node>(&mut self, world: &World<N>, actor: Option<NodeId>) -> Option<(Vec<Fault>, Vec<Fault>)> {
-        let dice = &mut self.dice;
-        let tactic = dice.weighted(&self.tactics).filter(|_| self.strikes_left > 0)?;
+        let rng = &mut self.rng;
+        let tactic = rng.weighted(&self.tactics).filter(|_| self.faults_left > 0)?;
         let up: Vec<NodeId> =
             self.targets.iter().copied().filter(|&node| world.status(node) == Status::Up).collect();
-        let node =
-            actor.filter(|actor| up.contains(actor) && dice.happens(700)).or_else(|| dice.pick(&up))?;
+        let node = actor.filter(|actor| up.contains(actor) && rng.happens(700)).or_else(|| rng.pick(&up))?;
         // The result for a fault that lasts until `repair` ends it.
         let lasting = |fault, repair| Some(([fault].into(), [repair].into()));
         // The result for a fault that needs no repair.
@@ -256,7 +255,7 @@ impl Adversary {
             Tactic::Pause => lasting(Fault::Pause { node }, Fault::Resume { node }),
             Tactic::Split => {
                 // Draws whether a node is on the same side of the partition as `node`.
-                let with_node = |other: &NodeId| *other == node || dice.happens(400);
+                let with_node = |other: &NodeId| *other == node || rng.happens(400);
                 let (one, other): (Vec<_>, Vec<_>) = self.targets.iter().copied().partition(with_node);
                 lasting(Fault::Partition { groups: [one, other].into() }, Fault::Heal)
             }
@@ -266,18 +265,16 @@ impl Adversary {
                 lasting(Fault::Partition { groups: [[node].into(), others].into() }, Fault::Heal)
             }
             Tactic::CutOneWay => {
-                let other = dice.pick(&self.targets).filter(|&other| other != node)?;
-                let (from, to) = if dice.happens(500) { (node, other) } else { (other, node) };
+                let other = rng.pick(&self.targets).filter(|&other| other != node)?;
+                let (from, to) = if rng.happens(500) { (node, other) } else { (other, node) };
                 lasting(
                     Fault::Link { from, to, state: Gate::Cut },
                     Fault::Link { from, to, state: Gate::Open },
                 )
             }
-            Tactic::Drop => on_flight(pick_flight(world, dice)?, FlightAction::Drop),
-            Tactic::Duplicate => on_flight(pick_flight(world, dice)?, FlightAction::Duplicate),
-            Tactic::Delay => {
-                on_flight(pick_flight(world, dice)?, FlightAction::Delay(dice.span(&self.spans)))
-            }
+            Tactic::Drop => on_flight(pick_flight(world, rng)?, FlightAction::Drop),
+            Tactic::Duplicate => on_flight(pick_flight(world, rng)?, FlightAction::Duplicate),
+            Tactic::Delay => on_flight(pick_flight(world, rng)?, FlightAction::Delay(rng.span(&self.spans))),
             // Only one fault of link quality runs at a time. A second one would take the faulty quality for the usual one.
             Tactic::Loss | Tactic::Jitter
                 if self.repairs.iter().any(|(_, one)| matches!(one, Fault::Quality { .. })) =>
@@ -288,17 +285,17 @@ impl Adversary {
                 // These faults set all links alike, so any link shows the usual quality. The ratio is converted to thousandths.
                 let usual = world.quality(node, node).loss;
                 let usual = usual.of * 1_000 / usual.out_of.max(1);
-                lasting(quality_fault(None, Some(dice.between(100, 500))), quality_fault(None, Some(usual)))
+                lasting(quality_fault(None, Some(rng.between(100, 500))), quality_fault(None, Some(usual)))
             }
             Tactic::Jitter => {
                 let usual = world.quality(node, node).latency;
-                let longest = usual.1 + dice.within(self.spans.medium.0, self.spans.medium.1);
+                let longest = usual.1 + rng.within(self.spans.medium.0, self.spans.medium.1);
                 lasting(quality_fault(Some((usual.0, longest)), None), quality_fault(Some(usual), None))
             }
             Tactic::Fire => {
                 let all =
                     world.ids().flat_map(|node| world.timers(node).map(move |(timer, _)| (node, timer)));
-                let (node, timer) = dice.pick(&all.collect::<Vec<_>>())?;
+                let (node, timer) = rng.pick(&all.collect::<Vec<_>>())?;
                 once(Fault::Fire { node, timer: N::timer_name(timer) })
             }
             Tactic::SlowDisk => lasting(Fault::Stall { node }, Fault::Unstall { node }),
@@ -307,14 +304,14 @@ impl Adversary {
 }
 
 /// Picks a message in flight as the target of a fault: one that the last step has sent, or else any; none if there is no message.
-fn pick_flight<N: Node>(world: &World<N>, dice: &mut Dice) -> Option<FlightId> {
+fn pick_flight<N: Node>(world: &World<N>, rng: &mut Rng) -> Option<FlightId> {
     // A step's `deeds` are what the world did in it, and `Departed` is a message that left its sender.
-    let sent = world.last_step().deeds.iter().filter_map(|deed| match deed {
-        Deed::Departed { flight, .. } => Some(*flight),
+    let sent = world.last_step().deeds.iter().filter_map(|event| match event {
+        WorldEvent::Departed { flight, .. } => Some(*flight),
         _ => None,
     });
     let all = || world.flights_in_order().map(|flight| flight.id).collect::<Vec<_>>();
-    dice.pick(&sent.collect::<Vec<_>>()).or_else(|| dice.pick(&all()))
+    rng.pick(&sent.collect::<Vec<_>>()).or_else(|| rng.pick(&all()))
 }
 
 /// Returns the fault that gives all links this range of latency or this loss, in thousandths. `None` leaves a setting as it is.

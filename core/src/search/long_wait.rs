@@ -6,15 +6,15 @@
 //!
 //! A `Play` is a copy of the run to which faults can be done, and a *script* is a run in the form in which it is saved.
 
-use super::futures::Here;
+use super::random::StartState;
 use crate::base::time::{Span, Time};
 use crate::cluster::member::View;
 use crate::cluster::{Act, Member, Watch};
 use crate::node::NodeId;
-use crate::sim::timeline::Script;
+use crate::sim::timeline::SavedRun;
 use crate::sim::{Fault, Status, World};
-use crate::swarm::dice::Dice;
-use crate::swarm::play::{Onlooker, Play, Turn};
+use crate::swarm::play::{Observer, Play, Turn};
+use crate::swarm::rng::Rng;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -27,7 +27,7 @@ pub struct LongWait {
     wait: Wait,
     /// The first time at which the client has waited too long.
     deadline: Time,
-    dice: Dice,
+    rng: Rng,
     shortest: Option<(Vec<Fault>, Play)>,
 }
 
@@ -40,7 +40,7 @@ struct Wait {
     is_over: bool,
 }
 
-impl Onlooker for Wait {
+impl Observer for Wait {
     /// Marks the wait as over once the client's operation is no longer pending.
     fn see(&mut self, world: &World<Member>, _: &Watch) {
         let Some(View::Client(view)) = world.view(self.client) else { return };
@@ -52,19 +52,19 @@ impl Onlooker for Wait {
 }
 
 impl LongWait {
-    /// Creates a search from the moment `here` for a wait longer than `limit`.
-    /// A pending wait of the first running client counts from `here`.
+    /// Creates a search from the moment `start` for a wait longer than `limit`.
+    /// A pending wait of the first running client counts from `start`.
     ///
     /// # Errors
     /// If the limit is not between 1 ms and a minute, or no client is running.
-    pub fn new(here: &Here, limit: Span) -> Result<LongWait, String> {
+    pub fn new(start: &StartState, limit: Span) -> Result<LongWait, String> {
         if !(Span::millis(1)..=Span::secs(60)).contains(&limit) {
             return Err(format!("a wait of {limit} cannot be searched for: use 1 ms to 60 s"));
         }
-        if here.config().protocol.is_some() {
+        if start.config().protocol.is_some() {
             return Err("this searches the key/value service: for a protocol, claim how long `asked` may have `waited`".into());
         }
-        let mut start = here.play();
+        let mut start = start.play();
         let client = start.watch.roster().clients().find(|&client| start.world.status(client) == Status::Up);
         let client = client.ok_or("no client is running: restart one, or begin a new run with a client")?;
         let mut wait = Wait { client, number: None, is_over: false };
@@ -74,7 +74,7 @@ impl LongWait {
             return Err("the clients of this run take no operations".into());
         }
         let deadline = start.world.now() + limit + Span::micros(1);
-        Ok(LongWait { start, wait, deadline, dice: Dice::new(0, 0), shortest: None })
+        Ok(LongWait { start, wait, deadline, rng: Rng::new(0, 0), shortest: None })
     }
 
     /// Tries one more run, and keeps it if it is the shortest with a long wait. Returns false if no run can be shorter, because the client
@@ -84,16 +84,16 @@ impl LongWait {
         let mut servers: Vec<NodeId> = play.watch.roster().servers().collect();
         servers.retain(|&server| play.world.status(server) == Status::Up);
         // A run with more faults than the shortest one so far cannot be shorter.
-        let most_faults = self.faults().map_or(servers.len(), <[Fault]>::len);
+        let max_faults = self.faults().map_or(servers.len(), <[Fault]>::len);
         let mut faults = Vec::new();
-        for _ in 0..self.dice.between(0, most_faults as u32) {
+        for _ in 0..self.rng.between(0, max_faults as u32) {
             let pause = self.draw_pause();
             if !still_waits((play.world.now() + pause).min(self.deadline), &mut play, &mut wait) {
                 return true;
             }
-            let node = servers.swap_remove(self.dice.below(servers.len() as u32) as usize);
+            let node = servers.swap_remove(self.rng.below(servers.len() as u32) as usize);
             let kinds = [Fault::Crash { node }, Fault::Pause { node }, Fault::Isolate { node }];
-            let fault = &kinds[self.dice.below(3) as usize];
+            let fault = &kinds[self.rng.below(3) as usize];
             play.act(fault.clone().into(), None, &mut wait);
             faults.push(fault.clone());
         }
@@ -115,16 +115,16 @@ impl LongWait {
     }
 
     /// Returns the shortest run so far, which ends as soon as the client has waited too long; none if no such run was found.
-    pub fn script(&self) -> Option<Script<Watch>> {
-        self.shortest.as_ref().map(|(_, play)| play.script())
+    pub fn saved_run(&self) -> Option<SavedRun<Watch>> {
+        self.shortest.as_ref().map(|(_, play)| play.saved_run())
     }
 
     /// Draws the time before the next fault: zero, up to a few message latencies, or up to two election time-outs.
     fn draw_pause(&mut self) -> Span {
         let config = &self.start.plan.config;
         let longest =
-            [0, config.latency.1.0 * 4, config.election_timeout.1.0 * 2][self.dice.below(3) as usize];
-        self.dice.within(Span::ZERO, Span(longest))
+            [0, config.latency.1.0 * 4, config.election_timeout.1.0 * 2][self.rng.below(3) as usize];
+        self.rng.within(Span::ZERO, Span(longest))
     }
 }
 
@@ -146,7 +146,7 @@ mod tests {
     fn search(clients: u16, limit: Span) -> Result<LongWait, String> {
         let mut run = Timeline::open(Config { clients, workers: 0, ..Config::default() })?;
         while run.step(Time(2_000_000)) {}
-        let mut search = LongWait::new(&Here::at(&run), limit)?;
+        let mut search = LongWait::new(&StartState::at(&run), limit)?;
         let _ = (0..300).all(|_| search.advance());
         Ok(search)
     }
@@ -156,7 +156,7 @@ mod tests {
         for (limit, faults) in [(Span::millis(5), 0), (Span::millis(300), 1), (Span::secs(20), 3)] {
             let search = search(1, limit).unwrap();
             assert_eq!(search.faults().unwrap().len(), faults, "{limit}");
-            let mut run = Timeline::from_script(search.script().unwrap()).unwrap();
+            let mut run = Timeline::from_saved_run(search.saved_run().unwrap()).unwrap();
             while run.step(search.deadline) {}
             let operation = run.subject().operations().latest().next().unwrap();
             assert!(operation.returned.is_none() && run.now().at.since(operation.called.at) > limit);

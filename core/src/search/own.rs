@@ -5,15 +5,15 @@
 //! An *act* is a fault or a request from outside. `Verdicts` collects the violations that a checker reports.
 
 use super::attack::Attack;
-use super::futures::Trouble;
+use super::random::FaultCategory;
 use super::searchable::Searchable;
 use super::shrink::Shrink;
 use crate::base::time::Span;
-use crate::check::{Moment, Verdicts, Violation};
+use crate::check::{StepTime, Verdicts, Violation};
 use crate::node::{Message as _, Node, NodeId};
-use crate::sim::timeline::{Script, Subject, Timeline};
+use crate::sim::timeline::{SavedRun, Subject, Timeline};
 use crate::sim::{Action, Cause, Fault, Found, Quality, Settings, Step, World};
-use crate::swarm::dice::Dice;
+use crate::swarm::rng::Rng;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -36,7 +36,7 @@ pub trait System: Clone + Debug + Default {
     fn nodes() -> Vec<<Self::Node as Node>::Config>;
 
     /// Draws a request and the node that gets it; none to make no request now. It is called a few times in each `PATIENCE`.
-    fn request(_world: &World<Self::Node>, _dice: &mut Dice) -> Option<(NodeId, Request<Self>)> {
+    fn request(_world: &World<Self::Node>, _rng: &mut Rng) -> Option<(NodeId, Request<Self>)> {
         None
     }
 
@@ -82,8 +82,8 @@ pub struct Finding<S: System> {
     pub violation: Violation,
     /// A sentence for each act, with its time.
     pub acts: Vec<String>,
-    /// The run. A [`Timeline`] replays and rewinds it, and [`Script::to_json`] saves it.
-    pub script: Script<Checked<S>>,
+    /// The run. A [`Timeline`] replays and rewinds it, and [`SavedRun::to_json`] saves it.
+    pub script: SavedRun<Checked<S>>,
 }
 
 /// Writes the acts and the violation, one in each line.
@@ -103,13 +103,13 @@ pub fn find<S: System>(seeds: Range<u64>, lasts: Span) -> Option<Finding<S>> {
     let (claim, script) = seeds.into_iter().find_map(|seed| {
         let mut run = Attack::<Checked<S>>::open(&seed).ok()?;
         // Runs for `lasts` under random requests and all kinds of fault, and stops at the first violation.
-        run.strike(seed, lasts, &Trouble::ALL);
-        Some((run.broken()?.name(), run.script()))
+        run.inject(seed, lasts, &FaultCategory::ALL);
+        Some((run.broken()?.name(), run.saved_run()))
     })?;
     let mut shrink = Shrink::of(&script, claim).expect(REPEATS);
     while shrink.advance() {}
-    let script = shrink.script();
-    let mut run = Timeline::from_script(script.clone()).expect(REPEATS);
+    let script = shrink.saved_run();
+    let mut run = Timeline::from_saved_run(script.clone()).expect(REPEATS);
     let mut acts = Vec::new();
     // `script.saved` is the time and the step at which the script ends, which is the violation.
     while run.now().step < script.saved.step && run.step(script.saved.at) {
@@ -129,7 +129,7 @@ fn describe_act<N: Node>(step: &Step<N>) -> Option<String> {
             format!("“{}” from {from} to {to} was {}", body.kind().name, fate.done())
         }
         // `told` describes the fault in a sentence, with the closure's names for the nodes.
-        (Cause::Action(Action::Fault(fault)), _) => fault.told(&|node| format!("{node}")),
+        (Cause::Action(Action::Fault(fault)), _) => fault.describe(&|node| format!("{node}")),
         (Cause::Action(Action::Call(node, request)), _) => format!("{node} was asked: {request:?}"),
         _ => return None,
     };
@@ -153,7 +153,7 @@ impl<S: System> Subject for Checked<S> {
     /// Runs the system's `check` on the step that the world has just taken.
     fn observe(&mut self, world: &World<S::Node>, _: &mut Vec<()>) {
         // Violations that the check reports get this step and time.
-        self.verdicts.begin_step(Moment { step: world.steps(), at: world.now() });
+        self.verdicts.begin_step(StepTime { step: world.steps(), at: world.now() });
         self.system.check(world, &mut self.verdicts);
     }
 
@@ -187,7 +187,7 @@ impl<S: System> Searchable for Checked<S> {
     }
 
     /// Lets the system draw a request, and wraps it as an act; none if the system makes no request now.
-    fn request(&self, world: &World<S::Node>, dice: &mut Dice) -> Option<Self::Act> {
-        S::request(world, dice).map(|(node, request)| Act::Call(node, request))
+    fn request(&self, world: &World<S::Node>, rng: &mut Rng) -> Option<Self::Act> {
+        S::request(world, rng).map(|(node, request)| Act::Call(node, request))
     }
 }

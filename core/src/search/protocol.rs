@@ -2,16 +2,16 @@
 //!
 //! A protocol is a JavaScript program, and its *claims* must hold `always`, or `eventually` after the faults. Its *plan* lists the client's
 //! requests. It *hides state* if a function remembers something outside the declared fields, so that runs do not replay.
-//! `Attack::strike` runs a cluster under faults, and `Attack::calm` ends them and runs on until the claims are judged.
+//! `Attack::inject` runs a cluster under faults, and `Attack::recover` ends them and runs on until the claims are judged.
 
 use super::attack::Attack;
-use super::futures::Trouble;
+use super::random::FaultCategory;
 use crate::base::time::Span;
 use crate::cluster::protocol::failure;
 use crate::cluster::{Config, Watch};
-use crate::protocols::scripted::Mistake;
-use crate::sim::timeline::{Script, Target, Timeline};
-use crate::swarm::dice::Dice;
+use crate::protocols::scripted::ProtocolError;
+use crate::sim::timeline::{SavedRun, Target, Timeline};
+use crate::swarm::rng::Rng;
 use alloc::string::String;
 
 /// The number of runs under faults that a trial takes, after one without.
@@ -34,15 +34,15 @@ pub(super) fn lasts(run: &Attack<Watch>, seed: u64) -> Span {
         plan.last().map_or(0, |last| Span::millis(last.at.into()).0.saturating_sub(run.world.now().0));
     let longest = Span(until_last_request) + AFTER_THE_PLAN;
     // The 1 selects another sequence of draws than the adversary's, which has the same seed.
-    Dice::new(seed, 1).within(Span(longest.0 / 3), longest)
+    Rng::new(seed, 1).within(Span(longest.0 / 3), longest)
 }
 
 /// Runs a protocol from its beginning under the faults of a seed, and then without faults until all planned requests are made and
 /// the `eventually` claims are judged. A violation or the limit on steps ends the run sooner.
 pub fn run(config: &Config, seed: u64) -> Result<Attack<Watch>, String> {
     let mut run = Attack::open(&Config { seed, ..config.clone() })?;
-    run.strike(seed, lasts(&run, seed), &Trouble::ALL);
-    run.calm(config.latency);
+    run.inject(seed, lasts(&run, seed), &FaultCategory::ALL);
+    run.recover(config.latency);
     Ok(run)
 }
 
@@ -51,22 +51,22 @@ pub fn run(config: &Config, seed: u64) -> Result<Attack<Watch>, String> {
 ///
 /// # Errors
 /// If the protocol cannot run at all: it does not load, or it keeps state where the engine cannot see it.
-pub fn trial(config: &Config) -> Result<Option<Mistake>, Mistake> {
+pub fn trial(config: &Config) -> Result<Option<ProtocolError>, ProtocolError> {
     let Some(program) = config.loaded()? else { return Ok(None) };
-    let start = Attack::<Watch>::open(config).map_err(|why| Mistake::new(None, why))?;
+    let start = Attack::<Watch>::open(config).map_err(|why| ProtocolError::new(None, why))?;
     // `remembers_nothing` records each call of the protocol in these runs, repeats it afterwards, and fails if an answer differs.
     program.remembers_nothing(|| {
         (0..=TRIAL_RUNS).find_map(|seed| {
             let mut run = start.clone();
             let is_fault_free = seed == 0;
-            run.strike(seed, TRIAL_LASTS, if is_fault_free { &[] } else { &Trouble::ALL });
+            run.inject(seed, TRIAL_LASTS, if is_fault_free { &[] } else { &FaultCategory::ALL });
             if is_fault_free && run.world.steps() < FEW_STEPS && lasts(&run, seed) <= TRIAL_LASTS {
-                run.calm(config.latency);
+                run.recover(config.latency);
             }
             // Returns the mistake that a claim has made, such as an exception. Only the run without faults counts for that.
-            let claim_mistake = || run.subject.claims().filter(|_| is_fault_free)?.mistake();
+            let property_error = || run.subject.claims().filter(|_| is_fault_free)?.error();
             // A handler's mistake crashes its node and ends the run, so `failure` looks for it in the last step.
-            failure(run.world.last_step()).cloned().or_else(claim_mistake)
+            failure(run.world.last_step()).cloned().or_else(property_error)
         })
     })
 }
@@ -75,10 +75,10 @@ pub fn trial(config: &Config) -> Result<Option<Mistake>, Mistake> {
 ///
 /// # Errors
 /// If it does. The mistake names the handler.
-pub fn confirm(script: &Script<Watch>) -> Result<(), Mistake> {
-    let Some(program) = script.config.loaded()? else { return Ok(()) };
-    let mut run = Timeline::from_script(script.clone()).map_err(|why| Mistake::new(None, why))?;
+pub fn confirm(saved_run: &SavedRun<Watch>) -> Result<(), ProtocolError> {
+    let Some(program) = saved_run.config.loaded()? else { return Ok(()) };
+    let mut run = Timeline::from_saved_run(saved_run.clone()).map_err(|why| ProtocolError::new(None, why))?;
     // Replays to the script's end. `remembers_nothing` repeats each call of the protocol, and fails if an answer differs.
-    let end = Target { at: script.saved.at, step: Some(script.saved.step) };
+    let end = Target { at: saved_run.saved.at, step: Some(saved_run.saved.step) };
     program.remembers_nothing(|| run.seek(end, &mut || true)).map(drop)
 }

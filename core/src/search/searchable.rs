@@ -4,13 +4,13 @@
 
 use crate::base::time::Span;
 use crate::check::Verdicts;
-use crate::check::claims::Claims;
+use crate::check::protocol::ProtocolChecker;
 use crate::cluster::{Act, Config, Kind, Watch};
 use crate::node::NodeId;
-use crate::protocols::scripted::client::PATIENCE;
+use crate::protocols::scripted::client::RETRY_TIMEOUT;
 use crate::sim::timeline::Subject;
 use crate::sim::{Fault, World};
-use crate::swarm::dice::Dice;
+use crate::swarm::rng::Rng;
 use core::fmt::Debug;
 
 /// A cluster with its checkers, in which runs can be searched and made small. [`own`](super::own) implements it for your own nodes.
@@ -45,7 +45,7 @@ pub trait Searchable: Subject<Config: Debug + Eq, Act: Debug + Eq + From<Fault>>
     }
 
     /// Draws a request to make now; none if the cluster makes its own requests.
-    fn request(&self, _world: &World<Self::Node>, _dice: &mut Dice) -> Option<Self::Act> {
+    fn request(&self, _world: &World<Self::Node>, _rng: &mut Rng) -> Option<Self::Act> {
         None
     }
 
@@ -70,7 +70,7 @@ impl Searchable for Watch {
 
     /// Returns the client's retry time-out for a user's protocol, and the longest election time-out for Raft.
     fn patience(config: &Config) -> Span {
-        if config.protocol.is_some() { PATIENCE } else { config.election_timeout.1 }
+        if config.protocol.is_some() { RETRY_TIMEOUT } else { config.election_timeout.1 }
     }
 
     /// Turns off the records that only the page shows, so that a search runs faster.
@@ -90,6 +90,6 @@ impl Searchable for Watch {
 
     /// Returns true if the claims of a user's protocol need no more steps to be judged. Always true for other clusters.
     fn is_settled(&self) -> bool {
-        self.claims().is_none_or(Claims::is_settled)
+        self.claims().is_none_or(ProtocolChecker::is_settled)
     }
 }

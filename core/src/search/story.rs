@@ -17,5 +17,5 @@ pub fn trial_of_story(story: &Scenario) -> Result<(), ScenarioError> {
     // The trial needs the protocol's planned requests, even if the story turns them off with `quiet`.
     let protocol = Some(Protocol { quiet: false, ..source.protocol.clone() });
     // A mistake in a handler is dropped here: only a protocol that cannot run is an error. `blame` finds its line in the story.
-    trial(&Config { protocol, ..story.config.clone() }).map(drop).map_err(|mistake| source.blame(&mistake))
+    trial(&Config { protocol, ..story.config.clone() }).map(drop).map_err(|error| source.blame(&error))
 }

@@ -76,7 +76,7 @@ pub enum ActionError {
 
 impl ActionError {
     /// Describes why the action is not possible, as part of a sentence. `name` returns a node's name for display.
-    pub fn told(&self, name: &dyn Fn(NodeId) -> String) -> String {
+    pub fn describe(&self, name: &dyn Fn(NodeId) -> String) -> String {
         match self {
             Self::NoSuchNode { node, nodes } => {
                 format!("there is no node {}: the cluster has nodes 0 to {}", node.0, nodes.saturating_sub(1))
@@ -111,7 +111,7 @@ impl ActionError {
 
 impl fmt::Display for ActionError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.told(&|node| format!("node {}", node.0)))
+        f.write_str(&self.describe(&|node| format!("node {}", node.0)))
     }
 }
 

@@ -2,7 +2,7 @@
 //!
 //! A write is a *batch* of file operations. A *put* is the operation that replaces a file's whole content.
 
-use crate::base::chance::Chance;
+use crate::base::rng::KeyedRng;
 use crate::base::time::{Span, Time};
 use crate::node::{Batch, Content, FileOp, Files, Node};
 use alloc::collections::VecDeque;
@@ -56,7 +56,7 @@ impl<N: Node> Disk<N> {
         }
     }
 
-    /// Adds a write to the queue and returns when it will be durable; none if the disk is stalled. `chance` is the source
+    /// Adds a write to the queue and returns when it will be durable; none if the disk is stalled. `rng` is the source
     /// of random numbers for this disk's writes.
     /// `issued_in` is the number of the step in which the node asked for the write.
     pub(super) fn queue(
@@ -64,28 +64,28 @@ impl<N: Node> Disk<N> {
         batch: Batch<N>,
         now: Time,
         issued_in: u64,
-        chance: Chance,
+        rng: KeyedRng,
     ) -> Option<Time> {
         self.writes += 1;
-        let done_at = (!self.stalled).then(|| self.done_at(self.writes, now, chance));
+        let done_at = (!self.stalled).then(|| self.done_at(self.writes, now, rng));
         self.pending.push_back(Pending { number: self.writes, batch, issued_at: now, issued_in, done_at });
         done_at
     }
 
     /// Draws the time at which the write numbered `number` will be durable. Its latency starts when the write before it is done.
-    fn done_at(&self, number: u64, now: Time, chance: Chance) -> Time {
+    fn done_at(&self, number: u64, now: Time, rng: KeyedRng) -> Time {
         let free_at =
             self.pending.iter().rev().find(|write| write.number < number).and_then(|write| write.done_at);
-        free_at.map_or(now, |at| at.max(now)) + chance.key(number).within(self.latency)
+        free_at.map_or(now, |at| at.max(now)) + rng.key(number).within(self.latency)
     }
 
     /// Starts completing writes again. Returns the numbers of the waiting writes, each with the time at which it will be
     /// durable.
-    pub(super) fn unstall(&mut self, now: Time, chance: Chance) -> impl Iterator<Item = (u64, Time)> {
+    pub(super) fn unstall(&mut self, now: Time, rng: KeyedRng) -> impl Iterator<Item = (u64, Time)> {
         let waiting = if core::mem::replace(&mut self.stalled, false) { self.pending.len() } else { 0 };
-        for place in 0..waiting {
-            let done_at = self.done_at(self.pending[place].number, now, chance);
-            self.pending[place].done_at = Some(done_at);
+        for index in 0..waiting {
+            let done_at = self.done_at(self.pending[index].number, now, rng);
+            self.pending[index].done_at = Some(done_at);
         }
         self.pending.iter().take(waiting).filter_map(|write| write.done_at.map(|at| (write.number, at)))
     }
@@ -130,8 +130,8 @@ impl<N: Node> Disk<N> {
 
     /// Simulates a crash: stops the write in progress at a random point, and drops the queued writes and the cache of a lying disk. Returns
     /// two flags: whether anything was lost, and whether a file was left half written.
-    pub(super) fn crash(&mut self, chance: Chance) -> (bool, bool) {
-        let (lost, torn) = self.interrupt(chance);
+    pub(super) fn crash(&mut self, rng: KeyedRng) -> (bool, bool) {
+        let (lost, torn) = self.interrupt(rng);
         match &self.written {
             // A lying disk goes back to the files that it had when it began to lie, so no half-written file remains.
             Some(written) if *written != self.files => {
@@ -144,22 +144,22 @@ impl<N: Node> Disk<N> {
 
     /// Stops the write in progress at a random point, and drops the queued writes.
     /// Returns whether anything was lost, and whether a file was left half written.
-    fn interrupt(&mut self, chance: Chance) -> (bool, bool) {
+    fn interrupt(&mut self, rng: KeyedRng) -> (bool, bool) {
         let Some(in_progress) = self.pending.pop_front() else { return (false, false) };
         let behind = core::mem::take(&mut self.pending);
         let (whole, torn) =
-            if self.stalled { (false, false) } else { self.break_off(&in_progress.batch, chance) };
+            if self.stalled { (false, false) } else { self.break_off(&in_progress.batch, rng) };
         (!whole || !behind.is_empty(), torn)
     }
 
     /// Carries out a batch up to a random point: before or after any of its puts, or after its renames and removes.
     /// Returns two flags: whether the whole batch was done, and whether the interrupted put left a half-written file.
-    fn break_off(&mut self, batch: &Batch<N>, chance: Chance) -> (bool, bool) {
+    fn break_off(&mut self, batch: &Batch<N>, rng: KeyedRng) -> (bool, bool) {
         let puts = batch.iter().filter(is_put);
         // The crash comes after 0 to `whole` puts. If the batch also renames or removes, one more point stands for "after all of those".
         let whole = puts.clone().count();
         let points = if whole < batch.len() { whole + 2 } else { whole + 1 };
-        let done = chance.key(0).below(points as u32) as usize;
+        let done = rng.key(0).below(points as u32) as usize;
         if done > whole {
             carry_out::<N>(&mut self.files, batch);
             return (true, false);
@@ -172,7 +172,7 @@ impl<N: Node> Disk<N> {
         let Some(len) = content.bytes().filter(|&len| len > ATOMIC_BYTES) else {
             return (false, false);
         };
-        let kept = chance.key(1).below(u32::try_from(len).unwrap_or(u32::MAX));
+        let kept = rng.key(1).below(u32::try_from(len).unwrap_or(u32::MAX));
         self.files.insert(file.clone(), content.prefix(u64::from(kept)));
         (false, true)
     }

@@ -4,7 +4,7 @@
 //! carries out the node's effects in order, and describes all of that as a [`Step`]. Everything that a user can do to the
 //! world is an [`Action`].
 
-mod agenda;
+mod event_queue;
 mod disk;
 mod network;
 mod action;
@@ -14,8 +14,9 @@ pub mod timeline;
 #[cfg(test)]
 mod tests;
 
+pub use crate::compat::sim::*;
 pub use action::{Action, ActionError};
 pub use disk::{Disk, Pending, carry_out};
 pub use network::{Flight, FlightId, Gate, Leg, Quality, Replies};
-pub use step::{Cause, Change, Deed, Fate, Found, Missed, Step};
+pub use step::{Cause, Change, Fate, Found, Missed, Step, WorldEvent};
 pub use world::{Armed, Fault, FlightAction, Settings, Status, World};

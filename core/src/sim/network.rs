@@ -5,9 +5,9 @@
 //!
 //! A *flight* is a message on its way, and its *slot* is its index in the network's list. A link's *gate* is open, cut, or holds messages.
 //! A message's *lot* is the key from which its random delay, loss and duplication are drawn.
-//! A message's *class* groups related kinds, such as all vote requests. `chance` is the run's source of random numbers.
+//! A message's *class* groups related kinds, such as all vote requests. `rng` is the run's source of random numbers.
 
-use crate::base::chance::{Chance, Ratio};
+use crate::base::rng::{KeyedRng, Ratio};
 use crate::base::time::{Span, Time};
 use crate::node::{Message, Node, NodeId};
 use alloc::vec;
@@ -129,7 +129,7 @@ pub struct Leg {
 }
 
 /// Where a message waits for a receiver that is slow, in thousandths of its way.
-pub(super) const DOOR: u16 = 980;
+pub(super) const WAITING_POINT: u16 = 980;
 
 impl<N: Node> Flight<N> {
     /// Returns how far the message has travelled at `now`, in thousandths of its way.
@@ -146,7 +146,7 @@ impl<N: Node> Flight<N> {
     pub(super) fn travelled_if(&self, now: Time, arrives_at: Time) -> u16 {
         let left = self.arrives_at.map_or(0, |at| at.since(now).0).max(1);
         // The rest of the way, which takes the time `left`. It is never 0, so that a message that has almost arrived can be moved back.
-        let part = u64::from(1_000 - self.travelled(now).min(DOOR));
+        let part = u64::from(1_000 - self.travelled(now).min(WAITING_POINT));
         1_000 - (part * arrives_at.since(now).0 / left).min(1_000) as u16
     }
 }
@@ -170,13 +170,13 @@ pub(super) struct Draw {
 }
 
 /// Returns the source of all random draws for one message.
-fn lot_key(chance: Chance, from: NodeId, to: NodeId, lot: u64) -> Chance {
-    chance.key(u64::from(from.0) << 16 | u64::from(to.0)).key(lot)
+fn lot_key(rng: KeyedRng, from: NodeId, to: NodeId, lot: u64) -> KeyedRng {
+    rng.key(u64::from(from.0) << 16 | u64::from(to.0)).key(lot)
 }
 
 /// Derives a lot for duplicate number `copy` of the message with this lot, so that the duplicate has its own random draws.
 pub(super) fn copy_of(lot: u64, copy: u32) -> u64 {
-    Chance::new(lot).key(u64::from(copy)).draw()
+    KeyedRng::new(lot).key(u64::from(copy)).draw()
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -248,7 +248,7 @@ impl<N: Node> Network<N> {
 
     /// Draws the delay, the loss and the duplication of the next message of its class on its link. Messages on a cut link
     /// are counted too, so that cutting a link does not change the draws for later messages.
-    pub(super) fn draw(&mut self, chance: Chance, from: NodeId, to: NodeId, body: &N::Message) -> Draw {
+    pub(super) fn draw(&mut self, rng: KeyedRng, from: NodeId, to: NodeId, body: &N::Message) -> Draw {
         let link = self.link(from, to);
         let kind = body.kind();
         let class = usize::from(kind.class) % CLASSES;
@@ -257,12 +257,12 @@ impl<N: Node> Network<N> {
         // Each `key.key(n)` below is an independent draw: 1 for loss, 2 for duplication, 3 for reordering, 4 and 7 for the extra delay, and
         // 5 for the duplicate's latency. `of > 0` only skips a draw that cannot succeed.
         let lot = (class as u64) << 32 | u64::from(*sent);
-        let key = lot_key(chance, from, to, lot);
+        let key = lot_key(rng, from, to, lot);
         let quality = self.links[link].quality.as_ref().unwrap_or(&self.quality);
         let replies = quality.replies.as_ref().filter(|_| kind.is_reply);
         let reordering = replies.map_or(quality.reordering, |replies| replies.reordering);
         // Draws the travel time of the message or of its duplicate, with the extra delay if it is reordered.
-        let latency = |key: Chance| {
+        let latency = |key: KeyedRng| {
             let late = reordering.of > 0 && key.key(3).happens(reordering);
             let extra = match replies {
                 _ if !late => Span::ZERO,
@@ -284,14 +284,14 @@ impl<N: Node> Network<N> {
 
     /// Draws a new latency for the message in `slot`, which is being released or copied. Returns it with a lot for the copy; none if the
     /// slot is free. Each call counts as a draw, so the next one gives other values.
-    pub(super) fn draw_again(&mut self, chance: Chance, slot: u32) -> Option<(Span, u64)> {
+    pub(super) fn draw_again(&mut self, rng: KeyedRng, slot: u32) -> Option<(Span, u64)> {
         let flight = self.flights.get_mut(slot as usize)?.as_mut()?;
         flight.draws += 1;
         let (from, to, lot, draws) = (flight.from, flight.to, flight.lot, flight.draws);
         let own = self.links.get(from.index() * self.nodes + to.index()).and_then(|link| link.quality);
         let latency = own.unwrap_or(self.quality).latency_of(&flight.body);
         // Key 6 keeps these draws apart from those that `draw` made for the same message.
-        let key = lot_key(chance, from, to, lot).key(6).key(u64::from(draws));
+        let key = lot_key(rng, from, to, lot).key(6).key(u64::from(draws));
         Some((key.within(latency), copy_of(lot, draws)))
     }
 

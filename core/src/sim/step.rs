@@ -21,7 +21,7 @@ pub struct Step<N: Node> {
     /// What the node did in answer, in order.
     pub effects: Vec<Effect<N>>,
     /// What the world did: messages that were sent, outputs that were handed over, writes that were lost.
-    pub deeds: Vec<Deed<N>>,
+    pub deeds: Vec<WorldEvent<N>>,
     /// The node's view before and after, if the view changed.
     pub change: Option<Change<N>>,
     /// What an action found, for the words about it. It follows from the steps before, so it is no part of a fingerprint.
@@ -145,7 +145,7 @@ pub enum Missed {
 /// Something that the world did in a step.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(bound = "")]
-pub enum Deed<N: Node> {
+pub enum WorldEvent<N: Node> {
     /// A message was sent: all writes it had waited for are durable.
     Departed {
         /// Its number.

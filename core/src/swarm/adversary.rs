@@ -4,27 +4,27 @@
 //! The *agenda* is the adversary's list of what it will do, by time.
 //!
 //! A *strike* is one fault. A *moment* is a kind of event, such as an election, after which a fault is likely to find a bug. The *calm* is
-//! the time after all faults. `Dice::happens(n)` is true `n` times in a thousand, and `plan.gap` is the mean pause between two faults.
+//! the time after all faults. `Rng::happens(n)` is true `n` times in a thousand, and `plan.gap` is the mean pause between two faults.
 
-use super::dice::Dice;
+use super::injector::Injector;
 use super::kind::Kind;
-use super::moment::{self, Moment};
 use super::plan::{Plan, purpose};
-use super::strike::Strike;
+use super::rng::Rng;
+use super::trigger::{self, Trigger};
 use crate::base::time::{Span, Time};
 use crate::cluster::act::Act;
 use crate::cluster::member::View;
 use crate::cluster::{Kind as NodeKind, Member};
 use crate::node::NodeId;
 use crate::protocols::kv::{Mix, Text};
-use crate::protocols::mapreduce::Seat;
+use crate::protocols::mapreduce::CoordinatorRole;
 use crate::sim::{Cause, Fault, Status, World};
 use alloc::collections::BTreeMap;
 use alloc::vec;
 use alloc::vec::Vec;
 
 /// How often a fault that needs a write in progress is tried again if it finds none.
-const MOST_RETRIES: u32 = 400;
+const MAX_RETRIES: u32 = 400;
 
 /// The pause between two of these tries.
 const RETRY_PAUSE: Span = Span(700);
@@ -32,16 +32,16 @@ const RETRY_PAUSE: Span = Span(700);
 /// The adversary of one run. It also submits the jobs and starts the clients' loads.
 #[derive(Clone, Debug)]
 pub struct Adversary {
-    dice: Dice,
-    agenda: BTreeMap<(Time, u64), Planned>,
+    rng: Rng,
+    schedule: BTreeMap<(Time, u64), Planned>,
     /// The number of entries ever put on the agenda. It orders the entries of the same time.
     scheduled_count: u64,
     /// The moment for which the next fault waits, and until when.
-    awaited_moment: Option<(Moment, Time)>,
+    awaited_trigger: Option<(Trigger, Time)>,
     jobs_submitted: u32,
     /// True while the submission of a job is on the agenda.
     is_submitting: bool,
-    calm: bool,
+    is_recovering: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -51,13 +51,13 @@ enum Planned {
     /// The pause between two faults is over.
     PauseOver,
     /// A fault, with its preferred target and the number of earlier tries.
-    Strike(Kind, Option<NodeId>, u32),
+    Injector(Kind, Option<NodeId>, u32),
     /// The next transaction of two-phase commit.
     Transaction,
     /// The next join or leave of a group of the sharded service.
     Regrouping,
     /// All faults stop.
-    Calm,
+    Recovery,
 }
 
 impl Adversary {
@@ -65,13 +65,13 @@ impl Adversary {
     /// has them.
     pub fn new(plan: &Plan, now: Time) -> Adversary {
         let mut adversary = Adversary {
-            dice: Dice::new(plan.seed, purpose::ADVERSARY),
-            agenda: BTreeMap::new(),
+            rng: Rng::new(plan.seed, purpose::ADVERSARY),
+            schedule: BTreeMap::new(),
             scheduled_count: 0,
-            awaited_moment: None,
+            awaited_trigger: None,
             jobs_submitted: 0,
             is_submitting: false,
-            calm: plan.kinds.is_empty(),
+            is_recovering: plan.kinds.is_empty(),
         };
         adversary.schedule_next_fault(plan, now);
         if plan.has_transactions {
@@ -81,20 +81,20 @@ impl Adversary {
             adversary.schedule(now, Planned::Regrouping);
         }
         if let Some(at) = plan.calm_from {
-            adversary.schedule(at, Planned::Calm);
+            adversary.schedule(at, Planned::Recovery);
         }
         adversary
     }
 
     /// Returns true if faults have stopped for good.
-    pub fn is_calm(&self) -> bool {
-        self.calm
+    pub fn is_recovering(&self) -> bool {
+        self.is_recovering
     }
 
     /// Returns the time at which `next` must be called again; `Time(u64::MAX)` if nothing is planned.
     pub fn due(&self) -> Time {
-        let planned = self.agenda.first_key_value().map_or(Time(u64::MAX), |(&(at, _), _)| at);
-        self.awaited_moment.map_or(planned, |(_, until)| planned.min(until))
+        let planned = self.schedule.first_key_value().map_or(Time(u64::MAX), |(&(at, _), _)| at);
+        self.awaited_trigger.map_or(planned, |(_, until)| planned.min(until))
     }
 
     /// Reacts to the step just taken: starts the load of a client that has booted, submits a job if none runs, and plans the waiting fault
@@ -110,7 +110,7 @@ impl Adversary {
         let view_of_step = step.node().and_then(|node| world.view(node));
         if let Some(View::Coordinator(view)) = view_of_step
             // Jobs are submitted only when the coordinator is the only one or is in charge, not a standby.
-            && matches!(view.seat, Seat::Alone | Seat::InCharge)
+            && matches!(view.seat, CoordinatorRole::Alone | CoordinatorRole::InCharge)
             && plan.has_jobs
             && !view.is_running()
             && !self.is_submitting
@@ -118,14 +118,14 @@ impl Adversary {
             self.is_submitting = true;
             let job = plan.job(self.jobs_submitted);
             self.jobs_submitted += 1;
-            let after = world.now() + self.dice.within(Span::millis(1), Span::millis(300));
+            let after = world.now() + self.rng.within(Span::millis(1), Span::millis(300));
             self.schedule(after, Planned::Do(Act::Submit { job }, None));
         }
-        if let Some((awaited, _)) = self.awaited_moment
-            && let Some((moment, actor)) = moment::after(step)
-            && moment == awaited
+        if let Some((awaited, _)) = self.awaited_trigger
+            && let Some((trigger, actor)) = trigger::after(step)
+            && trigger == awaited
         {
-            self.strike_soon(plan, world.now(), Some(actor));
+            self.inject_soon(plan, world.now(), Some(actor));
         }
     }
 
@@ -133,10 +133,10 @@ impl Adversary {
     /// On the way it plans the faults that are due, and ends all faults if it is time. Returns none if no act is due now.
     pub fn next(&mut self, plan: &Plan, world: &World<Member>) -> Option<(Act, Option<Kind>)> {
         let now = world.now();
-        if self.awaited_moment.is_some_and(|(_, until)| until <= now) {
-            self.strike_soon(plan, now, None);
+        if self.awaited_trigger.is_some_and(|(_, until)| until <= now) {
+            self.inject_soon(plan, now, None);
         }
-        while let Some(entry) = self.agenda.first_entry().filter(|entry| entry.key().0 <= now) {
+        while let Some(entry) = self.schedule.first_entry().filter(|entry| entry.key().0 <= now) {
             match entry.remove() {
                 Planned::Do(act, kind) => {
                     if let Act::Submit { .. } = act {
@@ -145,10 +145,10 @@ impl Adversary {
                     return Some((act, kind));
                 }
                 Planned::PauseOver => self.choose_fault_timing(plan, now),
-                Planned::Strike(kind, actor, retries) => self.strike(plan, world, kind, actor, retries),
+                Planned::Injector(kind, actor, retries) => self.inject(plan, world, kind, actor, retries),
                 Planned::Transaction => self.plan_transaction(plan, now),
                 Planned::Regrouping => self.plan_regrouping(plan, now),
-                Planned::Calm => self.end_all_faults(plan, world),
+                Planned::Recovery => self.end_all_faults(plan, world),
             }
         }
         None
@@ -157,7 +157,7 @@ impl Adversary {
     /// Puts `planned` on the agenda for the time `at`, after all that is already planned for that time.
     fn schedule(&mut self, at: Time, planned: Planned) {
         self.scheduled_count += 1;
-        self.agenda.insert((at, self.scheduled_count), planned);
+        self.schedule.insert((at, self.scheduled_count), planned);
     }
 
     /// Plans that a transaction of two-phase commit begins now, and that each participant refuses in 1 of 20 cases. Also plans the next
@@ -167,33 +167,33 @@ impl Adversary {
             [(NodeKind::Participant, "refuse", 50), (NodeKind::Manager, "begin", 1_000)]
         {
             for node in plan.config.roster().all(kind) {
-                if self.dice.happens(per_mille) {
+                if self.rng.happens(per_mille) {
                     self.schedule(now, Planned::Do(Act::Ask { node, what: what.into() }, None));
                 }
             }
         }
-        let pause = self.dice.within(Span::millis(1), Span::millis(300));
+        let pause = self.rng.within(Span::millis(1), Span::millis(300));
         self.schedule(now + pause, Planned::Transaction);
     }
 
     /// Plans that each controller, in half of the cases, is asked now to let a random group join or leave. Also plans the next such time.
     fn plan_regrouping(&mut self, plan: &Plan, now: Time) {
         for node in plan.config.roster().all(NodeKind::Controller) {
-            let group = self.dice.between(1, plan.config.groups().into()) as u8;
+            let group = self.rng.between(1, plan.config.groups().into()) as u8;
             let act =
-                if self.dice.happens(550) { Act::Join { node, group } } else { Act::Leave { node, group } };
-            if self.dice.happens(500) {
+                if self.rng.happens(550) { Act::Join { node, group } } else { Act::Leave { node, group } };
+            if self.rng.happens(500) {
                 self.schedule(now, Planned::Do(act, None));
             }
         }
-        let pause = self.dice.within(Span::millis(50), Span::millis(900));
+        let pause = self.rng.within(Span::millis(50), Span::millis(900));
         self.schedule(now + pause, Planned::Regrouping);
     }
 
     /// Schedules the choice of the next fault after a random pause. Does nothing once faults have stopped.
     fn schedule_next_fault(&mut self, plan: &Plan, now: Time) {
-        if !self.calm {
-            let pause = self.dice.within(Span(plan.gap.0 / 5), Span(plan.gap.0 * 9 / 5));
+        if !self.is_recovering {
+            let pause = self.rng.within(Span(plan.gap.0 / 5), Span(plan.gap.0 * 9 / 5));
             self.schedule(now + pause, Planned::PauseOver);
         }
     }
@@ -201,54 +201,54 @@ impl Adversary {
     /// Decides at random whether the next fault comes soon, or first waits for an interesting moment, such as an election.
     fn choose_fault_timing(&mut self, plan: &Plan, now: Time) {
         // `keen` is how many faults in a thousand wait for a moment.
-        if self.dice.happens(plan.keen)
-            && let Some(moment) = self.dice.weighted(plan.moments)
+        if self.rng.happens(plan.keen)
+            && let Some(trigger) = self.rng.weighted(plan.moments)
         {
             // Some moments never come, so the fault waits only for a limited time.
             // The limit is the shortest duration of a long fault.
             let patience = plan.spans.long.0;
-            self.awaited_moment = Some((moment, now + patience));
+            self.awaited_trigger = Some((trigger, now + patience));
         } else {
-            self.strike_soon(plan, now, None);
+            self.inject_soon(plan, now, None);
         }
     }
 
     /// Plans a fault of a random kind within a short time, while the last event still matters, and schedules the pause after it.
     /// Ends any wait for a moment. `actor` is the node of the last interesting event, which is the preferred target.
-    fn strike_soon(&mut self, plan: &Plan, now: Time, actor: Option<NodeId>) {
-        self.awaited_moment = None;
-        let Some(kind) = self.dice.weighted(&plan.kinds) else { return };
+    fn inject_soon(&mut self, plan: &Plan, now: Time, actor: Option<NodeId>) {
+        self.awaited_trigger = None;
+        let Some(kind) = self.rng.weighted(&plan.kinds) else { return };
         let (latency, disk) = (plan.config.latency.1, plan.config.disk_latency.1);
         // The fault comes at once, or within the time of one write, of a message and a write, or of three messages and a write.
-        let longest = match self.dice.below(4) {
+        let longest = match self.rng.below(4) {
             0 => Span::ZERO,
             1 => disk,
             2 => latency + disk,
             _ => latency + latency + latency + disk,
         };
-        let delay = self.dice.within(Span::ZERO, longest);
-        self.schedule(now + delay, Planned::Strike(kind, actor, 0));
+        let delay = self.rng.within(Span::ZERO, longest);
+        self.schedule(now + delay, Planned::Injector(kind, actor, 0));
         self.schedule_next_fault(plan, now + delay);
     }
 
     /// Plans a fault that begins now. Restarts the adversary's random numbers from `seed`, which so decides this fault and all later draws.
     /// `actor` is the node of the last interesting event, which is the preferred target.
-    pub(super) fn strike_once(
+    pub(super) fn inject_once(
         &mut self,
         plan: &Plan,
         world: &World<Member>,
         seed: u64,
         actor: Option<NodeId>,
     ) {
-        self.dice = Dice::new(seed, purpose::ADVERSARY);
-        if let Some(kind) = self.dice.weighted(&plan.kinds) {
-            self.strike(plan, world, kind, actor, 0);
+        self.rng = Rng::new(seed, purpose::ADVERSARY);
+        if let Some(kind) = self.rng.weighted(&plan.kinds) {
+            self.inject(plan, world, kind, actor, 0);
         }
     }
 
     /// Puts the acts of one fault on the agenda, preferably aimed at `actor`. A fault that needs a write in progress and
     /// finds none is tried again later; `retries` counts these tries.
-    fn strike(
+    fn inject(
         &mut self,
         plan: &Plan,
         world: &World<Member>,
@@ -256,9 +256,9 @@ impl Adversary {
         actor: Option<NodeId>,
         retries: u32,
     ) {
-        let acts = kind.acts(&mut Strike { plan, world, dice: &mut self.dice, actor });
-        if acts.is_empty() && matches!(kind, Kind::LostWrites | Kind::TornPut) && retries < MOST_RETRIES {
-            self.schedule(world.now() + RETRY_PAUSE, Planned::Strike(kind, actor, retries + 1));
+        let acts = kind.acts(&mut Injector { plan, world, rng: &mut self.rng, actor });
+        if acts.is_empty() && matches!(kind, Kind::LostWrites | Kind::TornPut) && retries < MAX_RETRIES {
+            self.schedule(world.now() + RETRY_PAUSE, Planned::Injector(kind, actor, retries + 1));
         }
         for (after, act) in acts {
             self.schedule(world.now() + after, Planned::Do(act, Some(kind)));
@@ -268,9 +268,9 @@ impl Adversary {
     /// Plans the start of a client's load within the next 20 ms. Does nothing for other nodes.
     pub(super) fn begin_load(&mut self, plan: &Plan, world: &World<Member>, node: NodeId) {
         let roster = plan.config.roster();
-        let place = roster.clients().chain(roster.all(NodeKind::User)).position(|client| client == node);
-        if let Some(&(every, mix)) = place.and_then(|place| plan.loads.get(place)) {
-            let after = world.now() + self.dice.within(Span::ZERO, Span::millis(20));
+        let index = roster.clients().chain(roster.all(NodeKind::User)).position(|client| client == node);
+        if let Some(&(every, mix)) = index.and_then(|index| plan.loads.get(index)) {
+            let after = world.now() + self.rng.within(Span::ZERO, Span::millis(20));
             // `every` is the pause between two operations, and the mix says which keys and kinds of operation the client uses.
             let Mix { keys, hot, writes, cas, deletes, locks, .. } = mix;
             let load = Act::Load { client: node, every, keys, hot, writes, cas, deletes, locks };
@@ -281,10 +281,10 @@ impl Adversary {
     /// Ends all faults: drops those that are planned, and plans acts that restart nodes and restore links, disks and clocks. Only the
     /// servers that the plan keeps away stay down or cut off. Also plans one put by a random client.
     fn end_all_faults(&mut self, plan: &Plan, world: &World<Member>) {
-        self.calm = true;
-        self.awaited_moment = None;
+        self.is_recovering = true;
+        self.awaited_trigger = None;
         // An act without a kind of fault, such as a load or a job, stays planned.
-        self.agenda.retain(|_, planned| matches!(planned, Planned::Do(_, None) | Planned::Transaction));
+        self.schedule.retain(|_, planned| matches!(planned, Planned::Do(_, None) | Planned::Transaction));
         let config = &plan.config;
         let mut acts: Vec<Act> = vec![Fault::Heal.into(), perfect_links(config.latency).into()];
         for node in world.ids() {
@@ -311,7 +311,7 @@ impl Adversary {
         acts.extend(config.roster().workers().map(|node| Act::Speed { node, percent: 100 }));
         let clients: Vec<NodeId> = config.roster().clients().collect();
         // After the faults every request must be answered, also that of a client without a load.
-        if let Some(client) = self.dice.pick(&clients) {
+        if let Some(client) = self.rng.pick(&clients) {
             acts.push(Act::Put { client, key: Text::from("calm"), value: Text::from("again") });
         }
         for act in acts {

@@ -15,7 +15,7 @@ use crate::node::NodeId;
 use crate::protocols::mapreduce::{Doing, JobId, JobView, TaskState};
 use crate::protocols::raft::Role;
 use crate::sim::{
-    Action, Cause, Deed, Fate, Fault, FlightAction, FlightId, Gate, Missed, Status, Step, World,
+    Action, Cause, Fate, Fault, FlightAction, FlightId, Gate, Missed, Status, Step, World, WorldEvent,
 };
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec;
@@ -205,18 +205,18 @@ impl Effects {
             }
         }
         self.count_worker_faults(step);
-        for deed in &step.deeds {
-            match deed {
-                Deed::Departed { flight, from, to, fate, .. } => {
+        for event in &step.deeds {
+            match event {
+                WorldEvent::Departed { flight, from, to, fate, .. } => {
                     self.count_departure(*flight, *from, *to, *fate, world)
                 }
-                Deed::LostWrites { torn, .. } => {
+                WorldEvent::LostWrites { torn, .. } => {
                     self.counts.count(Kind::LostWrites);
                     if *torn {
                         self.counts.count(Kind::TornPut);
                     }
                 }
-                Deed::Handed { .. } => {}
+                WorldEvent::Handed { .. } => {}
             }
         }
     }

@@ -3,26 +3,26 @@
 //! Each has its name, its chance in [`super::profile::SWARM`], the sentence that says when it counts, and the acts it is made of. Most
 //! are counted in [`super::effect`], because that takes a memory of earlier steps; the others say after `when` which steps count.
 //!
-//! An *act* is one thing done to the cluster, such as a crash or the restart after it. A `Strike` picks the targets of one fault at random.
+//! An *act* is one thing done to the cluster, such as a crash or the restart after it. A `Injector` picks the targets of one fault at random.
 
-use super::members::{Way, changed};
-use super::strike::{Acts, Strike};
+use super::injector::{Acts, Injector};
+use super::members::{MemberChange, changed};
 use crate::base::time::Span;
 use crate::cluster::member::View;
 use crate::cluster::{Kind as NodeKind, Member};
 use crate::protocols::shards::view::Task;
-use crate::sim::{Deed, Disk, Fault, FlightAction, Gate, Step, World};
+use crate::sim::{Disk, Fault, FlightAction, Gate, Step, World, WorldEvent};
 use alloc::vec;
 use serde::{Serialize, Serializer};
 
 /// Whether a fault of some kind has changed an outcome in this step.
 pub(super) type Seen = fn(&Step<Member>, &World<Member>) -> bool;
 
-/// Declares the kinds: `Variant "name" in (per mille of the seeds, weight) "when one counts" |strike| acts, when |step, world| seen;`.
+/// Declares the kinds: `Variant "name" in (per mille of the seeds, weight) "when one counts" |inject| acts, when |step, world| seen;`.
 macro_rules! kinds {
     ($(
         $kind:ident $name:literal $(in ($on:literal, $weight:literal))? $counts:literal
-        |$strike:ident| $acts:expr $(, when $seen:expr)?;
+        |$inject:ident| $acts:expr $(, when $seen:expr)?;
     )+) => {
         /// A kind of fault. It is counted when it changed an outcome, not when it was merely done.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -52,8 +52,8 @@ macro_rules! kinds {
 
             /// Plans one fault of this kind, and returns its acts with their delays; no acts if there is nothing now to which it could be
             /// done.
-            pub(super) fn acts(self, strike: &mut Strike<'_>) -> Acts {
-                match self { $(Kind::$kind => { let $strike = strike; $acts })+ }
+            pub(super) fn acts(self, inject: &mut Injector<'_>) -> Acts {
+                match self { $(Kind::$kind => { let $inject = inject; $acts })+ }
             }
         }
     };
@@ -62,143 +62,143 @@ macro_rules! kinds {
 kinds! {
     CrashServer "crash-server" in (600, 12)
         "A server's volatile state was lost."
-        |strike| strike.crash(NodeKind::Server);
+        |inject| inject.crash(NodeKind::Server);
     CrashAllServers "crash-all-servers" in (200, 2)
         "No server was left."
-        |strike| strike.crash_all_servers();
+        |inject| inject.crash_all_servers();
     CrashClient "crash-client" in (250, 3)
         "A client forgot the operation it was waiting for."
-        |strike| strike.crash(NodeKind::Client);
+        |inject| inject.crash(NodeKind::Client);
     CrashWorker "crash-worker" in (400, 5)
         "A worker lost an attempt at a task."
-        |strike| strike.crash(NodeKind::Worker);
+        |inject| inject.crash(NodeKind::Worker);
     WipeWorker "wipe-worker" in (400, 4)
         "A completed map had to run again because its output was lost with a worker's disk."
-        |strike| strike.wipe_worker();
+        |inject| inject.wipe_worker();
     SlowWorker "slow-worker" in (400, 4)
         "A worker computed at less than its usual speed."
-        |strike| strike.slow_worker();
+        |inject| inject.slow_worker();
     CrashCoordinator "crash-coordinator" in (200, 2)
         "A job died with its coordinator."
-        |strike| strike.crash(NodeKind::Coordinator);
+        |inject| inject.crash(NodeKind::Coordinator);
     CrashStore "crash-store" in (300, 3)
         "The shared file system missed a message while it was down."
-        |strike| strike.crash(NodeKind::Store);
+        |inject| inject.crash(NodeKind::Store);
     LostWrites "lost-writes" in (350, 5)
         "A crash lost writes that had not completed."
-        |strike| strike.crash_writing(false);
+        |inject| inject.crash_writing(false);
     TornPut "torn-put" in (250, 4)
         "A crash left a large put torn."
-        |strike| strike.crash_writing(true);
+        |inject| inject.crash_writing(true);
     Restart "restart"
         "A crashed node booted from its disk and took its first input."
-        |_strike| Acts::new();
+        |_inject| Acts::new();
     Pause "pause" in (300, 5)
         "A message or a timer was due while a node was paused."
-        |strike| strike.for_a_while(|node, _| (Fault::Pause { node }, Fault::Resume { node }));
+        |inject| inject.for_a_while(|node, _| (Fault::Pause { node }, Fault::Resume { node }));
     Slow "slow" in (250, 3)
         "A message waited for a slow node."
-        |strike| strike.for_a_while(|node, strike| {
-            let by = strike.span();
+        |inject| inject.for_a_while(|node, inject| {
+            let by = inject.span();
             (Fault::Slow { node, by }, Fault::Slow { node, by: Span::ZERO })
         });
     FireTimer "fire-timer" in (300, 4)
         "A timer ran out before its time."
-        |strike| strike.timer(Kind::FireTimer);
+        |inject| inject.timer(Kind::FireTimer);
     PostponeTimer "postpone-timer" in (250, 3)
         "A timer ran out after its time."
-        |strike| strike.timer(Kind::PostponeTimer);
+        |inject| inject.timer(Kind::PostponeTimer);
     Drift "drift" in (300, 4)
         "A timer ran out on a clock that was too fast or too slow."
-        |strike| strike.for_a_while(|node, strike| {
-            let ppm = strike.drift();
+        |inject| inject.for_a_while(|node, inject| {
+            let ppm = inject.drift();
             (Fault::Drift { node, ppm }, Fault::Drift { node, ppm: 0 })
         });
     Transfer "transfer" in (200, 3)
         "A server stood for election because its leader told it to."
-        |strike| strike.transfer();
+        |inject| inject.transfer();
     AddMember "add-member" in (900, 6)
         "One server was added to the members."
-        |strike| strike.members(Way::Add),
-        when |step, world| changed(step, world) == Some(Way::Add);
+        |inject| inject.members(MemberChange::Add),
+        when |step, world| changed(step, world) == Some(MemberChange::Add);
     RemoveMember "remove-member" in (900, 6)
         "One server was removed from the members."
-        |strike| strike.members(Way::Remove),
-        when |step, world| changed(step, world) == Some(Way::Remove);
+        |inject| inject.members(MemberChange::Remove),
+        when |step, world| changed(step, world) == Some(MemberChange::Remove);
     ReplaceMembers "replace-members" in (900, 9)
         "Others took the place of the members, by joint consensus."
-        |strike| strike.members(Way::Replace),
-        when |step, world| changed(step, world) == Some(Way::Replace);
+        |inject| inject.members(MemberChange::Replace),
+        when |step, world| changed(step, world) == Some(MemberChange::Replace);
     Partition "partition" in (450, 9)
         "A message was lost between two groups."
-        |strike| strike.partition();
+        |inject| inject.partition();
     Minority "minority"
         "A message was lost between a leader with few followers and the others."
-        |strike| strike.minority();
+        |inject| inject.minority();
     Bridge "bridge" in (200, 3)
         "A message was lost between two groups that both hear one node."
-        |strike| strike.bridge();
+        |inject| inject.bridge();
     Isolate "isolate" in (350, 5)
         "A message from or to an isolated node was lost."
-        |strike| strike.for_a_while(|node, _| (Fault::Isolate { node }, Fault::Heal));
+        |inject| inject.for_a_while(|node, _| (Fault::Isolate { node }, Fault::Heal));
     Sever "sever" in (200, 3)
         "A message was lost between a server and the others, while clients reached them all."
-        |strike| strike.sever();
+        |inject| inject.sever();
     Deafen "deafen"
         "A message was lost between a leader that heard its followers late and the others, while clients reached them all."
-        |strike| strike.deafen();
+        |inject| inject.deafen();
     CutOneWay "cut-one-way" in (300, 4)
         "A message was lost on a link that was cut in one direction."
-        |strike| strike.link(Gate::Cut);
+        |inject| inject.link(Gate::Cut);
     HoldLink "hold-link" in (300, 4)
         "A message was held by its link."
-        |strike| strike.link(Gate::Hold);
+        |inject| inject.link(Gate::Hold);
     Latency "latency" in (250, 2)
         "A message took a time that it could not have taken at first."
-        |strike| strike.quality(Kind::Latency);
+        |inject| inject.quality(Kind::Latency);
     Loss "loss" in (350, 3)
         "A message that would have been delivered was lost."
-        |strike| strike.quality(Kind::Loss);
+        |inject| inject.quality(Kind::Loss);
     Duplication "duplication" in (350, 2)
         "A second copy of a message arrived."
-        |strike| strike.quality(Kind::Duplication);
+        |inject| inject.quality(Kind::Duplication);
     Reordering "reordering" in (300, 2)
         "A message was overtaken by a later one on its link."
-        |strike| strike.quality(Kind::Reordering);
+        |inject| inject.quality(Kind::Reordering);
     DropOne "drop-one" in (250, 4)
         "A message that would have been delivered was dropped."
-        |strike| strike.flight(|_| (FlightAction::Drop, None));
+        |inject| inject.flight(|_| (FlightAction::Drop, None));
     DuplicateOne "duplicate-one" in (250, 4)
         "A second copy of a chosen message arrived."
-        |strike| strike.flight(|_| (FlightAction::Duplicate, None));
+        |inject| inject.flight(|_| (FlightAction::Duplicate, None));
     CorruptOne "corrupt-one" in (200, 3)
         "A damaged message arrived and was not taken in."
-        |strike| strike.flight(|_| (FlightAction::Corrupt, None));
+        |inject| inject.flight(|_| (FlightAction::Corrupt, None));
     DeliverOne "deliver-one" in (200, 3)
         "A message arrived before its time."
-        |strike| strike.flight(|_| (FlightAction::Deliver, None));
+        |inject| inject.flight(|_| (FlightAction::Deliver, None));
     HoldOne "hold-one" in (250, 4)
         "A message arrived after it had been held."
-        |strike| {
-            strike.flight(|strike| (FlightAction::Hold, Some((strike.span(), FlightAction::Release))))
+        |inject| {
+            inject.flight(|inject| (FlightAction::Hold, Some((inject.span(), FlightAction::Release))))
         };
     DelayOne "delay-one" in (250, 4)
         "A delayed message arrived."
-        |strike| strike.flight(|strike| (FlightAction::Delay(strike.span()), None));
+        |inject| inject.flight(|inject| (FlightAction::Delay(inject.span()), None));
     DiskLatency "disk-latency" in (250, 2)
         "A write took a time that it could not have taken at first."
-        |strike| strike.for_a_while(|node, strike| {
-            let latency = strike.plan.config.disk_latency;
-            (Fault::Disk { node, latency: strike.slower(latency) }, Fault::Disk { node, latency })
+        |inject| inject.for_a_while(|node, inject| {
+            let latency = inject.plan.config.disk_latency;
+            (Fault::Disk { node, latency: inject.slower(latency) }, Fault::Disk { node, latency })
         });
     Stall "stall" in (250, 3)
         "A write waited for a stalled disk."
-        |strike| strike.for_a_while(|node, _| (Fault::Stall { node }, Fault::Unstall { node }));
+        |inject| inject.for_a_while(|node, _| (Fault::Stall { node }, Fault::Unstall { node }));
     LyingDisk "lying-disk" in (400, 4)
         "A worker's crash lost writes while its disk was lying."
-        |strike| strike.target(Some(NodeKind::Worker)).map_or_else(Acts::new, |node| {
-            let crash = strike.span();
-            let restart = crash + strike.span();
+        |inject| inject.target(Some(NodeKind::Worker)).map_or_else(Acts::new, |node| {
+            let crash = inject.span();
+            let restart = crash + inject.span();
             vec![
                 (Span::ZERO, Fault::Lie { node }.into()),
                 (crash, Fault::Crash { node }.into()),
@@ -206,27 +206,27 @@ kinds! {
                 (restart, Fault::Flush.into()),
             ]
         }),
-        when |step, world| step.deeds.iter().any(|deed| {
-            matches!(deed, Deed::LostWrites { node, .. } if world.disk(*node).is_some_and(Disk::is_lying))
+        when |step, world| step.deeds.iter().any(|event| {
+            matches!(event, WorldEvent::LostWrites { node, .. } if world.disk(*node).is_some_and(Disk::is_lying))
         });
     CrashTransaction "crash-transaction"
         "The manager or a participant of two-phase commit lost its volatile state."
-        |strike| {
-            let kind = if strike.dice.happens(400) { NodeKind::Manager } else { NodeKind::Participant };
-            strike.crash(kind)
+        |inject| {
+            let kind = if inject.rng.happens(400) { NodeKind::Manager } else { NodeKind::Participant };
+            inject.crash(kind)
         },
         when |step, _| matches!(crashed(step), Some(View::Manager(_) | View::Participant(_)));
     CrashReplica "crash-replica"
         "A replica of a sharded service lost its volatile state."
-        |strike| strike.crash(NodeKind::Replica),
+        |inject| inject.crash(NodeKind::Replica),
         when |step, _| matches!(crashed(step), Some(View::Replica(_)));
     CrashController "crash-controller"
         "A controller of a sharded service crashed while it was at work."
-        |strike| strike.crash(NodeKind::Controller),
+        |inject| inject.crash(NodeKind::Controller),
         when |step, _| matches!(crashed(step), Some(View::Controller(view)) if view.task != Task::Idle);
     CrashUser "crash-user"
         "A user of a sharded service forgot the operation it was waiting for."
-        |strike| strike.crash(NodeKind::User),
+        |inject| inject.crash(NodeKind::User),
         when |step, _| matches!(crashed(step), Some(View::User(view)) if view.pending.is_some());
 }
 

@@ -1,8 +1,8 @@
 //! Draws random changes of a cluster's members, and detects when a change is complete.
 //!
-//! A `Strike` is the context in which one fault is planned. Its result, `Acts`, lists what to do to the cluster, each with a delay.
+//! A `Injector` is the context in which one fault is planned. Its result, `Acts`, lists what to do to the cluster, each with a delay.
 
-use super::strike::{Acts, Strike};
+use super::injector::{Acts, Injector};
 use crate::base::time::Span;
 use crate::cluster::Member;
 use crate::cluster::act::Act;
@@ -17,7 +17,7 @@ use alloc::vec::Vec;
 
 /// A way to change the members.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Way {
+pub(super) enum MemberChange {
     /// One server is added.
     Add,
     /// One server is removed.
@@ -26,38 +26,38 @@ pub(super) enum Way {
     Replace,
 }
 
-impl Strike<'_> {
-    /// Returns an act that asks a random leader to add, remove or replace members, as `way` says; no act if that does not fit now.
-    pub(super) fn members(&mut self, way: Way) -> Acts {
+impl Injector<'_> {
+    /// Returns an act that asks a random leader to add, remove or replace members, as `change` says; no act if that does not fit now.
+    pub(super) fn members(&mut self, change: MemberChange) -> Acts {
         let leaders = self.leaders();
-        let Some(node) = self.dice.pick(&leaders) else { return Acts::new() };
+        let Some(node) = self.rng.pick(&leaders) else { return Acts::new() };
         let roster = self.plan.config.roster();
         let mut voters = members_of(self.world, roster, node);
         // Single changes stay near the number of servers at the beginning. Otherwise most clusters would end with one or two members.
         let usual = usize::from(self.plan.config.servers);
-        match way {
-            Way::Add if voters.len() > usual => return Acts::new(),
-            Way::Remove if voters.len() < usual => return Acts::new(),
-            Way::Add => {
+        match change {
+            MemberChange::Add if voters.len() > usual => return Acts::new(),
+            MemberChange::Remove if voters.len() < usual => return Acts::new(),
+            MemberChange::Add => {
                 let others: Vec<NodeId> =
                     roster.servers().filter(|server| !voters.contains(server)).collect();
-                voters.extend(self.dice.pick(&others));
+                voters.extend(self.rng.pick(&others));
             }
-            Way::Remove => {
-                let one = self.dice.below(voters.len() as u32) as usize;
+            MemberChange::Remove => {
+                let one = self.rng.below(voters.len() as u32) as usize;
                 voters.remove(one);
             }
-            Way::Replace => voters = roster.servers().filter(|_| self.dice.happens(500)).collect(),
+            MemberChange::Replace => voters = roster.servers().filter(|_| self.rng.happens(500)).collect(),
         }
         if voters.is_empty() {
             return Acts::new();
         }
-        vec![(Span::ZERO, Act::Members { node, voters, single: way != Way::Replace })]
+        vec![(Span::ZERO, Act::Members { node, voters, single: change != MemberChange::Replace })]
     }
 }
 
 /// Returns the way in which the members changed, if a leader committed the end of such a change in this step; otherwise none.
-pub(super) fn changed(step: &Step<Member>, world: &World<Member>) -> Option<Way> {
+pub(super) fn changed(step: &Step<Member>, world: &World<Member>) -> Option<MemberChange> {
     let (server, before, after) = step.raft_change()?;
     let (old, new) = (before.log.members_at(before.commit_index), after.log.members_at(after.commit_index)?);
     let MemberConfig::Server(config) = world.config(server)? else { return None };
@@ -70,8 +70,8 @@ pub(super) fn changed(step: &Step<Member>, world: &World<Member>) -> Option<Way>
     // `next` is the new set of voters during joint consensus.
     match (&old.next, &new.next) {
         (_, Some(_)) => None,
-        (Some(_), None) => Some(Way::Replace),
-        (None, None) if new.voters.len() > old.voters.len() => Some(Way::Add),
-        (None, None) => Some(Way::Remove),
+        (Some(_), None) => Some(MemberChange::Replace),
+        (None, None) if new.voters.len() > old.voters.len() => Some(MemberChange::Add),
+        (None, None) => Some(MemberChange::Remove),
     }
 }

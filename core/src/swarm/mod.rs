@@ -9,30 +9,31 @@
 //! In reading order: a [`kind`] is a kind of fault; a [`profile`] says how likely each is; a [`plan`] is drawn from a
 //! profile and a seed; the [`adversary`] carries it out, one [`act`](crate::cluster::Act) after the other; a [`run`]
 //! combines all of this with every checker, and with two that only a sweep needs: a limit on steps, and a second key/value
-//! store; [`tally`] and [`effect`] count what happened. [`proof`] defines how a test
+//! store; [`tally`] and [`effect`] count what happened. [`mutation`] defines how a test
 //! shows that a rule is needed.
 //!
 //! This module needs no threads, files or clock, so the same runs are made in a browser and compared by [`fingerprint`].
 
 pub mod kind;
-pub mod dice;
+pub mod rng;
 pub mod profile;
 pub mod plan;
-pub mod moment;
+pub mod trigger;
 pub mod adversary;
-mod strike;
+mod injector;
 mod members;
 pub mod play;
 pub mod effect;
 pub mod tally;
 pub mod run;
-pub mod calm;
-mod pace;
-mod endings;
-mod plain;
-pub mod proof;
+pub mod recovery;
+mod step_limit;
+mod member_changes;
+mod reference_store;
+pub mod mutation;
 mod text;
 
+pub use crate::compat::swarm::*;
 pub use kind::Kind;
 pub use plan::Plan;
 pub use profile::Profile;

@@ -1,13 +1,13 @@
 //! The plan of a run, drawn from a seed: the cluster, its load, and the kinds and the rate of faults.
 //!
 //! The *calm* is the last part of a run, after all faults have stopped. A client's *load* is the stream of operations that it sends. A
-//! `Profile` holds the probabilities and ranges to draw from. `Dice::happens(n)` is true `n` times in a thousand.
+//! `Profile` holds the probabilities and ranges to draw from. `Rng::happens(n)` is true `n` times in a thousand.
 
-use super::dice::{Dice, Spans};
 use super::kind::Kind;
-use super::moment::Moment;
 use super::profile::Profile;
+use super::rng::{Rng, Spans};
 use super::text;
+use super::trigger::Trigger;
 use crate::base::time::{Span, Time};
 use crate::cluster::Config;
 use crate::cluster::config::{Coordination, Program};
@@ -57,7 +57,7 @@ pub struct Plan {
     /// How many faults in a thousand wait for an interesting moment.
     pub keen: u32,
     /// These moments, with their weights.
-    pub moments: &'static [(Moment, u32)],
+    pub moments: &'static [(Trigger, u32)],
     /// How long faults last.
     pub spans: Spans,
     /// The load of each client: its pause between operations, and the mix of operations.
@@ -76,36 +76,36 @@ impl Plan {
     /// Draws the plan of a seed from a profile, for a run of this many simulated seconds. The order of the draws is fixed: another order
     /// would give every seed another plan.
     pub fn draw(seed: u64, profile: &Profile, seconds: u32) -> Plan {
-        let dice = &mut Dice::new(seed, purpose::PLAN);
-        let has_mapreduce = dice.happens(profile.mapreduce);
-        let workers = if has_mapreduce { dice.between(profile.workers.0, profile.workers.1) } else { 0 };
-        let worker_dice = &mut Dice::new(seed, purpose::WORKERS);
+        let rng = &mut Rng::new(seed, purpose::PLAN);
+        let has_mapreduce = rng.happens(profile.mapreduce);
+        let workers = if has_mapreduce { rng.between(profile.workers.0, profile.workers.1) } else { 0 };
+        let worker_rng = &mut Rng::new(seed, purpose::WORKERS);
         // True if maps keep their output on their workers' disks. Only then can wiping a worker's disk lose a map's output.
-        let local = worker_dice.happens(profile.local);
+        let local = worker_rng.happens(profile.local);
         let (backups, (soonest, latest)) = profile.backups;
-        let backs_up = worker_dice.happens(backups);
-        let backup_after = worker_dice.within(Span::millis(soonest), Span::millis(latest));
-        let standby = worker_dice.happens(profile.standbys);
-        let member_dice = &mut Dice::new(seed, purpose::MEMBERS);
+        let backs_up = worker_rng.happens(backups);
+        let backup_after = worker_rng.within(Span::millis(soonest), Span::millis(latest));
+        let standby = worker_rng.happens(profile.standbys);
+        let member_rng = &mut Rng::new(seed, purpose::MEMBERS);
         // True if the members change in this run. The cluster then gets spare servers that can be added.
-        let changes = member_dice.happens(profile.changes);
+        let changes = member_rng.happens(profile.changes);
         // The faults of workers and the changes of members have their own dice, so they do not shift the draws of the others.
-        let mut kinds = draw_kinds(dice, profile, |kind| !kind.is_of_workers() && !kind.is_of_members());
-        kinds.extend(draw_kinds(worker_dice, profile, Kind::is_of_workers));
-        kinds.extend(draw_kinds(member_dice, profile, |kind| changes && kind.is_of_members()));
+        let mut kinds = draw_kinds(rng, profile, |kind| !kind.is_of_workers() && !kind.is_of_members());
+        kinds.extend(draw_kinds(worker_rng, profile, Kind::is_of_workers));
+        kinds.extend(draw_kinds(member_rng, profile, |kind| changes && kind.is_of_members()));
         // Some kinds need workers, and a wiped worker loses something only if it keeps files on its own disk.
         kinds.retain(|&(kind, _)| has_mapreduce || !kind.needs_mapreduce());
         kinds.retain(|&(kind, _)| local || kind != Kind::WipeWorker);
         let mut config = Config {
             // A JavaScript number holds 53 bits.
             seed: seed & ((1 << 53) - 1),
-            servers: dice.weighted(profile.servers).unwrap_or(3),
-            spares: if changes { member_dice.between(1, 3) as u16 } else { 0 },
-            clients: dice.between(profile.clients.0, profile.clients.1) as u16,
+            servers: rng.weighted(profile.servers).unwrap_or(3),
+            spares: if changes { member_rng.between(1, 3) as u16 } else { 0 },
+            clients: rng.between(profile.clients.0, profile.clients.1) as u16,
             workers: workers as u16,
-            latency: micros(dice.weighted(profile.latency)),
-            disk_latency: micros(dice.weighted(profile.disk)),
-            task_timeout: dice
+            latency: micros(rng.weighted(profile.latency)),
+            disk_latency: micros(rng.weighted(profile.disk)),
+            task_timeout: rng
                 .within(Span::millis(profile.task_timeout.0), Span::millis(profile.task_timeout.1)),
             backup_after: (has_mapreduce && backs_up).then_some(backup_after),
             intermediate: if has_mapreduce && local { Disks::Local } else { Disks::Shared },
@@ -117,17 +117,17 @@ impl Plan {
             ..Config::default()
         };
         // The shortest election time-out is given in twentieths of a round of votes, and the longest in tenths of the shortest.
-        let (twentieths, tenths) = dice.weighted(profile.elections).unwrap_or((100, 20));
+        let (twentieths, tenths) = rng.weighted(profile.elections).unwrap_or((100, 20));
         // A round of votes takes two messages and a write.
         let round = 2 * config.latency.1.0 + config.disk_latency.1.0;
         let shortest = (round * twentieths / 20).max(10_000);
         config.election_timeout = (Span(shortest), Span(shortest * tenths / 10));
         config.heartbeat =
-            Span(shortest / u64::from(dice.between(profile.heartbeats.0, profile.heartbeats.1)));
-        draw_settings(&mut config, dice, profile, &kinds);
-        let lock_dice = &mut Dice::new(seed, purpose::LOCKS);
+            Span(shortest / u64::from(rng.between(profile.heartbeats.0, profile.heartbeats.1)));
+        draw_settings(&mut config, rng, profile, &kinds);
+        let lock_rng = &mut Rng::new(seed, purpose::LOCKS);
         let end = Time(u64::from(seconds) * 1_000_000);
-        let calm = dice.happens(profile.calm);
+        let calm = rng.happens(profile.calm);
         if calm && changes {
             // Two members can remain, and must both answer. With tight time-outs they would stand for election at the same time
             // again and again.
@@ -135,7 +135,7 @@ impl Plan {
             config.election_timeout = (Span(shortest), Span(shortest * 2));
         }
         // If there is a calm, it begins after 30% to 50% of the run.
-        let faulty_thousandths = u64::from(dice.between(300, 500));
+        let faulty_thousandths = u64::from(rng.between(300, 500));
         let (absent, cut_off) = if calm { draw_absent(seed, profile, &config) } else { (Vec::new(), false) };
         Plan {
             seed,
@@ -143,12 +143,12 @@ impl Plan {
             calm_from: calm.then_some(Time(end.0 * faulty_thousandths / 1_000)),
             absent,
             cut_off,
-            gap: log_uniform_span(dice, profile.gap),
+            gap: log_uniform_span(rng, profile.gap),
             keen: profile.keen,
             moments: profile.moments,
             spans: fault_durations(&config),
             loads: (0..config.clients + config.other("user"))
-                .map(|_| draw_load(dice, lock_dice, profile))
+                .map(|_| draw_load(rng, lock_rng, profile))
                 .collect(),
             has_jobs: has_mapreduce,
             has_transactions: profile.participants > 0,
@@ -169,15 +169,15 @@ impl Plan {
         let slower = (TIMEOUT.0.0 / config.election_timeout.0.0.max(1)).max(1);
         let stretch = |span: &mut Span| span.0 *= slower;
         let ranges = [&mut config.latency, &mut config.disk_latency];
-        ranges.into_iter().for_each(|(least, most)| [least, most].into_iter().for_each(stretch));
+        ranges.into_iter().for_each(|(least, max)| [least, max].into_iter().for_each(stretch));
         self.loads.iter_mut().for_each(|(think, _)| stretch(think));
         stretch(&mut self.gap);
         // Where progress is judged, messages and writes are about as fast as in MIT's tests, for which the program's time-outs are made.
         if self.calm_from.is_some() {
-            for ((least, most), limit) in
+            for ((least, max), limit) in
                 [(&mut config.latency, Span::millis(25)), (&mut config.disk_latency, Span(200))]
             {
-                (*least, *most) = ((*least).min(limit), (*most).min(limit));
+                (*least, *max) = ((*least).min(limit), (*max).min(limit));
             }
         }
         // MIT's tests never have a single server, and few students think of one.
@@ -218,36 +218,36 @@ impl Plan {
 
     /// Draws the run's MapReduce job number `n`. The same seed and number always give the same job.
     pub fn job(&self, n: u32) -> Job {
-        text::job(&mut Dice::new(self.seed, purpose::JOBS + u64::from(n)), self.longest_text)
+        text::job(&mut Rng::new(self.seed, purpose::JOBS + u64::from(n)), self.longest_text)
     }
 }
 
 /// Draws the faults that all links have from the start, and the servers' options: snapshots, pre-votes, reads and so on. Also copies the
 /// service, the participants of two-phase commit and the groups from the profile. `kinds` are the kinds of fault that are on in the plan.
-fn draw_settings(config: &mut Config, dice: &mut Dice, profile: &Profile, kinds: &[(Kind, u32)]) {
+fn draw_settings(config: &mut Config, rng: &mut Rng, profile: &Profile, kinds: &[(Kind, u32)]) {
     // True if this kind of fault is on in the plan.
     let has = |kind| kinds.iter().any(|&(on, _)| on == kind);
-    // Draws a rate per thousand messages that holds from the start of the run: up to `most` in 4 of 10 plans that have this kind of
+    // Draws a rate per thousand messages that holds from the start of the run: up to `max` in 4 of 10 plans that have this kind of
     // fault, otherwise 0.
-    let draw_rate = |dice: &mut Dice, kind, most: u32| {
-        if has(kind) && dice.happens(400) { dice.between(1, most) } else { 0 }
+    let draw_rate = |rng: &mut Rng, kind, max: u32| {
+        if has(kind) && rng.happens(400) { rng.between(1, max) } else { 0 }
     };
-    config.loss = draw_rate(dice, Kind::Loss, 150);
-    config.duplication = draw_rate(dice, Kind::Duplication, 200);
-    config.reordering = draw_rate(dice, Kind::Reordering, 150);
-    if dice.happens(profile.snapshots) {
+    config.loss = draw_rate(rng, Kind::Loss, 150);
+    config.duplication = draw_rate(rng, Kind::Duplication, 200);
+    config.reordering = draw_rate(rng, Kind::Reordering, 150);
+    if rng.happens(profile.snapshots) {
         // The smallest limit is reached after a few commands.
-        config.max_raft_state = Some(u64::from(log_uniform(dice, 256, 4_096)));
-        config.snapshot_chunk = dice.happens(500).then(|| log_uniform(dice, 32, 1_024));
+        config.max_raft_state = Some(u64::from(log_uniform(rng, 256, 4_096)));
+        config.snapshot_chunk = rng.happens(500).then(|| log_uniform(rng, 32, 1_024));
     }
-    config.pre_vote = dice.happens(profile.extras);
-    config.check_quorum = dice.happens(profile.extras);
-    config.reads = dice.weighted(profile.reads).unwrap_or(Reads::Log);
+    config.pre_vote = rng.happens(profile.extras);
+    config.check_quorum = rng.happens(profile.extras);
+    config.reads = rng.weighted(profile.reads).unwrap_or(Reads::Log);
     // The largest drift of clocks that a lease allows for.
-    config.lease_drift = dice.between(10_000, 200_000);
+    config.lease_drift = rng.between(10_000, 200_000);
     // A profile without these two settings draws nothing for them, so its seeds keep their plans.
-    config.entries_per_message = profile.entries_per_message.map(|(least, most)| dice.between(least, most));
-    let hundredths = profile.lease_look.map(|(least, most)| u64::from(dice.between(least, most)));
+    config.entries_per_message = profile.entries_per_message.map(|(least, max)| rng.between(least, max));
+    let hundredths = profile.lease_look.map(|(least, max)| u64::from(rng.between(least, max)));
     config.lease_look = hundredths.map(|hundredths| Span(config.election_timeout.0.0 * hundredths / 100));
     config.service = profile.service;
     // `others` has the number of nodes of each further kind, by the kind's name.
@@ -257,15 +257,15 @@ fn draw_settings(config: &mut Config, dice: &mut Dice, profile: &Profile, kinds:
     }
 }
 
-/// Draws one client's pause between operations, and its mix of operations. The share of locks is drawn from `lock_dice`.
-fn draw_load(dice: &mut Dice, lock_dice: &mut Dice, profile: &Profile) -> (Span, Mix) {
-    let think = dice.within(Span(profile.think.0), Span(profile.think.1));
+/// Draws one client's pause between operations, and its mix of operations. The share of locks is drawn from `lock_rng`.
+fn draw_load(rng: &mut Rng, lock_rng: &mut Rng, profile: &Profile) -> (Span, Mix) {
+    let think = rng.within(Span(profile.think.0), Span(profile.think.1));
     // Draws a number from one of the profile's ranges.
-    let mut within = |(least, most)| dice.between(least, most);
+    let mut within = |(least, max)| rng.between(least, max);
     let (keys, writes) = (within(profile.keys), within(profile.writes));
     let (hot, cas, deletes) = (within(profile.hot), within(profile.cas), within(profile.deletes));
     let versions = profile.service == Service::Versions;
-    let locks = lock_dice.between(profile.locks.0, profile.locks.1);
+    let locks = lock_rng.between(profile.locks.0, profile.locks.1);
     (think, Mix { keys, hot, writes, cas, deletes, locks, versions })
 }
 
@@ -273,21 +273,21 @@ fn draw_load(dice: &mut Dice, lock_dice: &mut Dice, profile: &Profile) -> (Span,
 /// No server stays away if the election time-outs differ little. With a minority missing, a candidate needs the votes of all the others,
 /// and split votes could then prevent an election during the whole calm.
 fn draw_absent(seed: u64, profile: &Profile, config: &Config) -> (Vec<NodeId>, bool) {
-    let dice = &mut Dice::new(seed, purpose::ABSENT);
+    let rng = &mut Rng::new(seed, purpose::ABSENT);
     let mut servers: Vec<NodeId> = config.roster().servers().collect();
     // Where the members change, only the spare servers can stay away: all of them, and they are down.
     if config.spares > 0 {
         let spares = servers.split_off(config.servers.into());
-        return if dice.happens(profile.absent) { (spares, false) } else { (Vec::new(), false) };
+        return if rng.happens(profile.absent) { (spares, false) } else { (Vec::new(), false) };
     }
     let minority = (servers.len() as u32).saturating_sub(1) / 2;
     let (shortest, longest) = config.election_timeout;
-    if minority == 0 || longest < shortest + shortest || !dice.happens(profile.absent) {
+    if minority == 0 || longest < shortest + shortest || !rng.happens(profile.absent) {
         return (Vec::new(), false);
     }
-    let count = dice.between(1, minority);
-    let absent = (0..count).map(|_| servers.swap_remove(dice.below(servers.len() as u32) as usize)).collect();
-    (absent, dice.happens(500))
+    let count = rng.between(1, minority);
+    let absent = (0..count).map(|_| servers.swap_remove(rng.below(servers.len() as u32) as usize)).collect();
+    (absent, rng.happens(500))
 }
 
 /// Converts a range in microseconds to spans. Without a range, returns 1 to 2 ms.
@@ -296,16 +296,16 @@ fn micros(range: Option<(u64, u64)>) -> (Span, Span) {
 }
 
 /// Draws a span from a range in milliseconds, about log-uniformly: 10 to 20 ms is as likely as 20 to 40 ms.
-fn log_uniform_span(dice: &mut Dice, (from, to): (u64, u64)) -> Span {
+fn log_uniform_span(rng: &mut Rng, (from, to): (u64, u64)) -> Span {
     let doublings = (to / from.max(1)).max(1).ilog2();
-    let from = from << dice.between(0, doublings);
-    dice.within(Span::millis(from), Span::millis((2 * from).min(to.max(from))))
+    let from = from << rng.between(0, doublings);
+    rng.within(Span::millis(from), Span::millis((2 * from).min(to.max(from))))
 }
 
 /// Draws a number from `from` to `to`, log-uniformly: 32 to 64 is as likely as 64 to 128. `to` must be at least twice `from`.
-fn log_uniform(dice: &mut Dice, from: u32, to: u32) -> u32 {
-    let from = from << dice.below((to / from).ilog2());
-    dice.between(from, 2 * from)
+fn log_uniform(rng: &mut Rng, from: u32, to: u32) -> u32 {
+    let from = from << rng.below((to / from).ilog2());
+    rng.between(from, 2 * from)
 }
 
 /// Returns the ranges for the durations of short, medium and long faults, from this cluster's latency and election time-outs.
@@ -320,7 +320,7 @@ fn fault_durations(config: &Config) -> Spans {
 }
 
 /// Draws for each of the profile's kinds of fault that is `in_group` whether it is on. Returns those that are, with their weights.
-fn draw_kinds(dice: &mut Dice, profile: &Profile, in_group: impl Fn(Kind) -> bool) -> Vec<(Kind, u32)> {
-    let on = profile.kinds.iter().filter(|&&(kind, per_mille, _)| in_group(kind) && dice.happens(per_mille));
+fn draw_kinds(rng: &mut Rng, profile: &Profile, in_group: impl Fn(Kind) -> bool) -> Vec<(Kind, u32)> {
+    let on = profile.kinds.iter().filter(|&&(kind, per_mille, _)| in_group(kind) && rng.happens(per_mille));
     on.map(|&(kind, _, weight)| (kind, weight)).collect()
 }

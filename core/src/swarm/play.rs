@@ -10,11 +10,13 @@ use crate::cluster::act::Act;
 use crate::cluster::{Member, Watch};
 use crate::node::NodeId;
 use crate::sim::World;
-use crate::sim::timeline::{Recorded, Script, Subject};
+use crate::sim::timeline::{Recorded, SavedRun, Subject};
 use alloc::vec::Vec;
 
+pub use crate::compat::swarm::play::*;
+
 /// Sees every step of a run, to count or to judge. It cannot change the run.
-pub trait Onlooker {
+pub trait Observer {
     /// Is called with each act that belongs to a fault, and the kind of that fault, just before the act is done.
     fn before(&mut self, _act: &Act, _kind: Kind, _world: &World<Member>) {}
     /// Is called after each step, when the checkers in `watch` have seen it.
@@ -55,8 +57,8 @@ impl Play {
     }
 
     /// Makes the adversary plan a fault for now, drawn from `seed` and preferably aimed at the node `at`. The next turns carry it out.
-    pub fn strike(&mut self, seed: u64, at: Option<NodeId>) {
-        self.adversary.strike_once(&self.plan, &self.world, seed, at);
+    pub fn inject(&mut self, seed: u64, at: Option<NodeId>) {
+        self.adversary.inject_once(&self.plan, &self.world, seed, at);
     }
 
     /// Makes the adversary plan the start of every client's stream of operations, as it does when a client boots.
@@ -67,16 +69,16 @@ impl Play {
     }
 
     /// Advances the run by one turn: takes the world's next step, or does the adversary's next act if that comes first. Returns which
-    /// happened. `onlooker` observes the steps.
-    pub fn turn(&mut self, onlooker: &mut impl Onlooker) -> Turn {
+    /// happened. `observer` observes the steps.
+    pub fn turn(&mut self, observer: &mut impl Observer) -> Turn {
         let until = self.adversary.due().min(self.plan.end);
         if self.world.step_until(until).is_some() {
-            self.observe_step(onlooker);
+            self.observe_step(observer);
             return Turn::Stepped;
         }
         match self.adversary.next(&self.plan, &self.world) {
             Some((act, kind)) => {
-                self.act(act, kind, onlooker);
+                self.act(act, kind, observer);
                 Turn::Acted
             }
             None if self.world.now() < self.plan.end => Turn::Waited,
@@ -85,34 +87,34 @@ impl Play {
     }
 
     /// Does and records an act; does nothing if it is not possible now. `kind` is the kind of fault that it belongs to, or none if it is no
-    /// fault, such as a client's load. `onlooker` observes its steps.
-    pub fn act(&mut self, act: Act, kind: Option<Kind>, onlooker: &mut impl Onlooker) {
+    /// fault, such as a client's load. `observer` observes its steps.
+    pub fn act(&mut self, act: Act, kind: Option<Kind>, observer: &mut impl Observer) {
         // An act consists of actions on the world, each of which is one step. It is done only if all of them are possible.
         let Ok(actions) = self.watch.translate(&act, &self.world) else { return };
         if actions.iter().any(|action| self.world.allows(action).is_err()) {
             return;
         }
         if let Some(kind) = kind {
-            onlooker.before(&act, kind, &self.world);
+            observer.before(&act, kind, &self.world);
         }
         self.acts.push(Recorded { at: self.world.now(), after: self.world.steps(), act });
         for action in actions {
             if self.world.act(action).is_ok() {
-                self.observe_step(onlooker);
+                self.observe_step(observer);
             }
         }
     }
 
     /// Returns everything that was done to the cluster as a script, from which the run can be replayed up to this moment.
-    pub fn script(&self) -> Script<Watch> {
-        Script::of(self.plan.config.clone(), self.acts.clone(), &self.watch, &self.world)
+    pub fn saved_run(&self) -> SavedRun<Watch> {
+        SavedRun::of(self.plan.config.clone(), self.acts.clone(), &self.watch, &self.world)
     }
 
     /// Shows the step just taken to the checkers, then to the onlooker, then to the adversary.
-    fn observe_step(&mut self, onlooker: &mut impl Onlooker) {
+    fn observe_step(&mut self, observer: &mut impl Observer) {
         // The list would collect notes about notable steps for the page. They are not needed here.
         self.watch.observe(&self.world, &mut Vec::new());
-        onlooker.see(&self.world, &self.watch);
+        observer.see(&self.world, &self.watch);
         self.adversary.see(&self.plan, &self.world);
     }
 }

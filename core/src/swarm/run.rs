@@ -4,21 +4,21 @@
 //! which a run can be replayed. An *act* is one thing that the adversary does, such as a crash. The *calm* is the time after the last
 //! fault.
 
-use super::calm::{Calm, Standing};
 use super::effect::{Counts, Effects};
 use super::kind::Kind;
-use super::pace::Pace;
-use super::plain::Plain;
 use super::plan::Plan;
-use super::play::{Onlooker, Play, Turn};
+use super::play::{Observer, Play, Turn};
+use super::recovery::{Recovery, StableLeader};
+use super::reference_store::ReferenceStore;
+use super::step_limit::StepLimit;
 use super::tally::{Costs, Counter, Tally};
 use crate::base::time::Time;
-use crate::check::{Moment, Property, Verdicts, Violation};
+use crate::check::{Property, StepTime, Verdicts, Violation};
 use crate::cluster::act::Act;
 use crate::cluster::progress::HandOvers;
 use crate::cluster::{Member, Watch};
 use crate::sim::World;
-use crate::sim::timeline::{Script, Subject};
+use crate::sim::timeline::{SavedRun, Subject};
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -37,12 +37,12 @@ struct Observers {
     effects: Effects,
     counter: Counter,
     /// Checks that the cluster makes progress in the calm; none until the calm begins.
-    calm: Option<Calm>,
-    standing: Option<Standing>,
+    recovery: Option<Recovery>,
+    stable_leader: Option<StableLeader>,
     /// Checks the key/value service against a second, simple store.
-    plain: Plain,
+    reference_store: ReferenceStore,
     /// Limits the steps in a simulated second. Too many violate `PacedRetries`.
-    pace: Pace,
+    step_limit: StepLimit,
     /// Checks that each transfer of leadership ends.
     hand_overs: HandOvers,
     /// The violations that the checkers above have found. All other checkers report to `watch`.
@@ -87,10 +87,10 @@ impl Run {
         let observers = Observers {
             effects: Effects::new(&plan),
             counter: Counter::new(&plan.config),
-            calm: None,
-            standing: Standing::new(&plan),
-            plain: Plain::default(),
-            pace: Pace::default(),
+            recovery: None,
+            stable_leader: StableLeader::new(&plan),
+            reference_store: ReferenceStore::default(),
+            step_limit: StepLimit::default(),
             hand_overs: HandOvers::new(&plan.config),
             verdicts: Verdicts::new(),
         };
@@ -111,21 +111,21 @@ impl Run {
 
     /// Runs until the plan's end, or until any property is violated. Returns the outcome and the run as a script, which opens
     /// where it ended.
-    pub fn trial(self) -> (Outcome, Script<Watch>) {
+    pub fn trial(self) -> (Outcome, SavedRun<Watch>) {
         self.trial_until(|_| true)
     }
 
     /// Like [`trial`](Run::trial), but only a property for which `stops_at` returns true ends the run.
-    pub fn trial_until(mut self, stops_at: impl Fn(Property) -> bool) -> (Outcome, Script<Watch>) {
+    pub fn trial_until(mut self, stops_at: impl Fn(Property) -> bool) -> (Outcome, SavedRun<Watch>) {
         self.advance_until(stops_at);
-        let script = self.play.script();
-        (self.outcome(), script)
+        let saved = self.play.saved_run();
+        (self.outcome(), saved)
     }
 
     /// Runs until the plan's end and returns the run as a script that can be replayed and opened in the page.
-    pub fn script(mut self) -> Script<Watch> {
+    pub fn saved_run(mut self) -> SavedRun<Watch> {
         while self.advance() {}
-        self.play.script()
+        self.play.saved_run()
     }
 
     /// Advances until the run ends, or until a property is violated for which `stops_at` returns true.
@@ -151,7 +151,7 @@ impl Run {
     fn outcome(self) -> Outcome {
         let mut violations: Vec<Violation> = self.violations().cloned().collect();
         violations.sort_by_key(|violation| violation.moment);
-        let (Play { plan, world, watch, .. }, Observers { counter, effects, calm, .. }) =
+        let (Play { plan, world, watch, .. }, Observers { counter, effects, recovery, .. }) =
             (&self.play, &self.observers);
         let mut trace = Vec::new();
         if let Some(first) = violations.first_mut().filter(|_| plan.config.program.is_some()) {
@@ -169,7 +169,7 @@ impl Run {
             tally: counter.tally(),
             costs: counter.costs(),
             faults: effects.counts().clone(),
-            led_after: calm.as_ref().and_then(|calm| calm.led_after(plan)),
+            led_after: recovery.as_ref().and_then(|recovery| recovery.led_after(plan)),
             violations,
             trace,
         }
@@ -188,21 +188,21 @@ impl Run {
         }
         let Play { plan, world, adversary, .. } = play;
         // The adversary must also have done the acts that end the faults, which are due at once.
-        let faults_are_over = adversary.is_calm() && adversary.due() > world.now();
-        if faults_are_over && observers.calm.is_none() && plan.calm_from.is_some() {
-            observers.calm = Some(Calm::new(plan, world));
+        let faults_are_over = adversary.is_recovering() && adversary.due() > world.now();
+        if faults_are_over && observers.recovery.is_none() && plan.calm_from.is_some() {
+            observers.recovery = Some(Recovery::new(plan, world));
         }
         // A time limit may have passed between the last step and the end of the run.
         if turn == Turn::Over
-            && let Some(calm) = &mut observers.calm
+            && let Some(recovery) = &mut observers.recovery
         {
-            calm.judge(world, &mut observers.verdicts);
+            recovery.check(world, &mut observers.verdicts);
         }
         turn != Turn::Over
     }
 }
 
-impl Onlooker for Observers {
+impl Observer for Observers {
     /// Shows a fault's act, before it is done, to the counter of faults that have an effect.
     fn before(&mut self, act: &Act, kind: Kind, world: &World<Member>) {
         self.effects.before(act, kind, world);
@@ -210,17 +210,17 @@ impl Onlooker for Observers {
 
     /// Shows the last step to each of this run's counters and additional checkers.
     fn see(&mut self, world: &World<Member>, watch: &Watch) {
-        self.verdicts.begin_step(Moment { step: world.steps(), at: world.now() });
-        self.pace.see(&mut self.verdicts);
-        self.plain.see(world, watch.applied_log(), &mut self.verdicts);
+        self.verdicts.begin_step(StepTime { step: world.steps(), at: world.now() });
+        self.step_limit.see(&mut self.verdicts);
+        self.reference_store.see(world, watch.applied_log(), &mut self.verdicts);
         self.hand_overs.see(world, &mut self.verdicts);
         self.effects.see(world);
         self.counter.see(world.last_step());
-        if let Some(standing) = &mut self.standing {
-            standing.see(world, self.calm.is_some().then_some(&mut self.verdicts));
+        if let Some(stable_leader) = &mut self.stable_leader {
+            stable_leader.see(world, self.recovery.is_some().then_some(&mut self.verdicts));
         }
-        if let Some(calm) = &mut self.calm {
-            calm.see(world, &mut self.verdicts);
+        if let Some(recovery) = &mut self.recovery {
+            recovery.see(world, &mut self.verdicts);
         }
     }
 }

@@ -1,6 +1,6 @@
-//! Random MapReduce jobs and their input texts. Probabilities are in thousandths: `dice.happens(400)` is true in 40% of the calls.
+//! Random MapReduce jobs and their input texts. Probabilities are in thousandths: `rng.happens(400)` is true in 40% of the calls.
 
-use super::dice::Dice;
+use super::rng::Rng;
 use crate::protocols::mapreduce::{Input, Job, Program, Records, Spec};
 use alloc::format;
 use alloc::string::String;
@@ -60,47 +60,47 @@ const ADDRESSES: [&str; 4] = [
 
 /// Draws a MapReduce job over a few random texts of up to about `longest` bytes each. The programs of MIT's lab 1 that only spend time are
 /// left out: their results are trivial, they take longer than tasks may take here, and the tests of lab 1 run them.
-pub(super) fn job(dice: &mut Dice, longest: u32) -> Job {
-    let app = match dice.below(9) {
+pub(super) fn job(rng: &mut Rng, longest: u32) -> Job {
+    let app = match rng.below(9) {
         0..3 => Program::WordCount,
         3 => Program::InvertedIndex,
         4 => Program::Sort,
         5 => Program::UrlFrequency,
         6 => Program::ReverseLinks,
         7 => Program::Crash,
-        _ => Program::Grep { pattern: WORDS[dice.below(WORDS.len() as u32) as usize].into() },
+        _ => Program::Grep { pattern: WORDS[rng.below(WORDS.len() as u32) as usize].into() },
     };
     // A record, the input of one call of map, is either one line or a whole text.
-    let records = if dice.happens(500) { Records::Lines } else { Records::Whole };
+    let records = if rng.happens(500) { Records::Lines } else { Records::Whole };
     // Without this, a bad record fails the job.
-    let skip_bad_records = dice.happens(400);
-    let inputs: Vec<Input> = (0..dice.between(2, 6))
+    let skip_bad_records = rng.happens(400);
+    let inputs: Vec<Input> = (0..rng.between(2, 6))
         .map(|n| {
-            let bytes = dice.between(longest.min(100), longest);
-            let is_bad = skip_bad_records && dice.happens(400);
-            Input::new(&format!("chapter-{n}"), &text(dice, bytes as usize, is_bad))
+            let bytes = rng.between(longest.min(100), longest);
+            let is_bad = skip_bad_records && rng.happens(400);
+            Input::new(&format!("chapter-{n}"), &text(rng, bytes as usize, is_bad))
         })
         .collect();
     // The number is that of the reduce tasks.
-    let job = Job::new(app, dice.between(1, 5), inputs);
-    Job::from(Spec { records, combine: dice.happens(500), skip_bad_records, ..job.spec().clone() })
+    let job = Job::new(app, rng.between(1, 5), inputs);
+    Job::from(Spec { records, combine: rng.happens(500), skip_bad_records, ..job.spec().clone() })
 }
 
 /// Draws a text of about `bytes` bytes. With `is_bad`, one or two of its lines end in U+FFFD, which makes them invalid records.
-fn text(dice: &mut Dice, bytes: usize, is_bad: bool) -> String {
+fn text(rng: &mut Rng, bytes: usize, is_bad: bool) -> String {
     let mut text = String::with_capacity(bytes + 32);
     // Some inputs have few different words, so some reduce tasks get none.
-    let words = dice.between(3, WORDS.len() as u32);
+    let words = rng.between(3, WORDS.len() as u32);
     while text.len() < bytes {
-        let address = if dice.happens(50) { dice.pick(&ADDRESSES) } else { None };
-        text.push_str(address.unwrap_or(WORDS[dice.below(words) as usize]));
-        text.push(if dice.happens(100) { '\n' } else { ' ' });
+        let address = if rng.happens(50) { rng.pick(&ADDRESSES) } else { None };
+        text.push_str(address.unwrap_or(WORDS[rng.below(words) as usize]));
+        text.push(if rng.happens(100) { '\n' } else { ' ' });
     }
     if is_bad {
         let lines = text.lines().count() as u32;
-        let bad = [dice.below(lines), dice.below(lines)];
-        let spoiled = (0..).zip(text.lines()).map(|(place, line)| {
-            if bad.contains(&place) { format!("{line} \u{fffd}\n") } else { format!("{line}\n") }
+        let bad = [rng.below(lines), rng.below(lines)];
+        let spoiled = (0..).zip(text.lines()).map(|(index, line)| {
+            if bad.contains(&index) { format!("{line} \u{fffd}\n") } else { format!("{line}\n") }
         });
         text = spoiled.collect();
     }

@@ -1,6 +1,6 @@
 use super::*;
 use splitbrain::base::bytes::Bytes;
-use splitbrain::base::chance::Chance;
+use splitbrain::base::rng::KeyedRng;
 use splitbrain::protocols::raft::{Appended, Entry, Log, Received};
 
 fn put(key: &str) -> Put {
@@ -141,17 +141,14 @@ fn no_bytes_make_a_decoder_or_a_server_panic() {
     for round in 0..200 {
         let mut server = Raft::boot(&config, &Files::<Raft<Put>>::new());
         for n in 0..100 {
-            let chance = Chance::new(round).key(n);
-            let mut bytes = sound[chance.key(0).below(sound.len() as u32) as usize].clone();
-            for change in 0..u64::from(chance.key(1).below(4)) {
-                let place = chance.key(2).key(change).below(bytes.len() as u32) as usize;
+            let rng = KeyedRng::new(round).key(n);
+            let mut bytes = sound[rng.key(0).below(sound.len() as u32) as usize].clone();
+            for change in 0..u64::from(rng.key(1).below(4)) {
+                let index = rng.key(2).key(change).below(bytes.len() as u32) as usize;
                 // Another digit often leaves a valid message.
-                let digit = b'0' + chance.key(3).key(change).below(10) as u8;
-                bytes[place] = if bytes[place].is_ascii_digit() {
-                    digit
-                } else {
-                    chance.key(4).key(change).draw() as u8
-                };
+                let digit = b'0' + rng.key(3).key(change).below(10) as u8;
+                bytes[index] =
+                    if bytes[index].is_ascii_digit() { digit } else { rng.key(4).key(change).draw() as u8 };
             }
             let (_, _, _) = (decode::<Ask>(&bytes), decode::<Answer>(&bytes), decode::<Hello>(&bytes));
             if let Ok(body) = decode_message(&bytes) {

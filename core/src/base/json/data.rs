@@ -21,14 +21,14 @@ use serde_json::{Value, map};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Error {
     /// The place in the data; empty if it is the whole.
-    place: String,
+    path: String,
     why: String,
 }
 
 impl Error {
     /// Creates an error with the message `why` and an empty path. `within` adds the path later.
     pub(super) fn new(why: impl Display) -> Error {
-        Error { place: String::new(), why: why.to_string() }
+        Error { path: String::new(), why: why.to_string() }
     }
 
     /// Creates the error for a text that could not be parsed as JSON.
@@ -41,15 +41,15 @@ impl Error {
     #[cold]
     #[inline(never)]
     fn within(self, step: &str) -> Error {
-        let joint = if self.place.is_empty() || self.place.starts_with('[') { "" } else { "." };
-        Error { place: [step, joint, &self.place].concat(), ..self }
+        let joint = if self.path.is_empty() || self.path.starts_with('[') { "" } else { "." };
+        Error { path: [step, joint, &self.path].concat(), ..self }
     }
 }
 
 impl Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if !self.place.is_empty() {
-            write!(f, "`{}`: ", self.place)?;
+        if !self.path.is_empty() {
+            write!(f, "`{}`: ", self.path)?;
         }
         f.write_str(&self.why)
     }
@@ -66,18 +66,18 @@ impl serde::de::Error for Error {
         // The names of Rust's structs mean nothing to the author of the text.
         match (found, expected.to_string().starts_with("struct ")) {
             (Unexpected::Seq, true) => Error::new("it is a JSON list, not an object"),
-            (_, true) => Error::new(format_args!("it is {}, not an object", told(found))),
-            _ => Error::new(format_args!("invalid type: {}, expected {expected}", told(found))),
+            (_, true) => Error::new(format_args!("it is {}, not an object", describe(found))),
+            _ => Error::new(format_args!("invalid type: {}, expected {expected}", describe(found))),
         }
     }
 
     fn invalid_value(found: Unexpected<'_>, expected: &dyn Expected) -> Error {
-        Error::new(format_args!("invalid value: {}, expected {expected}", told(found)))
+        Error::new(format_args!("invalid value: {}, expected {expected}", describe(found)))
     }
 }
 
 /// Describes an unexpected value for an error. Serde's own text is not used, because it would link in the code that formats floats.
-fn told(found: Unexpected<'_>) -> String {
+fn describe(found: Unexpected<'_>) -> String {
     match found {
         Unexpected::Bool(flag) => format!("boolean `{flag}`"),
         Unexpected::Unsigned(number) => format!("integer `{number}`"),
@@ -256,9 +256,9 @@ impl<'de> SeqAccess<'de> for &mut Items {
     #[inline(never)]
     fn next_element_seed<T: DeserializeSeed<'de>>(&mut self, seed: T) -> Result<Option<T::Value>, Error> {
         let Some(item) = self.items.next() else { return Ok(None) };
-        let place = self.read;
+        let path = self.read;
         self.read += 1;
-        seed.deserialize(Data(item)).map(Some).map_err(|error| error.within(&format!("[{place}]")))
+        seed.deserialize(Data(item)).map(Some).map_err(|error| error.within(&format!("[{path}]")))
     }
 
     fn size_hint(&self) -> Option<usize> {

@@ -1,7 +1,7 @@
 //! Checks that the calls of a history have their values, and takes a value from the answer if only that has it.
 
 use super::Malformed;
-use super::datum::{Datum, Wrong};
+use super::datum::{Datum, ParseError};
 use super::reading::Reading;
 use crate::check::linearizable::{Call, Model, Operation, Reply, Value};
 use alloc::format;
@@ -46,7 +46,7 @@ impl Arguments {
         has_field: bool,
         answer: Option<&Datum<'_>>,
         offset: usize,
-    ) -> Result<(), Wrong> {
+    ) -> Result<(), ParseError> {
         if answer.is_none()
             && matches!(call, Call::Read | Call::Dequeue | Call::Pop | Call::Poll | Call::Peek)
         {

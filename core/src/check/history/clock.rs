@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 
 /// The beginning or the end of an operation.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Moment {
+pub(super) struct Endpoint {
     /// Its `Start` or `End` on the page.
     pub(super) rank: i64,
     /// Its time in nanoseconds.
@@ -45,10 +45,10 @@ impl Clock {
     /// Creates the clock from the moments of all operations, and the `Start` and `End` of each note. Returns none if the
     /// times are too far apart.
     pub(super) fn new(
-        operations: impl Iterator<Item = Moment>,
+        operations: impl Iterator<Item = Endpoint>,
         notes: impl Iterator<Item = [i64; 2]>,
     ) -> Option<Clock> {
-        let moments: Vec<Moment> = operations.collect();
+        let moments: Vec<Endpoint> = operations.collect();
         let notes: Vec<i64> = notes.flatten().collect();
         let mut known: Vec<(i64, i64)> =
             moments.iter().filter(|one| one.is_ranked).map(|one| (one.rank, one.at)).collect();
@@ -96,7 +96,7 @@ impl Clock {
     /// Converts a `Start` or `End` to the time since the earliest moment. A rank without a known time is interpolated from its neighbours.
     pub(super) fn of_rank(&self, rank: i64) -> u64 {
         let after = self.known.partition_point(|&(known, _)| known < rank);
-        let at = match (after.checked_sub(1).map(|place| self.known[place]), self.known.get(after)) {
+        let at = match (after.checked_sub(1).map(|index| self.known[index]), self.known.get(after)) {
             (None, None) => rank,
             (_, Some(&(known, at))) if known == rank => at,
             (Some(before), Some(&after)) => interpolate(before, after, rank),

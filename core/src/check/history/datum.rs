@@ -9,7 +9,7 @@ use alloc::vec::Vec;
 use core::fmt::{self, Display};
 
 /// A parse error without a position: what was expected, and what was found.
-pub(super) type Wrong = (String, String);
+pub(super) type ParseError = (String, String);
 
 /// One parsed value of a history file. EDN is Clojure's notation for data, in which Jepsen writes histories.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -62,7 +62,7 @@ impl<'a> Datum<'a> {
 
     /// Converts a word or a string to its text, and nil to none. All unquoted spellings of a number give the same text.
     /// Fails for a list, a set or a map.
-    pub(super) fn scalar(&self) -> Result<Value, Wrong> {
+    pub(super) fn scalar(&self) -> Result<Value, ParseError> {
         match self {
             Datum::Nil => Ok(None),
             Datum::Text(text) => Ok(Some((&**text).into())),
@@ -72,7 +72,7 @@ impl<'a> Datum<'a> {
     }
 
     /// Like `scalar`, but a number with a fraction keeps its spelling: as keys, `1.1` and `1.10` are names.
-    pub(super) fn key(&self) -> Result<Value, Wrong> {
+    pub(super) fn key(&self) -> Result<Value, ParseError> {
         match self {
             Datum::Word(word)
                 if word.contains('.') && number::plain(word).is_some_and(|plain| plain.contains('.')) =>
@@ -84,7 +84,7 @@ impl<'a> Datum<'a> {
     }
 
     /// Converts each item of a list or a set with `scalar`. Nil counts as an empty list. Fails for any other datum, and for nested ones.
-    pub(super) fn scalars(&self) -> Result<Vec<Value>, Wrong> {
+    pub(super) fn scalars(&self) -> Result<Vec<Value>, ParseError> {
         match self {
             Datum::List(items) | Datum::Set(items) => items.iter().map(Datum::scalar).collect(),
             Datum::Nil => Ok(Vec::new()),
@@ -121,7 +121,7 @@ impl<'a> Datum<'a> {
     }
 
     /// Returns the error for a datum of the wrong kind. `expected` describes the right kind, such as "a list of values".
-    pub(super) fn is_not(&self, expected: impl Into<String>) -> Wrong {
+    pub(super) fn is_not(&self, expected: impl Into<String>) -> ParseError {
         (expected.into(), shown(self))
     }
 }
@@ -158,9 +158,9 @@ pub(super) fn quoted(text: &str) -> String {
 
 /// Formats a value for an error: in backticks, and cut after 60 characters.
 pub(super) fn shown(value: &impl ToString) -> String {
-    const LONGEST: usize = 60;
+    const MAX_CHARS: usize = 60;
     let text = value.to_string();
-    match text.char_indices().nth(LONGEST) {
+    match text.char_indices().nth(MAX_CHARS) {
         Some((end, _)) => format!("`{}…`", &text[..end]),
         None => format!("`{text}`"),
     }

@@ -1,11 +1,11 @@
 //! The files `operations.json` of etcd's robustness tests. A report has one for each client; they are read joined.
 //!
-//! A `Reading` collects the operations and warnings of one file. A `Datum` is a parsed JSON value. A `Wrong`
+//! A `Reading` collects the operations and warnings of one file. A `Datum` is a parsed JSON value. A `ParseError`
 //! is an error, which `datum.is_not(expected)` creates: what was expected, and what was found.
 
 use super::Malformed;
-use super::datum::{Datum, Wrong};
-use super::place::in_plain_words;
+use super::datum::{Datum, ParseError};
+use super::malformed::without_type_names;
 use super::reading::Reading;
 use super::syntax::Reader;
 use crate::base::json;
@@ -66,7 +66,7 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
 }
 
 /// Parses the `Input` of an operation into a call. Fails if it is not a complete request of a known kind.
-pub(super) fn call(input: &Datum<'_>) -> Result<Call, Wrong> {
+pub(super) fn call(input: &Datum<'_>) -> Result<Call, ParseError> {
     let request: Request = deserialize(input, "a request to etcd")?;
     let expected = "a request to etcd: range, txn, leaseGrant, leaseRevoke, compact or defragment";
     request.is_whole().then(|| Call::Etcd(Rc::new(request))).ok_or_else(|| input.is_not(expected))
@@ -74,7 +74,7 @@ pub(super) fn call(input: &Datum<'_>) -> Result<Call, Wrong> {
 
 /// Parses the `Output` of an operation. Returns none if the client did not learn the outcome.
 /// Fails if it is no response of etcd, or one that etcd's checker made up from the servers' logs.
-pub(super) fn reply(output: &Datum<'_>) -> Result<Option<Reply>, Wrong> {
+pub(super) fn reply(output: &Datum<'_>) -> Result<Option<Reply>, ParseError> {
     let response: Response = deserialize(output, "a response of etcd")?;
     if response.is_patched() {
         return Err((
@@ -86,8 +86,9 @@ pub(super) fn reply(output: &Datum<'_>) -> Result<Option<Reply>, Wrong> {
 }
 
 /// Deserializes a datum. `expected` is what an error calls a `T`.
-fn deserialize<T: DeserializeOwned>(datum: &Datum<'_>, expected: &str) -> Result<T, Wrong> {
-    json::understand(to_json(datum)).map_err(|error| (expected.into(), in_plain_words(&error.to_string())))
+fn deserialize<T: DeserializeOwned>(datum: &Datum<'_>, expected: &str) -> Result<T, ParseError> {
+    json::understand(to_json(datum))
+        .map_err(|error| (expected.into(), without_type_names(&error.to_string())))
 }
 
 /// Converts a datum to a JSON value. Fields that are null are left out, since Go writes that for what is absent.

@@ -1,10 +1,10 @@
 //! Turns the events of clients, each a call or its end, into operations.
 //!
 //! A *process* is a client, and `f` is the name of a call, as in Jepsen. A `Reading` collects the operations of one file. Its `model` is
-//! the kind of object that the history is about, such as a queue. A `Wrong` is an error: what was expected, and what was found.
+//! the kind of object that the history is about, such as a queue. A `ParseError` is an error: what was expected, and what was found.
 
 use super::arguments::Arguments;
-use super::datum::{Datum, Wrong, shown};
+use super::datum::{Datum, ParseError, shown};
 use super::order::Times;
 use super::reading::Reading;
 use super::{Malformed, models};
@@ -71,7 +71,7 @@ impl Events {
         reading: &mut Reading<'_>,
         event: &Event<'_>,
         offset: usize,
-    ) -> Result<(), Wrong> {
+    ) -> Result<(), ParseError> {
         self.count += 1;
         self.arguments.see(event.value);
         if let Some(time) = event.time {
@@ -94,7 +94,7 @@ impl Events {
         reading: &mut Reading<'_>,
         event: &Event<'_>,
         offset: usize,
-    ) -> Result<(), Wrong> {
+    ) -> Result<(), ParseError> {
         let Event { process, f, .. } = *event;
         if self.open.contains_key(&process) {
             let expected = format!("the end of what process {process} has under way");
@@ -123,7 +123,7 @@ impl Events {
         reading: &mut Reading<'_>,
         event: &Event<'_>,
         offset: usize,
-    ) -> Result<(), Wrong> {
+    ) -> Result<(), ParseError> {
         let Event { process, kind, f, .. } = *event;
         let Some(Open { mut operation, f: invoked_f, has_value, offset: call_offset }) =
             self.open.remove(&process)
@@ -175,7 +175,7 @@ impl Events {
         dequeue: &Operation,
         values: &Datum<'_>,
         offset: usize,
-    ) -> Result<(), Wrong> {
+    ) -> Result<(), ParseError> {
         reading.note("A drain is taken as one dequeue for each of its values, in any order. It need not leave the queue empty.");
         for value in self.strip_key(dequeue, values)?.scalars()? {
             let returned = Some((self.count, Reply::Value(value)));
@@ -191,7 +191,7 @@ impl Events {
         &mut self,
         event: &Event<'a>,
         may_split_pair: bool,
-    ) -> Result<(&'a Datum<'a>, &'a Datum<'a>), Wrong> {
+    ) -> Result<(&'a Datum<'a>, &'a Datum<'a>), ParseError> {
         let whole = event.value_or_nil();
         let is_cas = matches!(event.f, "cas" | "compare-and-set");
         let (found, key, value) = match (event.key, whole.pair()) {
@@ -212,7 +212,7 @@ impl Events {
     }
 
     /// Converts the value of an `:ok` to the kind of reply that the operation's call has.
-    fn reply(&self, model: Model, operation: &Operation, value: &Datum<'_>) -> Result<Reply, Wrong> {
+    fn reply(&self, model: Model, operation: &Operation, value: &Datum<'_>) -> Result<Reply, ParseError> {
         let answer = || self.strip_key(operation, value);
         Ok(match &operation.call {
             Call::Own(..) => Reply::Own(value.json().into()),
@@ -249,7 +249,11 @@ impl Events {
 
     /// Returns the value of an `:ok`. If values are `[key value]` in this history, strips the key, and fails unless it is that of
     /// `operation`.
-    fn strip_key<'a>(&self, operation: &Operation, value: &'a Datum<'a>) -> Result<&'a Datum<'a>, Wrong> {
+    fn strip_key<'a>(
+        &self,
+        operation: &Operation,
+        value: &'a Datum<'a>,
+    ) -> Result<&'a Datum<'a>, ParseError> {
         match (self.keys, value.pair()) {
             (Some(Keys::InValues), Some([key, answer])) if key.key()? == operation.key => Ok(answer),
             (Some(Keys::InValues), Some([key, _])) => Err(key.is_not("the key of the call")),
@@ -285,7 +289,7 @@ fn is_drain(reading: &Reading<'_>, f: &str) -> bool {
 }
 
 /// Returns the error for a `:drain` without an answer.
-fn unanswered_drain_error() -> Wrong {
+fn unanswered_drain_error() -> ParseError {
     ("a :drain that tells its values".into(), "one without an answer: judge the history before it".into())
 }
 

@@ -4,12 +4,12 @@
 //! draws the history of a test; a `Record` is what such a page contains.
 
 use super::models::MODELS;
-use super::reading::{FORMS, Reading};
+use super::reading::{FORMATS, Reading};
 use super::record::{self, Record};
 use super::syntax::Reader;
-use super::{History, LONGEST, Malformed};
+use super::{History, MAX_FILE_BYTES, Malformed};
 use crate::base::text;
-use crate::check::linearizable::{Judge, Model, Value};
+use crate::check::linearizable::{Checker, Model, Value};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -75,7 +75,7 @@ impl File {
     /// # Errors
     /// Why the file cannot be read.
     pub fn open(bytes: &[u8], options: &Options) -> Result<File, String> {
-        if bytes.len() > LONGEST {
+        if bytes.len() > MAX_FILE_BYTES {
             return Err(Malformed::too_long().to_string());
         }
         let text::Decoded { text, note } = text::decode(bytes).map_err(|why| why.to_string())?;
@@ -119,18 +119,18 @@ impl File {
                 "this record of a test has no operations of clients, so there is nothing to judge".into(),
             ),
             None => {
-                Some(format!("the history is empty, so there is nothing to judge. These are read: {FORMS}"))
+                Some(format!("the history is empty, so there is nothing to judge. These are read: {FORMATS}"))
             }
         }
     }
 
     /// Creates the judge that decides whether this history is linearizable, with the file's built-in model and initial value.
-    pub fn judge(&self) -> Judge<'_> {
+    pub fn checker(&self) -> Checker<'_> {
         let operations = &self.history.operations;
         if self.is_of_values() {
-            Judge::starting_at(operations, &self.initial)
+            Checker::starting_at(operations, &self.initial)
         } else {
-            Judge::new(operations, self.model)
+            Checker::new(operations, self.model)
         }
     }
 
@@ -163,7 +163,7 @@ impl File {
             let mut reading = Reading::new(text, model);
             reading.key = options.key.as_deref().map_or("key", |key| key.trim_start_matches(':'));
             reading.nil_is_unknown = options.nil_is_unknown;
-            reading.any_form().map_err(|wrong| ((reading.is_parsed, wrong.line, wrong.column), wrong))?;
+            reading.any_format().map_err(|wrong| ((reading.is_parsed, wrong.line, wrong.column), wrong))?;
             let Reading { has_events, empty_is_nil, .. } = reading;
             let (history, notes) = reading.finish();
             Ok(File { notes, has_events, empty_is_nil, ..File::of(model, history) })

@@ -26,9 +26,9 @@ pub(super) fn said(text: impl AsRef<[u8]>, options: &Options) -> String {
     File::read(text.as_ref(), options).map_or_else(
         |why| why,
         |file| {
-            let mut judge = file.judge();
-            judge.advance(1_000);
-            file.report(&judge)
+            let mut checker = file.checker();
+            checker.advance(1_000);
+            file.report(&checker)
         },
     )
 }

@@ -26,10 +26,10 @@
 //! keywords, symbols, `true`, `false` and `nil`. A number and the string of its digits are taken for the same.
 //!
 //! A `Reading` collects the operations and warnings (*notes*) of one file. A `Datum` is a parsed EDN or JSON
-//! value. A `Wrong` is an error, which `datum.is_not(expected)` creates: what was expected, and what was
+//! value. A `ParseError` is an error, which `datum.is_not(expected)` creates: what was expected, and what was
 //! found.
 
-use super::datum::{Datum, Wrong, quoted, shown};
+use super::datum::{Datum, ParseError, quoted, shown};
 use super::events::{Event, Events};
 use super::reading::Reading;
 use super::syntax::Reader;
@@ -79,7 +79,7 @@ pub(super) fn read_into(reading: &mut Reading<'_>) -> Result<(), Malformed> {
 }
 
 /// Checks that an event's `:index`, if it has one, is above `last_index`, and stores it there.
-fn check_index_order(map: &Datum<'_>, last_index: &mut Option<u64>) -> Result<(), Wrong> {
+fn check_index_order(map: &Datum<'_>, last_index: &mut Option<u64>) -> Result<(), ParseError> {
     // Jepsen writes -1 for an event that has no index yet.
     let Some(index) = map.field("index").filter(|index| !matches!(index, Datum::Nil | Datum::Word("-1")))
     else {
@@ -93,7 +93,7 @@ fn check_index_order(map: &Datum<'_>, last_index: &mut Option<u64>) -> Result<()
 }
 
 /// Parses a map as a client's event. Returns none if its process is no client.
-fn parse_event<'a>(reading: &mut Reading<'_>, map: &'a Datum<'a>) -> Result<Option<Event<'a>>, Wrong> {
+fn parse_event<'a>(reading: &mut Reading<'_>, map: &'a Datum<'a>) -> Result<Option<Event<'a>>, ParseError> {
     if !matches!(map, Datum::Map(_)) {
         return Err(map.is_not("an event as a map"));
     }
@@ -121,7 +121,7 @@ pub(super) fn client(
     reading: &mut Reading<'_>,
     process: &Datum<'_>,
     kind: &str,
-) -> Result<Option<u64>, Wrong> {
+) -> Result<Option<u64>, ParseError> {
     if let Some(number) = process.whole() {
         return Ok(Some(number));
     }

@@ -3,10 +3,10 @@
 //! A line that is plainly a damaged event is an error. Other lines are skipped, and counted in a note if they could be events.
 
 use super::Malformed;
-use super::datum::{Datum, Wrong, shown};
+use super::datum::{Datum, ParseError, shown};
 use super::events::{Event, Events};
 use super::jepsen::client;
-use super::reading::{FORMS, Reading};
+use super::reading::{FORMATS, Reading};
 use super::syntax::Reader;
 
 const TYPES: [&str; 4] = ["invoke", "ok", "fail", "info"];
@@ -34,7 +34,7 @@ pub(super) fn read(reading: &mut Reading<'_>, events: &mut Events) -> Result<(),
         Line::Event { prefix, .. } => Some(prefix),
         _ => None,
     });
-    let no_history = || Malformed::at(text, 0, FORMS, shown(&text.trim().lines().next().unwrap_or("")));
+    let no_history = || Malformed::at(text, 0, FORMATS, shown(&text.trim().lines().next().unwrap_or("")));
     // If events begin their lines, the file is no log, and should have nothing else.
     let is_log = !first_prefix.ok_or_else(no_history)?.is_empty();
     for (offset, line) in lines(text) {
@@ -122,7 +122,7 @@ fn add_event(
     events: &mut Events,
     [prefix, process, kind, f, value]: [&str; 5],
     offset: usize,
-) -> Result<(), Wrong> {
+) -> Result<(), ParseError> {
     let Some(process) = client(reading, &Datum::Word(process), kind)? else { return Ok(()) };
     let mut reader = Reader::new(value);
     // The 1 is the depth of nesting, as for a field of an event's map.
@@ -139,7 +139,7 @@ fn add_event(
 }
 
 /// Checks what follows the value. Jepsen writes an event's `:error` there, but it could also be the rest of a value without quotes.
-fn check_rest(reading: &mut Reading<'_>, kind: &str, rest: &str, offset: usize) -> Result<(), Wrong> {
+fn check_rest(reading: &mut Reading<'_>, kind: &str, rest: &str, offset: usize) -> Result<(), ParseError> {
     let trimmed = rest.trim_start_matches(|c: char| c.is_whitespace() || c == ',');
     let has_event =
         matches!(classify(trimmed), Line::Event { process, .. } if process.parse::<u64>().is_ok());

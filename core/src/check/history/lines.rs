@@ -9,10 +9,10 @@
 //! The lines may also be the items of an array. Times are numbers in any unit. `returned` is null if the client never learned the outcome.
 //!
 //! A `Reading` collects the operations and warnings (*notes*) of one file. A `Datum` is a parsed JSON value.
-//! A `Wrong` is an error, which `datum.is_not(expected)` creates: what was expected, and what was found.
+//! A `ParseError` is an error, which `datum.is_not(expected)` creates: what was expected, and what was found.
 //! `Own` stands for a user's own model.
 
-use super::datum::{Datum, Wrong};
+use super::datum::{Datum, ParseError};
 use super::reading::Reading;
 use super::{History, Malformed, arguments, etcd, models, number};
 use crate::check::linearizable::{Call, Model, Operation, Reply};
@@ -86,7 +86,10 @@ fn replace_times_by_ranks(operations: &mut [(Operation, usize)], times: &[Time])
 
 /// Parses one line. Returns the operation, and the times of its call and its answer with their fractions.
 /// If `returned` is missing or null, both times are that of the call.
-fn parse_operation(reading: &mut Reading<'_>, record: &Datum<'_>) -> Result<(Operation, [Time; 2]), Wrong> {
+fn parse_operation(
+    reading: &mut Reading<'_>,
+    record: &Datum<'_>,
+) -> Result<(Operation, [Time; 2]), ParseError> {
     let field =
         |name: &str| record.field(name).ok_or_else(|| record.is_not(format!("an operation with `{name}`")));
     let process = field("process")?;
@@ -108,7 +111,7 @@ fn parse_operation(reading: &mut Reading<'_>, record: &Datum<'_>) -> Result<(Ope
 }
 
 /// Parses a time. Adds a note to `reading` if the time has an exponent, since it may have been rounded.
-fn parse_time(reading: &mut Reading<'_>, datum: &Datum<'_>) -> Result<Time, Wrong> {
+fn parse_time(reading: &mut Reading<'_>, datum: &Datum<'_>) -> Result<Time, ParseError> {
     let written = datum.name().unwrap_or_default();
     if written.contains(['e', 'E']) {
         reading.note("Some times have an exponent. If they were rounded, operations seem to overlap, which can hide an error.");
@@ -131,7 +134,7 @@ fn split_variant<'a>(datum: &'a Datum<'a>) -> Option<(&'a str, &'a Datum<'a>)> {
 }
 
 /// Parses the field `call`, such as `"read"` or `{"write": 1}`. Fails if `model` has no such call.
-fn parse_call(model: Model, datum: &Datum<'_>) -> Result<Call, Wrong> {
+fn parse_call(model: Model, datum: &Datum<'_>) -> Result<Call, ParseError> {
     let (name, argument) =
         split_variant(datum).ok_or_else(|| datum.is_not("a call such as \"read\" or {\"write\": 1}"))?;
     match (name, model, argument.pair()) {
@@ -151,7 +154,7 @@ fn parse_call(model: Model, datum: &Datum<'_>) -> Result<Call, Wrong> {
 }
 
 /// Parses the answer in the field `returned`; none if it is a response of etcd that leaves the outcome unknown.
-fn parse_reply(model: Model, datum: &Datum<'_>) -> Result<Option<Reply>, Wrong> {
+fn parse_reply(model: Model, datum: &Datum<'_>) -> Result<Option<Reply>, ParseError> {
     let wrong = || datum.is_not("an answer such as \"done\", \"refused\" or {\"value\": 1}");
     Ok(Some(match (split_variant(datum), model) {
         // A user's model gets its answer as JSON. `write` saves it as `{"own": text}`; users write `{"value": answer}` or the answer

@@ -19,14 +19,14 @@ mod models;
 mod table;
 mod jepsen_log;
 mod etcd;
-mod told;
+mod operation_text;
 mod clock;
 mod events;
 mod arguments;
 mod order;
 mod timestamp;
 mod describe;
-mod place;
+mod malformed;
 #[cfg(test)]
 mod evidence_tests;
 #[cfg(test)]
@@ -36,19 +36,20 @@ mod record_tests;
 #[cfg(test)]
 mod file_tests;
 
+pub use crate::compat::check::history::*;
 pub use file::{File, Options};
+pub use malformed::Malformed;
 pub use models::{model_named, model_names, name_of};
-pub use place::Malformed;
 pub use report::Doubt;
 
 use crate::check::linearizable::{Model, Operation};
 use alloc::vec::Vec;
 
 /// The size limit of a file, in bytes. A million operations take about 230 MB as Jepsen writes them.
-pub const LONGEST: usize = 512 << 20;
+pub const MAX_FILE_BYTES: usize = 512 << 20;
 
 /// The limit for the number of operations in a file.
-pub const MOST: usize = 1_000_000;
+pub const MAX_OPERATIONS: usize = 1_000_000;
 
 /// The operations in a file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -65,8 +66,8 @@ pub struct History {
 /// The place where the text is not a valid history, and what is expected there. An unknown field that could be a key is
 /// an error here; [`File::read`] passes it over with a note.
 pub fn read(text: &str, model: Model) -> Result<History, Malformed> {
-    if text.len() > LONGEST {
+    if text.len() > MAX_FILE_BYTES {
         return Err(Malformed::too_long());
     }
-    reading::Reading::new(text, model).strictly(reading::Reading::any_form)
+    reading::Reading::new(text, model).strictly(reading::Reading::any_format)
 }

@@ -2,7 +2,7 @@
 //!
 //! A *model* is the kind of object that a history is about, such as a register or a queue.
 
-use super::datum::{Datum, Wrong};
+use super::datum::{Datum, ParseError};
 use crate::check::linearizable::{Call, Model};
 use alloc::borrow::Cow;
 use alloc::format;
@@ -43,7 +43,7 @@ pub fn model_names() -> String {
 }
 
 /// Returns the error for the call `name`, which `model` does not have. The error lists the calls that the model has.
-pub(super) fn foreign(model: Model, name: &str) -> Wrong {
+pub(super) fn foreign(model: Model, name: &str) -> ParseError {
     let (what, calls) = MODELS
         .iter()
         .find(|&&(known, ..)| known == model)
@@ -57,7 +57,7 @@ pub(super) fn foreign(model: Model, name: &str) -> Wrong {
 
 /// Builds the call with this name, in upper or lower case, and this argument. A priority queue also accepts the names that queues and
 /// stacks use. Fails if `model` has no such call, or if the argument has the wrong shape.
-pub(super) fn call(model: Model, name: &str, argument: &Datum<'_>) -> Result<Call, Wrong> {
+pub(super) fn call(model: Model, name: &str, argument: &Datum<'_>) -> Result<Call, ParseError> {
     // The two items of the argument, or an error that names `expected` if the argument is not a pair.
     let pair = |expected: &str| argument.pair().ok_or_else(|| argument.is_not(expected));
     let call = match (&*lower(name), model) {

@@ -11,7 +11,7 @@
 
 use super::Malformed;
 use super::datum::Datum;
-use super::place::line_and_column;
+use super::malformed::line_and_column;
 use super::reading::Reading;
 use super::timestamp::{self, Timestamp};
 use crate::check::linearizable::Operation;

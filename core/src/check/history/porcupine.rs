@@ -8,7 +8,7 @@
 //! *order* lists operations, by their indexes in the history, as they could have taken effect.
 
 use super::describe::Shown;
-use crate::check::linearizable::{Judge, Operation, Part, Value, Verdict};
+use crate::check::linearizable::{Checker, Operation, Part, Value, Verdict};
 use alloc::collections::BTreeMap;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -52,8 +52,8 @@ struct Point {
     state_description: String,
 }
 
-/// Returns the JSON that Porcupine's page draws: the operations of `history`, and the orders that `judge` has found for them.
-pub fn write(history: &[Operation], judge: &Judge<'_>) -> String {
+/// Returns the JSON that Porcupine's page draws: the operations of `history`, and the orders that `checker` has found for them.
+pub fn write(history: &[Operation], checker: &Checker<'_>) -> String {
     let all_times = history
         .iter()
         .flat_map(|operation| [operation.called, operation.returned.as_ref().map_or(0, |&(at, _)| at)]);
@@ -63,7 +63,8 @@ pub fn write(history: &[Operation], judge: &Judge<'_>) -> String {
         sorted_distinct(all_times.chain([end])),
         sorted_distinct(history.iter().map(|operation| operation.process)),
     ];
-    let partitions = judge.parts().iter().map(|part| partition(history, judge, part, end, &ranks)).collect();
+    let partitions =
+        checker.parts().iter().map(|part| partition(history, checker, part, end, &ranks)).collect();
     serde_json::to_string(&Drawing { partitions, annotations: [] }).unwrap_or_default()
 }
 
@@ -79,7 +80,7 @@ fn sorted_distinct(numbers: impl Iterator<Item = u64>) -> Vec<u64> {
 /// are sorted lists in which ranks are looked up.
 fn partition(
     history: &[Operation],
-    judge: &Judge<'_>,
+    checker: &Checker<'_>,
     part: &Part,
     end: u64,
     [times, clients]: &[Vec<u64>; 2],
@@ -87,8 +88,8 @@ fn partition(
     // The index of `number` in the sorted list `all`.
     let rank = |all: &[u64], number: u64| all.partition_point(|&other| other < number) as u64;
     // Builds the bar of the operation with this index in `history`.
-    let bar = |&place: &u32| {
-        let operation = &history[place as usize];
+    let bar = |&position: &u32| {
+        let operation = &history[position as usize];
         // `returned_at` is `u64::MAX` for an operation without an answer.
         let (client_id, end) = (rank(clients, operation.process), operation.returned_at().min(end));
         Bar {
@@ -116,16 +117,16 @@ fn partition(
     // Converts an order to its linearization points. Also records in `largest` the first, and so longest, order with each operation.
     let points = |(number, order): (usize, &&[u32])| -> Vec<Point> {
         // Builds the point of one operation. `contents` is what the object holds after it.
-        let point = |(&place, contents): (&u32, Vec<Value>)| {
+        let point = |(&position, contents): (&u32, Vec<Value>)| {
             // Porcupine counts operations within their partition, not within the whole history.
-            let index = part.operations.partition_point(|&other| other < place);
+            let index = part.operations.partition_point(|&other| other < position);
             largest.entry(index.to_string()).or_insert(number);
             let contents: Vec<String> = contents.iter().map(|value| Shown(value).to_string()).collect();
             Point { index, state_description: contents.join(" ") }
         };
         // The contents of the object after each operation, from the first on.
         let mut states = Vec::new();
-        judge.glimpses(order, 1, |contents| states.push(contents));
+        checker.glimpses(order, 1, |contents| states.push(contents));
         order.iter().zip(states).map(point).collect()
     };
     Partition {

@@ -2,13 +2,13 @@
 //!
 //! A *record* is one top-level map of the EDN or JSON text. A *model* is the kind of object that the history is about, such as a queue.
 //!
-//! A *note* is a warning that is shown with the verdict. A *key* says which of several objects a call is about. A `Wrong` is an error
+//! A *note* is a warning that is shown with the verdict. A *key* says which of several objects a call is about. A `ParseError` is an error
 //! without a place: what was expected, and what was found.
 
-use super::datum::{Datum, Wrong, shown};
-use super::place::line_and_column;
+use super::datum::{Datum, ParseError, shown};
+use super::malformed::line_and_column;
 use super::syntax::Reader;
-use super::{History, MOST, Malformed, etcd, jepsen, lines, number};
+use super::{History, MAX_OPERATIONS, Malformed, etcd, jepsen, lines, number};
 use crate::check::linearizable::{Call, Model, Operation, Reply};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::format;
@@ -16,7 +16,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 /// The forms that are read, for an error.
-pub(super) const FORMS: &str = "Jepsen's events (EDN, JSON, CSV or its log), a line of JSON for each operation, etcd's operations.json, or a page of Porcupine";
+pub(super) const FORMATS: &str = "Jepsen's events (EDN, JSON, CSV or its log), a line of JSON for each operation, etcd's operations.json, or a page of Porcupine";
 
 /// Files that people take for histories: a field of their first record, and what they are.
 const NOT_HISTORIES: [(&str, &str); 6] = [
@@ -82,7 +82,7 @@ impl<'a> Reading<'a> {
     }
 
     /// Detects the format of the text from its first record, and parses the whole text in that format.
-    pub(super) fn any_form(&mut self) -> Result<(), Malformed> {
+    pub(super) fn any_format(&mut self) -> Result<(), Malformed> {
         // A text that does not begin with maps can only be a table or a log of Jepsen's events.
         let Some(mut reader) = Reader::of_records(self.text) else { return jepsen::read_into(self) };
         // If the first record is missing or malformed, the likelier parser runs and reports any error.
@@ -103,7 +103,7 @@ impl<'a> Reading<'a> {
             Err(Malformed::at(
                 self.text,
                 first.offset,
-                FORMS,
+                FORMATS,
                 other.map_or_else(|| shown(&first.datum), |&(_, advice)| advice.into()),
             ))
         }
@@ -114,7 +114,7 @@ impl<'a> Reading<'a> {
     pub(super) fn records(
         &mut self,
         expected: &str,
-        take: &mut dyn FnMut(&mut Self, &Datum<'a>, usize) -> Result<(), Wrong>,
+        take: &mut dyn FnMut(&mut Self, &Datum<'a>, usize) -> Result<(), ParseError>,
     ) -> Result<(), Malformed> {
         let mut reader = Reader::of_records(self.text).unwrap_or(Reader::new(self.text));
         while let Some(record) = reader.record(expected)? {
@@ -125,7 +125,7 @@ impl<'a> Reading<'a> {
     }
 
     /// Turns what was expected and found into an error with the line and column of this byte.
-    pub(super) fn at(&self, offset: usize, (expected, found): Wrong) -> Malformed {
+    pub(super) fn at(&self, offset: usize, (expected, found): ParseError) -> Malformed {
         Malformed::at(self.text, offset, expected, found)
     }
 
@@ -142,13 +142,13 @@ impl<'a> Reading<'a> {
     }
 
     /// Adds the operation found at the byte `offset` and returns true. If it is a read of nil and `nil_is_unknown` is set, adds a note
-    /// instead and returns false. Fails if the history already has `MOST` operations.
-    pub(super) fn add(&mut self, operation: Operation, offset: usize) -> Result<bool, Wrong> {
+    /// instead and returns false. Fails if the history already has `MAX_OPERATIONS` operations.
+    pub(super) fn add(&mut self, operation: Operation, offset: usize) -> Result<bool, ParseError> {
         if self.nil_is_unknown && reads_nil(&operation) {
             self.note("Reads of nil are taken as unknown, as Jepsen takes them, and are left out.");
             return Ok(false);
         }
-        if self.operations.len() == MOST {
+        if self.operations.len() == MAX_OPERATIONS {
             return Err(("at most 1,000,000 operations".into(), "one more".into()));
         }
         self.operations.push((operation, offset));
@@ -243,7 +243,7 @@ impl<'a> Reading<'a> {
 
     /// Adds up to two warnings: one lists the ignored fields that cannot be keys, the other those that could.
     fn note_ignored_fields(&mut self) {
-        const MOST_NAMES: usize = 12;
+        const MAX_NAMES: usize = 12;
         for (could_be_key, why) in [
             (false, "What is the same in all calls, or only in answers, cannot be a key."),
             (
@@ -255,7 +255,7 @@ impl<'a> Reading<'a> {
                 .ignored_fields
                 .iter()
                 .filter(|(_, field)| field.first_difference.is_some() == could_be_key);
-            let names: Vec<String> = fields.by_ref().take(MOST_NAMES).map(|(name, _)| shown(name)).collect();
+            let names: Vec<String> = fields.by_ref().take(MAX_NAMES).map(|(name, _)| shown(name)).collect();
             let more = if fields.next().is_some() { " and more" } else { "" };
             if !names.is_empty() {
                 self.notes.insert(format!("Passed over: {}{more}. {why}", names.join(", ")));

@@ -9,7 +9,8 @@
 //! and after it; without operations only the order is known.
 
 use super::clock::Clock;
-use super::{MOST, Malformed, told};
+use super::operation_text::{self, ParsedOperation};
+use super::{MAX_OPERATIONS, Malformed};
 use crate::check::linearizable::{Model, Operation};
 use alloc::collections::BTreeSet;
 use alloc::format;
@@ -77,7 +78,7 @@ impl core::fmt::Display for Unclear {
         write!(
             f,
             "Not judged. {which} not understood, and the verdict could depend on it. The first is `{first}`. These forms are understood: {}",
-            told::FORMS
+            operation_text::FORMATS
         )
     }
 }
@@ -172,7 +173,7 @@ pub fn is_one(text: &str) -> bool {
 /// # Errors
 /// The place where the data is not what Porcupine writes, and what is expected there.
 pub fn read(text: &str) -> Result<Record, Malformed> {
-    if text.len() > super::LONGEST {
+    if text.len() > super::MAX_FILE_BYTES {
         return Err(Malformed::too_long());
     }
     let (data, begin) = parse_page_data(text)?;
@@ -186,7 +187,7 @@ pub fn read(text: &str) -> Result<Record, Malformed> {
     annotations.retain(|one| !(one.tag == FAULT && one.description.is_empty()));
     // An error about the data as a whole, placed at its beginning.
     let wrong = |expected: &str, found: &str| Malformed::at(text, begin, expected, found);
-    if elements.len() > MOST || annotations.len() > MOST {
+    if elements.len() > MAX_OPERATIONS || annotations.len() > MAX_OPERATIONS {
         return Err(wrong("at most 1,000,000 operations and as many notes", "more"));
     }
     let times = (elements.iter().map(Element::moments).collect::<Option<Vec<_>>>())
@@ -203,7 +204,7 @@ pub fn read(text: &str) -> Result<Record, Malformed> {
     let clients: BTreeSet<i64> = elements.iter().map(|element| element.client_id).collect();
     let clients: Vec<i64> = clients.into_iter().collect();
     // Converts an operation of the page: its client becomes an index into `clients`, and its times count from the earliest moment.
-    let bar = |(element, [called, returned]): (Element, [super::clock::Moment; 2])| Bar {
+    let bar = |(element, [called, returned]): (Element, [super::clock::Endpoint; 2])| Bar {
         client: clients.partition_point(|&client| client < element.client_id) as u64,
         called: clock.since_first(called.at),
         returned: clock.since_first(returned.at),
@@ -223,9 +224,9 @@ pub fn read(text: &str) -> Result<Record, Malformed> {
 
 /// Finds and parses the JSON data of a page. Returns it with the byte offset at which it begins.
 fn parse_page_data(text: &str) -> Result<(Data, usize), Malformed> {
-    // The offset of the JSON after a `const data` at `place`; none unless `=` and an opening bracket follow.
-    let json_after = |(place, name): (usize, &str)| {
-        let rest = text[place + name.len()..].trim_start().strip_prefix('=')?.trim_start();
+    // The offset of the JSON after a `const data` at `index`; none unless `=` and an opening bracket follow.
+    let json_after = |(index, name): (usize, &str)| {
+        let rest = text[index + name.len()..].trim_start().strip_prefix('=')?.trim_start();
         rest.starts_with(['{', '[']).then_some(text.len() - rest.len())
     };
     let is_bare_json = !text.trim_start_matches('\u{feff}').trim_start().starts_with('<');
@@ -258,7 +259,7 @@ fn parse_page_data(text: &str) -> Result<(Data, usize), Malformed> {
         let inner: &serde_json::Error = error.inner();
         let lines = text[begin..].split_inclusive('\n').take(inner.line().saturating_sub(1));
         let at = begin + lines.map(str::len).sum::<usize>() + inner.column().saturating_sub(1);
-        let words = super::place::in_plain_words(&inner.to_string());
+        let words = super::malformed::without_type_names(&inner.to_string());
         Malformed::at(text, at, "the data of Porcupine's page", format!("in `{}`: {words}", error.path()))
     })?;
     let mut values = reader.into_iter::<serde::de::IgnoredAny>();
@@ -267,7 +268,7 @@ fn parse_page_data(text: &str) -> Result<(Data, usize), Malformed> {
         values.next().is_some()
     } else {
         text.match_indices("const data")
-            .filter(|&(place, _)| place >= end)
+            .filter(|&(index, _)| index >= end)
             .any(|found| json_after(found).is_some())
     };
     if has_more {
@@ -283,11 +284,11 @@ fn parse_page_data(text: &str) -> Result<(Data, usize), Malformed> {
 
 impl Element {
     /// Returns the moments of the call and of the answer; none if `OriginalStart` or `OriginalEnd` is not a number.
-    fn moments(&self) -> Option<[super::clock::Moment; 2]> {
+    fn moments(&self) -> Option<[super::clock::Endpoint; 2]> {
         // Older pages have no `time`. There `rank`, the `Start` or `End`, is the time itself.
         let moment = |rank: i64, time: &str| {
             let at = if time.is_empty() { rank } else { time.parse().ok()? };
-            Some(super::clock::Moment { rank, at, is_ranked: !time.is_empty() })
+            Some(super::clock::Endpoint { rank, at, is_ranked: !time.is_empty() })
         };
         Some([moment(self.start, &self.original_start)?, moment(self.end, &self.original_end)?])
     }
@@ -295,24 +296,25 @@ impl Element {
 
 /// Parses the descriptions of the bars into operations, and chooses their model. Fails if any is not understood.
 fn parse_operations(bars: &[Bar]) -> Result<(Model, Vec<Operation>), Unclear> {
-    let mut told: Vec<Option<told::Told>> = bars.iter().map(|bar| told::read(&bar.description)).collect();
-    let has_versions = told.iter().flatten().any(told::Told::has_version);
+    let mut parsed: Vec<Option<ParsedOperation>> =
+        bars.iter().map(|bar| operation_text::read(&bar.description)).collect();
+    let has_versions = parsed.iter().flatten().any(ParsedOperation::has_version);
     // A test has one service, so a put without a version is not understood beside puts with versions.
-    told.iter_mut().for_each(|one| *one = one.take().filter(|told| told.has_version() == has_versions));
+    parsed.iter_mut().for_each(|one| *one = one.take().filter(|parsed| parsed.has_version() == has_versions));
     // The bars whose descriptions are not understood.
-    let unclear = || bars.iter().zip(&told).filter(|(_, told)| told.is_none()).map(|(bar, _)| bar);
+    let unclear = || bars.iter().zip(&parsed).filter(|(_, parsed)| parsed.is_none()).map(|(bar, _)| bar);
     if let Some(first) = unclear().next() {
         return Err(Unclear { count: unclear().count() as u32, first: first.description.clone() });
     }
     let model = if has_versions { Model::Versions } else { Model::KeyValue };
-    let operation = |(bar, told::Told { key, call, reply }): (&Bar, told::Told)| Operation {
+    let operation = |(bar, ParsedOperation { key, call, reply }): (&Bar, ParsedOperation)| Operation {
         process: bar.client,
         key,
         call,
         called: bar.called,
         returned: Some((bar.returned, reply)),
     };
-    Ok((model, bars.iter().zip(told.into_iter().flatten()).map(operation).collect()))
+    Ok((model, bars.iter().zip(parsed.into_iter().flatten()).map(operation).collect()))
 }
 
 /// The rows of the tester's own annotations.
@@ -371,7 +373,7 @@ fn heal_times(annotations: &[Annotation], last_call: i64) -> Vec<i64> {
     let faults = || annotations.iter().filter(|one| one.tag == FAULT);
     let mut starts: Vec<i64> = annotations.iter().map(|one| one.start).collect();
     starts.sort_unstable();
-    let second_last_start = starts.len().checked_sub(2).map_or(i64::MIN, |place| starts[place]);
+    let second_last_start = starts.len().checked_sub(2).map_or(i64::MIN, |index| starts[index]);
     let last_activity = second_last_start.max(last_call);
     let heals =
         faults().filter(|one| one.end <= last_activity && !faults().any(|next| next.start == one.end));

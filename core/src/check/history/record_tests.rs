@@ -1,8 +1,8 @@
 //! Tests of records of tests: pages as Porcupine writes them, in both forms of times, with everything in them invented.
 
+use super::operation_text::{self, ParsedOperation};
 use super::record::{Kind, Record, Times, is_one, read};
-use super::told::{self, Told};
-use crate::check::linearizable::{Call, Model, Reply, judge};
+use crate::check::linearizable::{Call, Model, Reply, check};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -46,7 +46,7 @@ fn a_page_has_operations_with_their_times_and_notes_between_them() {
     assert_eq!(told, ["x: put a at version 0", "x: read → a (version 1)"]);
     assert_eq!((bars[0].client, bars[1].client), (1, 0));
     assert_eq!(bars[1].called - bars[0].called, 4_000_000);
-    assert_eq!(judge(&operations, model, 100).is_linearizable(), Some(true));
+    assert_eq!(check(&operations, model, 100).is_linearizable(), Some(true));
     let [first, own] = &notes[..] else { panic!("{notes:?}") };
     assert_eq!((first.kind, first.from, first.details.as_str()), (Kind::Test, 0, ""));
     assert_eq!((own.kind, own.tag.as_str(), own.details.as_str()), (Kind::Own, "Server 2", "term 7"));
@@ -110,7 +110,9 @@ fn a_fault_has_healed_if_a_client_calls_after_it() {
 
 #[test]
 fn descriptions_of_all_years_are_understood() {
-    let told = |text: &str| told::read(text).map(|Told { key, call, reply }| (key, call, reply));
+    let told = |text: &str| {
+        operation_text::read(text).map(|ParsedOperation { key, call, reply }| (key, call, reply))
+    };
     let x = || Some("x".into());
     let put = |version| Call::Put(Some("a, b".into()), version);
     for (text, call, reply) in [

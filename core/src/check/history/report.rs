@@ -4,16 +4,16 @@
 //! answer it cannot explain. A *place* is the index of an operation in the history, and a *part* is the history of one key.
 
 use super::File;
-use super::place::short;
+use super::malformed::short;
 use super::reading::reads_nil;
-use crate::check::linearizable::{Call, Failure, Judge, Operation, Part, Reply, Shortage};
+use crate::check::linearizable::{Call, Checker, Failure, Operation, Part, Reply, Shortage};
 use crate::protocols::kv::text::Text;
 use alloc::format;
 use alloc::string::{String, ToString};
 use core::fmt::{self, Display};
 
 /// The number of operations that are listed beside the blamed one.
-const MOST_LISTED: usize = 20;
+const MAX_LISTED: usize = 20;
 
 /// An assumption on which the verdict “not linearizable” may rest.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -54,14 +54,15 @@ impl Display for Shortage {
 
 impl File {
     /// Returns the verdict of a judge of this history, as lines of text.
-    pub fn report(&self, judge: &Judge<'_>) -> String {
-        let (operations, keys, steps) = (self.history.operations.len(), judge.parts().len(), judge.steps());
+    pub fn report(&self, checker: &Checker<'_>) -> String {
+        let (operations, keys, steps) =
+            (self.history.operations.len(), checker.parts().len(), checker.steps());
         let size = format!("operations: {operations}, keys: {keys}, steps: {steps}");
-        let mut text = match (judge.failed(), judge.shortage()) {
+        let mut text = match (checker.failed(), checker.shortage()) {
             (Some((part, failure)), _) => {
                 format!("not linearizable ({size})\n{}", self.explain(part, failure))
             }
-            _ if judge.is_linearizable().is_some() => format!("linearizable ({size})\n"),
+            _ if checker.is_linearizable().is_some() => format!("linearizable ({size})\n"),
             // A shortage means that the search reached its memory limit. If it is stuck, more steps cannot help.
             (_, Some(shortage)) if shortage.is_stuck => {
                 format!("undecided ({size}): give more with --memory\n{shortage}\n")
@@ -71,7 +72,7 @@ impl File {
             }
             (_, None) => format!("undecided ({size}): give more with --steps\n"),
         };
-        if let Some(doubt) = self.doubt(judge) {
+        if let Some(doubt) = self.doubt(checker) {
             let option = doubt.initial().map_or("--nil unknown".into(), |value| {
                 format!("--initial='{}'", on_one_line(&short(value)))
             });
@@ -82,11 +83,11 @@ impl File {
 
     /// Returns the assumption that the user should check before believing the verdict “not linearizable”.
     /// Returns none for any other verdict, and if the failure is not of a kind that `Doubt` lists.
-    pub fn doubt(&self, judge: &Judge<'_>) -> Option<Doubt> {
+    pub fn doubt(&self, checker: &Checker<'_>) -> Option<Doubt> {
         // Only registers and key/value stores have these doubts. A history without line numbers, such as a page of Porcupine, has none.
         let (part, failure) =
-            judge.failed().filter(|_| self.is_of_values() && !self.history.lines.is_empty())?;
-        let operation_at = |&place: &u32| &self.history.operations[place as usize];
+            checker.failed().filter(|_| self.is_of_values() && !self.history.lines.is_empty())?;
+        let operation_at = |&index: &u32| &self.history.operations[index as usize];
         let blamed = operation_at(&failure.blamed);
         // True if `other` may have changed the value, and was answered before the blamed operation was called.
         let wrote_before = |other: &Operation| !other.call.is_read() && other.returned_at() < blamed.called;
@@ -106,34 +107,34 @@ impl File {
     fn explain(&self, part: &Part, failure: &Failure) -> String {
         let mut text = format!("nothing explains {}\n", self.describe_operation(failure.blamed));
         // The time at which an operation was answered.
-        let answered_at = |place: u32| self.history.operations[place as usize].returned_at();
-        for &place in failure.unplaced.iter().filter(|&&place| place != failure.blamed).take(MOST_LISTED) {
-            let how = if answered_at(place) < answered_at(failure.blamed) {
+        let answered_at = |index: u32| self.history.operations[index as usize].returned_at();
+        for &index in failure.unplaced.iter().filter(|&&index| index != failure.blamed).take(MAX_LISTED) {
+            let how = if answered_at(index) < answered_at(failure.blamed) {
                 "perhaps wrong before it:"
             } else {
                 "nor, with it,"
             };
-            text += &format!("  {how} {}\n", self.describe_operation(place));
+            text += &format!("  {how} {}\n", self.describe_operation(index));
         }
-        if failure.unplaced.len() > MOST_LISTED + 1 {
-            text += &format!("  and {} more\n", failure.unplaced.len() - MOST_LISTED - 1);
+        if failure.unplaced.len() > MAX_LISTED + 1 {
+            text += &format!("  and {} more\n", failure.unplaced.len() - MAX_LISTED - 1);
         }
         // `partial` has some of the longest orders that explain all answers before the blamed one.
         let longest = failure.partial.first().map_or(&[][..], |order| order);
         let (explained, total) = (longest.len(), part.operations.len());
         text += &format!("explained before it: {explained} of {total} operations, the last of them\n");
-        for &place in longest.iter().skip(explained.saturating_sub(5)) {
-            text += &format!("  {}\n", self.describe_operation(place));
+        for &index in longest.iter().skip(explained.saturating_sub(5)) {
+            text += &format!("  {}\n", self.describe_operation(index));
         }
         text
     }
 
     /// Describes the operation at this place of the history, with its line and its client.
-    fn describe_operation(&self, place: u32) -> String {
-        let operation = &self.history.operations[place as usize];
+    fn describe_operation(&self, index: u32) -> String {
+        let operation = &self.history.operations[index as usize];
         // The record of a test has all operations on one line.
         let line =
-            self.history.lines.get(place as usize).map(|line| format!("line {line}: ")).unwrap_or_default();
+            self.history.lines.get(index as usize).map(|line| format!("line {line}: ")).unwrap_or_default();
         let description = on_one_line(&short(operation.to_string()));
         match self.record.as_ref().and_then(|record| record.clients.get(operation.process as usize)) {
             Some(client) => format!("{line}client {client}: {description}"),

@@ -1,7 +1,7 @@
 //! Jepsen's events as a spreadsheet saves them: a row of column names, and then a row for each event.
 
 use super::Malformed;
-use super::datum::{Datum, Wrong, shown};
+use super::datum::{Datum, ParseError, shown};
 use super::jepsen_log::mentions_event;
 use super::reading::Reading;
 use super::syntax::Reader;
@@ -50,7 +50,7 @@ impl<'a> Table<'a> {
     pub(super) fn read(
         mut self,
         reading: &mut Reading<'_>,
-        mut take: impl FnMut(&mut Reading<'_>, &Datum<'_>, usize) -> Result<(), Wrong>,
+        mut take: impl FnMut(&mut Reading<'_>, &Datum<'_>, usize) -> Result<(), ParseError>,
     ) -> Result<(), Malformed> {
         if mentions_event(self.title) {
             reading.note("The lines above the names of the columns are skipped. If they are events, move the names to the top.");
@@ -112,7 +112,7 @@ fn is_header(row: &[Cell]) -> bool {
 }
 
 /// Returns the names in lower case, but that of the key as the user spells it. Fails if a column with a meaning is there twice.
-fn column_names(header: &[Cell], key: &str) -> Result<Vec<String>, Wrong> {
+fn column_names(header: &[Cell], key: &str) -> Result<Vec<String>, ParseError> {
     let is_repeated = |name: &&str| header.iter().filter(|cell| cell.is(name)).count() > 1;
     if let Some(name) = COLUMNS.into_iter().chain([key]).find(is_repeated) {
         return Err(("each column once".into(), format!("{} twice", shown(&name))));
@@ -225,7 +225,7 @@ fn is_ambiguous(cell: &str) -> bool {
 }
 
 /// Removes the first CSV row (RFC 4180) from `text` and returns its cells. Blanks around a quoted cell are allowed.
-fn take_row(text: &mut &str, separator: char) -> Result<Vec<Cell>, Wrong> {
+fn take_row(text: &mut &str, separator: char) -> Result<Vec<Cell>, ParseError> {
     let (mut row, mut cell, mut is_in_quotes) = (Vec::new(), Cell::default(), false);
     // U+FEFF is the byte order mark, and U+001A is the end-of-file mark of DOS.
     let mut characters = text.trim_start_matches(['\u{feff}', '\u{1a}']).chars();

@@ -1,7 +1,7 @@
 //! Tests of reading history files, valid and invalid.
 
 use super::*;
-use crate::check::linearizable::{Call, Reply, judge};
+use crate::check::linearizable::{Call, Reply, check};
 use alloc::format;
 use alloc::string::{String, ToString};
 
@@ -25,7 +25,7 @@ fn a_history_of_jepsen_is_read_event_by_event() {
     let told: Vec<String> = operations.iter().map(ToString::to_string).collect();
     assert_eq!(told, ["write 1", "read → 1", "cas 1 to 3 → ?", "write 9 → ?"]);
     assert_eq!(lines, [5, 6, 9, 11]);
-    assert_eq!(judge(&operations, Model::Register, 1_000).is_linearizable(), Some(true));
+    assert_eq!(check(&operations, Model::Register, 1_000).is_linearizable(), Some(true));
 }
 
 #[test]
@@ -67,7 +67,7 @@ fn keys_come_in_a_field_of_their_own_as_well() {
 ";
     let verdict = |text: &str| {
         let operations = read(text, Model::KeyValue).unwrap().operations;
-        judge(&operations, Model::KeyValue, 1_000).is_linearizable()
+        check(&operations, Model::KeyValue, 1_000).is_linearizable()
     };
     let operations = read(text, Model::KeyValue).unwrap().operations;
     let told: Vec<String> = operations.iter().map(ToString::to_string).collect();
@@ -100,7 +100,7 @@ fn where_a_missing_key_reads_as_the_empty_string_that_is_the_same_as_nil() {
     let operations = read(&text, Model::KeyValue).unwrap().operations;
     let told: Vec<String> = operations.iter().map(ToString::to_string).collect();
     assert_eq!(told, ["read → nil", "write nil", "append a", "cas a to nil", "read → nil"]);
-    assert_eq!(judge(&operations, Model::KeyValue, 1_000).is_linearizable(), Some(true));
+    assert_eq!(check(&operations, Model::KeyValue, 1_000).is_linearizable(), Some(true));
 }
 
 #[test]
@@ -174,7 +174,8 @@ fn a_history_is_written_event_by_event() {
 
 #[test]
 fn a_file_that_is_too_long_is_not_read() {
-    let wrong = File::read(&alloc::vec![0; LONGEST + 1], &Options::default()).expect_err("it is too long");
+    let wrong =
+        File::read(&alloc::vec![0; MAX_FILE_BYTES + 1], &Options::default()).expect_err("it is too long");
     assert!(wrong.contains("a file of at most 512 MiB"));
 }
 
@@ -206,7 +207,7 @@ fn a_store_is_asked_to_append_and_delete() {
 #[test]
 fn what_is_no_history_is_refused_with_its_place_and_what_was_expected() {
     let ok = "{:process 0 :type :invoke :f :write :value 1}\n";
-    for (text, place, expected) in [
+    for (text, position, expected) in [
         (format!("{ok}  {{:process 0 :type :invoke"), (2, 28), "an event as an EDN map"),
         (format!("{ok}{{:process 0 :type :ok :f :write :value ]}}"), (2, 40), "an event as an EDN map"),
         (format!("{ok} 17"), (2, 2), "an event as a map"),
@@ -286,7 +287,7 @@ fn what_is_no_history_is_refused_with_its_place_and_what_was_expected() {
         ),
     ] {
         let wrong = read(&text, Model::Register).expect_err(&text);
-        assert_eq!((wrong.line, wrong.column), place, "{text}: {wrong}");
+        assert_eq!((wrong.line, wrong.column), position, "{text}: {wrong}");
         assert!(wrong.expected.contains(expected), "{text}: {wrong}");
         assert!(!wrong.found.is_empty() && wrong.to_string().starts_with("line "));
     }
@@ -295,9 +296,10 @@ fn what_is_no_history_is_refused_with_its_place_and_what_was_expected() {
 #[test]
 fn a_place_is_a_line_and_a_character_even_inside_a_character() {
     let text = "é\nüß";
-    let places = [(0, (1, 1)), (1, (1, 1)), (2, (1, 2)), (3, (2, 1)), (4, (2, 1)), (5, (2, 2)), (99, (2, 3))];
-    for (offset, place) in places {
-        assert_eq!(place::line_and_column(text, offset), place, "byte {offset}");
+    let positions =
+        [(0, (1, 1)), (1, (1, 1)), (2, (1, 2)), (3, (2, 1)), (4, (2, 1)), (5, (2, 2)), (99, (2, 3))];
+    for (offset, position) in positions {
+        assert_eq!(malformed::line_and_column(text, offset), position, "byte {offset}");
     }
 }
 
@@ -332,7 +334,7 @@ fn brackets_without_end_do_not_end_the_reader() {
 fn a_drawing_has_a_bar_for_each_operation_and_the_orders_that_were_found() {
     let text = PLAIN.replace(":f :read, :value 1,", ":f :read, :value 7,");
     let History { operations, .. } = read(&text, Model::Register).unwrap();
-    let judged = judge(&operations, Model::Register, 1_000);
+    let judged = check(&operations, Model::Register, 1_000);
     let drawing: serde_json::Value = serde_json::from_str(&porcupine::write(&operations, &judged)).unwrap();
     let part = &drawing["Partitions"][0];
     assert_eq!(part["History"].as_array().map(Vec::len), Some(4));

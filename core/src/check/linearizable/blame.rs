@@ -2,17 +2,17 @@
 //!
 //! An order for the answers up to one time also serves for each earlier time. So bisection finds the first time without one.
 //!
-//! A *place* is an index into `history`. `places` selects the operations that are judged together.
+//! A *place* is an index into `history`. `indexes` selects the operations that are judged together.
 //! An *order* is a linearization: a sequence of the operations that respects their times and explains their answers.
 
 use super::operation::Operation;
 use super::search::Failure;
 use alloc::vec::Vec;
 
-/// Returns the times at which the operations in `places` were answered, sorted and without repetitions.
-pub(super) fn times(history: &[Operation], places: &[u32]) -> Vec<u64> {
+/// Returns the times at which the operations in `indexes` were answered, sorted and without repetitions.
+pub(super) fn times(history: &[Operation], indexes: &[u32]) -> Vec<u64> {
     let mut times: Vec<u64> =
-        places.iter().filter_map(|&place| Some(history[place as usize].returned.as_ref()?.0)).collect();
+        indexes.iter().filter_map(|&index| Some(history[index as usize].returned.as_ref()?.0)).collect();
     times.sort_unstable();
     times.dedup();
     times
@@ -20,20 +20,20 @@ pub(super) fn times(history: &[Operation], places: &[u32]) -> Vec<u64> {
 
 /// Builds the failure that blames an operation which was answered at `time`; panics if there is no such operation.
 /// `order` has the places of a linearization that explains all earlier answers.
-pub(super) fn failure(history: &[Operation], places: &[u32], time: u64, mut order: Vec<u32>) -> Failure {
-    let answered_at = |place: u32| history[place as usize].returned_at();
+pub(super) fn failure(history: &[Operation], indexes: &[u32], time: u64, mut order: Vec<u32>) -> Failure {
+    let answered_at = |index: u32| history[index as usize].returned_at();
     // Cut the order after the last operation that was answered before `time`.
-    order.truncate(order.iter().rposition(|&place| answered_at(place) < time).map_or(0, |last| last + 1));
+    order.truncate(order.iter().rposition(|&index| answered_at(index) < time).map_or(0, |last| last + 1));
     let mut placed = order.clone();
     placed.sort_unstable();
-    let is_placed = |place: &u32| placed.binary_search(place).is_ok();
+    let is_placed = |index: &u32| placed.binary_search(index).is_ok();
     // The operations that were answered by `time`, which a linearization would have to contain.
-    let due = || places.iter().copied().filter(|&place| history[place as usize].is_answered_by(time));
+    let due = || indexes.iter().copied().filter(|&index| history[index as usize].is_answered_by(time));
     // Of the operations answered at `time`, prefer one that the order does not contain.
     let blamed = due()
-        .filter(|&place| answered_at(place) == time)
+        .filter(|&index| answered_at(index) == time)
         .min_by_key(is_placed)
         .expect("the time is that of an answer");
-    let unplaced = due().filter(|place| *place == blamed || !is_placed(place)).collect();
+    let unplaced = due().filter(|index| *index == blamed || !is_placed(index)).collect();
     Failure { blamed, unplaced, partial: [order].into() }
 }

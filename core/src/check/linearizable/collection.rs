@@ -67,18 +67,18 @@ impl Object for Collection {
             return None;
         }
         // The index at which the contents change, if they do, and the value to insert there. None removes.
-        let (place, added) = match &operation.call {
+        let (index, added) = match &operation.call {
             Call::Enqueue(value) => (Some(self.held.len()), Some(value)),
             Call::Push(value) => (Some(0), Some(value)),
-            Call::Insert(value) => (Some(self.find(value).unwrap_or_else(|place| place)), Some(value)),
+            Call::Insert(value) => (Some(self.find(value).unwrap_or_else(|index| index)), Some(value)),
             Call::Add(value) => (self.find(value).err(), Some(value)),
             Call::Dequeue | Call::Pop | Call::Poll => (Some(0), None),
             Call::Remove(value) => (self.find(value).ok(), None),
             _ => (None, None),
         };
-        match (place, added) {
-            (Some(place), Some(value)) => Rc::make_mut(&mut self.held).insert(place, value.clone()),
-            (Some(place), None) => _ = Rc::make_mut(&mut self.held).remove(place),
+        match (index, added) {
+            (Some(index), Some(value)) => Rc::make_mut(&mut self.held).insert(index, value.clone()),
+            (Some(index), None) => _ = Rc::make_mut(&mut self.held).remove(index),
             (None, _) => {}
         }
         Some(self)

@@ -22,7 +22,7 @@
 //!   result is never seen either is placed at once.
 //!
 //! In reading order: an [`Operation`] is a call with its answer; a [`Model`] is the kind of object; a `search` is over
-//! one key, unless that key is `traceable`; the [`Judge`] advances all searches. A [`witness`] is an order that is
+//! one key, unless that key is `traceable`; the [`Checker`] advances all searches. A [`witness`] is an order that is
 //! already known; to check it takes one look at each operation.
 
 mod operation;
@@ -37,12 +37,13 @@ mod search;
 mod traceable;
 mod blame;
 mod direct;
-mod judge;
+mod checker;
 pub mod witness;
 #[cfg(test)]
 mod tests;
 
-pub use judge::{Judge, Part, Shortage, Verdict, judge};
+pub use crate::compat::check::linearizable::*;
+pub use checker::{Checker, Part, Shortage, Verdict, check};
 pub use model::Model;
 pub use operation::{Call, Operation, Reply, Value};
 pub use own::Specification;

@@ -31,7 +31,7 @@ pub enum Model {
     Lock,
     /// etcd: one revision for all keys, ranges, transactions, leases and compaction.
     Etcd,
-    /// A user's [`Specification`](super::Specification). Only [`Judge::with`](super::Judge::with) can decide such a history.
+    /// A user's [`Specification`](super::Specification). Only [`Checker::with`](super::Checker::with) can decide such a history.
     Own,
 }
 

@@ -12,7 +12,7 @@ use serde::Serialize;
 ///
 /// ```
 /// use splitbrain::check::history::{File, Options};
-/// use splitbrain::check::linearizable::{Call, Judge, Model, Operation, Reply, Specification};
+/// use splitbrain::check::linearizable::{Call, Checker, Model, Operation, Reply, Specification};
 ///
 /// struct Counter;
 ///
@@ -34,9 +34,9 @@ use serde::Serialize;
 ///
 /// let log = b"0 :invoke :add 2\n1 :invoke :read nil\n1 :ok :read 2";
 /// let file = File::read(log, &Options { model: Some(Model::Own), ..Options::default() }).unwrap();
-/// let mut judge = Judge::with(&file.history.operations, &Counter).within(1 << 30);
-/// judge.advance(1_000_000);
-/// assert_eq!(judge.is_linearizable(), Some(true));
+/// let mut checker = Checker::with(&file.history.operations, &Counter).within(1 << 30);
+/// checker.advance(1_000_000);
+/// assert_eq!(checker.is_linearizable(), Some(true));
 /// ```
 pub trait Specification {
     /// The state of the object. It is hashed by what it serialises, and compared with `==`.

@@ -1,6 +1,6 @@
 //! The search for an order of the operations on one key that explains all answers.
 //!
-//! A *place* is an index into `history`. `places` selects the operations that are judged together.
+//! A *place* is an index into `history`. `indexes` selects the operations that are judged together.
 //! An `op` is an index into the search's own list `ops`. To *place* or *execute* an operation is to append it to the order that
 //! is being built; the others *remain*. An operation *fits* a state if its answer is possible in that state.
 //!
@@ -36,7 +36,7 @@ pub(super) struct Search<'a, S> {
     /// The operations in the order of their calls, without reads that have no answer.
     ops: Vec<&'a Operation>,
     /// The place of each in the history.
-    places: Vec<u32>,
+    indexes: Vec<u32>,
     /// A doubly linked ring of the operations that are not executed yet, in the order of their calls. The index `ops.len()` is
     /// the head of the ring.
     next: Vec<u32>,
@@ -117,14 +117,14 @@ pub(super) trait Advance {
 }
 
 impl<'a, S: Object> Search<'a, S> {
-    /// Creates a search over the operations at `places`, which must be sorted by the time of the call. `initial` is the object's state
+    /// Creates a search over the operations at `indexes`, which must be sorted by the time of the call. `initial` is the object's state
     /// before the first operation.
-    pub(super) fn new(history: &'a [Operation], places: Vec<u32>, initial: S) -> Search<'a, S> {
-        let ops: Vec<&Operation> = places.iter().map(|&place| &history[place as usize]).collect();
+    pub(super) fn new(history: &'a [Operation], indexes: Vec<u32>, initial: S) -> Search<'a, S> {
+        let ops: Vec<&Operation> = indexes.iter().map(|&position| &history[position as usize]).collect();
         let len = ops.len() as u32;
         Search {
-            next: (0..=len).map(|place| (place + 1) % (len + 1)).collect(),
-            previous: (0..=len).map(|place| (place + len) % (len + 1)).collect(),
+            next: (0..=len).map(|position| (position + 1) % (len + 1)).collect(),
+            previous: (0..=len).map(|position| (position + len) % (len + 1)).collect(),
             trail: Vec::new(),
             executed_bits: vec![0; ops.len().div_ceil(64)],
             hash: 0,
@@ -140,7 +140,7 @@ impl<'a, S: Object> Search<'a, S> {
             memo_state_bytes: 0,
             frame_state_bytes: 0,
             ops,
-            places,
+            indexes,
         }
     }
 
@@ -389,7 +389,7 @@ impl<S: Object> Search<'_, S> {
 
     /// Returns the order of the executed operations, as places in the history.
     fn found_order(&self) -> Found {
-        Found::Order(self.trail.iter().map(|&(op, _)| self.places[op as usize]).collect())
+        Found::Order(self.trail.iter().map(|&(op, _)| self.indexes[op as usize]).collect())
     }
 
     /// Explains why the operations are not linearizable, by the furthest dead end. Call it only when the search has tried everything.
@@ -401,11 +401,11 @@ impl<S: Object> Search<'_, S> {
         partial.iter().flatten().for_each(|&op| is_placed[op as usize] = true);
         let unplaced = (0..self.ops.len() as u32)
             .filter(|&op| self.ops[op as usize].returned_at() <= until && !is_placed[op as usize]);
-        let place = |op: u32| self.places[op as usize];
+        let position = |op: u32| self.indexes[op as usize];
         Failure {
-            blamed: place(*blamed),
-            partial: partial.iter().map(|order| order.iter().map(|&op| place(op)).collect()).collect(),
-            unplaced: unplaced.map(place).collect(),
+            blamed: position(*blamed),
+            partial: partial.iter().map(|order| order.iter().map(|&op| position(op)).collect()).collect(),
+            unplaced: unplaced.map(position).collect(),
         }
     }
 }

@@ -14,7 +14,7 @@
 //! - So it is enough to check this one order: if the times contradict it, they contradict every order.
 //! - The answer to blame is the first one for which there is no order. The answers before it still have one.
 //!
-//! A *place* is an index into `history`. `places` selects the operations that are judged together.
+//! A *place* is an index into `history`. `indexes` selects the operations that are judged together.
 //! An `op` is an index into `Traceable::ops`. Answers are numbered from 0 in the order of their times. An *order* is a linearization.
 
 use super::operation::{Call, Operation, Reply, Value};
@@ -22,19 +22,19 @@ use super::search::{Failure, Found};
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// Returns the verdict on the operations in `places`, which are sorted by call, for an object that holds `initial` at first.
+/// Returns the verdict on the operations in `indexes`, which are sorted by call, for an object that holds `initial` at first.
 /// Returns none if they are not traceable, so that they must be searched.
-pub(super) fn judge(history: &[Operation], places: &[u32], initial: &Value) -> Option<Found> {
+pub(super) fn check(history: &[Operation], indexes: &[u32], initial: &Value) -> Option<Found> {
     if initial.is_none() {
-        return Some(Traceable::new(history, places.to_vec())?.judge());
+        return Some(Traceable::new(history, indexes.to_vec())?.check());
     }
     // The initial value is a write before everything else, which the verdict does not mention. It happens at time 0, so all
     // other times are shifted by 1.
     let call = Call::Write(initial.clone());
     let mut with_initial =
         vec![Operation { process: 0, key: None, call, called: 0, returned: Some((0, Reply::Done)) }];
-    for &place in places {
-        let mut operation = history[place as usize].clone();
+    for &position in indexes {
+        let mut operation = history[position as usize].clone();
         operation.called = operation.called.checked_add(1)?;
         if let Some((at, _)) = &mut operation.returned {
             *at = at.checked_add(1)?;
@@ -42,8 +42,8 @@ pub(super) fn judge(history: &[Operation], places: &[u32], initial: &Value) -> O
         with_initial.push(operation);
     }
     let mut traceable = Traceable::new(&with_initial, (0..with_initial.len() as u32).collect())?;
-    traceable.places = [&[NEVER], places].concat();
-    Some(traceable.judge())
+    traceable.indexes = [&[NEVER], indexes].concat();
+    Some(traceable.check())
 }
 
 /// A traceable history of one key.
@@ -51,7 +51,7 @@ struct Traceable<'a> {
     /// The operations in the order of their calls.
     ops: Vec<&'a Operation>,
     /// The place of each in the history.
-    places: Vec<u32>,
+    indexes: Vec<u32>,
     /// The answered operations, in the order of their answers.
     answered: Vec<u32>,
     /// For each operation, the number of its answer in that order.
@@ -73,8 +73,8 @@ const NEVER: u32 = u32::MAX;
 impl<'a> Traceable<'a> {
     /// Traces the reads in these places back to their writes. Returns none if a text may have been built in more than one
     /// way, or if there are other calls than read, write and append.
-    fn new(history: &'a [Operation], places: Vec<u32>) -> Option<Traceable<'a>> {
-        let ops: Vec<&Operation> = places.iter().map(|&place| &history[place as usize]).collect();
+    fn new(history: &'a [Operation], indexes: Vec<u32>) -> Option<Traceable<'a>> {
+        let ops: Vec<&Operation> = indexes.iter().map(|&position| &history[position as usize]).collect();
         let texts = Texts::of(&ops)?;
         let mut answered: Vec<u32> = (0..ops.len() as u32).collect();
         answered.retain(|&op| ops[op as usize].returned.is_some());
@@ -87,7 +87,7 @@ impl<'a> Traceable<'a> {
             next: vec![None; ops.len() + 1],
             reads: vec![Vec::new(); ops.len() + 1],
             ops,
-            places,
+            indexes,
             answered,
             answer_number,
         };
@@ -208,10 +208,14 @@ impl<'a> Traceable<'a> {
     }
 
     /// Returns an order, or the operation to blame if there is none.
-    fn judge(&self) -> Found {
+    fn check(&self) -> Found {
         // Converts `op`s to places, and drops the write that stands for the initial value.
         let in_history = |order: Vec<u32>| {
-            order.into_iter().map(|op| self.places[op as usize]).filter(|&place| place != NEVER).collect()
+            order
+                .into_iter()
+                .map(|op| self.indexes[op as usize])
+                .filter(|&position| position != NEVER)
+                .collect()
         };
         if let Some(order) = self.order(self.answered.len() as u32) {
             return Found::Order(in_history(order));
@@ -224,9 +228,10 @@ impl<'a> Traceable<'a> {
         let answered_at = |op: u32| self.ops[op as usize].returned_at();
         let rest = &self.answered[explained..];
         let together = rest.iter().take_while(|&&op| answered_at(op) == answered_at(rest[0]));
-        let unplaced = together.map(|&op| self.places[op as usize]).filter(|place| !partial.contains(place));
+        let unplaced =
+            together.map(|&op| self.indexes[op as usize]).filter(|position| !partial.contains(position));
         Found::None(Failure {
-            blamed: self.places[rest[0] as usize],
+            blamed: self.indexes[rest[0] as usize],
             unplaced: unplaced.collect(),
             partial: vec![partial],
         })
@@ -287,7 +292,7 @@ impl<'a> Texts<'a> {
         // This is the last written text that does not sort after `text`. If `text` begins with another written text, then
         // this one begins with that text too, and is ambiguous.
         let after = self.0.partition_point(|written| written.text <= text);
-        let Some(written) = after.checked_sub(1).map(|place| &self.0[place]) else { return Some(None) };
+        let Some(written) = after.checked_sub(1).map(|position| &self.0[position]) else { return Some(None) };
         if written.is_ambiguous {
             return None;
         }

@@ -2,10 +2,10 @@
 //! off.
 
 use super::*;
-use crate::base::chance::Chance;
+use crate::base::rng::KeyedRng;
 use crate::base::rules::Promise;
 use crate::base::time::{Span, Time};
-use crate::check::Moment;
+use crate::check::StepTime;
 use crate::protocols::mapreduce::rules::{Named, Rule};
 use crate::protocols::mapreduce::tests::simulator::{COORDINATOR, STORE, Seen, Simulator, Weather, worker};
 use crate::protocols::mapreduce::tests::{config, job};
@@ -13,12 +13,12 @@ use crate::protocols::mapreduce::{Config, Input, Job, Program, Records, Rules};
 use alloc::vec;
 
 /// Creates a job with a random program. Its inputs may include a text that is not valid.
-fn random_job(chance: Chance) -> Job {
-    let place = chance.key(1).below(Program::PLAIN.len() as u32) as usize;
-    let mut spec = job(Program::PLAIN[place].clone(), 1 + chance.key(2).below(6)).spec().clone();
-    spec.combine = chance.key(3).below(2) == 0;
-    spec.skip_bad_records = chance.key(4).below(2) == 0;
-    spec.records = if chance.key(5).below(2) == 0 { Records::Whole } else { Records::Lines };
+fn random_job(rng: KeyedRng) -> Job {
+    let index = rng.key(1).below(Program::PLAIN.len() as u32) as usize;
+    let mut spec = job(Program::PLAIN[index].clone(), 1 + rng.key(2).below(6)).spec().clone();
+    spec.combine = rng.key(3).below(2) == 0;
+    spec.skip_bad_records = rng.key(4).below(2) == 0;
+    spec.records = if rng.key(5).below(2) == 0 { Records::Whole } else { Records::Lines };
     if spec.skip_bad_records {
         let bad = Input::new("bad", "to see\n\u{fffd} is no text\nthe sea");
         spec.inputs = spec.inputs.iter().cloned().chain([bad]).collect();
@@ -35,11 +35,11 @@ struct Storm {
 }
 
 fn storm(seed: u64, rules: Rules) -> Storm {
-    let chance = Chance::new(seed).key(77);
-    let workers = 2 + chance.key(1).below(3) as u16;
-    let chunk = [48, 400, 16 * 1024][chance.key(2).below(3) as usize];
-    let disks = if chance.key(11).below(2) == 0 { Disks::Shared } else { Disks::Local };
-    let backup_after = (chance.key(12).below(2) == 0).then_some(Span::secs(1));
+    let rng = KeyedRng::new(seed).key(77);
+    let workers = 2 + rng.key(1).below(3) as u16;
+    let chunk = [48, 400, 16 * 1024][rng.key(2).below(3) as usize];
+    let disks = if rng.key(11).below(2) == 0 { Disks::Shared } else { Disks::Local };
+    let backup_after = (rng.key(12).below(2) == 0).then_some(Span::secs(1));
     let config = Config { chunk, rules, disks, backup_after, timeout: Span::secs(3), ..config() };
     let mut simulator = Simulator::new(seed, workers, &config);
     let mut checker = Checker::new(Engine::default(), config.disks);
@@ -50,11 +50,11 @@ fn storm(seed: u64, rules: Rules) -> Storm {
         match seen {
             Seen::Coordinator { at, heard, before, after, store } => {
                 let step = CoordinatorStep { heard, before, after, store };
-                verdicts.begin_step(Moment { step: steps, at });
+                verdicts.begin_step(StepTime { step: steps, at });
                 checker.observe_coordinator(COORDINATOR, step, &mut verdicts);
             }
             Seen::Store { at, touched, before, after } => {
-                verdicts.begin_step(Moment { step: steps, at });
+                verdicts.begin_step(StepTime { step: steps, at });
                 checker.observe_store(STORE, touched.iter().copied(), before, after, &mut verdicts);
             }
         }
@@ -62,11 +62,11 @@ fn storm(seed: u64, rules: Rules) -> Storm {
     simulator.weather = Weather::ROUGH;
     let mut wiped = Vec::new();
     for fault in 0..6 {
-        let chance = chance.key(3).key(fault);
-        let after = chance.key(1).within((Span::ZERO, Span::secs(15)));
-        let length = chance.key(2).within((Span::millis(50), Span::secs(6)));
-        let victim = worker(1 + chance.key(3).below(u32::from(workers)) as u16);
-        match chance.key(4).below(6) {
+        let rng = rng.key(3).key(fault);
+        let after = rng.key(1).within((Span::ZERO, Span::secs(15)));
+        let length = rng.key(2).within((Span::millis(50), Span::secs(6)));
+        let victim = worker(1 + rng.key(3).below(u32::from(workers)) as u16);
+        match rng.key(4).below(6) {
             0 => {
                 simulator.crash(STORE, after);
                 simulator.restart(STORE, after + length);
@@ -83,7 +83,7 @@ fn storm(seed: u64, rules: Rules) -> Storm {
     let mut finished = 0;
     let mut now = Time::ZERO;
     for id in 1..=2 {
-        simulator.submit(&random_job(chance.key(5).key(id)));
+        simulator.submit(&random_job(rng.key(5).key(id)));
         for _ in 0..40 {
             now += Span::secs(3);
             for (_, victim) in wiped.extract_if(.., |(at, _)| *at < now) {

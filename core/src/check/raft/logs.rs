@@ -22,7 +22,7 @@ use alloc::vec::Vec;
 /// Only the leader of a term creates entries of that term, in the order of their indexes. So each entry is either on the log in `terms`, or
 /// is the next one to extend it. The hashes of new entries are computed again, so that later the hashes in a node's view can be compared in
 /// place of its entries.
-pub(super) fn judge<C: Command>(
+pub(super) fn check<C: Command>(
     terms: &mut Terms<C>,
     past: &Log<C>,
     server: NodeId,

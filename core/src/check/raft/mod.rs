@@ -41,7 +41,7 @@ use committed::Committed;
 use disks::Written;
 use promises::Promises;
 use terms::Terms;
-use turns::Court;
+use turns::TurnChecker;
 
 pub use disks::Disks;
 pub use turns::{Cause, Turn};
@@ -129,7 +129,7 @@ impl<C: Command> Checker<C> {
         if is_elected || log_changed {
             // A new leader's log is judged first, like a follower's: a leader's log decides only about entries of its own term.
             let log_before = before.map(|before| &before.log);
-            logs::judge(&mut self.terms, &self.applied, server, log_before, after, verdicts);
+            logs::check(&mut self.terms, &self.applied, server, log_before, after, verdicts);
         }
         if is_elected {
             self.check_new_leader(server, after, verdicts);
@@ -151,15 +151,15 @@ impl<C: Command> Checker<C> {
         }
         // True if the server starts its election timer for the first time since it booted.
         let fresh = turn.timer_reset && self.written.starts(turn.server);
-        // A `Court` runs the checks of one turn, that is, of a server's reaction to one input.
-        let mut court = Court { turn, past: &self.applied, fresh, leases: self.leases, verdicts };
+        // A `TurnChecker` runs the checks of one turn, that is, of a server's reaction to one input.
+        let mut checker = TurnChecker { turn, past: &self.applied, fresh, leases: self.leases, verdicts };
         // The server has decided by the members that it knew before. It may have learned of others in the same turn.
         // A log names no members until they first change; `disks.first` has the members that the cluster began with.
         let members = turn.before.unwrap_or(turn.after).log.members().map_or(disks.first, |members| members);
         // Checks the server's role, term, vote, election timer, removed entries and commit.
-        court.judge(&self.promises, members);
+        checker.check(&self.promises, members);
         // Checks that a leader's match index covers only entries on the follower's disk.
-        court.progress(disks);
+        checker.progress(disks);
         // Checks that the committed entries are on the disks of a majority.
         self.written.committed(turn.server, turn.after, members, disks, &self.applied, verdicts);
     }

@@ -55,7 +55,7 @@ pub struct Turn<'a, C: Command> {
 }
 
 /// The checker of one turn: it holds the turn, what the checks need to know besides, and the verdicts to which they report.
-pub(super) struct Court<'a, 'b, C: Command> {
+pub(super) struct TurnChecker<'a, 'b, C: Command> {
     pub(super) turn: &'b Turn<'a, C>,
     /// The longest log that any server has applied.
     pub(super) past: &'b Log<C>,
@@ -67,9 +67,9 @@ pub(super) struct Court<'a, 'b, C: Command> {
     pub(super) verdicts: &'b mut Verdicts,
 }
 
-impl<C: Command> Court<'_, '_, C> {
+impl<C: Command> TurnChecker<'_, '_, C> {
     /// Runs all checks of this turn that need no other server's disk, and records their violations in `verdicts`.
-    pub(super) fn judge(&mut self, promises: &Promises, members: &Members) {
+    pub(super) fn check(&mut self, promises: &Promises, members: &Members) {
         self.check_role_change(promises, members);
         self.check_adopts_later_term(members);
         self.check_election_timer();

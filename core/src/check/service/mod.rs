@@ -97,13 +97,13 @@ impl Checker {
                 && before.sessions == after.sessions
         };
         if !before.is_some_and(same) {
-            self.judge_state(server, after, applied, verdicts);
+            self.check_state(server, after, applied, verdicts);
         }
-        self.judge_snapshot(server, before, after, verdicts);
+        self.check_snapshot(server, before, after, verdicts);
     }
 
     /// Checks that a replica's state equals that of other replicas at the same index, and that its store equals the model's there.
-    fn judge_state(
+    fn check_state(
         &mut self,
         server: NodeId,
         after: &ServerView,
@@ -134,7 +134,7 @@ impl Checker {
         after: Option<&ClerkView>,
         verdicts: &mut Verdicts,
     ) {
-        self.judge_locks(clerk, after, verdicts);
+        self.check_locks(clerk, after, verdicts);
         let Some(after) = after else {
             return self.reads.forget(clerk);
         };
@@ -153,7 +153,7 @@ impl Checker {
             // The client no longer waits for that operation, so it may have got the answer.
             && pending_id(before) != pending_id(after)
         {
-            self.judge_answer(clerk, before, pending, after, verdicts);
+            self.check_answer(clerk, before, pending, after, verdicts);
         }
         if began
             && let Some(pending) = &after.pending
@@ -178,7 +178,7 @@ impl Checker {
 
     /// Records the locks that a client holds, and checks that no other client holds one of them.
     /// A client that is down (`after` is none) holds no locks, although others still find them taken.
-    fn judge_locks(&mut self, clerk: NodeId, after: Option<&ClerkView>, verdicts: &mut Verdicts) {
+    fn check_locks(&mut self, clerk: NodeId, after: Option<&ClerkView>, verdicts: &mut Verdicts) {
         let locks = after.map_or(&[][..], |view| &view.locks[..]);
         if locks.is_empty() && self.locks.get(&clerk).is_none() {
             return;
@@ -218,7 +218,7 @@ impl Checker {
 
     /// Judges a new snapshot: it must contain what the model held at exactly its index, and the sessions that replicas
     /// held there.
-    fn judge_snapshot(
+    fn check_snapshot(
         &mut self,
         server: NodeId,
         before: Option<&ServerView>,
@@ -287,7 +287,7 @@ impl Checker {
 
     /// Checks the answer that a client got to `pending` in this step. A write's answer must agree with the model's, and a read must return
     /// a value that the key had during the read. Does nothing if the client's history has no new answer.
-    fn judge_answer(
+    fn check_answer(
         &self,
         clerk: NodeId,
         before: &ClerkView,
@@ -308,7 +308,7 @@ impl Checker {
                 )
             });
         } else if !pending.op.is_read() {
-            self.judge_write(clerk, before.session, pending, &returned.reply, verdicts);
+            self.check_write(clerk, before.session, pending, &returned.reply, verdicts);
         } else if !self.may_read(clerk, &returned.reply) {
             verdicts.broken(Property::FreshReads, &[clerk], || {
                 format!(
@@ -322,7 +322,7 @@ impl Checker {
     }
 
     /// Checks the `reply` that a client got to the write `pending`: the model must have executed that write, with a matching reply.
-    fn judge_write(
+    fn check_write(
         &self,
         clerk: NodeId,
         session: Session,

@@ -74,12 +74,12 @@ impl Guests {
 
     /// Returns the same program and seed, with these options for running each guest.
     #[must_use]
-    pub fn with_seating(self, options: GuestOptions) -> Guests {
+    pub fn with_options(self, options: GuestOptions) -> Guests {
         Guests { options, ..self }
     }
 
     /// Returns the options with which each guest is run.
-    pub fn seating(&self) -> GuestOptions {
+    pub fn options(&self) -> GuestOptions {
         self.options
     }
 

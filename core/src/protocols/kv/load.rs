@@ -2,14 +2,14 @@
 //! exactly.
 //!
 //! A *load* is such a stream of operations. `Load::key` is its random seed, not a key of the store, and `Load::begun` counts its operations
-//! so far. `Chance::key(n)` derives a separate random draw from a seed.
+//! so far. `KeyedRng::key(n)` derives a separate random draw from a seed.
 
 use super::history::History;
 use super::session::Session;
 use super::store::{Op, Reply, Service};
 use super::text::Text;
 use super::view::Load;
-use crate::base::chance::{Chance, Ratio};
+use crate::base::rng::{KeyedRng, Ratio};
 use alloc::format;
 use serde::{Deserialize, Serialize};
 
@@ -62,7 +62,7 @@ fn is_zero(share: &u32) -> bool {
 impl Load {
     /// Returns true if the next work of the load is to take a lock or to give it back.
     pub(super) fn changes_lock(&self) -> bool {
-        Chance::new(self.key).key(self.begun).key(DRAW_LOCK).happens(Ratio::per_mille(self.mix.locks))
+        KeyedRng::new(self.key).key(self.begun).key(DRAW_LOCK).happens(Ratio::per_mille(self.mix.locks))
     }
 
     /// Returns the operation number `n`, counted from zero. It depends on the load's key, on `n` and on what the client
@@ -71,12 +71,12 @@ impl Load {
     /// `session` and `number` identify the command that will carry the operation.
     pub(super) fn operation(&self, n: u64, session: Session, number: u64, history: &History) -> Op {
         let Mix { keys, hot, writes, cas, deletes, versions, .. } = self.mix;
-        let chance = Chance::new(self.key).key(n);
-        let is_hot = chance.key(DRAW_HOT).happens(Ratio::per_mille(hot));
-        let key_number = if is_hot { 0 } else { chance.key(DRAW_KEY).below(keys) };
+        let rng = KeyedRng::new(self.key).key(n);
+        let is_hot = rng.key(DRAW_HOT).happens(Ratio::per_mille(hot));
+        let key_number = if is_hot { 0 } else { rng.key(DRAW_KEY).below(keys) };
         let key = Text::from(format!("k{key_number}"));
         let value = format!("{session}.{number}");
-        if !chance.key(DRAW_WRITE).happens(Ratio::per_mille(writes)) {
+        if !rng.key(DRAW_WRITE).happens(Ratio::per_mille(writes)) {
             return Op::Get { key };
         }
         // A put must name the key's present version. If the client does not know that version, it reads the key first.
@@ -86,12 +86,12 @@ impl Load {
                 None => Op::Get { key },
             };
         }
-        match chance.key(DRAW_KIND_OF_WRITE).below(1_000) {
+        match rng.key(DRAW_KIND_OF_WRITE).below(1_000) {
             kind if kind < cas => {
                 Op::Cas { expected: last_known_value(history, &key), key, value: value.into() }
             }
             kind if kind < cas.saturating_add(deletes) => Op::Delete { key },
-            _ if chance.key(DRAW_PUT_OR_APPEND).below(2) == 0 => Op::Put { key, value: value.into() },
+            _ if rng.key(DRAW_PUT_OR_APPEND).below(2) == 0 => Op::Put { key, value: value.into() },
             _ => Op::Append { key, value: format!(",{value}").into() },
         }
     }

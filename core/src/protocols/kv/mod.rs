@@ -31,7 +31,7 @@
 
 pub mod text;
 pub mod store;
-mod words;
+mod describe;
 pub mod session;
 pub mod state_machine;
 pub mod message;
@@ -48,6 +48,7 @@ pub mod view;
 pub mod note;
 pub mod rules;
 
+pub use crate::compat::protocols::kv::*;
 pub use clerk::Clerk;
 pub use guest::Guests;
 pub use load::Mix;
@@ -59,10 +60,6 @@ pub use session::{Command, Session};
 pub use store::{Op, Reply, Service, Store};
 pub use text::Text;
 pub use view::{ClerkView, ServerView};
-
-/// The earlier name of [`guest`].
-#[doc(no_inline)]
-pub use guest as seat;
 
 #[cfg(test)]
 mod tests;

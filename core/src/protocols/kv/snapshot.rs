@@ -229,10 +229,10 @@ mod tests {
         for len in 1..whole.len() {
             assert_eq!(decode(&whole.slice(0, len)), None, "the first {len} bytes");
         }
-        for place in 0..whole.len() as usize {
+        for index in 0..whole.len() as usize {
             for byte in [0, 1, 2, 3, 4, 5, 127, 128, 255] {
                 let mut bytes = whole.as_slice().to_vec();
-                bytes[place] = byte;
+                bytes[index] = byte;
                 let bytes = Bytes::new(&bytes);
                 if let Some(read) = decode(&bytes) {
                     assert_eq!(encode(&read, Rules::ALL), bytes, "another state, and its only encoding");

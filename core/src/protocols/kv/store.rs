@@ -266,10 +266,10 @@ mod tests {
     #[test]
     fn a_get_reads_the_last_put_and_every_append_since() {
         let mut store = Store::default();
-        let told = [put("x", "1"), append("x", "2"), get("x"), put("x", "3"), append("x", "4"), get("x")]
+        let replies = [put("x", "1"), append("x", "2"), get("x"), put("x", "3"), append("x", "4"), get("x")]
             .map(|op| store.apply(&op));
         let done = Reply::Done;
-        assert_eq!(told, [done.clone(), done.clone(), value("12"), done.clone(), done, value("34")]);
+        assert_eq!(replies, [done.clone(), done.clone(), value("12"), done.clone(), done, value("34")]);
     }
 
     #[test]
@@ -284,7 +284,7 @@ mod tests {
     #[test]
     fn a_compare_and_set_replaces_what_was_expected_and_nothing_else() {
         let mut store = Store::default();
-        let told = [
+        let replies = [
             cas("x", Some(""), "1"),
             cas("x", None, "1"),
             cas("x", None, "2"),
@@ -295,7 +295,7 @@ mod tests {
         ]
         .map(|op| store.apply(&op));
         let (done, not) = (Reply::Done, Reply::NotEqual);
-        assert_eq!(told, [not.clone(), done.clone(), not.clone(), not, value("1"), done, value("4")]);
+        assert_eq!(replies, [not.clone(), done.clone(), not.clone(), not, value("1"), done, value("4")]);
     }
 
     #[test]
@@ -314,11 +314,14 @@ mod tests {
     fn a_put_that_names_a_version_replaces_that_version_and_no_other() {
         let mut store = Store::default();
         let put = |value: &str, version| Op::PutAt { key: "x".into(), value: value.into(), version };
-        let told = [get("x"), put("1", 1), put("1", 0), put("2", 0), put("2", 2), put("2", 1), get("x")]
+        let replies = [get("x"), put("1", 1), put("1", 0), put("2", 0), put("2", 2), put("2", 1), get("x")]
             .map(|op| store.apply(&op));
         let (no_key, refused) = (Reply::Value(None), Reply::NotEqual);
         let read = Reply::Versioned("2".into(), 2);
-        assert_eq!(told, [no_key.clone(), no_key, Reply::Done, refused.clone(), refused, Reply::Done, read]);
+        assert_eq!(
+            replies,
+            [no_key.clone(), no_key, Reply::Done, refused.clone(), refused, Reply::Done, read]
+        );
         assert_eq!(serde_json::to_string(&store).unwrap(), r#"[["x",["2",2]]]"#);
     }
 

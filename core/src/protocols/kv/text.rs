@@ -82,8 +82,8 @@ fn hash_bytes(bytes: &[u8]) -> u64 {
     let (chunks, rest) = bytes.as_chunks::<8>();
     for chunk in chunks {
         hash = hash.wrapping_mul(POWERS[8]);
-        for (place, byte) in chunk.iter().enumerate() {
-            hash = hash.wrapping_add((u64::from(*byte) + 1).wrapping_mul(POWERS[7 - place]));
+        for (index, byte) in chunk.iter().enumerate() {
+            hash = hash.wrapping_add((u64::from(*byte) + 1).wrapping_mul(POWERS[7 - index]));
         }
     }
     for byte in rest {
@@ -184,10 +184,10 @@ mod tests {
     #[test]
     fn any_one_changed_byte_changes_the_hash() {
         let text = "0123456789abcdef0123";
-        for place in 0..text.len() {
+        for index in 0..text.len() {
             for byte in 0..128u8 {
                 let mut other = text.as_bytes().to_vec();
-                other[place] = byte;
+                other[index] = byte;
                 let other = Text::from(core::str::from_utf8(&other).unwrap());
                 assert_eq!(other.hash() == Text::from(text).hash(), other.as_str() == text);
             }

@@ -100,9 +100,9 @@ impl Config {
         }
     }
 
-    /// Returns the coordinator at the index `place` of `coordinators`. An index out of range gives the store's id, to avoid a panic.
-    pub(super) fn coordinator(&self, place: usize) -> NodeId {
-        self.coordinators.get(place).copied().unwrap_or(self.store)
+    /// Returns the coordinator at the index `index` of `coordinators`. An index out of range gives the store's id, to avoid a panic.
+    pub(super) fn coordinator(&self, index: usize) -> NodeId {
+        self.coordinators.get(index).copied().unwrap_or(self.store)
     }
 }
 

@@ -37,7 +37,7 @@ struct CacheEntry {
 const ENTRY_OVERHEAD: u64 = 200;
 
 /// The size limit of a program in bytes. An interpreter reads a longer one for seconds, and cannot be stopped meanwhile.
-const LONGEST_PROGRAM: usize = 1 << 20;
+const MAX_PROGRAM_BYTES: usize = 1 << 20;
 
 /// The cache is cleared when it would grow past this many bytes. Cleared answers are computed again when they are needed.
 const CACHE_LIMIT: u64 = 64 << 20;
@@ -51,9 +51,9 @@ impl Engine {
     /// Makes one call to the user's code and caches the result, or returns the cached result. Fails if the code fails or is too long, or if
     /// there is no interpreter.
     pub fn ask(&self, code: &Bytes, call: &Call<'_>) -> Result<Rc<Answer>, Failure> {
-        if code.as_slice().len() > LONGEST_PROGRAM {
+        if code.as_slice().len() > MAX_PROGRAM_BYTES {
             let sentence =
-                format!("the program has {} bytes; {LONGEST_PROGRAM} is the most", code.as_slice().len());
+                format!("the program has {} bytes; {MAX_PROGRAM_BYTES} is the most", code.as_slice().len());
             return Err(Failure::new(FailureKind::Program, sentence));
         }
         let key = (code.hash(), Hash(fingerprint(call)));

@@ -49,6 +49,7 @@ pub mod view;
 pub mod config;
 
 pub use crate::base::bytes::{Bytes, Hash};
+pub use crate::compat::protocols::mapreduce::*;
 pub use config::{Config, Disks, Nothing, Output, Refused, Request, Timer};
 pub use coordinator::{Coordinator, Journal, JournalFile};
 pub use counters::Counters;
@@ -61,8 +62,8 @@ pub use program::Program;
 pub use rules::{Rule, Rules};
 pub use store::{Chunk, Store};
 pub use view::{
-    CoordinatorView, Doing, JobFailure, JobView, Run, Seat, Stage, StoreView, StoredFile, Task, TaskState,
-    WorkerView,
+    CoordinatorRole, CoordinatorView, Doing, JobFailure, JobView, Run, Stage, StoreView, StoredFile, Task,
+    TaskState, WorkerView,
 };
 pub use worker::{Worker, WorkerContent, WorkerFile};
 

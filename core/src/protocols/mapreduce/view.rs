@@ -15,10 +15,12 @@ use alloc::vec::Vec;
 use core::fmt::{self, Debug};
 use serde::{Deserialize, Serialize, Serializer};
 
+pub use crate::compat::protocols::mapreduce::*;
+
 /// A coordinator's role among its replicas.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Seat {
+pub enum CoordinatorRole {
     /// There are no other coordinators, and the state of a job is lost in a crash.
     #[default]
     Alone,
@@ -36,7 +38,7 @@ pub struct CoordinatorView {
     /// How often it has booted.
     pub incarnation: u64,
     /// Its role among its replicas.
-    pub seat: Seat,
+    pub seat: CoordinatorRole,
     /// The latest epoch that it knows. The epoch grows by one each time a coordinator takes charge.
     pub epoch: u32,
     /// How many jobs were ever accepted.

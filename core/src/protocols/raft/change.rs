@@ -9,7 +9,7 @@
 //!
 //! New servers have empty logs. They first receive the log and do not vote, so that commands need not wait for them (dissertation §4.2.1).
 //!
-//! `standing.change` has the members that a leader was asked for and has not put into its log yet. `members.next` has the new voters during
+//! `leadership.change` has the members that a leader was asked for and has not put into its log yet. `members.next` has the new voters during
 //! joint consensus. `hard` is the persistent state, and `keeps(rule)` is true unless a user has switched that rule off.
 
 use super::host::Output;
@@ -50,7 +50,7 @@ impl<C: Command> Raft<C> {
         // An earlier change that still waits for its new servers gives way to this one.
         let voters = voters.iter().copied();
         let joint = joint && self.keeps(Rule::BothMajorities);
-        self.standing.change = Some(if joint { self.members.joint(voters) } else { Members::new(voters) });
+        self.leadership.change = Some(if joint { self.members.joint(voters) } else { Members::new(voters) });
         self.follow_members();
         // Sends every follower, and so each new server, an AppendEntries request at once.
         self.turn_to_all(out);
@@ -80,7 +80,7 @@ impl<C: Command> Raft<C> {
     pub(super) fn go_on_with_change(&mut self, out: &mut impl Outbox<Self>) {
         let log = &self.hard.log;
         let is_committed = log.members_at(self.commit_index) == log.members();
-        let next = match (&self.standing.change, &self.members.next) {
+        let next = match (&self.leadership.change, &self.members.next) {
             // The joint entry is committed, so the entry with the new voters alone follows.
             (None, Some(next)) if is_committed && self.keeps(Rule::JointChangeEnds) => {
                 Members::new(next.iter().copied())
@@ -93,7 +93,7 @@ impl<C: Command> Raft<C> {
                     return;
                 }
                 let new = new.clone();
-                self.standing.change = None;
+                self.leadership.change = None;
                 new
             }
             // A requested change waits for a commit, or the last membership entry is uncommitted, and the log has no entry of this term.
@@ -149,7 +149,7 @@ impl<C: Command> Raft<C> {
             let others = more.into_iter().filter(|&server| server != itself);
             servers = merged(core::mem::take(&mut servers), others);
         };
-        add(self.standing.change.as_ref().map(Members::all).unwrap_or_default());
+        add(self.leadership.change.as_ref().map(Members::all).unwrap_or_default());
         let next_index = self.hard.log.last_index() + 1;
         let settled = self.has_settled();
         let Role::Leader { progress } = &mut self.role else { return };

@@ -147,17 +147,17 @@ impl<C: Command> Raft<C> {
         let Role::Candidate { votes } = &mut self.role else {
             return out.note(Note::VoteReplyAfterElection);
         };
-        let Some(mut place) = votes.iter().position(|&(peer, _)| peer == voter) else {
+        let Some(mut index) = votes.iter().position(|&(peer, _)| peer == voter) else {
             return out.note(Note::VoteReplyFromStranger);
         };
         // With this rule off, a repeated vote counts again: it is credited to a server that has not answered.
-        if votes[place].1 == Vote::Granted && granted && !self.config.rules.has(Rule::CountEachVoterOnce) {
-            place = votes.iter().position(|&(_, vote)| vote == Vote::Asked).unwrap_or(place);
+        if votes[index].1 == Vote::Granted && granted && !self.config.rules.has(Rule::CountEachVoterOnce) {
+            index = votes.iter().position(|&(_, vote)| vote == Vote::Asked).unwrap_or(index);
         }
         // A granted vote stays granted. A refusal that arrives after it answered an earlier request.
         let vote = if granted { Vote::Granted } else { Vote::Refused };
-        if votes[place].1 != vote && votes[place].1 != Vote::Granted {
-            Rc::make_mut(votes)[place].1 = vote;
+        if votes[index].1 != vote && votes[index].1 != Vote::Granted {
+            Rc::make_mut(votes)[index].1 = vote;
             self.count_votes(out);
         }
     }

@@ -61,8 +61,8 @@ impl Members {
 /// Returns the sorted `list` with the servers of `more` inserted, without duplicates. A general sort would enlarge the page's download.
 pub(super) fn merged(mut list: Vec<NodeId>, more: impl IntoIterator<Item = NodeId>) -> Vec<NodeId> {
     for server in more {
-        if let Err(place) = list.binary_search(&server) {
-            list.insert(place, server);
+        if let Err(index) = list.binary_search(&server) {
+            list.insert(index, server);
         }
     }
     list

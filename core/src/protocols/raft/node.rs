@@ -8,7 +8,7 @@ use super::log::{Command, Index, Term};
 use super::members::Members;
 use super::message::{Appended, Message};
 use super::note::Note;
-use super::read::Standing;
+use super::read::Leadership;
 use super::replication::Entries;
 use super::rules::Rule;
 use super::snapshot::{Chunk, Incoming, Snapshot};
@@ -45,7 +45,7 @@ pub struct Raft<C: Command> {
     /// On a leader: the number of its latest heartbeat round.
     pub(super) round: u64,
     /// On a leader: its evidence that it still leads.
-    pub(super) standing: Standing,
+    pub(super) leadership: Leadership,
     /// The progress of the followers when this server last led. Used only while the rule `progress-reset-at-election`
     /// is off.
     pub(super) past_progress: Option<Rc<Vec<(NodeId, Progress)>>>,
@@ -88,7 +88,7 @@ impl<C: Command> Node for Raft<C> {
             incoming: None,
             outgoing: Vec::new(),
             round: 0,
-            standing: Standing::default(),
+            leadership: Leadership::default(),
             past_progress: None,
             canvassed: None,
             heard_at: None,
@@ -150,8 +150,8 @@ impl<C: Command> Node for Raft<C> {
             leader: self.leader,
             // The answers in a running pre-vote.
             canvassed: self.canvassed.clone(),
-            transfer: self.standing.transfer,
-            lease: self.standing.lease,
+            transfer: self.leadership.transfer,
+            lease: self.leadership.lease,
             // Only a guest's view lists the delivered commands.
             delivered: None,
         }

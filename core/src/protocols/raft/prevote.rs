@@ -70,14 +70,14 @@ impl<C: Command> Raft<C> {
         let Some(votes) = self.canvassed.as_mut().filter(|_| asked_in == self.hard.current_term) else {
             return out.note(Note::PreVoteReplyOutlived);
         };
-        let Some(place) = votes.iter().position(|&(peer, _)| peer == voter) else {
+        let Some(index) = votes.iter().position(|&(peer, _)| peer == voter) else {
             return out.note(Note::VoteReplyFromStranger);
         };
         // A granted pre-vote stays granted, whatever arrives later.
-        if votes[place].1 == Vote::Granted {
+        if votes[index].1 == Vote::Granted {
             return;
         }
-        Rc::make_mut(votes)[place].1 = if granted { Vote::Granted } else { Vote::Refused };
+        Rc::make_mut(votes)[index].1 = if granted { Vote::Granted } else { Vote::Refused };
         let mut granted = votes.iter().filter(|&&(_, vote)| vote == Vote::Granted).map(|&(peer, _)| peer);
         // `decide` is true for a majority. The `false` below says that the election is no leadership transfer.
         if self.members.decide(&mut granted)

@@ -28,7 +28,7 @@ use alloc::vec::Vec;
 /// The leader's evidence that it still leads: answered rounds, waiting reads, the lease and a running transfer. It is
 /// reset at the beginning and at the end of each leadership.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Standing {
+pub(super) struct Leadership {
     /// When this leadership began.
     since: Time,
     /// The last round that each follower has answered, and when the answer came.
@@ -77,16 +77,16 @@ impl<C: Command> Raft<C> {
             out.note(Note::ReadWithoutLeading);
             return out.output(Output::NotLeader { leader: self.leader });
         };
-        let confirmed = self.standing.confirmed;
+        let confirmed = self.leadership.confirmed;
         // The round that a majority must answer before this read is served. Under a lease, the round that is already confirmed will do.
-        let round = match self.standing.reads.iter().any(|read| read.round > confirmed) {
+        let round = match self.leadership.reads.iter().any(|read| read.round > confirmed) {
             _ if self.holds_lease() || !self.keeps(Rule::ReadsConfirmed) => confirmed,
             // An earlier round is still unanswered. It began before this read arrived, so its answers do not prove
             // enough. The read waits for the next round.
             true if self.keeps(Rule::ReadNeedsOwnRound) => self.round.saturating_add(1),
             // With this rule off, the read joins the oldest one that waits.
             true => self
-                .standing
+                .leadership
                 .reads
                 .iter()
                 .map(|read| read.round)
@@ -97,7 +97,7 @@ impl<C: Command> Raft<C> {
                 self.round
             }
         };
-        self.standing.reads.push(Read { read, round });
+        self.leadership.reads.push(Read { read, round });
         self.round_answered(out);
     }
 
@@ -106,24 +106,24 @@ impl<C: Command> Raft<C> {
         self.round = self.round.saturating_add(1);
         // `lease_drift`, the bound on clock drift, is set only if leases are on.
         if self.config.lease_drift.is_some() {
-            if self.standing.sent.len() == ROUNDS {
-                self.standing.sent.remove(0);
+            if self.leadership.sent.len() == ROUNDS {
+                self.leadership.sent.remove(0);
             }
-            self.standing.sent.push((self.round, self.now));
+            self.leadership.sent.push((self.round, self.now));
         }
     }
 
     /// Records that a follower has answered a message of this round in the current term, so it had adopted no higher term by then. If that
     /// completes a majority, renews the lease and answers the reads that waited for the round.
     pub(super) fn heard_from_follower(&mut self, follower: NodeId, round: u64, out: &mut impl Outbox<Self>) {
-        let answered = &mut self.standing.answered;
+        let answered = &mut self.leadership.answered;
         match answered.iter_mut().find(|(peer, ..)| *peer == follower) {
             Some((_, last, _)) if *last >= round => return,
             Some((_, last, at)) => (*last, *at) = (round, self.now),
             None => answered.push((follower, round, self.now)),
         }
         // Only leases (on if `lease_drift` is set) and waiting reads need to know which round a majority has answered.
-        if self.config.lease_drift.is_some() || !self.standing.reads.is_empty() {
+        if self.config.lease_drift.is_some() || !self.leadership.reads.is_empty() {
             self.round_answered(out);
         }
     }
@@ -131,7 +131,7 @@ impl<C: Command> Raft<C> {
     /// Finds the latest round that a majority has answered, this server included. Then renews the lease and answers the reads that waited
     /// for that round. Sends a new round if reads wait for one and no round is under way.
     fn round_answered(&mut self, out: &mut impl Outbox<Self>) {
-        let answered = &self.standing.answered;
+        let answered = &self.leadership.answered;
         // Returns the followers that have answered this round or a later one.
         let heard =
             |round: u64| answered.iter().filter(move |(_, last, _)| *last >= round).map(|&(peer, ..)| peer);
@@ -141,16 +141,16 @@ impl<C: Command> Raft<C> {
             .chain(self.is_alone().then_some(self.round))
             .filter(|&round| self.agree(heard(round)))
             .max();
-        let standing = &mut self.standing;
-        if let Some(last) = last.filter(|&last| last > standing.confirmed) {
-            standing.confirmed = last;
-            let sent_at = standing.sent.iter().rev().find(|(round, _)| *round <= last).map(|&(_, at)| at);
-            standing.sent.retain(|&(round, _)| round > last);
+        let leadership = &mut self.leadership;
+        if let Some(last) = last.filter(|&last| last > leadership.confirmed) {
+            leadership.confirmed = last;
+            let sent_at = leadership.sent.iter().rev().find(|(round, _)| *round <= last).map(|&(_, at)| at);
+            leadership.sent.retain(|&(round, _)| round > last);
             self.renew_lease(sent_at);
         }
         self.serve_reads(out);
-        let confirmed = self.standing.confirmed;
-        if self.standing.reads.iter().any(|read| read.round > self.round) && self.round <= confirmed {
+        let confirmed = self.leadership.confirmed;
+        if self.leadership.reads.iter().any(|read| read.round > self.round) && self.round <= confirmed {
             self.turn_to_all(out);
         }
     }
@@ -168,53 +168,53 @@ impl<C: Command> Raft<C> {
         let shortest = u128::from(self.config.election_timeout.0.0);
         let safe = shortest * 1_000_000 / (1_000_000 + u128::from(drift));
         let until = from + Span(u64::try_from(safe).unwrap_or(u64::MAX));
-        self.standing.lease = Some(self.standing.lease.map_or(until, |lease| lease.max(until)));
+        self.leadership.lease = Some(self.leadership.lease.map_or(until, |lease| lease.max(until)));
     }
 
     /// Returns true if this leader's lease guarantees that no other server can be elected now.
     pub(super) fn holds_lease(&self) -> bool {
-        let Standing { lease, transfer, handed_over, .. } = &self.standing;
+        let Leadership { lease, transfer, handed_over, .. } = &self.leadership;
         // Servers vote in a transfer's election in spite of the lease, so the lease guarantees nothing once a transfer has begun.
         let given_up = (transfer.is_some() || *handed_over) && self.keeps(Rule::LeaseEndsAtTransfer);
         self.config.lease_drift.is_some()
             && !given_up
-            && lease.is_some_and(|until| self.lease_judged_at() < until)
+            && lease.is_some_and(|until| self.lease_checked_at() < until)
     }
 
     /// Returns the time with which the end of the lease is compared: now, unless the leader looks at its lease only at intervals, counted
     /// from its election. What it finds at one look must then stay true until the next.
-    fn lease_judged_at(&self) -> Time {
+    fn lease_checked_at(&self) -> Time {
         let Some(every) = self.config.lease_look.filter(|every| every.0 > 0) else { return self.now };
-        let last_look = Time(self.now.0 - self.now.since(self.standing.since).0 % every.0);
+        let last_look = Time(self.now.0 - self.now.since(self.leadership.since).0 % every.0);
         if self.keeps(Rule::LeaseLastsToNextLook) { last_look + every } else { last_look }
     }
 
     /// Tells the host which waiting reads it may answer now. This server has applied all entries that it knows to be
     /// committed. They include every entry that was committed when these reads arrived.
     pub(super) fn serve_reads(&mut self, out: &mut impl Outbox<Self>) {
-        if self.standing.reads.is_empty() || !self.can_read() {
+        if self.leadership.reads.is_empty() || !self.can_read() {
             return;
         }
-        let (confirmed, index) = (self.standing.confirmed, self.last_applied);
-        for &Read { read, .. } in self.standing.reads.iter().filter(|read| read.round <= confirmed) {
+        let (confirmed, index) = (self.leadership.confirmed, self.last_applied);
+        for &Read { read, .. } in self.leadership.reads.iter().filter(|read| read.round <= confirmed) {
             out.output(Output::Read { read, index });
         }
-        self.standing.reads.retain(|read| read.round > confirmed);
+        self.leadership.reads.retain(|read| read.round > confirmed);
     }
 
     /// Gives up everything that depends on leadership when this server stops leading: waiting reads, the lease, a
     /// transfer and their timers.
     pub(super) fn lose_standing(&mut self, out: &mut impl Outbox<Self>) {
-        for &Read { read, .. } in &self.standing.reads {
+        for &Read { read, .. } in &self.leadership.reads {
             out.output(Output::ReadLost { read });
         }
         if self.config.check_quorum {
             out.cancel_timer(Timer::Quorum);
         }
-        if self.standing.transfer.is_some() {
+        if self.leadership.transfer.is_some() {
             out.cancel_timer(Timer::Transfer);
         }
-        self.standing = Standing::default();
+        self.leadership = Leadership::default();
     }
 
     /// Returns true if this server has reason to believe that there is a leader. A follower or candidate believes it
@@ -243,9 +243,9 @@ impl<C: Command> Raft<C> {
         // True if the cluster has a working leader: this server has recently heard one, or leads and is heard by a majority.
         let is_led = || match self.role {
             // The followers have not had time to answer a new leader.
-            Role::Leader { .. } if recently(self.standing.since) => true,
+            Role::Leader { .. } if recently(self.leadership.since) => true,
             Role::Leader { .. } => {
-                let answered = self.standing.answered.iter().filter(|&&(.., at)| recently(at));
+                let answered = self.leadership.answered.iter().filter(|&&(.., at)| recently(at));
                 self.agree(answered.map(|&(peer, ..)| peer))
             }
             _ => self.heard_at.is_some_and(recently),
@@ -261,8 +261,8 @@ impl<C: Command> Raft<C> {
         let Role::Leader { .. } = self.role else {
             return out.note(Note::TimerOutOfPlace);
         };
-        let checked = core::mem::replace(&mut self.standing.checked, self.round);
-        let answered = self.standing.answered.iter().filter(|(_, round, _)| *round > checked);
+        let checked = core::mem::replace(&mut self.leadership.checked, self.round);
+        let answered = self.leadership.answered.iter().filter(|(_, round, _)| *round > checked);
         // `agree` is true if these followers and this server are a majority.
         if self.agree(answered.map(|&(peer, ..)| peer)) {
             return self.set_quorum_timer(out);
@@ -283,7 +283,7 @@ impl<C: Command> Raft<C> {
     /// Resets the evidence of leadership at the start of a term. Answers to rounds of earlier terms do not count.
     pub(super) fn begin_standing(&mut self, out: &mut impl Outbox<Self>) {
         let (since, round) = (self.now, self.round);
-        self.standing = Standing { since, confirmed: round, checked: round, ..Standing::default() };
+        self.leadership = Leadership { since, confirmed: round, checked: round, ..Leadership::default() };
         self.set_quorum_timer(out);
     }
 

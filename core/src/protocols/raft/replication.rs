@@ -10,7 +10,7 @@
 //! A lost message needs no special treatment. The follower refuses the next heartbeat or entry, because both include
 //! the consistency check, and the leader then sends the missing entries.
 //!
-//! A parameter `place` is the index of a follower in the leader's `progress` list.
+//! A parameter `position` is the index of a follower in the leader's `progress` list.
 //! A *round* is one numbered heartbeat to all followers. `keeps` says if a rule of Raft is on; users switch rules off to see what breaks.
 
 use super::host::{Output, Timer};
@@ -33,7 +33,7 @@ impl<C: Command> Raft<C> {
             return out.output(Output::NotLeader { leader: self.leader });
         };
         // During a transfer the log must not grow, so that the chosen server can catch up (dissertation §3.10).
-        if self.standing.transfer.is_some() {
+        if self.leadership.transfer.is_some() {
             out.note(Note::ProposalWhileHandingOver);
             return out.output(Output::NotLeader { leader: None });
         }
@@ -47,8 +47,8 @@ impl<C: Command> Raft<C> {
     pub(super) fn replicate(&mut self, out: &mut impl Outbox<Self>) {
         self.persist_entries(out);
         let Role::Leader { progress } = &self.role else { return };
-        for place in 0..progress.len() {
-            self.send_unless_probing(place, out);
+        for position in 0..progress.len() {
+            self.send_unless_probing(position, out);
         }
         self.advance_commit(out);
     }
@@ -79,19 +79,19 @@ impl<C: Command> Raft<C> {
     pub(super) fn turn_to_all(&mut self, out: &mut impl Outbox<Self>) {
         self.begin_round();
         let Role::Leader { progress } = &self.role else { return };
-        for place in 0..progress.len() {
+        for position in 0..progress.len() {
             if self.keeps(Rule::Retry) {
-                self.send_entries(place, out);
+                self.send_entries(position, out);
             } else {
-                self.send_sign_of_life(place, out);
+                self.send_sign_of_life(position, out);
             }
         }
     }
 
     /// Sends an empty heartbeat that repeats no lost entry or probe. Used only while the rule `retry` is off.
-    fn send_sign_of_life(&self, place: usize, out: &mut impl Outbox<Self>) {
+    fn send_sign_of_life(&self, position: usize, out: &mut impl Outbox<Self>) {
         let Role::Leader { progress } = &self.role else { return };
-        let (follower, log) = (progress[place].0, &self.hard.log);
+        let (follower, log) = (progress[position].0, &self.hard.log);
         out.send(
             follower,
             Message::AppendEntries {
@@ -106,19 +106,19 @@ impl<C: Command> Raft<C> {
         );
     }
 
-    /// Sends new entries to the follower at index `place`, unless it is being probed or is receiving a snapshot.
-    pub(super) fn send_unless_probing(&mut self, place: usize, out: &mut impl Outbox<Self>) {
+    /// Sends new entries to the follower at index `position`, unless it is being probed or is receiving a snapshot.
+    pub(super) fn send_unless_probing(&mut self, position: usize, out: &mut impl Outbox<Self>) {
         if let Role::Leader { progress } = &self.role
-            && progress[place].1.sending == Sending::Replicating
+            && progress[position].1.sending == Sending::Replicating
         {
-            self.send_entries(place, out);
+            self.send_entries(position, out);
         }
     }
 
     /// Sends one follower its next entries. If the log no longer has them, sends the snapshot instead.
-    fn send_entries(&mut self, place: usize, out: &mut impl Outbox<Self>) {
+    fn send_entries(&mut self, position: usize, out: &mut impl Outbox<Self>) {
         let Role::Leader { progress } = &mut self.role else { return };
-        let (follower, Progress { next_index, match_index, sending }) = progress[place];
+        let (follower, Progress { next_index, match_index, sending }) = progress[position];
         let (term, log) = (self.hard.current_term, &self.hard.log);
         // Only a server that is alone in its cluster is its own follower.
         if follower == self.config.id {
@@ -127,20 +127,20 @@ impl<C: Command> Raft<C> {
         let prev_log_index = next_index - 1;
         let Some(prev_log_term) = log.term_at(prev_log_index) else {
             // The log no longer has the next entry, nor the term of the entry before it, so only a snapshot helps (§7).
-            return self.send_snapshot(place, out);
+            return self.send_snapshot(position, out);
         };
         let probing = sending == Sending::Probing;
         // "Once the matchIndex immediately precedes the nextIndex, the leader should begin to send the actual
         // entries" (dissertation §3.5).
         let searching = probing && prev_log_index != match_index;
         // A message carries a cheap copy of the log, of which only the part after `prev_log_index` counts. So the prefix sends nothing.
-        let most = if searching { Some(0) } else { self.config.entries_per_message };
-        let entries = most.map_or_else(|| log.clone(), |most| log.prefix(prev_log_index + u64::from(most)));
-        if !probing && most.is_some() && entries.last_index() < log.last_index() {
+        let max = if searching { Some(0) } else { self.config.entries_per_message };
+        let entries = max.map_or_else(|| log.clone(), |max| log.prefix(prev_log_index + u64::from(max)));
+        if !probing && max.is_some() && entries.last_index() < log.last_index() {
             // More is missing than fits into this message. The rest follows when it is answered.
-            Rc::make_mut(progress)[place].1.sending = Sending::Probing;
+            Rc::make_mut(progress)[position].1.sending = Sending::Probing;
         } else if !probing && next_index <= log.last_index() {
-            Rc::make_mut(progress)[place].1.next_index = log.last_index() + 1;
+            Rc::make_mut(progress)[position].1.next_index = log.last_index() + 1;
         }
         let (leader_commit, round) = (self.commit_index, self.round);
         out.send(
@@ -166,15 +166,17 @@ impl<C: Command> Raft<C> {
         let Role::Leader { progress } = &self.role else {
             return out.note(Note::AppendReplyAfterLeading);
         };
-        let Some(place) = progress.iter().position(|&(peer, _)| peer == follower) else {
+        let Some(position) = progress.iter().position(|&(peer, _)| peer == follower) else {
             return out.note(Note::AppendReplyFromStranger);
         };
         match outcome {
-            Appended::Match(index) if self.keeps(Rule::MatchFromRequest) => self.matched(place, index, out),
+            Appended::Match(index) if self.keeps(Rule::MatchFromRequest) => {
+                self.matched(position, index, out)
+            }
             // With this rule off, the leader wrongly assumes that the follower holds its whole current log.
-            Appended::Match(_) => self.matched(place, self.hard.log.last_index(), out),
+            Appended::Match(_) => self.matched(position, self.hard.log.last_index(), out),
             Appended::TooShort { .. } | Appended::Conflict { .. } => {
-                self.refused(place, prev_log_index, &outcome, out);
+                self.refused(position, prev_log_index, &outcome, out);
             }
             // A follower answers `Stale` only to a request of an earlier term, even if this server leads again by now.
             Appended::Stale => return out.note(Note::AppendReplyOfOtherTerm),
@@ -186,13 +188,13 @@ impl<C: Command> Raft<C> {
     /// Records that a follower's log matches up to `index`, ends its probing or snapshot transfer if that is finished, and commits what a
     /// majority now holds. "If successful: update nextIndex and matchIndex for follower" (Figure 2). The new `match_index` is the one in
     /// the reply, even if the leader has sent more entries since. It never decreases.
-    pub(super) fn matched(&mut self, place: usize, index: Index, out: &mut impl Outbox<Self>) {
+    pub(super) fn matched(&mut self, position: usize, index: Index, out: &mut impl Outbox<Self>) {
         let Role::Leader { progress } = &mut self.role else { return };
         let last_index = self.hard.log.last_index();
         if index > last_index {
             return out.note(Note::MatchBeyondLog);
         }
-        let Progress { next_index, match_index, sending } = progress[place].1;
+        let Progress { next_index, match_index, sending } = progress[position].1;
         // True if this reply ends a probe or a snapshot transfer, so that normal replication resumes.
         let found = match sending {
             Sending::Replicating => false,
@@ -202,7 +204,7 @@ impl<C: Command> Raft<C> {
             // The follower has the whole snapshot that was sent. The log may have dropped more entries since then. In
             // that case another snapshot follows.
             Sending::Installing { .. } => {
-                let follower = progress[place].0;
+                let follower = progress[position].0;
                 let sent = self.outgoing.iter().find(|&&(to, _)| to == follower);
                 index >= sent.map_or(0, |(_, sent)| sent.index).min(self.hard.log.base_index())
             }
@@ -213,25 +215,25 @@ impl<C: Command> Raft<C> {
         let match_index = match_index.max(index);
         let next_index = if found { match_index + 1 } else { next_index.max(match_index + 1) };
         let sending = if found { Sending::Replicating } else { sending };
-        Rc::make_mut(progress)[place].1 = Progress { next_index, match_index, sending };
+        Rc::make_mut(progress)[position].1 = Progress { next_index, match_index, sending };
         if found {
-            let follower = progress[place].0;
+            let follower = progress[position].0;
             self.outgoing.retain(|&(to, _)| to != follower);
             if next_index <= last_index {
-                self.send_entries(place, out);
+                self.send_entries(position, out);
             }
         }
         self.advance_commit(out);
         // If leadership is being handed to this follower and it now has the whole log, tell it to start its election.
-        self.hand_over_if_ready(place, out);
+        self.hand_over_if_ready(position, out);
     }
 
     /// Handles a follower's refusal of the request whose `prev_log_index` was `prev`: lowers `next_index` and sends a probe. "If
     /// AppendEntries fails because of log inconsistency: decrement nextIndex and retry" (Figure 2). Here the leader steps back by terms,
     /// not by single entries. While it probes, only the answer to the last probe counts: refusals of earlier requests say nothing new.
-    fn refused(&mut self, place: usize, prev: Index, outcome: &Appended, out: &mut impl Outbox<Self>) {
+    fn refused(&mut self, position: usize, prev: Index, outcome: &Appended, out: &mut impl Outbox<Self>) {
         let Role::Leader { progress } = &mut self.role else { return };
-        let Progress { next_index, match_index, sending } = progress[place].1;
+        let Progress { next_index, match_index, sending } = progress[position].1;
         // True if the refusal answers a request that the leader has not given up yet.
         let outstanding = match sending {
             Sending::Replicating => prev < next_index,
@@ -249,8 +251,8 @@ impl<C: Command> Raft<C> {
         // The new `next_index` is above the proved `match_index` and at most the refused `prev`. So every probe steps
         // back by at least one entry, even if the reply is wrong.
         let next_index = guess.clamp(match_index + 1, prev);
-        Rc::make_mut(progress)[place].1 = Progress { next_index, match_index, sending: Sending::Probing };
-        self.send_entries(place, out);
+        Rc::make_mut(progress)[position].1 = Progress { next_index, match_index, sending: Sending::Probing };
+        self.send_entries(position, out);
     }
 }
 

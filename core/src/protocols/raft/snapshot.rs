@@ -5,11 +5,11 @@
 //! its leader has dropped, the leader sends the snapshot instead (Figure 13), whole or in chunks. It sends the next
 //! chunk only after the answer to the one before.
 //!
-//! A parameter `place` is the index of a follower in the leader's `progress` list.
+//! A parameter `position` is the index of a follower in the leader's `progress` list.
 //! The *host* is the program that runs the server and its state machine. A *chain hash* is a hash of all log entries up to an index.
 
 use super::host::Output;
-use super::log::{Command, Index, LONGEST, Log, Term};
+use super::log::{Command, Index, Log, MAX_INDEX, Term};
 use super::members::{Members, if_changed};
 use super::message::{Message, Received};
 use super::node::Raft;
@@ -99,9 +99,9 @@ impl<C: Command> Raft<C> {
 impl<C: Command> Raft<C> {
     /// Sends the next chunk of a snapshot to a follower that needs entries that the log no longer has. A transfer
     /// continues with the snapshot with which it began, even if this server has taken a newer one since.
-    pub(super) fn send_snapshot(&mut self, place: usize, out: &mut impl Outbox<Self>) {
+    pub(super) fn send_snapshot(&mut self, position: usize, out: &mut impl Outbox<Self>) {
         let (Role::Leader { progress }, Some(latest)) = (&mut self.role, &self.hard.snapshot) else { return };
-        let (follower, Progress { sending, .. }) = progress[place];
+        let (follower, Progress { sending, .. }) = progress[position];
         // `outgoing` has the snapshot that each follower is being sent. If no byte has arrived yet, the latest snapshot replaces it.
         let begun = self.outgoing.iter().position(|&(to, _)| to == follower);
         let (snapshot, offset) = match (sending, begun) {
@@ -115,7 +115,7 @@ impl<C: Command> Raft<C> {
             }
         };
         if sending != (Sending::Installing { offset }) {
-            Rc::make_mut(progress)[place].1.sending = Sending::Installing { offset };
+            Rc::make_mut(progress)[position].1.sending = Sending::Installing { offset };
         }
         let len = snapshot.data.len();
         // Without a chunk size, the snapshot is sent whole.
@@ -154,26 +154,26 @@ impl<C: Command> Raft<C> {
         let Role::Leader { progress } = &mut self.role else {
             return out.note(Note::SnapshotReplyAfterLeading);
         };
-        let Some(place) = progress.iter().position(|&(peer, _)| peer == follower) else {
+        let Some(position) = progress.iter().position(|&(peer, _)| peer == follower) else {
             return out.note(Note::SnapshotReplyFromStranger);
         };
         match outcome {
             // The follower holds the leader's log up to this index, even if the leader has sent more since (§7).
-            Received::Installed => self.matched(place, last_included_index, out),
+            Received::Installed => self.matched(position, last_included_index, out),
             // The follower has the first `held` bytes. The reply counts only if it is about the snapshot and the chunk that were sent last.
             Received::Upto(held) => {
                 let sent = self.outgoing.iter().find(|&&(to, _)| to == follower);
                 let known = sent
                     .is_some_and(|(_, sent)| sent.index == last_included_index && held <= sent.data.len());
-                let asked = progress[place].1.sending == Sending::Installing { offset };
+                let asked = progress[position].1.sending == Sending::Installing { offset };
                 if !known || !asked {
                     return out.note(Note::SnapshotReplySettled);
                 }
                 // If the follower has made no progress, wait for the heartbeat to send the chunk again. An immediate
                 // answer to each answer could go on for ever.
                 if held != offset {
-                    Rc::make_mut(progress)[place].1.sending = Sending::Installing { offset: held };
-                    self.send_snapshot(place, out);
+                    Rc::make_mut(progress)[position].1.sending = Sending::Installing { offset: held };
+                    self.send_snapshot(position, out);
                 }
             }
             Received::Stale => return out.note(Note::SnapshotReplyOfOtherTerm),
@@ -219,8 +219,8 @@ impl<C: Command> Raft<C> {
             return out.note(Note::EntriesFromSecondLeader);
         }
         self.heard_from_leader(leader, out);
-        // An index above `LONGEST` could overflow when entries are added after it.
-        if chunk.last_included_index > LONGEST {
+        // An index above `MAX_INDEX` could overflow when entries are added after it.
+        if chunk.last_included_index > MAX_INDEX {
             return out.note(Note::SnapshotBeyondCounting);
         }
         // The follower knows already that these entries are committed, so the snapshot is old or arrived twice.

@@ -4,8 +4,8 @@
 //! an election at once. If the server has not taken over within an election time-out, the leader accepts commands
 //! again.
 //!
-//! A parameter `place` is the index of a follower in the leader's `progress` list.
-//! `standing.transfer` is the chosen server; none if no transfer is under way.
+//! A parameter `index` is the index of a follower in the leader's `progress` list.
+//! `leadership.transfer` is the chosen server; none if no transfer is under way.
 
 use super::host::{Output, Timer};
 use super::log::{Command, Term};
@@ -24,34 +24,35 @@ impl<C: Command> Raft<C> {
             out.note(Note::TransferWithoutLeading);
             return out.output(Output::NotLeader { leader: self.leader });
         };
-        let Some(place) = progress.iter().position(|&(peer, _)| peer == to && peer != self.config.id) else {
+        let Some(position) = progress.iter().position(|&(peer, _)| peer == to && peer != self.config.id)
+        else {
             return out.note(Note::TransferToNobody);
         };
-        self.standing.transfer = Some(to);
+        self.leadership.transfer = Some(to);
         let (_, longest) = self.config.election_timeout;
         if self.keeps(Rule::HandOverEnds) {
             out.set_timer(Timer::Transfer, (longest, longest));
         }
         // Sends the missing entries, unless the leader is still looking for the point where the logs agree, or is sending a snapshot.
-        self.send_unless_probing(place, out);
-        self.hand_over_if_ready(place, out);
+        self.send_unless_probing(position, out);
+        self.hand_over_if_ready(position, out);
     }
 
     /// Tells the chosen server to start an election once it holds the leader's whole log. Before that it could lose the
     /// election, because its log must be at least as up to date as those of its voters (§5.4.1).
-    pub(super) fn hand_over_if_ready(&mut self, place: usize, out: &mut impl Outbox<Self>) {
+    pub(super) fn hand_over_if_ready(&mut self, position: usize, out: &mut impl Outbox<Self>) {
         let Role::Leader { progress } = &self.role else { return };
-        let (follower, known) = progress[place];
-        if self.standing.transfer == Some(follower) && known.match_index == self.hard.log.last_index() {
+        let (follower, known) = progress[position];
+        if self.leadership.transfer == Some(follower) && known.match_index == self.hard.log.last_index() {
             // From now on this leader trusts no read lease, even if the transfer times out: the message may still arrive.
-            self.standing.handed_over = true;
+            self.leadership.handed_over = true;
             out.send(follower, Message::TimeoutNow { term: self.hard.current_term });
         }
     }
 
     /// Ends a transfer that took too long, so that this leader accepts commands again.
     pub(super) fn transfer_timed_out(&mut self, out: &mut impl Outbox<Self>) {
-        match self.standing.transfer.take() {
+        match self.leadership.transfer.take() {
             Some(_) => out.note(Note::TransferAbandoned),
             None => out.note(Note::TimerOutOfPlace),
         }

@@ -16,11 +16,13 @@ use alloc::vec::Vec;
 use core::fmt::Write as _;
 use serde::{Deserialize, Serialize};
 
+pub use crate::compat::protocols::scripted_client::*;
+
 /// The time after which a request without an answer goes to the next node.
-pub const PATIENCE: Span = Span::secs(1);
+pub const RETRY_TIMEOUT: Span = Span::secs(1);
 
 /// After this many requests a run takes no more from outside. Claims read all requests, so their number must not grow with the run.
-pub const MOST_REQUESTS: u16 = 1_000;
+pub const MAX_REQUESTS: u16 = 1_000;
 
 /// The configuration of the client.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -261,7 +263,7 @@ impl Client {
             node,
             Message::Request { number, name: request.name, value: Data::new(request.value.clone()) },
         );
-        self.waiting.push(Waiting { number, node, until: at + PATIENCE });
+        self.waiting.push(Waiting { number, node, until: at + RETRY_TIMEOUT });
         self.schedule_retry(at, out);
     }
 

@@ -8,17 +8,19 @@ use alloc::vec::Vec;
 use core::fmt;
 use serde::{Deserialize, Serialize};
 
+pub use crate::compat::protocols::scripted_interpreter::*;
+
 /// The most fields of a protocol. A set of fields is one word, and [`ASKED`] takes its last bit.
-pub const MOST_FIELDS: usize = 63;
+pub const MAX_FIELDS: usize = 63;
 
 /// The bit that stands for the list `asked` in a set of fields.
-pub const ASKED: u64 = 1 << MOST_FIELDS;
+pub const ASKED: u64 = 1 << MAX_FIELDS;
 
 /// Runs protocols. The same task must always give the same answer.
 pub trait Interpreter {
     /// Does `task` with the protocol whose JavaScript text is `code`, in a cluster of `nodes` nodes. Fails if the protocol has a mistake or
     /// exceeds a limit.
-    fn run(&self, code: &str, nodes: u16, task: &Task) -> Result<Answer, Mistake>;
+    fn run(&self, code: &str, nodes: u16, task: &Task) -> Result<Answer, ProtocolError>;
 }
 
 /// What an interpreter is asked to do.
@@ -95,7 +97,7 @@ pub struct Outline {
     /// The handlers.
     pub handlers: Vec<Handler>,
     /// The claims.
-    pub claims: Vec<Claim>,
+    pub claims: Vec<DeclaredProperty>,
     /// The requests that the client makes by itself, earliest first.
     pub plan: Vec<Planned>,
     /// True if the protocol calls `show`.
@@ -139,7 +141,7 @@ pub enum Event {
 
 /// Something that a protocol says must hold.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Claim {
+pub struct DeclaredProperty {
     /// Its words.
     pub name: String,
     /// True if it must hold after every step, false if only when the faults are over.
@@ -167,7 +169,7 @@ pub struct Reaction {
     /// The fields that it changed, with their new values.
     pub changed: Vec<(u8, Rc<str>)>,
     /// Its deeds, in order.
-    pub deeds: Vec<Deed>,
+    pub deeds: Vec<HandlerEffect>,
     /// The key for the next random number.
     pub dice: u64,
 }
@@ -175,7 +177,7 @@ pub struct Reaction {
 /// One call of `send`, `reply`, `answer`, `after`, `stop` or `note`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[expect(missing_docs, reason = "each field is named in the sentence of its variant")]
-pub enum Deed {
+pub enum HandlerEffect {
     /// A message with this body goes to these nodes, for this handler.
     Send { to: Vec<u16>, handler: u8, body: Rc<str> },
     /// The request with this number is answered with a value.
@@ -196,12 +198,12 @@ pub struct Verdict {
     /// The set of fields that the claim read. Its verdict stays the same until one of them changes.
     pub read: u64,
     /// The claim's last note, or its mistake. A claim with a mistake does not hold.
-    pub said: Option<Result<String, Mistake>>,
+    pub said: Option<Result<String, ProtocolError>>,
 }
 
 /// A mistake in a protocol, or a limit that it passed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Mistake {
+pub struct ProtocolError {
     /// The line, from 1; none if no line is to blame.
     pub line: Option<u32>,
     /// What is wrong and how to correct it.
@@ -210,15 +212,15 @@ pub struct Mistake {
     pub is_portable: bool,
 }
 
-impl Mistake {
+impl ProtocolError {
     /// Creates a mistake that does not depend on the machine's memory or stack. `line` is none if no line is to blame.
-    pub fn new(line: Option<u32>, message: impl Into<String>) -> Mistake {
-        Mistake { line, message: message.into(), is_portable: true }
+    pub fn new(line: Option<u32>, message: impl Into<String>) -> ProtocolError {
+        ProtocolError { line, message: message.into(), is_portable: true }
     }
 }
 
 /// Writes `line 12: …`.
-impl fmt::Display for Mistake {
+impl fmt::Display for ProtocolError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if let Some(line) = self.line {
             write!(f, "line {line}: ")?;
@@ -227,4 +229,4 @@ impl fmt::Display for Mistake {
     }
 }
 
-impl core::error::Error for Mistake {}
+impl core::error::Error for ProtocolError {}

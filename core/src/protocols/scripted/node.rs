@@ -5,10 +5,10 @@
 //! is the state of the node's random number generator.
 
 use super::data::{Data, Name, State};
-use super::interpreter::{Call, Deed, Event, Mistake, Reaction};
+use super::interpreter::{Call, Event, HandlerEffect, ProtocolError, Reaction};
 use super::message::{Message, Note};
 use super::program::{Program, texts};
-use crate::base::chance::Chance;
+use crate::base::rng::KeyedRng;
 use crate::base::time::{Span, Time};
 use crate::node::{Effect, FileOp, Files, Input, Node, NodeId, Outbox};
 use alloc::format;
@@ -17,7 +17,7 @@ use alloc::string::ToString as _;
 use serde::{Deserialize, Serialize};
 
 /// The most messages that a node sends in a second. Without this limit, messages that each cause two more would fill the memory.
-const MOST_A_SECOND: u32 = 3_000;
+const MAX_MESSAGES_PER_SECOND: u32 = 3_000;
 
 /// The configuration of a node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -47,7 +47,7 @@ pub enum Output {
     /// A handler called `note`.
     Note(Rc<str>),
     /// A handler failed, and the node crashes.
-    Failed(Rc<Mistake>),
+    Failed(Rc<ProtocolError>),
 }
 
 /// The requests of a node's host. There are none: requests come from the client, as messages.
@@ -88,7 +88,7 @@ impl Node for Scripted {
     fn boot(Config { program, id, seed }: &Config, durable: &Files<Scripted>) -> Scripted {
         let state = durable.get(&()).unwrap_or(program.initial()).clone();
         // `key` derives a separate source of random numbers from the seed and the node's id.
-        let dice = Chance::new(*seed).key(id.0.into()).draw();
+        let dice = KeyedRng::new(*seed).key(id.0.into()).draw();
         Scripted {
             view: View { program: program.clone(), id: *id, state },
             dice,
@@ -104,7 +104,7 @@ impl Node for Scripted {
         let (event, name, value, from) = match &input {
             Input::Start => {
                 // A node that restarts must not draw the same numbers again.
-                self.dice = Chance::new(self.dice).key(at.0).draw();
+                self.dice = KeyedRng::new(self.dice).key(at.0).draw();
                 (Event::Start, "", None, 0)
             }
             Input::Timer(name) => (Event::Timer, name.0, None, 0),
@@ -123,9 +123,9 @@ impl Node for Scripted {
         let call = Call { node: id.0, state, handler, value, from, now: at.0 / 1_000, dice: self.dice };
         match program.handle(call).and_then(|reaction| self.count_messages(at, handler, reaction)) {
             Ok(reaction) => self.carry_out(reaction, out),
-            Err(mistake) => {
-                let why = mistake.to_string().into();
-                out.output(Output::Failed(Rc::new(mistake)));
+            Err(error) => {
+                let why = error.to_string().into();
+                out.output(Output::Failed(Rc::new(error)));
                 out.effect(Effect::Halt(why));
             }
         }
@@ -143,25 +143,30 @@ impl Node for Scripted {
 
 impl Scripted {
     /// Counts the messages of a handler's reaction. Returns the reaction, or a mistake if the node has sent too many in this second.
-    fn count_messages(&mut self, at: Time, handler: u8, reaction: Reaction) -> Result<Reaction, Mistake> {
+    fn count_messages(
+        &mut self,
+        at: Time,
+        handler: u8,
+        reaction: Reaction,
+    ) -> Result<Reaction, ProtocolError> {
         if at.since(self.second_began) >= Span::secs(1) {
             (self.second_began, self.sent_this_second) = (at, 0);
         }
-        for deed in &reaction.deeds {
-            self.sent_this_second += match deed {
-                Deed::Send { to, .. } => to.len() as u32,
-                Deed::Answer { .. } => 1,
+        for effect in &reaction.deeds {
+            self.sent_this_second += match effect {
+                HandlerEffect::Send { to, .. } => to.len() as u32,
+                HandlerEffect::Answer { .. } => 1,
                 _ => 0,
             };
         }
-        if self.sent_this_second <= MOST_A_SECOND {
+        if self.sent_this_second <= MAX_MESSAGES_PER_SECOND {
             return Ok(reaction);
         }
         let line = self.view.program.outline().handlers[usize::from(handler)].line;
         let message = format!(
-            "the node sent more than {MOST_A_SECOND} messages in a second: look for messages that cause more messages without end"
+            "the node sent more than {MAX_MESSAGES_PER_SECOND} messages in a second: look for messages that cause more messages without end"
         );
-        Err(Mistake::new(Some(line), message))
+        Err(ProtocolError::new(Some(line), message))
     }
 
     /// Stores the fields that a handler has changed, and turns its messages, timers and notes into effects.
@@ -180,20 +185,20 @@ impl Scripted {
         }
         // Returns the timer that a handler serves. A timer is identified by its handler's name.
         let timer = |handler| Name(program.kind(handler).name);
-        for deed in deeds {
-            match deed {
-                Deed::Send { to, handler, body } => {
+        for effect in deeds {
+            match effect {
+                HandlerEffect::Send { to, handler, body } => {
                     let message = Message::Own { kind: program.kind(handler), body: Data::new(body) };
                     to.into_iter().for_each(|to| out.send(NodeId(to), message.clone()));
                 }
-                Deed::Answer { request, value } => {
+                HandlerEffect::Answer { request, value } => {
                     out.send(program.client(), Message::Answer { number: request, value: Data::new(value) });
                 }
-                Deed::After { handler, within: (from, to) } => {
+                HandlerEffect::After { handler, within: (from, to) } => {
                     out.set_timer(timer(handler), (Span::millis(from.into()), Span::millis(to.into())));
                 }
-                Deed::Stop { handler } => out.cancel_timer(timer(handler)),
-                Deed::Note(text) => out.output(Output::Note(text)),
+                HandlerEffect::Stop { handler } => out.cancel_timer(timer(handler)),
+                HandlerEffect::Note(text) => out.output(Output::Note(text)),
             }
         }
     }

@@ -5,7 +5,7 @@
 //! simulator's description of a type of message: a name, a letter, and a *class*, which is a small number.
 
 use super::data::{Data, Name, State};
-use super::interpreter::{Answer, Call, Event, Interpreter, Mistake, Outline, Reaction, Task, Verdict};
+use super::interpreter::{Answer, Call, Event, Interpreter, Outline, ProtocolError, Reaction, Task, Verdict};
 use crate::base::fingerprint::fingerprint;
 use crate::node::{Kind, NodeId};
 use alloc::boxed::Box;
@@ -18,11 +18,13 @@ use core::fmt;
 use core::sync::atomic::{AtomicBool, Ordering};
 use serde::{Deserialize, Serialize, Serializer};
 
+pub use crate::compat::protocols::scripted_program::*;
+
 /// The most nodes that run a protocol.
-pub const MOST_NODES: u16 = 25;
+pub const MAX_NODES: u16 = 25;
 
 /// The longest text of a protocol, in bytes.
-const LONGEST: usize = 64 << 10;
+const MAX_PROTOCOL_BYTES: usize = 64 << 10;
 
 /// The number of programs that a runtime keeps loaded.
 const CACHED_PROGRAMS: usize = 4;
@@ -70,7 +72,7 @@ pub fn is_used() -> bool {
     IS_USED.load(Ordering::Relaxed)
 }
 
-type Load = dyn Fn(&Protocol) -> Result<Program, Mistake>;
+type Load = dyn Fn(&Protocol) -> Result<Program, ProtocolError>;
 
 /// Loads protocols with an interpreter. The default has none. It is no part of a run's identity, so all runtimes are equal.
 #[derive(Clone, Default)]
@@ -98,9 +100,9 @@ impl Runtime {
     }
 
     /// Loads a protocol, or returns its first mistake. Also fails if this runtime has no interpreter.
-    pub fn load(&self, protocol: &Protocol) -> Result<Program, Mistake> {
+    pub fn load(&self, protocol: &Protocol) -> Result<Program, ProtocolError> {
         let refused =
-            || Mistake::new(None, "the nodes of this run are a program, which was not allowed to run");
+            || ProtocolError::new(None, "the nodes of this run are a program, which was not allowed to run");
         // `is_used` is true whenever there is a loader. The test only lets the optimiser remove the call from a module without one.
         let load = self.0.as_ref().filter(|_| is_used()).ok_or_else(refused)?;
         load(protocol)
@@ -132,7 +134,7 @@ impl core::panic::UnwindSafe for Program {}
 impl core::panic::RefUnwindSafe for Program {}
 
 /// The interpreter's result for a task.
-type Outcome = Result<Answer, Mistake>;
+type Outcome = Result<Answer, ProtocolError>;
 
 struct Loaded {
     interpreter: Rc<dyn Interpreter>,
@@ -153,18 +155,18 @@ impl Program {
         interpreter: Rc<dyn Interpreter>,
         &Protocol { nodes, script: Code { ref code }, .. }: &Protocol,
         kinds: &mut Vec<&'static Kind>,
-    ) -> Result<Program, Mistake> {
-        if !(1..=MOST_NODES).contains(&nodes) {
-            return Err(Mistake::new(
+    ) -> Result<Program, ProtocolError> {
+        if !(1..=MAX_NODES).contains(&nodes) {
+            return Err(ProtocolError::new(
                 None,
-                format!("{nodes} nodes cannot run a protocol: use 1 to {MOST_NODES}"),
+                format!("{nodes} nodes cannot run a protocol: use 1 to {MAX_NODES}"),
             ));
         }
-        if code.len() > LONGEST {
+        if code.len() > MAX_PROTOCOL_BYTES {
             let length = code.len();
-            return Err(Mistake::new(
+            return Err(ProtocolError::new(
                 None,
-                format!("the protocol has {length} bytes: at most {LONGEST} are run"),
+                format!("the protocol has {length} bytes: at most {MAX_PROTOCOL_BYTES} are run"),
             ));
         }
         let Answer::Loaded(outline) = interpreter.run(code, nodes, &Task::Load)? else {
@@ -214,7 +216,7 @@ impl Program {
     }
 
     /// Returns the name of each claim, in the order of the claims' indexes.
-    pub fn claims(&self) -> &[&'static str] {
+    pub fn properties(&self) -> &[&'static str] {
         &self.0.claims
     }
 
@@ -236,7 +238,7 @@ impl Program {
     }
 
     /// Runs one handler in the interpreter, and returns what it changed and sent. Fails if the handler throws or exceeds a limit.
-    pub(super) fn handle(&self, call: Call) -> Result<Reaction, Mistake> {
+    pub(super) fn handle(&self, call: Call) -> Result<Reaction, ProtocolError> {
         if let Answer::Handled(reaction) = self.run(Task::Handle(call))? {
             Ok(reaction)
         } else {
@@ -246,20 +248,25 @@ impl Program {
 
     /// Judges the claims with these indexes by the states of all nodes and the list `asked`. A claim that throws gets a verdict too;
     /// one that passes a limit makes the whole call fail.
-    pub fn judge(&self, claims: &[u8], states: &[State], asked: &Rc<str>) -> Result<Vec<Verdict>, Mistake> {
+    pub fn check(
+        &self,
+        claims: &[u8],
+        states: &[State],
+        asked: &Rc<str>,
+    ) -> Result<Vec<Verdict>, ProtocolError> {
         let states = states.iter().flat_map(texts).collect();
         let task = Task::Judge { claims: claims.into(), states, asked: asked.clone() };
         if let Answer::Judged(verdicts) = self.run(task)? { Ok(verdicts) } else { Err(mismatched_answer()) }
     }
 
     /// Returns the label that the protocol's `show` gives a node, and the number that colours the node.
-    pub fn show(&self, node: NodeId, state: &State) -> Result<(String, u32), Mistake> {
+    pub fn show(&self, node: NodeId, state: &State) -> Result<(String, u32), ProtocolError> {
         let answer = self.run(Task::Show { node: node.0, state: texts(state).collect() })?;
         if let Answer::Shown(label, number) = answer { Ok((label, number)) } else { Err(mismatched_answer()) }
     }
 
     /// Parses a JavaScript value that a person has typed, and returns the part of it that the keys in `path` lead to.
-    pub fn read(&self, text: &str, path: &[&str]) -> Result<Data, Mistake> {
+    pub fn read(&self, text: &str, path: &[&str]) -> Result<Data, ProtocolError> {
         let task = Task::Read { text: text.into(), path: path.iter().map(|key| key.to_string()).collect() };
         if let Answer::Read(text) = self.run(task)? { Ok(Data::new(text)) } else { Err(mismatched_answer()) }
     }
@@ -268,7 +275,7 @@ impl Program {
     ///
     /// The interpreter cannot see the variables that a closure has captured. So all calls are repeated, the last one first, and each must
     /// give the same answer.
-    pub fn remembers_nothing<T>(&self, work: impl FnOnce() -> T) -> Result<T, Mistake> {
+    pub fn remembers_nothing<T>(&self, work: impl FnOnce() -> T) -> Result<T, ProtocolError> {
         // Loading the protocol again clears whatever earlier calls have left in it.
         self.run(Task::Load)?;
         self.0.recorded_calls.replace(Some(Vec::new()));
@@ -277,13 +284,13 @@ impl Program {
         // Runs a recorded task again; true if its answer is a different one now.
         let differs = |(task, answer): &&(Task, Outcome)| self.run(task.clone()) != *answer;
         match recorded_calls.iter().rev().find(differs) {
-            Some((task, _)) => Err(self.hidden_state_mistake(task)),
+            Some((task, _)) => Err(self.hidden_state_error(task)),
             None => Ok(result),
         }
     }
 
     /// Builds the error for a `task` that gave two different answers. It tells the user which function keeps state between calls.
-    fn hidden_state_mistake(&self, task: &Task) -> Mistake {
+    fn hidden_state_error(&self, task: &Task) -> ProtocolError {
         let Outline { handlers, claims, .. } = &self.0.outline;
         let (line, what) = match task {
             Task::Handle(call) => {
@@ -305,7 +312,7 @@ impl Program {
             "two runs part in {what}: it did different things with the same state, so a function remembers something between calls; \
              keep that in memory({{…}}) or disk({{…}})"
         );
-        Mistake::new(line, message)
+        ProtocolError::new(line, message)
     }
 
     /// Gives a task to the interpreter. While `remembers_nothing` watches, the task is recorded with its outcome.
@@ -358,6 +365,9 @@ fn intern_kind(kinds: &mut Vec<&'static Kind>, name: &str) -> &'static Kind {
 }
 
 /// Returns the mistake of an interpreter whose answer does not fit its task.
-fn mismatched_answer() -> Mistake {
-    Mistake::new(None, "the interpreter answered another question: its version differs from the engine's")
+fn mismatched_answer() -> ProtocolError {
+    ProtocolError::new(
+        None,
+        "the interpreter answered another question: its version differs from the engine's",
+    )
 }

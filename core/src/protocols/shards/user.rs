@@ -8,7 +8,7 @@ use super::courier::{Config, Courier, Heard, Owner, Timer, stored};
 use super::message::{Order, Outcome, Talk};
 use super::view::{Pending, UserView};
 use super::{Note, Rule};
-use crate::base::chance::{Chance, Ratio};
+use crate::base::rng::{KeyedRng, Ratio};
 use crate::base::time::{Span, Time};
 use crate::node::{Files, Input, Node, Outbox};
 use crate::protocols::kv::clerk::{File, Incarnation, Output, Request};
@@ -161,18 +161,18 @@ impl User {
     fn generate_operation(&mut self) {
         let value = format!("{}.{}", self.courier.session, self.number());
         let Some(load) = self.load.as_mut().filter(|_| self.pending.is_none()) else { return };
-        let chance = Chance::new(load.key).key(load.begun);
+        let rng = KeyedRng::new(load.key).key(load.begun);
         load.begun += 1;
         let just_read = self.history.last().filter(|last| last.op.is_read());
         self.queue.push_back(
-            match just_read.filter(|_| chance.key(0).happens(Ratio::per_mille(load.mix.writes))) {
+            match just_read.filter(|_| rng.key(0).happens(Ratio::per_mille(load.mix.writes))) {
                 Some(read) => {
                     let version = if let Reply::Versioned(_, version) = read.reply { version } else { 0 };
                     Op::PutAt { key: read.op.key().clone(), value: value.into(), version }
                 }
                 None => {
-                    let is_hot = chance.key(1).happens(Ratio::per_mille(load.mix.hot));
-                    let number = if is_hot { 0 } else { chance.key(2).below(load.mix.keys) };
+                    let is_hot = rng.key(1).happens(Ratio::per_mille(load.mix.hot));
+                    let number = if is_hot { 0 } else { rng.key(2).below(load.mix.keys) };
                     Op::Get { key: Text::from(format!("k{number}")) }
                 }
             },

@@ -6,7 +6,7 @@
 use crate::base::time::Time;
 use crate::node::{Message as _, NodeId};
 use crate::search::searchable::Searchable;
-use crate::sim::timeline::{Recorded, Script};
+use crate::sim::timeline::{Recorded, SavedRun};
 use crate::sim::{Fault, Flight, FlightAction, FlightId, World};
 use alloc::rc::Rc;
 use alloc::string::String;
@@ -172,11 +172,11 @@ impl<S: Searchable> Live<S> {
 impl<S: Searchable> Case<S> {
     /// Converts a script into a case. Replays it once, to learn where each act falls among the steps and which message it targets. Fails if
     /// the configuration is not valid.
-    pub(super) fn read(script: &Script<S>) -> Result<Case<S>, String> {
-        let mut live = Live::<S>::open(&script.config)?;
+    pub(super) fn read(saved: &SavedRun<S>) -> Result<Case<S>, String> {
+        let mut live = Live::<S>::open(&saved.config)?;
         let mut acts = Vec::new();
         // `after` is the number of steps that the run had taken before the act.
-        for Recorded { at, after, act } in &script.acts {
+        for Recorded { at, after, act } in &saved.acts {
             while live.world.steps() < *after && live.step(*at) {}
             let has_more_steps_now = live.world.clone().step_until(*at).is_some();
             live.world.wait_until(*at);
@@ -184,11 +184,11 @@ impl<S: Searchable> Case<S> {
             acts.push(Planned { at: *at, steps_before, act: act.clone(), flight: live.target_of(act) });
             live.act(act);
         }
-        Ok(Case { config: script.config.clone(), acts, end: script.saved.at })
+        Ok(Case { config: saved.config.clone(), acts, end: saved.saved.at })
     }
 
     /// Does all acts, and returns the run as a script that is saved at `end`, with the number of acts that were not possible.
-    pub(super) fn play(&self) -> Result<(Script<S>, u32), String> {
+    pub(super) fn play(&self) -> Result<(SavedRun<S>, u32), String> {
         let mut live = Live::<S>::open(&self.config)?;
         // A run that was rewound has acts after the moment at which it was saved. They stay in the script.
         let (before, after) = self.acts.split_at(self.acts.partition_point(|planned| planned.at <= self.end));
@@ -203,10 +203,10 @@ impl<S: Searchable> Case<S> {
         };
         let done = perform_all(&mut live, before);
         while live.step_before(None, self.end) {}
-        let mut script = Script::of(self.config.clone(), done, &live.watch, &live.world);
-        script.acts.extend(perform_all(&mut live, after));
-        let left_out = (self.acts.len() - script.acts.len()) as u32;
-        Ok((script, left_out))
+        let mut saved = SavedRun::of(self.config.clone(), done, &live.watch, &live.world);
+        saved.acts.extend(perform_all(&mut live, after));
+        let left_out = (self.acts.len() - saved.acts.len()) as u32;
+        Ok((saved, left_out))
     }
 
     /// Runs this case until `property` breaks, and returns that run; none if it still holds somewhat after `end`.
@@ -216,7 +216,7 @@ impl<S: Searchable> Case<S> {
     pub(super) fn attempt(&self, property: &str, best: Option<&Broken<S>>) -> Option<Broken<S>> {
         let slack = S::patience(&self.config);
         let deadline = self.end + slack + slack;
-        let most_steps = best.map_or(u64::MAX, |best| 2 * best.live.world.steps() + 1_000);
+        let max_steps = best.map_or(u64::MAX, |best| 2 * best.live.world.steps() + 1_000);
         let best_ending = best.map(|best| &best.live);
         // Checkpoints can be reused only if both runs have the same configuration, which includes the seed.
         let best = best.filter(|best| best.case.config == self.config);
@@ -235,7 +235,7 @@ impl<S: Searchable> Case<S> {
         let mut planned = self.acts[shared..].iter();
         let mut next = planned.next();
         while !live.breaks(property) {
-            if live.world.steps() > most_steps {
+            if live.world.steps() > max_steps {
                 return None;
             }
             if live.step_before(next, deadline) {
@@ -265,7 +265,7 @@ impl<S: Searchable> Broken<S> {
     }
 
     /// The run as a script, which ends with the step that breaks the property.
-    pub(super) fn script(&self) -> Script<S> {
-        Script::of(self.case.config.clone(), self.recorded.clone(), &self.live.watch, &self.live.world)
+    pub(super) fn saved_run(&self) -> SavedRun<S> {
+        SavedRun::of(self.case.config.clone(), self.recorded.clone(), &self.live.watch, &self.live.world)
     }
 }

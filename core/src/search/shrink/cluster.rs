@@ -1,7 +1,7 @@
 //! The ways to make a run smaller that only the playground's cluster has: fewer nodes, plainer settings, fewer planned requests.
 //!
-//! An *edit* takes the best run so far and a number `place`, and returns a candidate. The shrinker calls it with 0, 1, 2 and so on until it
-//! returns none, so an edit with a single candidate gives none unless `place` is 0. An *act* is a fault or a request from outside.
+//! An *edit* takes the best run so far and a number `position`, and returns a candidate. The shrinker calls it with 0, 1, 2 and so on until it
+//! returns none, so an edit with a single candidate gives none unless `position` is 0. An *act* is a fault or a request from outside.
 //!
 //! A *protocol* is a user's JavaScript program, and a *claim* is a property that it declares. It can plan requests, which its client makes
 //! unless the protocol is `quiet`.
@@ -37,56 +37,56 @@ pub(super) fn edits(config: &Config, name: &str) -> Vec<Edit<Watch>> {
 fn needs_requests(config: &Config, claim: &str) -> bool {
     let protocol = config.protocol.clone().map(|protocol| Protocol { quiet: true, ..protocol });
     Attack::<Watch>::open(&Config { protocol, ..config.clone() }).is_ok_and(|mut run| {
-        // Runs for a second with no kind of fault allowed. `calm` then runs on until all claims are judged.
-        run.strike(0, Span::secs(1), &[]);
-        run.calm(config.latency);
+        // Runs for a second with no kind of fault allowed. `recover` then runs on until all claims are judged.
+        run.inject(0, Span::secs(1), &[]);
+        run.recover(config.latency);
         run.subject.verdicts().named(claim).is_some()
     })
 }
 
-/// Resets the setting with the index `place` in `SETTINGS` to its usual value; none past the end of that list.
-fn reset_setting(best: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
+/// Resets the setting with the index `position` in `SETTINGS` to its usual value; none past the end of that list.
+fn reset_setting(best: &Broken<Watch>, position: usize) -> Option<Case<Watch>> {
     let mut case = best.case.clone();
-    SETTINGS.get(place)?(&mut case.config);
+    SETTINGS.get(position)?(&mut case.config);
     Some(case)
 }
 
-/// Keeps only the last `2 << place` acts, which then begin soon after the first election; none if there are no more than that.
-fn keep_last_acts(best: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
-    let kept = 2_usize << place;
+/// Keeps only the last `2 << position` acts, which then begin soon after the first election; none if there are no more than that.
+fn keep_last_acts(best: &Broken<Watch>, position: usize) -> Option<Case<Watch>> {
+    let kept = 2_usize << position;
     (kept < best.case.acts.len()).then(|| best.case.with_last_acts(kept))
 }
 
-/// Leaves out the client with the index `place`; none if there is no such client.
-fn fewer_clients(Broken { case, .. }: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
-    let node = case.config.roster().all(Kind::Client).nth(place)?;
+/// Leaves out the client with the index `position`; none if there is no such client.
+fn fewer_clients(Broken { case, .. }: &Broken<Watch>, position: usize) -> Option<Case<Watch>> {
+    let node = case.config.roster().all(Kind::Client).nth(position)?;
     Some(case.without(node, Config { clients: case.config.clients - 1, ..case.config.clone() }))
 }
 
-/// Leaves out the server with the index `place`; none if there is no such server, or if fewer than three would remain. A majority of two
+/// Leaves out the server with the index `position`; none if there is no such server, or if fewer than three would remain. A majority of two
 /// servers is both, and few people run such a cluster.
-fn fewer_servers(Broken { case, .. }: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
-    let node = case.config.roster().servers().nth(place).filter(|_| case.config.servers > 3)?;
+fn fewer_servers(Broken { case, .. }: &Broken<Watch>, position: usize) -> Option<Case<Watch>> {
+    let node = case.config.roster().servers().nth(position).filter(|_| case.config.servers > 3)?;
     Some(case.without(node, Config { servers: case.config.servers - 1, ..case.config.clone() }))
 }
 
 /// Lets messages, writes and time-outs take the usual time, and scales the times of the acts as the election time-out changes.
-/// None if the times are the usual ones already, or `place` is not 0.
-fn reset_timing(Broken { case, .. }: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
+/// None if the times are the usual ones already, or `position` is not 0.
+fn reset_timing(Broken { case, .. }: &Broken<Watch>, position: usize) -> Option<Case<Watch>> {
     let Config { latency, disk_latency, heartbeat, election_timeout, .. } = Config::default();
-    let (usual_timeout, old_timeout) = (election_timeout.0.0, case.config.election_timeout.0.0);
+    let (default_timeout, old_timeout) = (election_timeout.0.0, case.config.election_timeout.0.0);
     // Scales a time by the ratio of the usual election time-out to the old one.
-    let rescale = |at: Time| Time(at.0 * usual_timeout / old_timeout.max(1));
+    let rescale = |at: Time| Time(at.0 * default_timeout / old_timeout.max(1));
     let config = Config { latency, disk_latency, heartbeat, election_timeout, ..case.config.clone() };
     let is_new = config != case.config;
     let acts = case.acts.iter().map(|planned| Planned { at: rescale(planned.at), ..planned.clone() });
-    (place == 0 && is_new).then(|| Case { acts: acts.collect(), config, end: rescale(case.end) })
+    (position == 0 && is_new).then(|| Case { acts: acts.collect(), config, end: rescale(case.end) })
 }
 
 /// Replaces the requests that a user's protocol plans by acts, so that they can be left out one by one; none if that was done already.
-fn requests_as_acts(best: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
+fn requests_as_acts(best: &Broken<Watch>, position: usize) -> Option<Case<Watch>> {
     let mut case = best.case.clone();
-    case.config.protocol.as_mut().filter(|protocol| place == 0 && !protocol.quiet)?.quiet = true;
+    case.config.protocol.as_mut().filter(|protocol| position == 0 && !protocol.quiet)?.quiet = true;
     // The client's list `asked` has every request, planned or made by an act, so the old acts would be duplicates.
     case.acts.retain(|planned| !matches!(planned.act, Act::Request { .. } | Act::Ask { .. }));
     for (_, asked) in best.subject().claims()?.client().asked.iter() {
@@ -106,9 +106,9 @@ fn requests_as_acts(best: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
 }
 
 /// Saves one act: moves the seed of a `Reseed` act at time zero into the configuration; none if the run does not begin with one.
-fn seed_as_setting(best: &Broken<Watch>, place: usize) -> Option<Case<Watch>> {
+fn seed_as_setting(best: &Broken<Watch>, position: usize) -> Option<Case<Watch>> {
     let mut case = best.case.clone();
-    let first = case.acts.first().filter(|first| place == 0 && first.at == Time::ZERO)?;
+    let first = case.acts.first().filter(|first| position == 0 && first.at == Time::ZERO)?;
     let Act::Fault(Fault::Reseed { seed }) = first.act else { return None };
     case.config.seed = seed;
     case.acts.remove(0);

@@ -36,26 +36,26 @@ impl<S: Searchable> Edit<S> {
     }
 }
 
-/// Leaves out the part with the index `place` of `PARTS` equal parts of the acts; none past the end, or if parts have under two acts.
-fn remove_part<S: Searchable, const PARTS: usize>(best: &Broken<S>, place: usize) -> Option<Case<S>> {
+/// Leaves out the part with the index `index` of `PARTS` equal parts of the acts; none past the end, or if parts have under two acts.
+fn remove_part<S: Searchable, const PARTS: usize>(best: &Broken<S>, index: usize) -> Option<Case<S>> {
     let count = best.case.acts.len();
     let size = count / PARTS;
-    (size > 1 && place * size < count).then(|| without_acts(&best.case, place * size, size))
+    (size > 1 && index * size < count).then(|| without_acts(&best.case, index * size, size))
 }
 
-/// Leaves out the act with the index `place`; none if there is no such act.
-fn remove_act<S: Searchable>(best: &Broken<S>, place: usize) -> Option<Case<S>> {
-    (place < best.case.acts.len()).then(|| without_acts(&best.case, place, 1))
+/// Leaves out the act with the index `index`; none if there is no such act.
+fn remove_act<S: Searchable>(best: &Broken<S>, index: usize) -> Option<Case<S>> {
+    (index < best.case.acts.len()).then(|| without_acts(&best.case, index, 1))
 }
 
-/// Halves the pause before the act with the index `place`, if it is longer than 20 ms. All later acts move with that act. Returns none if
+/// Halves the pause before the act with the index `index`, if it is longer than 20 ms. All later acts move with that act. Returns none if
 /// there is no such act.
-pub(super) fn halve_pause<S: Searchable>(best: &Broken<S>, place: usize) -> Option<Case<S>> {
+pub(super) fn halve_pause<S: Searchable>(best: &Broken<S>, index: usize) -> Option<Case<S>> {
     let mut case = best.case.clone();
-    let at = case.acts.get(place)?.at;
-    let pause = at.since(place.checked_sub(1).map_or(Time::ZERO, |before| case.acts[before].at));
+    let at = case.acts.get(index)?.at;
+    let pause = at.since(index.checked_sub(1).map_or(Time::ZERO, |before| case.acts[before].at));
     let shift = if pause > Span::millis(20) { pause.0 / 2 } else { 0 };
-    case.acts[place..].iter_mut().for_each(|act| act.at.0 -= shift);
+    case.acts[index..].iter_mut().for_each(|act| act.at.0 -= shift);
     case.end.0 -= shift;
     Some(case)
 }

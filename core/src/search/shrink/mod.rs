@@ -20,7 +20,7 @@ use super::searchable::Searchable;
 use crate::check::{Property, Violation};
 use crate::cluster::Watch;
 use crate::cluster::scenario::{Said, write_named_test};
-use crate::sim::timeline::Script;
+use crate::sim::timeline::SavedRun;
 use alloc::string::String;
 use alloc::vec::Vec;
 use case::{Broken, Case};
@@ -37,8 +37,8 @@ const FEWER_SEEDS: &[u64] = &[0, 2, 6];
 ///
 /// # Errors
 /// If one of the two configurations is not valid.
-pub fn rerun<S: Searchable>(script: &Script<S>, config: S::Config) -> Result<(Script<S>, u32), String> {
-    Case { config, ..Case::read(script)? }.play()
+pub fn rerun<S: Searchable>(saved: &SavedRun<S>, config: S::Config) -> Result<(SavedRun<S>, u32), String> {
+    Case { config, ..Case::read(saved)? }.play()
 }
 
 /// The state of the search for the smallest run, between two candidates.
@@ -51,7 +51,7 @@ pub struct Shrink<S: Searchable = Watch> {
     seeds: &'static [u64],
     /// The edit that is tried next, at which place, and with which other seed; 0 is the seed of the best run.
     edit: usize,
-    place: usize,
+    index: usize,
     seed: u64,
     round: usize,
     /// Whether this round has made the run smaller.
@@ -64,11 +64,11 @@ impl<S: Searchable> Shrink<S> {
     ///
     /// # Errors
     /// If the property holds in that run.
-    pub fn of(script: &Script<S>, name: &str) -> Result<Shrink<S>, String> {
+    pub fn of(saved: &SavedRun<S>, name: &str) -> Result<Shrink<S>, String> {
         // The error for a run in which there is nothing to shrink.
         let holds = || alloc::format!("`{name}` holds in this run: choose a property that is broken");
         // `attempt` runs the script's acts until the property breaks, and gives none if it never does.
-        let best = Case::read(script)?.attempt(name, None).ok_or_else(holds)?;
+        let best = Case::read(saved)?.attempt(name, None).ok_or_else(holds)?;
         let name = best.subject().verdicts().named(name).ok_or_else(holds)?.name();
         let edits = Edit::fewer_acts().into_iter().chain([Edit::new(edits::halve_pause)]).collect();
         Ok(Shrink {
@@ -77,7 +77,7 @@ impl<S: Searchable> Shrink<S> {
             edits,
             seeds: SEEDS,
             edit: 0,
-            place: 0,
+            index: 0,
             seed: 0,
             round: 0,
             improved: false,
@@ -95,7 +95,7 @@ impl<S: Searchable> Shrink<S> {
             }
             // The same candidate is tried with the next seed, until this round's seeds are used up.
             None if self.seed < self.edits[self.edit].more_seeds + self.seeds[self.round] => self.seed += 1,
-            None => (self.seed, self.place) = (0, self.place + 1),
+            None => (self.seed, self.index) = (0, self.index + 1),
         }
         true
     }
@@ -113,12 +113,12 @@ impl<S: Searchable> Shrink<S> {
                     self.round -= 1;
                     return None;
                 }
-                (self.edit, self.place, self.seed, self.improved) = (0, 0, 0, false);
+                (self.edit, self.index, self.seed, self.improved) = (0, 0, 0, false);
                 continue;
             };
-            match (edit.apply)(&self.best, self.place) {
+            match (edit.apply)(&self.best, self.index) {
                 // This edit has no more places.
-                None => (self.edit, self.place, self.seed) = (self.edit + 1, 0, 0),
+                None => (self.edit, self.index, self.seed) = (self.edit + 1, 0, 0),
                 Some(mut case) if case != self.best.case => {
                     if self.seed > 0 {
                         *S::seed(&mut case.config) = self.seed;
@@ -126,7 +126,7 @@ impl<S: Searchable> Shrink<S> {
                     return Some(case);
                 }
                 // The edit changes nothing at this place.
-                Some(_) => (self.place, self.seed) = (self.place + 1, 0),
+                Some(_) => (self.index, self.seed) = (self.index + 1, 0),
             }
         }
     }
@@ -152,8 +152,8 @@ impl<S: Searchable> Shrink<S> {
     }
 
     /// The smallest run so far. It ends with the step that breaks the property.
-    pub fn script(&self) -> Script<S> {
-        self.best.script()
+    pub fn saved_run(&self) -> SavedRun<S> {
+        self.best.saved_run()
     }
 }
 
@@ -162,17 +162,17 @@ impl Shrink {
     ///
     /// # Errors
     /// If the property holds in that run.
-    pub fn new(script: &Script<Watch>, property: Property) -> Result<Shrink, String> {
-        Shrink::named(script, property.name())
+    pub fn new(saved: &SavedRun<Watch>, property: Property) -> Result<Shrink, String> {
+        Shrink::named(saved, property.name())
     }
 
     /// The same as [`Shrink::new`], for the property or the claim with this name.
     ///
     /// # Errors
     /// If it holds in that run.
-    pub fn named(script: &Script<Watch>, name: &str) -> Result<Shrink, String> {
-        let seeds = if script.config.protocol.is_some() { FEWER_SEEDS } else { SEEDS };
-        Ok(Shrink { edits: cluster::edits(&script.config, name), seeds, ..Shrink::of(script, name)? })
+    pub fn named(saved: &SavedRun<Watch>, name: &str) -> Result<Shrink, String> {
+        let seeds = if saved.config.protocol.is_some() { FEWER_SEEDS } else { SEEDS };
+        Ok(Shrink { edits: cluster::edits(&saved.config, name), seeds, ..Shrink::of(saved, name)? })
     }
 
     /// Describes the smallest run so far in sentences. The last sentences say why the property is broken.
@@ -180,7 +180,7 @@ impl Shrink {
     /// # Errors
     /// If the run cannot be replayed, which would be a mistake of the engine.
     pub fn story(&self) -> Result<Vec<Said>, String> {
-        story::story(&self.script(), self.name, self.best.subject())
+        story::story(&self.saved_run(), self.name, self.best.subject())
     }
 
     /// Writes the smallest run so far as the text of a scenario file: a test that fails if the property or the claim holds.
@@ -197,6 +197,6 @@ impl Shrink {
             Some(claim) => alloc::format!("The claim “{claim}” is broken"),
             None => alloc::format!("{} is broken{without}", self.name),
         };
-        write_named_test(&self.script(), &title, &self.story()?, self.name)
+        write_named_test(&self.saved_run(), &title, &self.story()?, self.name)
     }
 }

@@ -10,7 +10,7 @@ use crate::cluster::{Member, Watch};
 use crate::protocols::raft::Role;
 use crate::protocols::scripted::client;
 use crate::protocols::scripted::interpreter::ASKED;
-use crate::sim::timeline::{Script, Timeline};
+use crate::sim::timeline::{SavedRun, Timeline};
 use crate::sim::{Cause, Step};
 use alloc::format;
 use alloc::string::String;
@@ -18,15 +18,15 @@ use alloc::vec::Vec;
 
 /// Replays a script, and describes its important steps in sentences. Of the last step's violations, only the one called `name` is
 /// described. `end` has the checkers at the end of the script.
-pub(super) fn story(script: &Script<Watch>, name: &str, end: &Watch) -> Result<Vec<Said>, String> {
-    let mut run = Timeline::<Watch>::from_script(script.clone())?;
+pub(super) fn story(saved_run: &SavedRun<Watch>, name: &str, end: &Watch) -> Result<Vec<Said>, String> {
+    let mut run = Timeline::<Watch>::from_saved_run(saved_run.clone())?;
     let mut sentences: Vec<Said> = Vec::new();
     // Only the first commit of each term is described: it shows that the leader works, and busy clients cause many more.
     let mut last_commit_term = 0;
     let (mut previous_step, mut retries) = (0, 0);
     let fields_read = end.claims().map_or(0, |claims| claims.read_by(name));
-    // `script.saved` is the time and the step at which the script ends.
-    while run.now().step < script.saved.step && run.step(script.saved.at) {
+    // `saved_run.saved` is the time and the step at which the script ends.
+    while run.now().step < saved_run.saved.step && run.step(saved_run.saved.at) {
         let step = run.world().last_step();
         let verdicts = run.subject().verdicts();
         if step.number == previous_step {
@@ -36,12 +36,12 @@ pub(super) fn story(script: &Script<Watch>, name: &str, end: &Watch) -> Result<V
         // Adds a sentence for this step, with a capital first letter.
         let mut say = |text: &str| sentences.push(Said { step: step.number, text: upper(text) });
         if matters_to_raft(step, &mut last_commit_term)
-            || matters_to_claim(step, fields_read)
+            || matters_to_property(step, fields_read)
             || is_early_retry(step, &mut retries)
         {
             say(&tell(step, run.subject().roster()).text);
         }
-        let is_last = step.number == script.saved.step;
+        let is_last = step.number == saved_run.saved.step;
         let broken = verdicts.violations().iter().filter(|broken| broken.moment.step == step.number);
         broken.filter(|broken| !is_last || broken.name() == name).for_each(|broken| match broken.claim {
             Some(claim) => say(&format!("That breaks the claim “{claim}”: {}.", broken.why)),
@@ -53,7 +53,7 @@ pub(super) fn story(script: &Script<Watch>, name: &str, end: &Watch) -> Result<V
 
 /// Returns true if a step of a user's protocol makes a new request, or changes something that the broken claim reads. `fields_read` has one
 /// bit for each field that the claim reads, and the bit `ASKED` for the list of requests.
-fn matters_to_claim(step: &Step<Member>, fields_read: u64) -> bool {
+fn matters_to_property(step: &Step<Member>, fields_read: u64) -> bool {
     match step.change.as_ref().map(|change| change.views()) {
         Some((Some(View::Scripted(before)), Some(View::Scripted(after)))) => {
             // `difference` has one bit for each field that changed.

@@ -4,7 +4,7 @@ use super::Shrink;
 use crate::check::Property;
 use crate::cluster::rules::AnyRule;
 use crate::cluster::scenario::Scenario;
-use crate::swarm::proof::Proof;
+use crate::swarm::mutation::MutationTest;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -25,14 +25,14 @@ const SEEDS: &[(&str, u64)] = &[
 
 /// Makes the first run without this rule small that breaks something, from a seed on. Returns the test in words and the number of acts.
 fn small(rule: &str, seed: u64) -> (Property, String, usize) {
-    let proof = Proof::of(AnyRule::named(rule).unwrap());
+    let test = MutationTest::of(AnyRule::named(rule).unwrap());
     let breaks = |seed| {
-        let (outcome, script) = proof.run(seed).trial_until(|property| proof.counts(property));
-        let broken = outcome.violations.iter().find(|broken| proof.counts(broken.property))?;
-        Some((broken.property, script))
+        let (outcome, saved_run) = test.run(seed).trial_until(|property| test.counts(property));
+        let broken = outcome.violations.iter().find(|broken| test.counts(broken.property))?;
+        Some((broken.property, saved_run))
     };
-    let (property, script) = (seed..seed + 200).find_map(breaks).unwrap();
-    let mut shrink = Shrink::new(&script, property).unwrap();
+    let (property, saved_run) = (seed..seed + 200).find_map(breaks).unwrap();
+    let mut shrink = Shrink::new(&saved_run, property).unwrap();
     while shrink.tried() < 150 && shrink.advance() {}
     (property, shrink.test().unwrap(), shrink.acts())
 }

@@ -102,7 +102,7 @@ fn a_crash_loses_the_writes_behind_the_one_in_progress_and_what_waited_for_them(
         [Order::put(1, 1), Order::put(2, 2), Order::say(N1, "I remember"), Order::Output(1)],
     );
     let crash = act(&mut world, Fault::Crash { node: N0 });
-    assert_eq!(crash.deeds, [Deed::LostWrites { node: N0, torn: false }]);
+    assert_eq!(crash.deeds, [WorldEvent::LostWrites { node: N0, torn: false }]);
     assert!(!files(&world).contains_key(&2));
     act(&mut world, Fault::Restart { node: N0 });
     order(&mut world, N0, [Order::put(3, 3), Order::say(N1, "I remember nothing")]);
@@ -151,7 +151,7 @@ fn a_large_put_in_progress_may_be_torn_to_any_prefix() {
         if let Some(Data::Bytes(left)) = left {
             assert_eq!(Data::Bytes(left.clone()), bytes(left.len()), "what is left is how it begins");
         }
-        assert_eq!(crash.deeds.contains(&Deed::LostWrites { node: N0, torn: true }), torn);
+        assert_eq!(crash.deeds.contains(&WorldEvent::LostWrites { node: N0, torn: true }), torn);
         torn
     });
     assert!(seeds.filter(|torn| *torn).count() > 20);
@@ -232,7 +232,7 @@ fn a_crash_on_a_stalled_disk_leaves_nothing_of_the_write_in_progress() {
         act(&mut world, Fault::Stall { node: N0 });
         order(&mut world, N0, [Order::put(1, 1)]);
         let crash = act(&mut world, Fault::Crash { node: N0 });
-        assert_eq!(crash.deeds, [Deed::LostWrites { node: N0, torn: false }]);
+        assert_eq!(crash.deeds, [WorldEvent::LostWrites { node: N0, torn: false }]);
         assert_eq!(files(&world), BTreeMap::new());
     }
 }

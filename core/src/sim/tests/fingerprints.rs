@@ -87,18 +87,18 @@ impl<T: Vary + PartialEq> Vary for Vec<T> {
     }
     fn variations(&self) -> Vec<Self> {
         let mut all: Vec<Self> = Vec::new();
-        for place in 0..self.len() {
-            for item in self[place].variations() {
+        for index in 0..self.len() {
+            for item in self[index].variations() {
                 let mut list = self.clone();
-                list[place] = item;
+                list[index] = item;
                 all.push(list);
             }
             let mut list = self.clone();
-            list.remove(place);
+            list.remove(index);
             all.push(list);
-            for other in place + 1..self.len() {
+            for other in index + 1..self.len() {
                 let mut list = self.clone();
-                list.swap(place, other);
+                list.swap(index, other);
                 all.push(list);
             }
         }
@@ -251,7 +251,7 @@ vary_enum! { Gate: Open, Cut, Hold, }
 vary_enum! { FlightAction: Drop, Duplicate, Corrupt, Deliver, Hold, Release, (Delay by), (Hurry by), }
 vary_enum! { Missed: Cut, Down, Corrupt, }
 vary_enum! { Fate: Lost, Cut, Held, (Arrives at), (Copy at), }
-vary_enum! { Deed<Puppet>:
+vary_enum! { WorldEvent<Puppet>:
     {Departed flight from to body fate},
     {Handed node output},
     {LostWrites node torn},
@@ -311,8 +311,8 @@ fn a_worlds_fingerprint_depends_on_every_step_and_on_their_order() {
         world.fingerprint()
     };
     let all = [after(&[]), after(&[1]), after(&[2]), after(&[1, 2]), after(&[2, 1]), after(&[1, 1])];
-    for (place, one) in all.iter().enumerate() {
-        assert!(!all[place + 1..].contains(one));
+    for (index, one) in all.iter().enumerate() {
+        assert!(!all[index + 1..].contains(one));
     }
 }
 

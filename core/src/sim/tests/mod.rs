@@ -7,13 +7,15 @@ mod flights;
 mod timers;
 mod disk;
 mod nodes;
-mod chance;
+mod rng;
 mod worlds;
 mod refusals;
 mod fingerprints;
 
-use super::{Action, Cause, Deed, Fate, Fault, FlightId, Gate, Quality, Replies, Settings, Step, World};
-use crate::base::chance::Ratio;
+use super::{
+    Action, Cause, Fate, Fault, FlightId, Gate, Quality, Replies, Settings, Step, World, WorldEvent,
+};
+use crate::base::rng::Ratio;
 use crate::base::time::{Span, Time};
 use crate::node::{Effect, NodeId};
 use alloc::string::String;
@@ -83,8 +85,8 @@ fn heard_at(world: &World<Puppet>, node: NodeId) -> Vec<(u64, String)> {
 fn departures(step: &Step<Puppet>) -> Vec<(FlightId, Fate)> {
     step.deeds
         .iter()
-        .filter_map(|deed| match deed {
-            Deed::Departed { flight, fate, .. } => Some((*flight, *fate)),
+        .filter_map(|event| match event {
+            WorldEvent::Departed { flight, fate, .. } => Some((*flight, *fate)),
             _ => None,
         })
         .collect()
@@ -94,7 +96,7 @@ fn departures(step: &Step<Puppet>) -> Vec<(FlightId, Fate)> {
 fn handed(step: &Step<Puppet>) -> Vec<u32> {
     step.deeds
         .iter()
-        .filter_map(|deed| if let Deed::Handed { output, .. } = deed { Some(*output) } else { None })
+        .filter_map(|event| if let WorldEvent::Handed { output, .. } = event { Some(*output) } else { None })
         .collect()
 }
 

@@ -138,7 +138,7 @@ fn a_range_that_ends_before_it_begins_or_exceeds_an_hour_or_a_ratio_above_one_is
     let id = departures(&order(&mut world, N0, [Order::say(N0, "x"), Order::Set(1, Span(1), Span(1))]))[0].0;
     let (hour, more) = (Span::secs(3_600), Span(3_600_000_001));
     let backwards = (Span(2), Span(1));
-    let most = Ratio { of: 3, out_of: 2 };
+    let max = Ratio { of: 3, out_of: 2 };
     let replies = Replies {
         latency: quality(1, 1).latency,
         reordering: Ratio::NEVER,
@@ -164,9 +164,9 @@ fn a_range_that_ends_before_it_begins_or_exceeds_an_hour_or_a_ratio_above_one_is
     for action in [
         Action::Quality(None, Quality { latency: backwards, ..quality(1, 1) }),
         Action::Quality(None, Quality { long_delay: (hour, more), ..quality(1, 1) }),
-        Action::Quality(None, Quality { loss: most, ..quality(1, 1) }),
-        Action::Quality(None, Quality { duplication: most, ..quality(1, 1) }),
-        Action::Quality(None, Quality { reordering: most, ..quality(1, 1) }),
+        Action::Quality(None, Quality { loss: max, ..quality(1, 1) }),
+        Action::Quality(None, Quality { duplication: max, ..quality(1, 1) }),
+        Action::Quality(None, Quality { reordering: max, ..quality(1, 1) }),
         Action::Quality(
             None,
             Quality { replies: Some(Replies { latency: backwards, ..replies }), ..quality(1, 1) },
@@ -177,7 +177,7 @@ fn a_range_that_ends_before_it_begins_or_exceeds_an_hour_or_a_ratio_above_one_is
         ),
         Action::Quality(
             None,
-            Quality { replies: Some(Replies { reordering: most, ..replies }), ..quality(1, 1) },
+            Quality { replies: Some(Replies { reordering: max, ..replies }), ..quality(1, 1) },
         ),
     ] {
         assert_eq!(refused(&world, action), ActionError::BadRange);

@@ -69,10 +69,10 @@ fn what_waits_for_writes_leaves_in_the_order_in_which_it_was_said() {
     let said: Vec<_> = durable
         .deeds
         .iter()
-        .map(|deed| match deed {
-            Deed::Departed { body, .. } => body.text.clone(),
-            Deed::Handed { output, .. } => alloc::format!("{output}"),
-            Deed::LostWrites { .. } => "lost".into(),
+        .map(|event| match event {
+            WorldEvent::Departed { body, .. } => body.text.clone(),
+            WorldEvent::Handed { output, .. } => alloc::format!("{output}"),
+            WorldEvent::LostWrites { .. } => "lost".into(),
         })
         .collect();
     assert_eq!(said, ["a", "1", "b", "c"]);
@@ -156,8 +156,8 @@ fn every_step_knows_the_step_that_caused_it() {
     gate(&mut world, N0, N1, Gate::Cut);
     trace.extend(run(&mut world, ms(80)));
 
-    for (place, step) in trace.iter().enumerate().take(3) {
-        assert_eq!((step.number, step.caused_by()), (place as u64 + 1, None), "the run begins by itself");
+    for (index, step) in trace.iter().enumerate().take(3) {
+        assert_eq!((step.number, step.caused_by()), (index as u64 + 1, None), "the run begins by itself");
     }
     let find =
         |is: &dyn Fn(&Cause<Puppet>) -> bool| trace.iter().find(|step| is(&step.cause)).expect("it is there");

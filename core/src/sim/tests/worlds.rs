@@ -119,9 +119,9 @@ fn worlds_that_differ_in_anything_are_not_equal() {
         })
         .chain([start.clone()])
         .collect();
-    for (place, one) in worlds.iter().enumerate() {
+    for (index, one) in worlds.iter().enumerate() {
         for (other_place, other) in worlds.iter().enumerate() {
-            assert_eq!(one == other, place == other_place, "{place} and {other_place}");
+            assert_eq!(one == other, index == other_place, "{index} and {other_place}");
         }
     }
     let mut later = start.clone();

@@ -4,13 +4,13 @@
 //! and a *mark* is a note about a notable step. `expected` holds fingerprints of steps that a replay must give again.
 
 use super::live::Live;
-use super::{Place, Script, Subject, Target, Timeline, Track};
+use super::{SavedPosition, SavedRun, Subject, Target, Timeline, Track};
 use crate::base::time::Time;
 use alloc::string::String;
 
 /// A place in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Moment {
+pub struct RunPosition {
     /// The virtual time.
     pub at: Time,
     /// The number of the last step taken.
@@ -25,29 +25,29 @@ pub struct Branch {
     /// The branch from which it started; none for the first branch.
     pub parent: Option<u32>,
     /// Where it left that branch.
-    pub forked_at: Option<Moment>,
+    pub forked_at: Option<RunPosition>,
     /// The furthest moment it has reached.
-    pub end: Moment,
+    pub end: RunPosition,
 }
 
 impl Branch {
     /// Returns the first branch of a run, which has no parent and no steps yet.
     pub(super) fn root() -> Branch {
-        Branch { parent: None, forked_at: None, end: Moment { at: Time::ZERO, step: 0, branch: 0 } }
+        Branch { parent: None, forked_at: None, end: RunPosition { at: Time::ZERO, step: 0, branch: 0 } }
     }
 }
 
-impl Moment {
+impl RunPosition {
     /// Returns the later of two moments of one branch.
     #[must_use]
-    pub fn max_of(self, other: Moment) -> Moment {
+    pub fn max_of(self, other: RunPosition) -> RunPosition {
         if (other.step, other.at) > (self.step, self.at) { other } else { self }
     }
 }
 
 impl<S: Subject> Timeline<S> {
     /// Starts a new branch at `now` and makes it the current one. It inherits the acts, checkpoints and marks up to that moment.
-    pub(super) fn fork(&mut self, now: Moment) {
+    pub(super) fn fork(&mut self, now: RunPosition) {
         let parent = &self.branches[self.current];
         let branch = self.branches.len() as u32;
         let kept = parent.marks.partition_point(|&(step, _)| step <= now.step);
@@ -55,7 +55,7 @@ impl<S: Subject> Timeline<S> {
             about: Branch {
                 parent: Some(self.current as u32),
                 forked_at: Some(now),
-                end: Moment { branch, ..now },
+                end: RunPosition { branch, ..now },
             },
             // `live.done` is the number of acts that have been done up to now.
             acts: parent.acts[..self.live.done].to_vec(),
@@ -69,46 +69,46 @@ impl<S: Subject> Timeline<S> {
     /// Makes `branch` the current branch and goes to time zero; the caller can seek from there. Fails if there is no such branch.
     pub fn switch(&mut self, branch: u32) -> Result<(), String> {
         let known = self.branches.len();
-        let place = branch as usize;
-        if place >= known {
+        let index = branch as usize;
+        if index >= known {
             return Err(alloc::format!("there is no branch {branch}: this run has {known}, numbered from 0"));
         }
-        self.current = place;
+        self.current = index;
         // The expected fingerprints and the list of recent steps (`trace`) belong to the old branch.
         self.expected.clear();
         self.trace.take();
-        self.live = Live::clone(self.branches[place].checkpoints.before(0));
+        self.live = Live::clone(self.branches[index].checkpoints.before(0));
         Ok(())
     }
 
-    /// Adds `script` to this run as a new current branch, and goes to the moment at which it begins to differ from the old one:
+    /// Adds `saved` to this run as a new current branch, and goes to the moment at which it begins to differ from the old one:
     /// the caller can seek from there. Fails if the script has another configuration than this run.
-    pub fn branch(&mut self, script: Script<S>) -> Result<(), String>
+    pub fn branch(&mut self, saved: SavedRun<S>) -> Result<(), String>
     where
         S::Config: PartialEq,
         S::Act: PartialEq,
     {
-        if script.config != self.config {
+        if saved.config != self.config {
             return Err("this is a run of another cluster, so it cannot be a branch of this one".into());
         }
         let acts = &self.branches[self.current].acts;
-        let same = acts.iter().zip(&script.acts).take_while(|(ours, theirs)| ours == theirs).count();
+        let same = acts.iter().zip(&saved.acts).take_while(|(ours, theirs)| ours == theirs).count();
         // The fork is at the earliest of these: the first differing act of either run, this branch's end, and the script's end.
-        let end = Place { at: self.end().at, step: self.end().step };
-        let next = [acts.get(same), script.acts.get(same)].into_iter().flatten();
-        let places = next.map(|act| Place { at: act.at, step: act.after }).chain([end, script.saved]);
-        let Some(place) = places.min_by_key(|place| (place.at, place.step)) else { return Ok(()) };
-        self.seek(Target { at: place.at, step: Some(place.step) }, &mut || true);
+        let end = SavedPosition { at: self.end().at, step: self.end().step };
+        let next = [acts.get(same), saved.acts.get(same)].into_iter().flatten();
+        let places = next.map(|act| SavedPosition { at: act.at, step: act.after }).chain([end, saved.saved]);
+        let Some(index) = places.min_by_key(|index| (index.at, index.step)) else { return Ok(()) };
+        self.seek(Target { at: index.at, step: Some(index.step) }, &mut || true);
         self.fork(self.now());
         let done = self.live.done;
-        self.branches[self.current].acts.extend(script.acts.into_iter().skip(done));
+        self.branches[self.current].acts.extend(saved.acts.into_iter().skip(done));
         self.expected.clear();
         Ok(())
     }
 
-    /// Replaces the acts that are still to come by those of `script`, and returns true. Returns false, and changes nothing, if the script's
+    /// Replaces the acts that are still to come by those of `saved`, and returns true. Returns false, and changes nothing, if the script's
     /// run differs from this run up to this moment, or ends before it.
-    pub fn go_on_as(&mut self, script: &Script<S>) -> bool
+    pub fn go_on_as(&mut self, saved: &SavedRun<S>) -> bool
     where
         S::Config: PartialEq,
         S::Act: PartialEq,
@@ -116,13 +116,13 @@ impl<S: Subject> Timeline<S> {
         // `done` is the number of acts so far. The script must begin with the same acts, and its next act must not be in the past.
         let (now, done) = (self.now(), self.live.done);
         let acts = &mut self.branches[self.current].acts;
-        let same = script.config == self.config
-            && (script.saved.step, script.saved.at) >= (now.step, now.at)
-            && script.acts.get(..done) == Some(&acts[..done])
-            && script.acts.get(done).is_none_or(|next| next.at >= now.at && next.after >= now.step);
+        let same = saved.config == self.config
+            && (saved.saved.step, saved.saved.at) >= (now.step, now.at)
+            && saved.acts.get(..done) == Some(&acts[..done])
+            && saved.acts.get(done).is_none_or(|next| next.at >= now.at && next.after >= now.step);
         if same {
             acts.truncate(done);
-            acts.extend_from_slice(&script.acts[done..]);
+            acts.extend_from_slice(&saved.acts[done..]);
         }
         same
     }

@@ -43,10 +43,10 @@ impl<L: Clone> Checkpoints<L> {
         }
         self.even.push((step, make()));
         if self.even.len() == KEPT {
-            let mut place = 0;
+            let mut index = 0;
             self.even.retain(|_| {
-                place += 1;
-                place % 2 == 0
+                index += 1;
+                index % 2 == 0
             });
             self.spacing *= 2;
         }
@@ -87,8 +87,8 @@ impl<L: Clone> Checkpoints<L> {
     pub(super) fn at(&self, step: u64) -> Option<&L> {
         // This is asked after every step, and most steps are new ones.
         self.even.last().filter(|&&(last, _)| step <= last)?;
-        let place = self.even.binary_search_by_key(&step, |&(kept, _)| kept).ok()?;
-        self.even.get(place).map(|(_, live)| live)
+        let index = self.even.binary_search_by_key(&step, |&(kept, _)| kept).ok()?;
+        self.even.get(index).map(|(_, live)| live)
     }
 
     /// Returns a copy with the checkpoints at or before a step, for a branch that starts there.

@@ -12,11 +12,12 @@ mod checkpoint;
 mod branch;
 mod live;
 mod replay;
-mod script;
+mod saved_run;
 
-pub use branch::{Branch, Moment};
+pub use crate::compat::sim::timeline::*;
+pub use branch::{Branch, RunPosition};
 pub use live::Seen;
-pub use script::{FORMAT, LATEST, Place, Recorded, Script, ScriptError};
+pub use saved_run::{FORMAT, MAX_TIME, Recorded, SavedPosition, SavedRun, SavedRunError};
 
 use crate::base::time::Time;
 use crate::node::{Node, NodeId};
@@ -29,7 +30,7 @@ use checkpoint::Checkpoints;
 use core::cell::{LazyCell, OnceCell};
 use core::fmt;
 use live::Live;
-use script::{AT_ONCE, MAX_AT_ONCE};
+use saved_run::{AT_ONCE, MAX_AT_ONCE};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -145,9 +146,10 @@ impl<S: Subject> Timeline<S> {
 
     /// Creates a run from a script. It stands at its beginning: seek to [`Timeline::saved`] for the moment at which it
     /// was saved.
-    pub fn from_script(script: Script<S>) -> Result<Self, String> {
-        let saved = Saved { at: script.saved.at, step: script.saved.step, fingerprint: script.fingerprint };
-        Self::with_acts(script.config, script.acts, Some(saved))
+    pub fn from_saved_run(saved_run: SavedRun<S>) -> Result<Self, String> {
+        let saved =
+            Saved { at: saved_run.saved.at, step: saved_run.saved.step, fingerprint: saved_run.fingerprint };
+        Self::with_acts(saved_run.config, saved_run.acts, Some(saved))
     }
 
     /// Creates a run at time zero that will do `acts`. `saved` is the moment at which its script was saved, if it comes from one.
@@ -192,8 +194,8 @@ impl<S: Subject> Timeline<S> {
     }
 
     /// Returns the current position: its time, its step and its branch.
-    pub fn now(&self) -> Moment {
-        Moment { at: self.live.world.now(), step: self.live.world.steps(), branch: self.current as u32 }
+    pub fn now(&self) -> RunPosition {
+        RunPosition { at: self.live.world.now(), step: self.live.world.steps(), branch: self.current as u32 }
     }
 
     /// Returns the acts up to this moment.
@@ -202,7 +204,7 @@ impl<S: Subject> Timeline<S> {
     }
 
     /// Returns the furthest moment that this branch has reached.
-    pub fn end(&self) -> Moment {
+    pub fn end(&self) -> RunPosition {
         self.branches[self.current].about.end
     }
 
@@ -281,8 +283,11 @@ impl<S: Subject> Timeline<S> {
         if let Some(act) = track.acts.get_mut(done).filter(|_| self.live.done > done) {
             act.after = act.after.min(before);
         }
-        let now =
-            Moment { at: self.live.world.now(), step: self.live.world.steps(), branch: self.current as u32 };
+        let now = RunPosition {
+            at: self.live.world.now(),
+            step: self.live.world.steps(),
+            branch: self.current as u32,
+        };
         // A step is new if it goes beyond the furthest moment of this branch. A replayed step has its marks already.
         let is_new = before >= track.about.end.step;
         if is_new {
@@ -332,8 +337,11 @@ impl<S: Subject> Timeline<S> {
         let next_step = self.live.world.clone().step_until(at).map(|step| step.at);
         let at = [next_act, next_step].into_iter().flatten().fold(at, Time::min);
         self.live.world.wait_until(at);
-        let now =
-            Moment { at: self.live.world.now(), step: self.live.world.steps(), branch: self.current as u32 };
+        let now = RunPosition {
+            at: self.live.world.now(),
+            step: self.live.world.steps(),
+            branch: self.current as u32,
+        };
         track.about.end = track.about.end.max_of(now);
     }
 
@@ -350,20 +358,20 @@ impl<S: Subject> Timeline<S> {
         let act = act.into();
         for action in self.live.subject.translate(&act, &self.live.world)? {
             // Words a refusal with the nodes' names.
-            let told = |error: ActionError| error.told(&|node| self.live.subject.name(node));
-            self.live.world.allows(&action).map_err(told)?;
+            let describe = |error: ActionError| error.describe(&|node| self.live.subject.name(node));
+            self.live.world.allows(&action).map_err(describe)?;
         }
-        if self.live.done >= script::MAX_ACTS {
+        if self.live.done >= saved_run::MAX_ACTS {
             return Err(alloc::format!(
                 "this run has {} acts already, and no run has more",
-                script::MAX_ACTS
+                saved_run::MAX_ACTS
             ));
         }
         let now = self.now();
         let track = &self.branches[self.current];
         // A script with more acts at once is refused, and every run must be shareable as a script.
         // So the act is refused if the last `MAX_AT_ONCE` acts all lie within the span `AT_ONCE` before now.
-        let first = self.live.done.checked_sub(MAX_AT_ONCE).and_then(|place| track.acts.get(place));
+        let first = self.live.done.checked_sub(MAX_AT_ONCE).and_then(|index| track.acts.get(index));
         if first.is_some_and(|first| now.at.since(first.at) < AT_ONCE) {
             return Err(alloc::format!(
                 "{MAX_AT_ONCE} things have been done at this moment: let some time pass"
@@ -381,9 +389,9 @@ impl<S: Subject> Timeline<S> {
     }
 
     /// Returns the current branch as a script, saved at this moment.
-    pub fn script(&self) -> Script<S> {
+    pub fn saved_run(&self) -> SavedRun<S> {
         let acts = self.branches[self.current].acts.clone();
-        Script::of(self.config.clone(), acts, &self.live.subject, &self.live.world)
+        SavedRun::of(self.config.clone(), acts, &self.live.subject, &self.live.world)
     }
 
     /// Prepares a seek: restores the latest checkpoint at or before `target`, if the target is in the past or the checkpoint is ahead of

@@ -14,8 +14,8 @@ impl<S: Subject> Timeline<S> {
     /// A step that is not among the stored recent steps is found by a replay.
     pub fn step_at(&self, number: u64) -> Option<Rc<Step<S::Node>>> {
         if let Some(trace) = self.trace.get()
-            && let Some(place) = number.checked_sub(trace.front().map_or(0, |first| first.number))
-            && let Some(step) = trace.get(place as usize)
+            && let Some(index) = number.checked_sub(trace.front().map_or(0, |first| first.number))
+            && let Some(step) = trace.get(index as usize)
         {
             return Some(step.clone());
         }

@@ -2,7 +2,7 @@
 
 use super::fault::in_range;
 use super::{Status, World};
-use crate::base::chance::Ratio;
+use crate::base::rng::Ratio;
 use crate::node::{Node, NodeId};
 use crate::sim::action::{Action, ActionError};
 use alloc::string::String;
@@ -62,7 +62,7 @@ impl<N: Node> World<N> {
     pub(super) fn armed(&self, node: NodeId, name: &str) -> Result<N::Timer, ActionError> {
         self.running(node)?;
         let names = || self.timers(node).map(|(timer, _)| N::timer_name(timer));
-        let found = names().position(|timer| timer == name).and_then(|place| self.timers(node).nth(place));
+        let found = names().position(|timer| timer == name).and_then(|index| self.timers(node).nth(index));
         found.map(|(timer, _)| timer).ok_or_else(|| {
             let running = names().collect::<Vec<String>>().join(", ");
             ActionError::NotArmed { node, timer: name.into(), running }

@@ -10,9 +10,9 @@ use super::{World, open, purpose};
 use crate::base::fingerprint::fingerprint;
 use crate::base::time::{Span, Time};
 use crate::node::{Effect, Input, Message as _, Node, NodeId};
-use crate::sim::agenda::{Event, What};
+use crate::sim::event_queue::{Event, EventKind};
 use crate::sim::network::{Flight, FlightId, Gate, Leg, copy_of};
-use crate::sim::step::{Change, Deed, Fate};
+use crate::sim::step::{Change, Fate, WorldEvent};
 use alloc::rc::Rc;
 
 impl<N: Node> World<N> {
@@ -62,12 +62,12 @@ impl<N: Node> World<N> {
 
     /// Queues a write on the node's disk, and schedules its completion unless the disk is stalled.
     pub(super) fn write(&mut self, id: NodeId, batch: crate::node::Batch<N>) {
-        let chance = self.chance.key(purpose::DISK).key(u64::from(id.0));
+        let rng = self.rng.key(purpose::DISK).key(u64::from(id.0));
         let disk = &mut self.nodes[id.index()].disk;
-        if let Some(done_at) = disk.queue(batch, self.now, self.steps, chance) {
+        if let Some(done_at) = disk.queue(batch, self.now, self.steps, rng) {
             // `writes` counts the disk's writes, so it is the number of the write that was just queued.
             let write = disk.writes;
-            self.agenda.add(done_at, What::Durable(id, write));
+            self.queue.add(done_at, EventKind::Durable(id, write));
         }
     }
 
@@ -104,7 +104,9 @@ impl<N: Node> World<N> {
     #[inline(always)]
     pub(super) fn depart(&mut self, id: NodeId, what: Leaving<N>) {
         match what {
-            Leaving::Output(output) => open(&mut self.step).deeds.push(Deed::Handed { node: id, output }),
+            Leaving::Output(output) => {
+                open(&mut self.step).deeds.push(WorldEvent::Handed { node: id, output })
+            }
             Leaving::Message(to, body) if to.index() < self.nodes.len() => self.send(id, to, body),
             // A message to a node that does not exist is dropped.
             Leaving::Message(..) => {}
@@ -113,7 +115,7 @@ impl<N: Node> World<N> {
 
     /// Sends a message: draws its delay, loss and duplication, records its departure, and puts it in flight unless the link is cut.
     pub(super) fn send(&mut self, from: NodeId, to: NodeId, body: N::Message) {
-        let draw = self.network.draw(self.chance.key(purpose::FATE), from, to, &body);
+        let draw = self.network.draw(self.rng.key(purpose::FATE), from, to, &body);
         let flight = self.network.new_id();
         let gate = self.network.gate(from, to);
         let arrives_at = self.now + draw.latency;
@@ -124,7 +126,7 @@ impl<N: Node> World<N> {
             Gate::Open if draw.lost && from != to => Fate::Lost,
             Gate::Open => Fate::Arrives(arrives_at),
         };
-        open(&mut self.step).deeds.push(Deed::Departed { flight, from, to, body: body.clone(), fate });
+        open(&mut self.step).deeds.push(WorldEvent::Departed { flight, from, to, body: body.clone(), fate });
         let is_copied = gate == Gate::Open && from != to && body.can_be_copied();
         let copied = draw.copy.filter(|_| is_copied).map(|latency| (latency, body.clone()));
         // A lost message is put in flight too. It is dropped only when it is due.
@@ -142,7 +144,7 @@ impl<N: Node> World<N> {
     pub(super) fn copy(&mut self, from: NodeId, to: NodeId, body: N::Message, latency: Span, lot: u64) {
         let flight = self.network.new_id();
         let at = self.now + latency;
-        open(&mut self.step).deeds.push(Deed::Departed {
+        open(&mut self.step).deeds.push(WorldEvent::Departed {
             flight,
             from,
             to,
@@ -162,7 +164,7 @@ impl<N: Node> World<N> {
         lost: bool,
         lot: u64,
     ) {
-        let ticket = self.agenda.ticket();
+        let ticket = self.queue.ticket();
         let slot = self.network.launch(Flight {
             id,
             from,
@@ -182,36 +184,36 @@ impl<N: Node> World<N> {
             ticket,
         });
         if let Some(at) = arrives_at {
-            self.agenda.put(Event { at, ticket, what: What::Arrival(slot) });
+            self.queue.put(Event { at, ticket, what: EventKind::Arrival(slot) });
         }
     }
 
     /// Starts or restarts a node's timer, with a random duration from the range `within`, measured on the node's own clock.
     pub(super) fn set_timer(&mut self, id: NodeId, which: N::Timer, within: (Span, Span)) {
         let slot = &mut self.nodes[id.index()];
-        let place = slot.timers.iter().position(|timer| timer.which == which).unwrap_or_else(|| {
+        let index = slot.timers.iter().position(|timer| timer.which == which).unwrap_or_else(|| {
             let key = fingerprint(&which);
             slot.timers.push(TimerSlot { which, key, armed: None, event: None, sets: 0 });
             slot.timers.len() - 1
         });
-        let timer = &mut slot.timers[place];
+        let timer = &mut slot.timers[index];
         // The draw depends on the node, the timer and how often it was set, so other timers do not affect it.
         timer.sets += 1;
-        let key = self.chance.key(purpose::TIMER).key(u64::from(id.0)).key(timer.key).key(timer.sets);
+        let key = self.rng.key(purpose::TIMER).key(u64::from(id.0)).key(timer.key).key(timer.sets);
         let due = self.now + slot.clock.true_span(key.within(within));
-        self.arm(id, place, due);
+        self.arm(id, index, due);
     }
 
-    /// Makes the node's timer with the index `place` run out at `due`. If the agenda already has an event for this timer by then, no new
+    /// Makes the node's timer with the index `index` run out at `due`. If the agenda already has an event for this timer by then, no new
     /// one is added, so timers that are often restarted do not fill the agenda.
-    pub(super) fn arm(&mut self, id: NodeId, place: usize, due: Time) {
-        let ticket = self.agenda.ticket();
-        let timer = &mut self.nodes[id.index()].timers[place];
+    pub(super) fn arm(&mut self, id: NodeId, index: usize, due: Time) {
+        let ticket = self.queue.ticket();
+        let timer = &mut self.nodes[id.index()].timers[index];
         timer.armed = Some(Armed { set_at: self.now, set_in: self.steps, due, ticket });
         if timer.event.is_none_or(|event| event.at > due) {
-            let event = Event { at: due, ticket, what: What::Alarm(id, place as u16) };
+            let event = Event { at: due, ticket, what: EventKind::Alarm(id, index as u16) };
             timer.event = Some(event);
-            self.agenda.put(event);
+            self.queue.put(event);
         }
     }
 
@@ -225,6 +227,6 @@ impl<N: Node> World<N> {
         slot.view = Some(Rc::new(node.view()));
         slot.node = Some(node);
         let incarnation = slot.incarnation;
-        self.agenda.add(self.now, What::Start(id, incarnation));
+        self.queue.add(self.now, EventKind::Start(id, incarnation));
     }
 }

@@ -10,9 +10,9 @@ use super::{World, open, purpose};
 use crate::base::time::Time;
 use crate::node::{Input, Node, NodeId};
 use crate::sim::action::Action;
-use crate::sim::agenda::What;
+use crate::sim::event_queue::EventKind;
 use crate::sim::network::{Flight, FlightId, Gate, Leg, Quality};
-use crate::sim::step::{Change, Deed, Found};
+use crate::sim::step::{Change, Found, WorldEvent};
 
 impl<N: Node> World<N> {
     /// Carries out a checked action: injects a fault, sets the quality of links, gives a node a request, or schedules its new
@@ -30,7 +30,7 @@ impl<N: Node> World<N> {
                 let slot = &mut self.nodes[node.index()];
                 slot.calls += 1;
                 // A node has no random source of its own, so each request brings a random number.
-                let key = self.chance.key(purpose::CALL).key(u64::from(node.0)).key(slot.calls).draw();
+                let key = self.rng.key(purpose::CALL).key(u64::from(node.0)).key(slot.calls).draw();
                 self.handle(node, Input::Call { request, key });
             }
             Action::Configure(node, config) => {
@@ -38,7 +38,7 @@ impl<N: Node> World<N> {
                 slot.config = config;
                 slot.configured_in = self.steps;
                 let incarnation = slot.incarnation;
-                self.agenda.add(self.now, What::Configure(node, incarnation));
+                self.queue.add(self.now, EventKind::Configure(node, incarnation));
             }
         }
     }
@@ -53,11 +53,11 @@ impl<N: Node> World<N> {
     /// Stops a node. It loses its memory, its timers, its unsent messages, and possibly writes that are not durable yet.
     pub(super) fn crash(&mut self, node: NodeId) {
         let slot = &mut self.nodes[node.index()];
-        let key = self.chance.key(purpose::CRASH).key(u64::from(node.0)).key(slot.incarnation);
+        let key = self.rng.key(purpose::CRASH).key(u64::from(node.0)).key(slot.incarnation);
         // `lost` is true if writes were lost, and `torn` if a large write was left incomplete.
         let (lost, torn) = slot.disk.crash(key);
         if lost {
-            open(&mut self.step).deeds.push(Deed::LostWrites { node, torn });
+            open(&mut self.step).deeds.push(WorldEvent::LostWrites { node, torn });
         }
         slot.node = None;
         slot.paused = false;
@@ -80,32 +80,32 @@ impl<N: Node> World<N> {
     pub(super) fn unpark(&mut self, node: NodeId) {
         for event in core::mem::take(&mut self.nodes[node.index()].parked) {
             match event.what {
-                What::Arrival(slot) => {
+                EventKind::Arrival(slot) => {
                     // A message that was dropped, held or delayed in the meantime has another ticket, or is gone.
                     if self.network.flight(slot).is_some_and(|flight| flight.ticket == event.ticket) {
                         self.reschedule(slot, self.now);
                     }
                 }
-                What::Alarm(_, place) => {
-                    if self.nodes[node.index()].timers[usize::from(place)]
+                EventKind::Alarm(_, index) => {
+                    if self.nodes[node.index()].timers[usize::from(index)]
                         .armed
                         .is_some_and(|armed| armed.due <= self.now)
                     {
-                        self.rearm(node, usize::from(place), self.now);
+                        self.rearm(node, usize::from(index), self.now);
                     }
                 }
                 what => {
-                    self.agenda.add(self.now, what);
+                    self.queue.add(self.now, what);
                 }
             }
         }
     }
 
-    /// Moves the node's running timer with the index `place` to `due`. The record of the step that set the timer is kept.
-    pub(super) fn rearm(&mut self, node: NodeId, place: usize, due: Time) {
-        let armed = self.nodes[node.index()].timers[place].armed;
-        self.arm(node, place, due);
-        let timer = &mut self.nodes[node.index()].timers[place];
+    /// Moves the node's running timer with the index `index` to `due`. The record of the step that set the timer is kept.
+    pub(super) fn rearm(&mut self, node: NodeId, index: usize, due: Time) {
+        let armed = self.nodes[node.index()].timers[index].armed;
+        self.arm(node, index, due);
+        let timer = &mut self.nodes[node.index()].timers[index];
         if let (Some(old), Some(new)) = (armed, &mut timer.armed) {
             (new.set_at, new.set_in) = (old.set_at, old.set_in);
         }
@@ -118,11 +118,11 @@ impl<N: Node> World<N> {
         // The clock continues from its current reading, so it does not jump.
         let after = Clock { ppm, read: before.reading(self.now), at: self.now };
         slot.clock = after;
-        for place in 0..slot.timers.len() {
-            let armed = self.nodes[node.index()].timers[place].armed;
+        for index in 0..slot.timers.len() {
+            let armed = self.nodes[node.index()].timers[index].armed;
             if let Some(armed) = armed.filter(|armed| armed.due > self.now) {
                 let left = before.own_span(armed.due.since(self.now));
-                self.rearm(node, place, self.now + after.true_span(left));
+                self.rearm(node, index, self.now + after.true_span(left));
             }
         }
     }
@@ -131,9 +131,9 @@ impl<N: Node> World<N> {
     pub(super) fn retime(&mut self, node: NodeId, name: &str, due: impl FnOnce(Time, Time) -> Time) {
         let timers = &self.nodes[node.index()].timers;
         let is_it = |timer: &TimerSlot<N::Timer>| timer.armed.is_some() && N::timer_name(timer.which) == name;
-        let Some(place) = timers.iter().position(is_it) else { return };
-        if let Some(armed) = timers[place].armed {
-            self.rearm(node, place, due(self.now, armed.due));
+        let Some(index) = timers.iter().position(is_it) else { return };
+        if let Some(armed) = timers[index].armed {
+            self.rearm(node, index, due(self.now, armed.due));
         }
     }
 
@@ -190,14 +190,14 @@ impl<N: Node> World<N> {
 
     /// Releases the held message in `slot`: it arrives after a newly drawn latency, counted from now.
     pub(super) fn release_flight(&mut self, slot: u32) {
-        if let Some((latency, _)) = self.network.draw_again(self.chance.key(purpose::FATE), slot) {
+        if let Some((latency, _)) = self.network.draw_again(self.rng.key(purpose::FATE), slot) {
             self.reschedule(slot, self.now + latency);
         }
     }
 
     /// Makes the message in `slot` arrive at `at`, continuing from its current position. Its earlier arrival event becomes void.
     pub(super) fn reschedule(&mut self, slot: u32, at: Time) {
-        let ticket = self.agenda.add(at, What::Arrival(slot));
+        let ticket = self.queue.add(at, EventKind::Arrival(slot));
         let now = self.now;
         if let Some(flight) = self.network.flight(slot) {
             // `leg` is only for drawing: the rest of the way begins now, at the position that the message has reached.
@@ -221,7 +221,7 @@ impl<N: Node> World<N> {
             }
             FlightAction::Duplicate => {
                 let (from, to, body) = (flight.from, flight.to, flight.body.clone());
-                let again = self.network.draw_again(self.chance.key(purpose::FATE), slot);
+                let again = self.network.draw_again(self.rng.key(purpose::FATE), slot);
                 if let Some((latency, lot)) = again {
                     self.copy(from, to, body, latency, lot);
                 }
@@ -262,9 +262,9 @@ impl<N: Node> World<N> {
 
     /// Lets a stalled disk work again, and schedules the completion of its waiting writes.
     pub(super) fn unstall(&mut self, node: NodeId) {
-        let chance = self.chance.key(purpose::DISK).key(u64::from(node.0));
-        for (write, at) in self.nodes[node.index()].disk.unstall(self.now, chance) {
-            self.agenda.add(at, What::Durable(node, write));
+        let rng = self.rng.key(purpose::DISK).key(u64::from(node.0));
+        for (write, at) in self.nodes[node.index()].disk.unstall(self.now, rng) {
+            self.queue.add(at, EventKind::Durable(node, write));
         }
     }
 }

@@ -4,7 +4,7 @@
 //! scenarios, the sweep and the page take their faults from here.
 
 use super::{Status, World};
-use crate::base::chance::{Chance, Ratio};
+use crate::base::rng::{KeyedRng, Ratio};
 use crate::base::tagged::tagged;
 use crate::base::time::Span;
 use crate::node::{Message as _, Node, NodeId};
@@ -44,7 +44,7 @@ macro_rules! faults {
             needs($before:ident) $needs:expr,
             $(is($now:ident) $is:expr,)?
             does($after:ident) $does:expr,
-            told($of:ident) $told:expr;
+            describe($of:ident) $description:expr;
     )+) => {
         tagged! {
             /// One thing that goes wrong, or is put right again.
@@ -87,9 +87,9 @@ macro_rules! faults {
 
             /// Describes the fault as a sentence without its full stop. `name` returns a node's name for display.
             #[allow(unused_variables, reason = "not every fault tells all of its fields")]
-            pub fn told(&self, name: &dyn Fn(NodeId) -> String) -> String {
+            pub fn describe(&self, name: &dyn Fn(NodeId) -> String) -> String {
                 match self {
-                    $(Fault::$fault $({ $($field),+ })? => { let $of = name; $told.into() })+
+                    $(Fault::$fault $({ $($field),+ })? => { let $of = name; $description.into() })+
                 }
             }
         }
@@ -129,7 +129,7 @@ faults! {
     Crash "crash" { node: NodeId }
         needs(world) world.running(*node),
         does(world) world.crash(*node),
-        told(name) format!("{} crashed", name(*node));
+        describe(name) format!("{} crashed", name(*node));
     /// A crashed node boots from what its disk holds.
     Restart "restart" { node: NodeId }
         needs(world) match world.known(*node).map(|()| world.status(*node))? {
@@ -137,7 +137,7 @@ faults! {
             _ => Err(ActionError::AlreadyUp(*node)),
         },
         does(world) world.restart(*node),
-        told(name) format!("{} was restarted: it has what its disk kept", name(*node));
+        describe(name) format!("{} was restarted: it has what its disk kept", name(*node));
     /// The process stops taking inputs, and keeps them for later.
     Pause "pause" { node: NodeId }
         needs(world) match world.running(*node).map(|()| world.status(*node))? {
@@ -145,7 +145,7 @@ faults! {
             _ => Ok(()),
         },
         does(world) world.nodes[node.index()].paused = true,
-        told(name) format!("{} was paused", name(*node));
+        describe(name) format!("{} was paused", name(*node));
     /// A paused process goes on.
     Resume "resume" { node: NodeId }
         needs(world) match world.running(*node).map(|()| world.status(*node))? {
@@ -153,12 +153,12 @@ faults! {
             _ => Err(ActionError::NotPaused(*node)),
         },
         does(world) world.resume(*node),
-        told(name) format!("{} goes on after its pause", name(*node));
+        describe(name) format!("{} goes on after its pause", name(*node));
     /// The node takes this much longer over each message; zero for the normal pace.
     Slow "slow" { node: NodeId, by: Span }
         needs(world) world.known(*node).and(in_range((Span::ZERO, *by))),
         does(world) world.nodes[node.index()].slow = *by,
-        told(name) match by.0 {
+        describe(name) match by.0 {
             0 => format!("{} works at its normal pace again", name(*node)),
             _ => format!("{} was slowed down by {by} a message", name(*node)),
         };
@@ -169,23 +169,23 @@ faults! {
             _ => world.known(*node).and(Err(ActionError::BadDrift(*ppm))),
         },
         does(world) world.set_drift(*node, *ppm),
-        told(name) format!("{}'s clock now drifts by {ppm} parts in a million", name(*node));
+        describe(name) format!("{}'s clock now drifts by {ppm} parts in a million", name(*node));
     /// A running timer, given by its name, runs out now.
     Fire "fire" { node: NodeId, timer: String }
         needs(world) world.armed(*node, timer).map(drop),
         does(world) world.retime(*node, timer, |now, _| now),
-        told(name) format!("{}'s {timer} timer was made to run out", name(*node));
+        describe(name) format!("{}'s {timer} timer was made to run out", name(*node));
     /// A running timer runs out later.
     Postpone "postpone" { node: NodeId, timer: String, by: Span }
         needs(world) in_range((Span::ZERO, *by)).and_then(|()| world.armed(*node, timer).map(drop)),
         does(world) world.retime(*node, timer, |_, due| due + *by),
-        told(name) format!("{}'s {timer} timer was put off by {by}", name(*node));
+        describe(name) format!("{}'s {timer} timer was put off by {by}", name(*node));
     /// One direction of a link opens, is cut, or holds what is sent. Opening it releases what it held.
     Link "link" { from: NodeId, to: NodeId, state: Gate }
         needs(world) world.known(*from).and(world.known(*to)),
         is(world) world.gate(*from, *to) == *state,
         does(world) world.set_gate(*from, *to, *state),
-        told(name) {
+        describe(name) {
             let did = match state {
                 Gate::Open => "was opened",
                 Gate::Cut => "was cut",
@@ -222,7 +222,7 @@ faults! {
             reordering: reordering.map_or(quality.reordering, Ratio::per_mille),
             ..quality
         }),
-        told(name) match (from, to) {
+        describe(name) match (from, to) {
             (None, None) => "The quality of every link was changed".into(),
             (Some(from), Some(to)) => {
                 format!("The quality of the link from {} to {} was changed", name(*from), name(*to))
@@ -245,7 +245,7 @@ faults! {
         },
         is(world) world.gates_are(&parted(groups)),
         does(world) world.set_gates(parted(groups)),
-        told(name) {
+        describe(name) {
             let group = |nodes: &Vec<NodeId>| nodes.iter().map(|node| name(*node)).collect::<Vec<_>>().join(" ");
             format!("The network was split: {}", groups.iter().map(group).collect::<Vec<_>>().join(" | "))
         };
@@ -254,13 +254,13 @@ faults! {
         needs(world) world.known(*node),
         is(world) world.gates_are(&around(*node)),
         does(world) world.set_gates(around(*node)),
-        told(name) format!("{} was cut off from all others", name(*node));
+        describe(name) format!("{} was cut off from all others", name(*node));
     /// Every link opens.
     Heal "heal"
         needs(_world) Ok(()),
         is(world) world.gates_are(&|_, _| Some(Gate::Open)),
         does(world) world.set_gates(|_, _| Some(Gate::Open)),
-        told(_name) "Every link was opened";
+        describe(_name) "Every link was opened";
     /// Something happens to one message in flight.
     Flight "flight" { flight: FlightId, fate: FlightAction }
         needs(world) {
@@ -274,24 +274,24 @@ faults! {
             }
         },
         does(world) world.handle_flight(*flight, *fate),
-        told(_name) format!("A message was {}", fate.done());
+        describe(_name) format!("A message was {}", fate.done());
     /// Writes of the node take this long from now on: the shortest and the longest time.
     Disk "disk" { node: NodeId, latency: Range }
         needs(world) world.known(*node).and(in_range(*latency)),
         does(world) world.nodes[node.index()].disk.latency = *latency,
-        told(name) format!("{}'s writes now take {}", name(*node), range(*latency));
+        describe(name) format!("{}'s writes now take {}", name(*node), range(*latency));
     /// The disk stops completing writes.
     Stall "stall" { node: NodeId }
         needs(world) world.known(*node),
         is(world) world.nodes[node.index()].disk.stalled,
         does(world) world.nodes[node.index()].disk.stall(),
-        told(name) format!("{}'s disk was stopped", name(*node));
+        describe(name) format!("{}'s disk was stopped", name(*node));
     /// The disk goes on.
     Unstall "unstall" { node: NodeId }
         needs(world) world.known(*node),
         is(world) !world.nodes[node.index()].disk.stalled,
         does(world) world.unstall(*node),
-        told(name) format!("{}'s disk goes on", name(*node));
+        describe(name) format!("{}'s disk goes on", name(*node));
     /// The node crashes and its disk is emptied. Raft does not survive this, because it assumes stable storage.
     Wipe "wipe" { node: NodeId }
         needs(world) world.known(*node),
@@ -301,22 +301,22 @@ faults! {
             world.nodes[node.index()].disk.flush();
             world.nodes[node.index()].disk.files.clear();
         },
-        told(name) format!("The disk of {} was emptied", name(*node));
+        describe(name) format!("The disk of {} was emptied", name(*node));
     /// The disk calls writes durable that are only in its cache: a crash loses them. Raft does not survive this either.
     Lie "lie" { node: NodeId }
         needs(world) world.known(*node),
         does(world) world.nodes[node.index()].disk.lie(),
-        told(name) format!("{}'s disk lies from now on: what it calls durable is lost in a crash", name(*node));
+        describe(name) format!("{}'s disk lies from now on: what it calls durable is lost in a crash", name(*node));
     /// Every disk writes down what is in its cache, and is honest again.
     Flush "flush"
         needs(_world) Ok(()),
         does(world) world.nodes.iter_mut().for_each(|node| node.disk.flush()),
-        told(_name) "Every disk wrote down what was in its cache";
+        describe(_name) "Every disk wrote down what was in its cache";
     /// From now on chance is drawn from another seed, at most 2^53 - 1.
     Reseed "reseed" { seed: u64 }
         needs(_world) if *seed < 1 << 53 { Ok(()) } else { Err(ActionError::BadSeed(*seed)) },
-        does(world) world.chance = Chance::new(*seed),
-        told(_name) format!("Chance has a new seed, {seed}: from here another future unfolds");
+        does(world) world.rng = KeyedRng::new(*seed),
+        describe(_name) format!("Chance has a new seed, {seed}: from here another future unfolds");
 }
 
 /// What can happen to one message.

@@ -8,8 +8,8 @@
 use super::World;
 use crate::base::time::{Span, Time};
 use crate::node::{Input, Node, NodeId};
-use crate::sim::agenda::{Event, What};
-use crate::sim::network::{DOOR, Gate, Leg};
+use crate::sim::event_queue::{Event, EventKind};
+use crate::sim::network::{Gate, Leg, WAITING_POINT};
 use crate::sim::step::{Cause, Missed};
 
 /// Each function returns true if the event makes a step. If `only_silent` is true, it leaves such an event as it is.
@@ -32,13 +32,13 @@ impl<N: Node> World<N> {
             target.parked.push(event);
             return false;
         }
-        // A slow receiver delays each message once. Meanwhile the message is drawn just before the receiver, at the position `DOOR`.
+        // A slow receiver delays each message once. Meanwhile the message is drawn just before the receiver, at the position `WAITING_POINT`.
         if target.slow > Span::ZERO && !flight.slowed {
             flight.slowed = true;
             let at = self.now + target.slow;
-            flight.leg = Leg { since: self.now, from: DOOR };
+            flight.leg = Leg { since: self.now, from: WAITING_POINT };
             flight.arrives_at = Some(at);
-            flight.ticket = self.agenda.add(at, What::Arrival(slot));
+            flight.ticket = self.queue.add(at, EventKind::Arrival(slot));
             return false;
         }
         if only_silent {
@@ -64,11 +64,11 @@ impl<N: Node> World<N> {
         true
     }
 
-    /// Handles the event of the node's timer with the index `place`: fires it, unless it was cancelled or moved, or the node is paused.
+    /// Handles the event of the node's timer with the index `index`: fires it, unless it was cancelled or moved, or the node is paused.
     /// Returns true if the event makes a step. With `only_silent`, that step is not taken.
-    pub(super) fn alarm(&mut self, node: NodeId, place: u16, event: Event, only_silent: bool) -> bool {
+    pub(super) fn alarm(&mut self, node: NodeId, index: u16, event: Event, only_silent: bool) -> bool {
         let slot = &mut self.nodes[node.index()];
-        let Some(timer) = slot.timers.get_mut(usize::from(place)).filter(|timer| timer.event == Some(event))
+        let Some(timer) = slot.timers.get_mut(usize::from(index)).filter(|timer| timer.event == Some(event))
         else {
             return false;
         };
@@ -81,20 +81,20 @@ impl<N: Node> World<N> {
         if armed.ticket != event.ticket {
             let event = Event { at: armed.due, ticket: armed.ticket, what: event.what };
             timer.event = Some(event);
-            self.agenda.put(event);
+            self.queue.put(event);
             return false;
         }
         if slot.paused {
             slot.parked.push(event);
             return false;
         }
-        self.ring(node, place, armed.set_in);
+        self.ring(node, index, armed.set_in);
         true
     }
 
-    /// Fires the node's timer with the index `place`, as a new step. `set_in` is the number of the step that set the timer.
-    pub(super) fn ring(&mut self, node: NodeId, place: u16, set_in: u64) {
-        let timer = &mut self.nodes[node.index()].timers[usize::from(place)];
+    /// Fires the node's timer with the index `index`, as a new step. `set_in` is the number of the step that set the timer.
+    pub(super) fn ring(&mut self, node: NodeId, index: u16, set_in: u64) {
+        let timer = &mut self.nodes[node.index()].timers[usize::from(index)];
         timer.armed = None;
         let timer = timer.which;
         self.open_step(Cause::Alarm { node, timer, set_in });

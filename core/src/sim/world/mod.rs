@@ -15,12 +15,12 @@ pub use fault::{Fault, FlightAction};
 pub use slot::Armed;
 
 use super::action::{Action, ActionError};
-use super::agenda::{Agenda, Event, What};
 use super::disk::Disk;
+use super::event_queue::{Event, EventKind, EventQueue};
 use super::network::{Flight, Gate, Network, Quality};
-use super::step::{Cause, Change, Deed, Step};
-use crate::base::chance::Chance;
+use super::step::{Cause, Change, Step, WorldEvent};
 use crate::base::fingerprint::Fingerprint;
+use crate::base::rng::KeyedRng;
 use crate::base::time::{Span, Time};
 use crate::node::{Files, Node, NodeId};
 use alloc::rc::Rc;
@@ -65,8 +65,8 @@ fn open<N: Node>(step: &mut Rc<Step<N>>) -> &mut Step<N> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct World<N: Node> {
     now: Time,
-    chance: Chance,
-    agenda: Agenda,
+    rng: KeyedRng,
+    queue: EventQueue,
     network: Network<N>,
     nodes: Vec<Slot<N>>,
     /// The current step, or the last one if it is complete. A caller that looks at a complete step may keep a pointer to
@@ -81,8 +81,8 @@ impl<N: Node> World<N> {
         assert!(configs.len() <= usize::from(u16::MAX), "a world has at most 65,535 nodes");
         let mut world = World {
             now: Time::ZERO,
-            chance: Chance::new(settings.seed),
-            agenda: Agenda::default(),
+            rng: KeyedRng::new(settings.seed),
+            queue: EventQueue::default(),
             network: Network::new(configs.len(), settings.quality),
             nodes: configs.into_iter().map(|config| Slot::new(config, settings.disk_latency)).collect(),
             // A placeholder until the first step. Its cause is never carried out.
@@ -215,7 +215,7 @@ impl<N: Node> World<N> {
 
     /// Takes and returns the next step if one is due by `limit`. Otherwise moves time to `limit` and returns none.
     pub fn step_until(&mut self, limit: Time) -> Option<&Step<N>> {
-        while let Some(event) = self.agenda.next(limit) {
+        while let Some(event) = self.queue.next(limit) {
             self.now = self.now.max(event.at);
             // With `false`, `enter` handles the event fully. An event that makes no step is passed over.
             if self.enter(event, false) {
@@ -268,11 +268,11 @@ impl<N: Node> World<N> {
             cause => fingerprint.absorb(cause),
         }
         fingerprint.absorb(effects);
-        for deed in deeds {
-            match deed {
-                Deed::Departed { flight, fate, .. } => fingerprint.absorb(&(flight, fate)),
-                Deed::Handed { node, .. } => fingerprint.absorb(node),
-                Deed::LostWrites { .. } => fingerprint.absorb(deed),
+        for event in deeds {
+            match event {
+                WorldEvent::Departed { flight, fate, .. } => fingerprint.absorb(&(flight, fate)),
+                WorldEvent::Handed { node, .. } => fingerprint.absorb(node),
+                WorldEvent::LostWrites { .. } => fingerprint.absorb(event),
             }
         }
         if let Some(Change { node, after, .. }) = change {
@@ -284,11 +284,11 @@ impl<N: Node> World<N> {
     /// world's own state. If `only_silent` is true, an event that would make a step is not handled, but still gives true.
     fn enter(&mut self, event: Event, only_silent: bool) -> bool {
         match event.what {
-            What::Arrival(slot) => self.arrive(slot, event, only_silent),
-            What::Alarm(node, place) => self.alarm(node, place, event, only_silent),
-            What::Durable(node, write) => self.complete(node, write, event.at, only_silent),
-            What::Start(node, incarnation) => self.start(node, incarnation, event, only_silent),
-            What::Configure(node, incarnation) => self.configured(node, incarnation, event, only_silent),
+            EventKind::Arrival(slot) => self.arrive(slot, event, only_silent),
+            EventKind::Alarm(node, index) => self.alarm(node, index, event, only_silent),
+            EventKind::Durable(node, write) => self.complete(node, write, event.at, only_silent),
+            EventKind::Start(node, incarnation) => self.start(node, incarnation, event, only_silent),
+            EventKind::Configure(node, incarnation) => self.configured(node, incarnation, event, only_silent),
         }
     }
 }

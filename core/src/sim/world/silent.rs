@@ -12,12 +12,12 @@ impl<N: Node> World<N> {
     /// Handles the silent events that are due by `limit`, up to the first event that makes a step. That event goes back on the agenda
     /// unhandled: with `true`, `enter` only reports that it would make a step.
     pub(super) fn settle(&mut self, limit: Time) {
-        while let Some(event) = self.agenda.next(limit) {
+        while let Some(event) = self.queue.next(limit) {
             let before = self.now;
             self.now = self.now.max(event.at);
             if self.enter(event, true) {
                 self.now = before;
-                self.agenda.put(event);
+                self.queue.put(event);
                 return;
             }
         }

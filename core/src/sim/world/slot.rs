@@ -2,8 +2,8 @@
 
 use crate::base::time::{Span, Time};
 use crate::node::{Node, NodeId};
-use crate::sim::agenda::Event;
 use crate::sim::disk::Disk;
+use crate::sim::event_queue::Event;
 use alloc::collections::VecDeque;
 use alloc::rc::Rc;
 use alloc::vec::Vec;

@@ -1,6 +1,6 @@
 //! Profiles for MapReduce.
 
-use super::{Kind, Moment, Profile, Reads, SWARM};
+use super::{Kind, Profile, Reads, SWARM, Trigger};
 
 /// As many small jobs as the time allows, one after the other. The only other node is an idle server.
 pub const JOBS: Profile = Profile {
@@ -21,7 +21,7 @@ pub const JOBS: Profile = Profile {
     task_timeout: (300, 1_000),
     calm: 500,
     gap: (20, 600),
-    moments: &[(Moment::Worked, 6), (Moment::Coordinated, 3), (Moment::Stored, 3)],
+    moments: &[(Trigger::Worked, 6), (Trigger::Coordinated, 3), (Trigger::Stored, 3)],
     kinds: &[
         (Kind::CrashWorker, 600, 10),
         (Kind::CrashCoordinator, 200, 1),
@@ -80,7 +80,7 @@ pub const STANDBYS: Profile = Profile {
     elections: &[((100, 20), 1)],
     heartbeats: (4, 4),
     gap: (200, 1_500),
-    moments: &[(Moment::Coordinated, 1)],
+    moments: &[(Trigger::Coordinated, 1)],
     kinds: &[
         (Kind::CrashCoordinator, 1_000, 6),
         (Kind::CrashServer, 300, 2),

@@ -1,6 +1,6 @@
 //! Profiles for changes of the members.
 
-use super::{Kind, Moment, Profile, SERVERS};
+use super::{Kind, Profile, SERVERS, Trigger};
 
 /// Members that change all the time, while leaders are cut off with few followers.
 pub const MEMBERS: Profile = Profile {
@@ -12,7 +12,7 @@ pub const MEMBERS: Profile = Profile {
     elections: &[((60, 20), 1)],
     gap: (10, 60),
     keen: 500,
-    moments: &[(Moment::Elected, 3), (Moment::Appended, 2), (Moment::Committed, 2)],
+    moments: &[(Trigger::Elected, 3), (Trigger::Appended, 2), (Trigger::Committed, 2)],
     kinds: &[
         (Kind::AddMember, 900, 6),
         (Kind::RemoveMember, 900, 6),
@@ -34,7 +34,7 @@ pub const HASTY_CHANGES: Profile = Profile {
     think: (100_000, 500_000),
     gap: (2, 8),
     keen: 700,
-    moments: &[(Moment::Elected, 1)],
+    moments: &[(Trigger::Elected, 1)],
     kinds: &[
         (Kind::AddMember, 1_000, 6),
         (Kind::RemoveMember, 1_000, 6),

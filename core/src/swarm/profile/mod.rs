@@ -15,7 +15,7 @@ pub use transactions::TRANSACTIONS;
 pub use versions::{LOCKS, VERSIONS};
 
 use super::kind::Kind;
-use super::moment::Moment;
+use super::trigger::Trigger;
 use crate::protocols::kv::server::Reads;
 use crate::protocols::kv::store::Service;
 
@@ -95,7 +95,7 @@ pub struct Profile {
     /// How many faults in a thousand wait for an interesting moment.
     pub keen: u32,
     /// These moments, with their weights.
-    pub moments: &'static [(Moment, u32)],
+    pub moments: &'static [(Trigger, u32)],
     /// For each kind of fault: in how many of a thousand seeds it is on, and its weight there.
     pub kinds: &'static [(Kind, u32, u32)],
 }
@@ -191,18 +191,18 @@ pub const SWARM: Profile = Profile {
     gap: (20, 1_500),
     keen: 650,
     moments: &[
-        (Moment::Elected, 6),
-        (Moment::Stood, 5),
-        (Moment::Voted, 5),
-        (Moment::Truncated, 4),
-        (Moment::Compacted, 4),
-        (Moment::Proposed, 5),
-        (Moment::Appended, 5),
-        (Moment::Committed, 4),
-        (Moment::Retried, 3),
-        (Moment::Worked, 4),
-        (Moment::Coordinated, 2),
-        (Moment::Stored, 3),
+        (Trigger::Elected, 6),
+        (Trigger::Stood, 5),
+        (Trigger::Voted, 5),
+        (Trigger::Truncated, 4),
+        (Trigger::Compacted, 4),
+        (Trigger::Proposed, 5),
+        (Trigger::Appended, 5),
+        (Trigger::Committed, 4),
+        (Trigger::Retried, 3),
+        (Trigger::Worked, 4),
+        (Trigger::Coordinated, 2),
+        (Trigger::Stored, 3),
     ],
     kinds: Kind::EVERYWHERE,
 };
@@ -277,7 +277,7 @@ pub const VOTES: Profile = Profile {
     disk: &[((50, 500), 1)],
     elections: &[((12, 15), 1), ((25, 13), 1)],
     think: (5_000, 50_000),
-    moments: &[(Moment::Voted, 8), (Moment::Stood, 2)],
+    moments: &[(Trigger::Voted, 8), (Trigger::Stood, 2)],
     kinds: &[(Kind::CrashServer, 1_000, 6), (Kind::Duplication, 700, 1), (Kind::Reordering, 300, 1)],
     ..SERVERS
 };
@@ -285,7 +285,7 @@ pub const VOTES: Profile = Profile {
 /// Like [`VOTES`], in a cluster whose long time-outs seldom let two servers stand at once: the adversary sees to that.
 pub const RIVALS: Profile = Profile {
     name: "rivals",
-    moments: &[(Moment::Voted, 6), (Moment::Stood, 6)],
+    moments: &[(Trigger::Voted, 6), (Trigger::Stood, 6)],
     kinds: &[(Kind::CrashServer, 1_000, 4), (Kind::FireTimer, 1_000, 6), (Kind::DelayOne, 700, 2)],
     ..VOTES
 };
@@ -299,7 +299,7 @@ pub const FIGURE_8: Profile = Profile {
     elections: &[((60, 20), 1)],
     think: (20_000, 120_000),
     gap: (20, 60),
-    moments: &[(Moment::Proposed, 6), (Moment::Appended, 3), (Moment::Elected, 2)],
+    moments: &[(Trigger::Proposed, 6), (Trigger::Appended, 3), (Trigger::Elected, 2)],
     kinds: &[
         (Kind::CrashServer, 1_000, 6),
         (Kind::Isolate, 500, 2),
@@ -316,7 +316,7 @@ pub const LAGGARDS: Profile = Profile {
     clients: (3, 5),
     think: (200, 2_000),
     gap: (100, 400),
-    moments: &[(Moment::Proposed, 1), (Moment::Elected, 1)],
+    moments: &[(Trigger::Proposed, 1), (Trigger::Elected, 1)],
     kinds: &[(Kind::Isolate, 1_000, 1), (Kind::Partition, 1_000, 1), (Kind::CrashServer, 500, 1)],
     ..SERVERS
 };
@@ -335,7 +335,7 @@ pub const RETURNS: Profile = Profile {
     writes: (800, 900),
     snapshots: 0,
     gap: (5, 20),
-    moments: &[(Moment::Truncated, 4), (Moment::Proposed, 4), (Moment::Elected, 1)],
+    moments: &[(Trigger::Truncated, 4), (Trigger::Proposed, 4), (Trigger::Elected, 1)],
     kinds: &[(Kind::Minority, 1_000, 3), (Kind::FireTimer, 1_000, 2)],
     ..SERVERS
 };
@@ -353,7 +353,7 @@ pub const SNAPSHOTS: Profile = Profile {
     think: (500, 5_000),
     snapshots: 1_000,
     gap: (20, 80),
-    moments: &[(Moment::Elected, 4), (Moment::Compacted, 4), (Moment::Appended, 2)],
+    moments: &[(Trigger::Elected, 4), (Trigger::Compacted, 4), (Trigger::Appended, 2)],
     kinds: &[
         (Kind::CrashServer, 1_000, 4),
         (Kind::Isolate, 1_000, 4),
@@ -387,7 +387,7 @@ pub const LEASES: Profile = Profile {
     reads: &[(Reads::Lease, 1), (Reads::ReadIndex, 1)],
     extras: 200,
     gap: (20, 120),
-    moments: &[(Moment::Elected, 6), (Moment::Committed, 2), (Moment::Proposed, 2)],
+    moments: &[(Trigger::Elected, 6), (Trigger::Committed, 2), (Trigger::Proposed, 2)],
     kinds: &[
         (Kind::Partition, 700, 4),
         (Kind::Isolate, 700, 4),
@@ -419,7 +419,7 @@ pub const SUCCESSIONS: Profile = Profile {
     snapshots: 0,
     reads: &[(Reads::Lease, 1)],
     gap: (2, 8),
-    moments: &[(Moment::Stood, 4), (Moment::Appended, 2)],
+    moments: &[(Trigger::Stood, 4), (Trigger::Appended, 2)],
     kinds: &[(Kind::Sever, 1_000, 5), (Kind::Transfer, 1_000, 5), (Kind::CrashClient, 500, 2)],
     ..SERVERS
 };
@@ -429,7 +429,7 @@ pub const LATE_ANSWERS: Profile = Profile {
     name: "late-answers",
     elections: &[((800, 12), 1)],
     gap: (300, 600),
-    moments: &[(Moment::Proposed, 1), (Moment::Committed, 1)],
+    moments: &[(Trigger::Proposed, 1), (Trigger::Committed, 1)],
     kinds: &[(Kind::Sever, 1_000, 1)],
     ..SUCCESSIONS
 };
@@ -443,7 +443,7 @@ pub const BRIDGES: Profile = Profile {
     think: (500, 8_000),
     writes: (5, 60),
     gap: (200, 400),
-    moments: &[(Moment::Appended, 1), (Moment::Committed, 1)],
+    moments: &[(Trigger::Appended, 1), (Trigger::Committed, 1)],
     kinds: &[(Kind::Bridge, 1_000, 1)],
     ..SUCCESSIONS
 };
@@ -460,7 +460,7 @@ pub const LATE_CONFIRMATIONS: Profile = Profile {
     writes: (200, 500),
     reads: &[(Reads::ReadIndex, 1)],
     gap: (100, 200),
-    moments: &[(Moment::Committed, 1)],
+    moments: &[(Trigger::Committed, 1)],
     kinds: &[(Kind::Deafen, 1_000, 1)],
     ..SUCCESSIONS
 };
@@ -477,7 +477,7 @@ pub const STORMS: Profile = Profile {
     elections: &[((400, 12), 1)],
     heartbeats: (2, 2),
     gap: (500, 1_000),
-    moments: &[(Moment::Elected, 1), (Moment::Committed, 1)],
+    moments: &[(Trigger::Elected, 1), (Trigger::Committed, 1)],
     kinds: &[(Kind::CrashServer, 1_000, 1)],
     ..SERVERS
 };
@@ -488,7 +488,7 @@ pub const DEPOSED: Profile = Profile {
     clients: (4, 6),
     think: (500, 5_000),
     gap: (50, 200),
-    moments: &[(Moment::Proposed, 1)],
+    moments: &[(Trigger::Proposed, 1)],
     kinds: &[(Kind::Transfer, 1_000, 1), (Kind::FireTimer, 1_000, 3)],
     ..SERVERS
 };

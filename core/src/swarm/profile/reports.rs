@@ -1,6 +1,6 @@
 //! Profiles for the mistakes that bug reports of real systems tell of. `docs/museum.md` has the reports.
 
-use super::{Kind, LATE_ANSWERS, MEMBERS, Moment, Profile, SERVERS, SERVICE, VOTES};
+use super::{Kind, LATE_ANSWERS, MEMBERS, Profile, SERVERS, SERVICE, Trigger, VOTES};
 
 /// Election time-outs that are hardly longer than a heartbeat, so that two candidates share a term and their voters' timers run out too,
 /// while requests for votes are late. Few entries are written.
@@ -12,7 +12,7 @@ pub const FORGETFUL: Profile = Profile {
     elections: &[((12, 13), 1)],
     heartbeats: (1, 2),
     gap: (5, 20),
-    moments: &[(Moment::Voted, 6), (Moment::Stood, 6), (Moment::Elected, 2)],
+    moments: &[(Trigger::Voted, 6), (Trigger::Stood, 6), (Trigger::Elected, 2)],
     kinds: &[
         (Kind::FireTimer, 1_000, 3),
         (Kind::HoldLink, 1_000, 6),
@@ -29,7 +29,7 @@ pub const SLOW_DISKS: Profile = Profile {
     think: (5_000, 50_000),
     snapshots: 0,
     gap: (10, 40),
-    moments: &[(Moment::Proposed, 2), (Moment::Committed, 4)],
+    moments: &[(Trigger::Proposed, 2), (Trigger::Committed, 4)],
     kinds: &[
         (Kind::Stall, 1_000, 6),
         (Kind::CrashAllServers, 1_000, 2),
@@ -46,7 +46,7 @@ pub const STRANDED: Profile = Profile {
     think: (20_000, 100_000),
     calm: 1_000,
     absent: 1_000,
-    moments: &[(Moment::Elected, 2), (Moment::Stood, 1)],
+    moments: &[(Trigger::Elected, 2), (Trigger::Stood, 1)],
     kinds: &[(Kind::CrashServer, 1_000, 2), (Kind::Isolate, 1_000, 2), (Kind::Transfer, 1_000, 2)],
     ..SERVERS
 };

@@ -1,6 +1,6 @@
 //! Profiles for the service with versions.
 
-use super::{Moment, Profile, SERVICE, Service};
+use super::{Profile, SERVICE, Service, Trigger};
 
 /// Like [`SERVICE`], with versions: clients put the same few keys, and now and then take a lock.
 pub const VERSIONS: Profile = Profile {
@@ -18,6 +18,6 @@ pub const LOCKS: Profile = Profile {
     clients: (3, 5),
     locks: (500, 900),
     think: (1_000, 20_000),
-    moments: &[(Moment::Committed, 3), (Moment::Elected, 2), (Moment::Retried, 2)],
+    moments: &[(Trigger::Committed, 3), (Trigger::Elected, 2), (Trigger::Retried, 2)],
     ..VERSIONS
 };

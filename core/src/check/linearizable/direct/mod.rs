@@ -7,7 +7,7 @@
 //! Each check explains the answers up to a given time, and may use or leave out the operations that are under way then. To name
 //! the first answer that no order explains, it runs log n times.
 //!
-//! A *place* is an index into `history`. `places` selects the operations that are judged together.
+//! A *place* is an index into `history`. `indexes` selects the operations that are judged together.
 //! An *order* is a linearization: a sequence of the operations that respects their times and explains their answers.
 //!
 //! A check reports `Found::Order` for a linearization, `Found::None` if there is none, and `Found::NotYet` if
@@ -41,41 +41,42 @@ enum NoOrder {
     Unknown,
 }
 
-/// Returns a fast check of the operations in `places`, which must be sorted by the time of the call. Most checks have their verdict
+/// Returns a fast check of the operations in `indexes`, which must be sorted by the time of the call. Most checks have their verdict
 /// already. Returns none if the operations need the general search.
 pub(super) fn check<'a>(
     history: &'a [Operation],
-    places: &[u32],
+    indexes: &[u32],
     model: Model,
 ) -> Option<Box<dyn Advance + 'a>> {
-    let mut calls = places.iter().map(|&place| &history[place as usize].call);
+    let mut calls = indexes.iter().map(|&index| &history[index as usize].call);
     if !calls.clone().all(|call| model.has(call)) {
         return None;
     }
-    // Runs `judge` with the function that orders this kind of object up to a given time.
-    let judge_with = |order: &dyn Fn(u64) -> Result<Vec<u32>, NoOrder>| judge(history, places, model, order);
+    // Runs `checker` with the function that orders this kind of object up to a given time.
+    let check_with =
+        |order: &dyn Fn(u64) -> Result<Vec<u32>, NoOrder>| decide(history, indexes, model, order);
     Some(Box::new(match model {
-        Model::Lock => judge_with(&|until| lock::order(history, places, until))?,
+        Model::Lock => check_with(&|until| lock::order(history, indexes, until))?,
         // A set that is read as a whole has a fast check only if it just grows, by values that are added once.
         Model::Set if calls.any(|call| *call == Call::Read) => {
-            let set = set::Growing::new(history, places)?;
-            judge_with(&|until| set.order(until))?
+            let set = set::Growing::new(history, indexes)?;
+            check_with(&|until| set.order(until))?
         }
         // Without such reads, the operations on each value are searched separately.
-        Model::Set => return Some(Box::new(set::ByValue::new(history, places))),
+        Model::Set => return Some(Box::new(set::ByValue::new(history, indexes))),
         // A queue, a stack or a priority queue. `Values::new` returns none if the check does not apply, as when a value is added twice.
         _ => {
-            let values = values::Values::new(history, places, model)?;
-            judge_with(&|until| values.order(until))?
+            let values = values::Values::new(history, indexes, model)?;
+            check_with(&|until| values.order(until))?
         }
     }))
 }
 
 /// Returns a linearization, or the first answer that cannot be explained, which it finds by bisection. None if only a search can decide.
 /// `order` takes a time and tries to linearize the operations so that all answers up to that time are explained.
-fn judge(
+fn decide(
     history: &[Operation],
-    places: &[u32],
+    indexes: &[u32],
     model: Model,
     order: &dyn Fn(u64) -> Result<Vec<u32>, NoOrder>,
 ) -> Option<Found> {
@@ -84,7 +85,7 @@ fn judge(
         Err(NoOrder::Unknown) => return None,
         Err(NoOrder::Impossible) => {}
     }
-    let times = blame::times(history, places);
+    let times = blame::times(history, indexes);
     let first_failing =
         times.partition_point(|&time| order(time) != Err(NoOrder::Impossible)).min(times.len() - 1);
     // An order that explains the answers at the first `end` of `times`.
@@ -92,7 +93,7 @@ fn judge(
     let partial = match order_of_prefix(first_failing) {
         Ok(order) => order,
         // The verdict is certain, but an earlier answer may be wrong as well. A short search may tell.
-        Err(_) => match Search::new(history, places.to_vec(), Collection::new(model))
+        Err(_) => match Search::new(history, indexes.to_vec(), Collection::new(model))
             .advance(&mut { SHORT_SEARCH_STEPS }, SHORT_SEARCH_BYTES)
         {
             Found::NotYet => {
@@ -102,5 +103,5 @@ fn judge(
             found => return Some(found),
         },
     };
-    Some(Found::None(blame::failure(history, places, times[first_failing], partial)))
+    Some(Found::None(blame::failure(history, indexes, times[first_failing], partial)))
 }

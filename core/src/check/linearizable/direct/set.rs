@@ -1,6 +1,6 @@
 //! The orders of a set: value by value, or, if it is read whole and only grows, read by read.
 //!
-//! A *place* is an index into `history`. `places` selects the operations that are judged together.
+//! A *place* is an index into `history`. `indexes` selects the operations that are judged together.
 //! An *order* is a linearization: a sequence of the operations that respects their times and explains their answers.
 //!
 //! A search reports `Found::Order` for a linearization, `Found::None` if there is none, and `Found::NotYet`
@@ -19,7 +19,7 @@ use alloc::vec::Vec;
 /// the value is added once.
 pub(super) struct ByValue<'a> {
     history: &'a [Operation],
-    places: Vec<u32>,
+    indexes: Vec<u32>,
     /// For each value that is not searched yet, the places of its operations.
     unsearched: Vec<Vec<u32>>,
     search: Option<Search<'a, Collection>>,
@@ -30,20 +30,20 @@ pub(super) struct ByValue<'a> {
 }
 
 impl<'a> ByValue<'a> {
-    /// Groups the operations at `places` by the value that they add, remove or look for. Each group is searched separately.
-    pub(super) fn new(history: &'a [Operation], places: &[u32]) -> ByValue<'a> {
+    /// Groups the operations at `indexes` by the value that they add, remove or look for. Each group is searched separately.
+    pub(super) fn new(history: &'a [Operation], indexes: &[u32]) -> ByValue<'a> {
         let mut values: BTreeMap<&Value, Vec<u32>> = BTreeMap::new();
-        for &place in places {
+        for &index in indexes {
             if let Call::Add(value) | Call::Remove(value) | Call::Contains(value) =
-                &history[place as usize].call
+                &history[index as usize].call
             {
-                values.entry(value).or_default().push(place);
+                values.entry(value).or_default().push(index);
             }
         }
         let unsearched = values.into_values().collect();
         ByValue {
             history,
-            places: places.to_vec(),
+            indexes: indexes.to_vec(),
             unsearched,
             search: None,
             placed: Vec::new(),
@@ -57,10 +57,10 @@ impl<'a> ByValue<'a> {
         self.placed.sort_by_key(|&(time, _)| time);
         let until = self.first_failure.unwrap_or(u64::MAX);
         let order: Vec<u32> =
-            self.placed.iter().filter(|&&(time, _)| time <= until).map(|&(_, place)| place).collect();
+            self.placed.iter().filter(|&&(time, _)| time <= until).map(|&(_, index)| index).collect();
         match self.first_failure {
             None => Found::Order(order),
-            Some(time) => Found::None(blame::failure(self.history, &self.places, time, order)),
+            Some(time) => Found::None(blame::failure(self.history, &self.indexes, time, order)),
         }
     }
 }
@@ -74,7 +74,7 @@ impl Advance for ByValue<'_> {
                 self.search = self
                     .unsearched
                     .pop()
-                    .map(|places| Search::new(self.history, places, Collection::new(Model::Set)));
+                    .map(|indexes| Search::new(self.history, indexes, Collection::new(Model::Set)));
             }
             let Some(search) = &mut self.search else { return self.merge_orders() };
             let order = match search.advance(budget, room) {
@@ -89,9 +89,9 @@ impl Advance for ByValue<'_> {
             };
             // An operation takes effect at the latest call among it and those before it in the order.
             let mut time = 0;
-            for place in order {
-                time = self.history[place as usize].called.max(time);
-                self.placed.push((time, place));
+            for index in order {
+                time = self.history[index as usize].called.max(time);
+                self.placed.push((time, index));
             }
             self.search = None;
         }
@@ -120,18 +120,18 @@ pub(super) struct Growing<'a> {
 
 impl<'a> Growing<'a> {
     /// Collects the additions and the reads. Returns none if there are other operations, or if a value is added twice.
-    pub(super) fn new(history: &'a [Operation], places: &[u32]) -> Option<Growing<'a>> {
+    pub(super) fn new(history: &'a [Operation], indexes: &[u32]) -> Option<Growing<'a>> {
         let (mut adds, mut reads, mut add_indexes) = (Vec::new(), Vec::new(), BTreeMap::new());
-        for &place in places {
-            match (&history[place as usize].call, history[place as usize].reply()) {
+        for &index in indexes {
+            match (&history[index as usize].call, history[index as usize].reply()) {
                 // `Whether(true)` is the answer that the value was new, and `None` is an addition without an answer.
                 (Call::Add(value), None | Some(Reply::Done | Reply::Whether(true)))
                     if !add_indexes.contains_key(value) =>
                 {
                     add_indexes.insert(value, adds.len() as u32);
-                    adds.push(place);
+                    adds.push(index);
                 }
-                (Call::Read, Some(Reply::Values(values))) => reads.push((place, values)),
+                (Call::Read, Some(Reply::Values(values))) => reads.push((index, values)),
                 _ => return None,
             }
         }
@@ -146,13 +146,13 @@ impl<'a> Growing<'a> {
         Some(Growing {
             history,
             adds,
-            reads: reads.into_iter().map(|(place, values)| (place, seen(values))).collect(),
+            reads: reads.into_iter().map(|(index, values)| (index, seen(values))).collect(),
         })
     }
 
     /// Returns the places of the operations in an order that explains all answers up to the time `until`, or `Impossible` if no order does.
     pub(super) fn order(&self, until: u64) -> Result<Vec<u32>, NoOrder> {
-        let operation = |place: u32| &self.history[place as usize];
+        let operation = |index: u32| &self.history[index as usize];
         let (mut is_added, mut size, mut order) = (vec![false; self.adds.len()], 0, Vec::new());
         for (read, seen) in self.reads.iter().filter(|(read, _)| operation(*read).is_answered_by(until)) {
             for add in seen {
@@ -177,9 +177,9 @@ impl<'a> Growing<'a> {
         order.extend(unseen.map(|(add, _)| add));
         let mut last_call = 0;
         // Goes along the order. False for an operation that was answered before an earlier one in the order was called.
-        let in_time = |&place: &u32| {
-            last_call = operation(place).called.max(last_call);
-            operation(place).returned_at() >= last_call
+        let in_time = |&index: &u32| {
+            last_call = operation(index).called.max(last_call);
+            operation(index).returned_at() >= last_call
         };
         order.iter().all(in_time).then_some(order).ok_or(NoOrder::Impossible)
     }

@@ -6,7 +6,7 @@
 //! The answer “empty” needs a point at which no value is surely inside. Any such point will do: each value can lie wholly
 //! before it or wholly after it, and a part of the values has an order if all of them have one.
 //!
-//! A *place* is an index into `history`. `places` selects the operations that are judged together.
+//! A *place* is an index into `history`. `indexes` selects the operations that are judged together.
 //! An *order* is a linearization: a sequence of the operations that respects their times and explains their answers.
 
 use super::{NoOrder, lost, queues, stack};
@@ -20,7 +20,7 @@ const NEVER_TAKEN: u32 = u32::MAX;
 /// An operation: its place in the history, and the first and last point at which it can take effect.
 #[derive(Clone, Copy)]
 pub(super) struct Span {
-    pub(super) place: u32,
+    pub(super) index: u32,
     pub(super) first: u32,
     pub(super) last: u32,
 }
@@ -43,7 +43,7 @@ impl Item {
 
     /// Returns true if no answer shows that the value was taken.
     pub(super) fn is_lost(&self) -> bool {
-        self.take.place == NEVER_TAKEN
+        self.take.index == NEVER_TAKEN
     }
 }
 
@@ -69,10 +69,10 @@ pub(super) struct Values {
 }
 
 impl Values {
-    /// Groups the operations in `places`, which must be sorted by the time of the call, by their values. Returns none if this check does
+    /// Groups the operations in `indexes`, which must be sorted by the time of the call, by their values. Returns none if this check does
     /// not apply: a value is added twice, nil is added, there is a peek, or an answer is of the wrong kind or precedes its call.
-    pub(super) fn new(history: &[Operation], places: &[u32], model: Model) -> Option<Values> {
-        let operations = || places.iter().map(|&place| (place, &history[place as usize]));
+    pub(super) fn new(history: &[Operation], indexes: &[u32], model: Model) -> Option<Values> {
+        let operations = || indexes.iter().map(|&index| (index, &history[index as usize]));
         let mut times: Vec<u64> = operations().flat_map(|(_, one)| [one.called, one.returned_at()]).collect();
         times.sort_unstable();
         times.dedup();
@@ -81,9 +81,9 @@ impl Values {
         // Each operation that names a value: the value, true if the operation adds it, and its span.
         let mut with_value: Vec<(&Value, bool, Span)> = Vec::new();
         let (mut empty, mut unanswered) = (Vec::new(), Vec::new());
-        for (place, operation) in operations() {
+        for (index, operation) in operations() {
             let last = operation.returned.as_ref().map_or(times.len() as u32, |&(at, _)| point(at));
-            let span = Span { place, first: point(operation.called), last };
+            let span = Span { index, first: point(operation.called), last };
             match (&operation.call, operation.reply()) {
                 _ if span.last < span.first => return None,
                 (Call::Enqueue(None) | Call::Push(None) | Call::Insert(None) | Call::Peek, _) => return None,
@@ -157,7 +157,7 @@ impl Values {
         for (add, takes) in &self.values {
             let mut answered = takes.iter().filter(|take| take.last < end);
             let take = answered.next().or(takes.first()).and_then(|take| clip(take, end));
-            let take = take.unwrap_or(Span { place: NEVER_TAKEN, first: end, last: end });
+            let take = take.unwrap_or(Span { index: NEVER_TAKEN, first: end, last: end });
             if take.last < end || add.is_some_and(|add| add.last < end) {
                 let add = add.filter(|add| add.first <= take.last && answered.next().is_none())?;
                 items.push(Item::new(add, take));
@@ -173,7 +173,7 @@ impl Values {
         items.iter().for_each(|item| free.block(item.add.last, item.take.first, |_| {}));
         // For each answer "empty": its first point at which no value is surely inside, and its place.
         let mut empty_answers: Vec<(u32, u32)> =
-            empty.iter().map(|span| Some((free.first_in(span)?, span.place))).collect::<Option<_>>()?;
+            empty.iter().map(|span| Some((free.first_in(span)?, span.index))).collect::<Option<_>>()?;
         empty_answers.sort_unstable();
         let steps = match self.model {
             Model::Queue => queues::first_in_first_out(items)?,
@@ -186,14 +186,14 @@ impl Values {
             let Item { add, take } = items[step.item];
             (
                 empty_answers.partition_point(|&(point, _)| point <= add.last),
-                if step.takes { take.place } else { add.place },
+                if step.takes { take.index } else { add.index },
             )
         };
         let mut order: Vec<(usize, u32)> = steps.iter().map(position_of).collect();
-        order.extend(empty_answers.iter().map(|&(_, place)| place).enumerate());
+        order.extend(empty_answers.iter().map(|&(_, index)| index).enumerate());
         order.sort_by_key(|&(empties_before, _)| empties_before);
         // Lost values are taken at the point `end` by no real operation, so the order stops at the first such step.
-        Some(order.into_iter().map(|(_, place)| place).take_while(|&place| place != NEVER_TAKEN).collect())
+        Some(order.into_iter().map(|(_, index)| index).take_while(|&index| index != NEVER_TAKEN).collect())
     }
 }
 

@@ -4,7 +4,7 @@
 //! hardly a choice. Only requests without an answer can be in many places, and what other answers tell about each revision
 //! (`facts`) rules out most of them.
 //!
-//! A *place* is an index into `history`. `places` selects the operations that are judged together.
+//! A *place* is an index into `history`. `indexes` selects the operations that are judged together.
 //! An *order* is a linearization: a sequence of the operations that respects their times and explains their answers.
 //!
 //! A *revision* is etcd's counter of changes. A search reports `Found::Order` for a linearization,
@@ -29,7 +29,7 @@ const BLAME_STEPS: u64 = 300_000;
 /// the answer that told it. So after a failure, shorter parts of the history are searched to find that answer.
 pub(super) struct Check<'a> {
     history: &'a [Operation],
-    places: Vec<u32>,
+    indexes: Vec<u32>,
     /// The times of the answers, sorted and without repetitions.
     times: Vec<u64>,
     /// The length of the longest prefix of `times` whose answers are explained, and the order that explains them.
@@ -47,22 +47,22 @@ pub(super) struct Check<'a> {
 }
 
 impl<'a> Check<'a> {
-    /// Prepares the check of the operations at `places`. If an answer's revision goes backwards, only earlier answers are searched.
-    pub(super) fn new(history: &'a [Operation], places: &[u32]) -> Check<'a> {
-        let times = blame::times(history, places);
-        let failed = first_revision_decrease(history, places)
+    /// Prepares the check of the operations at `indexes`. If an answer's revision goes backwards, only earlier answers are searched.
+    pub(super) fn new(history: &'a [Operation], indexes: &[u32]) -> Check<'a> {
+        let times = blame::times(history, indexes);
+        let failed = first_revision_decrease(history, indexes)
             .map(|time| times.partition_point(|&other| other <= time));
         // An earlier answer has the higher revision, so there is a time before the one that failed.
         let prefix_len = failed.map_or(times.len(), |failed| failed - 1);
-        let search = search_until(history, places, times[..prefix_len].last().copied().unwrap_or(0));
+        let search = search_until(history, indexes, times[..prefix_len].last().copied().unwrap_or(0));
         Check {
             history,
-            places: places.to_vec(),
+            indexes: indexes.to_vec(),
             times,
             explained: (0, Vec::new()),
             shortest_given_up: usize::MAX,
             longest_given_up: 0,
-            steps_left: step_limit(places),
+            steps_left: step_limit(indexes),
             failed,
             prefix_len,
             search,
@@ -85,14 +85,14 @@ impl<'a> Check<'a> {
 }
 
 /// Returns the number of steps after which one search for the answer to blame is given up.
-fn step_limit(places: &[u32]) -> u64 {
-    BLAME_STEPS + 10 * places.len() as u64
+fn step_limit(indexes: &[u32]) -> u64 {
+    BLAME_STEPS + 10 * indexes.len() as u64
 }
 
 /// Finds the first answer at which the revision goes backwards, and returns its time; none if there is no such answer.
 /// The revision goes backwards if it is lower than one that a client had received before this operation was called.
-fn first_revision_decrease(history: &[Operation], places: &[u32]) -> Option<u64> {
-    let operations = places.iter().map(|&place| &history[place as usize]);
+fn first_revision_decrease(history: &[Operation], indexes: &[u32]) -> Option<u64> {
+    let operations = indexes.iter().map(|&index| &history[index as usize]);
     let mut answers: Vec<(u64, u64, i64)> = operations
         .filter_map(|one| Some((one.returned_at(), one.called, store::revision_of(one)?)))
         .collect();
@@ -109,10 +109,10 @@ fn first_revision_decrease(history: &[Operation], places: &[u32]) -> Option<u64>
 }
 
 /// Creates a search that explains the answers up to the time `until`, with the operations that were called by then.
-/// `places` must be sorted by the time of the call.
-fn search_until<'a>(history: &'a [Operation], places: &[u32], until: u64) -> Search<'a, Store> {
-    let called = &places[..places.partition_point(|&place| history[place as usize].called <= until)];
-    let store = Store::new(called.iter().map(|&place| &history[place as usize]), until);
+/// `indexes` must be sorted by the time of the call.
+fn search_until<'a>(history: &'a [Operation], indexes: &[u32], until: u64) -> Search<'a, Store> {
+    let called = &indexes[..indexes.partition_point(|&index| history[index as usize].called <= until)];
+    let store = Store::new(called.iter().map(|&index| &history[index as usize]), until);
     Search::new(history, called.to_vec(), store).until(until)
 }
 
@@ -156,14 +156,14 @@ impl Advance for Check<'_> {
                 let order = core::mem::take(&mut self.explained.1);
                 return Found::None(blame::failure(
                     self.history,
-                    &self.places,
+                    &self.indexes,
                     self.times[failed - 1],
                     order,
                 ));
             };
             self.prefix_len = prefix_len;
-            self.steps_left = step_limit(&self.places);
-            self.search = search_until(self.history, &self.places, self.times[self.prefix_len - 1]);
+            self.steps_left = step_limit(&self.indexes);
+            self.search = search_until(self.history, &self.indexes, self.times[self.prefix_len - 1]);
         }
     }
 

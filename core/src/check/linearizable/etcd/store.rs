@@ -121,10 +121,10 @@ impl Store {
             None => &[],
         };
         let mut changed = Vec::new();
-        for (place, action) in actions.iter().enumerate() {
+        for (index, action) in actions.iter().enumerate() {
             // None if the response has a result for this action and `is_right` rejects it.
             let fits =
-                |is_right: &dyn Fn(&Outcome) -> bool| results.get(place).is_none_or(is_right).then_some(());
+                |is_right: &dyn Fn(&Outcome) -> bool| results.get(index).is_none_or(is_right).then_some(());
             match action.r#type {
                 Kind::Range => fits(&|result| self.shows(&action.range, result))?,
                 Kind::Put => changed.extend(self.put(&action.put)),

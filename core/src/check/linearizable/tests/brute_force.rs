@@ -1,7 +1,7 @@
 //! Compares the judge with a simple one that tries every order, on more than a hundred thousand random histories.
 
 use super::*;
-use crate::base::chance::Chance;
+use crate::base::rng::KeyedRng;
 use crate::check::linearizable::collection::Collection;
 use crate::check::linearizable::model::{Cell, Object};
 
@@ -11,16 +11,16 @@ pub(super) fn explained<S: Object>(history: &[Operation], done: &mut Vec<usize>,
 }
 
 fn explained_until<S: Object>(history: &[Operation], until: u64, done: &mut Vec<usize>, object: &S) -> bool {
-    let left = || (0..history.len()).filter(|place| !done.contains(place));
-    if left().all(|place| !history[place].is_answered_by(until)) {
+    let left = || (0..history.len()).filter(|index| !done.contains(index));
+    if left().all(|index| !history[index].is_answered_by(until)) {
         return true;
     }
     let choices: Vec<usize> = left()
-        .filter(|&place| left().all(|other| history[other].returned_at() >= history[place].called))
+        .filter(|&index| left().all(|other| history[other].returned_at() >= history[index].called))
         .collect();
-    choices.into_iter().any(|place| {
-        let Some(after) = object.step(&history[place]) else { return false };
-        done.push(place);
+    choices.into_iter().any(|index| {
+        let Some(after) = object.step(&history[index]) else { return false };
+        done.push(index);
         let explained = explained_until(history, until, done, &after);
         done.pop();
         explained
@@ -30,11 +30,11 @@ fn explained_until<S: Object>(history: &[Operation], until: u64, done: &mut Vec<
 /// Draws up to eight operations of three clients. Most answers are those that a single object would have given at a
 /// moment between the call and the answer; the others are random.
 fn drawn<S: Object>(mut object: S, model: Model, seed: u64) -> Vec<Operation> {
-    let chance = Chance::new(seed);
+    let rng = KeyedRng::new(seed);
     let mut draws = 0;
     let mut below = |n: u32| {
         draws += 1;
-        chance.key(draws).below(n)
+        rng.key(draws).below(n)
     };
     let mut free = [0u64; 3];
     let mut history: Vec<(u64, Operation)> = Vec::new();
@@ -121,12 +121,12 @@ pub(super) fn agrees<S: Object>(
     for seed in seeds {
         let history = drawn(seed);
         let expected = explained(&history, &mut Vec::new(), initial);
-        let judge = judge(&history, model, ENOUGH);
-        assert_eq!(judge.is_linearizable(), Some(expected), "seed {seed}: {history:#?}");
-        if let Verdict::Yes(order) = &judge.parts()[0].verdict {
+        let checker = check(&history, model, ENOUGH);
+        assert_eq!(checker.is_linearizable(), Some(expected), "seed {seed}: {history:#?}");
+        if let Verdict::Yes(order) = &checker.parts()[0].verdict {
             assert_eq!(witness::explains(&history, model, order), Ok(()), "seed {seed}");
         }
-        if let Verdict::No(failure) = &judge.parts()[0].verdict {
+        if let Verdict::No(failure) = &checker.parts()[0].verdict {
             let moment = history[failure.blamed as usize].returned_at();
             let explained_before =
                 |moment| explained(&answered_before(&history, moment), &mut Vec::new(), initial);

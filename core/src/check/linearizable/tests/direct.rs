@@ -94,7 +94,7 @@ fn histories_of_twenty_operations_get_the_verdict_and_the_blame_of_the_search() 
         let time = |failure: &Failure| history[failure.blamed as usize].returned_at();
         let searched =
             Search::new(&history, (0..20).collect(), Collection::new(model)).advance(&mut 20_000, usize::MAX);
-        match (&judge(&history, model, ENOUGH).parts()[0].verdict, searched) {
+        match (&check(&history, model, ENOUGH).parts()[0].verdict, searched) {
             (Verdict::Yes(order), _) => {
                 assert_eq!(witness::explains(&history, model, order), Ok(()), "{model:?} {seed}")
             }
@@ -115,7 +115,7 @@ fn long_histories_with_timeouts_need_no_search() {
     let shape = Shape { operations: 3_000, clients: 10, unanswered: 100, wrong: u32::MAX };
     for model in ORDERED {
         let mut history = drawn(Collection::new(model), model, shape, 1);
-        let Verdict::Yes(order) = judge(&history, model, 1).parts()[0].verdict.clone() else {
+        let Verdict::Yes(order) = check(&history, model, 1).parts()[0].verdict.clone() else {
             panic!("{model:?}")
         };
         assert_eq!(witness::explains(&history, model, &order), Ok(()));
@@ -125,7 +125,7 @@ fn long_histories_with_timeouts_need_no_search() {
             .expect("values are taken");
         history[last].returned = Some((history[last].returned_at(), Reply::Value(None)));
         assert_eq!(
-            judge(&history, model, 1).failed().map(|(_, failure)| failure.blamed),
+            check(&history, model, 1).failed().map(|(_, failure)| failure.blamed),
             Some(last as u32),
             "{model:?}"
         );

@@ -32,7 +32,7 @@ fn list(at: u64, pairs: &[Json], revision: u64) -> (Json, Json) {
 fn blamed(all: &[(Json, Json)]) -> Option<u32> {
     let history: Vec<Operation> =
         (0..).zip(all).map(|(n, one)| asked(one.clone(), (2 * n, 2 * n + 1))).collect();
-    judge(&history, Model::Etcd, ENOUGH).failed().map(|(_, failure)| failure.blamed)
+    check(&history, Model::Etcd, ENOUGH).failed().map(|(_, failure)| failure.blamed)
 }
 
 #[test]

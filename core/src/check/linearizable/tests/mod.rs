@@ -31,10 +31,10 @@ impl<S: model::Object> After for S {}
 
 /// Returns a function that draws numbers below its argument.
 fn dice(seed: u64) -> impl FnMut(u32) -> u64 {
-    let (chance, mut draws) = (crate::base::chance::Chance::new(seed), 0);
+    let (rng, mut draws) = (crate::base::rng::KeyedRng::new(seed), 0);
     move |n| {
         draws += 1;
-        chance.key(draws).below(n).into()
+        rng.key(draws).below(n).into()
     }
 }
 
@@ -100,9 +100,11 @@ fn an_order_is_given_and_explains_the_history() {
         cas(1, "3", "4", (11, 14)),
         refused(2, "3", "5", (12, 13)),
     ];
-    let judge = judge(&history, Model::Register, ENOUGH);
-    assert_eq!(judge.is_linearizable(), Some(true));
-    let [Part { verdict: Verdict::Yes(order), .. }] = judge.parts() else { panic!("{:?}", judge.parts()) };
+    let checker = check(&history, Model::Register, ENOUGH);
+    assert_eq!(checker.is_linearizable(), Some(true));
+    let [Part { verdict: Verdict::Yes(order), .. }] = checker.parts() else {
+        panic!("{:?}", checker.parts())
+    };
     assert_eq!(witness::explains(&history, Model::Register, order), Ok(()));
 }
 
@@ -114,8 +116,8 @@ fn keys_are_judged_one_by_one_and_the_one_that_fails_is_named() {
         at("x", read(1, "1", (4, 5))),
         at("y", read(1, "1", (6, 7))),
     ];
-    let judge = judge(&history, Model::KeyValue, ENOUGH);
-    let (part, failure) = judge.failed().expect("y never held 1");
+    let checker = check(&history, Model::KeyValue, ENOUGH);
+    let (part, failure) = checker.failed().expect("y never held 1");
     assert_eq!((part.key.clone(), failure.blamed, &failure.unplaced[..]), (value("y"), 3, &[3][..]));
     assert_eq!(failure.partial, [[1]]);
 }
@@ -132,22 +134,22 @@ fn hard(key: &str, things: u64) -> Vec<Operation> {
 #[test]
 fn a_search_stops_when_its_budget_is_spent_and_can_go_on() {
     let history = hard("x", 6);
-    let mut judge = Judge::new(&history, Model::Queue);
-    assert!(!judge.advance(500));
-    assert_eq!((judge.is_linearizable(), judge.steps()), (None, 500));
-    assert!(matches!(judge.parts()[0].verdict, Verdict::Undecided));
-    assert!(judge.advance(ENOUGH));
-    assert_eq!(judge.is_linearizable(), Some(false));
+    let mut checker = Checker::new(&history, Model::Queue);
+    assert!(!checker.advance(500));
+    assert_eq!((checker.is_linearizable(), checker.steps()), (None, 500));
+    assert!(matches!(checker.parts()[0].verdict, Verdict::Undecided));
+    assert!(checker.advance(ENOUGH));
+    assert_eq!(checker.is_linearizable(), Some(false));
     // There are 1,957 ways to arrange up to six things in a row.
-    assert!((1_957..60_000).contains(&judge.steps()), "{}", judge.steps());
+    assert!((1_957..60_000).contains(&checker.steps()), "{}", checker.steps());
 }
 
 #[test]
 fn a_hard_key_does_not_hide_an_easy_violation_on_another() {
     let mut history = hard("a", 12);
     history.extend([at("b", enqueue(50, "1", (0, 1))), at("b", dequeue(50, "2", (2, 3)))]);
-    let judge = judge(&history, Model::Queue, 10_000);
-    assert_eq!(judge.failed().map(|(part, _)| part.key.clone()), Some(value("b")));
+    let checker = check(&history, Model::Queue, 10_000);
+    assert_eq!(checker.failed().map(|(part, _)| part.key.clone()), Some(value("b")));
 }
 
 #[test]
@@ -170,9 +172,9 @@ fn what_a_witness_leaves_out_repeats_or_turns_round_is_found() {
 
 #[test]
 fn a_history_without_operations_is_linearizable() {
-    assert_eq!(judge(&[], Model::Queue, 0).is_linearizable(), Some(true));
+    assert_eq!(check(&[], Model::Queue, 0).is_linearizable(), Some(true));
     let nobody_knows = [unknown(read(0, "", (0, 0))), unknown(write(1, "1", (0, 0)))];
-    assert_eq!(judge(&nobody_knows, Model::Register, 10).is_linearizable(), Some(true));
+    assert_eq!(check(&nobody_knows, Model::Register, 10).is_linearizable(), Some(true));
 }
 
 #[test]
@@ -181,12 +183,12 @@ fn a_search_that_lacks_memory_forgets_and_comes_to_the_same_verdict_or_says_that
     for (bytes, verdict, is_stuck) in
         [(1 << 30, Some(false), None), (20_000, Some(false), Some(false)), (500, None, Some(true))]
     {
-        let mut judge = Judge::new(&history, Model::Queue).within(bytes);
-        assert!(judge.advance(ENOUGH));
+        let mut checker = Checker::new(&history, Model::Queue).within(bytes);
+        assert!(checker.advance(ENOUGH));
         assert_eq!(
-            (judge.is_linearizable(), judge.shortage().map(|shortage| shortage.is_stuck)),
+            (checker.is_linearizable(), checker.shortage().map(|shortage| shortage.is_stuck)),
             (verdict, is_stuck)
         );
-        assert!(judge.shortage().is_none_or(|shortage| shortage.needed > bytes));
+        assert!(checker.shortage().is_none_or(|shortage| shortage.needed > bytes));
     }
 }

@@ -12,13 +12,13 @@ use core::ops::RangeInclusive;
 fn searched(history: &[Operation], answer: bool, steps: RangeInclusive<u64>) -> Option<Failure> {
     let mut whole = vec![delete(99, (0, 1))];
     whole.extend_from_slice(history);
-    let judge = judge(&whole, Model::KeyValue, ENOUGH);
-    assert_eq!(judge.is_linearizable(), Some(answer));
-    assert!(steps.contains(&judge.steps()), "{} steps", judge.steps());
-    if let Verdict::Yes(order) = &judge.parts()[0].verdict {
+    let checker = check(&whole, Model::KeyValue, ENOUGH);
+    assert_eq!(checker.is_linearizable(), Some(answer));
+    assert!(steps.contains(&checker.steps()), "{} steps", checker.steps());
+    if let Verdict::Yes(order) = &checker.parts()[0].verdict {
         assert_eq!(witness::explains(&whole, Model::KeyValue, order), Ok(()));
     }
-    judge.failed().map(|(_, failure)| failure.clone())
+    checker.failed().map(|(_, failure)| failure.clone())
 }
 
 /// Creates operations of forty clients that call at about the same time and are all answered late.
@@ -133,8 +133,8 @@ fn a_set_is_told_by_its_words_from_its_first_gap_to_its_last_member() {
 #[test]
 fn what_is_not_the_same_hardly_ever_hashes_alike() {
     fn hash_apart<S: Object>(objects: &[S]) {
-        for (place, object) in objects.iter().enumerate() {
-            for other in &objects[place + 1..] {
+        for (index, object) in objects.iter().enumerate() {
+            for other in &objects[index + 1..] {
                 assert_ne!(object.hash(), other.hash(), "{:?} and {:?}", object.held(), other.held());
             }
         }

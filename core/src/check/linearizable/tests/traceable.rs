@@ -1,12 +1,12 @@
 //! Tests of the check without a search, and of histories that only look traceable.
 
 use super::*;
-use crate::base::chance::Chance;
+use crate::base::rng::KeyedRng;
 use crate::check::linearizable::model::{Cell, Object};
 
 /// Returns true if the history is traced and not searched.
 fn is_traceable(model: Model, history: &[Operation]) -> bool {
-    judge(history, model, ENOUGH).steps() == 1
+    check(history, model, ENOUGH).steps() == 1
 }
 
 #[test]
@@ -68,15 +68,15 @@ fn crowded(read_last: &str) -> Vec<Operation> {
 fn what_many_clients_did_at_once_is_judged_without_trying_orders() {
     let last = |text: &str| {
         let history = crowded(text);
-        let judge = judge(&history, Model::KeyValue, 1);
-        judge.failed().map(|(_, failure)| failure.clone())
+        let checker = check(&history, Model::KeyValue, 1);
+        checker.failed().map(|(_, failure)| failure.clone())
     };
     assert_eq!(last("103.5."), None);
     let Failure { blamed, unplaced, partial } = last("old.").expect("two reads saw it replaced");
     let before: Vec<u32> = (0..115).collect();
     assert_eq!((blamed, unplaced), (115, vec![115]));
     let [order] = &partial[..] else { panic!("one order is as good as all") };
-    assert!(before.iter().all(|place| order.contains(place)) && order.len() == 115);
+    assert!(before.iter().all(|index| order.contains(index)) && order.len() == 115);
     assert_eq!(last("103.5.6.").map(|failure| failure.blamed), None);
     assert_eq!(last("103.6.").map(|failure| failure.blamed), Some(115), "5 was appended to 103");
     assert_eq!(last("104.5.").map(|failure| failure.blamed), Some(115), "5 was appended to 103");
@@ -93,8 +93,8 @@ fn an_answer_that_is_not_explained_is_told_with_what_was_answered_in_the_same_mo
         read(3, "a", (4, 9)),
         read(4, "d", (5, 10)),
     ];
-    let judge = judge(&history, Model::Register, ENOUGH);
-    let (_, failure) = judge.failed().expect("b was never written");
+    let checker = check(&history, Model::Register, ENOUGH);
+    let (_, failure) = checker.failed().expect("b was never written");
     assert_eq!(
         (failure.blamed, &failure.unplaced[..], &failure.partial[..]),
         (1, &[1, 2, 3][..], &[vec![0]][..])
@@ -111,8 +111,10 @@ fn what_nobody_knows_the_outcome_of_was_done_if_it_was_read_and_is_left_out_if_n
         unknown(read(4, "", (13, 0))),
         read(2, "a.c.", (30, 40)),
     ];
-    let judge = judge(&history, Model::KeyValue, ENOUGH);
-    let [Part { verdict: Verdict::Yes(order), .. }] = judge.parts() else { panic!("{:?}", judge.parts()) };
+    let checker = check(&history, Model::KeyValue, ENOUGH);
+    let [Part { verdict: Verdict::Yes(order), .. }] = checker.parts() else {
+        panic!("{:?}", checker.parts())
+    };
     assert_eq!(order[..], [0, 2, 3, 5]);
 }
 
@@ -120,8 +122,10 @@ fn what_nobody_knows_the_outcome_of_was_done_if_it_was_read_and_is_left_out_if_n
 #[test]
 fn eras_are_ordered_by_both_their_moments() {
     let history = [write(0, "b", (0, 0)), write(1, "a", (0, 5)), read(2, "b", (6, 7))];
-    let judge = judge(&history, Model::Register, ENOUGH);
-    let [Part { verdict: Verdict::Yes(order), .. }] = judge.parts() else { panic!("{:?}", judge.parts()) };
+    let checker = check(&history, Model::Register, ENOUGH);
+    let [Part { verdict: Verdict::Yes(order), .. }] = checker.parts() else {
+        panic!("{:?}", checker.parts())
+    };
     assert_eq!(order[..], [1, 0, 2]);
 }
 
@@ -129,11 +133,11 @@ fn eras_are_ordered_by_both_their_moments() {
 /// used twice or begin with another one. A read returns what the object held at a moment between its call and its answer,
 /// or at another moment, or a random text.
 fn drawn(model: Model, seed: u64) -> Vec<Operation> {
-    let chance = Chance::new(seed);
+    let rng = KeyedRng::new(seed);
     let mut draws = 0;
     let mut below = |n: u32| {
         draws += 1;
-        chance.key(draws).below(n)
+        rng.key(draws).below(n)
     };
     let mut free = [0u64; 4];
     let mut history: Vec<(u64, Operation)> = Vec::new();
@@ -199,15 +203,15 @@ fn thirty_thousand_histories_of_a_value_with_texts_of_their_own_are_judged_as_by
 fn histories_with_an_initial_value_are_judged_as_by_trying_every_order() {
     for seed in 0..5_000 {
         let (history, initial) = (drawn(Model::KeyValue, seed), value(["a", "c", "z"][seed as usize % 3]));
-        let mut judge = Judge::starting_at(&history, &initial);
-        judge.advance(ENOUGH);
+        let mut checker = Checker::starting_at(&history, &initial);
+        checker.advance(ENOUGH);
         assert_eq!(
-            judge.is_linearizable(),
+            checker.is_linearizable(),
             Some(brute_force::explained(&history, &mut Vec::new(), &Cell::Holds(initial))),
             "seed {seed}"
         );
-        if let Verdict::Yes(order) = &judge.parts()[0].verdict {
-            assert_eq!(judge.held_after(order).len(), order.len());
+        if let Verdict::Yes(order) = &checker.parts()[0].verdict {
+            assert_eq!(checker.held_after(order).len(), order.len());
         }
     }
 }

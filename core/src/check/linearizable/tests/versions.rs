@@ -3,7 +3,7 @@
 
 use super::brute_force::agrees;
 use super::*;
-use crate::base::chance::Chance;
+use crate::base::rng::KeyedRng;
 use crate::check::linearizable::versions::Versions;
 
 fn put(process: u64, text: &str, version: u64, when: (u64, u64), reply: Reply) -> Operation {
@@ -19,7 +19,7 @@ fn get_nothing(process: u64, when: (u64, u64)) -> Operation {
 }
 
 fn verdict(history: &[Operation]) -> Option<bool> {
-    judge(history, Model::Versions, ENOUGH).is_linearizable()
+    check(history, Model::Versions, ENOUGH).is_linearizable()
 }
 
 #[test]
@@ -79,11 +79,11 @@ fn many_puts_that_can_be_done_late_are_judged_at_once() {
 /// `late` are the puts with the answer “maybe” that named a version which the key did not have yet. They can be done at any
 /// later time.
 fn explained(history: &[Operation], done: &mut Vec<usize>, late: &[usize], held: &(Value, u64)) -> bool {
-    let left: Vec<usize> = (0..history.len()).filter(|place| !done.contains(place)).collect();
-    if left.iter().all(|&place| history[place].returned.is_none()) {
+    let left: Vec<usize> = (0..history.len()).filter(|index| !done.contains(index)).collect();
+    if left.iter().all(|&index| history[index].returned.is_none()) {
         return true;
     }
-    let is_late_done = late.iter().any(|&place| match &history[place].call {
+    let is_late_done = late.iter().any(|&index| match &history[index].call {
         Call::Put(value, version) if *version == held.1 => {
             explained(history, done, late, &(value.clone(), version + 1))
         }
@@ -92,9 +92,9 @@ fn explained(history: &[Operation], done: &mut Vec<usize>, late: &[usize], held:
     if is_late_done {
         return true;
     }
-    let first_answer = left.iter().map(|&place| history[place].returned_at()).min().unwrap_or(u64::MAX);
-    left.into_iter().filter(|&place| history[place].called <= first_answer).any(|place| {
-        let (stays, changes) = match (&history[place].call, history[place].reply()) {
+    let first_answer = left.iter().map(|&index| history[index].returned_at()).min().unwrap_or(u64::MAX);
+    left.into_iter().filter(|&index| history[index].called <= first_answer).any(|index| {
+        let (stays, changes) = match (&history[index].call, history[index].reply()) {
             (Call::Put(_, version), reply) => {
                 let fits = *version == held.1;
                 match reply {
@@ -108,14 +108,14 @@ fn explained(history: &[Operation], done: &mut Vec<usize>, late: &[usize], held:
             (_, Some(Reply::Versioned(value, version))) => (*held == (Some(value.clone()), *version), false),
             (_, reply) => (reply.is_none() || held.1 == 0, false),
         };
-        done.push(place);
-        let changed = match &history[place].call {
+        done.push(index);
+        let changed = match &history[index].call {
             Call::Put(value, version) if changes => Some((value.clone(), version + 1)),
             _ => None,
         };
-        let is_late = matches!(&history[place].call, Call::Put(_, version) if *version > held.1)
-            && history[place].reply() == Some(&Reply::Maybe);
-        let still: Vec<usize> = late.iter().copied().chain(is_late.then_some(place)).collect();
+        let is_late = matches!(&history[index].call, Call::Put(_, version) if *version > held.1)
+            && history[index].reply() == Some(&Reply::Maybe);
+        let still: Vec<usize> = late.iter().copied().chain(is_late.then_some(index)).collect();
         let found = stays && explained(history, done, &still, held)
             || changed.is_some_and(|changed| explained(history, done, late, &changed));
         done.pop();
@@ -125,11 +125,11 @@ fn explained(history: &[Operation], done: &mut Vec<usize>, late: &[usize], held:
 
 /// Draws up to seven operations of three clients. Most answers are those of a single store; the others are random.
 fn drawn(seed: u64) -> Vec<Operation> {
-    let chance = Chance::new(seed);
+    let rng = KeyedRng::new(seed);
     let mut draws = 0;
     let mut below = |n: u32| {
         draws += 1;
-        u64::from(chance.key(draws).below(n))
+        u64::from(rng.key(draws).below(n))
     };
     let mut free = [0; 3];
     let mut history: Vec<(u64, Operation)> = Vec::new();

@@ -157,15 +157,15 @@ fn each_violation_is_found_and_the_right_operation_is_blamed() {
     let all = violations();
     assert_eq!(all.len(), 20);
     for Violation { what, model, history, blamed } in &all {
-        let judge = judge(history, *model, ENOUGH);
-        let (_, failure) = judge.failed().unwrap_or_else(|| panic!("{what} passes"));
+        let checker = check(history, *model, ENOUGH);
+        let (_, failure) = checker.failed().unwrap_or_else(|| panic!("{what} passes"));
         assert_eq!(failure.blamed, *blamed, "{what}");
         assert!(failure.unplaced.contains(blamed), "{what}: {failure:?}");
         // Each partial order explains the answers before the blamed one.
         for order in &failure.partial {
-            let before: Vec<Operation> = order.iter().map(|&place| history[place as usize].clone()).collect();
-            let places: Vec<u32> = (0..before.len() as u32).collect();
-            assert_eq!(witness::explains(&before, *model, &places), Ok(()), "{what}");
+            let before: Vec<Operation> = order.iter().map(|&index| history[index as usize].clone()).collect();
+            let indexes: Vec<u32> = (0..before.len() as u32).collect();
+            assert_eq!(witness::explains(&before, *model, &indexes), Ok(()), "{what}");
         }
     }
 }
@@ -174,6 +174,6 @@ fn each_violation_is_found_and_the_right_operation_is_blamed() {
 fn each_history_passes_without_the_operation_that_is_blamed() {
     for Violation { what, model, mut history, blamed } in violations() {
         history.remove(blamed as usize);
-        assert_eq!(judge(&history, model, ENOUGH).is_linearizable(), Some(true), "{what}");
+        assert_eq!(check(&history, model, ENOUGH).is_linearizable(), Some(true), "{what}");
     }
 }

@@ -10,7 +10,7 @@ mod snapshots;
 
 use super::*;
 use crate::base::time::Time;
-use crate::check::Moment;
+use crate::check::StepTime;
 use crate::check::Violation;
 use crate::protocols::raft::log::{Content, Entry};
 use crate::protocols::raft::members::Members;
@@ -40,7 +40,7 @@ struct Run {
 impl Run {
     fn next_step(&mut self) {
         self.step += 1;
-        self.verdicts.begin_step(Moment { step: self.step, at: Time(self.step * 1_000) });
+        self.verdicts.begin_step(StepTime { step: self.step, at: Time(self.step * 1_000) });
     }
 
     /// The server has this view from now on. If it was down, it has booted.
@@ -83,7 +83,11 @@ impl Run {
             panic!("expected only {property}: {:#?}", self.verdicts.violations());
         };
         assert_eq!((violation.property, &violation.nodes[..]), (property, nodes), "{violation}");
-        assert_eq!(violation.moment, Moment { step: self.step, at: Time(self.step * 1_000) }, "{violation}");
+        assert_eq!(
+            violation.moment,
+            StepTime { step: self.step, at: Time(self.step * 1_000) },
+            "{violation}"
+        );
         violation
     }
 }
@@ -92,8 +96,8 @@ impl Run {
 /// run.
 fn log(terms: &[u64]) -> Log<u64> {
     let mut log = Log::new();
-    for (place, &term) in terms.iter().enumerate() {
-        log.push(Entry::of(Term(term), term * 1_000 + place as u64 + 1));
+    for (position, &term) in terms.iter().enumerate() {
+        log.push(Entry::of(Term(term), term * 1_000 + position as u64 + 1));
     }
     log
 }

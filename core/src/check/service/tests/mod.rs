@@ -5,7 +5,7 @@ mod versions;
 
 use super::*;
 use crate::base::time::Time;
-use crate::check::Moment;
+use crate::check::StepTime;
 use crate::check::Violation;
 use crate::protocols::kv::history::{History, Returned};
 use crate::protocols::kv::rules::{Rule, Rules};
@@ -57,7 +57,7 @@ impl Run {
 
     fn next_step(&mut self) {
         self.step += 1;
-        self.verdicts.begin_step(Moment { step: self.step, at: Time(self.step) });
+        self.verdicts.begin_step(StepTime { step: self.step, at: Time(self.step) });
     }
 
     fn commits(&mut self, client: NodeId, number: u64, op: Op) -> &mut Run {

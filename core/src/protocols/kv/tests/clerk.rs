@@ -1,6 +1,6 @@
 //! Tests of the client, with its rules on and off.
 
-use super::bench::*;
+use super::harness::*;
 use crate::base::time::Span;
 use crate::node::{Effect, FileOp, Input, Node, NodeId};
 use crate::protocols::kv::clerk::{Clerk, Config, File, Incarnation, Output, Request, Timer};
@@ -34,7 +34,7 @@ fn load(keys: u32, writes: u32) -> Request {
 }
 
 /// Returns the operations that a client under load sends. Each one is answered at once.
-fn operations(clerk: &mut Bench<Clerk>, count: u64) -> Vec<Op> {
+fn operations(clerk: &mut Harness<Clerk>, count: u64) -> Vec<Op> {
     let mut operations = Vec::new();
     for number in 1..=count {
         operations.push(clerk.node.view().pending.expect("an operation is pending").op);
@@ -46,7 +46,7 @@ fn operations(clerk: &mut Bench<Clerk>, count: u64) -> Vec<Op> {
 
 #[test]
 fn kv2_operations_are_numbered_from_one_and_a_retry_keeps_its_number() {
-    let mut clerk = Bench::clerk(Rules::ALL);
+    let mut clerk = Harness::clerk(Rules::ALL);
     assert_eq!(asked(&clerk.puts("x", "1")), [(S1, 1)]);
     assert_eq!(asked(&clerk.hears_nothing()), [(S2, 1)]);
     clerk.is_answered(S2, 1, DONE);
@@ -55,7 +55,7 @@ fn kv2_operations_are_numbered_from_one_and_a_retry_keeps_its_number() {
 
 #[test]
 fn kv2_a_clerk_that_restarts_takes_a_session_that_was_never_used() {
-    let mut clerk = Bench::clerk(Rules::ALL);
+    let mut clerk = Harness::clerk(Rules::ALL);
     let mut sessions = alloc::vec![clerk.node.view().session];
     for _ in 0..3 {
         clerk.puts("x", "1");
@@ -68,7 +68,7 @@ fn kv2_a_clerk_that_restarts_takes_a_session_that_was_never_used() {
 
 #[test]
 fn kv2_a_clerk_writes_down_its_life_before_it_asks_for_anything() {
-    let mut clerk = Bench::clerk(Rules::ALL);
+    let mut clerk = Harness::clerk(Rules::ALL);
     clerk.puts("x", "1");
     let first = Effect::Write(alloc::vec![FileOp::Put(File::Incarnation, Incarnation(1))]);
     assert_eq!(clerk.done.first(), Some(&first));
@@ -88,7 +88,7 @@ fn a_life_is_written_whole_or_not_at_all() {
 
 #[test]
 fn kv4_a_clerk_has_one_operation_outstanding_and_keeps_the_order() {
-    let mut clerk = Bench::clerk(Rules::ALL);
+    let mut clerk = Harness::clerk(Rules::ALL);
     clerk.puts("x", "1");
     assert_eq!(asked(&clerk.puts("x", "2")), []);
     assert_eq!(asked(&clerk.is_told(Request::Do(get("x")))), []);
@@ -101,7 +101,7 @@ fn kv4_a_clerk_has_one_operation_outstanding_and_keeps_the_order() {
 
 #[test]
 fn kv7_a_clerk_asks_first_whoever_answered_last() {
-    let mut clerk = Bench::clerk(Rules::ALL);
+    let mut clerk = Harness::clerk(Rules::ALL);
     clerk.puts("x", "1");
     clerk.hears_nothing();
     clerk.is_answered(S2, 1, DONE);
@@ -111,12 +111,12 @@ fn kv7_a_clerk_asks_first_whoever_answered_last() {
 
 #[test]
 fn kv7_a_clerk_that_is_sent_elsewhere_goes_where_it_is_told_or_else_to_the_next() {
-    let mut clerk = Bench::clerk(Rules::ALL);
+    let mut clerk = Harness::clerk(Rules::ALL);
     clerk.puts("x", "1");
     assert_eq!(asked(&clerk.is_answered(S1, 1, Outcome::NotLeader { leader: Some(S3) })), [(S3, 1)]);
     assert_eq!(asked(&clerk.is_answered(S3, 1, Outcome::NotLeader { leader: None })), [(S1, 1)]);
     for nonsense in [Some(S1), Some(NodeId(99))] {
-        let mut clerk = Bench::clerk(Rules::ALL);
+        let mut clerk = Harness::clerk(Rules::ALL);
         clerk.puts("x", "1");
         assert_eq!(asked(&clerk.is_answered(S1, 1, Outcome::NotLeader { leader: nonsense })), [(S2, 1)]);
     }
@@ -124,7 +124,7 @@ fn kv7_a_clerk_that_is_sent_elsewhere_goes_where_it_is_told_or_else_to_the_next(
 
 #[test]
 fn kv7_a_clerk_pauses_after_a_vain_round_and_never_gives_up() {
-    let mut clerk = Bench::clerk(Rules::ALL);
+    let mut clerk = Harness::clerk(Rules::ALL);
     let mut order = asked(&clerk.puts("x", "1"));
     for _ in 0..100 {
         for _ in 0..2 {
@@ -141,7 +141,7 @@ fn kv7_a_clerk_pauses_after_a_vain_round_and_never_gives_up() {
 
 #[test]
 fn kv7_servers_that_name_each_other_in_circles_are_not_asked_without_a_pause() {
-    let mut clerk = Bench::clerk(Rules::ALL);
+    let mut clerk = Harness::clerk(Rules::ALL);
     clerk.puts("x", "1");
     clerk.is_answered(S1, 1, Outcome::NotLeader { leader: Some(S2) });
     clerk.is_answered(S2, 1, Outcome::NotLeader { leader: Some(S1) });
@@ -153,7 +153,7 @@ fn kv7_servers_that_name_each_other_in_circles_are_not_asked_without_a_pause() {
 /// leader.
 #[test]
 fn kv7_a_clerk_reaches_past_a_silent_leader_whose_follower_goes_on_naming_it() {
-    let mut clerk = Bench::clerk(Rules::ALL);
+    let mut clerk = Harness::clerk(Rules::ALL);
     assert_eq!(asked(&clerk.puts("x", "1")), [(S1, 1)]);
     assert_eq!(asked(&clerk.hears_nothing()), [(S2, 1)]);
     assert_eq!(asked(&clerk.is_answered(S2, 1, Outcome::NotLeader { leader: Some(S1) })), [(S3, 1)]);
@@ -165,7 +165,7 @@ fn kv7_a_clerk_reaches_past_a_silent_leader_whose_follower_goes_on_naming_it() {
 
 #[test]
 fn kv7_without_retry_one_lost_message_ends_an_operation_for_ever() {
-    let mut clerk = Bench::clerk(without(Rule::RetryUntilAnswered));
+    let mut clerk = Harness::clerk(without(Rule::RetryUntilAnswered));
     clerk.puts("x", "1");
     for _ in 0..100 {
         assert_eq!(clerk.hears_nothing(), []);
@@ -174,7 +174,7 @@ fn kv7_without_retry_one_lost_message_ends_an_operation_for_ever() {
 
 #[test]
 fn kv7_an_answer_counts_whoever_gives_it_and_however_late() {
-    let mut clerk = Bench::clerk(Rules::ALL);
+    let mut clerk = Harness::clerk(Rules::ALL);
     clerk.puts("x", "1");
     (0..3).for_each(|_| drop(clerk.hears_nothing()));
     assert!(clerk.node.view().pending.is_some_and(|pending| pending.pausing));
@@ -184,7 +184,7 @@ fn kv7_an_answer_counts_whoever_gives_it_and_however_late() {
 
 #[test]
 fn kv10_an_operation_returns_once_however_often_it_is_answered() {
-    let mut clerk = Bench::clerk(Rules::ALL);
+    let mut clerk = Harness::clerk(Rules::ALL);
     let began = clerk.puts("x", "1");
     let called = began.iter().position(|effect| matches!(effect, Effect::Output(Output::Called { .. })));
     let sent = began.iter().position(|effect| matches!(effect, Effect::Send { .. }));
@@ -199,7 +199,7 @@ fn kv10_an_operation_returns_once_however_often_it_is_answered() {
 
 #[test]
 fn kv10_a_late_answer_to_an_earlier_operation_does_not_answer_this_one() {
-    let mut clerk = Bench::clerk(Rules::ALL);
+    let mut clerk = Harness::clerk(Rules::ALL);
     clerk.is_told(Request::Do(get("x")));
     clerk.is_answered(S1, 1, Outcome::Done(value("old")));
     clerk.is_told(Request::Do(get("x")));
@@ -214,7 +214,7 @@ fn kv10_a_late_answer_to_an_earlier_operation_does_not_answer_this_one() {
 
 #[test]
 fn the_history_tells_what_returned_and_how_hard_it_was() {
-    let mut clerk = Bench::clerk(Rules::ALL);
+    let mut clerk = Harness::clerk(Rules::ALL);
     clerk.puts("x", "1");
     clerk.hears_nothing();
     clerk.is_answered(S2, 1, DONE);
@@ -227,7 +227,7 @@ fn the_history_tells_what_returned_and_how_hard_it_was() {
 #[test]
 fn a_load_is_expanded_from_its_key_alone() {
     let expanded = |key| {
-        let mut clerk = Bench::clerk(Rules::ALL);
+        let mut clerk = Harness::clerk(Rules::ALL);
         clerk.happens(Input::Call { request: load(3, 600), key });
         operations(&mut clerk, 200)
     };
@@ -237,7 +237,7 @@ fn a_load_is_expanded_from_its_key_alone() {
 
 #[test]
 fn a_load_mixes_its_operations_as_asked_over_as_many_keys() {
-    let mut clerk = Bench::clerk(Rules::ALL);
+    let mut clerk = Harness::clerk(Rules::ALL);
     clerk.is_told(load(4, 500));
     let operations = operations(&mut clerk, 20_000);
     let count = |of: fn(&Op) -> bool| operations.iter().filter(|op| of(op)).count();
@@ -250,7 +250,7 @@ fn a_load_mixes_its_operations_as_asked_over_as_many_keys() {
 
 #[test]
 fn a_load_may_favour_a_key_and_compare_and_set_and_delete() {
-    let mut clerk = Bench::clerk(Rules::ALL);
+    let mut clerk = Harness::clerk(Rules::ALL);
     let mix = Mix { keys: 4, hot: 600, writes: 1_000, cas: 300, deletes: 200, ..Mix::default() };
     clerk.is_told(Request::Load { every: Span::millis(5), mix });
     let operations = operations(&mut clerk, 2_000);
@@ -267,7 +267,7 @@ fn a_load_may_favour_a_key_and_compare_and_set_and_delete() {
 #[test]
 fn a_compare_and_set_of_a_load_expects_what_its_clerk_last_found() {
     let expected_after = |op: Op, reply: Reply| {
-        let mut clerk = Bench::clerk(Rules::ALL);
+        let mut clerk = Harness::clerk(Rules::ALL);
         clerk.is_told(Request::Do(op));
         clerk.is_answered(S1, 1, Outcome::Done(reply));
         let mix = Mix { keys: 1, hot: 0, writes: 1_000, cas: 1_000, ..Mix::default() };
@@ -293,7 +293,7 @@ fn everything_that_a_load_writes_is_different() {
     let mut values = alloc::collections::BTreeSet::new();
     let mut written = 0;
     for client in [C1, C2] {
-        let mut clerk = Bench::clerk(Rules::ALL);
+        let mut clerk = Harness::clerk(Rules::ALL);
         clerk.config = Config { id: client, ..clerk_config(client) };
         for _ in 0..2 {
             clerk.crashes_and_restarts();
@@ -310,7 +310,7 @@ fn everything_that_a_load_writes_is_different() {
 
 #[test]
 fn a_load_pauses_between_operations_gives_way_to_a_person_and_ends_when_told() {
-    let mut clerk = Bench::clerk(Rules::ALL);
+    let mut clerk = Harness::clerk(Rules::ALL);
     assert_eq!(asked(&clerk.is_told(load(1, 1_000))), [(S1, 1)]);
     clerk.puts("mine", "1");
     assert_eq!(asked(&clerk.is_answered(S1, 1, DONE)), [(S1, 2)]);
@@ -325,7 +325,7 @@ fn a_load_pauses_between_operations_gives_way_to_a_person_and_ends_when_told() {
 
 #[test]
 fn a_load_of_absurd_numbers_is_still_a_load() {
-    let mut clerk = Bench::clerk(Rules::ALL);
+    let mut clerk = Harness::clerk(Rules::ALL);
     let absurd =
         Mix { keys: 0, hot: u32::MAX, writes: u32::MAX, cas: u32::MAX, deletes: u32::MAX, ..Mix::default() };
     clerk.is_told(Request::Load { every: Span::ZERO, mix: absurd });
@@ -336,7 +336,7 @@ fn a_load_of_absurd_numbers_is_still_a_load() {
 
 #[test]
 fn a_clerk_without_servers_asks_nobody_until_it_is_told_of_some() {
-    let mut clerk = Bench::clerk(Rules::ALL);
+    let mut clerk = Harness::clerk(Rules::ALL);
     let full = clerk.config.clone();
     clerk.happens(Input::Configure(Config { servers: Rc::from([]), ..full.clone() }));
     assert_eq!(notes(&clerk.puts("x", "1")), [Note::NobodyToAsk]);

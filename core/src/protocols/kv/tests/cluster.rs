@@ -6,8 +6,8 @@
 //! took effect, how often and in which order, and which appends each read has seen. This is enough to check
 //! linearizability.
 
-use super::bench::*;
-use crate::base::chance::{Chance, Ratio};
+use super::harness::*;
+use crate::base::rng::{KeyedRng, Ratio};
 use crate::base::time::Time;
 use crate::node::{Effect, FileOp, Files, Input, Node, NodeId};
 use crate::protocols::kv::clerk::{self, Clerk, Output, Request};
@@ -38,7 +38,7 @@ struct Cluster {
     flights: Vec<(NodeId, NodeId, Message)>,
     /// The server that is cut off from the other servers, if any.
     cut: Option<NodeId>,
-    chance: Chance,
+    rng: KeyedRng,
     now: u64,
     history: Vec<(u64, Output)>,
     asked_for: [u64; 3],
@@ -101,26 +101,26 @@ impl Cluster {
             clerks: [C1, C2, NodeId(5)].map(clerk).into(),
             flights: Vec::new(),
             cut: None,
-            chance: Chance::new(seed),
+            rng: KeyedRng::new(seed),
             now: 0,
             history: Vec::new(),
             asked_for: [0; 3],
         };
-        for place in 0..3 {
-            cluster.server(place, Input::Start);
-            cluster.clerk(place, Input::Start);
+        for index in 0..3 {
+            cluster.server(index, Input::Start);
+            cluster.clerk(index, Input::Start);
         }
         cluster
     }
 
-    fn server(&mut self, place: usize, input: Input<Server>) {
-        let host = &mut self.servers[place];
+    fn server(&mut self, index: usize, input: Input<Server>) {
+        let host = &mut self.servers[index];
         let effects = host.handle(self.now, input);
-        self.enact_server(place, effects);
+        self.enact_server(index, effects);
     }
 
-    fn enact_server(&mut self, place: usize, effects: Vec<Effect<Server>>) {
-        let from = self.servers[place].id;
+    fn enact_server(&mut self, index: usize, effects: Vec<Effect<Server>>) {
+        let from = self.servers[index].id;
         for effect in effects {
             if let Effect::Send { to, body } = effect {
                 self.flights.push((from, to, body));
@@ -128,13 +128,13 @@ impl Cluster {
         }
     }
 
-    fn clerk(&mut self, place: usize, input: Input<Clerk>) {
-        let effects = self.clerks[place].handle(self.now, input);
-        self.enact_clerk(place, effects);
+    fn clerk(&mut self, index: usize, input: Input<Clerk>) {
+        let effects = self.clerks[index].handle(self.now, input);
+        self.enact_clerk(index, effects);
     }
 
-    fn enact_clerk(&mut self, place: usize, effects: Vec<Effect<Clerk>>) {
-        let from = self.clerks[place].id;
+    fn enact_clerk(&mut self, index: usize, effects: Vec<Effect<Clerk>>) {
+        let from = self.clerks[index].id;
         for effect in effects {
             match effect {
                 Effect::Send { to, body } => self.flights.push((from, to, body)),
@@ -148,63 +148,63 @@ impl Cluster {
     /// its way.
     fn step(&mut self, rough: bool) {
         self.now += 1;
-        let chance = self.chance.key(self.now);
+        let rng = self.rng.key(self.now);
         if rough {
-            self.trouble(chance);
+            self.trouble(rng);
         }
-        self.ask_for_more(chance);
-        if !rough && chance.key(21).happens(Ratio::per_mille(10)) {
+        self.ask_for_more(rng);
+        if !rough && rng.key(21).happens(Ratio::per_mille(10)) {
             self.look_again();
         }
-        let deliver = !rough || chance.key(1).happens(Ratio::per_mille(850));
+        let deliver = !rough || rng.key(1).happens(Ratio::per_mille(850));
         if deliver && !self.flights.is_empty() {
             let count = u32::try_from(self.flights.len()).unwrap_or(u32::MAX);
-            let flight = self.flights.swap_remove(chance.key(2).below(count) as usize);
-            let lost = rough && chance.key(3).happens(Ratio::per_mille(50));
-            if rough && chance.key(4).happens(Ratio::per_mille(50)) {
+            let flight = self.flights.swap_remove(rng.key(2).below(count) as usize);
+            let lost = rough && rng.key(3).happens(Ratio::per_mille(50));
+            if rough && rng.key(4).happens(Ratio::per_mille(50)) {
                 self.flights.push(flight.clone());
             }
             if !lost {
                 self.deliver(flight);
             }
         } else {
-            self.fire(chance.key(5), rough);
+            self.fire(rng.key(5), rough);
         }
     }
 
-    fn trouble(&mut self, chance: Chance) {
-        if chance.key(10).happens(Ratio::per_mille(8)) {
+    fn trouble(&mut self, rng: KeyedRng) {
+        if rng.key(10).happens(Ratio::per_mille(8)) {
             self.cut = match self.cut {
                 Some(_) => None,
-                None => Some(NodeId(chance.key(11).below(3) as u16)),
+                None => Some(NodeId(rng.key(11).below(3) as u16)),
             };
         }
-        if chance.key(12).happens(Ratio::per_mille(3)) {
-            let place = chance.key(13).below(3) as usize;
-            let effects = self.servers[place].crash_and_restart(self.now);
-            self.enact_server(place, effects);
+        if rng.key(12).happens(Ratio::per_mille(3)) {
+            let index = rng.key(13).below(3) as usize;
+            let effects = self.servers[index].crash_and_restart(self.now);
+            self.enact_server(index, effects);
         }
-        if chance.key(14).happens(Ratio::per_mille(1)) {
-            let place = chance.key(15).below(3) as usize;
-            let effects = self.clerks[place].crash_and_restart(self.now);
-            self.enact_clerk(place, effects);
+        if rng.key(14).happens(Ratio::per_mille(1)) {
+            let index = rng.key(15).below(3) as usize;
+            let effects = self.clerks[index].crash_and_restart(self.now);
+            self.enact_clerk(index, effects);
         }
     }
 
-    fn ask_for_more(&mut self, chance: Chance) {
-        for place in 0..self.clerks.len() {
-            if self.asked_for[place] < OPERATIONS && self.clerks[place].node.view().pending.is_none() {
-                self.asked_for[place] += 1;
+    fn ask_for_more(&mut self, rng: KeyedRng) {
+        for index in 0..self.clerks.len() {
+            if self.asked_for[index] < OPERATIONS && self.clerks[index].node.view().pending.is_none() {
+                self.asked_for[index] += 1;
                 let key = "x".into();
-                let request = if chance.key(20).happens(Ratio::per_mille(500)) {
+                let request = if rng.key(20).happens(Ratio::per_mille(500)) {
                     Request::Do(Op::Get { key })
                 } else {
                     Request::Do(Op::Append {
                         key,
-                        value: format!("<{place}.{}>", self.asked_for[place]).into(),
+                        value: format!("<{index}.{}>", self.asked_for[index]).into(),
                     })
                 };
-                self.clerk(place, Input::Call { request, key: 0 });
+                self.clerk(index, Input::Call { request, key: 0 });
             }
         }
     }
@@ -225,27 +225,27 @@ impl Cluster {
         let input_place = to.index();
         match input_place.checked_sub(self.servers.len()) {
             None => self.server(input_place, Input::Message { from, body }),
-            Some(place) => self.clerk(place, Input::Message { from, body }),
+            Some(index) => self.clerk(index, Input::Message { from, body }),
         }
     }
 
-    fn fire(&mut self, chance: Chance, rough: bool) {
-        let place = chance.key(1).below(6) as usize;
-        match place.checked_sub(3) {
+    fn fire(&mut self, rng: KeyedRng, rough: bool) {
+        let index = rng.key(1).below(6) as usize;
+        match index.checked_sub(3) {
             None => {
-                let armed = self.servers[place].armed.first().copied();
+                let armed = self.servers[index].armed.first().copied();
                 // The election timer rarely runs out here, because its time-out is longer than those of the other
                 // timers.
                 let patient = armed == Some(raft::Timer::Election)
-                    && chance.key(2).happens(Ratio::per_mille(if rough { 900 } else { 980 }));
+                    && rng.key(2).happens(Ratio::per_mille(if rough { 900 } else { 980 }));
                 if let Some(which) = armed.filter(|_| !patient) {
-                    self.servers[place].armed.remove(&which);
-                    self.server(place, Input::Timer(which));
+                    self.servers[index].armed.remove(&which);
+                    self.server(index, Input::Timer(which));
                 }
             }
-            Some(place) => {
-                if let Some(which) = self.clerks[place].armed.pop_first() {
-                    self.clerk(place, Input::Timer(which));
+            Some(index) => {
+                if let Some(which) = self.clerks[index].armed.pop_first() {
+                    self.clerk(index, Input::Timer(which));
                 }
             }
         }
@@ -273,7 +273,7 @@ fn run(seed: u64, rules: Rules) -> Result<Cluster, String> {
     cluster.cut = None;
     for _ in 0..CALM {
         if cluster.is_settled() {
-            judge(&cluster)?;
+            check(&cluster)?;
             return Ok(cluster);
         }
         cluster.step(false);
@@ -305,7 +305,7 @@ fn operations(history: &[(u64, Output)]) -> Vec<Operation<'_>> {
     operations
 }
 
-fn judge(cluster: &Cluster) -> Result<(), String> {
+fn check(cluster: &Cluster) -> Result<(), String> {
     let stores: Vec<_> = cluster.servers.iter().map(|host| host.node.view()).collect();
     if stores.iter().any(|view| (&view.store, &view.sessions) != (&stores[0].store, &stores[0].sessions)) {
         return Err("replicas differ".to_string());

@@ -1,7 +1,7 @@
 //! Tests of the key/value service at the level of messages. Most of them have a single server or a single client. Those
 //! in [`cluster`] run servers and clients together over a network that loses, repeats and reorders messages.
 
-mod bench;
+mod harness;
 mod clerk;
 mod cluster;
 mod notes;

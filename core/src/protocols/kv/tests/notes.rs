@@ -1,6 +1,6 @@
 //! Tests that each note is reachable: for each one there is a short sequence of inputs that causes it.
 
-use super::bench::*;
+use super::harness::*;
 use crate::node::{Input, Node};
 use crate::protocols::kv::clerk::{Config, Request, Timer};
 use crate::protocols::kv::message::Outcome;
@@ -11,8 +11,8 @@ use alloc::vec::Vec;
 
 /// Runs a sequence of inputs that causes this note, and returns the notes of the last input.
 fn story_of(note: Note) -> Vec<Note> {
-    let mut leader = Bench::leader(Rules::ALL);
-    let mut clerk = Bench::clerk(Rules::ALL);
+    let mut leader = Harness::leader(Rules::ALL);
+    let mut clerk = Harness::clerk(Rules::ALL);
     let request = |number| crate::protocols::kv::Message::Request {
         session: session(C1),
         number,
@@ -49,11 +49,11 @@ fn story_of(note: Note) -> Vec<Note> {
         }
         Note::TurnedAwayBySnapshot => {
             leader.receives(C1, request(1));
-            let whole = Bench::leader_with_snapshot().node.view().raft.snapshot.unwrap();
+            let whole = Harness::leader_with_snapshot().node.view().raft.snapshot.unwrap();
             notes(&leader.installs(2, &whole))
         }
         Note::SnapshotUnreadable => {
-            let mut torn = (*Bench::leader_with_snapshot().node.view().raft.snapshot.unwrap()).clone();
+            let mut torn = (*Harness::leader_with_snapshot().node.view().raft.snapshot.unwrap()).clone();
             torn.data = torn.data.slice(0, 9);
             notes(&leader.installs(2, &torn))
         }
@@ -99,7 +99,7 @@ fn every_note_has_a_story() {
 
 #[test]
 fn what_the_raft_inside_has_to_say_is_passed_on() {
-    let mut leader = Bench::leader(Rules::ALL);
+    let mut leader = Harness::leader(Rules::ALL);
     let note = crate::protocols::raft::Note::TimerOutOfPlace;
     assert!(
         notes(&leader.happens(Input::Timer(crate::protocols::raft::Timer::Election)))

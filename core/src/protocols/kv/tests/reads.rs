@@ -1,7 +1,7 @@
 //! Tests of reads that do not go through the log (ReadIndex and leases). The first read of a leader's term still goes
 //! through the log.
 
-use super::bench::*;
+use super::harness::*;
 use crate::base::time::Span;
 use crate::node::{Effect, Input, Node};
 use crate::protocols::kv::server::{Config, Reads};
@@ -9,8 +9,8 @@ use crate::protocols::kv::{Message, Note, Rules};
 use crate::protocols::raft;
 use alloc::vec::Vec;
 
-fn leader(reads: Reads) -> Bench<crate::protocols::kv::Server> {
-    let mut server = Bench::server(Rules::ALL);
+fn leader(reads: Reads) -> Harness<crate::protocols::kv::Server> {
+    let mut server = Harness::server(Rules::ALL);
     let mut config = Config { reads, ..server.config.clone() };
     config.raft.lease_drift = (reads == Reads::Lease).then_some(0);
     server.happens(Input::Configure(config));
@@ -23,7 +23,7 @@ fn leader(reads: Reads) -> Bench<crate::protocols::kv::Server> {
 }
 
 /// Lets S2 answer the last request that it was sent. This confirms that S1 was the leader at that time.
-fn confirms(server: &mut Bench<crate::protocols::kv::Server>) -> Vec<(crate::node::NodeId, Message)> {
+fn confirms(server: &mut Harness<crate::protocols::kv::Server>) -> Vec<(crate::node::NodeId, Message)> {
     let round = server.done.iter().rev().find_map(|effect| match effect {
         Effect::Send { body: Message::Raft(raft::Message::AppendEntries { round, .. }), .. } => Some(*round),
         _ => None,

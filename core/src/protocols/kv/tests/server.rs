@@ -1,13 +1,13 @@
 //! Tests of the server, with its rules on and off.
 
-use super::bench::*;
+use super::harness::*;
 use crate::node::{Effect, Input, Node};
 use crate::protocols::kv::{Message, Note, Reply, Rule, Rules};
 use crate::protocols::raft::Log;
 
 #[test]
 fn kv1_a_get_goes_through_the_log_and_is_answered_when_it_is_applied() {
-    let mut leader = Bench::leader(Rules::ALL);
+    let mut leader = Harness::leader(Rules::ALL);
     leader.is_asked(C1, 1, put("x", "1"));
     leader.replicates();
     assert_eq!(leader.is_asked(C1, 2, get("x")), []);
@@ -18,7 +18,7 @@ fn kv1_a_get_goes_through_the_log_and_is_answered_when_it_is_applied() {
 #[test]
 fn kv1_without_reads_through_the_log_a_deposed_leader_answers_from_the_past() {
     let told = |rules| {
-        let mut old_leader = Bench::leader(rules);
+        let mut old_leader = Harness::leader(rules);
         old_leader.is_asked(C1, 1, put("x", "old"));
         old_leader.replicates();
         // Meanwhile S2 leads term 2 and has committed x = new, but S1 has received no message about it.
@@ -30,7 +30,7 @@ fn kv1_without_reads_through_the_log_a_deposed_leader_answers_from_the_past() {
 
 #[test]
 fn kv1_only_applied_commands_change_the_store() {
-    let mut leader = Bench::leader(Rules::ALL);
+    let mut leader = Harness::leader(Rules::ALL);
     leader.is_asked(C1, 1, put("x", "1"));
     assert_eq!((leader.holds("x"), leader.node.view().last_applied), (None, 0));
     leader.replicates();
@@ -39,7 +39,7 @@ fn kv1_only_applied_commands_change_the_store() {
 
 #[test]
 fn kv1_a_restarted_server_rebuilds_its_store_from_the_log() {
-    let mut server = Bench::server(Rules::ALL);
+    let mut server = Harness::server(Rules::ALL);
     let entries = log(&[(1, command(C1, 1, put("x", "1"))), (1, command(C1, 2, append("x", "2")))]);
     server.follows(1, entries.clone(), 2);
     let before = server.node.view();
@@ -57,7 +57,7 @@ fn kv3_every_replica_executes_a_command_once_however_often_it_is_in_the_log() {
         (2, command(C1, 1, append("x", "1"))),
     ]);
     let follower = |rules| {
-        let mut follower = Bench::server(rules);
+        let mut follower = Harness::server(rules);
         let effects = follower.follows(2, twice.clone(), 3);
         (follower.holds("x"), notes(&effects).contains(&Note::SkippedDuplicate))
     };
@@ -67,7 +67,7 @@ fn kv3_every_replica_executes_a_command_once_however_often_it_is_in_the_log() {
 
 #[test]
 fn kv3_a_skipped_duplicate_is_still_answered_with_what_it_first_gave() {
-    let mut leader = Bench::server(Rules::ALL);
+    let mut leader = Harness::server(Rules::ALL);
     leader.follows(1, log(&[(1, command(C1, 1, get("x"))), (1, command(C2, 1, put("x", "2")))]), 0);
     leader.is_elected();
     // C1 repeats its get before the first copy is applied, so a second copy goes into the log.
@@ -85,7 +85,7 @@ fn kv3_a_command_older_than_the_last_is_skipped_too() {
         (1, command(C1, 2, append("x", "2"))),
         (2, command(C1, 1, append("x", "1"))),
     ]);
-    let mut follower = Bench::server(Rules::ALL);
+    let mut follower = Harness::server(Rules::ALL);
     follower.follows(2, commands, 3);
     assert_eq!(follower.holds("x"), Some("12".into()));
     assert_eq!(follower.node.view().sessions.get(&session(C1)).map(|last| last.number), Some(2));
@@ -93,7 +93,7 @@ fn kv3_a_command_older_than_the_last_is_skipped_too() {
 
 #[test]
 fn kv3_a_repeated_request_is_answered_from_the_table_and_not_put_in_the_log_again() {
-    let mut leader = Bench::leader(Rules::ALL);
+    let mut leader = Harness::leader(Rules::ALL);
     leader.is_asked(C1, 1, append("x", "1"));
     leader.replicates();
     assert_eq!(leader.is_asked(C1, 1, append("x", "1")), [done(C1, 1, Reply::Done)]);
@@ -102,14 +102,14 @@ fn kv3_a_repeated_request_is_answered_from_the_table_and_not_put_in_the_log_agai
 
 #[test]
 fn kv3_a_follower_that_has_applied_a_command_may_answer_its_retry() {
-    let mut follower = Bench::server(Rules::ALL);
+    let mut follower = Harness::server(Rules::ALL);
     follower.follows(1, log(&[(1, command(C1, 1, get("x")))]), 1);
     assert_eq!(follower.is_asked(C1, 1, get("x")), [done(C1, 1, Reply::Value(None))]);
 }
 
 #[test]
 fn kv4_the_table_holds_one_answer_for_each_session() {
-    let mut leader = Bench::leader(Rules::ALL);
+    let mut leader = Harness::leader(Rules::ALL);
     for number in 1..=20 {
         for client in [C1, C2] {
             leader.is_asked(client, number, append("x", "."));
@@ -121,7 +121,7 @@ fn kv4_the_table_holds_one_answer_for_each_session() {
 
 #[test]
 fn kv4_a_request_that_its_client_has_outlived_is_not_answered() {
-    let mut leader = Bench::leader(Rules::ALL);
+    let mut leader = Harness::leader(Rules::ALL);
     leader.is_asked(C1, 2, put("x", "2"));
     leader.replicates();
     assert_eq!(leader.is_asked(C1, 1, put("x", "1")), []);
@@ -130,10 +130,10 @@ fn kv4_a_request_that_its_client_has_outlived_is_not_answered() {
 
 #[test]
 fn kv4_a_client_that_asks_for_more_no_longer_waits_for_less() {
-    let mut leader = Bench::leader(Rules::ALL);
+    let mut leader = Harness::leader(Rules::ALL);
     leader.is_asked(C1, 1, put("x", "1"));
     leader.is_asked(C1, 2, put("x", "2"));
-    let numbers = |leader: &Bench<_>| {
+    let numbers = |leader: &Harness<_>| {
         let view: crate::protocols::kv::ServerView =
             Node::view(&leader.node as &crate::protocols::kv::Server);
         view.waiting.iter().map(|waiter| waiter.number).collect::<alloc::vec::Vec<_>>()
@@ -148,7 +148,7 @@ fn kv5_a_client_whose_place_in_the_log_went_to_another_is_sent_elsewhere() {
     // 2. S2 leads term 2 and has committed C2's get at index 1.
     // 3. S1 learns both in one message. C1 must not get the answer that belongs to C2.
     let told = |rules| {
-        let mut leader = Bench::leader(rules);
+        let mut leader = Harness::leader(rules);
         leader.is_asked(C1, 1, append("x", "1"));
         said(&leader.follows(2, log(&[(2, command(C2, 1, get("x")))]), 1))
     };
@@ -158,7 +158,7 @@ fn kv5_a_client_whose_place_in_the_log_went_to_another_is_sent_elsewhere() {
 
 #[test]
 fn kv5_the_same_command_at_the_same_index_in_a_later_term_is_not_the_one_waited_for() {
-    let mut leader = Bench::leader(Rules::ALL);
+    let mut leader = Harness::leader(Rules::ALL);
     leader.is_asked(C1, 1, append("x", "1"));
     let effects = leader.follows(2, log(&[(2, command(C1, 1, append("x", "1")))]), 1);
     assert!(notes(&effects).contains(&Note::TurnedAwayAtIndex));
@@ -167,7 +167,7 @@ fn kv5_the_same_command_at_the_same_index_in_a_later_term_is_not_the_one_waited_
 
 #[test]
 fn kv5_a_leader_that_is_deposed_sends_all_who_wait_elsewhere_and_says_where() {
-    let mut leader = Bench::leader(Rules::ALL);
+    let mut leader = Harness::leader(Rules::ALL);
     leader.is_asked(C1, 1, put("x", "1"));
     leader.is_asked(C2, 1, get("x"));
     let effects = leader.follows(2, Log::new(), 0);
@@ -178,7 +178,7 @@ fn kv5_a_leader_that_is_deposed_sends_all_who_wait_elsewhere_and_says_where() {
 #[test]
 fn kv6_a_leader_that_was_cut_off_answers_nothing_before_commit_and_lets_go_after_healing() {
     let told = |rules| {
-        let mut leader = Bench::leader(rules);
+        let mut leader = Harness::leader(rules);
         let mut told = leader.is_asked(C1, 1, put("x", "1"));
         for _ in 0..20 {
             told.extend(said(&leader.happens(Input::Timer(crate::protocols::raft::Timer::Heartbeat))));
@@ -193,7 +193,7 @@ fn kv6_a_leader_that_was_cut_off_answers_nothing_before_commit_and_lets_go_after
 
 #[test]
 fn kv6_a_client_that_repeats_itself_while_it_waits_is_in_the_log_once() {
-    let mut leader = Bench::leader(Rules::ALL);
+    let mut leader = Harness::leader(Rules::ALL);
     leader.is_asked(C1, 1, append("x", "1"));
     assert_eq!(leader.is_asked(C1, 1, append("x", "1")), []);
     assert_eq!(leader.last_index(), 1);
@@ -202,7 +202,7 @@ fn kv6_a_client_that_repeats_itself_while_it_waits_is_in_the_log_once() {
 
 #[test]
 fn kv6_a_leader_elected_anew_owes_nothing_to_those_who_waited_before() {
-    let mut leader = Bench::leader(Rules::ALL);
+    let mut leader = Harness::leader(Rules::ALL);
     leader.is_asked(C1, 1, append("x", "1"));
     leader.follows(2, Log::new(), 0);
     leader.is_elected();
@@ -216,7 +216,7 @@ fn kv6_a_leader_elected_anew_owes_nothing_to_those_who_waited_before() {
 
 #[test]
 fn a_server_that_does_not_lead_says_so_at_once_and_names_the_leader() {
-    let mut follower = Bench::server(Rules::ALL);
+    let mut follower = Harness::server(Rules::ALL);
     assert_eq!(follower.is_asked(C1, 1, get("x")), [not_leader(C1, 1, None)]);
     follower.follows(1, Log::new(), 0);
     assert_eq!(follower.is_asked(C1, 1, get("x")), [not_leader(C1, 1, Some(S2))]);
@@ -224,7 +224,7 @@ fn a_server_that_does_not_lead_says_so_at_once_and_names_the_leader() {
 
 #[test]
 fn a_leader_that_crashed_remembers_nobody_who_waited() {
-    let mut leader = Bench::leader(Rules::ALL);
+    let mut leader = Harness::leader(Rules::ALL);
     leader.is_asked(C1, 1, put("x", "1"));
     leader.crashes_and_restarts();
     assert!(!leader.leads() && leader.node.view().waiting.is_empty());
@@ -233,7 +233,7 @@ fn a_leader_that_crashed_remembers_nobody_who_waited() {
 
 #[test]
 fn a_read_leaves_the_command_of_a_session_in_the_table() {
-    let mut leader = Bench::leader(Rules::ALL);
+    let mut leader = Harness::leader(Rules::ALL);
     leader.is_asked(C1, 1, put("x", "1"));
     leader.is_asked(C2, 1, get("x"));
     leader.replicates();
@@ -243,7 +243,7 @@ fn a_read_leaves_the_command_of_a_session_in_the_table() {
 
 #[test]
 fn rules_may_change_while_a_server_runs() {
-    let mut leader = Bench::leader(Rules::ALL);
+    let mut leader = Harness::leader(Rules::ALL);
     let config = crate::protocols::kv::server::Config {
         rules: without(Rule::ReadsThroughTheLog),
         ..leader.config.clone()
@@ -255,7 +255,7 @@ fn rules_may_change_while_a_server_runs() {
 
 #[test]
 fn a_server_takes_no_answers() {
-    let mut server = Bench::server(Rules::ALL);
+    let mut server = Harness::server(Rules::ALL);
     let (_, answer) = done(C1, 1, Reply::Done);
     let before = server.node.clone();
     assert_eq!(server.receives(C1, answer), [Effect::Note(Note::NotForServer)]);

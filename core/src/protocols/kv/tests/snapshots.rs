@@ -1,6 +1,6 @@
 //! Tests of the service's snapshots, with the rules about them on and off.
 
-use super::bench::*;
+use super::harness::*;
 use crate::node::{Input, Node};
 use crate::protocols::kv::server::Config;
 use crate::protocols::kv::state_machine::StateMachine;
@@ -11,7 +11,7 @@ const LIMIT: u64 = 300;
 
 #[test]
 fn kv8_near_its_limit_a_server_writes_down_store_and_sessions_as_of_the_last_command() {
-    let leader = Bench::leader_with_snapshot();
+    let leader = Harness::leader_with_snapshot();
     let view = leader.node.view();
     let taken = view.raft.snapshot.as_ref().unwrap();
     assert_eq!((taken.index, view.raft.log.base_index()), (view.last_applied, view.last_applied));
@@ -23,7 +23,7 @@ fn kv8_near_its_limit_a_server_writes_down_store_and_sessions_as_of_the_last_com
 
 #[test]
 fn kv8_every_server_takes_its_own_and_the_log_stays_short() {
-    let mut follower = Bench::server(Rules::ALL);
+    let mut follower = Harness::server(Rules::ALL);
     follower.happens(Input::Configure(Config { max_raft_state: Some(LIMIT), ..follower.config.clone() }));
     let mut all = raft::Log::new();
     let mut snapshots = 0;
@@ -45,7 +45,7 @@ fn kv8_every_server_takes_its_own_and_the_log_stays_short() {
 fn kv8_a_snapshot_is_due_from_seven_eighths_of_the_limit_on_if_it_saves_half_of_it() {
     // Returns the Raft state of a follower with ten entries, of which `committed` are committed.
     let follower = |limit, committed| {
-        let mut follower = Bench::server(Rules::ALL);
+        let mut follower = Harness::server(Rules::ALL);
         follower.happens(Input::Configure(Config { max_raft_state: limit, ..follower.config.clone() }));
         let entries: alloc::vec::Vec<_> =
             (1..=10).map(|number| (1, command(C1, number, put("x", "some value")))).collect();
@@ -65,7 +65,7 @@ fn kv8_a_snapshot_is_due_from_seven_eighths_of_the_limit_on_if_it_saves_half_of_
 
 #[test]
 fn kv8_while_nothing_is_committed_there_is_nothing_to_write_down() {
-    let mut leader = Bench::server(Rules::ALL);
+    let mut leader = Harness::server(Rules::ALL);
     leader.happens(Input::Configure(Config { max_raft_state: Some(LIMIT), ..leader.config.clone() }));
     leader.is_elected();
     for client in 10..40 {
@@ -76,13 +76,13 @@ fn kv8_while_nothing_is_committed_there_is_nothing_to_write_down() {
 
 #[test]
 fn kv9_a_restarted_server_begins_with_its_snapshot() {
-    let mut server = Bench::leader_with_snapshot();
+    let mut server = Harness::leader_with_snapshot();
     let before = server.node.view();
     server.crashes_and_restarts();
     let after = server.node.view();
     assert_eq!((&after.store, &after.sessions), (&before.store, &before.sessions));
     assert_eq!(after.last_applied, before.last_applied);
-    let mut forgetful = Bench::leader_with_snapshot();
+    let mut forgetful = Harness::leader_with_snapshot();
     forgetful.config.rules = without(Rule::RestoreBeforeDelivery);
     forgetful.crashes_and_restarts();
     assert!(forgetful.node.view().store.is_empty() && forgetful.node.view().last_applied > 0);
@@ -90,8 +90,8 @@ fn kv9_a_restarted_server_begins_with_its_snapshot() {
 
 #[test]
 fn kv9_a_leaders_snapshot_takes_the_place_of_the_state_and_releases_those_whose_command_it_covers() {
-    let sent = Bench::leader_with_snapshot().node.view();
-    let mut deposed = Bench::leader(Rules::ALL);
+    let sent = Harness::leader_with_snapshot().node.view();
+    let mut deposed = Harness::leader(Rules::ALL);
     deposed.is_asked(C2, 1, put("y", "never"));
     let effects = deposed.installs(2, sent.raft.snapshot.as_ref().unwrap());
     assert!(notes(&effects).contains(&Note::TurnedAwayBySnapshot));
@@ -107,7 +107,7 @@ fn kv9_a_leaders_snapshot_takes_the_place_of_the_state_and_releases_those_whose_
 #[test]
 fn a_retry_is_recognised_after_its_command_has_gone_into_a_snapshot() {
     let appended_again = |rules: Rules| {
-        let mut server = Bench::server(rules);
+        let mut server = Harness::server(rules);
         let limited = Config { max_raft_state: Some(LIMIT), ..server.config.clone() };
         server.config = limited.clone();
         server.happens(Input::Configure(limited));
@@ -130,8 +130,8 @@ fn a_retry_is_recognised_after_its_command_has_gone_into_a_snapshot() {
 
 #[test]
 fn bytes_that_are_no_snapshot_change_nothing() {
-    let mut server = Bench::leader(Rules::ALL);
-    let mut torn = (*Bench::leader_with_snapshot().node.view().raft.snapshot.unwrap()).clone();
+    let mut server = Harness::leader(Rules::ALL);
+    let mut torn = (*Harness::leader_with_snapshot().node.view().raft.snapshot.unwrap()).clone();
     torn.data = torn.data.slice(0, 9);
     assert!(notes(&server.installs(2, &torn)).contains(&Note::SnapshotUnreadable));
     assert!(server.node.view().store.is_empty());

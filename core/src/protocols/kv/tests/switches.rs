@@ -1,6 +1,6 @@
 //! Tests of the service's rules that can be switched off: what a server or a client does without each rule.
 
-use super::bench::*;
+use super::harness::*;
 use crate::base::time::Span;
 use crate::node::{Effect, Input, Node, NodeId};
 use crate::protocols::kv::clerk::{Request, Timer};
@@ -27,7 +27,7 @@ fn asked(effects: &[Effect<crate::protocols::kv::Clerk>]) -> Vec<(NodeId, u64)> 
 
 #[test]
 fn kv5_a_read_that_is_answered_before_it_is_applied_tells_what_was_there() {
-    let mut leader = Bench::leader(without(Rule::AnswerAfterApply));
+    let mut leader = Harness::leader(without(Rule::AnswerAfterApply));
     leader.is_asked(C1, 1, put("x", "1"));
     leader.replicates();
     assert_eq!(leader.is_asked(C2, 1, get("x")), [done(C2, 1, value("1"))]);
@@ -37,13 +37,13 @@ fn kv5_a_read_that_is_answered_before_it_is_applied_tells_what_was_there() {
 #[test]
 fn kv3_a_replica_for_which_nobody_waits_notes_the_session_all_the_same() {
     let table = |rules| {
-        let mut follower = Bench::server(rules);
+        let mut follower = Harness::server(rules);
         let once = [(1, command(C1, 1, append("x", "1")))];
         follower.follows(1, log(&once), 1);
         follower.node.view().sessions.len()
     };
     assert_eq!((table(Rules::ALL), table(without(Rule::SessionsOnEveryReplica))), (1, 0));
-    let mut leader = Bench::leader(without(Rule::SessionsOnEveryReplica));
+    let mut leader = Harness::leader(without(Rule::SessionsOnEveryReplica));
     leader.is_asked(C1, 1, append("x", "1"));
     leader.replicates();
     assert_eq!(leader.node.view().sessions.len(), 1, "here somebody waits");
@@ -52,7 +52,7 @@ fn kv3_a_replica_for_which_nobody_waits_notes_the_session_all_the_same() {
 #[test]
 fn kv4_a_retry_is_told_what_came_of_its_first_execution_and_not_what_would_come_of_another() {
     let told = |rules| {
-        let mut leader = Bench::leader(rules);
+        let mut leader = Harness::leader(rules);
         leader.is_asked(C1, 1, put("x", "1"));
         leader.replicates();
         leader.is_asked(C2, 1, cas("1", "2"));
@@ -66,7 +66,7 @@ fn kv4_a_retry_is_told_what_came_of_its_first_execution_and_not_what_would_come_
 
 #[test]
 fn kv2_a_retry_under_another_number_is_another_request() {
-    let mut clerk = Bench::clerk(without(Rule::RetryKeepsNumber));
+    let mut clerk = Harness::clerk(without(Rule::RetryKeepsNumber));
     assert_eq!(asked(&clerk.puts("x", "1")), [(S1, 1)]);
     assert_eq!(asked(&clerk.hears_nothing()), [(S2, 2)]);
     clerk.is_answered(S1, 1, DONE);
@@ -79,7 +79,7 @@ fn kv2_a_retry_under_another_number_is_another_request() {
 
 #[test]
 fn kv2_a_clerk_that_comes_back_in_its_old_session_begins_its_numbers_again() {
-    let mut clerk = Bench::clerk(Rules::ALL);
+    let mut clerk = Harness::clerk(Rules::ALL);
     clerk.crashes_and_restarts();
     clerk.config.rules = without(Rule::NewSessionAfterCrash);
     for _ in 0..2 {
@@ -94,7 +94,7 @@ fn kv2_a_clerk_that_comes_back_in_its_old_session_begins_its_numbers_again() {
 #[test]
 fn kv5_who_is_not_sent_elsewhere_hears_nothing() {
     let lost = |rules, term, entries: Log<_>| {
-        let mut leader = Bench::leader(rules);
+        let mut leader = Harness::leader(rules);
         leader.is_asked(C1, 1, append("x", "1"));
         let commit = entries.last_index();
         let told = said(&leader.follows(term, entries, commit));
@@ -111,9 +111,9 @@ fn kv5_who_is_not_sent_elsewhere_hears_nothing() {
 
 #[test]
 fn kv9_who_waits_for_what_a_snapshot_covers_is_sent_elsewhere() {
-    let taken = Bench::leader_with_snapshot().node.view().raft.snapshot.expect("it has taken one");
+    let taken = Harness::leader_with_snapshot().node.view().raft.snapshot.expect("it has taken one");
     let told = |rules| {
-        let mut leader = Bench::leader(rules);
+        let mut leader = Harness::leader(rules);
         leader.is_asked(C2, 1, append("x", "1"));
         said(&leader.installs(2, &taken))
     };
@@ -124,7 +124,7 @@ fn kv9_who_waits_for_what_a_snapshot_covers_is_sent_elsewhere() {
 #[test]
 fn kv7_a_clerk_that_forgets_who_led_begins_with_the_first_server() {
     for (rules, first) in [(Rules::ALL, S2), (without(Rule::AskLastLeader), S1)] {
-        let mut clerk = Bench::clerk(rules);
+        let mut clerk = Harness::clerk(rules);
         clerk.puts("x", "1");
         clerk.hears_nothing();
         clerk.is_answered(S2, 1, DONE);
@@ -135,7 +135,7 @@ fn kv7_a_clerk_that_forgets_who_led_begins_with_the_first_server() {
 #[test]
 fn kv7_without_a_pause_a_clerk_asks_as_fast_as_it_is_refused() {
     for (rules, pause) in [(Rules::ALL, Span::millis(100)), (without(Rule::PauseBetweenRounds), Span(1))] {
-        let mut clerk = Bench::clerk(rules);
+        let mut clerk = Harness::clerk(rules);
         clerk.puts("x", "1");
         let refuses = Outcome::NotLeader { leader: None };
         clerk.is_answered(S1, 1, refuses.clone());
@@ -148,7 +148,7 @@ fn kv7_without_a_pause_a_clerk_asks_as_fast_as_it_is_refused() {
 
 #[test]
 fn kv8_a_server_that_takes_no_snapshots_keeps_its_whole_log() {
-    let mut leader = Bench::server(without(Rule::SnapshotNearLimit));
+    let mut leader = Harness::server(without(Rule::SnapshotNearLimit));
     leader.happens(Input::Configure(Config { max_raft_state: Some(300), ..leader.config.clone() }));
     leader.is_elected();
     for number in 1..=100 {
@@ -161,7 +161,7 @@ fn kv8_a_server_that_takes_no_snapshots_keeps_its_whole_log() {
 #[test]
 fn kv1_a_local_read_is_made_only_while_the_rule_against_it_is_off() {
     let told = |rules| {
-        let mut follower = Bench::server(rules);
+        let mut follower = Harness::server(rules);
         follower.happens(Input::Configure(Config { reads: Reads::Local, ..follower.config.clone() }));
         follower.is_asked(C1, 1, get("x"))
     };
@@ -172,7 +172,7 @@ fn kv1_a_local_read_is_made_only_while_the_rule_against_it_is_off() {
 #[test]
 fn a_load_goes_on_whichever_rule_is_off() {
     for &rule in <Rule as crate::base::rules::Rule>::ALL {
-        let mut clerk = Bench::clerk(without(rule));
+        let mut clerk = Harness::clerk(without(rule));
         let mix = crate::protocols::kv::Mix { keys: 2, writes: 500, ..Default::default() };
         clerk.is_told(Request::Load { every: Span(1), mix });
         for number in 1..=3 {

@@ -1,6 +1,6 @@
 //! Tests of the service with versions, and of the lock that clients build on it.
 
-use super::bench::*;
+use super::harness::*;
 use crate::base::time::Span;
 use crate::node::{Effect, Input, Node, NodeId};
 use crate::protocols::kv::clerk::{Clerk, Output, Request, Timer};
@@ -20,8 +20,8 @@ fn versioned(text: &str, version: u64) -> Reply {
 }
 
 /// Returns S1 as the leader of a service with versions.
-fn leader(rules: Rules) -> Bench<Server> {
-    let mut leader = Bench::server(rules);
+fn leader(rules: Rules) -> Harness<Server> {
+    let mut leader = Harness::server(rules);
     leader.config.service = Service::Versions;
     leader.crashes_and_restarts();
     leader.is_elected();
@@ -29,7 +29,7 @@ fn leader(rules: Rules) -> Bench<Server> {
 }
 
 /// Returns the answers that a server gives when these requests are committed one after the other.
-fn answers(leader: &mut Bench<Server>, requests: &[(NodeId, u64, Op)]) -> Vec<Reply> {
+fn answers(leader: &mut Harness<Server>, requests: &[(NodeId, u64, Op)]) -> Vec<Reply> {
     let mut replies = Vec::new();
     for (client, number, op) in requests {
         leader.is_asked(*client, *number, op.clone());
@@ -72,7 +72,7 @@ fn a_refusal_means_maybe_only_if_the_put_was_sent_before() {
     for (rules, after_retry) in
         [(Rules::ALL, Reply::Maybe), (without(Rule::MaybeAfterRetry), Reply::NotEqual)]
     {
-        let mut clerk = Bench::clerk(rules);
+        let mut clerk = Harness::clerk(rules);
         clerk.is_told(Request::Do(put_at("x", "1", 0)));
         assert_eq!(told(&clerk.is_answered(S1, 1, refused.clone())), Some(Reply::NotEqual));
         clerk.is_told(Request::Do(put_at("x", "1", 0)));
@@ -89,13 +89,13 @@ fn a_refusal_means_maybe_only_if_the_put_was_sent_before() {
 
 /// A client with the answers that it gets, one after the other.
 struct Locking {
-    clerk: Bench<Clerk>,
+    clerk: Harness<Clerk>,
     number: u64,
 }
 
 impl Locking {
     fn begin(rules: Rules) -> Locking {
-        let mut locking = Locking { clerk: Bench::clerk(rules), number: 0 };
+        let mut locking = Locking { clerk: Harness::clerk(rules), number: 0 };
         locking.clerk.is_told(Request::Lock { key: "l".into() });
         locking
     }

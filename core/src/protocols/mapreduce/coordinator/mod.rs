@@ -24,7 +24,7 @@ use super::message::{Answer, Call, FileOutcome, FileRequest, Message};
 use super::note::Note;
 use super::rules::{Rule, Rules};
 use super::running::Running;
-use super::view::{CoordinatorView, Seat, Stage};
+use super::view::{CoordinatorRole, CoordinatorView, Stage};
 use crate::base::time::Time;
 use crate::base::tree::Tree;
 use crate::node::{Content, FileOp, Files, Input, Node, NodeId, Outbox};
@@ -137,7 +137,7 @@ impl Node for Coordinator {
     fn view(&self) -> CoordinatorView {
         CoordinatorView {
             incarnation: self.journal.incarnation,
-            seat: self.replica.seat,
+            seat: self.replica.role,
             epoch: self.replica.shared.epoch,
             jobs: self.journal.jobs,
             job: self.job.as_ref().map(|job| job.view.clone()),
@@ -175,7 +175,7 @@ impl Coordinator {
     fn start_job(&mut self, at: Time, job: Job, out: &mut impl Outbox<Coordinator>) {
         let (id, submitted_at) = self.accepted_job_id_and_time(at);
         // With replicated coordinators the job survives a crash, so the journal must not report it as lost.
-        let running = (self.replica.seat == Seat::Alone).then_some(id);
+        let running = (self.replica.role == CoordinatorRole::Alone).then_some(id);
         self.journal = Journal { jobs: id.0, running, died: None, ..self.journal };
         self.save_journal(out);
         out.output(Output::Accepted { job: id });

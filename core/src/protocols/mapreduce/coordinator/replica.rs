@@ -28,7 +28,7 @@ use crate::protocols::mapreduce::note::Note;
 use crate::protocols::mapreduce::rules::{Rule, Rules};
 use crate::protocols::mapreduce::running::Running;
 use crate::protocols::mapreduce::script::{Failure, FailureKind};
-use crate::protocols::mapreduce::view::{JobFailure, Seat, Stage};
+use crate::protocols::mapreduce::view::{CoordinatorRole, JobFailure, Stage};
 use alloc::collections::VecDeque;
 use alloc::rc::Rc;
 use alloc::string::String;
@@ -37,7 +37,7 @@ use alloc::vec::Vec;
 /// A coordinator's knowledge of the shared state, and its open requests to the replicated store.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Replica {
-    pub(super) seat: Seat,
+    pub(super) role: CoordinatorRole,
     pub(super) shared: Shared,
     /// The value that the store holds, as far as this coordinator knows. The next compare-and-set expects it.
     stored_value: Option<Rc<str>>,
@@ -73,19 +73,19 @@ const ATTEMPTS_PER_EPOCH: u32 = 100_000;
 impl Replica {
     /// Creates the state after a boot: on standby if coordinators are replicated, and otherwise alone.
     pub(super) fn new(config: &Config) -> Replica {
-        let seat = if config.replicated { Seat::Standby } else { Seat::Alone };
-        Replica { seat, ..Replica::default() }
+        let role = if config.replicated { CoordinatorRole::Standby } else { CoordinatorRole::Alone };
+        Replica { role, ..Replica::default() }
     }
 
     /// Returns true if this coordinator hands out tasks.
     pub(super) fn leads(&self) -> bool {
-        matches!(self.seat, Seat::Alone | Seat::InCharge)
+        matches!(self.role, CoordinatorRole::Alone | CoordinatorRole::InCharge)
     }
 
     /// Returns true if the job is newer than all jobs in the known state. Another coordinator must have accepted it.
     pub(super) fn is_newer_than_known(&self, job: JobId) -> bool {
         // Jobs are numbered from 1, and `shared.jobs` counts those that were ever accepted.
-        self.seat != Seat::Alone && job.0 > self.shared.jobs
+        self.role != CoordinatorRole::Alone && job.0 > self.shared.jobs
     }
 
     /// Returns true if the completion of the task `id` still waits to be recorded in the store, so that it need not be proposed again.
@@ -116,7 +116,7 @@ fn job_json(job: &Job) -> String {
 }
 
 /// The longest state that tasks may produce, in bytes. This leaves room to record the job's failure in the state.
-const LONGEST_STATE: u64 = Job::MAX_RECIPE - (16 << 10);
+const MAX_STATE_BYTES: u64 = Job::MAX_RECIPE - (16 << 10);
 
 /// Returns the failure of a job whose state no longer fits into the replicated store.
 fn state_too_long_failure() -> Failure {
@@ -142,7 +142,7 @@ fn refuse_submitted_job(events: &[Proposal], out: &mut impl Outbox<Coordinator>)
 impl Coordinator {
     /// Checks that the job without its texts is short enough for the replicated store, if there is one.
     pub(super) fn check_stored_size(&self, job: &Job) -> Result<(), JobError> {
-        let bytes = if self.replica.seat == Seat::Alone { 0 } else { job_json(job).len() as u64 };
+        let bytes = if self.replica.role == CoordinatorRole::Alone { 0 } else { job_json(job).len() as u64 };
         if bytes > Job::MAX_RECIPE { Err(JobError::Recipe(bytes)) } else { Ok(()) }
     }
 
@@ -153,16 +153,16 @@ impl Coordinator {
         // it.
         let is_applied =
             matches!(event, Event::Completed { .. }) && !self.config.rules.has(Rule::KeptBeforeCounted);
-        match self.replica.seat {
-            Seat::Alone => self.apply_event(at, event, out),
-            Seat::InCharge => {
+        match self.replica.role {
+            CoordinatorRole::Alone => self.apply_event(at, event, out),
+            CoordinatorRole::InCharge => {
                 if is_applied {
                     self.apply_event(at, event.clone(), out);
                 }
                 self.replica.waiting.push(Proposal { event, is_applied });
                 self.record_waiting_events(at, out);
             }
-            Seat::Standby | Seat::TakingOver => {}
+            CoordinatorRole::Standby | CoordinatorRole::TakingOver => {}
         }
     }
 
@@ -183,7 +183,7 @@ impl Coordinator {
             Event::Completed { task, .. } => Some(*task),
             _ => None,
         });
-        if let Some(task) = completed.filter(|_| value.len() as u64 > LONGEST_STATE) {
+        if let Some(task) = completed.filter(|_| value.len() as u64 > MAX_STATE_BYTES) {
             // The state is too long. Let the job fail now, while there is still room to record the failure.
             let event = Event::Failed(JobFailure { task, failure: state_too_long_failure() });
             events = [Proposal { event, is_applied: false }].into();
@@ -255,7 +255,7 @@ impl Coordinator {
             }
             // The events are recorded, so they count now.
             (StoreRequest::Change { value, shared, events }, Kept::Done)
-                if self.replica.seat == Seat::InCharge =>
+                if self.replica.role == CoordinatorRole::InCharge =>
             {
                 (self.replica.stored_value, self.replica.shared) = (Some(value), shared);
                 for Proposal { event, is_applied } in events {
@@ -269,7 +269,7 @@ impl Coordinator {
             // The store refused the change, or this coordinator has stepped back since it asked.
             (StoreRequest::Change { events, .. }, _) => {
                 refuse_submitted_job(&events, out);
-                if self.replica.seat == Seat::InCharge {
+                if self.replica.role == CoordinatorRole::InCharge {
                     self.stand_by(out);
                 }
             }
@@ -284,7 +284,7 @@ impl Coordinator {
     /// Sets the timer for taking over, if coordinators are replicated. The first coordinator takes over at once on its
     /// first boot.
     pub(super) fn start_replica(&mut self, is_first_boot: bool, out: &mut impl Outbox<Coordinator>) {
-        if self.replica.seat == Seat::Alone {
+        if self.replica.role == CoordinatorRole::Alone {
             return;
         }
         let is_first = self.config.coordinators.first() == Some(&self.config.id);
@@ -296,8 +296,8 @@ impl Coordinator {
     /// Begins to take over, because no `Alive` message has arrived for a while: reads the shared state from the store. Does nothing unless
     /// this coordinator is on standby.
     pub(super) fn begin_take_over(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
-        if self.replica.seat == Seat::Standby {
-            self.replica.seat = Seat::TakingOver;
+        if self.replica.role == CoordinatorRole::Standby {
+            self.replica.role = CoordinatorRole::TakingOver;
             self.replica.has_heard_alive = false;
             self.ask_store(at, Keep::Get { key: STATE.into() }, StoreRequest::ReadState, out);
         }
@@ -362,7 +362,7 @@ impl Coordinator {
         if shared.died != self.replica.shared.died {
             out.note(Note::JobDied);
         }
-        self.replica.seat = Seat::InCharge;
+        self.replica.role = CoordinatorRole::InCharge;
         self.replica.stored_value = Some(value);
         // These are the remembered answers to workers' requests for tasks, from an earlier time in charge.
         self.answered.clear();
@@ -385,12 +385,12 @@ impl Coordinator {
     /// Goes on standby, because another coordinator is in charge or should take over. Drops the job, the unrecorded events and the open
     /// file requests, and sets the timer for taking over.
     pub(super) fn stand_by(&mut self, out: &mut impl Outbox<Coordinator>) {
-        if self.replica.seat == Seat::InCharge {
+        if self.replica.role == CoordinatorRole::InCharge {
             out.note(Note::Deposed);
             out.cancel_timer(Timer::Alive);
             out.cancel_timer(Timer::Overdue);
         }
-        self.replica.seat = Seat::Standby;
+        self.replica.role = CoordinatorRole::Standby;
         refuse_submitted_job(&core::mem::take(&mut self.replica.waiting), out);
         self.job = None;
         self.calls.forget();
@@ -402,8 +402,8 @@ impl Coordinator {
     /// It stays silent if the store has not answered for longer than the others wait for `Alive`. Without the store it cannot
     /// record anything, so another coordinator should take over.
     pub(super) fn send_alive(&mut self, at: Time, out: &mut impl Outbox<Coordinator>) {
-        let Replica { seat, silent_since, .. } = self.replica;
-        if seat != Seat::InCharge {
+        let Replica { role, silent_since, .. } = self.replica;
+        if role != CoordinatorRole::InCharge {
             return;
         }
         let epoch = self.replica.shared.epoch;
@@ -418,18 +418,18 @@ impl Coordinator {
     /// Handles the `Alive` message of another coordinator: this one steps back or delays its take-over, and refuses a job that it holds. A
     /// message of an earlier epoch is ignored.
     pub(super) fn handle_alive(&mut self, from: NodeId, epoch: u32, out: &mut impl Outbox<Coordinator>) {
-        let (seat, known_epoch) = (self.replica.seat, self.replica.shared.epoch);
-        if seat == Seat::Alone {
+        let (role, known_epoch) = (self.replica.role, self.replica.shared.epoch);
+        if role == CoordinatorRole::Alone {
             return out.note(Note::NotForMe);
         }
         let is_other = self.config.coordinators.contains(&from) && from != self.config.id;
-        if !is_other || epoch < known_epoch || epoch == known_epoch && seat == Seat::InCharge {
+        if !is_other || epoch < known_epoch || epoch == known_epoch && role == CoordinatorRole::InCharge {
             return;
         }
-        match seat {
-            Seat::Alone | Seat::InCharge => self.stand_by(out),
-            Seat::Standby => out.set_timer(Timer::TakeOver, self.config.alive.1),
-            Seat::TakingOver => self.replica.has_heard_alive = true,
+        match role {
+            CoordinatorRole::Alone | CoordinatorRole::InCharge => self.stand_by(out),
+            CoordinatorRole::Standby => out.set_timer(Timer::TakeOver, self.config.alive.1),
+            CoordinatorRole::TakingOver => self.replica.has_heard_alive = true,
         }
         self.replica.shared.epoch = epoch;
         if self.replica.held.take().is_some() {

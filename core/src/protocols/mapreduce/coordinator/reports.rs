@@ -17,7 +17,7 @@ use crate::protocols::mapreduce::note::Note;
 use crate::protocols::mapreduce::rules::Rule;
 use crate::protocols::mapreduce::running::Running;
 use crate::protocols::mapreduce::script::Failure;
-use crate::protocols::mapreduce::view::{JobFailure, Seat, Stage, TaskState};
+use crate::protocols::mapreduce::view::{CoordinatorRole, JobFailure, Stage, TaskState};
 
 /// The attempt that a report is about, and the number of the report.
 #[derive(Clone, Copy)]
@@ -67,7 +67,7 @@ impl Coordinator {
             out.note(Note::ReportUnmatched);
             // Another replica may have handed out this attempt after it took charge. The report is not acknowledged, so the
             // worker sends it again until it reaches that replica.
-            return known_task.is_none() || self.replica.seat == Seat::Alone;
+            return known_task.is_none() || self.replica.role == CoordinatorRole::Alone;
         }
         match ending {
             Ending::Completed(counters) => {

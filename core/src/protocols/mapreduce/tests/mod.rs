@@ -64,18 +64,18 @@ fn counted() -> Vec<String> {
 }
 
 /// A node under test. A test gives it one input at a time and looks at all effects of the last input.
-struct Bench<N: Node> {
+struct Harness<N: Node> {
     node: N,
     at: Time,
     effects: Vec<Effect<N>>,
 }
 
-impl<N: Node<Message = Message, Timer = Timer, Config = Config, Note = Note>> Bench<N> {
+impl<N: Node<Message = Message, Timer = Timer, Config = Config, Note = Note>> Harness<N> {
     /// Boots a node with the files of this disk.
-    fn boot(config: &Config, files: &Files<N>) -> Bench<N> {
-        let mut bench = Bench { node: N::boot(config, files), at: Time::ZERO, effects: Vec::new() };
-        bench.feed(Input::Start);
-        bench
+    fn boot(config: &Config, files: &Files<N>) -> Harness<N> {
+        let mut harness = Harness { node: N::boot(config, files), at: Time::ZERO, effects: Vec::new() };
+        harness.feed(Input::Start);
+        harness
     }
 
     fn feed(&mut self, input: Input<N>) {
@@ -112,8 +112,8 @@ impl<N: Node<Message = Message, Timer = Timer, Config = Config, Note = Note>> Be
 /// Lets a store answer all requests of a node, and the requests that follow from these answers, until there are no more.
 /// Returns the requests.
 fn served<N: Node<Message = Message, Timer = Timer, Config = Config, Note = Note>>(
-    asker: &mut Bench<N>,
-    store: &mut Bench<Store>,
+    asker: &mut Harness<N>,
+    store: &mut Harness<Store>,
 ) -> Vec<FileRequest> {
     let mut requests = Vec::new();
     let mut said = asker.said();

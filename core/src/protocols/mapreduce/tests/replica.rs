@@ -13,7 +13,7 @@ fn shared() -> Config {
     Config { replicated: true, coordinators: [COORDINATOR, OTHER].into(), ..config() }
 }
 
-impl Bench<Coordinator> {
+impl Harness<Coordinator> {
     /// Returns the requests to the replicated store that the last input caused.
     fn kept(&self) -> Vec<Keep> {
         let asked = self.outputs().into_iter().filter_map(|output| match output {
@@ -39,7 +39,7 @@ impl Bench<Coordinator> {
     }
 }
 
-impl Bench<Coordinator> {
+impl Harness<Coordinator> {
     /// Confirms the job's number, and returns the text under which the job is then stored. The store has not confirmed that
     /// text yet.
     fn claims(&mut self) -> Rc<str> {
@@ -51,30 +51,30 @@ impl Bench<Coordinator> {
     }
 }
 
-fn in_charge() -> Bench<Coordinator> {
-    let mut bench = Bench::<Coordinator>::boot(&shared(), &Files::<Coordinator>::new());
-    bench.takes_over(None);
-    bench
+fn in_charge() -> Harness<Coordinator> {
+    let mut harness = Harness::<Coordinator>::boot(&shared(), &Files::<Coordinator>::new());
+    harness.takes_over(None);
+    harness
 }
 
 /// Returns a coordinator in charge whose job is accepted, stored and loaded.
-fn at_work() -> Bench<Coordinator> {
-    let mut bench = in_charge();
-    let mut store = Bench::<Store>::boot(&shared(), &Files::<Store>::new());
-    bench.submit(&super::job(Program::WordCount, 1));
-    bench.claims();
-    served(&mut bench, &mut store);
-    bench.answered(Kept::Done);
-    bench.answered(Kept::Done);
-    bench
+fn at_work() -> Harness<Coordinator> {
+    let mut harness = in_charge();
+    let mut store = Harness::<Store>::boot(&shared(), &Files::<Store>::new());
+    harness.submit(&super::job(Program::WordCount, 1));
+    harness.claims();
+    served(&mut harness, &mut store);
+    harness.answered(Kept::Done);
+    harness.answered(Kept::Done);
+    harness
 }
 
 #[test]
 fn the_first_of_the_coordinators_takes_over_at_once_and_the_others_wait() {
     let within = |id| {
         let config = Config { id, ..shared() };
-        let bench = Bench::<Coordinator>::boot(&config, &Files::<Coordinator>::new());
-        let timer = bench.effects.iter().find_map(|effect| match effect {
+        let harness = Harness::<Coordinator>::boot(&config, &Files::<Coordinator>::new());
+        let timer = harness.effects.iter().find_map(|effect| match effect {
             Effect::SetTimer { which: Timer::TakeOver, within } => Some(*within),
             _ => None,
         });
@@ -86,149 +86,150 @@ fn the_first_of_the_coordinators_takes_over_at_once_and_the_others_wait() {
 
 #[test]
 fn whoever_is_not_in_charge_answers_nobody_and_waits_as_long_as_another_says_he_is() {
-    let mut bench = Bench::<Coordinator>::boot(&shared(), &Files::<Coordinator>::new());
-    bench.hear(worker(1), Message::Ask { call: Call { incarnation: 1, number: 1 } });
-    assert!(bench.noted(Note::NotInCharge) && bench.is_silent());
-    bench.hear(OTHER, Message::Alive { epoch: 1 });
+    let mut harness = Harness::<Coordinator>::boot(&shared(), &Files::<Coordinator>::new());
+    harness.hear(worker(1), Message::Ask { call: Call { incarnation: 1, number: 1 } });
+    assert!(harness.noted(Note::NotInCharge) && harness.is_silent());
+    harness.hear(OTHER, Message::Alive { epoch: 1 });
     let within = shared().alive.1;
-    assert!(bench.effects.contains(&Effect::SetTimer { which: Timer::TakeOver, within }));
+    assert!(harness.effects.contains(&Effect::SetTimer { which: Timer::TakeOver, within }));
 }
 
 #[test]
 fn a_job_that_is_submitted_before_anybody_is_in_charge_waits() {
     let refused = [Output::Refused(Refused::NotInCharge)];
     for is_taking_over in [false, true] {
-        let mut bench = Bench::<Coordinator>::boot(&shared(), &Files::<Coordinator>::new());
+        let mut harness = Harness::<Coordinator>::boot(&shared(), &Files::<Coordinator>::new());
         if is_taking_over {
-            bench.ring(Timer::TakeOver);
+            harness.ring(Timer::TakeOver);
         }
-        bench.submit(&super::job(Program::WordCount, 1));
-        assert!(bench.outputs().is_empty() && bench.node.view().is_claiming);
-        bench.submit(&super::job(Program::InvertedIndex, 1));
-        assert_eq!(bench.outputs(), refused, "only one");
+        harness.submit(&super::job(Program::WordCount, 1));
+        assert!(harness.outputs().is_empty() && harness.node.view().is_claiming);
+        harness.submit(&super::job(Program::InvertedIndex, 1));
+        assert_eq!(harness.outputs(), refused, "only one");
         if !is_taking_over {
-            bench.ring(Timer::TakeOver);
+            harness.ring(Timer::TakeOver);
         }
-        bench.answered(Kept::Value(None));
-        bench.answered(Kept::Done);
-        bench.claims();
-        assert!(!bench.node.view().is_claiming);
+        harness.answered(Kept::Value(None));
+        harness.answered(Kept::Done);
+        harness.claims();
+        assert!(!harness.node.view().is_claiming);
     }
 
-    let mut bench = Bench::<Coordinator>::boot(&shared(), &Files::<Coordinator>::new());
-    bench.submit(&super::job(Program::WordCount, 1));
-    bench.hear(OTHER, Message::Alive { epoch: 1 });
-    assert_eq!(bench.outputs(), refused, "another is in charge");
+    let mut harness = Harness::<Coordinator>::boot(&shared(), &Files::<Coordinator>::new());
+    harness.submit(&super::job(Program::WordCount, 1));
+    harness.hear(OTHER, Message::Alive { epoch: 1 });
+    assert_eq!(harness.outputs(), refused, "another is in charge");
 }
 
 #[test]
 fn whoever_took_charge_while_another_was_asking_keeps_it() {
     // The coordinator learns this from the other one's message, or from the state.
     for says_so in [false, true] {
-        let mut bench = Bench::<Coordinator>::boot(&shared(), &Files::<Coordinator>::new());
-        bench.ring(Timer::TakeOver);
+        let mut harness = Harness::<Coordinator>::boot(&shared(), &Files::<Coordinator>::new());
+        harness.ring(Timer::TakeOver);
         if says_so {
-            bench.hear(OTHER, Message::Alive { epoch: 1 });
+            harness.hear(OTHER, Message::Alive { epoch: 1 });
         }
-        bench.answered(Kept::Value(Some(Shared { epoch: 1, ..Shared::default() }.text())));
-        assert!(bench.kept().is_empty() && bench.node.view().seat == Seat::Standby);
-        bench.ring(Timer::TakeOver);
-        bench.answered(Kept::Value(Some(Shared { epoch: 1, ..Shared::default() }.text())));
-        assert!(matches!(bench.kept()[..], [Keep::Change { .. }]), "it has not been heard since");
+        harness.answered(Kept::Value(Some(Shared { epoch: 1, ..Shared::default() }.text())));
+        assert!(harness.kept().is_empty() && harness.node.view().seat == CoordinatorRole::Standby);
+        harness.ring(Timer::TakeOver);
+        harness.answered(Kept::Value(Some(Shared { epoch: 1, ..Shared::default() }.text())));
+        assert!(matches!(harness.kept()[..], [Keep::Change { .. }]), "it has not been heard since");
     }
 }
 
 #[test]
 fn a_job_that_counts_under_too_many_names_to_be_kept_fails() {
-    let mut bench = at_work();
-    assert_eq!(bench.given(1, 1), Some((TaskId::map(0), 1)));
+    let mut harness = at_work();
+    assert_eq!(harness.given(1, 1), Some((TaskId::map(0), 1)));
     let (job, task, call) = (JobId(1), TaskId::map(0), Call { incarnation: 1, number: 2 });
     let mut counters = Counters::new();
     for number in 0..Job::MAX_RECIPE / 100 {
         counters.add(&format!("{number:0>100}"), 1);
     }
     let ending = Ending::Completed(counters.into());
-    bench.hear(worker(1), Message::Report { call, job, task, attempt: 1, ending });
-    let [Keep::Change { value, .. }] = &bench.kept()[..] else { panic!("the job fails") };
+    harness.hear(worker(1), Message::Report { call, job, task, attempt: 1, ending });
+    let [Keep::Change { value, .. }] = &harness.kept()[..] else { panic!("the job fails") };
     assert!(
         value.contains(r#""failure":{"task":{"phase":"map","number":0}"#)
             && (value.len() as u64) < Job::MAX_RECIPE
     );
-    bench.answered(Kept::Done);
-    assert!(bench.outputs().contains(&Output::JobFailed { job: JobId(1) }));
-    assert_eq!(bench.node.view().seat, Seat::InCharge);
+    harness.answered(Kept::Done);
+    assert!(harness.outputs().contains(&Output::JobFailed { job: JobId(1) }));
+    assert_eq!(harness.node.view().seat, CoordinatorRole::InCharge);
 }
 
 #[test]
 fn a_job_ends_once_however_much_of_it_was_on_its_way() {
-    let mut bench = at_work();
+    let mut harness = at_work();
     // Two tasks fail for the last time before the store has recorded either failure.
     let mut ended = 0;
     let failure = Failure::new(FailureKind::Thrown, "no");
     let ending = Ending::Failed(failure.into());
     for round in 1..=u64::from(config().max_failures) {
-        let given = [1, 2].map(|number| (number, bench.given(number, round).unwrap()));
+        let given = [1, 2].map(|number| (number, harness.given(number, round).unwrap()));
         for (number, (task, attempt)) in given {
             let (job, call) = (JobId(1), Call { incarnation: 1, number: 100 + round });
-            bench.hear(worker(number), Message::Report { call, job, task, attempt, ending: ending.clone() });
+            harness
+                .hear(worker(number), Message::Report { call, job, task, attempt, ending: ending.clone() });
         }
     }
     for _ in 0..2 {
-        bench.answered(Kept::Done);
+        harness.answered(Kept::Done);
         ended +=
-            bench.outputs().iter().filter(|&output| *output == Output::JobFailed { job: JobId(1) }).count();
+            harness.outputs().iter().filter(|&output| *output == Output::JobFailed { job: JobId(1) }).count();
     }
     assert_eq!(ended, 1);
 }
 
 #[test]
 fn whoever_is_no_longer_in_charge_acknowledges_nothing_of_what_came_after_it() {
-    let mut bench = in_charge();
+    let mut harness = in_charge();
     let call = Call { incarnation: 1, number: 2 };
     let (job, task) = (JobId(1), TaskId::map(0));
-    bench.hear(worker(1), Message::Report { call, job, task, attempt: 100_001, ending: completed() });
-    assert!(bench.is_silent() && bench.noted(Note::NotInCharge));
+    harness.hear(worker(1), Message::Report { call, job, task, attempt: 100_001, ending: completed() });
+    assert!(harness.is_silent() && harness.noted(Note::NotInCharge));
 }
 
 #[test]
 fn a_completed_task_counts_and_is_acknowledged_only_when_that_is_kept() {
-    let mut bench = at_work();
-    assert_eq!(bench.given(1, 1), Some((TaskId::map(0), 1)));
+    let mut harness = at_work();
+    assert_eq!(harness.given(1, 1), Some((TaskId::map(0), 1)));
 
     let call = Call { incarnation: 1, number: 2 };
     let report =
         Message::Report { call, job: JobId(1), task: TaskId::map(0), attempt: 1, ending: completed() };
-    bench.hear(worker(1), report.clone());
-    assert!(bench.is_silent() && bench.kept().len() == 1);
-    bench.hear(worker(1), report.clone());
-    assert!(bench.is_silent() && bench.kept().is_empty(), "it is on its way");
-    bench.answered(Kept::Done);
-    assert_eq!(bench.node.view().job.unwrap().maps_completed, 1);
-    assert_eq!(bench.said(), [Message::Reported { call }]);
-    bench.hear(worker(1), report);
-    assert_eq!(bench.said(), [Message::Reported { call }]);
+    harness.hear(worker(1), report.clone());
+    assert!(harness.is_silent() && harness.kept().len() == 1);
+    harness.hear(worker(1), report.clone());
+    assert!(harness.is_silent() && harness.kept().is_empty(), "it is on its way");
+    harness.answered(Kept::Done);
+    assert_eq!(harness.node.view().job.unwrap().maps_completed, 1);
+    assert_eq!(harness.said(), [Message::Reported { call }]);
+    harness.hear(worker(1), report);
+    assert_eq!(harness.said(), [Message::Reported { call }]);
 }
 
 #[test]
 fn no_second_job_is_taken_while_the_first_one_has_no_number_yet() {
-    let mut bench = in_charge();
-    bench.submit(&super::job(Program::WordCount, 1));
-    bench.submit(&super::job(Program::InvertedIndex, 1));
-    assert!(bench.noted(Note::JobRunning) && bench.kept().is_empty());
-    assert_eq!(bench.outputs(), [Output::Refused(Refused::Running { job: JobId(1) })]);
-    bench.answered(Kept::Done);
-    assert!(bench.outputs().contains(&Output::Accepted { job: JobId(1) }));
-    assert_eq!(bench.node.view().jobs, 1);
+    let mut harness = in_charge();
+    harness.submit(&super::job(Program::WordCount, 1));
+    harness.submit(&super::job(Program::InvertedIndex, 1));
+    assert!(harness.noted(Note::JobRunning) && harness.kept().is_empty());
+    assert_eq!(harness.outputs(), [Output::Refused(Refused::Running { job: JobId(1) })]);
+    harness.answered(Kept::Done);
+    assert!(harness.outputs().contains(&Output::Accepted { job: JobId(1) }));
+    assert_eq!(harness.node.view().jobs, 1);
 }
 
 #[test]
 fn what_is_too_long_to_be_kept_is_refused_and_runs_where_nothing_is_kept() {
     let code = "x".repeat(Job::MAX_RECIPE as usize);
     let long = super::job(Program::Script { code: code.as_str().into() }, 1);
-    let mut bench = in_charge();
-    bench.submit(&long);
-    assert!(matches!(bench.outputs()[..], [Output::Refused(Refused::Unfit(JobError::Recipe(_)))]));
-    let mut alone = Bench::<Coordinator>::boot(&config(), &Files::<Coordinator>::new());
+    let mut harness = in_charge();
+    harness.submit(&long);
+    assert!(matches!(harness.outputs()[..], [Output::Refused(Refused::Unfit(JobError::Recipe(_)))]));
+    let mut alone = Harness::<Coordinator>::boot(&config(), &Files::<Coordinator>::new());
     alone.submit(&long);
     assert!(alone.outputs().contains(&Output::Accepted { job: JobId(1) }));
 }
@@ -236,44 +237,44 @@ fn what_is_too_long_to_be_kept_is_refused_and_runs_where_nothing_is_kept() {
 #[test]
 fn a_refused_change_or_a_later_epoch_deposes() {
     for deposed_by_message in [false, true] {
-        let mut bench = in_charge();
-        bench.submit(&super::job(Program::WordCount, 1));
+        let mut harness = in_charge();
+        harness.submit(&super::job(Program::WordCount, 1));
         if deposed_by_message {
-            bench.hear(OTHER, Message::Alive { epoch: 2 });
+            harness.hear(OTHER, Message::Alive { epoch: 2 });
         } else {
-            bench.answered(Kept::NotEqual);
+            harness.answered(Kept::NotEqual);
         }
-        assert!(bench.noted(Note::Deposed));
+        assert!(harness.noted(Note::Deposed));
         if deposed_by_message {
-            bench.answered(Kept::NotEqual);
+            harness.answered(Kept::NotEqual);
         }
-        assert!(bench.outputs().contains(&Output::Refused(Refused::NotInCharge)), "its job is nobody's");
-        let view = bench.node.view();
-        assert_eq!((view.seat, view.job), (Seat::Standby, None));
-        bench.ring(Timer::Alive);
-        assert!(bench.is_silent(), "it no longer says that it is in charge");
+        assert!(harness.outputs().contains(&Output::Refused(Refused::NotInCharge)), "its job is nobody's");
+        let view = harness.node.view();
+        assert_eq!((view.seat, view.job), (CoordinatorRole::Standby, None));
+        harness.ring(Timer::Alive);
+        assert!(harness.is_silent(), "it no longer says that it is in charge");
     }
-    let mut bench = in_charge();
-    bench.hear(OTHER, Message::Alive { epoch: 1 });
-    assert!(!bench.noted(Note::Deposed), "that is its own epoch");
+    let mut harness = in_charge();
+    harness.hear(OTHER, Message::Alive { epoch: 1 });
+    assert!(!harness.noted(Note::Deposed), "that is its own epoch");
 }
 
 #[test]
 fn attempts_of_another_epoch_have_other_numbers() {
-    let mut bench = in_charge();
-    let mut store = Bench::<Store>::boot(&shared(), &Files::<Store>::new());
-    bench.submit(&super::job(Program::WordCount, 1));
-    let recipe = bench.claims();
+    let mut harness = in_charge();
+    let mut store = Harness::<Store>::boot(&shared(), &Files::<Store>::new());
+    harness.submit(&super::job(Program::WordCount, 1));
+    let recipe = harness.claims();
     assert!(!recipe.contains("Ishmael"), "the texts are in the shared file system");
-    served(&mut bench, &mut store);
-    let [Keep::Change { value: state, .. }] = &bench.kept()[..] else { panic!("the job is loaded") };
+    served(&mut harness, &mut store);
+    let [Keep::Change { value: state, .. }] = &harness.kept()[..] else { panic!("the job is loaded") };
     let state = state.clone();
-    bench.answered(Kept::Done);
-    bench.answered(Kept::Done);
-    assert_eq!(bench.given(1, 1), Some((TaskId::map(0), 1)));
+    harness.answered(Kept::Done);
+    harness.answered(Kept::Done);
+    assert_eq!(harness.given(1, 1), Some((TaskId::map(0), 1)));
 
     let mut other =
-        Bench::<Coordinator>::boot(&Config { id: OTHER, ..shared() }, &Files::<Coordinator>::new());
+        Harness::<Coordinator>::boot(&Config { id: OTHER, ..shared() }, &Files::<Coordinator>::new());
     other.hear(COORDINATOR, Message::Alive { epoch: 1 });
     other.ring(Timer::TakeOver);
     other.answered(Kept::Value(Some(state)));
@@ -289,19 +290,19 @@ fn attempts_of_another_epoch_have_other_numbers() {
 
 #[test]
 fn a_job_that_died_while_it_was_loaded_is_told_dead_by_whoever_is_in_charge_until_there_is_another() {
-    let mut bench = Bench::<Coordinator>::boot(&shared(), &Files::<Coordinator>::new());
-    bench.hear(OTHER, Message::Alive { epoch: 1 });
-    bench.ring(Timer::TakeOver);
+    let mut harness = Harness::<Coordinator>::boot(&shared(), &Files::<Coordinator>::new());
+    harness.hear(OTHER, Message::Alive { epoch: 1 });
+    harness.ring(Timer::TakeOver);
     let begun = Shared { epoch: 1, jobs: 1, died: None, job: Some(SharedJob::new(JobId(1), Time(5))) };
-    bench.answered(Kept::Value(Some(begun.text())));
-    let [Keep::Change { value, .. }] = &bench.kept()[..] else { panic!("it takes over") };
+    harness.answered(Kept::Value(Some(begun.text())));
+    let [Keep::Change { value, .. }] = &harness.kept()[..] else { panic!("it takes over") };
     let value = value.clone();
-    bench.answered(Kept::Done);
-    assert!(bench.noted(Note::JobDied));
-    assert_eq!(bench.node.view().died, Some(JobId(1)));
+    harness.answered(Kept::Done);
+    assert!(harness.noted(Note::JobDied));
+    assert_eq!(harness.node.view().died, Some(JobId(1)));
 
     let config = Config { id: OTHER, ..shared() };
-    let mut next = Bench::<Coordinator>::boot(&config, &Files::<Coordinator>::new());
+    let mut next = Harness::<Coordinator>::boot(&config, &Files::<Coordinator>::new());
     next.hear(COORDINATOR, Message::Alive { epoch: 2 });
     next.takes_over(Some(value));
     assert!(!next.noted(Note::JobDied), "that has been said");
@@ -316,15 +317,15 @@ fn a_job_that_died_while_it_was_loaded_is_told_dead_by_whoever_is_in_charge_unti
 
 #[test]
 fn whoever_can_keep_nothing_no_longer_says_that_it_is_in_charge() {
-    let mut bench = in_charge();
-    bench.submit(&super::job(Program::WordCount, 1));
+    let mut harness = in_charge();
+    harness.submit(&super::job(Program::WordCount, 1));
     for (seconds, says_so) in [(1, true), (2, true), (4, false)] {
-        bench.at = Time::ZERO + Span::secs(seconds);
-        bench.ring(Timer::Alive);
-        assert_eq!(bench.said().contains(&Message::Alive { epoch: 1 }), says_so, "after {seconds} s");
+        harness.at = Time::ZERO + Span::secs(seconds);
+        harness.ring(Timer::Alive);
+        assert_eq!(harness.said().contains(&Message::Alive { epoch: 1 }), says_so, "after {seconds} s");
     }
-    bench.answered(Kept::Done);
-    bench.answered(Kept::Done);
-    bench.ring(Timer::Alive);
-    assert!(bench.said().contains(&Message::Alive { epoch: 1 }));
+    harness.answered(Kept::Done);
+    harness.answered(Kept::Done);
+    harness.ring(Timer::Alive);
+    assert!(harness.said().contains(&Message::Alive { epoch: 1 }));
 }

@@ -8,11 +8,11 @@ const TEMPORARY: FileName =
     FileName { job: JobId(1), file: File::Temporary { task: TaskId::map(0), attempt: 1, part: 0 } };
 const FINAL: FileName = FileName { job: JobId(1), file: File::Intermediate { map: 0, reduce: 0 } };
 
-fn store() -> Bench<Store> {
-    Bench::<Store>::boot(&config(), &Files::<Store>::new())
+fn store() -> Harness<Store> {
+    Harness::<Store>::boot(&config(), &Files::<Store>::new())
 }
 
-impl Bench<Store> {
+impl Harness<Store> {
     fn does(&mut self, request: FileRequest) -> FileOutcome {
         let call = Call { incarnation: 1, number: 1 };
         self.hear(simulator::COORDINATOR, Message::File { call, request });
@@ -69,7 +69,7 @@ fn a_file_is_created_appended_to_read_and_renamed_and_survives_a_crash() {
     }
     assert_eq!(store.renames(16), FileOutcome::Done);
     store.wrote(&mut disk);
-    let mut again = Bench::<Store>::boot(&config(), &disk);
+    let mut again = Harness::<Store>::boot(&config(), &disk);
     assert_eq!(again.node.view(), store.node.view());
     assert_eq!(again.text(FINAL).as_deref(), Some("Call me Ishmael."));
     let chunk = again.does(FileRequest::Read { file: FINAL, chunk: 1 });
@@ -137,7 +137,7 @@ fn a_shorter_file_replaces_a_longer_one_whole() {
         store.wrote(&mut disk);
     }
     assert_eq!(store.text(FINAL).as_deref(), Some("four"));
-    let booted = Bench::<Store>::boot(&config(), &disk);
+    let booted = Harness::<Store>::boot(&config(), &disk);
     assert_eq!(booted.text(FINAL).as_deref(), Some("four"));
 }
 
@@ -145,7 +145,7 @@ fn a_shorter_file_replaces_a_longer_one_whole() {
 fn a_torn_chunk_is_written_again_in_its_place() {
     let name = |index| Chunk { file: TEMPORARY, index };
     let disk = [(name(0), Bytes::from("whole, ")), (name(1), Bytes::from("to"))].into();
-    let mut store = Bench::<Store>::boot(&config(), &disk);
+    let mut store = Harness::<Store>::boot(&config(), &disk);
     assert_eq!(store.text(TEMPORARY).as_deref(), Some("whole, to"));
     assert_eq!(store.appends(TEMPORARY, 1, "torn"), FileOutcome::Done);
     assert_eq!(store.text(TEMPORARY).as_deref(), Some("whole, torn"));

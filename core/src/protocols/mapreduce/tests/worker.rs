@@ -23,16 +23,16 @@ pub(super) fn assignment(task: TaskId) -> Assignment {
     }
 }
 
-fn store_with_split(text: &str) -> Bench<Store> {
+fn store_with_split(text: &str) -> Harness<Store> {
     let disk = [(Chunk { file: SPLIT, index: 0 }, Bytes::from(text))].into();
-    Bench::<Store>::boot(&config(), &disk)
+    Harness::<Store>::boot(&config(), &disk)
 }
 
-fn worker() -> Bench<Worker> {
-    Bench::<Worker>::boot(&config(), &Files::<Worker>::new())
+fn worker() -> Harness<Worker> {
+    Harness::<Worker>::boot(&config(), &Files::<Worker>::new())
 }
 
-impl Bench<Worker> {
+impl Harness<Worker> {
     /// Answers the worker's last request for a task.
     pub(super) fn told(&mut self, answer: Answer) {
         match self.said().pop() {
@@ -68,7 +68,7 @@ fn one_that_has_no_job_may_not_know_that_another_is_in_charge() {
     let other = NodeId(90);
     let config = Config { coordinators: [COORDINATOR, other].into(), ..config() };
     for (answer, next) in [(Answer::Wait, COORDINATOR), (Answer::NoJob, other)] {
-        let mut worker = Bench::<Worker>::boot(&config, &Files::<Worker>::new());
+        let mut worker = Harness::<Worker>::boot(&config, &Files::<Worker>::new());
         worker.told(answer);
         worker.ring(Timer::Poll);
         assert!(worker.effects.iter().any(|effect| matches!(effect, Effect::Send { to, .. } if *to == next)));
@@ -132,7 +132,7 @@ fn a_map_takes_time_for_every_byte_and_record_and_more_where_the_worker_is_slow(
         speed: 50,
         ..config()
     };
-    let mut worker = Bench::<Worker>::boot(&config, &Files::<Worker>::new());
+    let mut worker = Harness::<Worker>::boot(&config, &Files::<Worker>::new());
     let mut store = store_with_split("sixteen letters.");
     worker.given(TaskId::map(0));
     served(&mut worker, &mut store);
@@ -199,7 +199,7 @@ fn a_reduce_reads_its_column_sorts_it_and_writes_a_line_for_every_key() {
 
 #[test]
 fn an_attempt_whose_split_is_gone_is_given_up() {
-    let (mut worker, mut store) = (worker(), Bench::<Store>::boot(&config(), &Files::<Store>::new()));
+    let (mut worker, mut store) = (worker(), Harness::<Store>::boot(&config(), &Files::<Store>::new()));
     worker.given(TaskId::map(0));
     served(&mut worker, &mut store);
     assert!(worker.noted(Note::GivenUp));
@@ -233,7 +233,7 @@ fn a_reduce_takes_a_missing_file_as_empty_and_a_torn_one_as_far_as_it_goes() {
         (Files::<Store>::new(), Note::IntermediateMissing, ""),
         ([(Chunk { file: name, index: 0 }, Bytes::from(torn))].into(), Note::IntermediateTorn, "sea 1\n"),
     ] {
-        let (mut worker, mut store) = (worker(), Bench::<Store>::boot(&config(), &disk));
+        let (mut worker, mut store) = (worker(), Harness::<Store>::boot(&config(), &disk));
         worker.given(TaskId::reduce(0));
         served(&mut worker, &mut store);
         let noted_early = worker.noted(note);
@@ -249,7 +249,7 @@ fn a_worker_that_crashed_takes_no_answer_meant_for_its_former_self() {
     let before = worker();
     let Some(Message::Ask { call }) = before.said().pop() else { panic!("it asks") };
     let disk = [(WorkerFile::Incarnation, WorkerContent::Incarnation(1))].into();
-    let mut after = Bench::<Worker>::boot(&config(), &disk);
+    let mut after = Harness::<Worker>::boot(&config(), &disk);
     after.hear(COORDINATOR, Message::Answer { call, answer: Answer::Run(assignment(TaskId::map(0))) });
     assert!(after.noted(Note::AnswerStale));
     assert_eq!((after.doing(), after.node.view().incarnation), (Doing::Asking, 2));
@@ -258,8 +258,8 @@ fn a_worker_that_crashed_takes_no_answer_meant_for_its_former_self() {
 #[test]
 fn a_worker_whose_disk_was_emptied_is_none_of_its_former_selves() {
     let disk = [(WorkerFile::Incarnation, WorkerContent::Incarnation(70))].into();
-    let before = Bench::<Worker>::boot(&config(), &disk).node.view().incarnation;
-    let mut after = Bench {
+    let before = Harness::<Worker>::boot(&config(), &disk).node.view().incarnation;
+    let mut after = Harness {
         node: Worker::boot(&config(), &Files::<Worker>::new()),
         at: Time::ZERO + Span::secs(1),
         effects: Vec::new(),

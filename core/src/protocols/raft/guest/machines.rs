@@ -74,10 +74,10 @@ const SPARE_RUNNING: usize = 5;
 const SAVE_EVERY: Span = Span::secs(5);
 
 /// The copies take at most about this many bytes; every second one is forgotten when they take more.
-const MOST_SAVED: u64 = 120 << 20;
+const MAX_SAVED_BYTES: u64 = 120 << 20;
 
 /// The answers take at most about this many bytes; the oldest are forgotten when they take more.
-const MOST_ANSWERED: u64 = 48 << 20;
+const MAX_ANSWER_BYTES: u64 = 48 << 20;
 
 impl Program {
     /// Creates the program whose file has this hash, and which `machine` runs. If `rewinds` is false, no answers and copies are cached: for
@@ -127,7 +127,7 @@ impl Program {
     }
 
     /// Inspects a process without changing it: delivers the encoded event `question` to a copy, and returns the records of its answer.
-    pub(super) fn tell(&self, process: &Process, at: Time, question: &Bytes) -> Vec<Record> {
+    pub(super) fn query(&self, process: &Process, at: Time, question: &Bytes) -> Vec<Record> {
         let mut instance = self.instance(process);
         let records = decode(&instance.save().restore().feed(at, question.as_slice()));
         self.cache.borrow_mut().add_running(process.chain(), instance);
@@ -159,8 +159,8 @@ impl Program {
 impl Cache {
     /// Removes and returns the running instance in the state `chain`; none if the cache has none.
     fn take_running(&mut self, chain: u64) -> Option<Box<dyn Instance>> {
-        let place = self.running.iter().position(|(cached, _)| *cached == chain)?;
-        Some(self.running.remove(place).1)
+        let position = self.running.iter().position(|(cached, _)| *cached == chain)?;
+        Some(self.running.remove(position).1)
     }
 
     /// Caches a running instance in the state `chain`, and drops the least recently used one if there are too many.
@@ -179,11 +179,11 @@ impl Cache {
     /// Adds a copy of a process's memory, and drops every second copy if they take too many bytes.
     fn add_copy(&mut self, chain: u64, saved: Rc<dyn Saved>) {
         self.saved.push_back((chain, saved));
-        if self.saved.iter().map(|(_, saved)| saved.bytes()).sum::<u64>() > MOST_SAVED {
-            let mut place = 0;
+        if self.saved.iter().map(|(_, saved)| saved.bytes()).sum::<u64>() > MAX_SAVED_BYTES {
+            let mut position = 0;
             self.saved.retain(|_| {
-                place += 1;
-                place % 2 == 0
+                position += 1;
+                position % 2 == 0
             });
         }
     }
@@ -198,7 +198,7 @@ impl Cache {
         self.answers.insert(chain, answer.clone());
         self.answer_sizes.push_back((chain, bytes));
         self.answer_bytes += bytes;
-        while self.answer_bytes > MOST_ANSWERED
+        while self.answer_bytes > MAX_ANSWER_BYTES
             && let Some((oldest, bytes)) = self.answer_sizes.pop_front()
         {
             self.answers.remove(&oldest);

@@ -11,7 +11,7 @@
 //! of its fields, and are missing in the [`View`] if those names are not recognised.
 //!
 //! A record has an operation `op`, three numbers `a`, `b` and `c`, and `data`. The operations are named `event::…` if they go to the guest,
-//! and `deed::…` if they come from it. An *answer* is the list of records that the guest writes for one event.
+//! and `report::…` if they come from it. An *answer* is the list of records that the guest writes for one event.
 //!
 //! [`Raft`]: super::Raft
 
@@ -23,13 +23,9 @@ mod record;
 mod seen;
 pub(crate) mod service;
 
+pub use crate::compat::protocols::raft_guest::*;
 pub use call::{Call, Sort};
 pub use machines::Program;
-
-/// The earlier name of [`GuestOptions`].
-pub use GuestOptions as Seating;
-/// The earlier name of [`WasmGuest`].
-pub use WasmGuest as Hosted;
 
 use super::host::{Config, File, HardState, Output, Request, SAVED_BY_GUEST, Timer};
 use super::log::{Command, Index, Log, Term};
@@ -46,7 +42,7 @@ use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
 use process::Process;
-use record::{Record, deed, encode, event};
+use record::{Record, encode, event, report};
 use serde::{Deserialize, Serialize};
 
 /// The options with which a guest is run. The default is for saved runs that have no options; new runs use [`GuestOptions::new`].
@@ -208,9 +204,9 @@ impl<C: Command> WasmGuest<C> {
     pub(crate) fn tell(&self, at: Time) -> [String; 2] {
         let mut texts = [String::new(), String::new()];
         // The guest answers `TELL` with two `TOLD` records: its state (`a` is 0) and its stacks (`a` is 1).
-        for record in self.process.tell(at, &encode(event::TELL, [0; 3], &[])) {
+        for record in self.process.query(at, &encode(event::TELL, [0; 3], &[])) {
             let is_stacks = record.a == 1;
-            if let (deed::TOLD, Some(text)) = (record.op, texts.get_mut(usize::from(is_stacks))) {
+            if let (report::TOLD, Some(text)) = (record.op, texts.get_mut(usize::from(is_stacks))) {
                 *text = record.data.text().into_owned();
             }
         }
@@ -266,7 +262,7 @@ impl<C: Command> WasmGuest<C> {
         for record in answer {
             if let Some(effect) = self.effect_of_record(record) {
                 out.effect(effect);
-            } else if record.op == deed::TIMER {
+            } else if record.op == report::TIMER {
                 // `a` is the time at which the guest wants to be woken, in microseconds.
                 let within = Time(record.a.unsigned_abs()).since(at);
                 out.set_timer(Timer::Wake, (within, within));
@@ -276,7 +272,7 @@ impl<C: Command> WasmGuest<C> {
         if !has_timer {
             out.cancel_timer(Timer::Wake);
         }
-        let printed = answer.iter().filter(|record| record.op == deed::TEXT);
+        let printed = answer.iter().filter(|record| record.op == report::TEXT);
         let printed: String = printed.map(|record| record.data.text()).collect();
         if let Some(why) = exit_reason(answer, &printed) {
             out.effect(Effect::Halt(why.into()));
@@ -338,7 +334,7 @@ impl<C: Command> WasmGuest<C> {
         let index = record.a.unsigned_abs();
         Some(match record.op {
             // The guest calls the server `a`, with the call number `b`. The data is the method, a zero byte and the arguments.
-            deed::REQUEST => {
+            report::REQUEST => {
                 let method_end = record.data.as_slice().iter().position(|byte| *byte == 0)? as u64;
                 let method = record.data.slice(0, method_end).text().as_ref().into();
                 let body = record.data.slice(method_end + 1, record.data.len());
@@ -354,34 +350,34 @@ impl<C: Command> WasmGuest<C> {
                 Effect::Send { to, body: Message::Guest(Rc::new(call)) }
             }
             // The guest answers the incoming call with the handle `b`.
-            deed::REPLY => {
-                let place = self.unanswered_calls.iter().position(|(handle, ..)| *handle == record.b)?;
-                let (_, to, call) = self.unanswered_calls.remove(place);
+            report::REPLY => {
+                let position = self.unanswered_calls.iter().position(|(handle, ..)| *handle == record.b)?;
+                let (_, to, call) = self.unanswered_calls.remove(position);
                 Effect::Send { to, body: Message::Guest(Rc::new(call.reply(record.data.clone()))) }
             }
             // `Start` has returned the index `a` and the term `b`. `c` is 1 if the guest leads.
-            deed::STARTED if record.c == 1 => {
+            report::STARTED if record.c == 1 => {
                 let term = Term(record.b.unsigned_abs());
                 self.started.retain(|(other, _)| *other != index);
                 self.started.push((index, term));
                 Effect::Output(Output::Accepted { index, term })
             }
-            deed::STARTED => Effect::Output(Output::NotLeader { leader: self.view.leader }),
+            report::STARTED => Effect::Output(Output::NotLeader { leader: self.view.leader }),
             // The guest delivers the command in the data at the index `a`.
-            deed::APPLIED => {
+            report::APPLIED => {
                 // The record has no term. Use the one that `Start` returned for this index, or else the one in the view's log, or else 0.
                 let known = self.started.iter().position(|(other, _)| *other == index);
-                let term = known.map(|place| self.started.remove(place).1);
+                let term = known.map(|position| self.started.remove(position).1);
                 let term = term.or_else(|| self.view.log.term_at(index)).unwrap_or_default();
                 Effect::Output(Output::Apply { index, term, command: C::of_text(&record.data.text())? })
             }
             // The guest delivers a snapshot whose last entry has the term `b`.
-            deed::INSTALLED => {
+            report::INSTALLED => {
                 let Snapshot { index, data, .. } = decode_snapshot(&record.data)?;
                 Effect::Output(Output::Snapshot { index, term: Term(record.b.unsigned_abs()), data })
             }
             // A `SAVED` record follows, which writes the snapshot and the state together.
-            deed::SAVED_SNAPSHOT => {
+            report::SAVED_SNAPSHOT => {
                 self.saved.snapshot = record.data.clone();
                 if self.options.service {
                     self.show_saved_snapshot();
@@ -389,7 +385,7 @@ impl<C: Command> WasmGuest<C> {
                 return None;
             }
             // The guest's own bytes go to the disk in the `snapshot` field of a `HardState`, marked by `SAVED_BY_GUEST`.
-            deed::SAVED => {
+            report::SAVED => {
                 self.saved.state = record.data.clone();
                 let View { current_term, voted_for, log, .. } = self.view.clone();
                 let file = Snapshot {
@@ -402,7 +398,7 @@ impl<C: Command> WasmGuest<C> {
                 let state = HardState { current_term, voted_for, log, snapshot: Some(Rc::new(file)) };
                 Effect::Write(vec![FileOp::Put(File::State, state)])
             }
-            deed::RETURNED => {
+            report::RETURNED => {
                 self.returned = service::Returned::of(record);
                 return None;
             }
@@ -416,10 +412,10 @@ fn exit_reason(answer: &[Record], printed: &str) -> Option<String> {
     let end = answer.iter().find(|record| record.is_the_end())?;
     Some(match end.op {
         // `EXIT`: the program ended itself, with the code `a`.
-        deed::EXIT if printed.trim().is_empty() => alloc::format!("the program ended with code {}", end.a),
-        deed::EXIT => printed.trim().into(),
+        report::EXIT if printed.trim().is_empty() => alloc::format!("the program ended with code {}", end.a),
+        report::EXIT => printed.trim().into(),
         // `SPENT`: it computed for too long without waiting. The data names the functions that it was in.
-        deed::SPENT => {
+        report::SPENT => {
             let stack = end.data.text();
             alloc::format!(
                 "the program went on without a pause and was stopped. It was in:\n{}",

@@ -64,8 +64,8 @@ impl Process {
     }
 
     /// Returns the program's answer to a question about its state. The process does not change.
-    pub(super) fn tell(&self, at: Time, question: &Bytes) -> Vec<Record> {
-        self.program.tell(self, at, question)
+    pub(super) fn query(&self, at: Time, question: &Bytes) -> Vec<Record> {
+        self.program.query(self, at, question)
     }
 }
 

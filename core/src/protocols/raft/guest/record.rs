@@ -20,7 +20,7 @@ pub(super) struct Record {
 impl Record {
     /// Returns true if this record ends the process.
     pub(super) fn is_the_end(&self) -> bool {
-        matches!(self.op, deed::EXIT | deed::SPENT | deed::BROKEN)
+        matches!(self.op, report::EXIT | report::SPENT | report::BROKEN)
     }
 }
 
@@ -49,7 +49,7 @@ pub(super) mod event {
 }
 
 /// The operations that a guest sends to the engine. Those from 200 on come from its Go runtime.
-pub(super) mod deed {
+pub(super) mod report {
     /// It calls a method of server `a`. `b` is the call's number; the data is the method, a zero and the arguments.
     pub(crate) const REQUEST: u8 = 1;
     /// It answers the call with the handle `b`.

@@ -3,11 +3,11 @@
 //! A *guest* is a user's own Raft program, which runs in place of our Raft.
 //! The *view* is its Raft state as the checkers and the page see it. `boot_id` identifies the current boot of the server.
 //!
-//! The guest reports what it does in *records*. A record has an operation (`deed::…`), the numbers `a` and `b`, and `data`.
+//! The guest reports what it does in *records*. A record has an operation (`report::…`), the numbers `a` and `b`, and `data`.
 
 use super::WasmGuest;
 use super::call::{Call, Sort};
-use super::record::{Record, deed};
+use super::record::{Record, report};
 use crate::node::NodeId;
 use crate::protocols::raft::log::{Command, Entry, Index, Log, Term};
 use crate::protocols::raft::snapshot::Snapshot;
@@ -71,10 +71,10 @@ impl<C: Command> WasmGuest<C> {
     /// Updates the view from a record about the guest's state, its log, or a delivered command or snapshot. Ignores other records.
     pub(super) fn update_view(&mut self, record: &Record) {
         match record.op {
-            deed::STATE => self.update_state(record),
-            deed::LOG => self.update_log(record),
+            report::STATE => self.update_state(record),
+            report::LOG => self.update_log(record),
             // The guest delivered the command in the data at the index `a`. `view.delivered` lists such commands, without terms.
-            deed::APPLIED => {
+            report::APPLIED => {
                 let index = record.a.unsigned_abs();
                 let delivered = self.view.delivered.get_or_insert_default();
                 // A command out of order is not added, so `last_applied` then differs from the end of `delivered`.
@@ -91,7 +91,7 @@ impl<C: Command> WasmGuest<C> {
                 self.mark_applied(index);
             }
             // The guest delivered a snapshot, so the list of delivered commands begins again after the snapshot's index.
-            deed::INSTALLED => {
+            report::INSTALLED => {
                 if let Some(snapshot) = super::decode_snapshot(&record.data) {
                     self.view.delivered = Some(Log::starting_after(snapshot.index, Term(0), 0));
                     self.mark_applied(snapshot.index);

@@ -3,7 +3,7 @@
 //! The server's Raft delivers its commands to the user's own code, so the engine sees no deliveries. Such a service is judged by what its
 //! clients are told. A *record* is what the guest writes about one thing that it did: an operation code, three numbers and data.
 
-use super::record::{Record, deed, encode, event};
+use super::record::{Record, encode, event, report};
 use super::{GuestOptions, WasmGuest};
 use crate::base::bytes::Bytes;
 use crate::base::time::Time;
@@ -46,7 +46,7 @@ pub(crate) enum Returned {
 }
 
 /// More than a cluster has clients.
-const MOST_CLIENTS: u64 = 32;
+const MAX_CLIENTS: u64 = 32;
 
 impl GuestOptions {
     /// Returns the options for a new run in which the guest is a whole key/value service.
@@ -83,7 +83,7 @@ impl<C: Command> WasmGuest<C> {
             // In MIT's tests all clerks share a process, so a counter in a global variable gives each its own id. To keep that true, the
             // guest first makes a number of unused clerks that is different for each client and boot.
             let client = u64::from(self.id.0) - self.peers.len() as u64;
-            let unused = client + MOST_CLIENTS * boots.saturating_sub(1);
+            let unused = client + MAX_CLIENTS * boots.saturating_sub(1);
             let boot = encode(event::BOOT_CLERK, [unused as i64, self.peers.len() as i64, 0], &[]);
             self.feed(at, boot, out);
         }
@@ -95,7 +95,7 @@ impl<C: Command> WasmGuest<C> {
 impl Returned {
     /// Reads the record in which the guest says what its `Clerk` has returned; none for any other record.
     pub(super) fn of(record: &Record) -> Option<Returned> {
-        (record.op == deed::RETURNED).then(|| match record.a {
+        (record.op == report::RETURNED).then(|| match record.a {
             0 => Returned::Ok(record.data.text().into_owned(), record.b.cast_unsigned()),
             1 => Returned::NoKey,
             2 => Returned::OtherVersion,

@@ -2,10 +2,10 @@
 
 use super::machines::{Instance, Machine, Program, Saved};
 use super::process::Process;
-use super::record::{deed, encode};
+use super::record::{encode, report};
 use super::{Bytes, Record, gob};
-use crate::base::chance::Chance;
 use crate::base::fingerprint::Fingerprint;
+use crate::base::rng::KeyedRng;
 use crate::base::time::Time;
 use alloc::boxed::Box;
 use alloc::format;
@@ -36,7 +36,7 @@ impl Instance for Running {
     fn feed(&mut self, at: Time, event: &[u8]) -> Vec<u8> {
         self.machine.fed.set(self.machine.fed.get() + 1);
         self.state = after(self.state, at, event);
-        let record = encode(deed::TEXT, [self.state as i64, 0, 0], &[]);
+        let record = encode(report::TEXT, [self.state as i64, 0, 0], &[]);
         [&(record.len() as u32).to_le_bytes(), record.as_slice()].concat()
     }
 
@@ -75,12 +75,12 @@ fn a_process_answers_alike_however_often_it_is_copied_branched_and_taken_up_agai
         // Each process with the state that it must have.
         let mut all: Vec<(Process, u64, Time)> =
             (0..4).map(|seed| (Process::new(program.clone(), seed), seed.into(), Time::ZERO)).collect();
-        let chance = Chance::new(7);
+        let rng = KeyedRng::new(7);
         for turn in 0..3_000 {
-            let draw = |n, most| chance.key(turn).key(n).below(most);
-            let place = draw(1, all.len() as u32) as usize;
+            let draw = |n, max| rng.key(turn).key(n).below(max);
+            let index = draw(1, all.len() as u32) as usize;
             if draw(2, 20) == 0 {
-                let copy = all[place].clone();
+                let copy = all[index].clone();
                 let over = draw(3, all.len() as u32) as usize;
                 if all.len() < 12 {
                     all.push(copy)
@@ -89,7 +89,7 @@ fn a_process_answers_alike_however_often_it_is_copied_branched_and_taken_up_agai
                 }
                 continue;
             }
-            let (process, state, now) = &mut all[place];
+            let (process, state, now) = &mut all[index];
             *now = Time(now.0 + u64::from(draw(4, 400_000)));
             // Few different events, so that branches often go on alike.
             let event = Bytes::new(&[draw(5, 3) as u8]);
@@ -111,8 +111,8 @@ fn going_back_and_forth_runs_nothing_and_asking_changes_nothing() {
     let (first, fed) = (run(), machine.fed.get());
     assert!(run() == first && machine.fed.get() == fed);
     let question = Bytes::new(&[1]);
-    let told = first.tell(Time(0), &question);
-    assert_eq!(first.tell(Time(0), &question), told);
+    let told = first.query(Time(0), &question);
+    assert_eq!(first.query(Time(0), &question), told);
     assert!(run() == first && machine.fed.get() == fed + 2);
 }
 
@@ -155,11 +155,11 @@ fn what_is_no_message_has_no_fields_and_does_no_harm() {
     for length in 0..whole.len() {
         assert_eq!(gob::fields(&whole[..length]), None);
     }
-    let chance = Chance::new(1);
+    let rng = KeyedRng::new(1);
     for turn in 0..20_000 {
         let mut other = whole.clone();
-        for change in 0..=chance.key(turn).below(3) {
-            let draw = chance.key(turn).key(change.into());
+        for change in 0..=rng.key(turn).below(3) {
+            let draw = rng.key(turn).key(change.into());
             other[draw.key(1).below(whole.len() as u32) as usize] = draw.key(2).below(256) as u8;
         }
         drop(gob::fields(&other));

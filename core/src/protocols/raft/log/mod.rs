@@ -31,7 +31,7 @@ impl fmt::Display for Term {
 pub type Index = u64;
 
 /// The highest index that is accepted from outside, so that adding 1 to an index never overflows.
-pub(super) const LONGEST: Index = 1 << 62;
+pub(super) const MAX_INDEX: Index = 1 << 62;
 
 /// A command for the replicated state machine. Raft does not look inside it.
 pub trait Command: Clone + Debug + Eq + Serialize + DeserializeOwned + 'static {
@@ -418,8 +418,8 @@ fn far_ancestor<C>(before: &Rc<Link<C>>, root: Index) -> Option<Rc<Link<C>>> {
     let over = before.jump.as_ref();
     let over_twice = over.and_then(|over| over.jump.as_ref());
     // Returns the log index that a jump pointer leads to.
-    let place = |link: Option<&Rc<Link<C>>>| link.map_or(root, |link| link.index);
-    if before.index - place(over) == place(over) - place(over_twice) {
+    let position = |link: Option<&Rc<Link<C>>>| link.map_or(root, |link| link.index);
+    if before.index - position(over) == position(over) - position(over_twice) {
         over_twice.cloned()
     } else {
         Some(before.clone())
@@ -473,13 +473,13 @@ impl<C: Serialize> Serialize for Log<C> {
     }
 }
 
-/// Reads the human-readable form of a log, which may be untrusted. Fails if its terms decrease, or if its base index exceeds `LONGEST`.
+/// Reads the human-readable form of a log, which may be untrusted. Fails if its terms decrease, or if its base index exceeds `MAX_INDEX`.
 impl<'de, C: Command> Deserialize<'de> for Log<C> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         type Parts<C> = (Index, Term, u64, Option<Rc<Members>>, Vec<Entry<C>>);
         let (index, term, chain, members, entries) = Parts::<C>::deserialize(deserializer)?;
         let terms = [term].into_iter().chain(entries.iter().map(|entry| entry.term));
-        if index > LONGEST || !terms.is_sorted() {
+        if index > MAX_INDEX || !terms.is_sorted() {
             return Err(D::Error::custom("no log begins or goes on like this"));
         }
         let mut log = Log::starting_after(index, term, chain).with_members(members);

@@ -4,8 +4,8 @@ use super::*;
 
 fn log(terms: &[u64]) -> Log<u64> {
     let mut log = Log::new();
-    for (place, &term) in terms.iter().enumerate() {
-        log.push(Entry::of(Term(term), place as u64));
+    for (position, &term) in terms.iter().enumerate() {
+        log.push(Entry::of(Term(term), position as u64));
     }
     log
 }

@@ -165,9 +165,9 @@ fn every_sort_of_message_has_a_class_of_its_own_and_replies_are_known_as_such() 
         (pre_vote(1, true), true),
         (Message::TimeoutNow { term: Term(1) }, false),
     ];
-    for (place, (message, is_reply)) in (0..).zip(&kinds) {
+    for (position, (message, is_reply)) in (0..).zip(&kinds) {
         let kind = message.kind();
-        assert_eq!((kind.class, kind.is_reply), (place, *is_reply), "{message:?}");
+        assert_eq!((kind.class, kind.is_reply), (position, *is_reply), "{message:?}");
     }
 }
 

@@ -52,8 +52,8 @@ pub(super) fn saved(term: u64, log_terms: &[u64]) -> HardState<u64> {
 /// Returns a log whose entries have these terms. Logs with equal first terms also have equal first entries.
 pub(super) fn log(terms: &[u64]) -> Log<u64> {
     let mut log = Log::new();
-    for (place, &term) in (1..).zip(terms) {
-        log.push(Entry::of(Term(term), term.wrapping_mul(1_000) + place));
+    for (position, &term) in (1..).zip(terms) {
+        log.push(Entry::of(Term(term), term.wrapping_mul(1_000) + position));
     }
     log
 }

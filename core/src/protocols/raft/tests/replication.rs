@@ -282,12 +282,12 @@ fn a_follower_is_repaired_in_one_exchange_for_each_conflicting_term_however_long
     let part = |term: u64| core::iter::repeat_n(term, 100);
     let leaders: Vec<u64> = part(1).chain(part(2)).chain(part(10)).collect();
     let others: Vec<u64> = part(1).chain(part(3)).chain(part(4)).chain(part(5)).collect();
-    for (rules, most) in [(Rules::ALL, 20), (Rules::ALL.without(Rule::FastBackup), u32::MAX)] {
+    for (rules, max) in [(Rules::ALL, 20), (Rules::ALL.without(Rule::FastBackup), u32::MAX)] {
         let mut servers = cluster(&[&leaders, &others, &leaders]);
         servers.servers = servers.servers.into_iter().map(|server| server.keeping(rules)).collect();
         servers.elect(S1);
         assert_eq!(servers.log_terms(S2), leaders);
-        assert!(servers.delivered <= most, "{} messages", servers.delivered);
+        assert!(servers.delivered <= max, "{} messages", servers.delivered);
         assert!(rules == Rules::ALL || servers.delivered > 200, "{} messages", servers.delivered);
     }
 }

@@ -4,13 +4,13 @@
 
 use super::cluster::{Cluster, cluster, spares};
 use super::*;
-use crate::base::chance::Chance;
+use crate::base::rng::KeyedRng;
 use alloc::collections::BTreeMap;
 use alloc::format;
 
 /// An observer that checks the safety properties. It remembers what it has seen of all servers.
 #[derive(Default)]
-struct Onlooker {
+struct Observer {
     leaders: BTreeMap<Term, NodeId>,
     applied: BTreeMap<Index, Entry<u64>>,
     /// The highest commit index of any server so far.
@@ -22,7 +22,7 @@ struct Onlooker {
     read: u32,
 }
 
-impl Onlooker {
+impl Observer {
     fn look(&mut self, servers: &Cluster) {
         for server in &servers.servers {
             let view = server.raft.view();
@@ -65,7 +65,7 @@ impl Onlooker {
 }
 
 /// Causes one random event in the cluster, drawn from `now`.
-fn weather(servers: &mut Cluster, onlooker: &mut Onlooker, now: Chance, n: u64) {
+fn weather(servers: &mut Cluster, observer: &mut Observer, now: KeyedRng, n: u64) {
     let passed = u64::from(now.key(5).below(20));
     servers.servers.iter_mut().for_each(|server| _ = server.waits(passed));
     let someone = NodeId(now.key(1).below(servers.servers.len() as u32) as u16);
@@ -74,7 +74,7 @@ fn weather(servers: &mut Cluster, onlooker: &mut Onlooker, now: Chance, n: u64) 
         1..=7 => servers.heartbeat(someone),
         8..=17 => servers.propose(someone, n),
         18 => {
-            onlooker.asked.insert(n, onlooker.committed);
+            observer.asked.insert(n, observer.committed);
             servers.tell(someone, Input::Call { request: Request::Read { read: n }, key: 0 });
         }
         19 => match now.key(6).below(8) {
@@ -84,7 +84,7 @@ fn weather(servers: &mut Cluster, onlooker: &mut Onlooker, now: Chance, n: u64) 
             }
             1 => servers.tell(someone, Input::Timer(Timer::Transfer)),
             2 => servers.tell(someone, Input::Timer(Timer::Quorum)),
-            _ if onlooker.without_snapshots => {}
+            _ if observer.without_snapshots => {}
             _ => {
                 let index = servers.at(someone).host;
                 let data = format!("all up to {index}").as_str().into();
@@ -117,8 +117,8 @@ fn in_any_weather_there_is_one_leader_a_term_and_nobody_applies_anything_else() 
     for seed in 0..150 {
         let of = if seed % 3 == 0 { 5 } else { 3 };
         let mut servers = cluster(&[[].as_slice(); 5][..of]);
-        let mut onlooker = Onlooker { without_snapshots: seed % 2 == 0, ..Onlooker::default() };
-        let drawn = Chance::new(seed).key(u64::MAX);
+        let mut observer = Observer { without_snapshots: seed % 2 == 0, ..Observer::default() };
+        let drawn = KeyedRng::new(seed).key(u64::MAX);
         for server in &mut servers.servers {
             server.told(|config| {
                 config.pre_vote = drawn.key(1).below(4) == 0;
@@ -128,36 +128,36 @@ fn in_any_weather_there_is_one_leader_a_term_and_nobody_applies_anything_else() 
             });
         }
         for n in 0..1_000 {
-            weather(&mut servers, &mut onlooker, Chance::new(seed).key(n), n);
-            onlooker.look(&servers);
+            weather(&mut servers, &mut observer, KeyedRng::new(seed).key(n), n);
+            observer.look(&servers);
             let snapshots = |server: &Server| {
                 server.handed_out().iter().filter(|output| matches!(output, Output::Snapshot { .. })).count()
             };
             installed += servers.servers.iter().map(snapshots).sum::<usize>();
             servers.servers.iter_mut().for_each(|server| server.did.clear());
         }
-        reads += onlooker.read;
-        applied += onlooker.applied.len();
-        leaders += onlooker.leaders.len();
+        reads += observer.read;
+        applied += observer.applied.len();
+        leaders += observer.leaders.len();
         // Once the faults stop, a leader is elected and all servers end up with its log.
         servers.cut.clear();
         for id in (0..of as u16).map(NodeId) {
             servers.heartbeat(id);
         }
         servers.settle();
-        let standing = (0..of as u16).map(NodeId).cycle().take(40).find(|&id| {
+        let leadership = (0..of as u16).map(NodeId).cycle().take(40).find(|&id| {
             servers.servers.iter_mut().for_each(|server| _ = server.waits(1_000));
             servers.times_out(id);
             servers.settle();
             servers.at(id).leads()
         });
-        let leader = standing.expect("somebody wins");
+        let leader = leadership.expect("somebody wins");
         servers.propose(leader, 9_999);
         for _ in 0..3 {
             servers.heartbeat(leader);
             servers.settle();
         }
-        onlooker.look(&servers);
+        observer.look(&servers);
         let view = servers.at(leader).raft.view();
         for server in &servers.servers {
             assert_eq!(server.raft.hard.log.chain(), view.log.chain());
@@ -175,25 +175,25 @@ fn in_any_weather_the_members_can_change() {
     let (mut changed, mut applied, mut leaders) = (0, 0, 0);
     for seed in 0..300 {
         let mut servers = spares(6, 3);
-        let mut onlooker = Onlooker::default();
+        let mut observer = Observer::default();
         for n in 0..1_500 {
-            let now = Chance::new(seed).key(n);
+            let now = KeyedRng::new(seed).key(n);
             if now.key(8).below(20) == 0 {
                 let some = |id: &NodeId| now.key(9).key(u64::from(id.0)).below(2) == 0;
                 let voters = (0..6).map(NodeId).filter(some).collect();
                 let (someone, joint) = (NodeId(now.key(10).below(6) as u16), now.key(11).below(2) == 0);
                 servers.tell(someone, Input::Call { request: Request::Change { voters, joint }, key: 0 });
             }
-            weather(&mut servers, &mut onlooker, now, n);
-            onlooker.look(&servers);
+            weather(&mut servers, &mut observer, now, n);
+            observer.look(&servers);
             let members = |server: &Server| {
                 server.handed_out().iter().filter(|output| matches!(output, Output::Members { .. })).count()
             };
             changed += servers.servers.iter().map(members).sum::<usize>();
             servers.servers.iter_mut().for_each(|server| server.did.clear());
         }
-        applied += onlooker.applied.len();
-        leaders += onlooker.leaders.len();
+        applied += observer.applied.len();
+        leaders += observer.leaders.len();
     }
     assert!(
         changed > 300 && applied > 3_000 && leaders > 600,

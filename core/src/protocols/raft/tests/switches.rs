@@ -4,7 +4,7 @@
 use super::cluster::cluster;
 use super::rules::Named;
 use super::*;
-use crate::base::chance::Chance;
+use crate::base::rng::KeyedRng;
 use alloc::rc::Rc;
 
 /// Returns true if, under these rules, the failure happens that the rule `without` prevents.
@@ -276,11 +276,11 @@ fn the_rules_that_everybody_speaks_of_have_the_names_that_everybody_uses() {
 }
 
 /// Returns a random message. Most of its values are close to plausible ones.
-fn nonsense(chance: Chance) -> Message<u64> {
-    let draw = |key, below| u64::from(chance.key(key).below(below));
+fn nonsense(rng: KeyedRng) -> Message<u64> {
+    let draw = |key, below| u64::from(rng.key(key).below(below));
     let index = |key| if draw(key + 50, 40) == 0 { u64::MAX } else { draw(key, 9) };
     let term = |key| if draw(key + 50, 2_000) == 0 { u64::MAX } else { draw(key, 6) + draw(90, 40) };
-    let terms: Vec<u64> = (0..draw(1, 8)).map(|place| term(10 + place)).collect();
+    let terms: Vec<u64> = (0..draw(1, 8)).map(|position| term(10 + position)).collect();
     match draw(2, 14) {
         0 => request_vote(term(3), index(4), term(5)),
         1 => vote(term(3), draw(4, 2) == 0),
@@ -333,26 +333,26 @@ fn nonsense(chance: Chance) -> Message<u64> {
 #[test]
 fn whatever_arrives_under_whatever_rules_no_server_panics_or_floods_the_network() {
     for seed in 0..300 {
-        let chance = Chance::new(seed);
-        let off = |rules: Rules, &rule: &Rule| match chance.key(1).key(rule as u64).below(4) {
+        let rng = KeyedRng::new(seed);
+        let off = |rules: Rules, &rule: &Rule| match rng.key(1).key(rule as u64).below(4) {
             0 => rules.without(rule),
             _ => rules,
         };
-        let of = [1, 3, 4, 5][chance.key(2).below(4) as usize];
+        let of = [1, 3, 4, 5][rng.key(2).below(4) as usize];
         let mut server =
             follower(S1, of, saved(2, &[1, 1, 2])).keeping(Rule::ALL.iter().fold(Rules::ALL, off));
         server.told(|config| {
-            config.pre_vote = chance.key(4).below(2) == 0;
-            config.check_quorum = chance.key(5).below(2) == 0;
-            config.lease_drift = (chance.key(6).below(2) == 0).then_some(chance.key(7).below(2_000_000));
-            config.snapshot_chunk = (chance.key(8).below(2) == 0).then_some(chance.key(9).below(6));
-            config.entries_per_message = (chance.key(11).below(2) == 0).then_some(chance.key(12).below(3));
+            config.pre_vote = rng.key(4).below(2) == 0;
+            config.check_quorum = rng.key(5).below(2) == 0;
+            config.lease_drift = (rng.key(6).below(2) == 0).then_some(rng.key(7).below(2_000_000));
+            config.snapshot_chunk = (rng.key(8).below(2) == 0).then_some(rng.key(9).below(6));
+            config.entries_per_message = (rng.key(11).below(2) == 0).then_some(rng.key(12).below(3));
             config.lease_look =
-                (chance.key(13).below(2) == 0).then_some(Span::millis(chance.key(14).below(400).into()));
+                (rng.key(13).below(2) == 0).then_some(Span::millis(rng.key(14).below(400).into()));
         });
         for n in 0..300 {
-            server.waits(u64::from(chance.key(10).key(n).below(80)));
-            let now = chance.key(3).key(n);
+            server.waits(u64::from(rng.key(10).key(n).below(80)));
+            let now = rng.key(3).key(n);
             match now.below(12) {
                 0 => server.times_out(),
                 1 => server.heartbeat_is_due(),

@@ -1,6 +1,6 @@
 //! One node of the small simulator, with its disk.
 
-use crate::base::chance::Chance;
+use crate::base::rng::KeyedRng;
 use crate::base::time::Time;
 use crate::node::{Batch, Content, Effect, FileOp, Files, Input, Node};
 use crate::protocols::mapreduce::*;
@@ -53,16 +53,16 @@ impl<N: Node<Message = Message, Timer = Timer, Config = Config>> Machine<N> {
 
     /// Crashes the node: writes that are not durable are lost. A put of any size may be cut short, which is more damage than a
     /// real disk may do.
-    pub(super) fn crash(&mut self, now: Time, chance: Chance) {
+    pub(super) fn crash(&mut self, now: Time, rng: KeyedRng) {
         self.complete(now);
         if let Some((_, batch)) = self.pending.pop_front() {
-            let whole = chance.key(1).below(4) as usize;
-            for (place, op) in batch.into_iter().enumerate() {
+            let whole = rng.key(1).below(4) as usize;
+            for (index, op) in batch.into_iter().enumerate() {
                 match op {
-                    FileOp::Put(..) if place < whole => self.enact(op),
+                    FileOp::Put(..) if index < whole => self.enact(op),
                     FileOp::Put(file, content) => {
                         if let Some(len) = content.bytes() {
-                            let kept = chance.key(2).below(len as u32 + 1);
+                            let kept = rng.key(2).below(len as u32 + 1);
                             self.enact(FileOp::Put(file, content.prefix(u64::from(kept))));
                         }
                         break;

@@ -4,7 +4,7 @@
 
 mod machine;
 
-use crate::base::chance::{Chance, Ratio};
+use crate::base::rng::{KeyedRng, Ratio};
 use crate::base::time::{Span, Time};
 use crate::node::{Effect, FileOp, Input, Node, NodeId};
 use crate::protocols::mapreduce::*;
@@ -85,8 +85,8 @@ pub(crate) struct Simulator {
     pub(crate) outputs: Vec<Output>,
     pub(crate) notes: BTreeSet<Note>,
     pub(crate) steps: u64,
-    chance: Chance,
-    agenda: BTreeMap<(Time, u64), Event>,
+    rng: KeyedRng,
+    schedule: BTreeMap<(Time, u64), Event>,
     tickets: u64,
     coordinator: Machine<Coordinator>,
     store: Machine<Store>,
@@ -102,8 +102,8 @@ impl Simulator {
             outputs: Vec::new(),
             notes: BTreeSet::new(),
             steps: 0,
-            chance: Chance::new(seed),
-            agenda: BTreeMap::new(),
+            rng: KeyedRng::new(seed),
+            schedule: BTreeMap::new(),
             tickets: 0,
             coordinator: Machine::new(config),
             store: Machine::new(config),
@@ -130,7 +130,7 @@ impl Simulator {
     }
 
     pub(crate) fn wipe_store(&mut self) {
-        self.store.crash(self.now, self.chance);
+        self.store.crash(self.now, self.rng);
         self.store.files.clear();
         self.restart(STORE, Span::ZERO);
     }
@@ -138,7 +138,7 @@ impl Simulator {
     /// Crashes a worker and wipes its disk.
     pub(crate) fn wipe(&mut self, node: NodeId) {
         let machine = &mut self.workers[node.index() - 2];
-        machine.crash(self.now, self.chance);
+        machine.crash(self.now, self.rng);
         machine.files.clear();
     }
 
@@ -157,7 +157,7 @@ impl Simulator {
 
     /// Handles all events up to and including the time `until`.
     pub(crate) fn run_until(&mut self, until: Time, watch: &mut dyn FnMut(Seen<'_>)) {
-        while let Some(entry) = self.agenda.first_entry().filter(|entry| entry.key().0 <= until) {
+        while let Some(entry) = self.schedule.first_entry().filter(|entry| entry.key().0 <= until) {
             let ((at, _), event) = entry.remove_entry();
             self.now = at;
             self.take(event, watch);
@@ -176,7 +176,7 @@ impl Simulator {
             if self.now.since(began) > Span::secs(120) {
                 return None;
             }
-            let ((at, _), event) = self.agenda.pop_first()?;
+            let ((at, _), event) = self.schedule.pop_first()?;
             self.now = at;
             self.take(event, &mut |_| {});
         }
@@ -216,11 +216,11 @@ impl Simulator {
 
     fn schedule(&mut self, after: Span, event: Event) {
         self.tickets += 1;
-        self.agenda.insert((self.now + after, self.tickets), event);
+        self.schedule.insert((self.now + after, self.tickets), event);
     }
 
     fn take(&mut self, event: Event, watch: &mut dyn FnMut(Seen<'_>)) {
-        let chance = self.chance.key(self.tickets);
+        let rng = self.rng.key(self.tickets);
         match event {
             Event::Boot(node) => self.step(node, Given::Boot, watch),
             Event::Crash(node) => {
@@ -228,9 +228,9 @@ impl Simulator {
                 let now = self.now;
                 self.steps += 1;
                 match node {
-                    COORDINATOR => self.coordinator.crash(now, chance),
-                    STORE => self.store.crash(now, chance),
-                    _ => self.workers[node.index() - 2].crash(now, chance),
+                    COORDINATOR => self.coordinator.crash(now, rng),
+                    STORE => self.store.crash(now, rng),
+                    _ => self.workers[node.index() - 2].crash(now, rng),
                 }
                 if node == COORDINATOR {
                     let (before, store) = (coordinator.as_ref(), store.as_ref());
@@ -280,19 +280,19 @@ impl Simulator {
 
     fn post(&mut self, from: NodeId, to: NodeId, body: Message) {
         self.tickets += 1;
-        let chance = self.chance.key(7).key(self.tickets);
-        if (self.lose)(from, to, &body) || chance.key(1).happens(self.weather.loss) {
+        let rng = self.rng.key(7).key(self.tickets);
+        if (self.lose)(from, to, &body) || rng.key(1).happens(self.weather.loss) {
             return;
         }
-        let copies = if chance.key(2).happens(self.weather.duplication) { 2 } else { 1 };
+        let copies = if rng.key(2).happens(self.weather.duplication) { 2 } else { 1 };
         for copy in 0..copies {
-            let chance = chance.key(3 + copy);
-            let held = if chance.key(1).happens(self.weather.delay) {
-                chance.key(2).within((Span::ZERO, Span::secs(15)))
+            let rng = rng.key(3 + copy);
+            let held = if rng.key(1).happens(self.weather.delay) {
+                rng.key(2).within((Span::ZERO, Span::secs(15)))
             } else {
                 Span::ZERO
             };
-            let after = chance.key(3).within(self.weather.latency) + held;
+            let after = rng.key(3).within(self.weather.latency) + held;
             self.schedule(after, Event::Arrive { from, to, body: body.clone() });
         }
     }
@@ -368,7 +368,7 @@ impl Simulator {
             match effect {
                 Effect::Write(batch) => {
                     self.tickets += 1;
-                    let latency = self.chance.key(8).key(self.tickets).within(self.weather.disk);
+                    let latency = self.rng.key(8).key(self.tickets).within(self.weather.disk);
                     let machine = self.machine(node);
                     let free = machine.pending.back().map_or(now, |(done, _)| *done);
                     machine.pending.push_back((free + latency, batch));
@@ -384,7 +384,7 @@ impl Simulator {
                     }
                 }
                 Effect::SetTimer { which, within } => {
-                    let delay = self.chance.key(9).key(self.tickets).within(within);
+                    let delay = self.rng.key(9).key(self.tickets).within(within);
                     self.schedule(delay, Event::Alarm { node, timer: which, ticket: self.tickets + 1 });
                     let ticket = self.tickets;
                     self.machine(node).armed.insert(which, ticket);

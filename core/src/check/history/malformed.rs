@@ -35,7 +35,7 @@ impl Malformed {
 }
 
 /// Rewrites an error of the JSON reader without the names of Rust's types.
-pub(super) fn in_plain_words(error: &str) -> String {
+pub(super) fn without_type_names(error: &str) -> String {
     let error = error.split(" at line ").next().unwrap_or_default();
     let error = error
         .replace("invalid type: ", "")
@@ -56,8 +56,8 @@ pub(super) fn in_plain_words(error: &str) -> String {
 
 /// Cuts a text after 200 characters, so that a message which quotes a file stays readable.
 pub(super) fn short(mut text: String) -> String {
-    const LONGEST: usize = 200;
-    if let Some((end, _)) = text.char_indices().nth(LONGEST) {
+    const MAX_CHARS: usize = 200;
+    if let Some((end, _)) = text.char_indices().nth(MAX_CHARS) {
         text.truncate(end);
         text.push('…');
     }

@@ -89,10 +89,10 @@ fn counted(world: &World<Member>, limits: Limits) -> Vec<u32> {
 
 fn searched(world: &World<Member>, limits: Limits) -> Vec<u32> {
     let upto = |depth| {
-        let mut orders = Orders::new(world, Limits { depth, ..limits }, (), |_| Part::MayCrash);
-        while !orders.advance(1_000) {}
-        assert!(orders.progress().complete);
-        orders.progress().states
+        let mut explorer = ModelChecker::new(world, Limits { depth, ..limits }, (), |_| Part::MayCrash);
+        while !explorer.advance(1_000) {}
+        assert!(explorer.progress().complete);
+        explorer.progress().states
     };
     (1..=limits.depth).map(upto).collect()
 }
@@ -113,16 +113,16 @@ fn what_is_limited_happens_so_often_and_no_more() {
     let world = still(three());
     for (crashes, states) in [(0, 1), (1, 1 + 4), (2, 1 + 4 + 7)] {
         let limits = Limits { depth: 99, alarms: Some(0), crashes: Some(crashes), ..Limits::default() };
-        let mut orders = Orders::new(&world, limits, (), |_| Part::MayCrash);
-        while !orders.advance(1_000) {}
-        let progress = orders.progress();
+        let mut explorer = ModelChecker::new(&world, limits, (), |_| Part::MayCrash);
+        while !explorer.advance(1_000) {}
+        let progress = explorer.progress();
         assert!(progress.complete && progress.depth < 99, "{progress:?}");
         assert_eq!(progress.states, states, "at most {crashes} crashes");
     }
 }
 
 /// Searches a run of three servers from this moment, and returns what it finds.
-fn found(config: Config, acts: &[(u64, Act)], at: u64, limits: Limits) -> Option<Found> {
+fn found(config: Config, acts: &[(u64, Act)], at: u64, limits: Limits) -> Option<Counterexample> {
     let mut run: Timeline<Watch> = Timeline::open(config).expect("it is a cluster");
     let go = |at: u64| Target { at: Time(at * 1_000), step: None };
     for (at, act) in acts {
@@ -158,18 +158,18 @@ fn a_rule_that_is_off_breaks_a_property_in_the_search_and_in_the_run() {
             let without = without.iter().map(|&rule| rule.into()).collect();
             Config { clients: 1, without, ..three() }
         };
-        let way = found(config(&[rule]), &[(1_300, load())], 1_507, limits).expect(rule);
+        let path = found(config(&[rule]), &[(1_300, load())], 1_507, limits).expect(rule);
         assert_eq!(
-            (way.violation.property, way.events.len()),
+            (path.violation.property, path.events.len()),
             (property, events),
             "{rule}: {}",
-            way.violation
+            path.violation
         );
         // The script alone gives the same run.
-        let saved = Target { at: way.script.saved.at, step: Some(way.script.saved.step) };
-        let mut run = Timeline::from_script(way.script).expect("it is a run");
+        let saved = Target { at: path.script.saved.at, step: Some(path.script.saved.step) };
+        let mut run = Timeline::from_saved_run(path.script).expect("it is a run");
         run.seek(saved, &mut || true);
-        assert_eq!(run.subject().verdicts().of(property), Some(&way.violation));
+        assert_eq!(run.subject().verdicts().of(property), Some(&path.violation));
     }
 }
 

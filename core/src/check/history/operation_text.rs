@@ -16,18 +16,18 @@
 use crate::check::linearizable::{Call, Reply, Value};
 
 /// The forms that are understood, for an error.
-pub(super) const FORMS: &str = "get('k') -> ('v', '1', 'OK'), put('k', 'v', '0') -> ('OK'), get('k') -> 'v', \
+pub(super) const FORMATS: &str = "get('k') -> ('v', '1', 'OK'), put('k', 'v', '0') -> ('OK'), get('k') -> 'v', \
      put('k', 'v') and append('k', 'v')";
 
 /// An operation as its description tells it.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Told {
+pub(super) struct ParsedOperation {
     pub(super) key: Value,
     pub(super) call: Call,
     pub(super) reply: Reply,
 }
 
-impl Told {
+impl ParsedOperation {
     /// Returns true if the operation belongs to the store with versions.
     pub(super) fn has_version(&self) -> bool {
         // `Call::Put` is a put with a version; a plain put is a `Call::Write`. Only `ErrNoKey` gives a read `Value(None)`.
@@ -37,24 +37,24 @@ impl Told {
 }
 
 /// Parses the description of an operation, such as `get('x') -> 'ab'`; none if it is not understood.
-pub(super) fn read(text: &str) -> Option<Told> {
+pub(super) fn read(text: &str) -> Option<ParsedOperation> {
     let (name, rest) = text.trim().split_once('(')?;
     match name {
         "get" | "Get" => get(rest),
         "put" | "Put" => put_at_version(rest).or_else(|| {
             let (key, value) = key_and_value(rest.strip_suffix(')')?)?;
-            Some(Told { key, call: Call::Write(Some(value.into())), reply: Reply::Done })
+            Some(ParsedOperation { key, call: Call::Write(Some(value.into())), reply: Reply::Done })
         }),
         "append" | "Append" => {
             let (key, value) = key_and_value(rest.strip_suffix(')')?)?;
-            Some(Told { key, call: Call::Append(value.into()), reply: Reply::Done })
+            Some(ParsedOperation { key, call: Call::Append(value.into()), reply: Reply::Done })
         }
         _ => None,
     }
 }
 
 /// Parses what follows `get(`: `'x') -> ('a', '1', 'OK')`, `'x') -> 'a'`, or `) -> 'a'` for an object without keys.
-fn get(text: &str) -> Option<Told> {
+fn get(text: &str) -> Option<ParsedOperation> {
     let (key, answer) = split_exactly_once(text, ") -> ")?;
     let key = if key.is_empty() { None } else { Some(unquoted(key).into()) };
     let with_version = answer.strip_prefix('(').and_then(|inside| {
@@ -69,11 +69,11 @@ fn get(text: &str) -> Option<Told> {
         None if answer.starts_with('(') => return None,
         None => Reply::Value(Some(unquoted(answer).into())),
     };
-    Some(Told { key, call: Call::Read, reply })
+    Some(ParsedOperation { key, call: Call::Read, reply })
 }
 
 /// Parses what follows `put(` in a put with a version: `'x', 'a', '0') -> ('OK')`. Returns none for any other form.
-fn put_at_version(text: &str) -> Option<Told> {
+fn put_at_version(text: &str) -> Option<ParsedOperation> {
     let (arguments, error) = text.rsplit_once(") -> ")?;
     let reply = match unquoted(error.trim_matches(['(', ')'])) {
         "OK" => Reply::Done,
@@ -84,7 +84,7 @@ fn put_at_version(text: &str) -> Option<Told> {
     };
     let (rest, version) = arguments.rsplit_once(", ")?;
     let (key, value) = key_and_value(rest)?;
-    Some(Told { key, call: Call::Put(Some(value.into()), unquoted(version).parse().ok()?), reply })
+    Some(ParsedOperation { key, call: Call::Put(Some(value.into()), unquoted(version).parse().ok()?), reply })
 }
 
 /// Parses `'x', 'a'` into the key and the value, or `'a'` into no key and the value. None if the text is ambiguous or not quoted.

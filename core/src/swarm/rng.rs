@@ -1,25 +1,25 @@
 //! Random draws, one after the other, from a keyed source.
 
-use crate::base::chance::{Chance, Ratio};
+use crate::base::rng::{KeyedRng, Ratio};
 use crate::base::time::Span;
 
 /// A source of random numbers that numbers its draws.
 #[derive(Clone, Debug)]
-pub struct Dice {
-    chance: Chance,
+pub struct Rng {
+    keyed: KeyedRng,
     drawn: u64,
 }
 
-impl Dice {
+impl Rng {
     /// Creates a sequence of draws from `seed`. Each value of `purpose` gives a separate sequence, so one use does not affect another.
-    pub fn new(seed: u64, purpose: u64) -> Dice {
-        Dice { chance: Chance::new(seed).key(purpose), drawn: 0 }
+    pub fn new(seed: u64, purpose: u64) -> Rng {
+        Rng { keyed: KeyedRng::new(seed).key(purpose), drawn: 0 }
     }
 
     /// Counts one more draw and returns its random source, which depends only on the seed, the purpose and the draw's number.
-    fn next(&mut self) -> Chance {
+    fn next(&mut self) -> KeyedRng {
         self.drawn += 1;
-        self.chance.key(self.drawn)
+        self.keyed.key(self.drawn)
     }
 
     /// Returns a uniform number from `0..n`.

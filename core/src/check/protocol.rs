@@ -9,7 +9,7 @@ use super::Verdicts;
 use crate::base::time::{Span, Time};
 use crate::node::NodeId;
 use crate::protocols::scripted::interpreter::{ASKED, Verdict};
-use crate::protocols::scripted::{Data, Mistake, Program, State};
+use crate::protocols::scripted::{Data, Program, ProtocolError, State};
 use crate::protocols::scripted::{client, node};
 use alloc::format;
 use alloc::rc::Rc;
@@ -17,7 +17,7 @@ use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;
 
 /// An `eventually` claim is judged when there has been no fault and no new request for this long.
-pub const CALM: Span = Span::secs(10);
+pub const RECOVERY_TIME: Span = Span::secs(10);
 
 /// The claim that every protocol makes without saying so.
 pub const NO_NODE_FAILS: &str = "no node fails";
@@ -30,7 +30,7 @@ const VALUE: usize = 60;
 
 /// The checker of a protocol's claims.
 #[derive(Clone, Debug)]
-pub struct Claims {
+pub struct ProtocolChecker {
     program: Program,
     /// The state of each node. A node that is down has the state with which it would start again.
     states: Vec<State>,
@@ -44,21 +44,21 @@ pub struct Claims {
     /// The time of the last fault or request; none if the `eventually` claims have been judged since.
     disturbed: Option<Time>,
     /// The first mistake with which a node has crashed.
-    failure: Option<Rc<Mistake>>,
+    failure: Option<Rc<ProtocolError>>,
     /// The number of messages that nodes have sent to other nodes.
     messages: u64,
 }
 
-impl Claims {
+impl ProtocolChecker {
     /// Creates the checker for nodes that have not started yet.
-    pub fn new(program: &Program) -> Claims {
-        Claims {
+    pub fn new(program: &Program) -> ProtocolChecker {
+        ProtocolChecker {
             program: program.clone(),
             states: (0..program.nodes()).map(|_| program.initial().clone()).collect(),
             client: client::View::default(),
             asked: "[]".into(),
             // All bits are set, so that every `always` claim is judged the first time.
-            reads: program.claims().iter().map(|_| u64::MAX).collect(),
+            reads: program.properties().iter().map(|_| u64::MAX).collect(),
             changed: u64::MAX,
             disturbed: Some(Time::ZERO),
             failure: None,
@@ -82,7 +82,7 @@ impl Claims {
     }
 
     /// Returns the first mistake with which a node has crashed.
-    pub fn failure(&self) -> Option<&Mistake> {
+    pub fn failure(&self) -> Option<&ProtocolError> {
         self.failure.as_deref()
     }
 
@@ -112,10 +112,10 @@ impl Claims {
         self.disturbed.is_none()
     }
 
-    /// Returns true if it is time to judge the `eventually` claims: the client plans no more requests, and `CALM` has passed since the last
+    /// Returns true if it is time to judge the `eventually` claims: the client plans no more requests, and `RECOVERY_TIME` has passed since the last
     /// fault or request. The caller must also check that no fault lasts.
     pub fn is_due(&self, now: Time) -> bool {
-        self.client.planned == 0 && self.disturbed.is_some_and(|since| now.since(since) >= CALM)
+        self.client.planned == 0 && self.disturbed.is_some_and(|since| now.since(since) >= RECOVERY_TIME)
     }
 
     /// Records a node's new state and which fields have changed, so that the claims that read them are judged again.
@@ -144,9 +144,9 @@ impl Claims {
     }
 
     /// Records and reports that a node has crashed by a mistake of its own.
-    pub fn saw_failure(&mut self, node: NodeId, mistake: &Mistake, verdicts: &mut Verdicts) {
-        self.failure.get_or_insert_with(|| Rc::new(mistake.clone()));
-        Claims::report_failure(node, &mistake.to_string(), verdicts);
+    pub fn saw_failure(&mut self, node: NodeId, error: &ProtocolError, verdicts: &mut Verdicts) {
+        self.failure.get_or_insert_with(|| Rc::new(error.clone()));
+        ProtocolChecker::report_failure(node, &error.to_string(), verdicts);
     }
 
     /// Reports that a node has crashed by a mistake of its own. `why` is the mistake as a text.
@@ -155,67 +155,70 @@ impl Claims {
     }
 
     /// Judges the `always` claims that hold so far and have read a field that has changed.
-    pub fn judge_always(&mut self, verdicts: &mut Verdicts) {
+    pub fn check_invariants(&mut self, verdicts: &mut Verdicts) {
         let changed = core::mem::take(&mut self.changed);
         if changed != 0 {
-            let due: Vec<u8> =
-                self.claims(true).filter(|&claim| self.reads[usize::from(claim)] & changed != 0).collect();
-            self.judge(due, verdicts);
+            let due: Vec<u8> = self
+                .properties(true)
+                .filter(|&claim| self.reads[usize::from(claim)] & changed != 0)
+                .collect();
+            self.check(due, verdicts);
         }
     }
 
     /// Judges the `eventually` claims. They are not due again until after the next fault or request.
-    pub fn judge_eventually(&mut self, verdicts: &mut Verdicts) {
+    pub fn check_liveness(&mut self, verdicts: &mut Verdicts) {
         self.disturbed = None;
-        self.judge(self.claims(false).collect(), verdicts);
+        self.check(self.properties(false).collect(), verdicts);
     }
 
     /// Returns true if the claim with this index is true now, also an `eventually` claim that is not due. False if the claim throws.
     pub fn is_true(&self, claim: u8) -> bool {
         self.program
-            .judge(&[claim], &self.states, &self.asked)
-            .is_ok_and(|judged| judged.iter().all(|one| one.holds))
+            .check(&[claim], &self.states, &self.asked)
+            .is_ok_and(|results| results.iter().all(|one| one.holds))
     }
 
     /// Runs the claims on the current state, and returns the first error in their code; none if there is none, even if a claim is false.
     /// `eventually` claims are run only if `is_settled`.
-    pub fn mistake(&self) -> Option<Mistake> {
+    pub fn error(&self) -> Option<ProtocolError> {
         let claims: Vec<u8> =
-            self.claims(true).chain(self.claims(false).filter(|_| self.is_settled())).collect();
-        match self.program.judge(&claims, &self.states, &self.asked) {
+            self.properties(true).chain(self.properties(false).filter(|_| self.is_settled())).collect();
+        match self.program.check(&claims, &self.states, &self.asked) {
             // `said` is an error if the claim's code has a mistake.
-            Ok(judged) => judged.into_iter().find_map(|verdict| verdict.said?.err()),
-            Err(mistake) => Some(mistake),
+            Ok(results) => results.into_iter().find_map(|verdict| verdict.said?.err()),
+            Err(error) => Some(error),
         }
     }
 
     /// Returns the indexes of the `always` claims, or those of the `eventually` claims if `always` is false.
-    fn claims(&self, always: bool) -> impl Iterator<Item = u8> {
+    fn properties(&self, always: bool) -> impl Iterator<Item = u8> {
         let all = (0..=u8::MAX).zip(&self.program.outline().claims);
-        all.filter(move |(_, claim)| claim.is_always == always).map(|(place, _)| place)
+        all.filter(move |(_, claim)| claim.is_always == always).map(|(index, _)| index)
     }
 
     /// Judges the claims with these indexes that are not broken yet. Reports those that fail, and records which fields each has read.
-    fn judge(&mut self, mut due: Vec<u8>, verdicts: &mut Verdicts) {
-        let names = self.program.claims();
+    fn check(&mut self, mut due: Vec<u8>, verdicts: &mut Verdicts) {
+        let names = self.program.properties();
         // `named` finds an earlier violation of the claim.
         due.retain(|&claim| verdicts.named(names[usize::from(claim)]).is_none());
         if due.is_empty() {
             return;
         }
-        let judge = |claims: &[u8]| self.program.judge(claims, &self.states, &self.asked);
+        let check = |claims: &[u8]| self.program.check(claims, &self.states, &self.asked);
         // The verdict for a claim that could not be run to its end: it counts as broken.
-        let failed = |mistake: Mistake| [Verdict { holds: false, read: 0, said: Some(Err(mistake)) }].into();
+        let failed =
+            |error: ProtocolError| [Verdict { holds: false, read: 0, said: Some(Err(error)) }].into();
         // If one claim exceeds a limit of the interpreter, the call fails for all claims. Then each is judged alone, so that the
         // others are not blamed.
-        let one_by_one = |_| due.iter().flat_map(|&claim| judge(&[claim]).unwrap_or_else(failed)).collect();
-        let judged: Vec<Verdict> = judge(&due).unwrap_or_else(one_by_one);
-        for (claim, Verdict { holds, read, said }) in due.into_iter().map(usize::from).zip(judged) {
+        let one_by_one = |_| due.iter().flat_map(|&claim| check(&[claim]).unwrap_or_else(failed)).collect();
+        let results: Vec<Verdict> = check(&due).unwrap_or_else(one_by_one);
+        for (claim, Verdict { holds, read, said }) in due.into_iter().map(usize::from).zip(results) {
             self.reads[claim] = read;
             if !holds {
                 // `said` is the claim's own explanation, or the mistake in its code. Without either, describe the fields that it read.
                 verdicts.claim_broken(names[claim], &[], || match said {
-                    Some(said) => said.unwrap_or_else(|mistake| mistake.to_string()),
+                    Some(said) => said.unwrap_or_else(|error| error.to_string()),
                     None => self.describe(read),
                 });
             }
@@ -242,11 +245,11 @@ impl Claims {
             }
         }
         let is_same = values.len() == 1;
-        let told = values.iter().take(LISTED + 1).map(|(value, nodes)| match is_same {
+        let parts = values.iter().take(LISTED + 1).map(|(value, nodes)| match is_same {
             true => format!("{} everywhere", value.short(VALUE)),
             false => format!("{} at {}", value.short(VALUE), listed(nodes)),
         });
-        told.collect::<Vec<_>>().join(", ")
+        parts.collect::<Vec<_>>().join(", ")
     }
 
     /// Lists the last requests with their answers; none if there are no requests.

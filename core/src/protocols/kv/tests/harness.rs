@@ -57,7 +57,7 @@ pub(super) fn clerk_config(id: NodeId) -> clerk::Config {
 }
 
 /// A node under test, with its disk and all effects since it was created.
-pub(super) struct Bench<N: Node> {
+pub(super) struct Harness<N: Node> {
     pub(super) node: N,
     pub(super) config: N::Config,
     pub(super) disk: Files<N>,
@@ -65,13 +65,13 @@ pub(super) struct Bench<N: Node> {
     pub(super) now: Time,
 }
 
-impl<N: Node> Bench<N> {
-    fn new(config: N::Config) -> Bench<N> {
+impl<N: Node> Harness<N> {
+    fn new(config: N::Config) -> Harness<N> {
         let disk = Files::<N>::new();
         let node = N::boot(&config, &disk);
-        let mut bench = Bench { node, config, disk, done: Vec::new(), now: Time::ZERO };
-        bench.happens(Input::Start);
-        bench
+        let mut harness = Harness { node, config, disk, done: Vec::new(), now: Time::ZERO };
+        harness.happens(Input::Start);
+        harness
     }
 
     /// Gives the node one input, makes its writes durable at once, and returns its effects.
@@ -138,9 +138,9 @@ pub(super) fn log(entries: &[(u64, Command)]) -> Log<Command> {
 }
 
 /// Methods for the server S1.
-impl Bench<Server> {
-    pub(super) fn server(rules: Rules) -> Bench<Server> {
-        Bench::new(server::Config {
+impl Harness<Server> {
+    pub(super) fn server(rules: Rules) -> Harness<Server> {
+        Harness::new(server::Config {
             raft: raft_config(S1),
             max_raft_state: None,
             service: crate::protocols::kv::Service::Sessions,
@@ -152,10 +152,10 @@ impl Bench<Server> {
     }
 
     /// Returns S1 as the leader of term 1.
-    pub(super) fn leader(rules: Rules) -> Bench<Server> {
-        let mut bench = Bench::server(rules);
-        bench.is_elected();
-        bench
+    pub(super) fn leader(rules: Rules) -> Harness<Server> {
+        let mut harness = Harness::server(rules);
+        harness.is_elected();
+        harness
     }
 
     pub(super) fn is_elected(&mut self) {
@@ -197,22 +197,22 @@ impl Bench<Server> {
     }
 
     /// Returns S1 as a leader that has executed some puts and taken a snapshot of them.
-    pub(super) fn leader_with_snapshot() -> Bench<Server> {
-        let mut bench = Bench::server(Rules::ALL);
-        let limited = server::Config { max_raft_state: Some(300), ..bench.config.clone() };
-        bench.config = limited.clone();
-        bench.happens(Input::Configure(limited));
-        bench.is_elected();
+    pub(super) fn leader_with_snapshot() -> Harness<Server> {
+        let mut harness = Harness::server(Rules::ALL);
+        let limited = server::Config { max_raft_state: Some(300), ..harness.config.clone() };
+        harness.config = limited.clone();
+        harness.happens(Input::Configure(limited));
+        harness.is_elected();
         let mut number = 0;
-        while bench.node.view().raft.snapshot.is_none() {
+        while harness.node.view().raft.snapshot.is_none() {
             number += 1;
-            bench.is_asked(C1, number, put("x", &alloc::format!("{number}")));
-            if bench.node.view().raft.snapshot.is_none() {
-                bench.replicates();
+            harness.is_asked(C1, number, put("x", &alloc::format!("{number}")));
+            if harness.node.view().raft.snapshot.is_none() {
+                harness.replicates();
             }
             assert!(number < 99, "there is never a snapshot");
         }
-        bench
+        harness
     }
 
     /// Lets S2, as the leader of `term`, send a snapshot.
@@ -242,9 +242,9 @@ impl Bench<Server> {
 }
 
 /// Methods for the client C1.
-impl Bench<Clerk> {
-    pub(super) fn clerk(rules: Rules) -> Bench<Clerk> {
-        Bench::new(clerk::Config { rules, ..clerk_config(C1) })
+impl Harness<Clerk> {
+    pub(super) fn clerk(rules: Rules) -> Harness<Clerk> {
+        Harness::new(clerk::Config { rules, ..clerk_config(C1) })
     }
 
     pub(super) fn is_told(&mut self, request: clerk::Request) -> Vec<Effect<Clerk>> {

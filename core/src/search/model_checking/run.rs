@@ -4,12 +4,12 @@
 //! `Caller` is its client. A node's *view* is its visible state, and `Verdicts` is the list of violations found so far.
 
 use super::event::{Event, Limits};
-use super::past::Judge;
+use super::past::Checker;
 use super::replay::{freeze, replay};
-use super::{Orders, Part, Progress};
+use super::{ModelChecker, Part, Progress};
 use crate::base::fingerprint::{Fingerprint, fingerprint};
 use crate::base::time::Time;
-use crate::check::claims::Claims;
+use crate::check::protocol::ProtocolChecker;
 use crate::check::{Property, Verdicts, Violation, raft, service};
 use crate::cluster::member::{Judges, View};
 use crate::cluster::watch::views;
@@ -17,7 +17,7 @@ use crate::cluster::{Config, Kind, Member, Watch};
 use crate::node::NodeId;
 use crate::protocols::kv;
 use crate::protocols::kv::server::{Host, Reads};
-use crate::sim::timeline::{Script, Timeline};
+use crate::sim::timeline::{SavedRun, Timeline};
 use crate::sim::{Change, Status};
 use alloc::boxed::Box;
 use alloc::format;
@@ -29,17 +29,17 @@ use alloc::vec::Vec;
 pub struct Search {
     /// The run at that moment, while nothing happens by itself.
     run: Timeline<Watch>,
-    orders: Orders<Member, Checkers>,
+    explorer: ModelChecker<Member, Checkers>,
 }
 
 /// A way to a violation.
-pub struct Found {
+pub struct Counterexample {
     /// The property that it breaks, and why.
     pub violation: Violation,
     /// The events that lead to it.
     pub events: Vec<Event<Member>>,
     /// A run in which exactly these events happen. It ends at the violation.
-    pub script: Script<Watch>,
+    pub script: SavedRun<Watch>,
 }
 
 impl Search {
@@ -74,36 +74,36 @@ impl Search {
                 roster.name(node)
             ));
         }
-        let orders = Orders::new(world, limits, Checkers::from_run(&run), part);
-        Ok(Search { run, orders })
+        let explorer = ModelChecker::new(world, limits, Checkers::from_run(&run), part);
+        Ok(Search { run, explorer })
     }
 
     /// Explores the successors of at most `states` more states. Returns true when the search is over.
     pub fn advance(&mut self, states: u32) -> bool {
-        self.orders.advance(states)
+        self.explorer.advance(states)
     }
 
     /// Returns how far the search has come.
     pub fn progress(&self) -> Progress {
-        self.orders.progress()
+        self.explorer.progress()
     }
 
     /// Returns the memory that the states take, in bytes.
     pub fn bytes(&self) -> u64 {
-        self.orders.bytes()
+        self.explorer.bytes()
     }
 
     /// Returns the violation that was found, with a run that leads to it; none if nothing was found so far. Fails if a replay of the events
     /// does not break the property.
-    pub fn found(&self) -> Result<Option<Found>, String> {
-        let Some((violation, events)) = self.orders.found() else { return Ok(None) };
+    pub fn found(&self) -> Result<Option<Counterexample>, String> {
+        let Some((violation, events)) = self.explorer.found() else { return Ok(None) };
         let mut run = self.run.clone();
         replay(&mut run, &events)?;
         let violation = run.subject().verdicts().named(violation.name()).cloned();
         let violation = violation.ok_or(
             "the run that the search found breaks nothing when it is repeated: it may depend on a clock",
         )?;
-        Ok(Some(Found { violation, events, script: run.script() }))
+        Ok(Some(Counterexample { violation, events, script: run.saved_run() }))
     }
 }
 
@@ -129,32 +129,32 @@ enum Checkers {
     /// Those of our protocols.
     Ours(Box<Safety>),
     /// The `always` claims of a user's protocol, and the violations before the search.
-    Claims(Claims, Verdicts),
+    ProtocolChecker(ProtocolChecker, Verdicts),
 }
 
 impl Checkers {
     /// Copies the checkers that the search needs from the run: the claims if it runs a user's protocol, else our safety checkers.
     fn from_run(run: &Timeline<Watch>) -> Checkers {
         match run.subject().claims() {
-            Some(claims) => Checkers::Claims(claims.clone(), run.subject().verdicts().clone()),
+            Some(claims) => Checkers::ProtocolChecker(claims.clone(), run.subject().verdicts().clone()),
             None => Checkers::Ours(Box::new(Safety::from_run(run))),
         }
     }
 }
 
-/// Runs the check `judge` on a copy of `verdicts_before`, and returns the first violation that it adds; none if it adds nothing.
-fn new_violation(verdicts_before: &Verdicts, judge: impl FnOnce(&mut Verdicts)) -> Option<Violation> {
+/// Runs the check `check` on a copy of `verdicts_before`, and returns the first violation that it adds; none if it adds nothing.
+fn new_violation(verdicts_before: &Verdicts, check: impl FnOnce(&mut Verdicts)) -> Option<Violation> {
     let mut verdicts = verdicts_before.clone();
-    judge(&mut verdicts);
+    check(&mut verdicts);
     verdicts.violations().get(verdicts_before.violations().len()).map(|found| (**found).clone())
 }
 
-impl Judge<Member> for Checkers {
+impl Checker<Member> for Checkers {
     /// Shows one node's change to the checkers, and returns the first new violation; none if the change breaks nothing.
     fn observe(&mut self, change: &Change<Member>) -> Option<Violation> {
         let (claims, verdicts_before) = match self {
             Checkers::Ours(safety) => return safety.observe(change),
-            Checkers::Claims(claims, verdicts_before) => (claims, verdicts_before),
+            Checkers::ProtocolChecker(claims, verdicts_before) => (claims, verdicts_before),
         };
         // The views before and after the event; none where the node is down. The third case is a crash, which leaves only the disk's
         // fields.
@@ -168,20 +168,20 @@ impl Judge<Member> for Checkers {
             }
             _ => {}
         }
-        new_violation(verdicts_before, |verdicts| claims.judge_always(verdicts))
+        new_violation(verdicts_before, |verdicts| claims.check_invariants(verdicts))
     }
 
     /// Reports it as a violation that a node of a user's protocol has failed for the reason `why`. Gives none for our own protocols.
     fn halted(&self, node: NodeId, why: &str) -> Option<Violation> {
-        let Checkers::Claims(_, verdicts_before) = self else { return None };
-        new_violation(verdicts_before, |verdicts| Claims::report_failure(node, why, verdicts))
+        let Checkers::ProtocolChecker(_, verdicts_before) = self else { return None };
+        new_violation(verdicts_before, |verdicts| ProtocolChecker::report_failure(node, why, verdicts))
     }
 
     /// Returns a hash of what the checkers remember, so that the search can tell apart states with different pasts.
     fn memory(&self) -> u64 {
         match self {
             Checkers::Ours(safety) => safety.memory(),
-            Checkers::Claims(claims, _) => fingerprint(&(claims.states(), claims.client())),
+            Checkers::ProtocolChecker(claims, _) => fingerprint(&(claims.states(), claims.client())),
         }
     }
 }
@@ -194,7 +194,7 @@ struct Safety {
     /// None if a tester executes the commands.
     service: Option<service::Checker>,
     /// The checkers of other protocols, such as two-phase commit.
-    judges: Judges,
+    checks: Judges,
     /// The properties that the run had broken before the search.
     broken: Rc<[Property]>,
 }
@@ -202,18 +202,18 @@ struct Safety {
 impl Safety {
     /// Copies the run's safety checkers, and notes which properties are already broken.
     fn from_run(run: &Timeline<Watch>) -> Safety {
-        let (raft, service, judges) = run.subject().checkers();
+        let (raft, service, checks) = run.subject().checkers();
         // The service's checker applies only if the key/value service executes the commands, and not a tester.
         let service = Some(service).filter(|_| run.config().host == Host::Service);
         let violations = run.subject().verdicts().violations().iter();
         let broken = violations.map(|violation| violation.property).collect();
-        Safety { raft: raft.clone(), service: service.cloned(), judges: judges.clone(), broken }
+        Safety { raft: raft.clone(), service: service.cloned(), checks: checks.clone(), broken }
     }
 
     /// Shows a node's change to the checkers, and returns a violation of a property that was not broken before the search.
     fn observe(&mut self, change: &Change<Member>) -> Option<Violation> {
         let mut verdicts = Verdicts::new();
-        self.judges.observe(change, &mut verdicts);
+        self.checks.observe(change, &mut verdicts);
         // `views` gives the node's views before and after the change if the node is of this kind. A `Clerk` is a client of the service.
         if let Some((before, after)) = views::<kv::Server>(change) {
             let rafts = (before.map(|view| &view.raft), after.map(|view| &view.raft));
@@ -235,7 +235,7 @@ impl Safety {
         memory.word(self.raft.memory());
         memory.word(self.service.as_ref().map_or(0, service::Checker::memory));
         // The other protocols' checkers are hashed through their debug text.
-        memory.bytes(format!("{:?}", self.judges).as_bytes());
+        memory.bytes(format!("{:?}", self.checks).as_bytes());
         memory.value()
     }
 }

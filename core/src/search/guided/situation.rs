@@ -19,16 +19,16 @@ pub(super) fn situation(world: &World<Member>, config: &Config, focus: &[Focus])
     let lowest_commit = running().map(|raft| raft.commit_index).min().unwrap_or(0);
     // Returns the indexes after a log's snapshot, which ends at `base`, that are not yet committed on all running servers.
     let uncommitted = |base| lowest_commit.max(base) + 1..;
-    let mut terms: Vec<Term> = running()
+    let mut options: Vec<Term> = running()
         .flat_map(|raft| {
             let entries = uncommitted(raft.log.base_index()).map_while(|index| raft.log.term_at(index));
             entries.chain([raft.log.last_term(), raft.current_term])
         })
         .collect();
-    terms.sort_unstable();
-    terms.dedup();
+    options.sort_unstable();
+    options.dedup();
     // Returns a term's position among all terms that occur, so that their actual numbers do not matter.
-    let rank = |term| terms.binary_search(&term).unwrap_or(0) as u64;
+    let rank = |term| options.binary_search(&term).unwrap_or(0) as u64;
     let mut server_hashes: Vec<u64> = (rafts.iter())
         .map(|server| {
             let mut hash = Fingerprint::default();

@@ -16,7 +16,7 @@ use alloc::vec::Vec;
 
 /// The texts of the service after the commands that any server has applied.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Plain {
+pub(super) struct ReferenceStore {
     texts: BTreeMap<String, String>,
     /// How often each key was changed by a put that named its version.
     versions: BTreeMap<String, u64>,
@@ -25,7 +25,7 @@ pub(super) struct Plain {
     applied: Index,
 }
 
-impl Plain {
+impl ReferenceStore {
     /// Reports a violation if the server that took the last step differs from this store, after executing the new commands here.
     /// `applied` is the longest log that any server has applied.
     pub(super) fn see(&mut self, world: &World<Member>, applied: &Log<Command>, verdicts: &mut Verdicts) {
@@ -149,7 +149,7 @@ mod tests {
         let (raft, last_applied) = (View::default(), log.last_index());
         let waiting = Rc::default();
         let server = ServerView { raft, store, sessions, last_applied, waiting, rules: Rules::default() };
-        Plain::default().catch_up_and_compare(&server, &log)
+        ReferenceStore::default().catch_up_and_compare(&server, &log)
     }
 
     #[test]

@@ -29,11 +29,11 @@ pub(super) const MAX_AT_ONCE: usize = 2_000;
 pub(super) const AT_ONCE: Span = Span::millis(1);
 
 /// The latest possible time of a run: one day.
-pub const LATEST: Time = Time(24 * 3_600 * 1_000_000);
+pub const MAX_TIME: Time = Time(24 * 3_600 * 1_000_000);
 
 /// A run in the form in which it is saved and shared.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Script<S: Subject> {
+pub struct SavedRun<S: Subject> {
     /// The version of the engine that wrote it.
     pub engine: String,
     /// The configuration of the run.
@@ -41,12 +41,12 @@ pub struct Script<S: Subject> {
     /// Its acts, in order.
     pub acts: Vec<Recorded<S::Act>>,
     /// The moment it was saved at.
-    pub saved: Place,
+    pub saved: SavedPosition,
     /// The fingerprint of its steps up to that moment, if the script has one.
     pub fingerprint: Option<u64>,
 }
 
-impl<S: Subject> Script<S> {
+impl<S: Subject> SavedRun<S> {
     /// Creates the script of a run, saved at the current moment of `world`. It has a fingerprint only if `subject`, the run's checkers,
     /// says that the steps are the same on every platform.
     pub fn of(
@@ -54,12 +54,12 @@ impl<S: Subject> Script<S> {
         acts: Vec<Recorded<S::Act>>,
         subject: &S,
         world: &World<S::Node>,
-    ) -> Script<S> {
-        Script {
+    ) -> SavedRun<S> {
+        SavedRun {
             engine: String::from(env!("CARGO_PKG_VERSION")),
             config,
             acts,
-            saved: Place { at: world.now(), step: world.steps() },
+            saved: SavedPosition { at: world.now(), step: world.steps() },
             fingerprint: subject.is_portable().then(|| world.fingerprint()),
         }
     }
@@ -67,7 +67,7 @@ impl<S: Subject> Script<S> {
 
 /// A moment of the single branch that a script contains.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Place {
+pub struct SavedPosition {
     /// The virtual time in microseconds.
     pub at: Time,
     /// The number of the last step taken.
@@ -87,15 +87,15 @@ pub struct Recorded<A> {
 
 /// Why a text could not be read as a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ScriptError(pub String);
+pub struct SavedRunError(pub String);
 
-impl fmt::Display for ScriptError {
+impl fmt::Display for SavedRunError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.0)
     }
 }
 
-impl core::error::Error for ScriptError {}
+impl core::error::Error for SavedRunError {}
 
 /// A script as it is written.
 #[derive(Serialize, Deserialize)]
@@ -109,7 +109,7 @@ struct Written<S: Subject> {
     #[serde(default = "Vec::new")]
     acts: Vec<Recorded<S::Act>>,
     /// If it is missing, the run is opened after its last act.
-    saved: Option<Place>,
+    saved: Option<SavedPosition>,
     fingerprint: Option<Hash>,
     #[serde(skip_serializing_if = "Option::is_none")]
     failure: Option<Failure>,
@@ -128,19 +128,19 @@ struct Version {
     splitbrain: Option<u32>,
 }
 
-impl<S: Subject> Script<S> {
+impl<S: Subject> SavedRun<S> {
     /// Writes the script as JSON.
-    pub fn to_json(&self) -> Result<String, ScriptError> {
+    pub fn to_json(&self) -> Result<String, SavedRunError> {
         self.write(None)
     }
 
     /// Writes the script of a run in which a test failed, with the reason and the lines that help to find its cause.
-    pub fn to_json_failed(&self, why: &str, trace: &[String]) -> Result<String, ScriptError> {
+    pub fn to_json_failed(&self, why: &str, trace: &[String]) -> Result<String, SavedRunError> {
         self.write(Some(Failure { why: why.into(), trace: trace.into() }))
     }
 
     /// Serialises the script as JSON, with a test's failure if there is one. Fails if the text would be too long to open again.
-    fn write(&self, failure: Option<Failure>) -> Result<String, ScriptError> {
+    fn write(&self, failure: Option<Failure>) -> Result<String, SavedRunError> {
         let written = Written::<S> {
             splitbrain: FORMAT,
             engine: self.engine.clone(),
@@ -151,60 +151,64 @@ impl<S: Subject> Script<S> {
             failure,
         };
         let text = serde_json::to_string(&written)
-            .map_err(|error| ScriptError(format!("this run cannot be written down: {error}")))?;
+            .map_err(|error| SavedRunError(format!("this run cannot be written down: {error}")))?;
         check_size(&text)?;
         Ok(text)
     }
 
     /// Reads a script. An invalid one is refused with the place and the reason.
-    pub fn from_json(text: &str) -> Result<Self, ScriptError> {
+    pub fn from_json(text: &str) -> Result<Self, SavedRunError> {
         check_size(text)?;
-        let malformed = |error: json::Error| ScriptError(format!("this is not a Splitbrain run: {error}"));
+        let malformed = |error: json::Error| SavedRunError(format!("this is not a Splitbrain run: {error}"));
         let version: Version = json::read(text).map_err(malformed)?;
         match version.splitbrain {
             Some(FORMAT) => {}
-            Some(other) => return Err(ScriptError(wrong_format(other))),
+            Some(other) => return Err(SavedRunError(wrong_format(other))),
             None => {
-                return Err(ScriptError("this is not a Splitbrain run: it has no field `splitbrain`".into()));
+                return Err(SavedRunError(
+                    "this is not a Splitbrain run: it has no field `splitbrain`".into(),
+                ));
             }
         }
         let read: Written<S> = json::read(text).map_err(malformed)?;
         if read.acts.len() > MAX_ACTS {
             let many = read.acts.len();
-            return Err(ScriptError(format!("this run has {many} acts; at most {MAX_ACTS} are run")));
+            return Err(SavedRunError(format!("this run has {many} acts; at most {MAX_ACTS} are run")));
         }
         if let Some(crowd) =
             read.acts.windows(MAX_AT_ONCE + 1).find(|acts| acts[MAX_AT_ONCE].at.since(acts[0].at) < AT_ONCE)
         {
             let at = crowd[0].at;
-            return Err(ScriptError(format!(
+            return Err(SavedRunError(format!(
                 "more than {MAX_AT_ONCE} acts of this run are within {AT_ONCE} from {at} on: spread them over some time"
             )));
         }
         let (mut at, mut after) = (Time::ZERO, 0);
-        for (place, act) in read.acts.iter().enumerate() {
+        for (index, act) in read.acts.iter().enumerate() {
             if act.at < at {
                 let (this, before) = (act.at, at);
-                return Err(ScriptError(format!(
+                return Err(SavedRunError(format!(
                     "act {} is at {this}, before the one ahead of it at {before}: acts must be in order of time",
-                    place + 1
+                    index + 1
                 )));
             }
             if act.after < after {
-                let (number, this) = (place + 1, act.after);
-                return Err(ScriptError(format!(
+                let (number, this) = (index + 1, act.after);
+                return Err(SavedRunError(format!(
                     "act {number} is after step {this}, but the one ahead of it is after step {after}: `after` must not decrease"
                 )));
             }
             (at, after) = (act.at, act.after);
         }
-        let last = Place { at, step: after };
+        let last = SavedPosition { at, step: after };
         let saved = read.saved.unwrap_or(last);
-        if saved.at.max(at) > LATEST {
+        if saved.at.max(at) > MAX_TIME {
             let late = saved.at.max(at);
-            return Err(ScriptError(format!("this run goes on to {late}; at most {LATEST} are replayed")));
+            return Err(SavedRunError(format!(
+                "this run goes on to {late}; at most {MAX_TIME} are replayed"
+            )));
         }
-        Ok(Script {
+        Ok(SavedRun {
             engine: read.engine,
             config: read.config,
             acts: read.acts,
@@ -216,11 +220,11 @@ impl<S: Subject> Script<S> {
 
 impl<S: Subject> Timeline<S> {
     /// Returns any branch as a script, saved at its furthest moment; none if there is no such branch. The run stays where it is.
-    pub fn script_of(&self, branch: u32) -> Option<Script<S>> {
+    pub fn saved_run_of(&self, branch: u32) -> Option<SavedRun<S>> {
         let track = self.branches.get(branch as usize)?;
-        let saved = Place { at: track.about.end.at, step: track.about.end.step };
+        let saved = SavedPosition { at: track.about.end.at, step: track.about.end.step };
         // The world's fingerprint is that of the current moment, so it may not fit the end of this branch.
-        Some(Script { acts: track.acts.clone(), saved, fingerprint: None, ..self.script() })
+        Some(SavedRun { acts: track.acts.clone(), saved, fingerprint: None, ..self.saved_run() })
     }
 }
 
@@ -239,10 +243,10 @@ fn wrong_format(format: u32) -> String {
 }
 
 /// Refuses a script that is too long. This is also checked before a script is saved, since it could not be opened again.
-fn check_size(text: &str) -> Result<(), ScriptError> {
+fn check_size(text: &str) -> Result<(), SavedRunError> {
     if text.len() <= MAX_BYTES {
         return Ok(());
     }
-    let (size, most) = (text.len() >> 20, MAX_BYTES >> 20);
-    Err(ScriptError(format!("this run is {size} MB long; at most {most} MB are read")))
+    let (size, max) = (text.len() >> 20, MAX_BYTES >> 20);
+    Err(SavedRunError(format!("this run is {size} MB long; at most {max} MB are read")))
 }

@@ -9,7 +9,7 @@ use crate::sim::Step;
 
 /// An event at a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Moment {
+pub enum Trigger {
     /// A server became leader.
     Elected,
     /// A server stands for election.
@@ -37,15 +37,15 @@ pub enum Moment {
 }
 
 /// Returns the interesting event that happened in `step`, and its node, so that a fault can follow it; none if there was no such event.
-pub fn after(step: &Step<Member>) -> Option<(Moment, NodeId)> {
+pub fn after(step: &Step<Member>) -> Option<(Trigger, NodeId)> {
     let change = step.change.as_ref()?;
     let (before, after) = change.views();
-    let moment = match (before?, after?) {
+    let trigger = match (before?, after?) {
         (View::Server(before), View::Server(after)) => at_server(before, after)?,
         (View::Client(before), View::Client(after)) => {
             // Returns how often the client has sent its pending operation; none if it has none.
             let attempt = |view: &kv::ClerkView| view.pending.as_ref().map(|pending| pending.attempt);
-            (attempt(before) < attempt(after) && attempt(after) > Some(1)).then_some(Moment::Retried)?
+            (attempt(before) < attempt(after) && attempt(after) > Some(1)).then_some(Trigger::Retried)?
         }
         (View::Worker(before), View::Worker(after)) => {
             // Numbers the stages of a worker's task, so that progress within one stage is no event.
@@ -57,37 +57,37 @@ pub fn after(step: &Step<Member>) -> Option<(Moment, NodeId)> {
                 Doing::Renaming => 4,
                 Doing::Reporting => 5,
             };
-            (stage(before.doing) != stage(after.doing)).then_some(Moment::Worked)?
+            (stage(before.doing) != stage(after.doing)).then_some(Trigger::Worked)?
         }
-        (View::Coordinator(_), View::Coordinator(_)) => Moment::Coordinated,
-        (View::Store(_), View::Store(_)) => Moment::Stored,
+        (View::Coordinator(_), View::Coordinator(_)) => Trigger::Coordinated,
+        (View::Store(_), View::Store(_)) => Trigger::Stored,
         _ => return None,
     };
-    Some((moment, change.node))
+    Some((trigger, change.node))
 }
 
 /// Returns the event that a change of a server's view shows; of several, the most interesting. Returns none if it shows none.
-fn at_server(before: &kv::ServerView, after: &kv::ServerView) -> Option<Moment> {
+fn at_server(before: &kv::ServerView, after: &kv::ServerView) -> Option<Trigger> {
     let (before, after) = (&before.raft, &after.raft);
     let leads = matches!(after.role, Role::Leader { .. });
     // `chain` is a hash over the log's entries, so it differs after an append or a replacement.
     let same_log =
         before.log.chain() == after.log.chain() && before.log.last_index() == after.log.last_index();
     if leads && !matches!(before.role, Role::Leader { .. }) {
-        Some(Moment::Elected)
+        Some(Trigger::Elected)
     } else if after.current_term > before.current_term && matches!(after.role, Role::Candidate { .. }) {
-        Some(Moment::Stood)
+        Some(Trigger::Stood)
     } else if after.voted_for.is_some() && after.voted_for != before.voted_for {
-        Some(Moment::Voted)
+        Some(Trigger::Voted)
     } else if after.log.base_index() > before.log.base_index() {
-        Some(Moment::Compacted)
+        Some(Trigger::Compacted)
     // The new log does not begin with all entries of the old one.
     } else if !same_log && !after.log.extends(&before.log) {
-        Some(Moment::Truncated)
+        Some(Trigger::Truncated)
     } else if !same_log {
-        Some(if leads { Moment::Proposed } else { Moment::Appended })
+        Some(if leads { Trigger::Proposed } else { Trigger::Appended })
     } else if leads && after.commit_index > before.commit_index {
-        Some(Moment::Committed)
+        Some(Trigger::Committed)
     } else {
         None
     }

@@ -70,7 +70,7 @@ impl Budget {
 
 /// The proof for one rule: the kind of runs, and what counts as evidence.
 #[derive(Clone, Copy, Debug)]
-pub struct Proof {
+pub struct MutationTest {
     /// The rule.
     pub rule: AnyRule,
     /// The profile of the runs.
@@ -83,16 +83,16 @@ pub struct Proof {
 
 /// The evidence that a rule was off.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Notice {
+pub enum Evidence {
     /// A property was violated.
     Broken(Violation),
     /// The rule's budget was exceeded: this much was spent.
     Overspent(u64),
 }
 
-impl Proof {
+impl MutationTest {
     /// Returns how to show that `rule` is needed: the profile and the length of the runs, and the properties that do not count as evidence.
-    pub fn of(rule: AnyRule) -> Proof {
+    pub fn of(rule: AnyRule) -> MutationTest {
         let profile = match rule {
             AnyRule::Raft(raft::Rule::VotePersisted | raft::Rule::StaleRepliesIgnored) => &profile::VOTES,
             AnyRule::Raft(
@@ -149,7 +149,7 @@ impl Proof {
         };
         // Most of such a run is the calm, so it need not be long.
         let seconds = if rule == AnyRule::Raft(raft::Rule::PreVoteNeedsSilence) { 6 } else { 20 };
-        Proof { rule, profile, seconds, restated_by }
+        MutationTest { rule, profile, seconds, restated_by }
     }
 
     /// Returns true if a violation of `property` is evidence that the rule is needed. Never for a cost rule, whose evidence is its budget.
@@ -172,12 +172,12 @@ impl Proof {
 
     /// Runs a seed with the rule off, until a violation counts as evidence or the run ends. Returns the outcome and the evidence: that
     /// violation or an exceeded budget; none if this seed shows neither.
-    pub fn without(&self, seed: u64) -> (Outcome, Option<Notice>) {
+    pub fn without(&self, seed: u64) -> (Outcome, Option<Evidence>) {
         let outcome = self.run(seed).until(|property| self.counts(property));
         let broken = outcome.violations.iter().find(|violation| self.counts(violation.property));
         let notice = match broken {
-            Some(violation) => Some(Notice::Broken(violation.clone())),
-            None => self.overspent(&outcome).map(Notice::Overspent),
+            Some(violation) => Some(Evidence::Broken(violation.clone())),
+            None => self.overspent(&outcome).map(Evidence::Overspent),
         };
         (outcome, notice)
     }
@@ -189,7 +189,7 @@ impl Proof {
         match outcome.violations.first() {
             Some(violation) => Err(violation.to_string()),
             None => match self.overspent(&outcome) {
-                Some(spent) => Err(self.told(spent)),
+                Some(spent) => Err(self.describe(spent)),
                 None => Ok(outcome),
             },
         }
@@ -201,7 +201,7 @@ impl Proof {
     }
 
     /// Describes an exceeded budget, such as `30 steps back, not 12`. Returns an empty text if the rule has no budget.
-    pub fn told(&self, spent: u64) -> String {
+    pub fn describe(&self, spent: u64) -> String {
         Budget::of(self.rule)
             .map_or(String::new(), |budget| format!("{spent} {}, not {}", budget.what, budget.most))
     }

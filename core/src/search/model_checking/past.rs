@@ -13,7 +13,7 @@ use crate::sim::Change;
 use alloc::vec::Vec;
 
 /// The checkers of a search. A clone must be cheap.
-pub trait Judge<N: Node>: Clone {
+pub trait Checker<N: Node>: Clone {
     /// Updates the checkers with one node's change. Returns the first violation that the change causes; none if it breaks nothing.
     fn observe(&mut self, change: &Change<N>) -> Option<Violation>;
     /// Returns the violation, if any, that a node causes by ending its own process for the reason `_why`. By default there is none.
@@ -25,7 +25,7 @@ pub trait Judge<N: Node>: Clone {
 }
 
 /// No checkers, for a search that only counts.
-impl<N: Node> Judge<N> for () {
+impl<N: Node> Checker<N> for () {
     /// Finds no violation, because there are no checkers.
     fn observe(&mut self, _: &Change<N>) -> Option<Violation> {
         None
@@ -49,7 +49,7 @@ impl<J> Pasts<J> {
     /// Creates the table with `first`, the checkers at the start of the search, as past number 0.
     pub(super) fn new<N: Node>(first: J) -> Pasts<J>
     where
-        J: Judge<N>,
+        J: Checker<N>,
     {
         let mut number_of_hash = Table::new();
         // A `Table` does not allow the key 0.
@@ -68,23 +68,23 @@ impl<J> Pasts<J> {
         turns: &Turns<N>,
     ) -> Result<u32, Violation>
     where
-        J: Judge<N>,
+        J: Checker<N>,
     {
         // A `Table` does not allow the key 0, hence the `+ 1` here and the `max(1)` on hashes.
         let key = (u64::from(past) << 32 | u64::from(turn)) + 1;
         match self.transitions.get(key) {
             Some(after) => Ok(after),
             None => {
-                let mut judge = self.pasts[past as usize].clone();
+                let mut check = self.pasts[past as usize].clone();
                 // `change` has the node's views before and after the turn. A halt reason is there if the node ended its own process.
                 let change = turns.change(node, node_state, turns.get(turn));
-                let halted = turns.halt_reason(turn).and_then(|why| judge.halted(change.node, why));
-                if let Some(violation) = halted.or_else(|| judge.observe(&change)) {
+                let halted = turns.halt_reason(turn).and_then(|why| check.halted(change.node, why));
+                if let Some(violation) = halted.or_else(|| check.observe(&change)) {
                     return Err(violation);
                 }
-                let hash = judge.memory().max(1);
+                let hash = check.memory().max(1);
                 let after = self.number_of_hash.get(hash).unwrap_or_else(|| {
-                    self.pasts.push(judge);
+                    self.pasts.push(check);
                     self.number_of_hash.add(hash, self.pasts.len() as u32 - 1);
                     self.pasts.len() as u32 - 1
                 });

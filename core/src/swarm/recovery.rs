@@ -2,13 +2,13 @@
 //!
 //! A node's *view* is its visible state, and `Verdicts` collects the violations. The `Plan` holds a run's configuration and its faults.
 
-use super::endings::Changes;
 use super::kind::Kind;
+use super::member_changes::Changes;
 use super::plan::Plan;
 use crate::base::time::{Span, Time};
 use crate::check::liveness::{Bounds, Liveness};
-use crate::check::stays::{Stays, Together};
-use crate::check::{Moment, Verdicts};
+use crate::check::stability::{LeaderStability, PreVoteStability};
+use crate::check::{StepTime, Verdicts};
 use crate::cluster::Member;
 use crate::cluster::config::Coordination;
 use crate::cluster::member::View;
@@ -16,7 +16,7 @@ use crate::cluster::progress;
 use crate::cluster::quorum::Quorum;
 use crate::node::NodeId;
 use crate::protocols::kv::server::Reads;
-use crate::protocols::mapreduce::Seat;
+use crate::protocols::mapreduce::CoordinatorRole;
 use crate::protocols::raft::Role;
 use crate::protocols::raft::members::Members;
 use crate::sim::World;
@@ -24,15 +24,15 @@ use alloc::rc::Rc;
 
 /// The checker of progress, for a cluster whose faults have stopped.
 #[derive(Clone, Debug)]
-pub struct Calm {
+pub struct Recovery {
     /// Checks that a leader, answers and jobs come in time.
     liveness: Liveness,
     /// Checks that no later term begins once all reachable members follow the same leader.
-    together: Together,
+    together: LeaderStability,
     /// Checks that a change of the members ends in time.
     changes: Changes,
     /// The number of steps that the run had taken when the faults stopped.
-    steps_before_calm: u64,
+    steps_with_faults: u64,
     /// The time when no timer is left that a fault has postponed.
     timers_normal_at: Time,
     /// The members in force, if they have ever changed.
@@ -41,13 +41,13 @@ pub struct Calm {
 
 /// The time within which 99 of 100 clusters without a leader must elect one, in hundredths of the longest election
 /// time-out. On the first 2,000 seeds 99 of 100 need 102 or less, and the slowest needs 134.
-pub const MOSTLY: u64 = 200;
+pub const P99_ELECTION_TIME: u64 = 200;
 
 /// Returns the time limits after all faults: for electing a leader, answering a client, catching up a follower and finishing a job.
 ///
 /// A leader must be elected within ten times the longest election time-out, counted from the moment when nothing left
 /// behind by faults delays the election. Of the clusters that had no leader at first, 99 of 100 elect one within
-/// [`MOSTLY`]. An answer may take twice the limit for a leader and a second more, because a client may have to ask every
+/// [`P99_ELECTION_TIME`]. An answer may take twice the limit for a leader and a second more, because a client may have to ask every
 /// server, and to pause. A job has a few tasks and its workers have nothing else to do, so it may take three task time-outs
 /// and three seconds: the tasks of crashed workers are given out again after one time-out, and an attempt takes much less
 /// than a second.
@@ -66,18 +66,18 @@ pub fn bounds(plan: &Plan) -> Bounds {
     Bounds { leader, answer, follower, job }
 }
 
-impl Calm {
+impl Recovery {
     /// Creates the checker at the moment when faults have stopped.
-    pub fn new(plan: &Plan, world: &World<Member>) -> Calm {
+    pub fn new(plan: &Plan, world: &World<Member>) -> Recovery {
         let since = progress::after_effects_end(&plan.config, world);
         let quorum = Quorum::of(world, plan.config.roster());
         let members = quorum.members().all();
         // True for a server that the plan does not keep down or cut off in the calm.
         let is_reachable = |server: &NodeId| !plan.absent.contains(server);
-        let mut calm = Calm {
+        let mut calm = Recovery {
             liveness: Liveness::new(since, bounds(plan)),
-            together: Together::new(members.into_iter().filter(is_reachable)),
-            steps_before_calm: world.steps(),
+            together: LeaderStability::new(members.into_iter().filter(is_reachable)),
+            steps_with_faults: world.steps(),
             timers_normal_at: since + plan.config.election_timeout.1,
             changes: Changes::new(since, bounds(plan).answer),
             members: None,
@@ -102,21 +102,21 @@ impl Calm {
 
     /// Shows the last step to the checkers of progress, which add their violations to `verdicts`.
     pub fn see(&mut self, world: &World<Member>, verdicts: &mut Verdicts) {
-        verdicts.begin_step(Moment { step: world.steps(), at: world.now() });
+        verdicts.begin_step(StepTime { step: world.steps(), at: world.now() });
         let step = world.last_step();
         if let Some(change) = &step.change
             && let Some(after) = &change.after
         {
             self.observe_view(world, change.node, after, verdicts);
         }
-        self.judge(world, verdicts);
+        self.check(world, verdicts);
     }
 
     /// Reports a violation for each time limit of progress that has passed.
-    pub fn judge(&mut self, world: &World<Member>, verdicts: &mut Verdicts) {
-        verdicts.begin_step(Moment { step: world.steps(), at: world.now() });
-        self.liveness.judge(verdicts);
-        self.changes.judge(verdicts);
+    pub fn check(&mut self, world: &World<Member>, verdicts: &mut Verdicts) {
+        verdicts.begin_step(StepTime { step: world.steps(), at: world.now() });
+        self.liveness.check(verdicts);
+        self.changes.check(verdicts);
     }
 
     /// Records the members in a leader's log, and stops expecting progress of removed servers. `members` is none if they never changed.
@@ -153,14 +153,16 @@ impl Calm {
                 // True if no timer or message from the time of the faults can disturb the leader any more.
                 let is_quiet = || {
                     // A message that was held by hand is never released after the faults.
-                    let mut old = world.flights().filter(|flight| flight.sent_in <= self.steps_before_calm);
+                    let mut old = world.flights().filter(|flight| flight.sent_in <= self.steps_with_faults);
                     world.now() > self.timers_normal_at && old.all(|flight| flight.arrives_at.is_none())
                 };
                 self.together.see(node, term_and_leader, is_transfer, is_quiet, verdicts);
             }
             View::Client(view) => self.liveness.clerk(world.now(), node, view),
             // A standby coordinator does not know the current job.
-            View::Coordinator(view) if matches!(view.seat, Seat::Alone | Seat::InCharge) => {
+            View::Coordinator(view)
+                if matches!(view.seat, CoordinatorRole::Alone | CoordinatorRole::InCharge) =>
+            {
                 self.liveness.job(world.now(), view.is_running());
             }
             _ => {}
@@ -171,16 +173,16 @@ impl Calm {
 /// The checker of stable leaders. It follows from the beginning of a run which servers hear from the leader, and judges
 /// candidates only in the calm.
 #[derive(Clone, Debug)]
-pub struct Standing {
+pub struct StableLeader {
     /// Records which servers hear from the leader, and reports a server that stands for election although a majority does.
-    stays: Stays,
+    stays: PreVoteStability,
 }
 
-impl Standing {
+impl StableLeader {
     /// Creates the checker, or returns none if a stable leader may be replaced in this run: without pre-votes a server
     /// that returns may do so, and with leases a leader whose lease has run out would itself vote for another server. A majority is also
     /// not the same throughout a run in which the members change.
-    pub fn new(plan: &Plan) -> Option<Standing> {
+    pub fn new(plan: &Plan) -> Option<StableLeader> {
         let config = &plan.config;
         if !config.pre_vote || config.reads == Reads::Lease || config.spares > 0 || plan.calm_from.is_none() {
             return None;
@@ -195,7 +197,7 @@ impl Standing {
         // A server counts as hearing the leader for `silence` after each of its messages. This is less than the shortest election
         // time-out, because clocks are up to a fifth too fast.
         let silence = Span(shortest.0 * 3 / 4);
-        Some(Standing { stays: Stays::new(config.roster().servers(), silence, margin) })
+        Some(StableLeader { stays: PreVoteStability::new(config.roster().servers(), silence, margin) })
     }
 
     /// Records who leads and who hears the leader after the last step, and checks a server that has just become a candidate.

@@ -1,6 +1,6 @@
 //! The judge of a whole history: it searches all keys in turn.
 //!
-//! A *place* is an index into `history`. `places` selects the operations that are judged together.
+//! A *place* is an index into `history`. `indexes` selects the operations that are judged together.
 //! An *order* is a sequence of places: the operations as they are executed, one at a time.
 
 use super::collection::Collection;
@@ -49,7 +49,7 @@ pub struct Shortage {
 }
 
 /// A judge of one history, which can be stopped and continued.
-pub struct Judge<'a> {
+pub struct Checker<'a> {
     history: &'a [Operation],
     initial: Box<dyn Replay + 'a>,
     parts: Vec<Part>,
@@ -78,43 +78,43 @@ impl Advance for Found {
 
 /// Judges whether `history` is linearizable for this kind of object, in at most `budget` steps. A step tries one operation as the next.
 /// Returns the judge, whose verdict may still be undecided.
-pub fn judge(history: &[Operation], model: Model, budget: u64) -> Judge<'_> {
-    let mut judge = Judge::new(history, model);
-    judge.advance(budget);
-    judge
+pub fn check(history: &[Operation], model: Model, budget: u64) -> Checker<'_> {
+    let mut checker = Checker::new(history, model);
+    checker.advance(budget);
+    checker
 }
 
-impl<'a> Judge<'a> {
+impl<'a> Checker<'a> {
     /// Creates a judge of `history` by a built-in model; `advance` runs it. With `Model::Own` it never advances: use `with` for that.
-    pub fn new(history: &'a [Operation], model: Model) -> Judge<'a> {
+    pub fn new(history: &'a [Operation], model: Model) -> Checker<'a> {
         // A fast check for a lock or a collection; none if this key needs the general search.
-        let direct = |places: &[u32]| direct::check(history, places, model);
+        let direct = |indexes: &[u32]| direct::check(history, indexes, model);
         match model {
             // Every key is missing at first.
-            Model::Register | Model::KeyValue => Judge::starting_at(history, &None),
-            Model::Versions => Judge::with_checks(history, Versions::new(), |_| None),
+            Model::Register | Model::KeyValue => Checker::starting_at(history, &None),
+            Model::Versions => Checker::with_checks(history, Versions::new(), |_| None),
             // `Lock(false)` is a lock that is free.
-            Model::Lock => Judge::with_checks(history, Lock(false), direct),
-            Model::Etcd => Judge::with_checks(history, etcd::Store::default(), |places| {
-                Some(Box::new(etcd::Check::new(history, places)))
+            Model::Lock => Checker::with_checks(history, Lock(false), direct),
+            Model::Etcd => Checker::with_checks(history, etcd::Store::default(), |indexes| {
+                Some(Box::new(etcd::Check::new(history, indexes)))
             }),
             // The user's model is not available here. `Cell::Unseen` is only a placeholder, because a stuck judge takes no step.
-            Model::Own => Judge { is_stuck: true, ..Judge::with_checks(history, Cell::Unseen, |_| None) },
-            _ => Judge::with_checks(history, Collection::new(model), direct),
+            Model::Own => Checker { is_stuck: true, ..Checker::with_checks(history, Cell::Unseen, |_| None) },
+            _ => Checker::with_checks(history, Collection::new(model), direct),
         }
     }
 
     /// Creates a judge for a register or a key/value store in which every key holds this value at first.
-    pub fn starting_at(history: &'a [Operation], initial: &Value) -> Judge<'a> {
-        Judge::with_checks(history, Cell::Holds(initial.clone()), |places| {
+    pub fn starting_at(history: &'a [Operation], initial: &Value) -> Checker<'a> {
+        Checker::with_checks(history, Cell::Holds(initial.clone()), |indexes| {
             // `traceable` decides without a search if each read shows which writes built its value. Otherwise it returns none.
-            Some(Box::new(traceable::judge(history, places, initial)?))
+            Some(Box::new(traceable::check(history, indexes, initial)?))
         })
     }
 
     /// Creates a judge that searches by a user's own model. Each key has an object of its own.
-    pub fn with<S: Specification>(history: &'a [Operation], specification: &'a S) -> Judge<'a> {
-        Judge::with_checks(history, Own::new(specification), |_| None)
+    pub fn with<S: Specification>(history: &'a [Operation], specification: &'a S) -> Checker<'a> {
+        Checker::with_checks(history, Own::new(specification), |_| None)
     }
 
     /// Creates a judge with one check for each key. `fast_check` gets the places of a key's operations,
@@ -124,15 +124,15 @@ impl<'a> Judge<'a> {
         history: &'a [Operation],
         initial: S,
         fast_check: impl Fn(&[u32]) -> Option<Check<'a>>,
-    ) -> Judge<'a> {
+    ) -> Checker<'a> {
         let parts = group_by_key(history);
         // Creates the check of one key: the fast one if there is one, otherwise a search.
         let check = |part: &Part| {
-            let places =
+            let indexes =
                 in_order_of_calls(history, &part.operations, &|operation| initial.only_looked(operation));
-            fast_check(&places).unwrap_or_else(|| Box::new(Search::new(history, places, initial.clone())))
+            fast_check(&indexes).unwrap_or_else(|| Box::new(Search::new(history, indexes, initial.clone())))
         };
-        Judge {
+        Checker {
             history,
             checks: parts.iter().map(check).enumerate().collect(),
             initial: Box::new(initial),
@@ -148,8 +148,8 @@ impl<'a> Judge<'a> {
 
     /// Limits the memory for the states of the search, of all keys together. The history itself is not counted.
     #[must_use]
-    pub fn within(self, bytes: u64) -> Judge<'a> {
-        Judge { memory: usize::try_from(bytes).unwrap_or(usize::MAX), ..self }
+    pub fn within(self, bytes: u64) -> Checker<'a> {
+        Checker { memory: usize::try_from(bytes).unwrap_or(usize::MAX), ..self }
     }
 
     /// Continues for at most `budget` steps, or until everything is decided or one key is found not to be linearizable.
@@ -258,20 +258,20 @@ fn in_order_of_calls(
     is_read: &dyn Fn(&Operation) -> bool,
 ) -> Vec<u32> {
     // False for a read without an answer, which says nothing about the object.
-    let is_informative = |&place: &u32| {
-        let operation = &history[place as usize];
+    let is_informative = |&index: &u32| {
+        let operation = &history[index as usize];
         operation.returned.is_some() || !is_read(operation)
     };
-    let mut places: Vec<u32> = of_key.iter().copied().filter(is_informative).collect();
-    places.sort_by_key(|&place| (history[place as usize].called, place));
-    places
+    let mut indexes: Vec<u32> = of_key.iter().copied().filter(is_informative).collect();
+    indexes.sort_by_key(|&index| (history[index as usize].called, index));
+    indexes
 }
 
 /// Groups the operations by key.
 fn group_by_key(history: &[Operation]) -> Vec<Part> {
     let mut keys: BTreeMap<&Value, Vec<u32>> = BTreeMap::new();
-    for (place, operation) in (0..).zip(history) {
-        keys.entry(&operation.key).or_default().push(place);
+    for (index, operation) in (0..).zip(history) {
+        keys.entry(&operation.key).or_default().push(index);
     }
     keys.into_iter()
         .map(|(key, operations)| Part { key: key.clone(), operations, verdict: Verdict::Undecided })
@@ -309,7 +309,7 @@ impl<S: Object> Replay for S {
                 visit(if whole { object.held() } else { object.glimpse() });
             }
             let Some(next) =
-                order.get(done as usize).and_then(|&place| object.into_next(&history[place as usize]))
+                order.get(done as usize).and_then(|&index| object.into_next(&history[index as usize]))
             else {
                 return;
             };

@@ -12,7 +12,7 @@ use alloc::format;
 #[derive(Clone, Debug)]
 pub(super) struct Changes {
     /// When the after-effects of the faults were over.
-    calm: Time,
+    recovery_from: Time,
     limit: Span,
     /// The highest term that has had a leader.
     term: Term,
@@ -21,9 +21,9 @@ pub(super) struct Changes {
 }
 
 impl Changes {
-    /// Creates the checker. From the time `calm`, when faults are over, a change of the members may take at most `limit`.
-    pub(super) fn new(calm: Time, limit: Span) -> Changes {
-        Changes { calm, limit, term: Term(0), unfinished: None }
+    /// Creates the checker. From the time `recovery_from`, when faults are over, a change of the members may take at most `limit`.
+    pub(super) fn new(recovery_from: Time, limit: Span) -> Changes {
+        Changes { recovery_from, limit, term: Term(0), unfinished: None }
     }
 
     /// Records whether `leader` still has a change of the members to finish, so that `judge` can time it. A change is open while it is
@@ -37,12 +37,12 @@ impl Changes {
         // `next` is the new set of voters during joint consensus.
         let is_open = members.is_some_and(|members| members.next.is_some() || !members.contain(leader))
             || view.log.members_at(view.commit_index) != members;
-        let since = self.unfinished.map_or(now.max(self.calm), |(since, _)| since);
+        let since = self.unfinished.map_or(now.max(self.recovery_from), |(since, _)| since);
         self.unfinished = is_open.then_some((since, leader));
     }
 
     /// Reports a change that has been under way for longer than the limit.
-    pub(super) fn judge(&self, verdicts: &mut Verdicts) {
+    pub(super) fn check(&self, verdicts: &mut Verdicts) {
         if let Some((since, leader)) =
             self.unfinished.filter(|&(since, _)| verdicts.now().at > since + self.limit)
         {

@@ -5,12 +5,12 @@
 //!
 //! The *last interesting event* is the one that the fault has waited for, such as a vote or an election. Its node is `actor`.
 //!
-//! `dice` draws the random numbers. Probabilities are in thousandths: `dice.happens(700)` is true in 70% of the calls. A range of times
+//! `rng` draws the random numbers. Probabilities are in thousandths: `rng.happens(700)` is true in 70% of the calls. A range of times
 //! in the configuration, such as `latency`, is a pair of the shortest and the longest time.
 
-use super::dice::Dice;
 use super::kind::Kind;
 use super::plan::Plan;
+use super::rng::Rng;
 use crate::base::time::Span;
 use crate::cluster::act::Act;
 use crate::cluster::member::View;
@@ -27,18 +27,18 @@ use alloc::vec::Vec;
 pub(super) type Acts = Vec<(Span, Act)>;
 
 /// What is known when a fault is chosen.
-pub(super) struct Strike<'a> {
+pub(super) struct Injector<'a> {
     pub(super) plan: &'a Plan,
     pub(super) world: &'a World<Member>,
-    pub(super) dice: &'a mut Dice,
+    pub(super) rng: &'a mut Rng,
     /// The node of the last interesting event.
     pub(super) actor: Option<NodeId>,
 }
 
-impl Strike<'_> {
+impl Injector<'_> {
     /// Draws how long a fault lasts.
     pub(super) fn span(&mut self) -> Span {
-        self.dice.span(&self.plan.spans)
+        self.rng.span(&self.plan.spans)
     }
 
     /// Returns the nodes of this kind, or all nodes if no kind is given.
@@ -53,8 +53,8 @@ impl Strike<'_> {
         let running: Vec<NodeId> =
             self.nodes_of(role).into_iter().filter(|&node| self.world.status(node) == Status::Up).collect();
         match self.actor.filter(|actor| running.contains(actor)) {
-            Some(actor) if self.dice.happens(700) => Some(actor),
-            _ => self.dice.pick(&running),
+            Some(actor) if self.rng.happens(700) => Some(actor),
+            _ => self.rng.pick(&running),
         }
     }
 
@@ -84,9 +84,9 @@ impl Strike<'_> {
         }
         let Some(node) = self.target(Some(NodeKind::Worker)) else { return Acts::new() };
         let (shortest, longest) = self.plan.spans.long;
-        let span = self.dice.within(shortest, longest);
+        let span = self.rng.within(shortest, longest);
         let (slowest, fastest) = self.plan.speeds;
-        let percent = self.dice.between(slowest, fastest);
+        let percent = self.rng.between(slowest, fastest);
         vec![(Span::ZERO, Act::Speed { node, percent }), (span, Act::Speed { node, percent: 100 })]
     }
 
@@ -106,7 +106,7 @@ impl Strike<'_> {
         let jitter = self.plan.spans.short.1;
         let mut acts = Acts::new();
         for node in servers {
-            let delay = self.dice.within(Span::ZERO, jitter);
+            let delay = self.rng.within(Span::ZERO, jitter);
             acts.extend(self.crash_and_restart(node, delay));
         }
         acts
@@ -126,7 +126,7 @@ impl Strike<'_> {
             })
         };
         let writing: Vec<NodeId> = self.world.ids().filter(is_writing).collect();
-        let node = self.actor.filter(|actor| writing.contains(actor)).or_else(|| self.dice.pick(&writing));
+        let node = self.actor.filter(|actor| writing.contains(actor)).or_else(|| self.rng.pick(&writing));
         node.map_or_else(Acts::new, |node| self.crash_and_restart(node, Span::ZERO))
     }
 
@@ -149,7 +149,7 @@ impl Strike<'_> {
     /// Draws a slower range of latencies from the given one: its upper end is 2 to 12 times as long, and its lower end grows by half that
     /// factor.
     pub(super) fn slower(&mut self, (shortest, longest): (Span, Span)) -> (Span, Span) {
-        let times = u64::from(self.dice.between(2, 12));
+        let times = u64::from(self.rng.between(2, 12));
         (Span(shortest.0 * times / 2), Span(longest.0 * times))
     }
 
@@ -157,7 +157,7 @@ impl Strike<'_> {
     pub(super) fn timer(&mut self, kind: Kind) -> Acts {
         let Some(node) = self.target(None) else { return Acts::new() };
         let armed: Vec<_> = self.world.timers(node).map(|(timer, _)| timer).collect();
-        let Some(timer) = self.dice.pick(&armed).map(|timer| timer.name()) else { return Acts::new() };
+        let Some(timer) = self.rng.pick(&armed).map(|timer| timer.name()) else { return Acts::new() };
         let act = match kind {
             Kind::FireTimer => Fault::Fire { node, timer }.into(),
             _ => Fault::Postpone { node, timer, by: self.span().min(Span::secs(1)) }.into(),
@@ -168,13 +168,13 @@ impl Strike<'_> {
     /// Splits the nodes into two groups, or sometimes three, and heals the network after a while. In half of the cases the node of the last
     /// interesting event is put into the smallest group.
     pub(super) fn partition(&mut self) -> Acts {
-        let sides = if self.dice.happens(150) { 3 } else { 2 };
+        let sides = if self.rng.happens(150) { 3 } else { 2 };
         let mut groups: Vec<Vec<NodeId>> = vec![Vec::new(); sides];
         for node in self.world.ids() {
-            let group = self.dice.below(sides as u32) as usize;
+            let group = self.rng.below(sides as u32) as usize;
             groups[group].push(node);
         }
-        if let Some(actor) = self.actor.filter(|_| self.dice.happens(500)) {
+        if let Some(actor) = self.actor.filter(|_| self.rng.happens(500)) {
             groups.iter_mut().for_each(|group| group.retain(|&node| node != actor));
             if let Some(smallest) = groups.iter_mut().min_by_key(|group| group.len()) {
                 smallest.push(actor);
@@ -192,18 +192,18 @@ impl Strike<'_> {
     pub(super) fn minority(&mut self) -> Acts {
         let leaders = self.leaders();
         let actor_if_leader = self.actor.filter(|actor| leaders.contains(actor));
-        let Some(leader) = actor_if_leader.or_else(|| self.dice.pick(&leaders)) else { return Acts::new() };
+        let Some(leader) = actor_if_leader.or_else(|| self.rng.pick(&leaders)) else { return Acts::new() };
         let mut minority = vec![leader];
         let mut majority = self.nodes_of(Some(NodeKind::Server));
         majority.retain(|&node| node != leader);
         // Moves so few followers to the leader's side that this side has at most half of the servers.
-        for _ in 0..self.dice.below((majority.len() as u32).div_ceil(2)) {
-            let follower = self.dice.below(majority.len() as u32) as usize;
+        for _ in 0..self.rng.below((majority.len() as u32).div_ceil(2)) {
+            let follower = self.rng.below(majority.len() as u32) as usize;
             minority.push(majority.swap_remove(follower));
         }
         let roster = self.plan.config.roster();
         for node in self.world.ids().filter(|&node| roster.kind(node) != Some(NodeKind::Server)) {
-            if self.dice.happens(500) { minority.push(node) } else { majority.push(node) }
+            if self.rng.happens(500) { minority.push(node) } else { majority.push(node) }
         }
         self.lasting(Fault::Partition { groups: vec![minority, majority] }, Fault::Heal)
     }
@@ -211,7 +211,7 @@ impl Strike<'_> {
     /// Asks a leader to hand over leadership to a server, in most cases one of its followers.
     pub(super) fn transfer(&mut self) -> Acts {
         let (leaders, servers) = (self.leaders(), self.nodes_of(Some(NodeKind::Server)));
-        let (Some(node), Some(to)) = (self.dice.pick(&leaders), self.dice.pick(&servers)) else {
+        let (Some(node), Some(to)) = (self.rng.pick(&leaders), self.rng.pick(&servers)) else {
             return Acts::new();
         };
         vec![(Span::ZERO, Act::Transfer { node, to })]
@@ -223,16 +223,16 @@ impl Strike<'_> {
     /// later. Until then the incoming messages either arrive as usual, or are held and arrive all at once.
     pub(super) fn sever(&mut self) -> Acts {
         let leaders = self.leaders();
-        let server = if self.dice.happens(800) { self.dice.pick(&leaders) } else { None };
+        let server = if self.rng.happens(800) { self.rng.pick(&leaders) } else { None };
         let Some(server) = server.or_else(|| self.target(Some(NodeKind::Server))) else { return Acts::new() };
         let mut others = self.nodes_of(Some(NodeKind::Server));
         others.retain(|&node| node != server);
         let config = &self.plan.config;
-        let (keeps_hearing, holds_incoming) = (self.dice.happens(600), self.dice.happens(600));
+        let (keeps_hearing, holds_incoming) = (self.rng.happens(600), self.rng.happens(600));
         let hears_until =
-            if keeps_hearing { self.dice.within(Span::ZERO, config.election_timeout.0) } else { Span::ZERO };
+            if keeps_hearing { self.rng.within(Span::ZERO, config.election_timeout.0) } else { Span::ZERO };
         let cut_outgoing_at =
-            if keeps_hearing { self.dice.within(Span::ZERO, config.heartbeat) } else { Span::ZERO };
+            if keeps_hearing { self.rng.within(Span::ZERO, config.heartbeat) } else { Span::ZERO };
         let cut_incoming_at =
             if keeps_hearing { hears_until.max(cut_outgoing_at) + config.latency.1 } else { Span::ZERO };
         let mut acts = Acts::new();
@@ -260,13 +260,13 @@ impl Strike<'_> {
     ///    it received in the meantime.
     pub(super) fn deafen(&mut self) -> Acts {
         let leaders = self.leaders();
-        let Some(leader) = self.dice.pick(&leaders) else { return Acts::new() };
+        let Some(leader) = self.rng.pick(&leaders) else { return Acts::new() };
         let config = &self.plan.config;
         let (latency, longest_timeout) = (config.latency.1, config.election_timeout.1);
-        let cut_outgoing_at = self.dice.within(latency, config.heartbeat + config.heartbeat + latency);
+        let cut_outgoing_at = self.rng.within(latency, config.heartbeat + config.heartbeat + latency);
         let cut_incoming_at = cut_outgoing_at + latency + config.disk_latency.1;
-        let deliver_at = cut_incoming_at
-            + self.dice.within(longest_timeout + longest_timeout, Span(6 * longest_timeout.0));
+        let deliver_at =
+            cut_incoming_at + self.rng.within(longest_timeout + longest_timeout, Span(6 * longest_timeout.0));
         let mut acts = Acts::new();
         for other in self.nodes_of(Some(NodeKind::Server)).into_iter().filter(|&node| node != leader) {
             // Plans to open, hold or cut one direction of a link after a delay.
@@ -286,7 +286,7 @@ impl Strike<'_> {
         let Some(bridge) = self.target(Some(NodeKind::Server)) else { return Acts::new() };
         let mut groups = vec![Vec::new(); 2];
         for node in self.world.ids().filter(|&node| node != bridge) {
-            groups[self.dice.below(2) as usize].push(node);
+            groups[self.rng.below(2) as usize].push(node);
         }
         // A partition leaves the links of a node in no group as they are, so the bridge keeps its links.
         self.lasting(Fault::Partition { groups }, Fault::Heal)
@@ -295,14 +295,14 @@ impl Strike<'_> {
     /// Draws a clock drift in parts per million, positive or negative: up to 20%, or with leases up to 45% of the drift that they allow
     /// for.
     pub(super) fn drift(&mut self) -> i32 {
-        let most = match self.plan.config.reads {
+        let max = match self.plan.config.reads {
             // A lease is safe as long as two clocks do not differ by more than it allows for. One clock may be fast and
             // another slow, so each gets less than half.
             Reads::Lease => self.plan.config.lease_drift * 9 / 20,
             _ => 200_000,
         };
-        let ppm = self.dice.between(most / 20, most) as i32;
-        if self.dice.happens(500) { ppm } else { -ppm }
+        let ppm = self.rng.between(max / 20, max) as i32;
+        if self.rng.happens(500) { ppm } else { -ppm }
     }
 
     /// Picks the sender and the receiver of a link, preferring nodes that talk to each other; none if there are no two such nodes.
@@ -313,12 +313,12 @@ impl Strike<'_> {
         // A client is paired with a server, and a server with a server or sometimes a client. Other nodes are paired with any node.
         if !matches!(role, Some(NodeKind::Server | NodeKind::Client)) {
             others = self.nodes_of(None);
-        } else if role == Some(NodeKind::Server) && self.dice.happens(300) {
+        } else if role == Some(NodeKind::Server) && self.rng.happens(300) {
             others.extend(self.nodes_of(Some(NodeKind::Client)));
         }
         others.retain(|&node| node != one);
-        let other = self.dice.pick(&others)?;
-        Some(if self.dice.happens(500) { (one, other) } else { (other, one) })
+        let other = self.rng.pick(&others)?;
+        Some(if self.rng.happens(500) { (one, other) } else { (other, one) })
     }
 
     /// Cuts one direction of a random link or holds its messages, as `state` says, and opens it again after a while.
@@ -330,7 +330,7 @@ impl Strike<'_> {
     /// Makes links worse for a while: all of them, those from or to one node, or a single one.
     /// `kind` says what gets worse: latency, loss, duplication, or otherwise reordering.
     pub(super) fn quality(&mut self, kind: Kind) -> Acts {
-        let (from, to) = match self.dice.below(4) {
+        let (from, to) = match self.rng.below(4) {
             0 => (None, None),
             1 => (self.target(None), None),
             2 => (None, self.target(None)),
@@ -340,11 +340,11 @@ impl Strike<'_> {
         // The change that does the harm, and the one that restores the configured value. Shares are per mille.
         let (begin, end) = match kind {
             Kind::Latency => (Change::Latency(self.slower(config.latency)), Change::Latency(config.latency)),
-            Kind::Loss => (Change::Loss(self.dice.between(50, 600)), Change::Loss(config.loss)),
+            Kind::Loss => (Change::Loss(self.rng.between(50, 600)), Change::Loss(config.loss)),
             Kind::Duplication => {
-                (Change::Duplication(self.dice.between(50, 600)), Change::Duplication(config.duplication))
+                (Change::Duplication(self.rng.between(50, 600)), Change::Duplication(config.duplication))
             }
-            _ => (Change::Reordering(self.dice.between(50, 600)), Change::Reordering(config.reordering)),
+            _ => (Change::Reordering(self.rng.between(50, 600)), Change::Reordering(config.reordering)),
         };
         self.lasting(begin.on_links(from, to), end.on_links(from, to))
     }
@@ -360,10 +360,10 @@ impl Strike<'_> {
             flights.map(|flight| flight.id).collect::<Vec<FlightId>>()
         };
         let mut flights = self.actor.map_or_else(Vec::new, flights_from_or_to);
-        if flights.is_empty() || self.dice.happens(200) {
+        if flights.is_empty() || self.rng.happens(200) {
             flights = self.world.flights().map(|flight| flight.id).collect();
         }
-        let Some(flight) = self.dice.pick(&flights) else { return Acts::new() };
+        let Some(flight) = self.rng.pick(&flights) else { return Acts::new() };
         let (now, later) = fate(self);
         let mut acts = vec![(Span::ZERO, Fault::Flight { flight, fate: now }.into())];
         acts.extend(later.map(|(after, fate)| (after, Fault::Flight { flight, fate }.into())));

@@ -6,7 +6,7 @@
 
 use super::attack::Attack;
 use crate::base::time::{Span, Time};
-use crate::check::claims::Claims;
+use crate::check::protocol::ProtocolChecker;
 use crate::check::{Property, Violation};
 use crate::cluster::act::Act;
 use crate::cluster::member::View;
@@ -16,9 +16,9 @@ use crate::cluster::{Config, Member, Watch};
 use crate::node::NodeId;
 use crate::protocols::kv::server::Reads;
 use crate::protocols::kv::{Clerk, Service};
-use crate::sim::timeline::{Place, Recorded, Script, Timeline};
+use crate::sim::timeline::{Recorded, SavedPosition, SavedRun, Timeline};
 use crate::sim::{Fault, World};
-use crate::swarm::play::{Onlooker, Play, Turn};
+use crate::swarm::play::{Observer, Play, Turn};
 use crate::swarm::profile::{self, Profile};
 use crate::swarm::{Kind, Plan};
 use alloc::collections::BTreeMap;
@@ -53,7 +53,7 @@ fn fault_profiles(config: &Config) -> Vec<&'static Profile> {
 /// What may go wrong in a future.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Trouble {
+pub enum FaultCategory {
     /// Servers and clients crash, restart, pause and slow down.
     Crashes,
     /// The network is split, and links are cut or hold what is sent.
@@ -66,14 +66,19 @@ pub enum Trouble {
     Disks,
 }
 
-impl Trouble {
+impl FaultCategory {
     /// All kinds of trouble.
-    pub const ALL: [Trouble; 5] =
-        [Trouble::Crashes, Trouble::Partitions, Trouble::Messages, Trouble::Timers, Trouble::Disks];
+    pub const ALL: [FaultCategory; 5] = [
+        FaultCategory::Crashes,
+        FaultCategory::Partitions,
+        FaultCategory::Messages,
+        FaultCategory::Timers,
+        FaultCategory::Disks,
+    ];
 }
 
 /// Returns the category of a kind of fault; none for faults of MapReduce and changes of the members.
-fn trouble(kind: Kind) -> Option<Trouble> {
+fn category(kind: Kind) -> Option<FaultCategory> {
     Some(match kind {
         _ if kind.needs_mapreduce() || kind.is_of_members() => return None,
         Kind::CrashServer
@@ -81,9 +86,9 @@ fn trouble(kind: Kind) -> Option<Trouble> {
         | Kind::CrashClient
         | Kind::Restart
         | Kind::Pause
-        | Kind::Slow => Trouble::Crashes,
-        Kind::FireTimer | Kind::PostponeTimer | Kind::Drift | Kind::Transfer => Trouble::Timers,
-        Kind::LostWrites | Kind::DiskLatency | Kind::Stall => Trouble::Disks,
+        | Kind::Slow => FaultCategory::Crashes,
+        Kind::FireTimer | Kind::PostponeTimer | Kind::Drift | Kind::Transfer => FaultCategory::Timers,
+        Kind::LostWrites | Kind::DiskLatency | Kind::Stall => FaultCategory::Disks,
         Kind::Partition
         | Kind::Minority
         | Kind::Bridge
@@ -91,26 +96,26 @@ fn trouble(kind: Kind) -> Option<Trouble> {
         | Kind::Sever
         | Kind::Deafen
         | Kind::CutOneWay
-        | Kind::HoldLink => Trouble::Partitions,
-        _ => Trouble::Messages,
+        | Kind::HoldLink => FaultCategory::Partitions,
+        _ => FaultCategory::Messages,
     })
 }
 
 /// What the futures of one search have in common.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Terms {
+pub struct Options {
     /// How long each lasts.
     pub lasts: Span,
     /// What may go wrong. If this is empty, the futures differ only by chance.
-    pub troubles: Vec<Trouble>,
+    pub troubles: Vec<FaultCategory>,
     /// Whether every client sends one operation after another. Otherwise clients go on as they do now.
     pub busy: bool,
 }
 
 /// How a future ended.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Future {
+pub struct RandomRun {
     /// Its seed.
     pub seed: u64,
     /// The server that leads at its end.
@@ -143,29 +148,29 @@ pub struct Costs {
 
 /// A moment of a run, from which futures begin.
 #[derive(Clone, Debug)]
-pub struct Here {
+pub struct StartState {
     config: Config,
     watch: Watch,
     world: World<Member>,
     acts: Vec<Recorded<Act>>,
 }
 
-impl Here {
+impl StartState {
     /// Replays a script up to the moment at which it was saved, and returns that moment as the start of futures.
     ///
     /// # Errors
     /// If the script's cluster is not valid.
-    pub fn of(script: Script<Watch>) -> Result<Here, String> {
-        let Place { at, step } = script.saved;
-        let mut timeline = Timeline::from_script(script)?;
+    pub fn of(saved: SavedRun<Watch>) -> Result<StartState, String> {
+        let SavedPosition { at, step } = saved.saved;
+        let mut timeline = Timeline::from_saved_run(saved)?;
         // The closure says whether to go on, so the replay is never interrupted.
         timeline.seek(crate::sim::timeline::Target { at, step: Some(step) }, &mut || true);
-        Ok(Here::at(&timeline))
+        Ok(StartState::at(&timeline))
     }
 
     /// Copies the current moment of a run as the start of futures.
-    pub fn at(timeline: &Timeline<Watch>) -> Here {
-        Here {
+    pub fn at(timeline: &Timeline<Watch>) -> StartState {
+        StartState {
             config: timeline.config().clone(),
             // `only_checks` turns off the records that only the page needs.
             watch: timeline.subject().clone().only_checks(),
@@ -176,11 +181,11 @@ impl Here {
     }
 
     /// Returns this moment with checkers that also judge these properties of progress. The scripts of its futures ask for them too.
-    pub(super) fn judging(&self, properties: &[Property]) -> Here {
+    pub(super) fn checking(&self, properties: &[Property]) -> StartState {
         let mut config = self.config.clone();
         let more = properties.iter().filter(|&&property| !self.watch.asks_for(property));
         config.judged.extend(more.map(|property| property.name().into()));
-        Here {
+        StartState {
             watch: self.watch.clone().judging(&config),
             config,
             world: self.world.clone(),
@@ -203,17 +208,17 @@ impl Here {
         leader(&self.world)
     }
 
-    /// Continues a copy of the run under random faults, and returns how it ended. `terms` gives the duration and the allowed faults.
-    pub fn future(&self, terms: &Terms, seed: u64) -> Future {
-        self.run(terms, seed).0
+    /// Continues a copy of the run under random faults, and returns how it ended. `options` gives the duration and the allowed faults.
+    pub fn random_run(&self, options: &Options, seed: u64) -> RandomRun {
+        self.run(options, seed).0
     }
 
     /// Runs the future of a seed, and returns it as a script that opens where the future ended.
-    pub fn script(&self, terms: &Terms, seed: u64) -> Script<Watch> {
-        self.run(terms, seed).1
+    pub fn saved_run(&self, options: &Options, seed: u64) -> SavedRun<Watch> {
+        self.run(options, seed).1
     }
 
-    /// Returns a copy of the run without load, in which a fault happens only when the caller calls `Play::strike`. That fault is drawn from
+    /// Returns a copy of the run without load, in which a fault happens only when the caller calls `Play::inject`. That fault is drawn from
     /// all of this cluster's profiles, except for faults of MapReduce and changes of the members.
     pub(super) fn play(&self) -> Play {
         // The plan has no kinds of fault at first, so that `Play::new` schedules none.
@@ -222,7 +227,7 @@ impl Here {
         (plan.config, plan.loads, plan.kinds) = (self.config.clone(), Vec::new(), Vec::new());
         let mut play = Play::new(plan, self.watch.clone(), self.world.clone(), self.acts.clone());
         let kinds = fault_profiles(&self.config).into_iter().flat_map(|fault_profile| fault_profile.kinds);
-        let kinds = kinds.filter(|(kind, ..)| trouble(*kind).is_some());
+        let kinds = kinds.filter(|(kind, ..)| category(*kind).is_some());
         // A kind's weight here is the share of seeds in which its profile uses it, times its weight in those seeds.
         play.plan.kinds =
             kinds.map(|&(kind, per_mille_of_seeds, weight)| (kind, per_mille_of_seeds * weight)).collect();
@@ -231,23 +236,28 @@ impl Here {
 
     /// Runs the future of a seed until its time is up or a property breaks that matters outside the servers.
     /// Returns its summary and the run.
-    pub(super) fn run(&self, terms: &Terms, seed: u64) -> (Future, Script<Watch>) {
+    pub(super) fn run(&self, options: &Options, seed: u64) -> (RandomRun, SavedRun<Watch>) {
         if self.config.protocol.is_some() {
-            return self.run_protocol(terms, seed, true);
+            return self.run_protocol(options, seed, true);
         }
-        self.run_plan(terms, self.plan(terms, seed))
+        self.run_plan(options, self.plan(options, seed))
     }
 
     /// Like `run`, with all the faults of this profile, also changes of the members.
-    pub(super) fn run_aimed(&self, terms: &Terms, seed: u64, profile: &Profile) -> (Future, Script<Watch>) {
+    pub(super) fn run_aimed(
+        &self,
+        options: &Options,
+        seed: u64,
+        profile: &Profile,
+    ) -> (RandomRun, SavedRun<Watch>) {
         let plan = Plan::draw(seed, profile, 1).onto(&self.config);
-        self.run_plan(terms, Plan { end: self.world.now() + terms.lasts, ..plan })
+        self.run_plan(options, Plan { end: self.world.now() + options.lasts, ..plan })
     }
 
     /// Runs a future under the faults and the load of `plan`.
-    fn run_plan(&self, terms: &Terms, plan: Plan) -> (Future, Script<Watch>) {
+    fn run_plan(&self, options: &Options, plan: Plan) -> (RandomRun, SavedRun<Watch>) {
         let (seed, violations_before) = (plan.seed, self.watch.verdicts().violations().len());
-        let quality = self.link_fault(&plan.config, terms);
+        let quality = self.link_fault(&plan.config, options);
         // A drawn plan comes with a random cluster. Only its rates of message faults are used, and the run keeps its own cluster.
         let plan = Plan { config: self.config.clone(), ..plan };
         let mut play = Play::new(plan, self.watch.clone(), self.world.clone(), self.acts.clone());
@@ -257,13 +267,13 @@ impl Here {
         if let Some(quality) = quality {
             play.act(quality.into(), None, &mut waits);
         }
-        if terms.busy {
+        if options.busy {
             play.begin_loads();
         }
         while !worst(&play, violations_before).is_some_and(|broken| matters(broken.property))
             && play.turn(&mut waits) != Turn::Over
         {}
-        let future = Future {
+        let summary = RandomRun {
             seed,
             leader: leader(&play.world),
             answers: waits.answers,
@@ -271,13 +281,13 @@ impl Here {
             broken: worst(&play, violations_before).map(|violation| (**violation).clone()),
             costs: None,
         };
-        (future, play.script())
+        (summary, play.saved_run())
     }
 
     /// Returns the fault that raises the loss, duplication and reordering on all links to at least the rates in `drawn`, the configuration
-    /// of a future's plan. Returns none if these rates are 0, or if `terms` allows no faults of messages.
-    fn link_fault(&self, drawn: &Config, terms: &Terms) -> Option<Fault> {
-        let has_faulty_links = terms.troubles.contains(&Trouble::Messages)
+    /// of a future's plan. Returns none if these rates are 0, or if `options` allows no faults of messages.
+    fn link_fault(&self, drawn: &Config, options: &Options) -> Option<Fault> {
+        let has_faulty_links = options.troubles.contains(&FaultCategory::Messages)
             && drawn.loss + drawn.duplication + drawn.reordering > 0;
         has_faulty_links.then(|| Fault::Quality {
             from: None,
@@ -289,18 +299,23 @@ impl Here {
         })
     }
 
-    /// Runs the future of a seed for a user's JavaScript protocol, and returns its summary and the run. With `calm`, the faults are then
+    /// Runs the future of a seed for a user's JavaScript protocol, and returns its summary and the run. With `recover`, the faults are then
     /// ended, and the run goes on until the protocol's `eventually` claims are judged.
-    pub(super) fn run_protocol(&self, terms: &Terms, seed: u64, calm: bool) -> (Future, Script<Watch>) {
+    pub(super) fn run_protocol(
+        &self,
+        options: &Options,
+        seed: u64,
+        recover: bool,
+    ) -> (RandomRun, SavedRun<Watch>) {
         let mut run = self.attack();
-        // The new seed gives each future its own latencies and time-outs. `strike` then runs the cluster under random faults.
+        // The new seed gives each future its own latencies and time-outs. `inject` then runs the cluster under random faults.
         run.act(Fault::Reseed { seed }.into());
-        run.strike(seed, terms.lasts, &terms.troubles);
+        run.inject(seed, options.lasts, &options.troubles);
         // Returns the number of messages between the protocol's nodes so far.
-        let sent = |watch: &Watch| watch.claims().map_or(0, Claims::messages);
+        let sent = |watch: &Watch| watch.claims().map_or(0, ProtocolChecker::messages);
         let messages = sent(&run.subject) - sent(&self.watch);
-        if calm {
-            run.calm(self.config.latency);
+        if recover {
+            run.recover(self.config.latency);
         }
         let (waits, answers) = self.request_waits(&run);
         let (median, waited) = (waits.get(waits.len() / 2).copied(), waits.last().copied());
@@ -313,7 +328,7 @@ impl Here {
             given_up: run.is_given_up(),
         });
         let (waited, broken) = (waited.unwrap_or(Span::ZERO), run.broken().cloned());
-        (Future { seed, leader: None, answers, waited, broken, costs }, run.script())
+        (RandomRun { seed, leader: None, answers, waited, broken, costs }, run.saved_run())
     }
 
     /// Returns how long each request in the future `run` of a user's protocol has waited, in ascending order, and how many of them were
@@ -338,17 +353,17 @@ impl Here {
     }
 
     /// Draws the faults and the client load of a future, with their times scaled to this cluster's latencies.
-    fn plan(&self, terms: &Terms, seed: u64) -> Plan {
+    fn plan(&self, options: &Options, seed: u64) -> Plan {
         let fault_profiles = fault_profiles(&self.config);
         let fault_profile = fault_profiles[(seed % fault_profiles.len() as u64) as usize];
         // The plan is drawn for a length of one second, which `plan.end` replaces below.
         let mut plan = Plan::draw(seed, fault_profile, 1).onto(&self.config);
-        let is_allowed = |kind| trouble(kind).is_some_and(|trouble| terms.troubles.contains(&trouble));
+        let is_allowed = |kind| category(kind).is_some_and(|category| options.troubles.contains(&category));
         plan.kinds.retain(|&(kind, _)| is_allowed(kind));
-        if !terms.busy {
+        if !options.busy {
             plan.loads.clear();
         }
-        plan.end = self.world.now() + terms.lasts;
+        plan.end = self.world.now() + options.lasts;
         plan
     }
 }
@@ -388,7 +403,7 @@ impl Waits {
     }
 }
 
-impl Onlooker for Waits {
+impl Observer for Waits {
     /// Records whether a client's operation began or ended in the last step, and how long the client waited.
     fn see(&mut self, world: &World<Member>, _: &Watch) {
         let step = world.last_step();

@@ -26,8 +26,8 @@ mod tests;
 mod turns;
 
 pub use event::{Event, Limits};
-pub use past::Judge;
-pub use run::{Found, Search};
+pub use past::Checker;
+pub use run::{Counterexample, Search};
 
 use crate::check::Violation;
 use crate::node::{Node, NodeId};
@@ -39,7 +39,7 @@ use table::Table;
 use turns::{Code, Turns};
 
 /// A search through all orders of events. It works for as long as its caller lets it.
-pub struct Orders<N: Node, J> {
+pub struct ModelChecker<N: Node, J> {
     limits: Limits,
     parts: Vec<Part>,
     turns: Turns<N>,
@@ -114,10 +114,15 @@ pub struct Progress {
     pub complete: bool,
 }
 
-impl<N: Node, J: Judge<N>> Orders<N, J> {
-    /// Begins a search from the world's present moment, at which all writes must be durable. `judge` holds the checkers, and `part` says
+impl<N: Node, J: Checker<N>> ModelChecker<N, J> {
+    /// Begins a search from the world's present moment, at which all writes must be durable. `check` holds the checkers, and `part` says
     /// what can happen to each node.
-    pub fn new(world: &World<N>, limits: Limits, judge: J, part: impl Fn(NodeId) -> Part) -> Orders<N, J> {
+    pub fn new(
+        world: &World<N>,
+        limits: Limits,
+        check: J,
+        part: impl Fn(NodeId) -> Part,
+    ) -> ModelChecker<N, J> {
         let mut turns = Turns::new(world);
         let node_states: Vec<u32> = world.ids().map(|id| turns.intern_state_of(world, id)).collect();
         // A damaged message is left out, because its receiver would notice the damage and drop it.
@@ -140,11 +145,11 @@ impl<N: Node, J: Judge<N>> Orders<N, J> {
         let mut layer = header(messages.len(), 0, Spent(0), hash).to_vec();
         layer.extend(node_states);
         layer.extend(messages);
-        Orders {
+        ModelChecker {
             limits,
             parts: world.ids().map(part).collect(),
             turns,
-            pasts: Pasts::new(judge),
+            pasts: Pasts::new(check),
             seen,
             // The first state has no origin, so its entry is never read.
             origins: [(0, Code(0))].into(),
@@ -219,13 +224,13 @@ impl<N: Node, J: Judge<N>> Orders<N, J> {
         state.extend_from_slice(&self.layer[from..to]);
         let (node_states, messages) = state[HEAD..].split_at(nodes);
         let spent = Spent(state[SPENT_WORD]);
-        for (place, &message) in messages.iter().enumerate() {
+        for (index, &message) in messages.iter().enumerate() {
             let node = self.turns.addressee(message);
             // Equal messages lead to the same state, so only the first of them is tried.
-            if self.parts[node] == Part::Still || place > 0 && messages[place - 1] == message {
+            if self.parts[node] == Part::Still || index > 0 && messages[index - 1] == message {
                 continue;
             }
-            let taken = Some(place);
+            let taken = Some(index);
             let code = Code::delivery(message);
             let turn = Some((node, self.turns.turn_number(node_states[node], code)));
             self.visit(&state, Successor { code, taken, turn, spent });
@@ -290,10 +295,10 @@ impl<N: Node, J: Judge<N>> Orders<N, J> {
                     }
                 }
             }
-            let place = NODES + node as u32;
+            let index = NODES + node as u32;
             hash = hash
-                .wrapping_sub(hash_part(place, node_state))
-                .wrapping_add(hash_part(place, turn.node_state));
+                .wrapping_sub(hash_part(index, node_state))
+                .wrapping_add(hash_part(index, turn.node_state));
             sent = self.turns.sent(turn);
             hash = sent.iter().fold(hash, |hash, &message| hash.wrapping_add(hash_part(MESSAGE, message)));
         }
@@ -319,7 +324,7 @@ impl<N: Node, J: Judge<N>> Orders<N, J> {
         if let Some((node, number)) = turn {
             self.next_layer[first + HEAD + node] = self.turns.get(number).node_state;
         }
-        let remaining = messages.iter().enumerate().filter(|&(place, _)| Some(place) != taken);
+        let remaining = messages.iter().enumerate().filter(|&(index, _)| Some(index) != taken);
         merge(remaining.map(|(_, &message)| message), sent, &mut self.next_layer);
     }
 }

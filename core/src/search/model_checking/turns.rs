@@ -169,9 +169,9 @@ impl<N: Node> Turns<N> {
         self.node_states.get(node_state).timers.len()
     }
 
-    /// Returns the event that a timer of `node` runs out. `place` is the timer's index among those that run in the state `node_state`.
-    pub(super) fn alarm(&mut self, node: usize, node_state: u32, place: usize) -> Code {
-        let timer = self.node_states.get(node_state).timers[place];
+    /// Returns the event that a timer of `node` runs out. `index` is the timer's index among those that run in the state `node_state`.
+    pub(super) fn alarm(&mut self, node: usize, node_state: u32, index: usize) -> Code {
+        let timer = self.node_states.get(node_state).timers[index];
         let number = self.timers.iter().position(|&known| known == timer).unwrap_or_else(|| {
             self.timers.push(timer);
             self.timers.len() - 1
@@ -289,8 +289,8 @@ impl<N: Node> Turns<N> {
                 }
                 // The duration is ignored, because in this search any running timer can run out next.
                 Effect::SetTimer { which, .. } => {
-                    if let Err(place) = node_state.timers.binary_search(&which) {
-                        node_state.timers.insert(place, which);
+                    if let Err(index) = node_state.timers.binary_search(&which) {
+                        node_state.timers.insert(index, which);
                     }
                 }
                 Effect::CancelTimer(which) => node_state.timers.retain(|&running| running != which),

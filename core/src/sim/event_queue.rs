@@ -11,7 +11,7 @@ use core::cmp::{Ordering, Reverse};
 pub(super) struct Event {
     pub(super) at: Time,
     pub(super) ticket: u64,
-    pub(super) what: What,
+    pub(super) what: EventKind,
 }
 
 /// No two events have the same ticket, so the order never depends on what happens.
@@ -30,7 +30,7 @@ impl PartialOrd for Event {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum What {
+pub(super) enum EventKind {
     /// A message arrives. Holds the slot of its flight.
     Arrival(u32),
     /// A timer may have run out. Holds its place among its node's timers.
@@ -45,12 +45,12 @@ pub(super) enum What {
 
 /// The future events, in a heap.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Agenda {
+pub(super) struct EventQueue {
     heap: BinaryHeap<Reverse<Event>>,
     tickets: u64,
 }
 
-impl Agenda {
+impl EventQueue {
     /// Returns a new ticket. Of two events at the same time, the one with the smaller ticket happens first.
     pub(super) fn ticket(&mut self) -> u64 {
         self.tickets += 1;
@@ -58,7 +58,7 @@ impl Agenda {
     }
 
     /// Adds an event and returns its ticket.
-    pub(super) fn add(&mut self, at: Time, what: What) -> u64 {
+    pub(super) fn add(&mut self, at: Time, what: EventKind) -> u64 {
         let ticket = self.ticket();
         self.put(Event { at, ticket, what });
         ticket
@@ -77,35 +77,35 @@ impl Agenda {
 }
 
 /// Two agendas are equal if they hold the same events, in whatever order their heaps store them.
-impl PartialEq for Agenda {
+impl PartialEq for EventQueue {
     fn eq(&self, other: &Self) -> bool {
-        let sorted = |agenda: &Agenda| -> Vec<Reverse<Event>> { agenda.heap.clone().into_sorted_vec() };
+        let sorted = |queue: &EventQueue| -> Vec<Reverse<Event>> { queue.heap.clone().into_sorted_vec() };
         self.tickets == other.tickets && self.heap.len() == other.heap.len() && sorted(self) == sorted(other)
     }
 }
 
-impl Eq for Agenda {}
+impl Eq for EventQueue {}
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::chance::Chance;
+    use crate::base::rng::KeyedRng;
 
     #[test]
     fn events_come_in_the_order_of_time_and_then_of_their_tickets_whatever_else_comes_and_goes() {
-        let mut agenda = Agenda::default();
+        let mut queue = EventQueue::default();
         let mut expected: Vec<(Time, u64)> = Vec::new();
         for n in 0..5_000u64 {
-            let draw = Chance::new(1).key(n);
+            let draw = KeyedRng::new(1).key(n);
             if draw.below(5) < 3 {
                 let at = Time(u64::from(draw.key(1).below(200)));
-                let ticket = agenda.add(at, What::Arrival(0));
+                let ticket = queue.add(at, EventKind::Arrival(0));
                 expected.push((at, ticket));
             } else {
                 expected.sort_unstable();
                 let limit = Time(u64::from(draw.key(2).below(150)));
                 let due = expected.first().copied().filter(|&(at, _)| at <= limit);
-                assert_eq!(agenda.next(limit).map(|event| (event.at, event.ticket)), due);
+                assert_eq!(queue.next(limit).map(|event| (event.at, event.ticket)), due);
                 if due.is_some() {
                     expected.remove(0);
                 }
@@ -116,8 +116,8 @@ mod tests {
 
     #[test]
     fn agendas_with_the_same_events_are_equal_whichever_came_first() {
-        let event = |at, ticket| Event { at: Time(at), ticket, what: What::Arrival(ticket as u32) };
-        let (mut one, mut other) = (Agenda::default(), Agenda::default());
+        let event = |at, ticket| Event { at: Time(at), ticket, what: EventKind::Arrival(ticket as u32) };
+        let (mut one, mut other) = (EventQueue::default(), EventQueue::default());
         for n in 0..20 {
             one.put(event(n, n));
             other.put(event(19 - n, 19 - n));

@@ -18,9 +18,9 @@ use crate::node::NodeId;
 use crate::protocols::kv::{self, Command, Op, Text};
 use crate::protocols::raft::{self, Rule, View};
 use crate::sim::{Fault, Gate, World};
-use crate::swarm::dice::Dice;
 use crate::swarm::play::Play;
 use crate::swarm::profile::{self, Profile};
+use crate::swarm::rng::Rng;
 use alloc::format;
 use alloc::vec::Vec;
 
@@ -95,18 +95,18 @@ pub(super) fn profile_for(rule: AnyRule) -> Option<&'static Profile> {
 
 /// Draws an act that changes what one of these focuses looks at. Returns none, so that a usual act is drawn, in six of ten cases, or if the act
 /// has no target. Without a focus it draws no random number, so such a search goes the way that it always went.
-pub(super) fn draw(focus: &[Focus], play: &Play, dice: &mut Dice) -> Option<Act> {
-    if focus.is_empty() || !dice.happens(400) {
+pub(super) fn draw(focus: &[Focus], play: &Play, rng: &mut Rng) -> Option<Act> {
+    if focus.is_empty() || !rng.happens(400) {
         return None;
     }
     let (config, world) = (&play.plan.config, &play.world);
     let servers: Vec<NodeId> = config.roster().servers().collect();
-    let (node, other) = (dice.pick(&servers)?, dice.pick(&servers)?);
-    let leader = dice.pick(&leaders(world).map(|(_, leader)| leader).collect::<Vec<_>>()).unwrap_or(other);
-    let client = dice.pick(&config.roster().clients().collect::<Vec<_>>());
+    let (node, other) = (rng.pick(&servers)?, rng.pick(&servers)?);
+    let leader = rng.pick(&leaders(world).map(|(_, leader)| leader).collect::<Vec<_>>()).unwrap_or(other);
+    let client = rng.pick(&config.roster().clients().collect::<Vec<_>>());
     let link = |from, to, state| (from != to).then(|| Fault::Link { from, to, state }.into());
     let (key, value) = (Text::from("x"), Text::from(format!("{}", world.steps()).as_str()));
-    match (dice.pick(focus)?, dice.below(6)) {
+    match (rng.pick(focus)?, rng.below(6)) {
         (Focus::Votes, 0 | 1) => Some(Fault::Fire { node, timer: "election".into() }.into()),
         (Focus::Votes, 2) => Some(Act::Transfer { node: leader, to: node }),
         (Focus::Votes, 3 | 4) => link(other, node, Gate::Hold),

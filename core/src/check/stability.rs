@@ -1,4 +1,4 @@
-//! Checks that a stable leader is not replaced once faults have stopped: [`Together`] for any Raft, and [`Stays`] for one
+//! Checks that a stable leader is not replaced once faults have stopped: [`LeaderStability`] for any Raft, and [`PreVoteStability`] for one
 //! with pre-votes.
 //!
 //! If all servers that can be reached follow the same leader, nothing is left that could end its term: its heartbeats come
@@ -22,7 +22,7 @@ use alloc::format;
 
 /// Follows which servers hear from the leader of the highest term that has one.
 #[derive(Clone, Debug)]
-pub struct Stays {
+pub struct PreVoteStability {
     /// A server that heard from the leader longer ago than this no longer counts as hearing from it. This is the shortest
     /// election time-out, less the amount by which a clock may run fast.
     silence: Span,
@@ -37,12 +37,19 @@ pub struct Stays {
     since: BTreeMap<NodeId, Option<Time>>,
 }
 
-impl Stays {
+impl PreVoteStability {
     /// Creates the checker for these servers, before the first election.
     /// A server counts as hearing the leader for `silence` after each message. A majority must have heard it for `margin`.
-    pub fn new(servers: impl Iterator<Item = NodeId>, silence: Span, margin: Span) -> Stays {
+    pub fn new(servers: impl Iterator<Item = NodeId>, silence: Span, margin: Span) -> PreVoteStability {
         let since: BTreeMap<NodeId, Option<Time>> = servers.map(|server| (server, None)).collect();
-        Stays { silence, margin, majority: since.len() / 2 + 1, leads: None, heard: BTreeMap::new(), since }
+        PreVoteStability {
+            silence,
+            margin,
+            majority: since.len() / 2 + 1,
+            leads: None,
+            heard: BTreeMap::new(),
+            since,
+        }
     }
 
     /// Records a new leader, from which no server has heard yet. Does nothing if a leader of this term or a later one is recorded.
@@ -123,17 +130,17 @@ impl Stays {
 
 /// Follows whether all servers have the same leader, and judges any later term after that.
 #[derive(Clone, Debug)]
-pub struct Together {
+pub struct LeaderStability {
     /// Each server that can be reached, with its term and the leader that it follows.
     servers: BTreeMap<NodeId, (Term, Option<NodeId>)>,
     /// Since when all of them have followed the leader of this term; none if they do not.
     since: Option<(Time, Term)>,
 }
 
-impl Together {
+impl LeaderStability {
     /// Creates the checker for the servers that are up and can be reached.
-    pub fn new(servers: impl Iterator<Item = NodeId>) -> Together {
-        Together { servers: servers.map(|server| (server, (Term(0), None))).collect(), since: None }
+    pub fn new(servers: impl Iterator<Item = NodeId>) -> LeaderStability {
+        LeaderStability { servers: servers.map(|server| (server, (Term(0), None))).collect(), since: None }
     }
 
     /// Stops checking the servers for which the predicate `servers` returns false, because they are down or out of reach. If the leader is
@@ -151,7 +158,7 @@ impl Together {
     }
 
     /// Records a server's term and the leader that it follows, which is the server itself if it leads. Reports a violation if the server
-    /// enters a later term after all have followed one leader, unless `told` says that a leader has just ordered it to take over.
+    /// enters a later term after all have followed one leader, unless `was_ordered` says that a leader has just ordered it to take over.
     ///
     /// `is_quiet` says whether nothing is left from before the end of faults: a message of a later term, a postponed
     /// timer or a transfer of leadership. It is called only if all servers have just come to follow the same leader.
@@ -159,7 +166,7 @@ impl Together {
         &mut self,
         server: NodeId,
         (term, leader): (Term, Option<NodeId>),
-        told: bool,
+        was_ordered: bool,
         is_quiet: impl FnOnce() -> bool,
         verdicts: &mut Verdicts,
     ) {
@@ -170,7 +177,7 @@ impl Together {
         *known = (term, leader);
         if let Some((since, led)) = self.since.filter(|&(_, led)| led < term) {
             self.since = None;
-            if !told {
+            if !was_ordered {
                 verdicts.broken(Property::LeaderStays, &[server], || {
                     format!(
                         "faults have stopped and every server has followed the leader of {led} since {since}, but \
@@ -189,14 +196,14 @@ impl Together {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Moment;
+    use crate::check::StepTime;
     use alloc::vec::Vec;
 
     const S: [NodeId; 3] = [NodeId(0), NodeId(1), NodeId(2)];
 
     /// S1 leads term 4, and S2 hears from it every 5 ms until `until`, but S3 does not.
-    fn led(until: u64) -> Stays {
-        let mut stays = Stays::new(S.into_iter(), Span::millis(10), Span::millis(100));
+    fn led(until: u64) -> PreVoteStability {
+        let mut stays = PreVoteStability::new(S.into_iter(), Span::millis(10), Span::millis(100));
         stays.elected(S[0], Term(4));
         for at in (0..=until).step_by(5) {
             stays.heard(Time(at * 1_000), S[1], Term(4));
@@ -204,9 +211,9 @@ mod tests {
         stays
     }
 
-    fn broken(stays: &mut Stays, millis: u64, candidate: NodeId, term: u64) -> Vec<Property> {
+    fn broken(stays: &mut PreVoteStability, millis: u64, candidate: NodeId, term: u64) -> Vec<Property> {
         let mut verdicts = Verdicts::new();
-        verdicts.begin_step(Moment { step: 1, at: Time(millis * 1_000) });
+        verdicts.begin_step(StepTime { step: 1, at: Time(millis * 1_000) });
         stays.stands(candidate, Term(term), &mut verdicts);
         verdicts.violations().iter().map(|violation| violation.property).collect()
     }
@@ -229,13 +236,13 @@ mod tests {
 
     #[test]
     fn a_leader_that_all_follow_keeps_its_term() {
-        let broken = |followers: &[NodeId], told, is_quiet| {
-            let (mut together, mut verdicts) = (Together::new(S.into_iter()), Verdicts::new());
+        let broken = |followers: &[NodeId], was_ordered, is_quiet| {
+            let (mut together, mut verdicts) = (LeaderStability::new(S.into_iter()), Verdicts::new());
             for &server in followers {
                 together.see(server, (Term(4), Some(S[0])), false, || is_quiet, &mut verdicts);
             }
             assert!(verdicts.all_hold());
-            together.see(S[2], (Term(5), None), told, || is_quiet, &mut verdicts);
+            together.see(S[2], (Term(5), None), was_ordered, || is_quiet, &mut verdicts);
             !verdicts.all_hold()
         };
         assert!(broken(&S, false, true));

@@ -1,7 +1,7 @@
 //! Random numbers without a hidden state: each draw is a pure function of the seed and of a key that says what the draw
 //! is for.
 //!
-//! The fate of the third vote request from S1 to S2 is `Chance::new(seed).key(S1).key(S2).key(VOTE).key(3)`, whatever
+//! The fate of the third vote request from S1 to S2 is `KeyedRng::new(seed).key(S1).key(S2).key(VOTE).key(3)`, whatever
 //! else happened in the run. So cutting one link does not change the draws for another link, and two runs that differ in
 //! one action can be compared. The mixing is SplitMix64's finaliser (Steele, Lea and Flood, 2014) over a
 //! multiply-and-rotate fold of the key.
@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 /// A source of random numbers for one key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
-pub struct Chance(u64);
+pub struct KeyedRng(u64);
 
 /// A probability as a ratio of integers: `of` out of `out_of`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -33,16 +33,16 @@ impl Ratio {
     }
 }
 
-impl Chance {
+impl KeyedRng {
     /// Creates the source for a whole run from its seed.
-    pub const fn new(seed: u64) -> Chance {
-        Chance(seed ^ 0x5851_f42d_4c95_7f2d)
+    pub const fn new(seed: u64) -> KeyedRng {
+        KeyedRng(seed ^ 0x5851_f42d_4c95_7f2d)
     }
 
     /// Derives a separate source of random numbers by adding `word` to the key. The same words always give the same source.
     #[must_use]
-    pub const fn key(self, word: u64) -> Chance {
-        Chance(
+    pub const fn key(self, word: u64) -> KeyedRng {
+        KeyedRng(
             (self.0.rotate_left(23) ^ word)
                 .wrapping_mul(0x9e37_79b9_7f4a_7c15)
                 .wrapping_add(0x2545_f491_4f6c_dd1d),
@@ -90,15 +90,15 @@ mod tests {
 
     #[test]
     fn a_draw_depends_on_every_word_of_its_key_and_on_nothing_else() {
-        let chance = Chance::new(7).key(1).key(2);
-        assert_eq!(chance.draw(), Chance::new(7).key(1).key(2).draw());
+        let rng = KeyedRng::new(7).key(1).key(2);
+        assert_eq!(rng.draw(), KeyedRng::new(7).key(1).key(2).draw());
         for other in [
-            Chance::new(8).key(1).key(2),
-            Chance::new(7).key(2).key(1),
-            Chance::new(7).key(1).key(3),
-            Chance::new(7).key(1),
+            KeyedRng::new(8).key(1).key(2),
+            KeyedRng::new(7).key(2).key(1),
+            KeyedRng::new(7).key(1).key(3),
+            KeyedRng::new(7).key(1),
         ] {
-            assert_ne!(chance.draw(), other.draw());
+            assert_ne!(rng.draw(), other.draw());
         }
     }
 
@@ -106,7 +106,7 @@ mod tests {
     fn draws_are_even_over_consecutive_counters() {
         let mut counts = [0u32; 10];
         for n in 0..100_000 {
-            counts[Chance::new(3).key(n).below(10) as usize] += 1;
+            counts[KeyedRng::new(3).key(n).below(10) as usize] += 1;
         }
         assert!(counts.iter().all(|&count| (9_500..10_500).contains(&count)), "{counts:?}");
     }
@@ -115,18 +115,18 @@ mod tests {
     fn a_range_includes_both_of_its_ends_and_an_empty_one_gives_its_start() {
         let range = (Span(3), Span(5));
         let seen =
-            (0..200).map(|n| Chance::new(1).key(n).within(range)).fold([false; 3], |mut seen, span| {
+            (0..200).map(|n| KeyedRng::new(1).key(n).within(range)).fold([false; 3], |mut seen, span| {
                 seen[(span.0 - 3) as usize] = true;
                 seen
             });
         assert_eq!(seen, [true; 3]);
-        assert_eq!(Chance::new(1).within((Span(9), Span(2))), Span(9));
+        assert_eq!(KeyedRng::new(1).within((Span(9), Span(2))), Span(9));
     }
 
     #[test]
     fn what_never_happens_never_does_and_what_always_happens_always_does() {
-        assert!((0..1_000).all(|n| !Chance::new(n).happens(Ratio::NEVER)));
-        assert!((0..1_000).all(|n| Chance::new(n).happens(Ratio::per_mille(1_000))));
-        assert!(!Chance::new(1).happens(Ratio { of: 1, out_of: 0 }));
+        assert!((0..1_000).all(|n| !KeyedRng::new(n).happens(Ratio::NEVER)));
+        assert!((0..1_000).all(|n| KeyedRng::new(n).happens(Ratio::per_mille(1_000))));
+        assert!(!KeyedRng::new(1).happens(Ratio { of: 1, out_of: 0 }));
     }
 }

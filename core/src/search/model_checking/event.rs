@@ -66,13 +66,13 @@ impl Default for Limits {
 pub(super) struct Spent(pub(super) u32);
 
 impl Spent {
-    /// Returns these counts with one added to the counter in byte number `byte`; none if that counter has reached its limit `most`. If
-    /// `most` is none, there is no limit, and nothing is counted.
-    fn increment(self, byte: u32, most: Option<u8>) -> Option<Spent> {
+    /// Returns these counts with one added to the counter in byte number `byte`; none if that counter has reached its limit `max`. If
+    /// `max` is none, there is no limit, and nothing is counted.
+    fn increment(self, byte: u32, max: Option<u8>) -> Option<Spent> {
         let count = self.0 >> (8 * byte) & 0xff;
-        match most {
+        match max {
             None => Some(self),
-            Some(most) if count < u32::from(most) => Some(Spent(self.0 + (1 << (8 * byte)))),
+            Some(max) if count < u32::from(max) => Some(Spent(self.0 + (1 << (8 * byte)))),
             Some(_) => None,
         }
     }

@@ -17,19 +17,19 @@ mod acts;
 mod focus;
 mod situation;
 
-use super::futures::{Here, Terms, Trouble, matters, worst};
 use super::protocol;
+use super::random::{FaultCategory, Options, StartState, matters, worst};
 use crate::base::time::Span;
 use crate::check::Violation;
 use crate::cluster::progress::limits;
 use crate::cluster::{Config, Member, Watch};
 use crate::node::NodeId;
 use crate::sim::World;
-use crate::sim::timeline::Script;
+use crate::sim::timeline::SavedRun;
 use crate::swarm::Profile;
-use crate::swarm::dice::Dice;
 use crate::swarm::moment;
-use crate::swarm::play::{Onlooker, Play, Turn};
+use crate::swarm::play::{Observer, Play, Turn};
+use crate::swarm::rng::Rng;
 use alloc::collections::BTreeMap;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
@@ -37,27 +37,27 @@ use focus::Focus;
 
 /// After so many runs of its own the search tries a random future, which takes about as long as all of them. A few mistakes need many
 /// operations and faults at once, and show there first.
-const BETWEEN_FUTURES: u32 = 300;
+const BETWEEN_RANDOM_RUNS: u32 = 300;
 
 /// The same for the futures that aim at a rule which is off.
-const BETWEEN_AIMED_FUTURES: u32 = 10;
+const BETWEEN_AIMED_RUNS: u32 = 10;
 
 /// No run gets more acts than this.
-const MOST_ACTS: usize = 20;
+const MAX_ACTS: usize = 20;
 
 /// With so many situations it starts over: another beginning finds more than another thousand situations, and each takes memory.
-const MOST_KEPT: usize = 3_000;
+const MAX_SITUATIONS: usize = 3_000;
 
 /// The state of the search between two runs.
 #[derive(Clone, Debug)]
-pub struct Hunt {
-    here: Here,
+pub struct GuidedSearch {
+    start: StartState,
     /// What the rules that are off make the search look at; empty if all rules are on.
     focus: Vec<Focus>,
     /// The profiles of the futures that aim at the rules that are off; empty if all rules are on.
     profiles: Vec<&'static Profile>,
     seed: u64,
-    dice: Dice,
+    rng: Rng,
     /// The number of acts that were done before the hunt.
     acts_before: usize,
     /// How many properties were broken then.
@@ -69,7 +69,7 @@ pub struct Hunt {
     run_of_situation: BTreeMap<u64, usize>,
     tried: u32,
     given_up: u32,
-    found: Option<(Rc<Violation>, Script<Watch>)>,
+    found: Option<(Rc<Violation>, SavedRun<Watch>)>,
     is_over: bool,
 }
 
@@ -83,22 +83,22 @@ struct Kept {
     tried: u32,
 }
 
-impl Hunt {
-    /// Creates a search that starts from the moment `here`. `seed` determines which runs it tries.
-    pub fn from(here: &Here, seed: u64) -> Hunt {
+impl GuidedSearch {
+    /// Creates a search that starts from the moment `start`. `seed` determines which runs it tries.
+    pub fn from(start: &StartState, seed: u64) -> GuidedSearch {
         // A user's own Raft has none of our rules.
-        let is_ours = here.config().program.is_none() && here.config().servers > 0;
-        let off = if is_ours { here.rules_off() } else { Vec::new() };
+        let is_ours = start.config().program.is_none() && start.config().servers > 0;
+        let off = if is_ours { start.rules_off() } else { Vec::new() };
         let focus: Vec<Focus> = off.iter().copied().filter_map(Focus::of).collect();
-        let here =
-            if focus.contains(&Focus::Progress) { here.judging(&focus::PROGRESS) } else { here.clone() };
-        let play = here.play();
-        Hunt {
-            here,
+        let start =
+            if focus.contains(&Focus::Progress) { start.checking(&focus::PROGRESS) } else { start.clone() };
+        let play = start.play();
+        GuidedSearch {
+            start,
             focus,
             profiles: off.into_iter().filter_map(focus::profile_for).collect(),
             seed,
-            dice: Dice::new(seed, 0),
+            rng: Rng::new(seed, 0),
             acts_before: play.acts.len(),
             violations_before: play.watch.verdicts().violations().len(),
             kept: [Kept { play, actor: None, tried: 0 }].into(),
@@ -133,8 +133,8 @@ impl Hunt {
     }
 
     /// Returns the run of the best violation, as a script that ends with the step that breaks the property; none if nothing was found.
-    pub fn script(&self) -> Option<Script<Watch>> {
-        self.found.as_ref().map(|(_, script)| script.clone())
+    pub fn saved_run(&self) -> Option<SavedRun<Watch>> {
+        self.found.as_ref().map(|(_, saved)| saved.clone())
     }
 
     /// Tries one more run: a kept run with one more act or, now and then, a random future. Returns false when the search is over, because a
@@ -144,12 +144,12 @@ impl Hunt {
             return false;
         }
         self.tried += 1;
-        if self.here.config().protocol.is_some() {
+        if self.start.config().protocol.is_some() {
             self.try_protocol();
-        } else if self.tried.is_multiple_of(BETWEEN_FUTURES) {
-            self.try_future();
-        } else if !self.profiles.is_empty() && self.tried.is_multiple_of(BETWEEN_AIMED_FUTURES) {
-            self.try_aimed_future();
+        } else if self.tried.is_multiple_of(BETWEEN_RANDOM_RUNS) {
+            self.try_random_run();
+        } else if !self.profiles.is_empty() && self.tried.is_multiple_of(BETWEEN_AIMED_RUNS) {
+            self.try_aimed_run();
         } else {
             self.try_act();
         }
@@ -158,7 +158,7 @@ impl Hunt {
 
     /// Extends a copy of a kept run by one random act. Then lets it run for a random time, and records any violation.
     fn try_act(&mut self) {
-        if self.kept.len() >= MOST_KEPT {
+        if self.kept.len() >= MAX_SITUATIONS {
             // The search starts over with only the first run, which is the starting moment.
             self.kept.truncate(1);
             self.suspects.clear();
@@ -168,24 +168,24 @@ impl Hunt {
         let Kept { play, actor, tried } = &mut self.kept[index];
         *tried += 1;
         let (mut play, actor) = (play.clone(), *actor);
-        if play.acts.len() - self.acts_before >= MOST_ACTS {
+        if play.acts.len() - self.acts_before >= MAX_ACTS {
             return;
         }
-        // If `draw` gives no act, `strike` lets the fault injector choose a fault, preferably at the node of the last event.
-        let aimed = focus::draw(&self.focus, &play, &mut self.dice);
-        match aimed.or_else(|| acts::draw(&play, &mut self.dice, actor, self.tried)) {
-            Some(act) => play.act(act, None, &mut NoOnlooker),
-            None => play.strike(u64::from(self.tried), actor),
+        // If `draw` gives no act, `inject` lets the fault injector choose a fault, preferably at the node of the last event.
+        let aimed = focus::draw(&self.focus, &play, &mut self.rng);
+        match aimed.or_else(|| acts::draw(&play, &mut self.rng, actor, self.tried)) {
+            Some(act) => play.act(act, None, &mut NoObserver),
+            None => play.inject(u64::from(self.tried), actor),
         }
         let (span, until_event) = self.draw_run_time(&play.plan.config);
         // Each `turn` below takes one step or does one planned fault, and returns `Over` at `plan.end`.
         play.plan.end = play.world.now() + span;
         let violations_so_far = play.watch.verdicts().violations().len();
         let mut actor = None;
-        while play.turn(&mut NoOnlooker) != Turn::Over {
+        while play.turn(&mut NoObserver) != Turn::Over {
             // `worst` picks among the new violations the first that matters outside the servers, or else the earliest.
             if let Some(broken) = worst(&play, violations_so_far).cloned() {
-                self.record_violation(broken, play.script());
+                self.record_violation(broken, play.saved_run());
                 if self.is_over {
                     return;
                 }
@@ -219,32 +219,32 @@ impl Hunt {
     }
 
     /// Runs the cluster from the search's starting moment under random faults, for 40 election time-outs, and records a violation if any.
-    fn try_future(&mut self) {
-        let terms = self.terms();
+    fn try_random_run(&mut self) {
+        let options = self.options();
         // The seed's low 24 bits number the future.
-        let (future, script) =
-            self.here.run(&terms, self.seed << 24 | u64::from(self.tried / BETWEEN_FUTURES));
-        if let Some(broken) = future.broken {
-            self.record_violation(Rc::new(broken), script);
+        let (summary, saved) =
+            self.start.run(&options, self.seed << 24 | u64::from(self.tried / BETWEEN_RANDOM_RUNS));
+        if let Some(broken) = summary.broken {
+            self.record_violation(Rc::new(broken), saved);
         }
     }
 
-    /// Like `try_future`, under the faults of a profile that aims at a rule which is off.
-    fn try_aimed_future(&mut self) {
-        let Some(profile) = self.dice.pick(&self.profiles) else { return };
-        let (future, script) =
-            self.here.run_aimed(&self.terms(), self.seed << 24 | u64::from(self.tried), profile);
-        if let Some(broken) = future.broken {
-            self.record_violation(Rc::new(broken), script);
+    /// Like `try_random_run`, under the faults of a profile that aims at a rule which is off.
+    fn try_aimed_run(&mut self) {
+        let Some(profile) = self.rng.pick(&self.profiles) else { return };
+        let (summary, saved) =
+            self.start.run_aimed(&self.options(), self.seed << 24 | u64::from(self.tried), profile);
+        if let Some(broken) = summary.broken {
+            self.record_violation(Rc::new(broken), saved);
         }
     }
 
     /// Returns the terms of a future: every category of fault is allowed, and all clients send operations.
-    fn terms(&self) -> Terms {
+    fn options(&self) -> Options {
         // Slow clusters need more time for the same events.
-        Terms {
-            lasts: Span(self.here.config().election_timeout.1.0 * 40),
-            troubles: Trouble::ALL.into(),
+        Options {
+            lasts: Span(self.start.config().election_timeout.1.0 * 40),
+            troubles: FaultCategory::ALL.into(),
             busy: true,
         }
     }
@@ -254,37 +254,37 @@ impl Hunt {
     fn try_protocol(&mut self) {
         // 29 bits of the search's seed and 24 bits for the number of the run fit into the 53 bits of a JavaScript number.
         let seed = (self.seed % (1 << 29)) << 24 | u64::from(self.tried);
-        let terms = Terms {
+        let options = Options {
             // A random length that depends on when the protocol's last planned request is due.
-            lasts: protocol::lasts(&self.here.attack(), seed),
-            troubles: Trouble::ALL.into(),
+            lasts: protocol::lasts(&self.start.attack(), seed),
+            troubles: FaultCategory::ALL.into(),
             busy: true,
         };
-        let ends_with_calm = self.tried % 3 == 1;
-        let (future, script) = self.here.run_protocol(&terms, seed, ends_with_calm);
-        self.given_up += u32::from(future.costs.is_some_and(|costs| costs.given_up));
-        if let Some(broken) = future.broken {
-            self.record_violation(Rc::new(broken), script);
+        let ends_with_recovery = self.tried % 3 == 1;
+        let (summary, saved) = self.start.run_protocol(&options, seed, ends_with_recovery);
+        self.given_up += u32::from(summary.costs.is_some_and(|costs| costs.given_up));
+        if let Some(broken) = summary.broken {
+            self.record_violation(Rc::new(broken), saved);
         }
     }
 
     /// Stores a run that breaks a property in `found`, if it has fewer acts than the best so far. A violation that matters outside the
     /// servers is always stored, and ends the search.
-    fn record_violation(&mut self, broken: Rc<Violation>, script: Script<Watch>) {
+    fn record_violation(&mut self, broken: Rc<Violation>, saved: SavedRun<Watch>) {
         self.is_over = matters(broken.property);
         let best = self.found.as_ref().map_or(usize::MAX, |(_, best)| best.acts.len());
-        if self.is_over || script.acts.len() < best {
-            self.found = Some((broken, script));
+        if self.is_over || saved.acts.len() < best {
+            self.found = Some((broken, saved));
         }
     }
 
     /// Picks the index of a kept run to extend, preferring runs that were tried less. Half of the picks are among runs with a violation.
     fn choose_run(&mut self) -> usize {
         // `happens(500)` is true half of the time. Of four random candidates, the least tried one wins.
-        let is_suspect = !self.suspects.is_empty() && self.dice.happens(500);
-        let candidates = (0..4).map(|_| match self.dice.pick(&self.suspects).filter(|_| is_suspect) {
+        let is_suspect = !self.suspects.is_empty() && self.rng.happens(500);
+        let candidates = (0..4).map(|_| match self.rng.pick(&self.suspects).filter(|_| is_suspect) {
             Some(suspect) => suspect,
-            None => self.dice.below(self.kept.len() as u32) as usize,
+            None => self.rng.below(self.kept.len() as u32) as usize,
         });
         candidates.min_by_key(|&index| self.kept[index].tried).unwrap_or(0)
     }
@@ -294,23 +294,23 @@ impl Hunt {
         // The longest time of a message plus a write, and the longest election time-out.
         let (message, election) = (config.latency.1 + config.disk_latency.1, config.election_timeout.1);
         let longest = Span(election.0 * 4);
-        if self.focus.contains(&Focus::Progress) && self.dice.happens(100) {
+        if self.focus.contains(&Focus::Progress) && self.rng.happens(100) {
             // The faults that the last act began must end, and then the longest time limit must pass.
             return (longest + longest + limits(config).1, false);
         }
-        match self.dice.below(4) {
+        match self.rng.below(4) {
             0 => (longest, true),
-            1 => (self.dice.within(Span::ZERO, Span(message.0 * 6)), false),
-            2 => (self.dice.within(Span(message.0 * 6), election), false),
-            _ => (self.dice.within(election, longest), false),
+            1 => (self.rng.within(Span::ZERO, Span(message.0 * 6)), false),
+            2 => (self.rng.within(Span(message.0 * 6), election), false),
+            _ => (self.rng.within(election, longest), false),
         }
     }
 }
 
 /// The search reads the checkers of each run itself, so it needs no onlooker.
-struct NoOnlooker;
+struct NoObserver;
 
-impl Onlooker for NoOnlooker {
+impl Observer for NoObserver {
     /// Ignores the step.
     fn see(&mut self, _: &World<Member>, _: &Watch) {}
 }

@@ -23,11 +23,12 @@ import { isNarrow } from "../ui/dom/dom.js";
 import { consume, isForControl, keys, takeFocusBack } from "../ui/dom/focus.js";
 import { NOT_FETCHED } from "../ui/panel.js";
 import type { Theme } from "../ui/style/palette.js";
+import type { DialogName } from "../ui/top-bar.js";
 import { isFirstVisit, keepDetails, noteVisit, wantsDetails } from "../ui/visitor.js";
 import { isLink, linkIn, linkOf, openLink } from "./shell/address.js";
 import { Announcer } from "./shell/announcer.js";
 import { card } from "./shell/card.js";
-import { type Bar, type DialogName, header } from "./shell/header.js";
+import { type HeaderBar, header } from "./shell/header.js";
 import { drawFirstScreen, drawHeadline } from "./shell/headline.js";
 import { loadBench, loadLater, logsLoader } from "./shell/load-later.js";
 import { LogsDoor } from "./shell/logs-launcher.js";
@@ -323,7 +324,7 @@ export class Page extends LitElement {
     // In the page of an author nothing here is a landmark.
     const { all, small } = this.parts;
     const { bench } = this;
-    const bar: Bar = {
+    const bar: HeaderBar = {
       connection: this.#connection,
       view,
       parts: this.parts,

@@ -1,42 +1,31 @@
 // The top bar: the buttons that act on the cluster, and those of the page.
-//
-// `parts` says what is shown. `parts.all` is true in the full application, and false when it is embedded in another page. `parts.small`
-// is true in the simple view, which has the time controls below the cluster and not in this bar. A *story* is a narrated run.
 
-import { seconds } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
 import type { Connection } from "../../engine/connection.js";
-import type { Parts, Tab } from "../../model/parts.js";
+import type { Tab } from "../../model/parts.js";
 import { shape, type View } from "../../model/view.js";
 import { LOGO } from "../../ui/logo.js";
+import { type Bar, breakSomething, detailsButton, keysButton, shareButton, wayBack } from "../../ui/top-bar.js";
 import type { LogsDoor } from "./logs-launcher.js";
 import { type ThemeChoice, themeAfter } from "./theme.js";
 import { timeControls } from "./time-controls.js";
 
-export type DialogName = "sb-new-run" | "sb-members" | "sb-partition" | "sb-share" | "sb-keys" | "sb-break-menu";
-
 /** What the page does for its bar. */
-export interface Bar {
-  readonly connection: Connection;
-  readonly view: View | null;
-  readonly parts: Parts;
+export interface HeaderBar extends Bar {
   readonly theme: ThemeChoice;
   /** Whether the welcome screen is shown. */
   readonly doors: boolean;
   readonly logs: LogsDoor;
-  open(dialog: DialogName): void;
   showTab(tab: Tab): void;
   /** Starts the full-screen view for a projector. */
   present(): void;
   /** Opens the editor for protocols. */
   write(): void;
-  /** Switches to the simple view, or with false to the view with all details. */
-  setSmall(small: boolean): void;
   setTheme(theme: ThemeChoice): void;
 }
 
 /** Draws the top bar, with the controls that `bar.parts` enables. */
-export function header(bar: Bar) {
+export function header(bar: HeaderBar) {
   const { connection, view } = bar;
   const { all, controls } = bar.parts;
   if (bar.parts.small) return simpleHeader(bar);
@@ -69,7 +58,7 @@ const PRESENT_ICON = html`<svg viewBox="0 0 14 14" width="14" aria-hidden="true"
 </svg>`;
 
 /** Draws the top bar of the simple view. It has fewer buttons on the welcome screen and while a story is open. */
-function simpleHeader(bar: Bar) {
+function simpleHeader(bar: HeaderBar) {
   const { connection, view, doors: isWelcomeScreen } = bar;
   if (isWelcomeScreen)
     return html`<header>${LOGO}<span class="space"></span>${shareButton(bar)} ${keysButton(bar)}</header>`;
@@ -115,36 +104,8 @@ function crashButtons(connection: Connection, { frame }: View) {
     }`;
 }
 
-/** Draws the button “Break something” with its menu of faults. */
-export const breakSomething = ({ connection, view, parts, open }: Bar) =>
-  html`<span class="break"><button
-    aria-haspopup="menu"
-    aria-expanded="false"
-    title="Break something (f)"
-    ?disabled=${!view}
-    @click=${() => open("sb-break-menu")}
-  >
-    <span>Break<span class="rest"> something</span></span><kbd aria-hidden="true">f</kbd></button><sb-break-menu
-      .connection=${connection}
-      .view=${view}
-      ?embedded=${!parts.all}
-    ></sb-break-menu></span>`;
-
-/** Draws the button that returns to the visitor's own run, if a story or another run has replaced that run. */
-export function wayBack(connection: Connection) {
-  // `left` lists the runs that the visitor has left, the latest last.
-  const run = connection.left.at(-1);
-  return run
-    ? html`<button
-        class="back"
-        title="Go on with your own run, which you left at ${seconds(run.at)}"
-        @click=${() => void connection.takeBack()}
-      >◂<span class="hidden-text">Back to</span> my run</button>`
-    : nothing;
-}
-
 /** Draws the button that opens the logs of the user's own servers. Before they were open, only a wide bar has room for it. */
-const logsButton = ({ logs }: Bar) =>
+const logsButton = ({ logs }: HeaderBar) =>
   html`<button class=${logs.wasOpen ? "back" : "roomy"} title="Draw and judge the logs of your own servers (v)" @click=${() => void logs.open()}>${
     logs.wasOpen ? html`◂<span class="hidden-text">Back to</span> my logs` : "Your logs"
   }</button>`;
@@ -154,7 +115,7 @@ const runSummary = ({ config }: View) =>
   html`<span class="shape"><span class="seed">seed <b class="mono">${config.seed}</b> · </span>${shape(config)}</span>`;
 
 /** Draws the button that says how many properties hold or are broken, and opens the Checks panel. */
-function verdictButton(bar: Bar, { frame, config }: View) {
+function verdictButton(bar: HeaderBar, { frame, config }: View) {
   const { holds, broken } = frame.verdict;
   const bad = broken > 0;
   const n = bad ? broken : holds;
@@ -165,29 +126,15 @@ function verdictButton(bar: Bar, { frame, config }: View) {
     <i aria-hidden="true">${bad ? "✕" : "✓"}</i> <span>${n}<span class="rest"> ${n === 1 ? "property" : "properties"}${ofWhat}</span> ${verb}</span></button>`;
 }
 
-const newRunButton = ({ view, open }: Bar) =>
+const newRunButton = ({ view, open }: HeaderBar) =>
   html`<button
     title="Choose the servers, the clients, the network and the disks of a new run (n)"
     ?disabled=${!view}
     @click=${() => open("sb-new-run")}
   ><span>New<span class="rest"> run</span></span> <kbd aria-hidden="true">n</kbd></button>`;
 
-export const shareButton = ({ view, open }: Bar) =>
-  html`<button title="Share, save or open a run (s)" ?disabled=${!view} @click=${() => open("sb-share")}>Share <kbd aria-hidden="true">s</kbd></button>`;
-
-/** Draws the button that opens the list of keyboard shortcuts. */
-export const keysButton = ({ open }: Bar) =>
-  html`<button class="icon" aria-label="Keys" title="All keys (?)" @click=${() => open("sb-keys")}>?</button>`;
-
-/** Draws the button that switches between the simple view (`small`) and the view with all details. */
-export const detailsButton = ({ parts: { small }, setSmall }: Bar) =>
-  html`<button
-    title=${small ? "Show the logs, the checks, the rules, the workers and every control (x)" : "Show only the cluster (x)"}
-    @click=${() => setSmall(!small)}
-  ><span>${small ? "All" : "Fewer"}<span class="rest"> details</span></span></button>`;
-
 /** Draws the button that shows the colour theme and changes to the next one. */
-function themeButton({ theme, setTheme }: Bar) {
+function themeButton({ theme, setTheme }: HeaderBar) {
   const next = themeAfter(theme);
   return html`<button
     class="icon theme"

@@ -6,7 +6,7 @@ import { TABS, type Tab } from "../../model/parts.js";
 import { FASTEST, SLOWEST } from "../../model/speed.js";
 import { headline } from "../../model/view.js";
 import { consume, keys } from "../../ui/dom/focus.js";
-import type { DialogName } from "./header.js";
+import type { DialogName } from "../../ui/top-bar.js";
 
 /** The callbacks that the shortcuts trigger. */
 interface KeyActions {

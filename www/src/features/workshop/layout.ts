@@ -7,7 +7,6 @@
 import { count } from "@splitbrain/shared/format.js";
 import { protocolIn } from "@splitbrain/shared/saved-run.js";
 import { html, type LitElement, nothing } from "lit";
-import { type Bar, breakSomething, detailsButton, keysButton, shareButton, wayBack } from "../../app/shell/header.js";
 import type { Connection } from "../../engine/connection.js";
 import { PROTOCOL } from "../../model/fragments.js";
 import { ALL, type Parts } from "../../model/parts.js";
@@ -18,6 +17,7 @@ import { consume, keys } from "../../ui/dom/focus.js";
 import { LOGO } from "../../ui/logo.js";
 import { NOT_FETCHED } from "../../ui/panel.js";
 import type { Theme } from "../../ui/style/palette.js";
+import { type Bar, breakSomething, detailsButton, keysButton, shareButton, wayBack } from "../../ui/top-bar.js";
 import type { ChallengeView } from "./challenge-view.js";
 import "./changes.js";
 import "./properties.js";

@@ -5,7 +5,7 @@
 use crate::file::File;
 use crate::messages::Spot;
 use crate::order::Timed;
-use crate::words::{count, duration, list};
+use crate::prose::{count, duration, list};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// For a pair of clocks, how much the second must be moved forward against the first at least.

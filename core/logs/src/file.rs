@@ -1,7 +1,7 @@
 //! One of the files, and the form as which it is read.
 
 use crate::fact::Kind;
-use crate::lesson::FORMS;
+use crate::patterns::FORMS;
 use crate::reading::{Naming, Reading, Saying, Source};
 use crate::text::Text;
 

@@ -1,7 +1,7 @@
 //! Reads the logs of Raft servers as facts, puts them in order and judges them.
 //!
 //! A file is decoded (`text`), and each line is freed of its time and its wrappings (`line`). The first example that fits the line says
-//! what it means ([`lesson`], `reading`). When all files are read, each line gets its server (`servers`), the lines are sorted into groups
+//! what it means ([`patterns`], `reading`). When all files are read, each line gets its server (`servers`), the lines are sorted into groups
 //! and tests (`parts`), and each part is put in order (`order`, `clocks`). The `judge` then looks for lines that contradict each other.
 //!
 //! ```
@@ -16,7 +16,7 @@
 mod logs;
 pub mod fact;
 pub mod report;
-pub mod lesson;
+pub mod patterns;
 mod meaning;
 mod text;
 mod line;
@@ -28,18 +28,18 @@ mod reading;
 mod names;
 mod file;
 mod servers;
-mod circles;
+mod components;
 mod parts;
 mod stream;
 mod order;
 mod messages;
 mod clocks;
-mod judge;
-mod story;
+mod check;
+mod describe;
 mod sentences;
 mod guess;
 mod hint;
-mod words;
+mod prose;
 pub mod play;
 
 pub use fact::{Fact, Kind, Message, Part, Place, Role};

@@ -1,20 +1,20 @@
 //! The files that a person has given, and all that is asked about them.
 
+use crate::check::judge;
 use crate::example::Words;
 use crate::fact::{Part, Place};
 use crate::file::File;
 use crate::guess::{guess, promise};
-use crate::judge::judge;
-use crate::lesson::{FORMS, Lesson, Rule};
 use crate::line::Line;
 use crate::meaning::{Field, Meaning};
 use crate::names::Names;
 use crate::parts::parts;
+use crate::patterns::{FORMS, Lesson, Rule};
+use crate::prose::count;
 use crate::reading::{Lessons, Match, Reading};
 use crate::report::{FileSummary, PartSummary, Report, Sentence, Verdict};
 use crate::sentences::{Tally, lesson_line};
 use crate::text::Text;
-use crate::words::count;
 use std::cell::OnceCell;
 use std::cmp::Reverse;
 
@@ -63,7 +63,7 @@ impl Logs {
         Ok(())
     }
 
-    /// Sets the whole lesson, which [`crate::lesson`] describes. Reading begins anew.
+    /// Sets the whole lesson, which [`crate::patterns`] describes. Reading begins anew.
     ///
     /// # Errors
     /// If a line of the lesson is wrong. Nothing changes then.

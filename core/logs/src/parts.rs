@@ -1,14 +1,14 @@
 //! Sorts what the files say into parts, one for each group and each test.
 
-use crate::circles::circles;
+use crate::components::circles;
 use crate::fact::{Fact, Kind, Part, Role};
 use crate::file::File;
-use crate::lesson::FORMS;
 use crate::names::{Name, Names, is_number};
 use crate::order::{Timed, arrange};
+use crate::patterns::FORMS;
+use crate::prose::{count, list};
 use crate::reading::{Run, Saying};
 use crate::servers::Servers;
-use crate::words::{count, list};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What sets a part apart.

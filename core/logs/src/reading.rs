@@ -2,10 +2,10 @@
 
 use crate::example::{Marks, Words};
 use crate::fact::{Fact, Kind, Message, Place, Role};
-use crate::lesson::{FORMS, Lesson, Rule, message_named};
 use crate::line::Line;
 use crate::meaning::{Field, Meaning};
 use crate::names::{Name, Names};
+use crate::patterns::{FORMS, Lesson, Rule, message_named};
 use crate::stamp::{Calendar, DAY, SECOND, Stamp};
 use crate::text::fingerprint;
 use std::collections::{BTreeMap, BTreeSet};

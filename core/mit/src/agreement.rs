@@ -4,7 +4,7 @@
 //! A server *delivers* a command when it hands it to its state machine as committed. `tester.stalled` adds to
 //! an error message which server is stuck.
 
-use super::stage::Try;
+use super::harness::Try;
 use super::tester::Tester;
 use alloc::format;
 use splitbrain::base::time::{Span, Time};

@@ -5,8 +5,8 @@
 //! `clerk` is the node of that client. `thought` returns a short random pause.
 
 use super::appends;
+use super::harness::Try;
 use super::service::ServiceTester;
-use super::stage::Try;
 use super::user::{Next, Work, key, thought};
 use alloc::format;
 use alloc::string::String;

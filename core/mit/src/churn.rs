@@ -1,6 +1,6 @@
 //! A client of the churn tests. It gives commands to the leader, and remembers the commands that it saw delivered.
 
-use super::stage::Try;
+use super::harness::Try;
 use super::tester::Tester;
 use alloc::vec::Vec;
 use splitbrain::base::time::{Span, Time};

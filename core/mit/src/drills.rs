@@ -8,8 +8,8 @@
 //! `t.after(server, n)` is the `n`-th next server, in a circle. `t.check_one_leader()` waits for the leader.
 //! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
 
+use super::harness::Try;
 use super::primitives::RETRY;
-use super::stage::Try;
 use super::tester::Tester;
 use super::{Program, Test};
 use splitbrain::base::time::Span;

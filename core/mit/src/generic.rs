@@ -5,10 +5,10 @@
 //! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
 
 use super::appends;
+use super::harness::Try;
 use super::primitives::RAFT_ELECTION_TIMEOUT;
 use super::putter;
 use super::service::ServiceTester;
-use super::stage::Try;
 use super::user::{Work, Written, key};
 use alloc::format;
 use splitbrain::base::time::Span;

@@ -4,7 +4,7 @@
 //! node that is down has none. A worker has *left* once it was told that there is no more work.
 //! `self.interesting()` marks the moment at which the web page opens the recorded run.
 
-use super::stage::{Lab, Stage, Try};
+use super::harness::{Lab, Stage, Try};
 use super::{LIMIT, Options, Test};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::format;

@@ -3,8 +3,8 @@
 //! `t.begin(n)` submits the job and starts `n` workers. `t.until_done()` waits for the job and checks its
 //! output. `t.all_have_left()` checks that every worker was told that there is no more work.
 
+use super::harness::Try;
 use super::jobs::JobTester;
-use super::stage::Try;
 use super::{Program, Test};
 use alloc::format;
 use alloc::string::ToString;

@@ -4,8 +4,8 @@
 //! A *user* is a loop that runs in parallel with the test and calls operations through one client of the service.
 //! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
 
+use super::harness::Try;
 use super::service::{MOST_TRIES, ServiceTester};
-use super::stage::Try;
 use super::user::{Work, Written};
 use super::{ServiceLab, Test, putter};
 use LockStep::{Acquire, Release};

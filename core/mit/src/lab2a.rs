@@ -5,8 +5,8 @@
 //! `t.after(server, n)` is the `n`-th next server, in a circle. `t.check_one_leader()` waits for the leader
 //! and returns it.
 
+use super::harness::Try;
 use super::primitives::RAFT_ELECTION_TIMEOUT;
-use super::stage::Try;
 use super::tester::Tester;
 use super::{Program, Test};
 use alloc::format;

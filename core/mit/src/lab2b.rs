@@ -11,9 +11,9 @@
 //! requests that have arrived at any server.
 
 use super::Test;
+use super::harness::Try;
 use super::lab2a::test;
 use super::primitives::{NO_RETRY, RAFT_ELECTION_TIMEOUT, RETRY, Waited};
-use super::stage::Try;
 use super::tester::Tester;
 use alloc::format;
 use alloc::string::String;

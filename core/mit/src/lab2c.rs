@@ -10,8 +10,8 @@
 //! `t.start_everywhere(command, filter)` proposes to all servers, and returns a leader that accepted and
 //! passes the filter. `t.up()` counts the running servers. `t.restart` leaves a server disconnected.
 
+use super::harness::Try;
 use super::primitives::{RAFT_ELECTION_TIMEOUT, RETRY, Waited};
-use super::stage::Try;
 use super::tester::Tester;
 use super::{Program, Test};
 use alloc::collections::BTreeSet;

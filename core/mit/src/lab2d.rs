@@ -8,9 +8,9 @@
 //! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
 
 use super::Test;
+use super::harness::Try;
 use super::lab2a::test;
 use super::primitives::RETRY;
-use super::stage::Try;
 use super::tester::Tester;
 use alloc::format;
 

@@ -7,9 +7,9 @@
 //! earlier work from the reported figures.
 
 use super::generic::of;
+use super::harness::Try;
 use super::primitives::RAFT_ELECTION_TIMEOUT;
 use super::service::ServiceTester;
-use super::stage::Try;
 use super::user::Work;
 use super::{ServiceLab, Test, appends};
 use alloc::format;

@@ -7,9 +7,9 @@
 //! short and that a snapshot was taken.
 
 use super::generic::{check_sizes, of};
+use super::harness::Try;
 use super::lab3a::fast_enough;
 use super::service::ServiceTester;
-use super::stage::Try;
 use super::{ServiceLab, Test};
 use alloc::format;
 use splitbrain::base::time::{Span, Time};

@@ -4,9 +4,9 @@
 //!
 //! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
 
+use super::harness::Try;
 use super::primitives::RAFT_ELECTION_TIMEOUT;
 use super::service::ServiceTester;
-use super::stage::Try;
 use super::{ServiceLab, Test};
 use alloc::format;
 use alloc::vec::Vec;

@@ -3,9 +3,9 @@
 //! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
 
 use super::generic::of;
+use super::harness::Try;
 use super::lab3a::{ALL, MINORITY, heal, no_progress_in_minority, progress_in_majority};
 use super::service::ServiceTester;
-use super::stage::Try;
 use super::{ServiceLab, Test};
 use alloc::format;
 use splitbrain::base::time::Span;

@@ -1,11 +1,11 @@
 //! The tests of lab 4C since 2025: a key/value service with versions, whose servers take a snapshot at about 1,000 bytes of log.
 
 use super::generic::of;
+use super::harness::Try;
 use super::lab3b::{install_snapshot, snapshots_stay_small};
 use super::lab4a::{increments, one_more, restart_all, test};
 use super::lab4b::fast_enough;
 use super::service::ServiceTester;
-use super::stage::Try;
 use super::{ServiceLab, Test};
 use alloc::format;
 

@@ -1,7 +1,7 @@
 //! The tests of lab 5 since 2025: a sharded key/value service (5A), whose controller fails (5B) or has rivals (5C).
 
+use super::harness::Try;
 use super::sharded::{ShardTester, Size};
-use super::stage::Try;
 use super::{LIMIT, Program, Test};
 use alloc::format;
 use splitbrain::base::time::Span;

@@ -107,7 +107,7 @@ extern crate alloc;
 mod report;
 mod wire;
 mod counts;
-mod stage;
+mod harness;
 mod delivery;
 mod tester;
 mod agreement;
@@ -147,6 +147,7 @@ pub use report::{Failure, Figures, Outcome, Report, Verdict};
 use alloc::string::String;
 use alloc::vec::Vec;
 use generic::Generic;
+use harness::{Lab, Stage, Try};
 use jobs::JobTester;
 use service::ServiceTester;
 use sharded::{ShardTester, Sharded};
@@ -155,7 +156,6 @@ use splitbrain::cluster::act::MitNetwork;
 use splitbrain::cluster::config;
 use splitbrain::protocols::kv::{Guests, Service};
 use splitbrain::protocols::mapreduce;
-use stage::{Lab, Stage, Try};
 use tester::Tester;
 
 /// The heartbeat interval of an idle leader. MIT's tester allows ten heartbeats per second.

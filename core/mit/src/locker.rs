@@ -3,8 +3,8 @@
 //!
 //! A *user* is a loop that runs in parallel with the test and calls operations through one client of the service.
 
+use super::harness::Try;
 use super::service::ServiceTester;
-use super::stage::Try;
 use super::user::Next;
 use alloc::format;
 use splitbrain::base::time::Span;

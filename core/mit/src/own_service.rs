@@ -4,8 +4,8 @@
 //! at which a service most often goes wrong. Only what can happen in MIT's tests happens: messages are lost, links are cut and servers
 //! restart, but no request arrives twice or after its caller has given up.
 
+use super::harness::{Try, id};
 use super::service::ServiceTester;
-use super::stage::{Try, id};
 use super::user::Work;
 use super::{Program, ServiceLab, Test};
 use alloc::format;

@@ -5,7 +5,7 @@
 //! from 0. `stalled` adds to an error message which server is stuck.
 
 use super::agreement::{Look, One};
-use super::stage::Try;
+use super::harness::Try;
 use super::tester::Tester;
 use alloc::format;
 use alloc::vec::Vec;

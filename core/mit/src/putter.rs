@@ -4,8 +4,8 @@
 //!
 //! `clerk` is the node of that client. `thought` returns a short random pause.
 
+use super::harness::Try;
 use super::service::ServiceTester;
-use super::stage::Try;
 use super::user::{Next, Written, thought};
 use alloc::format;
 use alloc::vec;

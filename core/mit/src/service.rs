@@ -5,8 +5,8 @@
 //!
 //! A *user* is a loop that runs in parallel with the test and calls operations through one client of the service.
 
+use super::harness::{Lab, Stage, Try, id};
 use super::history::{History, Operation, first_wrong_answer, judge_history};
-use super::stage::{Lab, Stage, Try, id};
 use super::user::{User, Work, Written};
 use super::{Given, LIMIT, ServiceLab, Test};
 use alloc::collections::BTreeMap;

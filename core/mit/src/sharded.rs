@@ -4,8 +4,8 @@
 //! where this one takes a group that has left. The first user writes and reads the test's keys; the others work in parallel with the test.
 
 use super::LIMIT;
+use super::harness::{Lab, Stage, Try};
 use super::history::{History, Operation, judge_history};
-use super::stage::{Lab, Stage, Try};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;

@@ -6,7 +6,7 @@
 use super::agreement::{Look, One};
 use super::churn::Churn;
 use super::delivery::Deliveries;
-use super::stage::{Lab, Stage, Try, id};
+use super::harness::{Lab, Stage, Try, id};
 use super::{Given, Test};
 use alloc::format;
 use alloc::string::String;

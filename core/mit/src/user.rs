@@ -1,10 +1,10 @@
 //! A user of the key/value service. It runs in parallel with a test and does its work through one client, with pauses in between.
 
 use super::appender::Appender;
+use super::harness::Try;
 use super::locker::Locker;
 use super::putter::Putter;
 use super::service::ServiceTester;
-use super::stage::Try;
 use alloc::format;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::Act;

@@ -18,7 +18,7 @@ use crate::ledger::Ledger;
 use crate::limits::{Limits, WEIGHT_OF_A_TEXT};
 use crate::meter::{Limit, Meter};
 use crate::program::{Functions, Judged, Program};
-use crate::world::engine;
+use crate::sandbox::engine;
 
 /// Loads the program `code` into a new JavaScript engine, and answers `call` with it, within limits that grow with the input.
 pub(crate) fn run(code: &str, call: &Call<'_>) -> Result<Answer, Failure> {

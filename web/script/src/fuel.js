@@ -1,4 +1,4 @@
-// Charges built-in functions for their work, in steps. world.js is evaluated before this file. The code is a function that
+// Charges built-in functions for their work, in steps. sandbox.js is evaluated before this file. The code is a function that
 // Rust calls with two functions: `pay(steps)` charges steps and throws if none are left, and `within(work)` calls `work` with a
 // smaller stack, so that deep recursion fails safely.
 //

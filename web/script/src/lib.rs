@@ -22,7 +22,7 @@ mod ledger;
 mod absent;
 mod failure;
 mod trace;
-mod world;
+mod sandbox;
 mod program;
 mod calls;
 mod request;

@@ -13,7 +13,7 @@ use crate::failure::{failure, of_limit, of_thrown};
 use crate::ledger::Ledger;
 use crate::limits::Limits;
 use crate::meter::{Limit, Meter};
-use crate::world::{engine, furnish, program, script};
+use crate::sandbox::{engine, furnish, program, script};
 
 const DRIVER: &str = include_str!("model.js");
 

@@ -13,7 +13,7 @@ use crate::failure::{failure, of_limit, of_thrown, shown};
 use crate::ledger::Ledger;
 use crate::limits::STEPS_A_CALL;
 use crate::meter::Limit;
-use crate::world::{Asked, called, complain, furnish, program, script, stop};
+use crate::sandbox::{Asked, called, complain, furnish, program, script, stop};
 
 /// Returns the functions of a program: `undefined` if the name is not defined, and `null` if it is defined but is not a
 /// function.

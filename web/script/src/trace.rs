@@ -16,7 +16,7 @@ use rquickjs::{Ctx, Function, Object, Result, Value, qjs};
 use crate::ledger::Ledger;
 use crate::limits::{STACK, STACK_TO_NOTE, STEPS_AN_ERROR};
 use crate::meter::Limit;
-use crate::world::script;
+use crate::sandbox::script;
 
 const TRACE: &str = include_str!("trace.js");
 

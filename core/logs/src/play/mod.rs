@@ -7,13 +7,13 @@
 
 mod election;
 mod outage;
-mod departure;
+mod divergence;
 mod cluster;
 mod story;
 
 use crate::fact::{Part, Place};
 use crate::report::{Finding, Outcome, Report};
-use departure::Departure;
+use divergence::Departure;
 use election::{Election, Elections};
 use serde::Serialize;
 use story::Story;
@@ -110,7 +110,7 @@ fn first_departure(
     let is_one_run =
         !part.follows_a_test && !part.shares_terms && findings(Outcome::Unknown).next().is_none();
     let departure =
-        is_one_run.then(|| departure::by_late_votes(part, end, size, remarks)).flatten().or(judged);
+        is_one_run.then(|| divergence::by_late_votes(part, end, size, remarks)).flatten().or(judged);
 
     let end = departure.as_ref().map_or(end, |departure| departure.fact);
     let passed =

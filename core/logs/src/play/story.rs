@@ -1,7 +1,7 @@
 //! Tells elections, crashes and a departure to the reader, and has the cluster play them.
 
 use super::cluster::{Cluster, Held, name};
-use super::departure::{Departure, What};
+use super::divergence::{Departure, What};
 use super::election::{Election, Server};
 use super::outage::{self, Change};
 use crate::fact::{Part, Place};

@@ -1,12 +1,12 @@
 //! Tests of reading, ordering, judging and teaching. The lines are written for these tests, in the forms of the programs that they name.
 
-mod forms;
+mod formats;
 mod files;
 mod clocks;
 mod properties;
 mod traps;
 mod doubts;
-mod teaching;
+mod patterns;
 
 use splitbrain_logs::Logs;
 use splitbrain_logs::report::{Finding, Outcome};

@@ -2,7 +2,7 @@
 //!
 //! A *protocol* is a user's JavaScript that all nodes run. A *task* is one request to it, such as to call a handler or to judge a *claim*,
 //! a condition that must hold. A node's state is its *fields*, each stored as text. The *desk* holds a task's input and its *deeds*: the
-//! messages, answers, timers and notes. *Steps* measure the engine's work, and to *pass* a limit is to exceed it. words.js defines the
+//! messages, answers, timers and notes. *Steps* measure the engine's work, and to *pass* a limit is to exceed it. api.js defines the
 //! functions that a protocol can call.
 
 use std::cell::{Cell, RefCell};
@@ -12,17 +12,17 @@ use rquickjs::{Array, Context, Ctx, Function, Object, Persistent, Value};
 use splitbrain::protocols::scripted::Mistake;
 use splitbrain::protocols::scripted::interpreter::{Answer, Call, Deed, Reaction, Task, Verdict};
 
-use super::desk::{Desk, functions};
-use super::mistake::{empty_loop, of_limit, of_thrown};
+use super::call_context::{Desk, functions};
+use super::error::{empty_loop, of_limit, of_thrown};
 use super::read::read;
 use super::write::{LARGEST, Refusal, Writer};
 use crate::failure::{PROGRAM, shortened};
 use crate::ledger::Ledger;
 use crate::limits::Limits;
 use crate::meter::{Limit, Meter};
-use crate::world::{engine, furnish, script};
+use crate::sandbox::{engine, furnish, script};
 
-const WORDS: &str = include_str!("words.js");
+const WORDS: &str = include_str!("api.js");
 const SEAL: &str = include_str!("seal.js");
 
 /// The memory of an engine, in bytes.
@@ -34,9 +34,9 @@ const LONGEST_LABEL: usize = 80;
 /// An engine with one protocol loaded.
 pub(super) struct Engine {
     // Values of an engine must be dropped before it.
-    /// The functions that words.js returns.
+    /// The functions that api.js returns.
     driver: Persistent<Object<'static>>,
-    /// The function of words.js that calls a handler.
+    /// The function of api.js that calls a handler.
     handle: Persistent<Function<'static>>,
     /// Returns the name of an object's class, so that objects that are not plain data can be refused.
     class_of: Persistent<Function<'static>>,
@@ -103,7 +103,7 @@ impl Engine {
                 seal.call::<_, ()>((constants, code))?;
                 let shows = driver.get::<_, Function>("finish")?.call(())?;
                 desk.borrow_mut().outline.shows = shows;
-                // Keeps a function of words.js for later tasks.
+                // Keeps a function of api.js for later tasks.
                 let save =
                     |name| driver.get::<_, Function>(name).map(|function| Persistent::save(&ctx, function));
                 Ok((
@@ -286,7 +286,7 @@ impl Engine {
         desk
     }
 
-    /// Calls a function that words.js has returned.
+    /// Calls a function that api.js has returned.
     fn call_driver<'js, T: rquickjs::FromJs<'js>>(
         &self,
         ctx: &Ctx<'js>,

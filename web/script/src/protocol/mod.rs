@@ -3,14 +3,14 @@
 //! A new engine takes two milliseconds, and a search calls handlers millions of times. So each protocol keeps one engine. No state lives
 //! in it: a field is made from its text when a handler first reads it, and is written as text again when the handler ends.
 //!
-//! `words.js` has the words that a protocol uses, and `desk` the functions in Rust behind them. `read` and `write` convert between
+//! `api.js` has the words that a protocol uses, and `desk` the functions in Rust behind them. `read` and `write` convert between
 //! values and texts, and `mistake` between errors and sentences.
 //!
 //! A *task* is one request to a protocol, such as to call a handler. An engine is *spent* after it has exceeded a limit or used a promise.
 
-mod desk;
+mod call_context;
 mod engine;
-mod mistake;
+mod error;
 mod read;
 mod write;
 

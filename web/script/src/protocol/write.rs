@@ -42,7 +42,7 @@ impl From<rquickjs::Error> for Refusal {
 
 /// Writes values.
 pub(super) struct Writer<'js> {
-    /// Returns the name of an object's class if it is no plain object: see `classOf` in words.js.
+    /// Returns the name of an object's class if it is no plain object: see `classOf` in api.js.
     class_of: Function<'js>,
     /// `Object.prototype`.
     object_prototype: Option<Object<'js>>,

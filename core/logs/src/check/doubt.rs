@@ -1,6 +1,6 @@
 //! The harmless causes that lines which contradict each other can have.
 
-use super::forward::falls;
+use super::monotonic::falls;
 use crate::fact::{Fact, Kind, Part};
 
 /// No cluster goes through its terms faster than one in so many microseconds.

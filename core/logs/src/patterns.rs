@@ -59,13 +59,13 @@ pub(crate) struct Form {
 
 /// The built-in forms. A line belongs to the first that fits it.
 pub(crate) const FORMS: [Form; 7] = [
-    Form { name: "trace of etcd/raft", text: include_str!("../forms/etcd-trace.txt"), is_exact: true },
-    Form { name: "trace of CCF", text: include_str!("../forms/ccf-trace.txt"), is_exact: true },
-    Form { name: "raft-rs", text: include_str!("../forms/raft-rs.txt"), is_exact: true },
-    Form { name: "etcd", text: include_str!("../forms/etcd.txt"), is_exact: true },
-    Form { name: "hashicorp/raft", text: include_str!("../forms/hashicorp.txt"), is_exact: true },
-    Form { name: "Zeebe", text: include_str!("../forms/zeebe.txt"), is_exact: true },
-    Form { name: "dslogs", text: include_str!("../forms/dslogs.txt"), is_exact: false },
+    Form { name: "trace of etcd/raft", text: include_str!("../formats/etcd-trace.txt"), is_exact: true },
+    Form { name: "trace of CCF", text: include_str!("../formats/ccf-trace.txt"), is_exact: true },
+    Form { name: "raft-rs", text: include_str!("../formats/raft-rs.txt"), is_exact: true },
+    Form { name: "etcd", text: include_str!("../formats/etcd.txt"), is_exact: true },
+    Form { name: "hashicorp/raft", text: include_str!("../formats/hashicorp.txt"), is_exact: true },
+    Form { name: "Zeebe", text: include_str!("../formats/zeebe.txt"), is_exact: true },
+    Form { name: "dslogs", text: include_str!("../formats/dslogs.txt"), is_exact: false },
 ];
 
 /// Words that turn a vote or a win into something else.

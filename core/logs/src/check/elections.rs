@@ -1,7 +1,7 @@
 //! Election safety and the single vote: a term has one leader, and a server has one vote in it.
 
 use super::doubt::{Doubt, of_two_clusters, of_two_tests};
-use super::forward::{QUICKEST_RESTART, TERM_NOT_SAVED, falls};
+use super::monotonic::{QUICKEST_RESTART, TERM_NOT_SAVED, falls};
 use super::{Cause, Check};
 use crate::fact::{Fact, Kind, Part, Role};
 use std::collections::{BTreeMap, BTreeSet};

@@ -19,7 +19,7 @@ use crate::memory::Counted;
 use crate::meter::Meter;
 use crate::trace::note;
 
-const WORLD: &str = include_str!("world.js");
+const WORLD: &str = include_str!("sandbox.js");
 const FUEL: &str = include_str!("fuel.js");
 
 /// The parts of the language that a program can use. Dates are missing. So are features that show when memory is collected,

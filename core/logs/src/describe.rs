@@ -1,8 +1,8 @@
 //! Facts in plain sentences: one fact, and what happened in a whole part.
 
 use crate::fact::{Fact, Kind, Message, Part, Role};
+use crate::prose::{count, duration, list};
 use crate::report::Beat;
-use crate::words::{count, duration, list};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A longer story is told by so many beats from its beginning, and as many from its end.

@@ -4,14 +4,14 @@
 //! between the lines of two servers. A contradiction that can have a harmless cause is a finding with a *doubt*, and the answer is then
 //! "cannot tell".
 
-mod forward;
+mod monotonic;
 mod elections;
 mod entries;
 mod doubt;
 
 use crate::fact::Part;
+use crate::prose::count;
 use crate::report::{Finding, Outcome, Verdict};
-use crate::words::count;
 use doubt::Doubt;
 use std::collections::BTreeMap;
 
@@ -55,7 +55,7 @@ const PROPERTIES: [Property; 4] = [
     Property {
         name: "only-forward",
         title: "Terms never fall, nor does the commit index while a server is up",
-        check: forward::check,
+        check: monotonic::check,
         holds: |seen| {
             format!(
                 "A server's term or commit index was compared with its previous one {}, and never fell.",

@@ -1,7 +1,7 @@
 // Defines the *words*, the global functions and values that a user's protocol uses, such as `send`: see web/pkg/protocol.d.ts. Rust calls
 // this function before the protocol is loaded. It returns the functions that engine.rs calls.
 //
-// `host` has the functions of desk.rs, among them `refuse`, which throws an error for the protocol's author. `tell` returns an error's text
+// `host` has the functions of call_context.rs, among them `refuse`, which throws an error for the protocol's author. `tell` returns an error's text
 // and stack trace, and `count` is the number of nodes. A *field* is one variable of a node's state. Rust keeps the fields as texts on the
 // *desk*. A *claim* is a condition that must hold always or eventually.
 (host, tell, count) => {

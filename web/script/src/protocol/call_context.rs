@@ -1,6 +1,6 @@
 //! The functions in Rust behind the words of a protocol, and the desk on which they find the task and leave its result.
 //!
-//! words.js has checked their arguments. They convert values to texts at once, because a handler may change a value after it was sent.
+//! api.js has checked their arguments. They convert values to texts at once, because a handler may change a value after it was sent.
 //!
 //! The *words* are the functions that a user's protocol calls, such as `send`. A *task* is one request to the interpreter, such as to call
 //! a handler. The *outline* lists what the protocol has declared, and `handler` and `field` are indexes into it. A *deed* is a message, an
@@ -22,7 +22,7 @@ use super::write::{LARGEST, Writer};
 use crate::failure::shortened;
 use crate::ledger::Ledger;
 use crate::limits::STEPS_A_CALL;
-use crate::world::{complain, stop};
+use crate::sandbox::{complain, stop};
 
 /// The most messages, answers, timers and notes of one step.
 const MOST_DEEDS: usize = 1_000;
@@ -60,7 +60,7 @@ struct Host {
     ledger: Rc<Ledger>,
 }
 
-/// Returns the functions that words.js calls, as an object.
+/// Returns the functions that api.js calls, as an object.
 pub(super) fn functions<'js>(
     ctx: &Ctx<'js>,
     desk: &Rc<RefCell<Desk>>,

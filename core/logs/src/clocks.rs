@@ -1,9 +1,9 @@
-//! Puts right the clocks of files, so that no message arrives before it was sent.
+//! Corrects the clocks of files, so that no message arrives before it was sent.
 //!
-//! Each message that both ends tell limits how far two clocks can be apart. A clock that drifts within its file is not put right.
+//! Each message that both ends logged limits how far two clocks can be apart. A clock that drifts within its file is not corrected.
 
 use crate::file::File;
-use crate::messages::Spot;
+use crate::messages::FactIndex;
 use crate::order::Timed;
 use crate::prose::{count, duration, list};
 use std::collections::{BTreeMap, BTreeSet};
@@ -35,12 +35,12 @@ fn joined(sets: &[BTreeSet<u32>]) -> Vec<u32> {
 pub(crate) fn correct(
     streams: &mut [Vec<Timed>],
     groups: &[u32],
-    ties: &[(Spot, Spot)],
+    ties: &[(FactIndex, FactIndex)],
     files: &[File],
 ) -> String {
     let clocks: BTreeSet<u32> = groups.iter().copied().collect();
     if clocks.len() < 2 {
-        return "All lines are taken to be by one clock.".into();
+        return "All lines are assumed to share one clock.".into();
     }
     let mut limits = Limits::new();
     for (cause, effect) in ties {
@@ -51,12 +51,12 @@ pub(crate) fn correct(
             .or_insert(late);
     }
     let votes = format!(
-        "{} that both ends tell",
+        "{} that both ends logged",
         count(ties.len(), "vote or other message")
             .replace("vote or other messages", "votes and other messages")
     );
     if ties.is_empty() {
-        return "No vote or other message is told at both ends, so the clocks cannot be compared. The order between files is that of their clocks, \
+        return "No vote or other message is logged at both ends, so the clocks cannot be compared. The order between files is that of their clocks, \
             which may differ. No verdict depends on it."
             .into();
     }
@@ -131,10 +131,10 @@ fn loose(clocks: &BTreeSet<u32>, limits: &Limits) -> Vec<u32> {
 /// Says how lines without a common clock were put in order.
 pub(crate) fn without(files: usize, ties: usize) -> String {
     if files < 2 {
-        return "The lines tell no time. They are shown in their order, at equal distances.".into();
+        return "The lines have no timestamps. They are shown in their order, at equal distances.".into();
     }
     format!(
-        "The files have no common clock. Their lines are merged by their terms and by {} that both ends tell. \
+        "The files have no common clock. Their lines are merged by their terms and by {} that both ends logged. \
          Any other order between files is a guess, and no verdict depends on it.",
         count(ties, "message")
     )

@@ -17,12 +17,12 @@ impl Part {
         &self.servers[index as usize]
     }
 
-    /// Tells a fact in one sentence. Returns an empty text if there is no such fact.
-    pub fn tell(&self, fact: usize) -> String {
+    /// Describes a fact in one sentence. Returns an empty text if there is no such fact.
+    pub fn describe(&self, fact: usize) -> String {
         let Some(fact) = self.facts.get(fact) else { return String::new() };
         let other = fact.other.map(|other| if other == fact.server { "itself" } else { self.server(other) });
         let (whom, message) = (other.unwrap_or("a server"), message(fact));
-        let deed = match fact.kind {
+        let action = match fact.kind {
             Kind::Starts => "started".into(),
             Kind::Stops => "stopped".into(),
             Kind::Follows => other.map_or("became a follower".into(), |leader| format!("followed {leader}")),
@@ -48,12 +48,12 @@ impl Part {
                 None => "was up".into(),
             },
         };
-        format!("{} {deed}{}.", self.server(fact.server), in_term(fact))
+        format!("{} {action}{}.", self.server(fact.server), in_term(fact))
     }
 
-    /// Tells who led which term, who stopped or restarted, and who was deposed without knowing.
+    /// Describes who led which term, who stopped or restarted, and who was deposed without knowing.
     pub fn story(&self) -> Vec<Beat> {
-        let mut teller = Teller {
+        let mut narrator = Narrator {
             part: self,
             lives: vec![Life::default(); self.servers.len()],
             voters: BTreeMap::new(),
@@ -63,17 +63,17 @@ impl Part {
         for fact in &self.facts {
             match (fact.kind, fact.other, fact.term) {
                 (Kind::Votes, Some(candidate), Some(term)) => {
-                    teller.voters.entry((candidate, term)).or_default().insert(fact.server)
+                    narrator.voters.entry((candidate, term)).or_default().insert(fact.server)
                 }
                 (Kind::Counts, Some(voter), Some(term)) => {
-                    teller.voters.entry((fact.server, term)).or_default().insert(voter)
+                    narrator.voters.entry((fact.server, term)).or_default().insert(voter)
                 }
                 _ => false,
             };
         }
-        self.facts.iter().zip(0..).for_each(|(fact, index)| teller.take(fact, index));
-        (0..self.servers.len() as u32).for_each(|server| teller.end_candidacy(server));
-        let mut beats = teller.beats;
+        self.facts.iter().zip(0..).for_each(|(fact, index)| narrator.take(fact, index));
+        (0..self.servers.len() as u32).for_each(|server| narrator.end_candidacy(server));
+        let mut beats = narrator.beats;
         beats.sort_by_key(|beat| beat.fact);
         if beats.len() > 2 * BEATS_AT_EACH_END + 1 {
             let middle = BEATS_AT_EACH_END..beats.len() - BEATS_AT_EACH_END;
@@ -121,7 +121,7 @@ struct Life<'a> {
     candidacies: Vec<u32>,
 }
 
-struct Teller<'a> {
+struct Narrator<'a> {
     part: &'a Part,
     lives: Vec<Life<'a>>,
     /// The voters for each candidate and term.
@@ -131,7 +131,7 @@ struct Teller<'a> {
     beats: Vec<Beat>,
 }
 
-impl<'a> Teller<'a> {
+impl<'a> Narrator<'a> {
     fn take(&mut self, fact: &'a Fact, index: u32) {
         let server = fact.server as usize;
         if fact.kind == Kind::Starts {
@@ -153,7 +153,7 @@ impl<'a> Teller<'a> {
             self.say(
                 index,
                 format!(
-                    "{} led term {term}, as {} tells.",
+                    "{} led term {term}, according to {}.",
                     self.part.server(leader),
                     self.part.server(fact.server)
                 ),
@@ -175,7 +175,7 @@ impl<'a> Teller<'a> {
             (Some(_), reign) => {
                 let led = if reign.is_some() { " It had been the leader." } else { "" };
                 format!(
-                    "{name} restarted{}.{led} Its log tells of no shutdown, so it may have crashed or been killed.",
+                    "{name} restarted{}.{led} Its log shows no shutdown, so it may have crashed or been killed.",
                     in_term(fact)
                 )
             }
@@ -198,13 +198,13 @@ impl<'a> Teller<'a> {
         let voters = fact.term.and_then(|term| self.voters.get(&(fact.server, term))).into_iter().flatten();
         let voters: Vec<&str> =
             voters.filter(|&&voter| voter != fact.server).map(|&voter| self.part.server(voter)).collect();
-        let mut sentence = self.part.tell(index as usize);
+        let mut sentence = self.part.describe(index as usize);
         if fact.kind != Kind::Leads {
             sentence = format!("{} was the leader{}.", self.part.server(fact.server), in_term(fact));
         } else if !voters.is_empty() {
             sentence += &format!(" {} voted for it.", list(voters));
         }
-        // Only a few servers can be real. The limit keeps a wrong lesson, which finds thousands, from taking long.
+        // Only a few servers can be real. The limit keeps a wrong pattern, which finds thousands, from taking long.
         for life in self.lives.iter_mut().take(64).filter(|life| life.successor.is_none()) {
             if let Some(reign) = life.reign.filter(|reign| {
                 reign.server != fact.server && (reign.term < fact.term || fact.term.is_none())

@@ -9,15 +9,15 @@ use std::ops::Range;
 
 /// A message, prepared for matching.
 #[derive(Default)]
-pub(crate) struct Words {
+pub(crate) struct Tokens {
     /// Where each word, number and sign begins.
     starts: Vec<usize>,
-    sieve: Sieve,
+    filter: WordFilter,
 }
 
 /// One of 256 bits for each word. A message lacks a bit of nearly every example that it does not match.
 #[derive(Default)]
-struct Sieve([u64; 4]);
+struct WordFilter([u64; 4]);
 
 /// The places in a message of the parts that an example marks.
 #[derive(Clone, Default)]
@@ -25,7 +25,7 @@ pub(crate) struct Marks([Option<Range<usize>>; Field::ALL.len()]);
 
 pub(crate) struct Example {
     phrases: Vec<Phrase>,
-    sieve: Sieve,
+    filter: WordFilter,
 }
 
 /// Parts that follow each other with only blanks and punctuation between them.
@@ -74,18 +74,18 @@ pub(crate) fn is_filling(byte: u8) -> bool {
     !is_letter(byte) && !byte.is_ascii_digit() && !is_sign(byte)
 }
 
-impl Words {
+impl Tokens {
     pub(crate) fn read(&mut self, text: &str) {
         self.starts.clear();
-        self.sieve = Sieve::default();
+        self.filter = WordFilter::default();
         for place in tokens(text.as_bytes()) {
             self.starts.push(place.start);
-            self.sieve.add(&text.as_bytes()[place]);
+            self.filter.add(&text.as_bytes()[place]);
         }
     }
 }
 
-impl Sieve {
+impl WordFilter {
     fn add(&mut self, word: &[u8]) {
         if word[0].is_ascii_digit() {
             return;
@@ -94,7 +94,7 @@ impl Sieve {
         self.0[usize::from(bit / 64)] |= 1 << (bit % 64);
     }
 
-    fn has_all_of(&self, other: &Sieve) -> bool {
+    fn has_all_of(&self, other: &WordFilter) -> bool {
         let ([a, b, c, d], [e, f, g, h]) = (self.0, other.0);
         (e & !a) | (f & !b) | (g & !c) | (h & !d) == 0
     }
@@ -115,7 +115,7 @@ impl Marks {
 
 impl Example {
     pub(crate) fn parse(text: &str) -> Result<Example, String> {
-        let mut example = Example { phrases: Vec::new(), sieve: Sieve::default() };
+        let mut example = Example { phrases: Vec::new(), filter: WordFilter::default() };
         for anywhere in text.split("&&") {
             for (index, phrase) in anywhere.split('…').enumerate() {
                 example.phrases.push(Phrase::parse(phrase, index > 0)?);
@@ -124,11 +124,11 @@ impl Example {
         example.phrases.retain(|phrase| !phrase.parts.is_empty());
         for part in example.phrases.iter().flat_map(|phrase| &phrase.parts) {
             if let Part::Word(word) = part {
-                example.sieve.add(word.as_bytes());
+                example.filter.add(word.as_bytes());
             }
         }
-        if example.sieve.0 == [0; 4] {
-            return Err("the example has no word, so nearly every line would fit it".into());
+        if example.filter.0 == [0; 4] {
+            return Err("the example has no word, so it would match nearly every line".into());
         }
         let twice = Field::ALL
             .iter()
@@ -146,15 +146,15 @@ impl Example {
 
     /// Matches the message from the byte `from` on. Returns the marks, and where the last phrase ends.
     #[inline]
-    pub(crate) fn find(&self, text: &str, words: &Words, from: usize) -> Option<(Marks, usize)> {
-        if words.sieve.has_all_of(&self.sieve) { self.search(text.as_bytes(), words, from) } else { None }
+    pub(crate) fn find(&self, text: &str, tokens: &Tokens, from: usize) -> Option<(Marks, usize)> {
+        if tokens.filter.has_all_of(&self.filter) { self.search(text.as_bytes(), tokens, from) } else { None }
     }
 
-    fn search(&self, bytes: &[u8], words: &Words, from: usize) -> Option<(Marks, usize)> {
+    fn search(&self, bytes: &[u8], tokens: &Tokens, from: usize) -> Option<(Marks, usize)> {
         let (mut marks, mut end) = (Marks::default(), from);
         for phrase in &self.phrases {
             let earliest = if phrase.is_later { end } else { from };
-            let starts = &words.starts[words.starts.partition_point(|&start| start < earliest)..];
+            let starts = &tokens.starts[tokens.starts.partition_point(|&start| start < earliest)..];
             let first =
                 if let Part::Word(word) = &phrase.parts[0] { Some(word.as_bytes()[0] | 0x20) } else { None };
             let mut likely =
@@ -169,9 +169,8 @@ impl Phrase {
     fn parse(mut text: &str, is_later: bool) -> Result<Phrase, String> {
         let mut phrase = Phrase { parts: Vec::new(), is_later, after_first: None };
         while let Some((before, name, value, after)) = next_mark(text) {
-            let field = Field::named(name).ok_or_else(|| {
-                format!("`{name}` is nothing that can be marked: there are {}", Field::names())
-            })?;
+            let field = Field::named(name)
+                .ok_or_else(|| format!("`{name}` is not a field: use one of {}", Field::names()))?;
             if field.is_number() && value.parse::<i128>().is_err() {
                 return Err(format!("`{name}` must be a whole number, and `{value}` is not"));
             }
@@ -275,7 +274,7 @@ impl Shape {
         let hex = run_end(bytes, at, |byte| byte.is_ascii_hexdigit());
         let is_hex = !bytes.get(hex).is_some_and(u8::is_ascii_alphanumeric);
         let end = match self {
-            // An id in hexadecimal can have only digits in the example, by chance.
+            // An id in hexadecimal can have only digits in the example, by coincidence.
             Shape::Number if is_hex && hex - at >= 8 && !field.is_number() => hex,
             Shape::Number => run_end(bytes, at, |byte| byte.is_ascii_digit()),
             Shape::Hex => is_hex.then_some(hex)?,

@@ -5,7 +5,7 @@ use serde::Serialize;
 /// A line of a file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(feature = "typescript", derive(tsify::Tsify), tsify(rename = "LogPlace"))]
-pub struct Place {
+pub struct Location {
     /// The file's index, in the order in which the files were added.
     pub file: u32,
     /// The line's number, from 1.
@@ -103,17 +103,17 @@ impl Message {
 /// What one line tells about one server. A field is `None` if the line does not tell it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Fact {
-    /// Microseconds since the part's first fact, with the clocks put right. Without a clock, facts are a millisecond apart.
+    /// Microseconds since the part's first fact, with the clocks corrected. Without a clock, facts are a millisecond apart.
     pub at: u64,
     /// The line.
-    pub place: Place,
+    pub place: Location,
     /// The server that wrote the line, as an index into [`Part::servers`].
     pub server: u32,
     /// What happened.
     pub kind: Kind,
     /// The server's term. For [`Kind::Counts`] it is the term of the vote.
     pub term: Option<u64>,
-    /// True if the line has no term, and `term` is the last one that this server named. Nothing is called broken by such a term.
+    /// True if the line has no term, and `term` is the last one that this server named. Such a term is never evidence of a violation.
     pub inferred: bool,
     /// True if `term` is the server's own term at this line, and not that of a message that may be late.
     pub is_current: bool,
@@ -159,7 +159,7 @@ pub struct Part {
     pub origin: Option<i64>,
     /// True if the lines tell the time.
     pub has_clock: bool,
-    /// What was put right about the clocks, and where that was not possible.
+    /// What was corrected about the clocks, and where that was not possible.
     pub clocks: String,
     /// True if the same file has an earlier test, whose servers may still write.
     pub follows_a_test: bool,
@@ -167,12 +167,12 @@ pub struct Part {
     pub is_parallel: bool,
     /// True if the lines are the output of tests.
     pub is_test: bool,
-    /// True if all lines were read by forms that were compared with the source of their program.
+    /// True if all lines were read by formats that were compared with the source of their program.
     pub is_exact: bool,
     /// True if the program may elect several leaders in a term by design, as openraft does.
     pub shares_terms: bool,
     /// For each server, true if only a file or a container names it. Other servers may then know it by another name.
     pub unnamed: Vec<bool>,
     /// For each server, a number that it shares with all servers to which the lines connect it.
-    pub circles: Vec<u32>,
+    pub components: Vec<u32>,
 }

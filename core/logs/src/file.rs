@@ -1,8 +1,8 @@
-//! One of the files, and the form as which it is read.
+//! One of the files, and its log format.
 
 use crate::fact::Kind;
-use crate::patterns::FORMS;
-use crate::reading::{Naming, Reading, Saying, Source};
+use crate::patterns::FORMATS;
+use crate::reading::{Naming, RawFact, Reading, Source};
 use crate::text::Text;
 
 pub(crate) struct File {
@@ -13,8 +13,8 @@ pub(crate) struct File {
     /// The index of an earlier file with the same text. This one is then not read.
     pub(crate) copy_of: Option<usize>,
     pub(crate) reading: Reading,
-    /// The built-in form that fits most lines. It is chosen when the file has been read.
-    pub(crate) form: Option<usize>,
+    /// The built-in format that fits most lines. It is chosen when the file has been read.
+    pub(crate) format: Option<usize>,
 }
 
 impl File {
@@ -22,26 +22,29 @@ impl File {
         self.copy_of.is_some() || self.reading.lines == self.text.line_count()
     }
 
-    pub(crate) fn choose_form(&mut self) {
+    pub(crate) fn choose_format(&mut self) {
         let counts = self.counts();
-        self.form = (0..FORMS.len()).rev().filter(|&form| counts[form] > 0).max_by_key(|&form| counts[form]);
+        self.format = (0..FORMATS.len())
+            .rev()
+            .filter(|&format| counts[format] > 0)
+            .max_by_key(|&format| counts[format]);
     }
 
-    /// Counts the lines that fit each built-in form. Any program may say that it stops, so such lines are not counted.
-    pub(crate) fn counts(&self) -> [u32; FORMS.len()] {
-        let mut counts = [0; FORMS.len()];
-        let telling = self.reading.sayings.iter().filter(|saying| saying.fact.kind != Kind::Stops);
-        telling.filter_map(|saying| saying.source).for_each(|form| counts[form] += 1);
+    /// Counts the lines that fit each built-in format. Any program may say that it stops, so such lines are not counted.
+    pub(crate) fn counts(&self) -> [u32; FORMATS.len()] {
+        let mut counts = [0; FORMATS.len()];
+        let telling = self.reading.raw_facts.iter().filter(|raw| raw.fact.kind != Kind::Stops);
+        telling.filter_map(|raw| raw.source).for_each(|format| counts[format] += 1);
         counts
     }
 
     pub(crate) fn accepts(&self, source: Source) -> bool {
-        source.is_none() || source == self.form
+        source.is_none() || source == self.format
     }
 
-    /// Returns what the lines say in the file's form and in the person's lesson.
-    pub(crate) fn sayings(&self) -> impl Iterator<Item = &Saying> {
-        self.reading.sayings.iter().filter(|saying| self.accepts(saying.source))
+    /// Returns what the lines say in the file's format and in the user's patterns.
+    pub(crate) fn raw_facts(&self) -> impl Iterator<Item = &RawFact> {
+        self.reading.raw_facts.iter().filter(|raw| self.accepts(raw.source))
     }
 
     pub(crate) fn namings(&self) -> impl Iterator<Item = &Naming> {
@@ -50,28 +53,31 @@ impl File {
 
     /// Returns true if the file is the output of tests.
     pub(crate) fn is_test(&self) -> bool {
-        self.reading.has_tests || self.form.is_some_and(|form| !FORMS[form].is_exact)
+        self.reading.has_tests || self.format.is_some_and(|format| !FORMATS[format].is_exact)
     }
 
-    /// Returns true if the lines name a module of openraft, and are not in the form of another program.
+    /// Returns true if the lines name a module of openraft, and are not in the format of another program.
     pub(crate) fn is_by_openraft(&self) -> bool {
-        self.form.is_none() && self.sayings().next().is_some() && self.text.all().contains("openraft::")
+        self.format.is_none() && self.raw_facts().next().is_some() && self.text.all().contains("openraft::")
     }
 
     /// Returns the numbers of the lines that fit an example, and were left out for a denial.
     pub(crate) fn denied(&self) -> impl Iterator<Item = u32> {
         let own =
-            self.reading.denied.iter().filter(|(source, _)| self.form.is_none() || self.accepts(*source));
+            self.reading.denied.iter().filter(|(source, _)| self.format.is_none() || self.accepts(*source));
         own.map(|(_, line)| *line)
     }
 
-    pub(crate) fn form_name(&self) -> Option<String> {
-        let is_taught = self.sayings().any(|saying| saying.source.is_none());
-        match self.form {
-            Some(form) => {
-                Some(format!("{}{}", FORMS[form].name, if is_taught { " and your lesson" } else { "" }))
-            }
-            None => is_taught.then(|| "your lesson".into()),
+    pub(crate) fn format_name(&self) -> Option<String> {
+        // This text is a value in the output of `--json`, so it keeps the earlier name of log patterns.
+        let has_user_patterns = self.raw_facts().any(|raw| raw.source.is_none());
+        match self.format {
+            Some(format) => Some(format!(
+                "{}{}",
+                FORMATS[format].name,
+                if has_user_patterns { " and your lesson" } else { "" }
+            )),
+            None => has_user_patterns.then(|| "your lesson".into()),
         }
     }
 }

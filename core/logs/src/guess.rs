@@ -70,7 +70,7 @@ const RAFT_WORDS: [&str; 9] =
     ["vot", "lead", "elect", "candida", "follow", "term", "commit", "appl", "major"];
 
 /// Returns how likely a message tells of Raft: the number of its words of Raft, up to 3.
-pub(crate) fn promise(text: &str) -> usize {
+pub(crate) fn relevance(text: &str) -> usize {
     let text = text.to_ascii_lowercase();
     RAFT_WORDS.iter().filter(|word| text.contains(*word)).count().min(3)
 }
@@ -80,7 +80,7 @@ pub(crate) fn is_common_word(word: &str) -> bool {
     const COMMON: &str = "true false info warn warning debug error trace send sends sent sending recv receive received receives got from to for \
         start started starting stop stopped stopping closed established lost added removed reader writer append entries heartbeat snapshot request reply \
         response granted denied rejected accepted ok failed success up down new old is not log timer pers state";
-    promise(word) > 0
+    relevance(word) > 0
         || word.starts_with("Msg")
         || words(word).iter().all(|word| COMMON.split(' ').any(|common| common == word))
 }

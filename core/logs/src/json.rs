@@ -1,7 +1,6 @@
 //! A line of JSON as a flat list of paths and values, such as `event.state.term` and `2`.
 
-/// How deep objects may be nested.
-const DEEPEST: usize = 16;
+const MAX_DEPTH: usize = 16;
 
 /// Calls `found` with the path and the text of each value in an object. An array is one value. Returns `None` if `text` is not one object.
 pub(crate) fn flatten(text: &str, found: &mut dyn FnMut(&str, &str)) -> Option<()> {
@@ -18,7 +17,7 @@ struct Parser<'a> {
 
 impl<'a> Parser<'a> {
     fn object(&mut self, depth: usize) -> Option<()> {
-        self.take(b'{').filter(|()| depth < DEEPEST)?;
+        self.take(b'{').filter(|()| depth < MAX_DEPTH)?;
         let outer = self.path.len();
         while self.take(b'}').is_none() {
             let key = self.string()?;

@@ -1,13 +1,13 @@
-//! Reads the logs of Raft servers as facts, puts them in order and judges them.
+//! Reads the logs of Raft servers as facts, puts them in order and checks them.
 //!
 //! A file is decoded (`text`), and each line is freed of its time and its wrappings (`line`). The first example that fits the line says
 //! what it means ([`patterns`], `reading`). When all files are read, each line gets its server (`servers`), the lines are sorted into groups
-//! and tests (`parts`), and each part is put in order (`order`, `clocks`). The `judge` then looks for lines that contradict each other.
+//! and tests (`parts`), and each part is put in order (`order`, `clocks`). `check` then looks for lines that contradict each other.
 //!
 //! ```
 //! let mut logs = splitbrain_logs::Logs::default();
 //! logs.add("run.log", b"node 1 wins round 4\nnode 2 wins round 4\n")?;
-//! logs.teach("leads: node {who=1} wins round {term=4}")?;
+//! logs.set_patterns("leads: node {who=1} wins round {term=4}")?;
 //! logs.finish();
 //! assert_eq!(logs.report().verdicts[0].sentence, "Term 4 has two leaders, S1 and S2.");
 //! # Ok::<(), String>(())
@@ -42,6 +42,6 @@ mod hint;
 mod prose;
 pub mod play;
 
-pub use fact::{Fact, Kind, Message, Part, Place, Role};
+pub use fact::{Fact, Kind, Location, Message, Part, Role};
 pub use logs::Logs;
 pub use meaning::meanings;

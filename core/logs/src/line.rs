@@ -4,10 +4,9 @@ use crate::json;
 use crate::stamp::{self, Stamp};
 
 /// Only so many bytes of a message are looked at.
-const LONGEST: usize = 4096;
+const MAX_MESSAGE_BYTES: usize = 4096;
 
-/// How many wrappings a message can have.
-const WRAPPINGS: usize = 4;
+const MAX_WRAPPINGS: usize = 4;
 
 const TIME_KEYS: [&str; 11] =
     ["ts", "time", "timestamp", "@timestamp", "h_ts", "t", "@t", "at", "when", "datetime", "asctime"];
@@ -40,8 +39,8 @@ impl Line {
         let raw = raw.trim_start_matches(['\0', '\u{feff}']).trim_ascii();
         let (host, rest) = container(raw).unwrap_or(("", raw));
         self.host.push_str(host);
-        self.unwrap(rest, WRAPPINGS);
-        self.text.truncate(self.text.floor_char_boundary(LONGEST));
+        self.unwrap(rest, MAX_WRAPPINGS);
+        self.text.truncate(self.text.floor_char_boundary(MAX_MESSAGE_BYTES));
     }
 
     fn unwrap(&mut self, text: &str, wrappings: usize) {

@@ -1,31 +1,30 @@
 //! The files that a person has given, and all that is asked about them.
 
-use crate::check::judge;
-use crate::example::Words;
-use crate::fact::{Part, Place};
+use crate::check::check_parts;
+use crate::example::Tokens;
+use crate::fact::{Location, Part};
 use crate::file::File;
-use crate::guess::{guess, promise};
+use crate::guess::{guess, relevance};
 use crate::line::Line;
 use crate::meaning::{Field, Meaning};
 use crate::names::Names;
 use crate::parts::parts;
-use crate::patterns::{FORMS, Lesson, Rule};
+use crate::patterns::{FORMATS, Pattern, Patterns};
 use crate::prose::count;
-use crate::reading::{Lessons, Match, Reading};
+use crate::reading::{AllPatterns, Match, Reading};
 use crate::report::{FileSummary, PartSummary, Report, Sentence, Verdict};
-use crate::sentences::{Tally, lesson_line};
+use crate::sentences::{Tally, pattern_line};
 use crate::text::Text;
 use std::cell::OnceCell;
 use std::cmp::Reverse;
 
-/// The most sentences that are offered for teaching.
-const MOST_SENTENCES: usize = 300;
+const MAX_SENTENCES: usize = 300;
 
 /// The logs of some servers. Add the files, call [`Logs::advance`] until all is read, and ask.
 #[derive(Default)]
 pub struct Logs {
     files: Vec<File>,
-    lessons: Lessons,
+    patterns: AllPatterns,
     names: Names,
     tally: Tally,
     /// What the files tell, once all are read.
@@ -57,38 +56,38 @@ impl Logs {
             decoder_note,
             copy_of,
             reading: Reading::default(),
-            form: None,
+            format: None,
         });
         (self.findings, self.sentences) = (None, OnceCell::new());
         Ok(())
     }
 
-    /// Sets the whole lesson, which [`crate::patterns`] describes. Reading begins anew.
+    /// Replaces the user's patterns, whose language [`crate::patterns`] describes. Reading begins anew.
     ///
     /// # Errors
-    /// If a line of the lesson is wrong. Nothing changes then.
-    pub fn teach(&mut self, lesson: &str) -> Result<(), String> {
-        self.lessons.taught = Lesson::taught(lesson)?;
-        self.files.iter_mut().for_each(|file| (file.reading, file.form) = (Reading::default(), None));
+    /// If a pattern is invalid. Nothing changes then.
+    pub fn set_patterns(&mut self, patterns: &str) -> Result<(), String> {
+        self.patterns.user = Patterns::of_user(patterns)?;
+        self.files.iter_mut().for_each(|file| (file.reading, file.format) = (Reading::default(), None));
         (self.names, self.tally, self.findings, self.sentences) = Default::default();
         Ok(())
     }
 
-    /// Reads about so many bytes more, and at least one line. After the last line it judges. Returns true if there is more to do.
+    /// Reads about so many bytes more, and at least one line. After the last line it checks the properties. Returns true if there is more to do.
     pub fn advance(&mut self, bytes: usize) -> bool {
-        let (mut line, mut words, mut left) = (Line::default(), Words::default(), bytes.max(1));
+        let (mut line, mut tokens, mut left) = (Line::default(), Tokens::default(), bytes.max(1));
         for (file, index) in self.files.iter_mut().zip(0..) {
             while !file.is_read() {
                 if left == 0 {
                     return true;
                 }
                 file.reading.lines += 1;
-                let place = Place { file: index, line: file.reading.lines };
+                let place = Location { file: index, line: file.reading.lines };
                 let raw = file.text.line(place.line);
                 left = left.saturating_sub(raw.len() + 1);
                 line.read(raw);
-                words.read(&line.text);
-                file.reading.read(place, &line, &words, &self.lessons, &mut self.names);
+                tokens.read(&line.text);
+                file.reading.read(place, &line, &tokens, &self.patterns, &mut self.names);
                 self.tally.add(place, &line.text);
             }
         }
@@ -117,7 +116,7 @@ impl Logs {
         self.findings.as_ref().map_or(&[], |findings| &findings.parts)
     }
 
-    /// Returns the chosen part, or an empty one. At first it is the first part in which a property is broken, or else the first part.
+    /// Returns the chosen part, or an empty one. At first it is the first part in which a property is violated, or else the first part.
     pub fn part(&self) -> &Part {
         self.parts().get(self.chosen).unwrap_or(&self.empty)
     }
@@ -145,8 +144,8 @@ impl Logs {
             .flat_map(|part| &part.facts)
             .for_each(|fact| facts[fact.place.file as usize] += 1);
         let file = |(file, facts): (&File, u32)| {
-            let form = file.copy_of.map_or(file, |first| &self.files[first]).form_name();
-            FileSummary { name: file.name.clone(), lines: file.text.line_count(), facts, form }
+            let format = file.copy_of.map_or(file, |first| &self.files[first]).format_name();
+            FileSummary { name: file.name.clone(), lines: file.text.line_count(), facts, form: format }
         };
         let summary = |(part, &broken): (&Part, &bool)| PartSummary {
             name: part.name.clone(),
@@ -177,7 +176,7 @@ impl Logs {
     }
 
     /// Returns the different sentences of the logs: first those with a guess or a word of Raft, and of these the rare ones.
-    /// Their order does not depend on the lesson.
+    /// Their order does not depend on the patterns.
     pub fn sentences(&self) -> &[Sentence] {
         if self.findings.is_none() {
             return &[];
@@ -192,27 +191,27 @@ impl Logs {
                     pieces,
                 };
                 let guessed = sentence.guess.meaning.as_deref().and_then(Meaning::named);
-                let promise = promise(&found.text);
+                let relevance = relevance(&found.text);
                 let rank = guessed
-                    .filter(|meaning| promise > 0 || *meaning <= Meaning::Probes)
+                    .filter(|meaning| relevance > 0 || *meaning <= Meaning::Probes)
                     .map_or(usize::MAX, |meaning| meaning as usize);
-                ((rank, Reverse(promise), guessed.is_none(), found.count, found.place), sentence)
+                ((rank, Reverse(relevance), guessed.is_none(), found.count, found.place), sentence)
             });
             let mut sentences: Vec<_> = sentences.collect();
             sentences.sort_by_key(|(key, _)| *key);
             sentences
                 .into_iter()
-                .take(MOST_SENTENCES)
+                .take(MAX_SENTENCES)
                 .map(|(_, sentence)| Sentence { meaning: self.meaning_at(sentence.place), ..sentence })
                 .collect()
         })
     }
 
-    /// Returns the line of a lesson that gives a sentence a meaning. `fields` names what each of its slots is.
+    /// Returns the pattern that gives a sentence a meaning. `fields` names what each of its slots is.
     ///
     /// # Errors
     /// If there is no such sentence, meaning or field, or if the fields do not fit the meaning.
-    pub fn lesson_line(
+    pub fn pattern_line(
         &self,
         sentence: usize,
         meaning: &str,
@@ -224,76 +223,73 @@ impl Logs {
             .ok_or_else(|| format!("There is no sentence {sentence}."))?
             .pieces;
         let meaning = Meaning::named(meaning)
-            .ok_or_else(|| format!("`{meaning}` is no meaning: there are {}.", Meaning::names()))?;
+            .ok_or_else(|| format!("`{meaning}` is not a meaning: use one of {}.", Meaning::names()))?;
         let field = |name: &String| {
-            Field::named(name).ok_or_else(|| {
-                format!("`{name}` is nothing that can be marked: there are {}.", Field::names())
-            })
+            Field::named(name)
+                .ok_or_else(|| format!("`{name}` is not a field: use one of {}.", Field::names()))
         };
         let fields =
             fields.iter().map(|name| name.as_ref().map(field).transpose()).collect::<Result<Vec<_>, _>>()?;
-        let line = lesson_line(pieces, meaning, &fields);
-        Rule::parse(&line, &[])
-            .and_then(|rule| rule.check(&[]))
-            .map_err(|why| format!("This cannot be taught: {why}."))?;
+        let line = pattern_line(pieces, meaning, &fields);
+        Pattern::parse(&line, &[])
+            .and_then(|pattern| pattern.check(&[]))
+            .map_err(|why| format!("This is not a valid pattern: {why}."))?;
         Ok(line)
     }
 
-    fn meaning_at(&self, place: Place) -> Option<String> {
+    fn meaning_at(&self, place: Location) -> Option<String> {
         let file = &self.files[place.file as usize];
-        let (line, mut words) = (Line::of(file.text.line(place.line)), Words::default());
-        words.read(&line.text);
-        let (source, rule, _) = self.lessons.find(&line.text, &words, &mut None)?;
-        let is_known = source.is_none() || (file.accepts(source) && rule.meaning != Meaning::Ignore);
-        is_known.then(|| rule.meaning.name().into())
+        let (line, mut tokens) = (Line::of(file.text.line(place.line)), Tokens::default());
+        tokens.read(&line.text);
+        let (source, pattern, _) = self.patterns.find(&line.text, &tokens, &mut None)?;
+        let is_known = source.is_none() || (file.accepts(source) && pattern.meaning != Meaning::Ignore);
+        is_known.then(|| pattern.meaning.name().into())
     }
 
     fn conclude(&mut self) {
-        self.files.iter_mut().for_each(File::choose_form);
+        self.files.iter_mut().for_each(File::choose_format);
         let mut remarks: Vec<String> = self.files.iter().flat_map(|file| self.remarks_on(file)).collect();
-        remarks.extend(self.remarks_on_lesson());
+        remarks.extend(self.remarks_on_patterns());
         let parts = parts(&self.files, &mut self.names, &mut remarks);
         let inferred = parts.iter().flat_map(|part| &part.facts).filter(|fact| fact.inferred).count();
         if inferred > 0 {
             remarks.push(format!(
                 "The term of {} is taken from an earlier line of the same server. \
-                Nothing is called broken by such a term.",
+                Such a term is never evidence of a violation.",
                 count(inferred, "line")
             ));
         }
         if parts.iter().any(|part| part.follows_a_test) {
             remarks.push(
                 "A file has several tests. Servers of one may still write during the next, \
-                so only the first can be called broken."
+                so a violation is certain only in the first."
                     .into(),
             );
         }
         if self.tally.dropped > 0 && parts.is_empty() {
             remarks.push(format!(
-                "The logs have very many different sentences. Those of {} are not offered for teaching.",
+                "The logs have very many different sentences. Those of {} are not offered as patterns.",
                 count(self.tally.dropped, "line")
             ));
         }
-        let (verdicts, broken) = judge(&parts);
+        let (verdicts, broken) = check_parts(&parts);
         self.chosen = broken.iter().position(|&broken| broken).unwrap_or(0);
         self.findings = Some(Findings { parts, broken, verdicts, remarks });
     }
 
-    /// Returns a remark for each line of the user's lesson that had no effect. A typo in it could hide a broken property.
-    fn remarks_on_lesson(&self) -> impl Iterator<Item = String> {
-        let unused = self.lessons.taught.lines().filter_map(|rule| {
-            let best = self.files.iter().filter_map(|file| file.reading.matches.get(&rule.line)).max();
+    /// Returns a remark for each line of the user's pattern file that had no effect. A typo in it could hide a violation.
+    fn remarks_on_patterns(&self) -> impl Iterator<Item = String> {
+        let unused = self.patterns.user.lines().filter_map(|pattern| {
+            let best = self.files.iter().filter_map(|file| file.reading.matches.get(&pattern.line)).max();
             let problem = match best {
                 Some(Match::Used) => return None,
-                Some(Match::Shadowed) => {
-                    "fits only lines of the logs that an earlier line of the pattern takes"
-                }
-                None => "fits no line of the logs",
+                Some(Match::Shadowed) => "matches only lines of the logs that an earlier pattern matches too",
+                None => "matches no line of the logs",
             };
             Some(format!(
-                "Line {} of the log pattern {problem}, so its `{}` is never used.",
-                rule.line,
-                rule.meaning.name()
+                "Line {} of the log patterns {problem}, so its `{}` is never used.",
+                pattern.line,
+                pattern.meaning.name()
             ))
         });
         unused.filter(|_| !self.files.is_empty())
@@ -310,21 +306,21 @@ impl Logs {
             .counts()
             .into_iter()
             .enumerate()
-            .filter(|&(form, lines)| lines > 0 && Some(form) != file.form);
-        let left_out = others.map(|(form, lines)| {
+            .filter(|&(format, lines)| lines > 0 && Some(format) != file.format);
+        let left_out = others.map(|(format, lines)| {
             format!(
-                "Left out of {}: {} in another form, {}.",
+                "Left out of {}: {} in another log format, {}.",
                 file.name,
                 count(lines as usize, "line"),
-                FORMS[form].name
+                FORMATS[format].name
             )
         });
-        let is_silent = file.sayings().next().is_none()
-            && self.files.iter().any(|file| file.form.is_some() || file.sayings().next().is_some());
+        let is_silent = file.raw_facts().next().is_none()
+            && self.files.iter().any(|file| file.format.is_some() || file.raw_facts().next().is_some());
         let denied = file.denied().next().map(|first| {
             format!(
                 "Left out of {}: {} of a vote, a candidacy or a win with a denial such as `not`, `false` or `pre`, first line {first}. \
-                If it denies nothing, teach the line with that word.",
+                If the word denies nothing, add a pattern that contains it.",
                 file.name,
                 count(file.denied().count(), "line")
             )

@@ -1,9 +1,9 @@
-//! The two lists of the lesson language: what a line can mean, and what its marked parts can be.
+//! The two lists of the pattern language: what a line can mean, and what its marked parts can be.
 
 use crate::fact::Kind;
 use crate::report::{FieldSummary, MeaningSummary};
 
-/// Declares an enum with the name that each item has in a lesson, and its title.
+/// Declares an enum with the name that each item has in a pattern, and its title.
 macro_rules! named {
     ($list:ident: $($item:ident $name:literal $title:literal;)*) => {
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -64,7 +64,7 @@ named! { Meaning:
     Asks "asks" "a server asks a server for its vote";
     Refuses "refuses" "a server refuses its vote";
     Probes "probes" "a server asks for pre-votes";
-    Is "is" "a server tells its current term";
+    Is "is" "a server reports its current term";
     Starts "starts" "a server starts or restarts";
     Stops "stops" "a server stops";
     Committed "committed" "a server has committed up to an index";
@@ -73,7 +73,7 @@ named! { Meaning:
     Receives "receives" "a server receives a message";
     Test "test" "a new test begins";
     Ignore "ignore" "nothing that matters";
-    Names "names" "tells a server's name";
+    Names "names" "gives a server's name";
     Also "also" "adds its marks to the other lines";
 }
 

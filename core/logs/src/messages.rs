@@ -5,16 +5,16 @@ use crate::order::Timed;
 use std::collections::{BTreeMap, VecDeque};
 
 /// Of several equal messages, those sent more than so many microseconds before one arrives are taken to be lost.
-const LONGEST_FLIGHT: u64 = 50_000;
+const MAX_MESSAGE_DELAY: u64 = 50_000;
 
 /// A fact's place among the streams of a part.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Spot {
+pub(crate) struct FactIndex {
     pub(crate) stream: usize,
     pub(crate) index: usize,
 }
 
-impl Spot {
+impl FactIndex {
     pub(crate) fn of(self, streams: &[Vec<Timed>]) -> &Timed {
         &streams[self.stream][self.index]
     }
@@ -63,12 +63,12 @@ impl Flight {
 }
 
 /// Returns pairs of facts of which the first must have happened before the second.
-pub(crate) fn ties(streams: &[Vec<Timed>]) -> Vec<(Spot, Spot)> {
+pub(crate) fn ties(streams: &[Vec<Timed>]) -> Vec<(FactIndex, FactIndex)> {
     let all = || {
         let spots = streams
             .iter()
             .enumerate()
-            .flat_map(|(stream, facts)| (0..facts.len()).map(move |index| Spot { stream, index }));
+            .flat_map(|(stream, facts)| (0..facts.len()).map(move |index| FactIndex { stream, index }));
         spots.map(|spot| (spot, &spot.of(streams).fact)).filter(|(_, fact)| !fact.inferred)
     };
     let (mut sent, mut wins) = (BTreeMap::new(), BTreeMap::new());
@@ -99,7 +99,7 @@ pub(crate) fn link(facts: &mut [Fact]) {
         if let Some(flight) = Flight::received_by(&fact) {
             facts[index].cause = match flying.get_mut(&flight) {
                 Some(queue) => {
-                    while queue.len() > 1 && facts[queue[0] as usize].at + LONGEST_FLIGHT < fact.at {
+                    while queue.len() > 1 && facts[queue[0] as usize].at + MAX_MESSAGE_DELAY < fact.at {
                         queue.pop_front();
                     }
                     queue.pop_front()

@@ -3,7 +3,7 @@
 use crate::clocks;
 use crate::fact::{Fact, Part};
 use crate::file::File;
-use crate::messages::{self, Spot};
+use crate::messages::{self, FactIndex};
 use crate::stamp::{Calendar, DAY};
 use crate::stream;
 use std::cmp::Reverse;
@@ -86,14 +86,15 @@ fn time_by_terms(stream: &mut [Timed], has_several_files: bool) {
 }
 
 /// Merges the streams by time. The effect of a tie waits for its cause, unless all streams wait.
-fn merge(streams: &[Vec<Timed>], ties: &[(Spot, Spot)]) -> Vec<Spot> {
-    let mut causes: BTreeMap<Spot, Spot> = ties.iter().map(|&(cause, effect)| (effect, cause)).collect();
-    let head = |spot: Spot| {
+fn merge(streams: &[Vec<Timed>], ties: &[(FactIndex, FactIndex)]) -> Vec<FactIndex> {
+    let mut causes: BTreeMap<FactIndex, FactIndex> =
+        ties.iter().map(|&(cause, effect)| (effect, cause)).collect();
+    let head = |spot: FactIndex| {
         streams[spot.stream].get(spot.index).map(|timed| Reverse((timed.time, timed.fact.place, spot)))
     };
     let mut ready: BinaryHeap<_> =
-        (0..streams.len()).filter_map(|stream| head(Spot { stream, index: 0 })).collect();
-    let mut waiting: BTreeMap<Spot, Vec<Spot>> = BTreeMap::new();
+        (0..streams.len()).filter_map(|stream| head(FactIndex { stream, index: 0 })).collect();
+    let mut waiting: BTreeMap<FactIndex, Vec<FactIndex>> = BTreeMap::new();
     let (mut done, mut order) = (vec![0; streams.len()], Vec::new());
     loop {
         let Some(Reverse((_, _, spot))) = ready.pop() else {
@@ -112,7 +113,7 @@ fn merge(streams: &[Vec<Timed>], ties: &[(Spot, Spot)]) -> Vec<Spot> {
                 .remove(&spot)
                 .into_iter()
                 .flatten()
-                .chain([Spot { index: spot.index + 1, ..spot }])
+                .chain([FactIndex { index: spot.index + 1, ..spot }])
                 .filter_map(head),
         );
     }

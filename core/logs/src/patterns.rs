@@ -1,6 +1,6 @@
-//! Lessons: how a form of log is described. The built-in forms in the folder `forms` are lessons too.
+//! Log patterns: the language that describes a log format. The built-in formats in the folder `formats` use it too.
 //!
-//! A lesson has one example on each line: a meaning, a colon, and a line of the log in which the parts that count are marked.
+//! A pattern file has one example on each line: a meaning, a colon, and a line of the log in which the parts that count are marked.
 //!
 //! ```text
 //! # A comment.
@@ -17,8 +17,8 @@
 //! - A number stands for any number, a hexadecimal id for any such id, and a marked word or address for any name.
 //! - `…` stands for any text. `&&` joins phrases that may come in any order.
 //! - A line of JSON is read as its message, followed by `path=value` for each other value: `event.state.term=2`.
-//! - The first example that fits decides, and a lesson comes before the built-in forms. A line with a word such as *not*, *false*,
-//!   *rejected* or *pre* is no `leads`, `stands`, `votes` or `counts`, unless the taught example has that word too. Nor is a line
+//! - The first example that matches decides, and the user's patterns come before the built-in formats. A line with a word such as *not*, *false*,
+//!   *rejected* or *pre* does not match `leads`, `stands`, `votes` or `counts`, unless the example has that word too. Nor is a line
 //!   with `granted=0` a vote. The report counts such lines.
 //!
 //! # Meanings
@@ -44,28 +44,28 @@
 //! only server that its file or container names, or else by a server that has the file's name. `any` marks a name that does not matter.
 //! `only` marks a number that may not differ: `granted {only=1}`. A vote for `-1`, `none`, `nil` or `null` is no vote.
 
-use crate::example::{Example, Marks, Words};
+use crate::example::{Example, Marks, Tokens};
 use crate::fact::Message;
 use crate::meaning::{Field, Meaning};
 use crate::slots::{says_no, slots};
 
-/// A form that is recognised without a lesson.
-pub(crate) struct Form {
+/// A log format that is recognised without the user's patterns.
+pub(crate) struct Format {
     pub(crate) name: &'static str,
     pub(crate) text: &'static str,
     /// True if the examples were compared with the source of the one program that writes them.
     pub(crate) is_exact: bool,
 }
 
-/// The built-in forms. A line belongs to the first that fits it.
-pub(crate) const FORMS: [Form; 7] = [
-    Form { name: "trace of etcd/raft", text: include_str!("../formats/etcd-trace.txt"), is_exact: true },
-    Form { name: "trace of CCF", text: include_str!("../formats/ccf-trace.txt"), is_exact: true },
-    Form { name: "raft-rs", text: include_str!("../formats/raft-rs.txt"), is_exact: true },
-    Form { name: "etcd", text: include_str!("../formats/etcd.txt"), is_exact: true },
-    Form { name: "hashicorp/raft", text: include_str!("../formats/hashicorp.txt"), is_exact: true },
-    Form { name: "Zeebe", text: include_str!("../formats/zeebe.txt"), is_exact: true },
-    Form { name: "dslogs", text: include_str!("../formats/dslogs.txt"), is_exact: false },
+/// The built-in formats. A line belongs to the first that fits it.
+pub(crate) const FORMATS: [Format; 7] = [
+    Format { name: "trace of etcd/raft", text: include_str!("../formats/etcd-trace.txt"), is_exact: true },
+    Format { name: "trace of CCF", text: include_str!("../formats/ccf-trace.txt"), is_exact: true },
+    Format { name: "raft-rs", text: include_str!("../formats/raft-rs.txt"), is_exact: true },
+    Format { name: "etcd", text: include_str!("../formats/etcd.txt"), is_exact: true },
+    Format { name: "hashicorp/raft", text: include_str!("../formats/hashicorp.txt"), is_exact: true },
+    Format { name: "Zeebe", text: include_str!("../formats/zeebe.txt"), is_exact: true },
+    Format { name: "dslogs", text: include_str!("../formats/dslogs.txt"), is_exact: false },
 ];
 
 /// Words that turn a vote or a win into something else.
@@ -75,15 +75,15 @@ const DENIALS: [&str; 15] = [
 ];
 
 #[derive(Default)]
-pub(crate) struct Lesson {
-    pub(crate) rules: Vec<Rule>,
+pub(crate) struct Patterns {
+    pub(crate) patterns: Vec<Pattern>,
     /// The lines with `also`.
-    additions: Vec<Rule>,
+    additions: Vec<Pattern>,
 }
 
-/// One line of a lesson.
-pub(crate) struct Rule {
-    /// Its number in the lesson, from 1.
+/// One line of a pattern file.
+pub(crate) struct Pattern {
+    /// Its line in the pattern file, from 1.
     pub(crate) line: u32,
     pub(crate) meaning: Meaning,
     pub(crate) example: Example,
@@ -93,78 +93,77 @@ pub(crate) struct Rule {
     denials: Vec<&'static str>,
 }
 
-impl Lesson {
-    /// Parses a person's lesson.
-    pub(crate) fn taught(text: &str) -> Result<Lesson, String> {
-        Lesson::parse(&text.replace('\u{a0}', " "), &DENIALS)
+impl Patterns {
+    pub(crate) fn of_user(text: &str) -> Result<Patterns, String> {
+        Patterns::parse(&text.replace('\u{a0}', " "), &DENIALS)
     }
 
-    pub(crate) fn built_in(form: &Form) -> Lesson {
-        Lesson::parse(form.text, if form.is_exact { &[] } else { &DENIALS })
-            .expect("a built-in form is a lesson")
+    pub(crate) fn built_in(format: &Format) -> Patterns {
+        Patterns::parse(format.text, if format.is_exact { &[] } else { &DENIALS })
+            .expect("a built-in format has valid patterns")
     }
 
-    fn parse(text: &str, denials: &[&'static str]) -> Result<Lesson, String> {
+    fn parse(text: &str, denials: &[&'static str]) -> Result<Patterns, String> {
         let lines = text.trim_start_matches('\u{feff}').lines().map(str::trim).zip(1..);
         let lines = lines.filter(|(line, _)| !line.is_empty() && !line.starts_with('#'));
-        let fault = |number: u32, why: String| format!("Line {number} of the lesson: {why}.");
-        let rules = lines.map(|(line, number)| {
-            Ok(Rule { line: number, ..Rule::parse(line, denials).map_err(|why| fault(number, why))? })
+        let fault = |number: u32, why: String| format!("Line {number} of the log patterns: {why}.");
+        let patterns = lines.map(|(line, number)| {
+            Ok(Pattern { line: number, ..Pattern::parse(line, denials).map_err(|why| fault(number, why))? })
         });
-        let (additions, rules): (Vec<_>, Vec<_>) = rules
+        let (additions, patterns): (Vec<_>, Vec<_>) = patterns
             .collect::<Result<Vec<_>, String>>()?
             .into_iter()
-            .partition(|rule| rule.meaning == Meaning::Also);
-        for rule in &rules {
-            rule.check(&additions).map_err(|why| fault(rule.line, why))?;
+            .partition(|pattern| pattern.meaning == Meaning::Also);
+        for pattern in &patterns {
+            pattern.check(&additions).map_err(|why| fault(pattern.line, why))?;
         }
-        Ok(Lesson { rules, additions })
+        Ok(Patterns { patterns, additions })
     }
 
-    /// Returns all rules, and then the lines with `also`.
-    pub(crate) fn lines(&self) -> impl Iterator<Item = &Rule> {
-        self.rules.iter().chain(&self.additions)
+    /// Returns all patterns, and then the lines with `also`.
+    pub(crate) fn lines(&self) -> impl Iterator<Item = &Pattern> {
+        self.patterns.iter().chain(&self.additions)
     }
 
-    /// Returns the first rule that fits a message, with its marks. Rules that only tell names are left out.
-    /// A rule before it that would fit but for a denial is given to `on_denial`.
+    /// Returns the first pattern that fits a message, with its marks. Patterns that only give names are left out.
+    /// A pattern before it that would fit but for a denial is given to `on_denial`.
     pub(crate) fn find<'a>(
         &'a self,
         text: &str,
-        words: &Words,
-        mut on_denial: impl FnMut(&'a Rule, Marks),
-    ) -> Option<(&'a Rule, Marks)> {
-        self.rules.iter().filter(|rule| rule.meaning != Meaning::Names).find_map(|rule| {
-            let (marks, _) = rule.example.find(text, words, 0)?;
-            if rule.is_denied(text, &marks) {
-                on_denial(rule, marks);
+        tokens: &Tokens,
+        mut on_denial: impl FnMut(&'a Pattern, Marks),
+    ) -> Option<(&'a Pattern, Marks)> {
+        self.patterns.iter().filter(|pattern| pattern.meaning != Meaning::Names).find_map(|pattern| {
+            let (marks, _) = pattern.example.find(text, tokens, 0)?;
+            if pattern.is_denied(text, &marks) {
+                on_denial(pattern, marks);
                 return None;
             }
-            Some((rule, marks))
+            Some((pattern, marks))
         })
     }
 
     /// Adds the marks of the lines with `also`.
-    pub(crate) fn complete(&self, marks: &mut Marks, text: &str, words: &Words) {
-        for (more, _) in self.additions.iter().filter_map(|rule| rule.example.find(text, words, 0)) {
+    pub(crate) fn complete(&self, marks: &mut Marks, text: &str, tokens: &Tokens) {
+        for (more, _) in self.additions.iter().filter_map(|pattern| pattern.example.find(text, tokens, 0)) {
             marks.add(more);
         }
     }
 }
 
-impl Rule {
-    pub(crate) fn parse(line: &str, denials: &[&'static str]) -> Result<Rule, String> {
+impl Pattern {
+    pub(crate) fn parse(line: &str, denials: &[&'static str]) -> Result<Pattern, String> {
         let (name, text) = line
             .split_once(':')
             .ok_or("write a meaning, a colon and an example, such as `leads: S{who=1} leads T{term=2}`")?;
         let meaning = Meaning::named(name.trim())
-            .ok_or_else(|| format!("`{}` is no meaning: there are {}", name.trim(), Meaning::names()))?;
+            .ok_or_else(|| format!("`{}` is not a meaning: use one of {}", name.trim(), Meaning::names()))?;
         let can_be_denied =
             matches!(meaning, Meaning::Leads | Meaning::Stands | Meaning::Votes | Meaning::Counts);
         let denials =
             denials.iter().copied().filter(|denial| can_be_denied && !has_word(text, denial)).collect();
         let message = if meaning == Meaning::Asks { Message::Vote } else { message_named(text) };
-        Ok(Rule { line: 1, meaning, example: Example::parse(text)?, message, denials })
+        Ok(Pattern { line: 1, meaning, example: Example::parse(text)?, message, denials })
     }
 
     fn is_denied(&self, text: &str, marks: &Marks) -> bool {
@@ -181,9 +180,9 @@ impl Rule {
     }
 
     /// Fails if the field that the meaning requires is marked neither here nor in `additions`.
-    pub(crate) fn check(&self, additions: &[Rule]) -> Result<(), String> {
+    pub(crate) fn check(&self, additions: &[Pattern]) -> Result<(), String> {
         let is_marked = |field: &Field| {
-            additions.iter().chain([self]).any(|rule| rule.example.fields().any(|one| one == *field))
+            additions.iter().chain([self]).any(|pattern| pattern.example.fields().any(|one| one == *field))
         };
         match self.meaning.required().filter(|field| !is_marked(field)) {
             Some(field) => Err(format!(

@@ -7,9 +7,9 @@ pub(crate) fn count(number: usize, thing: &str) -> String {
 
 /// Returns `a, b and c`. A long list ends with the number of the rest.
 pub(crate) fn list<T: Into<String>>(items: impl IntoIterator<Item = T>) -> String {
-    const MOST: usize = 9;
+    const MAX_ITEMS: usize = 9;
     let mut items = items.into_iter();
-    let mut shown: Vec<String> = items.by_ref().take(MOST).map(Into::into).collect();
+    let mut shown: Vec<String> = items.by_ref().take(MAX_ITEMS).map(Into::into).collect();
     shown.extend(Some(items.count()).filter(|&rest| rest > 0).map(|rest| format!("{rest} more")));
     let last = shown.pop().unwrap_or_default();
     if shown.is_empty() { last } else { format!("{} and {last}", shown.join(", ")) }

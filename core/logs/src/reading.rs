@@ -1,30 +1,29 @@
 //! Reads one file line by line, and collects what its lines say. Servers, groups and times are still as the lines write them.
 
-use crate::example::{Marks, Words};
-use crate::fact::{Fact, Kind, Message, Place, Role};
+use crate::example::{Marks, Tokens};
+use crate::fact::{Fact, Kind, Location, Message, Role};
 use crate::line::Line;
 use crate::meaning::{Field, Meaning};
 use crate::names::{Name, Names};
-use crate::patterns::{FORMS, Lesson, Rule, message_named};
+use crate::patterns::{FORMATS, Pattern, Patterns, message_named};
 use crate::stamp::{Calendar, DAY, SECOND, Stamp};
 use crate::text::fingerprint;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The index of a built-in form, or `None` for the person's lesson.
+/// The index of a built-in format, or `None` for the user's patterns.
 pub(crate) type Source = Option<usize>;
 
-/// A rule that fits a message, with its marks.
-type Fit<'a> = (Source, &'a Rule, Marks);
+/// A pattern that fits a message, with its marks.
+type Fit<'a> = (Source, &'a Pattern, Marks);
 
-/// The person's lesson and the built-in forms.
-pub(crate) struct Lessons {
-    pub(crate) taught: Lesson,
-    pub(crate) forms: [Lesson; FORMS.len()],
+pub(crate) struct AllPatterns {
+    pub(crate) user: Patterns,
+    pub(crate) formats: [Patterns; FORMATS.len()],
 }
 
 /// What one line says. The servers in `fact` are still [`Name`]s, and its `server` and `at` are not set.
 #[derive(Clone, Copy)]
-pub(crate) struct Saying {
+pub(crate) struct RawFact {
     pub(crate) fact: Fact,
     pub(crate) who: Option<Name>,
     pub(crate) host: Option<Name>,
@@ -55,13 +54,13 @@ pub(crate) struct Run {
     pub(crate) follows_a_test: bool,
     /// True if `go test` has said that a test goes on beside others.
     pub(crate) is_parallel: bool,
-    has_sayings: bool,
+    has_facts: bool,
 }
 
-/// How a line of the user's lesson fits a file.
+/// How a line of the user's pattern file fits a file.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Match {
-    /// An earlier line of the lesson took every line that it fits.
+    /// An earlier pattern took every line that it fits.
     Shadowed,
     Used,
 }
@@ -70,18 +69,18 @@ pub(crate) enum Match {
 #[derive(Default)]
 pub(crate) struct Reading {
     pub(crate) lines: u32,
-    pub(crate) sayings: Vec<Saying>,
+    pub(crate) raw_facts: Vec<RawFact>,
     pub(crate) namings: BTreeSet<Naming>,
     /// The numbers of the lines that fit an example, and were left out for a denial.
     pub(crate) denied: Vec<(Source, u32)>,
-    /// The lines of the user's lesson that fit some line of the file, by their numbers.
+    /// The lines of the user's pattern file that fit some line of the file, by their numbers.
     pub(crate) matches: BTreeMap<u32, Match>,
     /// The runs before `run`.
     pub(crate) runs: Vec<Run>,
     pub(crate) run: Run,
-    /// The calendar of the sayings' times. `None` if they have none.
+    /// The calendar of the facts' times. `None` if they have none.
     pub(crate) calendar: Option<Calendar>,
-    /// How far the time zone of the first saying is ahead of UTC, in microseconds.
+    /// How far the time zone of the first fact is ahead of UTC, in microseconds.
     pub(crate) ahead: i64,
     /// True if a line begins or ends a test.
     pub(crate) has_tests: bool,
@@ -90,38 +89,38 @@ pub(crate) struct Reading {
     passed: i64,
 }
 
-impl Default for Lessons {
-    fn default() -> Lessons {
-        Lessons { taught: Lesson::default(), forms: FORMS.each_ref().map(Lesson::built_in) }
+impl Default for AllPatterns {
+    fn default() -> AllPatterns {
+        AllPatterns { user: Patterns::default(), formats: FORMATS.each_ref().map(Patterns::built_in) }
     }
 }
 
-impl Lessons {
-    fn all(&self) -> impl Iterator<Item = (Source, &Lesson)> {
-        [(None, &self.taught)]
+impl AllPatterns {
+    fn all(&self) -> impl Iterator<Item = (Source, &Patterns)> {
+        [(None, &self.user)]
             .into_iter()
-            .chain(self.forms.iter().enumerate().map(|(index, form)| (Some(index), form)))
+            .chain(self.formats.iter().enumerate().map(|(index, format)| (Some(index), format)))
     }
 
-    /// Returns the first rule that fits a message, with all marks. Sets `denied` to the first before it that would fit but for a denial.
+    /// Returns the first pattern that fits a message, with all marks. Sets `denied` to the first before it that would fit but for a denial.
     pub(crate) fn find<'a>(
         &'a self,
         text: &str,
-        words: &Words,
+        tokens: &Tokens,
         denied: &mut Option<Fit<'a>>,
     ) -> Option<Fit<'a>> {
-        self.all().find_map(|(source, lesson)| {
-            let complete = |rule, mut marks| {
-                self.taught.complete(&mut marks, text, words);
+        self.all().find_map(|(source, patterns)| {
+            let complete = |pattern, mut marks| {
+                self.user.complete(&mut marks, text, tokens);
                 if source.is_some() {
-                    lesson.complete(&mut marks, text, words);
+                    patterns.complete(&mut marks, text, tokens);
                 }
-                (source, rule, marks)
+                (source, pattern, marks)
             };
-            let (rule, marks) = lesson.find(text, words, |rule, marks| {
-                denied.get_or_insert_with(|| complete(rule, marks));
+            let (pattern, marks) = patterns.find(text, tokens, |pattern, marks| {
+                denied.get_or_insert_with(|| complete(pattern, marks));
             })?;
-            Some(complete(rule, marks))
+            Some(complete(pattern, marks))
         })
     }
 }
@@ -129,73 +128,80 @@ impl Lessons {
 impl Reading {
     pub(crate) fn read(
         &mut self,
-        place: Place,
+        place: Location,
         line: &Line,
-        words: &Words,
-        lessons: &Lessons,
+        tokens: &Tokens,
+        patterns: &AllPatterns,
         names: &mut Names,
     ) {
         line.stamp.into_iter().for_each(|stamp| self.tick(stamp));
-        self.read_names(line, words, lessons, names);
+        self.read_names(line, tokens, patterns, names);
         let mut denied = None;
-        let found = lessons.find(&line.text, words, &mut denied);
-        let chosen = found.as_ref().filter(|(source, ..)| source.is_none()).map(|(_, rule, _)| rule.line);
-        self.record_matches(&line.text, words, &lessons.taught, chosen);
+        let found = patterns.find(&line.text, tokens, &mut denied);
+        let chosen =
+            found.as_ref().filter(|(source, ..)| source.is_none()).map(|(_, pattern, _)| pattern.line);
+        self.record_matches(&line.text, tokens, &patterns.user, chosen);
         if let Some(fit) = denied.filter(|_| !found.as_ref().is_some_and(explains_a_denial)) {
             self.read_denied(place, line, fit, names);
         }
-        let Some((source, rule, marks)) = found else { return self.read_tester(&line.text) };
-        if rule.meaning == Meaning::Test {
+        let Some((source, pattern, marks)) = found else { return self.read_tester(&line.text) };
+        if pattern.meaning == Meaning::Test {
             self.has_tests = true;
             return self.begin(&line.text);
         }
-        let said = Said { text: &line.text, marks };
-        let Some(fact) = said.fact(rule, names) else { return };
-        self.keep(Fact { place, ..fact }, source, line, &said, names);
+        let matched = MatchedLine { text: &line.text, marks };
+        let Some(fact) = matched.fact(pattern, names) else { return };
+        self.keep(Fact { place, ..fact }, source, line, &matched, names);
     }
 
-    /// Records which lines of the user's lesson fit a message. `chosen` is the number of the line that gives the message its meaning.
-    fn record_matches(&mut self, text: &str, words: &Words, lesson: &Lesson, chosen: Option<u32>) {
-        for rule in lesson.lines() {
-            if self.matches.get(&rule.line) != Some(&Match::Used)
-                && rule.example.find(text, words, 0).is_some()
+    /// Records which lines of the user's pattern file fit a message. `chosen` is the number of the line that gives the message its meaning.
+    fn record_matches(&mut self, text: &str, tokens: &Tokens, patterns: &Patterns, chosen: Option<u32>) {
+        for pattern in patterns.lines() {
+            if self.matches.get(&pattern.line) != Some(&Match::Used)
+                && pattern.example.find(text, tokens, 0).is_some()
             {
-                let competes = !matches!(rule.meaning, Meaning::Names | Meaning::Also);
-                let is_shadowed = competes && chosen.is_some_and(|chosen| chosen < rule.line);
-                self.matches.insert(rule.line, if is_shadowed { Match::Shadowed } else { Match::Used });
+                let competes = !matches!(pattern.meaning, Meaning::Names | Meaning::Also);
+                let is_shadowed = competes && chosen.is_some_and(|chosen| chosen < pattern.line);
+                self.matches.insert(pattern.line, if is_shadowed { Match::Shadowed } else { Match::Used });
             }
         }
     }
 
     /// Counts a line that is left out for a denial. A win is kept as a fact that tells nothing, since the denial may be about something else.
-    fn read_denied(&mut self, place: Place, line: &Line, (source, rule, marks): Fit, names: &mut Names) {
+    fn read_denied(
+        &mut self,
+        place: Location,
+        line: &Line,
+        (source, pattern, marks): Fit,
+        names: &mut Names,
+    ) {
         self.denied.push((source, place.line));
-        let said = Said { text: &line.text, marks };
-        if let (Meaning::Leads, message_term @ Some(_)) = (rule.meaning, said.number(Field::Term)) {
+        let matched = MatchedLine { text: &line.text, marks };
+        if let (Meaning::Leads, message_term @ Some(_)) = (pattern.meaning, matched.number(Field::Term)) {
             self.keep(
                 Fact { place, is_denied: true, message_term, ..Fact::default() },
                 source,
                 line,
-                &said,
+                &matched,
                 names,
             );
         }
     }
 
-    fn keep(&mut self, fact: Fact, source: Source, line: &Line, said: &Said, names: &mut Names) {
+    fn keep(&mut self, fact: Fact, source: Source, line: &Line, matched: &MatchedLine, names: &mut Names) {
         if self.calendar.is_none() {
             self.calendar = self.stamp.map(|stamp| stamp.calendar);
             self.ahead = self.stamp.map_or(0, |stamp| stamp.ahead);
             if let Some(first) = self.stamp {
-                self.sayings.iter_mut().for_each(|saying| saying.time = first.time);
+                self.raw_facts.iter_mut().for_each(|raw| raw.time = first.time);
             }
         }
-        self.run.has_sayings = true;
-        self.sayings.push(Saying {
+        self.run.has_facts = true;
+        self.raw_facts.push(RawFact {
             fact,
-            who: said.who(names),
+            who: matched.who(names),
             host: (!line.host.is_empty()).then(|| names.of(&line.host)),
-            group: said.value(Field::Group).map(|group| names.of(group)),
+            group: matched.value(Field::Group).map(|group| names.of(group)),
             time: self.time(),
             run: self.runs.len() as u32,
             source,
@@ -227,7 +233,7 @@ impl Reading {
             // A line from just before midnight was written just after it.
             self.passed -= period;
         }
-        if stamp.calendar == Calendar::Elapsed && back > SECOND / 2 && self.run.has_sayings {
+        if stamp.calendar == Calendar::Elapsed && back > SECOND / 2 && self.run.has_facts {
             // The program was started again, so no server of its earlier run is left.
             self.runs.push(std::mem::take(&mut self.run));
         }
@@ -255,27 +261,27 @@ impl Reading {
     }
 
     fn begin(&mut self, name: &str) {
-        if self.run.has_sayings {
+        if self.run.has_facts {
             self.runs.push(std::mem::take(&mut self.run));
             self.run.follows_a_test = true;
         }
         self.run.name = name.trim_matches([' ', '.']).chars().take(80).collect();
     }
 
-    fn read_names(&mut self, line: &Line, words: &Words, lessons: &Lessons, names: &mut Names) {
-        for (source, lesson) in lessons.all() {
-            for rule in lesson.rules.iter().filter(|rule| rule.meaning == Meaning::Names) {
+    fn read_names(&mut self, line: &Line, tokens: &Tokens, patterns: &AllPatterns, names: &mut Names) {
+        for (source, set) in patterns.all() {
+            for pattern in set.patterns.iter().filter(|pattern| pattern.meaning == Meaning::Names) {
                 // One line can list all members.
                 let mut from = 0;
-                while let Some((marks, end)) = rule.example.find(&line.text, words, from) {
-                    let said = Said { text: &line.text, marks };
+                while let Some((marks, end)) = pattern.example.find(&line.text, tokens, from) {
+                    let matched = MatchedLine { text: &line.text, marks };
                     let (who, host) =
-                        (said.who(names), (!line.host.is_empty()).then(|| names.of(&line.host)));
+                        (matched.who(names), (!line.host.is_empty()).then(|| names.of(&line.host)));
                     // If the marked `who` is no server, such as `-1`, the names are ignored: they would be given to the writer.
                     let fields = [Field::Name, Field::Alias, Field::Cluster]
                         .into_iter()
-                        .filter(|_| who.is_some() || said.value(Field::Who).is_none());
-                    let values = fields.filter_map(|field| Some((field, names.of(said.value(field)?))));
+                        .filter(|_| who.is_some() || matched.value(Field::Who).is_none());
+                    let values = fields.filter_map(|field| Some((field, names.of(matched.value(field)?))));
                     self.namings.extend(values.map(|(field, value)| Naming {
                         source,
                         who,
@@ -290,9 +296,9 @@ impl Reading {
     }
 }
 
-/// Returns true if the rule says what a line with a denial means. One that only tells a state does not, nor does a form that passes over it.
-fn explains_a_denial((source, rule, _): &Fit) -> bool {
-    rule.meaning != Meaning::Is && (rule.meaning != Meaning::Ignore || source.is_none())
+/// Returns true if the pattern says what a line with a denial means. One that only tells a state does not, nor does a format that passes over it.
+fn explains_a_denial((source, pattern, _): &Fit) -> bool {
+    pattern.meaning != Meaning::Is && (pattern.meaning != Meaning::Ignore || source.is_none())
 }
 
 /// Returns true for an address as Go, C and Rust print it (`0xc000123450`), or as Java does (`Put@1b6d3586`).
@@ -302,14 +308,14 @@ fn is_pointer(entry: &str) -> bool {
 }
 
 /// A message with its marks.
-struct Said<'a> {
+struct MatchedLine<'a> {
     text: &'a str,
     marks: Marks,
 }
 
-impl Said<'_> {
-    fn fact(&self, rule: &Rule, names: &mut Names) -> Option<Fact> {
-        let kind = rule.meaning.kind()?;
+impl MatchedLine<'_> {
+    fn fact(&self, pattern: &Pattern, names: &mut Names) -> Option<Fact> {
+        let kind = pattern.meaning.kind()?;
         let other = match kind {
             Kind::Votes | Kind::Refuses => self.server(Field::For, names),
             Kind::Counts | Kind::Receives => self.server(Field::From, names),
@@ -333,7 +339,7 @@ impl Said<'_> {
         let message = match kind {
             Kind::Votes | Kind::Refuses | Kind::Counts => Some(Message::VoteReply),
             Kind::Sends | Kind::Receives => {
-                Some(self.value(Field::Message).map_or(rule.message, message_named))
+                Some(self.value(Field::Message).map_or(pattern.message, message_named))
             }
             _ => None,
         };

@@ -1,4 +1,4 @@
-//! What is told about logs: the types that the page and the command show.
+//! The report on logs: the types that the page and the command show.
 
 use serde::Serialize;
 
@@ -6,7 +6,7 @@ use serde::Serialize;
 use self::{Beat as LogBeat, FieldSummary as LogField, FileSummary as LogFile, Finding as LogFinding};
 use self::{Guess as LogGuess, Outcome as LogOutcome, PartSummary as LogPart};
 use self::{Piece as LogPiece, Verdict as LogVerdict};
-use crate::fact::Place as LogPlace;
+use crate::fact::Location as LogPlace;
 
 /// Declares types that cross to the page, each with its name in TypeScript.
 macro_rules! crossing {
@@ -19,7 +19,7 @@ macro_rules! crossing {
 
 crossing! {
     "LogsReport"
-    /// All that is told about the logs and their chosen part.
+    /// The report on the logs and their chosen part.
     pub struct Report {
         /// The files, in the order in which they were added.
         pub files: Vec<LogFile>,
@@ -29,7 +29,7 @@ crossing! {
         pub parts: Vec<LogPart>,
         /// The index of the chosen part.
         pub part: u32,
-        /// What was put right about the clocks, and where that was not possible.
+        /// What was corrected about the clocks, and where that was not possible.
         pub clocks: String,
         /// What else could change an answer.
         pub remarks: Vec<String>,
@@ -46,9 +46,9 @@ crossing! {
         pub name: String,
         /// The number of its lines.
         pub lines: u32,
-        /// The number of its lines that tell a fact.
+        /// The number of its lines that contain a fact.
         pub facts: u32,
-        /// The form as which it was read, if any fits.
+        /// The log format in which it was read, if any matches.
         pub form: Option<String>,
     }
 
@@ -59,7 +59,7 @@ crossing! {
         pub name: String,
         /// The number of its facts.
         pub facts: u32,
-        /// True if a property is broken in it.
+        /// True if a property is violated in it.
         pub broken: bool,
     }
 
@@ -68,7 +68,7 @@ crossing! {
     pub struct Beat {
         /// The sentence.
         pub sentence: String,
-        /// The index of the fact that tells it.
+        /// The index of the fact that it describes.
         pub fact: u32,
     }
 
@@ -77,11 +77,11 @@ crossing! {
     #[derive(Copy)]
     #[serde(rename_all = "lowercase")]
     pub enum Outcome {
-        /// The lines that tell of it agree with it.
+        /// The relevant lines agree with it.
         Holds,
         /// Lines contradict it, whatever other lines may be missing.
         Broken,
-        /// The logs do not tell.
+        /// The logs allow no verdict.
         Unknown,
     }
 
@@ -94,9 +94,9 @@ crossing! {
         pub title: String,
         /// The answer.
         pub outcome: LogOutcome,
-        /// How much was seen, what broke, or why the logs do not tell.
+        /// How much was seen, what was violated, or why there is no verdict.
         pub sentence: String,
-        /// What breaks the property. If the outcome is unknown: what looks like a breach, and may have another cause.
+        /// What violates the property. If the outcome is unknown: what looks like a violation, and may have another cause.
         pub findings: Vec<LogFinding>,
     }
 
@@ -105,7 +105,7 @@ crossing! {
     pub struct Finding {
         /// What the lines say.
         pub sentence: String,
-        /// The lines. The last one breaks the property.
+        /// The lines. The last one violates the property.
         pub places: Vec<LogPlace>,
         /// The index of the part.
         pub part: u32,
@@ -130,7 +130,7 @@ crossing! {
         pub place: LogPlace,
         /// That line, without the clock and the host before it.
         pub pieces: Vec<LogPiece>,
-        /// The meaning that a form or the lesson gives it.
+        /// The meaning that a built-in format or the user's patterns give it.
         pub meaning: Option<String>,
         /// What its words suggest.
         pub guess: LogGuess,
@@ -157,7 +157,7 @@ crossing! {
     "LogMeaning"
     /// A meaning that a sentence can be given.
     pub struct MeaningSummary {
-        /// The word that begins a line of a lesson.
+        /// The word that begins a pattern.
         pub name: String,
         /// The meaning in plain words.
         pub title: String,
@@ -168,7 +168,7 @@ crossing! {
     "LogField"
     /// What a slot can be.
     pub struct FieldSummary {
-        /// The word that marks it in a lesson.
+        /// The word that marks it in a pattern.
         pub name: String,
         /// The field in plain words.
         pub title: String,

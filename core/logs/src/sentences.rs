@@ -1,8 +1,8 @@
-//! The different sentences of the logs, for teaching: lines that differ only in their numbers and ids are one sentence.
+//! The different sentences of the logs, from which users make patterns: lines that differ only in their numbers and ids are one sentence.
 
 use crate::example::is_filling;
-use crate::fact::Place;
-use crate::guess::{is_common_word, promise};
+use crate::fact::Location;
+use crate::guess::{is_common_word, relevance};
 use crate::meaning::{Field, Meaning};
 use crate::report::Piece;
 use crate::slots::{is_flag, is_letter, is_named, slots};
@@ -14,7 +14,7 @@ use std::ops::Range;
 const KEPT: usize = 1500;
 
 /// Only so many bytes of a message belong to its sentence.
-const LONGEST: usize = 600;
+const MAX_SENTENCE_BYTES: usize = 600;
 
 /// The sentences seen so far, by their fingerprints.
 #[derive(Default)]
@@ -27,21 +27,21 @@ pub(crate) struct Tally {
 #[derive(Clone)]
 pub(crate) struct Found {
     pub(crate) count: u32,
-    pub(crate) place: Place,
+    pub(crate) place: Location,
     pub(crate) text: String,
 }
 
 impl Tally {
-    pub(crate) fn add(&mut self, place: Place, text: &str) {
-        let text = &text[..if text.len() > LONGEST {
-            text[..text.floor_char_boundary(LONGEST)].rfind(' ').unwrap_or(0)
+    pub(crate) fn add(&mut self, place: Location, text: &str) {
+        let text = &text[..if text.len() > MAX_SENTENCE_BYTES {
+            text[..text.floor_char_boundary(MAX_SENTENCE_BYTES)].rfind(' ').unwrap_or(0)
         } else {
             text.len()
         }];
         let (print, kept) = (skeleton(text, &BTreeSet::new()), self.found.len());
         if let Some(found) = self.found.get_mut(&print) {
             found.count += 1;
-        } else if kept < KEPT || (kept < 2 * KEPT && promise(text) > 0) {
+        } else if kept < KEPT || (kept < 2 * KEPT && relevance(text) > 0) {
             self.found.extend(
                 text.bytes().any(is_letter).then(|| (print, Found { count: 1, place, text: text.into() })),
             );
@@ -134,14 +134,14 @@ fn pieces(text: &str, names: &BTreeSet<String>) -> Vec<Piece> {
     pieces
 }
 
-/// Writes a sentence as a line of a lesson. `fields` has one item for each slot.
-pub(crate) fn lesson_line(pieces: &[Piece], meaning: Meaning, fields: &[Option<Field>]) -> String {
+/// Writes a sentence as a pattern. `fields` has one item for each slot.
+pub(crate) fn pattern_line(pieces: &[Piece], meaning: Meaning, fields: &[Option<Field>]) -> String {
     let (mut line, mut slot, mut in_a_row) = (format!("{}: ", meaning.name()), 0, 0);
     let last_mark = fields.iter().rposition(Option::is_some);
     for piece in pieces {
         if !piece.slot {
             in_a_row = if piece.text.bytes().any(is_letter) { 0 } else { in_a_row };
-            // Braces and `&&` mean something in a lesson, and any other punctuation fits in their place. A digit here is a flag.
+            // Braces and `&&` mean something in a pattern, and any other punctuation fits in their place. A digit here is a flag.
             line += &piece
                 .text
                 .replace('{', "(")

@@ -57,8 +57,8 @@ impl Servers {
     fn find_writers(&mut self, files: &[File], names: &mut Names) {
         let mut named: BTreeMap<Outlet, BTreeSet<Name>> = BTreeMap::new();
         for (index, file) in files.iter().enumerate() {
-            for saying in file.sayings() {
-                named.entry((index, saying.host)).or_default().extend(saying.who);
+            for raw in file.raw_facts() {
+                named.entry((index, raw.host)).or_default().extend(raw.who);
             }
         }
         // A rotated file may lack the server's name. It then takes the name from the other files of that server.
@@ -128,10 +128,10 @@ impl Servers {
         if self.unnamed.is_empty() {
             return;
         }
-        let sayings = || files.iter().flat_map(File::sayings);
+        let raw_facts = || files.iter().flat_map(File::raw_facts);
         let writers: BTreeSet<Name> =
-            sayings().filter_map(|saying| saying.who).chain(self.unnamed.iter().copied()).collect();
-        let others = sayings().filter_map(|saying| saying.fact.other).map(|other| self.first_name(other));
+            raw_facts().filter_map(|raw| raw.who).chain(self.unnamed.iter().copied()).collect();
+        let others = raw_facts().filter_map(|raw| raw.fact.other).map(|other| self.first_name(other));
         let strangers: BTreeSet<Name> = others.filter(|other| !writers.contains(other)).collect();
         let mut keys: BTreeMap<&str, Vec<Name>> = BTreeMap::new();
         for &label in &self.unnamed {

@@ -1,6 +1,6 @@
 //! Finds the slots of a message: its numbers and ids, which differ between lines that say the same.
 
-use crate::guess::promise;
+use crate::guess::relevance;
 use std::ops::Range;
 
 /// Words after which a server is named.
@@ -72,7 +72,7 @@ pub(crate) fn is_named(text: &str, place: Range<usize>) -> bool {
             .bytes()
             .any(|byte| byte.is_ascii_digit());
         // `to=Leader` must not be the same sentence as `to=Follower`.
-        let is_meant = || promise(word) > 0 || ["true", "false"].contains(&word);
+        let is_meant = || relevance(word) > 0 || ["true", "false"].contains(&word);
         return !has_number && (key(before, &SERVER_WORDS) || key(before, &NAME_KEYS)) && !is_meant();
     }
     let is_initial =

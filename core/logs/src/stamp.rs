@@ -1,4 +1,4 @@
-//! Time stamps, in the forms in which programs write them.
+//! Time stamps, in the formats in which programs write them.
 
 use std::ops::Range;
 

@@ -1,8 +1,5 @@
 //! Agreement on one command, like the function `one` of MIT's tester: the command is offered to the servers until a
 //! leader accepts it, and then the tester waits until enough servers deliver it.
-//!
-//! A server *delivers* a command when it hands it to its state machine as committed. `tester.stalled` adds to
-//! an error message which server is stuck.
 
 use super::harness::Try;
 use super::tester::Tester;
@@ -94,7 +91,7 @@ impl One {
         tester.fail_perhaps_unlucky(has_later_term, || {
             let (command, servers) = (shortened(&self.command), self.servers);
             tester.stalled(&format!(
-                "{command} was taken at index {index} in term {term} and is not delivered by {servers} servers after 2 s"
+                "{command} was accepted at index {index} in term {term} but was not delivered by {servers} servers after 2 s"
             ))
         })
     }

@@ -1,8 +1,4 @@
 //! A user of the service with sessions: it appends to keys and reads them.
-//!
-//! A *user* is a loop that runs in parallel with the test and calls operations through one client of the service.
-//!
-//! `clerk` is the node of that client. `thought` returns a short random pause.
 
 use super::appends;
 use super::harness::Try;

@@ -25,7 +25,7 @@ pub(super) fn check(value: &str, client: u32, count: u32) -> Result<(), String> 
         }
         if Some(position) < previous_position {
             return Err(format!(
-                "appends are out of order: `{wanted}` stands before the one that was called first"
+                "appends are out of order: `{wanted}` comes before the one that was called first"
             ));
         }
         previous_position = Some(position);

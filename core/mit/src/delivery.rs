@@ -44,7 +44,7 @@ impl Deliveries {
             // The tester proposes each of its commands as the value of a key/value write.
             Output::Apply { index, command, .. } => match command.op.value() {
                 Some(value) => self.record_command(server, *index, value),
-                None => Err(format!("S{} delivered what the tester never handed in", server + 1)),
+                None => Err(format!("S{} delivered a command that the tester never submitted", server + 1)),
             },
             Output::Snapshot { index, data, .. } => {
                 if *index < self.last[server] || *index == self.last[server] && !may_repeat {
@@ -66,7 +66,9 @@ impl Deliveries {
         let name = server + 1;
         let expected = self.last[server] + 1;
         if index != expected {
-            return Err(format!("S{name} delivered index {index}; its next was to be {expected}"));
+            return Err(format!(
+                "S{name} delivered index {index}; it should have delivered index {expected}"
+            ));
         }
         match self.at(index) {
             Some(agreed) if agreed != command => {
@@ -94,7 +96,7 @@ impl Deliveries {
         let name = server + 1;
         // The tester's snapshots contain their last index, and then every command from index 1 on.
         let Some((upto, commands)) = tester::read(data) else {
-            return Err(format!("the snapshot of S{name} up to {index} is none that the tester took"));
+            return Err(format!("the snapshot of S{name} up to {index} is not one that the tester took"));
         };
         if upto != index || commands.len() as u64 != index {
             return Err(format!(

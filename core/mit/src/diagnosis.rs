@@ -1,7 +1,7 @@
 //! Says in a sentence what is wrong with a history of a key/value service that is not linearizable.
 //!
-//! The checker has named the *blamed* operation, the first whose answer no order of the operations explains. Each function here looks for
-//! one classic mistake among the operations on its key, and states only facts of the history.
+//! The checker blames the first whose answer no order of the operations explains. Each function here looks for
+//! one classic bug among the operations on its key, and states only facts of the history.
 
 use super::history::Operation;
 use alloc::format;
@@ -29,7 +29,7 @@ pub(super) fn explain(all: &[Operation], blamed: &Operation, roster: Roster) -> 
         other.op.key() == blamed.op.key() && other.called <= answer.1 && !core::ptr::eq(*other, blamed)
     };
     let case = Case { blamed, answer, others: all.iter().filter(is_related).collect(), roster };
-    let mistakes = [
+    let bugs = [
         Case::done_twice,
         Case::has_other_version,
         Case::misses_write,
@@ -38,11 +38,11 @@ pub(super) fn explain(all: &[Operation], blamed: &Operation, roster: Roster) -> 
         Case::refused_but_done,
         Case::version_used_twice,
     ];
-    let told = format!("At {} {} returns {}", answer.1, case.name(blamed), result(blamed));
-    Some(match mistakes.iter().find_map(|mistake| mistake(&case)) {
-        Some(cause) => format!("{told}. {cause}"),
+    let description = format!("At {} {} returns {}", answer.1, case.name(blamed), result(blamed));
+    Some(match bugs.iter().find_map(|bug| bug(&case)) {
+        Some(cause) => format!("{description}. {cause}"),
         None => format!(
-            "{told}, which no order of the operations on that key explains{}",
+            "{description}, which no order of the operations on that key explains{}",
             case.last_read().unwrap_or_default()
         ),
     })
@@ -109,7 +109,7 @@ impl Case<'_> {
                 _ => false,
             })?;
             let (name, reader, (_, at)) = (self.name(write), self.name(earlier), earlier.returned.as_ref()?);
-            Some(format!("The text of {name}, called at {}, stood at another place when {reader} returned at {at}: it took effect twice, or a write before it is lost, or the servers differ", write.called))
+            Some(format!("The text of {name}, called at {}, was at another position when {reader} returned at {at}: it took effect twice, or a write before it is lost, or the servers differ", write.called))
         })
     }
 
@@ -217,14 +217,14 @@ impl Case<'_> {
 
 /// Formats an operation's answer, with the names that MIT's labs have for errors. Of a long value it shows the end, where appends go.
 fn result(operation: &Operation) -> String {
-    const SHOWN: usize = 32;
+    const MAX_SHOWN_CHARS: usize = 32;
     let Some((answer, _)) = &operation.returned else { return String::new() };
     match (&operation.op, answer) {
         (Op::PutAt { .. }, Reply::Done) => "OK".into(),
         (_, Reply::NotEqual) => "ErrVersion".into(),
         (_, Reply::Value(None)) => "ErrNoKey".into(),
         (_, Reply::Value(Some(value))) => {
-            let cut = value.as_str().char_indices().rev().nth(SHOWN - 1).map_or(0, |(at, _)| at);
+            let cut = value.as_str().char_indices().rev().nth(MAX_SHOWN_CHARS - 1).map_or(0, |(at, _)| at);
             format!("“{}{}”", if cut > 0 { "…" } else { "" }, &value.as_str()[cut..])
         }
         (_, Reply::Versioned(value, version)) => format!("“{}” at version {version}", short(value.as_str())),
@@ -280,8 +280,8 @@ mod tests {
     }
 
     #[test]
-    fn each_classic_mistake_is_named_with_its_operation() {
-        for (history, told) in [
+    fn each_classic_bug_is_named_with_its_operation() {
+        for (history, description) in [
             (
                 &[append("a"), get("aa")][..],
                 "C2's “get x” returns “aa”. C1's “append x a”, called at 0.000 s, took effect twice",
@@ -314,7 +314,7 @@ mod tests {
             ),
             (
                 &[append("a"), append("b"), get("ab"), get("ba")],
-                "stood at another place when C3's “get x” returned at 2.001 s",
+                "was at another position when C3's “get x” returned at 2.001 s",
             ),
             (
                 &[append("a"), get("a"), get("az")],
@@ -328,7 +328,7 @@ mod tests {
             (&[append("a"), put(""), append("a"), get("aa")], "twice, or the put before it is lost"),
         ] {
             let why = explained(history);
-            assert!(why.contains(told), "{why}");
+            assert!(why.contains(description), "{why}");
         }
     }
 }

@@ -1,12 +1,5 @@
 //! Tests that MIT's labs do not have: rare situations, acted out step by step. Random faults need minutes to come
 //! across them, if they ever do.
-//!
-//! `t.one(command, n, RETRY)` and `t.one_random(n, RETRY)` give a command to the leader, wait until `n`
-//! servers deliver (apply) it, and return its index. With `RETRY` they offer it again if it is not committed
-//! in time.
-//! `t.start` and `t.start_many` only propose commands to one server, and do not wait.
-//! `t.after(server, n)` is the `n`-th next server, in a circle. `t.check_one_leader()` waits for the leader.
-//! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
 
 use super::harness::Try;
 use super::primitives::RETRY;

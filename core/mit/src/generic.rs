@@ -1,8 +1,5 @@
 //! The body of most tests of a replicated service. Users write while servers are partitioned and crashed, and this is repeated
 //! three times. After each round, everything that the users wrote must be there.
-//!
-//! A *user* is a loop that runs in parallel with the test and calls operations through one client of the service.
-//! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
 
 use super::appends;
 use super::harness::Try;

@@ -3,15 +3,11 @@
 //! MIT's tester is a program with threads that sleeps in real time. This tester is also a program, but while it sleeps,
 //! the simulated world takes its steps and the test's clients do their work. Everything that the tester does is recorded as an
 //! [`Act`], so a test is an ordinary run that the page can open. The parts that differ between the labs implement [`Lab`].
-//!
-//! The *page* is the web page that replays runs. The `Watch` runs this project's own safety checks after each
-//! step. A *guest* is a user's own Raft program that the servers run. A *flight* is a message on its way. The
-//! *figures* are the numbers that a test reports: time, RPCs, bytes and commits.
 
 use super::counts::Counts;
 use super::history::Operation;
 use super::report::{Failure, Figures};
-use super::{Given, LIMIT};
+use super::{Setup, TEST_TIMEOUT};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -51,7 +47,7 @@ pub(super) trait Lab: Sized {
     fn next_client(&self) -> Option<Time>;
 
     /// Lets the next client do its work.
-    fn ask_client(stage: &mut Stage<Self>) -> Try<()>;
+    fn ask_client(harness: &mut Harness<Self>) -> Try<()>;
 
     /// Returns true if all clients have finished. The default fits clients that never wait for the simulated world.
     fn clients_have_ended(&self) -> bool {
@@ -62,7 +58,7 @@ pub(super) trait Lab: Sized {
     fn commits(&self) -> u64;
 
     /// Checks the test as a whole at its end. The error says what is wrong.
-    fn judge(&self) -> Result<(), String> {
+    fn check_at_end(&self) -> Result<(), String> {
         Ok(())
     }
 
@@ -79,12 +75,12 @@ pub(super) trait Lab: Sized {
 }
 
 /// A running test.
-pub(super) struct Stage<L> {
+pub(super) struct Harness<L> {
     config: Config,
     world: World<Member>,
     watch: Watch,
     acts: Vec<Recorded<Act>>,
-    chance: Chance,
+    rng: Chance,
     draws: u64,
     /// True if the clients must stop.
     pub(super) clients_stop: bool,
@@ -100,20 +96,20 @@ pub(super) struct Stage<L> {
     pub(super) lab: L,
 }
 
-impl<L: Lab> Stage<L> {
+impl<L: Lab> Harness<L> {
     /// Creates a world with this configuration, and with the network and time-outs of MIT's tests. All random numbers
     /// depend on `seed` and on `place`, the test's position among all tests.
     pub(super) fn open(
         config: Config,
         place: u64,
         seed: u64,
-        given: Given<'_>,
+        setup: Setup<'_>,
         lab: L,
-    ) -> Result<Stage<L>, String> {
-        let chance = Chance::new(seed).key(place);
+    ) -> Result<Harness<L>, String> {
+        let rng = Chance::new(seed).key(place);
         let config = Config {
             // JSON numbers are exact up to 53 bits.
-            seed: chance.draw() >> 11,
+            seed: rng.draw() >> 11,
             latency: (Span::ZERO, Span::millis(2)),
             disk_latency: (Span::ZERO, Span::ZERO),
             heartbeat: super::HEARTBEAT,
@@ -123,30 +119,30 @@ impl<L: Lab> Stage<L> {
             entries_per_message: None,
             pre_vote: false,
             check_quorum: false,
-            without: given.options.without.clone(),
+            without: setup.options.without.clone(),
             ..config
         };
         // `seating` has the options for a guest. They apply only if the servers run one.
-        let (program, guests) = given.program.cloned().unzip();
+        let (program, guests) = setup.program.cloned().unzip();
         let seating_of =
             |guests: &Guests| if guests.seating().service { guests.seating() } else { config.seating };
         let seating = guests.as_ref().map(seating_of).unwrap_or_default();
         let config = Config { program, seating, guests, ..config };
         let (watch, world) = Watch::open(&config)?;
-        Ok(Stage {
+        Ok(Harness {
             counts: Counts::new(config.roster().len()),
             config,
             world,
             // The tester needs only the verdicts, and not what the watch collects for display.
             watch: watch.only_checks(),
             acts: Vec::new(),
-            chance: chance.key(1),
+            rng: rng.key(1),
             draws: 0,
             clients_stop: false,
             opening_moment: None,
             failure_moment: None,
             figures_before_test: Figures::default(),
-            course_only: given.options.course_only,
+            course_only: setup.options.course_only,
             lab,
         })
     }
@@ -178,13 +174,13 @@ impl<L: Lab> Stage<L> {
 
     /// Returns a random number below `n`; all numbers are equally likely.
     pub(super) fn draw(&mut self, n: u32) -> u32 {
-        self.next_chance().below(n)
+        self.next_rng().below(n)
     }
 
     /// Returns a source of random numbers that was not used before.
-    pub(super) fn next_chance(&mut self) -> Chance {
+    pub(super) fn next_rng(&mut self) -> Chance {
         self.draws += 1;
-        self.chance.key(self.draws)
+        self.rng.key(self.draws)
     }
 
     /// Returns true with a probability of `per_mille` in a thousand.
@@ -207,7 +203,7 @@ impl<L: Lab> Stage<L> {
         self.watch.evidence().explain(why, &self.world, self.watch.roster())
     }
 
-    /// Makes the test fail with `why`, a sentence about missing progress, and with what [`Stage::stalled`] adds to it.
+    /// Makes the test fail with `why`, a sentence about missing progress, and with what [`Harness::stalled`] adds to it.
     pub(super) fn fail_stalled<T>(&self, why: &str) -> Try<T> {
         self.fail(|| self.stalled(why))
     }
@@ -239,7 +235,7 @@ impl<L: Lab> Stage<L> {
         (Place { at: self.world.now(), step: self.world.steps() }, self.world.fingerprint())
     }
 
-    /// Returns the run as a script, and all operations of clients. The script opens at the marked moment, or at the end of the
+    /// Returns the saved run, and all operations of clients. The run opens at the marked moment, or at the end of the
     /// run if the test failed or marked no moment.
     pub(super) fn into_run(self, failed: bool) -> (Script<Watch>, Vec<Operation>) {
         let (saved, fingerprint) = if failed { self.failure_moment } else { self.opening_moment }
@@ -277,7 +273,7 @@ impl<L: Lab> Stage<L> {
 }
 
 /// Passing of time, with all that happens in it.
-impl<L: Lab> Stage<L> {
+impl<L: Lab> Harness<L> {
     /// Lets time pass while the clients do their work.
     pub(super) fn sleep(&mut self, span: Span) -> Try<()> {
         self.wait_until(self.now() + span, |_| false).map(drop)
@@ -303,7 +299,7 @@ impl<L: Lab> Stage<L> {
 
     /// Waits until all clients have finished.
     pub(super) fn join_clients(&mut self) -> Try<()> {
-        let ended = self.wait_until(Time::ZERO + LIMIT, |stage| stage.lab.clients_have_ended())?;
+        let ended = self.wait_until(Time::ZERO + TEST_TIMEOUT, |harness| harness.lab.clients_have_ended())?;
         let why = "a client was not done after 120 s";
         self.expect(ended, || if self.has_own_service() { self.stalled(why) } else { why.into() })
     }
@@ -320,7 +316,7 @@ impl<L: Lab> Stage<L> {
             return Ok(false);
         }
         self.observe_step()?;
-        self.run_follow_up_acts()?;
+        self.run_follow_up_actions()?;
         Ok(true)
     }
 
@@ -337,8 +333,8 @@ impl<L: Lab> Stage<L> {
         self.lab.see(&self.world).or_else(|why| self.fail(|| why))
     }
 
-    /// Does the acts that the lab's tester wants right after the last step, such as taking a snapshot.
-    fn run_follow_up_acts(&mut self) -> Try<()> {
+    /// Performs the actions that the lab's tester wants right after the last step, such as taking a snapshot.
+    fn run_follow_up_actions(&mut self) -> Try<()> {
         self.lab.due().into_iter().try_for_each(|act| self.act(act))
     }
 
@@ -357,12 +353,12 @@ impl<L: Lab> Stage<L> {
             }
             self.observe_step()?;
         }
-        self.run_follow_up_acts()
+        self.run_follow_up_actions()
     }
 }
 
 /// Control and observation of the network and the servers, for all labs.
-impl<L: Lab> Stage<L> {
+impl<L: Lab> Harness<L> {
     /// Returns true if the test has never made the network unreliable.
     pub(super) fn is_reliable(&self) -> bool {
         let is_unreliable = |act: &Act| matches!(act, Act::Network { mode } if *mode != MitNetwork::Reliable);

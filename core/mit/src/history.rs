@@ -61,7 +61,7 @@ impl History {
         let last = self.last.get(&client).and_then(|&index| self.operations.get_mut(index));
         match last.filter(|last| last.returned.is_none() && last.op == *op) {
             Some(last) => last.returned = Some((reply.clone(), at)),
-            None => return Err(format!("{client} is answered and had not asked")),
+            None => return Err(format!("{client} got a reply without a request")),
         }
         self.returned += 1;
         Ok(())
@@ -107,21 +107,21 @@ const MAX_STEPS: u64 = 100_000_000;
 /// Checks that the history is linearizable: a single store that handles one operation after the other could have given all
 /// these replies. MIT's tests also pass if their checker finds no answer within a second; here an unfinished check is
 /// an error.
-pub(super) fn judge_history(history: &History, service: Service) -> Result<(), String> {
+pub(super) fn check_history(history: &History, service: Service) -> Result<(), String> {
     let operations: Vec<linearizable::Operation> =
         history.operations.iter().filter_map(for_checker).collect();
-    let judge = linearizable::judge(&operations, model_of(service), MAX_STEPS);
-    match (judge.is_linearizable(), judge.failed()) {
+    let checker = linearizable::judge(&operations, model_of(service), MAX_STEPS);
+    match (checker.is_linearizable(), checker.failed()) {
         (_, Some((_, failure))) => {
             // `blamed` is the index of the operation whose reply cannot be explained.
             let blamed = &operations[failure.blamed as usize];
             Err(format!(
-                "{} is told \"{blamed}\", which no order of operations explains",
+                "{} got the answer \"{blamed}\", which no order of operations explains",
                 NodeId(blamed.process as u16)
             ))
         }
         (Some(_), None) => Ok(()),
-        (None, None) => Err(format!("{} steps did not suffice to judge the history", judge.steps())),
+        (None, None) => Err(format!("the linearizability check did not finish in {} steps", checker.steps())),
     }
 }
 
@@ -132,8 +132,8 @@ pub(super) fn first_wrong_answer(all: &[Operation], config: &Config) -> Option<(
     }
     let (indexes, operations): (Vec<usize>, Vec<_>) =
         all.iter().enumerate().filter_map(|(index, one)| Some((index, for_checker(one)?))).unzip();
-    let judge = linearizable::judge(&operations, model_of(config.service), MAX_STEPS);
-    let index = indexes[judge.failed()?.1.blamed as usize];
+    let checker = linearizable::judge(&operations, model_of(config.service), MAX_STEPS);
+    let index = indexes[checker.failed()?.1.blamed as usize];
     Some((index, diagnosis::explain(all, &all[index], config.roster())?))
 }
 
@@ -143,7 +143,7 @@ fn for_checker(operation: &Operation) -> Option<linearizable::Operation> {
     seen(operation.client.0.into(), &operation.op, operation.called.0, returned)
 }
 
-/// Returns the model by which the history of this service is judged.
+/// Returns the model by which the history of this service is checked.
 fn model_of(service: Service) -> Model {
     if service == Service::Versions { Model::Versions } else { Model::KeyValue }
 }
@@ -176,11 +176,11 @@ mod tests {
         history.handed(NodeId(4), &Output::Called { session, number: 1, op: put() }, Time(1)).unwrap();
         let done = Output::Returned { session, number: 1, op: put(), reply: Reply::Done };
         history.handed(NodeId(4), &done, Time(2)).unwrap();
-        assert_eq!(judge_history(&history, Service::Sessions), Ok(()));
+        assert_eq!(check_history(&history, Service::Sessions), Ok(()));
         history.handed(CLIENT, &called(), Time(3)).unwrap();
-        assert_eq!(judge_history(&history, Service::Sessions), Ok(()));
+        assert_eq!(check_history(&history, Service::Sessions), Ok(()));
         history.handed(CLIENT, &returned(), Time(5)).unwrap();
-        let why = judge_history(&history, Service::Sessions).unwrap_err();
+        let why = check_history(&history, Service::Sessions).unwrap_err();
         assert!(why.contains("x: read → 1") && why.contains(&format!("{CLIENT}")), "{why}");
     }
 

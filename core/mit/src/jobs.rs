@@ -1,11 +1,7 @@
 //! The tester of lab 1. It starts a job and its workers, records what each worker does, and checks the files.
-//!
-//! An `Act` is an action of the tester on the simulated world. A `View` is the visible state of a node; a
-//! node that is down has none. A worker has *left* once it was told that there is no more work.
-//! `self.interesting()` marks the moment at which the web page opens the recorded run.
 
-use super::harness::{Lab, Stage, Try};
-use super::{LIMIT, Options, Test};
+use super::harness::{Harness, Lab, Try};
+use super::{Options, TEST_TIMEOUT, Test};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::format;
 use alloc::string::String;
@@ -19,13 +15,13 @@ use splitbrain::cluster::roster::{coordinator, in_charge};
 use splitbrain::cluster::{Act, Config, Member, watch};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::{
-    Doing, FileName, Input, Job, JobId, JobView, Phase, Program, Stage as JobStage, Store, StoreView,
-    StoredFile, TaskId, WorkerView,
+    Doing, FileName, Input, Job, JobId, JobView, Phase, Program, Stage, Store, StoreView, StoredFile, TaskId,
+    WorkerView,
 };
 use splitbrain::sim::{Fault, World};
 
 /// A running test of lab 1.
-pub(super) type JobTester = Stage<Lab1>;
+pub(super) type JobTester = Harness<Lab1>;
 
 /// M: the number of input files of MIT's jobs.
 const FILES: usize = 8;
@@ -54,7 +50,7 @@ pub(super) struct Lab1 {
     files_at_first_dismissal: Option<StoreView>,
     /// Random numbers for the crash test, which decide before each call of map and reduce whether the worker crashes or
     /// sleeps.
-    crash_chance: Option<Chance>,
+    crash_rng: Option<Chance>,
     draws: u64,
     /// The crashes and restarts to come, by time and then by a serial number.
     planned_faults: BTreeMap<(Time, u64), Act>,
@@ -110,7 +106,7 @@ impl Lab for Lab1 {
         Ok(())
     }
 
-    /// Removes and returns the acts that must be done right after the last step.
+    /// Removes and returns the actions that must be done right after the last step.
     fn due(&mut self) -> Vec<Act> {
         core::mem::take(&mut self.due)
     }
@@ -121,8 +117,8 @@ impl Lab for Lab1 {
     }
 
     /// Does the next planned crash or restart.
-    fn ask_client(stage: &mut JobTester) -> Try<()> {
-        stage.lab.planned_faults.pop_first().map_or(Ok(()), |(_, act)| stage.act(act))
+    fn ask_client(harness: &mut JobTester) -> Try<()> {
+        harness.lab.planned_faults.pop_first().map_or(Ok(()), |(_, act)| harness.act(act))
     }
 
     /// Returns the number of completed tasks, which the report shows as commits.
@@ -131,12 +127,12 @@ impl Lab for Lab1 {
     }
 
     /// Checks that the coordinator has counted exactly as many completions as there are tasks.
-    fn judge(&self) -> Result<(), String> {
+    fn check_at_end(&self) -> Result<(), String> {
         let tasks = u64::from(self.job.map_tasks() + self.job.reduce_tasks());
         if self.completed == tasks || self.course_only {
             Ok(())
         } else {
-            Err(format!("{} completions were counted of {tasks} tasks", self.completed))
+            Err(format!("{} completions were counted for {tasks} tasks", self.completed))
         }
     }
 }
@@ -197,11 +193,11 @@ impl Lab1 {
     /// Does what MIT's `crash` application does. Before each call, the worker's process exits with a probability of
     /// 0.33, or sleeps for up to ten seconds, also with a probability of 0.33.
     fn draw_crash_or_sleep(&mut self, node: NodeId, calls: u64, now: Time) {
-        let Some(crash_chance) = self.crash_chance else { return };
+        let Some(crash_rng) = self.crash_rng else { return };
         let mut slept = Span::ZERO;
         for _ in 0..calls {
             self.draws += 1;
-            let call_chance = crash_chance.key(self.draws);
+            let call_chance = crash_rng.key(self.draws);
             match call_chance.key(1).below(1_000) {
                 0..330 => {
                     self.plan_fault(now + slept, Fault::Crash { node });
@@ -238,7 +234,7 @@ impl JobTester {
     ) -> Result<JobTester, String> {
         let config = Config { servers: 1, clients: 0, workers, ..Config::default() };
         // `key` derives a separate source of random numbers. Key 1 of this test is taken by the tester's other draws.
-        let crash_chance = (program == Program::Crash).then(|| Chance::new(seed).key(place).key(2));
+        let crash_rng = (program == Program::Crash).then(|| Chance::new(seed).key(place).key(2));
         let job = Job::new(program, REDUCES, inputs(test, &options.chapters)?);
         let lab = Lab1 {
             job,
@@ -247,13 +243,13 @@ impl JobTester {
             completed: 0,
             dismissed: BTreeSet::new(),
             files_at_first_dismissal: None,
-            crash_chance,
+            crash_rng,
             draws: 0,
             planned_faults: BTreeMap::new(),
             course_only: options.course_only,
             due: Vec::new(),
         };
-        Stage::open(config, place, seed, options.into(), lab)
+        Harness::open(config, place, seed, options.into(), lab)
     }
 
     /// Submits the job. The workers in `0..workers` start a second later.
@@ -279,11 +275,13 @@ impl JobTester {
     /// the output.
     pub(super) fn until_done(&mut self) -> Try<()> {
         while !self.is_done() {
-            self.expect(self.now() < Time::ZERO + LIMIT, || "the job was not done after 120 s".into())?;
+            self.expect(self.now() < Time::ZERO + TEST_TIMEOUT, || {
+                "the job was not done after 120 s".into()
+            })?;
             self.sleep(SECOND)?;
             let stage = self.job().map(|job| job.stage);
             // The last call of `interesting` counts, so the page opens the run late in the map phase.
-            if stage == Some(JobStage::Map) || self.lab.computations.len() == 1 {
+            if stage == Some(Stage::Map) || self.lab.computations.len() == 1 {
                 self.interesting();
             }
         }
@@ -318,7 +316,7 @@ impl JobTester {
 
     /// Returns true if the job is done, like the lab's `Done()`.
     fn is_done(&self) -> bool {
-        self.job().is_some_and(|job| job.stage == JobStage::Done)
+        self.job().is_some_and(|job| job.stage == Stage::Done)
     }
 
     /// Returns true if at least one worker was told that there is no more work.

@@ -1,7 +1,4 @@
 //! The tests of lab 1, MapReduce.
-//!
-//! `t.begin(n)` submits the job and starts `n` workers. `t.until_done()` waits for the job and checks its
-//! output. `t.all_have_left()` checks that every worker was told that there is no more work.
 
 use super::harness::Try;
 use super::jobs::JobTester;
@@ -55,7 +52,7 @@ fn reduce_parallelism(t: &mut JobTester) -> Try<()> {
     same_output(t)?;
     let overlapping = t.calls_beside_others(Phase::Reduce);
     t.expect(overlapping >= 2, || {
-        format!("{overlapping} reduces were executed beside another; there should be 2")
+        format!("{overlapping} reduces were executed in parallel with another; there should be 2")
     })
 }
 
@@ -63,7 +60,7 @@ fn reduce_parallelism(t: &mut JobTester) -> Try<()> {
 fn job_count(t: &mut JobTester) -> Try<()> {
     t.begin(2)?;
     // The other two workers start after the first worker was told to stop. They find no work.
-    t.wait_until(Time::ZERO + super::LIMIT, JobTester::one_has_left)?;
+    t.wait_until(Time::ZERO + super::TEST_TIMEOUT, JobTester::one_has_left)?;
     t.start(2..4)?;
     t.until_done()?;
     t.all_have_left()?;

@@ -1,11 +1,8 @@
 //! The tests of lab 2 since 2025: a key/value server whose keys have versions, and a lock that clients build on it. There is one
 //! server, which never crashes.
-//!
-//! A *user* is a loop that runs in parallel with the test and calls operations through one client of the service.
-//! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
 
 use super::harness::Try;
-use super::service::{MOST_TRIES, ServiceTester};
+use super::service::{MAX_PUT_TRIES, ServiceTester};
 use super::user::{Work, Written};
 use super::{ServiceLab, Test, putter};
 use LockStep::{Acquire, Release};
@@ -164,7 +161,7 @@ fn unreliable_puts(t: &mut ServiceTester) -> Try<()> {
             }
             tries += 1;
             maybes += 1;
-            t.expect(tries < MOST_TRIES, || {
+            t.expect(tries < MAX_PUT_TRIES, || {
                 format!("{tries} puts in a row at version {version} returned “maybe”")
             })?;
         }

@@ -1,9 +1,4 @@
 //! The tests of lab 2A, leader election.
-//!
-//! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
-//!
-//! `t.after(server, n)` is the `n`-th next server, in a circle. `t.check_one_leader()` waits for the leader
-//! and returns it.
 
 use super::harness::Try;
 use super::primitives::RAFT_ELECTION_TIMEOUT;

@@ -1,14 +1,4 @@
 //! The tests of lab 2B, log replication.
-//!
-//! `t.one(command, n, RETRY)` and `t.one_random(n, RETRY)` give a command to the leader, wait until `n`
-//! servers deliver (apply) it, and return its index. With `RETRY` they offer it again if it is not committed
-//! in time.
-//! `t.start` and `t.start_many` only propose commands to one server, and do not wait.
-//! `t.after(server, n)` is the `n`-th next server, in a circle. `t.check_one_leader()` waits for the leader.
-//! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
-//!
-//! `t.n_committed(index)` counts the servers that have delivered an index. `t.counts.incoming()` counts the
-//! requests that have arrived at any server.
 
 use super::Test;
 use super::harness::Try;
@@ -77,12 +67,12 @@ fn rpc_byte_count(t: &mut Tester) -> Try<()> {
     }
     // Ten commands for each of three servers, and 50,000 bytes for everything else.
     let (sent, limit) = (t.counts.bytes() - before, 3 * 10 * SIZE + 50_000);
-    t.expect(sent <= limit, || format!("{sent} bytes were sent; {limit} are enough"))?;
+    t.expect(sent <= limit, || format!("{sent} bytes were sent; the limit is {limit}"))?;
     // The same limit as MIT's, but independent of the encoding of messages: each entry is sent at most twice to a
     // follower.
     match t.counts.most_copies() {
         Some((times, to, index)) if times > 2 => {
-            t.fail(|| format!("the entry at index {index} was sent {times} times to {to}; twice is enough"))
+            t.fail(|| format!("the entry at index {index} was sent {times} times to {to}; the limit is 2"))
         }
         _ => Ok(()),
     }
@@ -225,7 +215,7 @@ fn try_concurrent_starts(t: &mut Tester) -> Try<bool> {
     for command in 100..105 {
         let command = format!("{command}");
         let found = delivered.iter().any(|delivered| delivered.as_str() == command);
-        t.expect(found, || format!("{command} was taken and is missing"))?;
+        t.expect(found, || format!("{command} was accepted but is missing"))?;
     }
     Ok(true)
 }
@@ -283,7 +273,7 @@ fn rpc_counts(t: &mut Tester) -> Try<()> {
     t.check_one_leader()?;
     let election_rpcs = t.counts.incoming();
     t.expect((1..=30).contains(&election_rpcs), || {
-        format!("{election_rpcs} RPCs were needed to elect the first leader; 1 to 30 are")
+        format!("{election_rpcs} RPCs were needed to elect the first leader; there should be 1 to 30")
     })?;
     repeat_until_term_stays(t, try_rpc_counts)
 }
@@ -313,7 +303,7 @@ fn try_rpc_counts(t: &mut Tester) -> Try<bool> {
         match t.wait(index, 3, Some(term))? {
             Waited::TermChanged => return Ok(false),
             Waited::Delivered(delivered) => t.expect(delivered == *command, || {
-                format!("{delivered} was delivered at index {index}, where {command} was taken")
+                format!("{delivered} was delivered at index {index}, where {command} was accepted")
             })?,
         }
     }
@@ -322,11 +312,11 @@ fn try_rpc_counts(t: &mut Tester) -> Try<bool> {
     }
     // The limit is that of MIT's test.
     let (used, limit) = (t.counts.incoming() - before, (COMMANDS + 1 + 3) * 3);
-    t.expect(used <= limit, || format!("{used} RPCs for {COMMANDS} commands; {limit} are enough"))?;
+    t.expect(used <= limit, || format!("{used} RPCs for {COMMANDS} commands; the limit is {limit}"))?;
 
     let before_idle = t.counts.incoming();
     t.sleep(RAFT_ELECTION_TIMEOUT)?;
     let idle = t.counts.incoming() - before_idle;
-    t.expect(idle <= 60, || format!("{idle} RPCs in a second without commands; 60 are enough"))?;
+    t.expect(idle <= 60, || format!("{idle} RPCs in a second without commands; the limit is 60"))?;
     Ok(true)
 }

@@ -1,14 +1,4 @@
 //! The tests of lab 2C, persistence.
-//!
-//! `t.one(command, n, RETRY)` and `t.one_random(n, RETRY)` give a command to the leader, wait until `n`
-//! servers deliver (apply) it, and return its index. With `RETRY` they offer it again if it is not committed
-//! in time.
-//! `t.after(server, n)` is the `n`-th next server, in a circle. `t.check_one_leader()` waits for the leader.
-//! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
-//!
-//! `t.happens(n)` is true in `n` of 1,000 cases, and `t.draw(n)` is a random number below `n`.
-//! `t.start_everywhere(command, filter)` proposes to all servers, and returns a leader that accepted and
-//! passes the filter. `t.up()` counts the running servers. `t.restart` leaves a server disconnected.
 
 use super::harness::Try;
 use super::primitives::{RAFT_ELECTION_TIMEOUT, RETRY, Waited};

@@ -1,11 +1,4 @@
 //! The tests of lab 2D, log compaction. The tester takes a snapshot every ten entries.
-//!
-//! `t.one(command, n, RETRY)` and `t.one_random(n, RETRY)` give a command to the leader, wait until `n`
-//! servers deliver (apply) it, and return its index. With `RETRY` they offer it again if it is not committed
-//! in time.
-//! `t.start` and `t.start_many` only propose commands to one server, and do not wait.
-//! `t.after(server, n)` is the `n`-th next server, in a circle. `t.check_one_leader()` waits for the leader.
-//! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
 
 use super::Test;
 use super::harness::Try;

@@ -1,10 +1,4 @@
 //! The tests of lab 3A, a key/value service without snapshots.
-//!
-//! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
-//!
-//! `t.check(client, key, value)` reads a key and fails the test if it has another value.
-//! `t.client_of(n, servers)` connects client `n` to these servers only. `t.begins_here()` excludes all
-//! earlier work from the reported figures.
 
 use super::generic::of;
 use super::harness::Try;
@@ -107,7 +101,7 @@ pub(super) fn fast_enough(t: &mut ServiceTester) -> Try<()> {
     let took = t.now().since(began);
     let value = t.get(client, "x")?;
     appends::check(value.as_str(), 0, count).or_else(|why| t.fail(|| why))?;
-    t.expect(took <= limit, || format!("{count} appends took {took}; {limit} are enough"))
+    t.expect(took <= limit, || format!("{count} appends took {took}; the limit is {limit}"))
 }
 
 /// Tests that no append is lost, repeated or reordered when five clients each append ten times to one key.
@@ -201,8 +195,8 @@ pub(super) fn no_progress_in_minority(t: &mut ServiceTester, write: Op) -> Try<(
     t.check(client, "1", "16")
 }
 
-/// Heals the partition and waits one election time-out. Both clients of the minority must then be answered within `patience`.
-pub(super) fn heal(t: &mut ServiceTester, patience: Span) -> Try<()> {
+/// Heals the partition and waits one election time-out. Both clients of the minority must then be answered within `timeout`.
+pub(super) fn heal(t: &mut ServiceTester, timeout: Span) -> Try<()> {
     t.begins_here();
     t.connect_all()?;
     t.interesting();
@@ -214,13 +208,13 @@ pub(super) fn heal(t: &mut ServiceTester, patience: Span) -> Try<()> {
     t.sleep(RAFT_ELECTION_TIMEOUT)?;
     // MIT's tester does not require that the read returns after the partition is healed. Here it must return.
     // A user's clerk learns later than in MIT's tests that a call has failed.
-    let patience = if t.has_own_service() { patience.max(Span::secs(10)) } else { patience };
-    let latest = t.now() + patience;
+    let timeout = if t.has_own_service() { timeout.max(Span::secs(10)) } else { timeout };
+    let latest = t.now() + timeout;
     for client in clients {
         let returned = t.returns_by(client, latest)?;
         t.expect(returned, || {
             format!(
-                "{} is not answered {patience} after a healed partition had time for an election",
+                "{} is not answered {timeout} after a healed partition had time for an election",
                 t.name(client)
             )
         })?;

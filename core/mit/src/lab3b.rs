@@ -1,10 +1,4 @@
 //! The tests of lab 3B, a key/value service whose servers take a snapshot when their log reaches about a thousand bytes.
-//!
-//! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
-//!
-//! `t.check(client, key, value)` reads a key and fails the test if it has another value.
-//! `t.client_of(n, servers)` connects client `n` to these servers only. `check_sizes` checks that logs are
-//! short and that a snapshot was taken.
 
 use super::generic::{check_sizes, of};
 use super::harness::Try;
@@ -130,7 +124,7 @@ pub(super) fn snapshots_stay_small(t: &mut ServiceTester, state_bytes: u64) -> T
     check_sizes(t)?;
     let largest = t.largest_snapshot();
     let fits = |limit| {
-        t.expect(largest <= limit, || format!("a snapshot takes {largest} bytes; {limit} are enough"))
+        t.expect(largest <= limit, || format!("a snapshot takes {largest} bytes; the limit is {limit}"))
     };
     fits(LIMIT)?;
     if t.has_own_service() {

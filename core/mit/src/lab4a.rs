@@ -1,8 +1,6 @@
 //! The tests of lab 4A since 2025, the replicated state machine between service and Raft. Its state is a counter: the length of a
 //! text. A client that works alone counts from one number to the next, so the answer tells whether its command found the number before.
 //! Clients that work at once append.
-//!
-//! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
 
 use super::harness::Try;
 use super::primitives::RAFT_ELECTION_TIMEOUT;
@@ -182,7 +180,7 @@ fn leader_is_cut_off(t: &mut ServiceTester) -> Try<()> {
         let all_arrived = t.wait_until(t.now() + Span::secs(10), |t| waiting_commands(t) == all)?;
         t.expect(all_arrived, || {
             format!(
-                "the leader that was cut off has taken {} commands; it should be {all}",
+                "the leader that was cut off has accepted {} commands; it should be {all}",
                 waiting_commands(t)
             )
         })?;

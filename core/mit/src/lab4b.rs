@@ -1,6 +1,4 @@
 //! The tests of lab 4B since 2025: a replicated key/value service whose keys have versions, without snapshots.
-//!
-//! `t.interesting()` marks the moment at which the page opens the recorded run of a test.
 
 use super::generic::of;
 use super::harness::Try;
@@ -127,5 +125,5 @@ pub(super) fn fast_enough(t: &mut ServiceTester) -> Try<()> {
     t.expect(matches!(reply, Reply::Versioned(_, version) if version == puts), || {
         format!("after {puts} puts the key reads {reply:?}")
     })?;
-    t.expect(took <= limit, || format!("{puts} puts took {took}; {limit} are enough"))
+    t.expect(took <= limit, || format!("{puts} puts took {took}; the limit is {limit}"))
 }

@@ -2,7 +2,7 @@
 
 use super::harness::Try;
 use super::sharded::{ShardTester, Size};
-use super::{LIMIT, Program, Test};
+use super::{Program, TEST_TIMEOUT, Test};
 use alloc::format;
 use splitbrain::base::time::Span;
 use splitbrain::cluster::{Act, Kind};
@@ -165,7 +165,7 @@ pub(super) const TESTS: &[Test] = &[
 
 /// Tests that a controller saves the first configuration.
 fn first_configuration(t: &mut ShardTester) -> Try<()> {
-    t.finish(t.controller(0), LIMIT)?;
+    t.finish(t.controller(0), TEST_TIMEOUT)?;
     let saved = t.watch().sharding().and_then(|sharding| sharding.stored(CURRENT));
     t.expect(saved == Some(Configuration::FIRST), || "the first configuration is not in the store".into())
 }
@@ -327,7 +327,7 @@ fn replace_controller(t: &mut ShardTester, old: Old) -> Try<()> {
     let open = |t: &ShardTester| t.watch().sharding().and_then(|sharding| sharding.next());
     // On an unreliable network the controller may not have begun its next change yet.
     while open(t).is_none() || t.is_idle(first) {
-        t.expect(t.now().0 <= LIMIT.0, || "the controller has not saved a next configuration".into())?;
+        t.expect(t.now().0 <= TEST_TIMEOUT.0, || "the controller has not saved a next configuration".into())?;
         keep_changing(t, Span::millis(100))?;
     }
     let wanted = open(t);
@@ -336,14 +336,14 @@ fn replace_controller(t: &mut ShardTester, old: Old) -> Try<()> {
     t.interesting();
     t.start_group(1)?;
     t.renew(second)?;
-    t.finish(second, LIMIT)?;
+    t.finish(second, TEST_TIMEOUT)?;
     t.expect(Some(t.current()) == wanted, || "the new controller has not finished the open change".into())?;
     t.change(second, t.is_member(2).then_some(2))?;
     if old == Old::StaysAway {
         t.renew(first)?;
     }
     t.act(Fault::Heal)?;
-    t.finish(first, LIMIT)?;
+    t.finish(first, TEST_TIMEOUT)?;
     t.check_keys()
 }
 
@@ -368,7 +368,7 @@ fn rivals(t: &mut ShardTester) -> Try<()> {
             }
         }
     }
-    controllers.iter().try_for_each(|&controller| t.finish(controller, LIMIT))?;
+    controllers.iter().try_for_each(|&controller| t.finish(controller, TEST_TIMEOUT))?;
     t.check_keys()
 }
 
@@ -383,11 +383,11 @@ fn cut_off_in_join(t: &mut ShardTester) -> Try<()> {
     t.sleep(Span::secs(1))?;
     t.start_group(2)?;
     t.renew(second)?;
-    t.finish(second, LIMIT)?;
+    t.finish(second, TEST_TIMEOUT)?;
     t.expect(t.is_member(2), || "the new controller has not finished the join".into())?;
     t.interesting();
     t.act(Fault::Heal)?;
-    t.finish(first, LIMIT)?;
+    t.finish(first, TEST_TIMEOUT)?;
     t.sleep(Span::secs(1))?;
     t.check_keys()
 }

@@ -8,8 +8,8 @@
 //!
 //! A test passes if every condition of MIT's tests holds and if no check of [`splitbrain::check`] fails after any step. The
 //! additional checks are needed because MIT's tests alone miss a third of all broken Raft implementations. A run
-//! returns a [`Report`] and a script, which the page can open like any other script: the tester uses only actions that a
-//! script can contain.
+//! returns a [`Report`] and a saved run, which the page can open like any other: the tester uses only actions that a
+//! saved run can contain.
 //!
 //! # The network
 //!
@@ -138,6 +138,7 @@ mod lab5;
 pub mod own_service;
 mod jobs;
 mod lab1;
+mod compat;
 #[cfg(test)]
 mod tests;
 
@@ -147,7 +148,7 @@ pub use report::{Failure, Figures, Outcome, Report, Verdict};
 use alloc::string::String;
 use alloc::vec::Vec;
 use generic::Generic;
-use harness::{Lab, Stage, Try};
+use harness::{Harness, Lab, Try};
 use jobs::JobTester;
 use service::ServiceTester;
 use sharded::{ShardTester, Sharded};
@@ -165,7 +166,7 @@ const HEARTBEAT: Span = Span::millis(100);
 const ELECTION_TIMEOUT: (Span, Span) = (Span::millis(300), Span::millis(600));
 
 /// MIT's tester stops a test after this time.
-const LIMIT: Span = Span::secs(120);
+const TEST_TIMEOUT: Span = Span::secs(120);
 
 /// The labs and parts of labs, in order. The first seven are those of the years until 2023, the others are new since 2025.
 pub const ALL_SUITES: &[&str] =
@@ -187,14 +188,14 @@ pub struct Options {
 
 /// What a tester is given: the options, and the guest (a user's own Raft program) that the servers run, if any.
 #[derive(Clone, Copy)]
-pub(crate) struct Given<'a> {
+pub(crate) struct Setup<'a> {
     options: &'a Options,
     program: Option<&'a (config::Program, Guests)>,
 }
 
-impl<'a> From<&'a Options> for Given<'a> {
-    fn from(options: &'a Options) -> Given<'a> {
-        Given { options, program: None }
+impl<'a> From<&'a Options> for Setup<'a> {
+    fn from(options: &'a Options) -> Setup<'a> {
+        Setup { options, program: None }
     }
 }
 
@@ -347,11 +348,11 @@ impl Test {
         options: &Options,
         program: &(config::Program, Guests),
     ) -> Result<Outcome, String> {
-        self.run_with(seed, Given { options, program: Some(program) })
+        self.run_with(seed, Setup { options, program: Some(program) })
     }
 
     /// Creates the tester for this kind of test, and runs the test with it.
-    fn run_with(&self, seed: u64, options: Given<'_>) -> Result<Outcome, String> {
+    fn run_with(&self, seed: u64, options: Setup<'_>) -> Result<Outcome, String> {
         // Random numbers depend on the test's position in this list. What was added later is put last here, so that each seed
         // still gives the same run for the other tests.
         let places = with_servers().chain(lab1::TESTS).chain(labs_since_2025());
@@ -370,7 +371,7 @@ impl Test {
                 Ok(self.run_and_report(seed, tester, program))
             }
             Program::Shards { size, program } => {
-                let tester = Stage::open(size.config(), place, seed, options, Sharded::default())?;
+                let tester = Harness::open(size.config(), place, seed, options, Sharded::default())?;
                 Ok(self.run_and_report(seed, tester, program))
             }
             Program::Users { users, lab } => {
@@ -381,18 +382,19 @@ impl Test {
         }
     }
 
-    /// Runs the test's `program` and the final checks, and collects the report, the script and the history.
+    /// Runs the test's `program` and the final checks, and collects the report, the saved run and the history.
     fn run_and_report<L: Lab>(
         &self,
         seed: u64,
-        mut tester: Stage<L>,
-        program: impl FnOnce(&mut Stage<L>) -> Try<()>,
+        mut tester: Harness<L>,
+        program: impl FnOnce(&mut Harness<L>) -> Try<()>,
     ) -> Outcome {
         let result = tester.network(self.network).and_then(|()| program(&mut tester)).and_then(|()| {
             // The lab's final check, such as the linearizability of the clients' history.
-            tester.lab.judge().or_else(|why| tester.fail(|| why))?;
-            tester
-                .expect(tester.now().since(Time::ZERO) <= LIMIT, || "the test took longer than 120 s".into())
+            tester.lab.check_at_end().or_else(|why| tester.fail(|| why))?;
+            tester.expect(tester.now().since(Time::ZERO) <= TEST_TIMEOUT, || {
+                "the test took longer than 120 s".into()
+            })
         });
         // A wrong answer to a client is the first cause of whatever else a user's service has failed, unless a check has found one before.
         let result = match result {

@@ -1,7 +1,5 @@
 //! A user of locks: it takes two of them, and then again and again one that all users share. While it holds that one, it
 //! changes a key that must be empty while the lock is free.
-//!
-//! A *user* is a loop that runs in parallel with the test and calls operations through one client of the service.
 
 use super::harness::Try;
 use super::service::ServiceTester;

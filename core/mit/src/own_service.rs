@@ -1,10 +1,12 @@
 //! The tests for a user's own key/value service, whose servers and clerks take the places of ours.
 //!
-//! Besides MIT's tests there is one that MIT's labs do not have. In it three users work on the same key, and faults *strike* at the moments
+//! Besides MIT's tests there is one that MIT's labs do not have. In it three users work on the same key, and faults are injected at the moments
 //! at which a service most often goes wrong. Only what can happen in MIT's tests happens: messages are lost, links are cut and servers
 //! restart, but no request arrives twice or after its caller has given up.
 
+pub use super::compat::Form;
 use super::harness::{Try, id};
+
 use super::service::ServiceTester;
 use super::user::Work;
 use super::{Program, ServiceLab, Test};
@@ -16,9 +18,9 @@ use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::{Op, Service};
 use splitbrain::sim::{Fault, Flight, FlightAction, Gate};
 
-/// The form that a user's service has, which depends on the year and the lab.
+/// The variant of a user's service, which depends on the year and the lab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Form {
+pub enum ServiceVariant {
     /// Replicated, with `Get`, `Put` and `Append`: the course until 2024.
     Sessions,
     /// Replicated, with a version for each key: lab 4 since 2025.
@@ -27,29 +29,29 @@ pub enum Form {
     Single,
 }
 
-impl Form {
-    /// Returns MIT's tests that judge a service of this form.
+impl ServiceVariant {
+    /// Returns MIT's tests that apply to a service of this variant.
     pub fn tests(self) -> impl Iterator<Item = &'static Test> {
         let (suites, service): (&[&str], _) = match self {
-            Form::Sessions => (&["3A", "3B"], Service::Sessions),
-            Form::Versions => (&["4B", "4C"], Service::Versions),
-            Form::Single => (&["2"], Service::Versions),
+            ServiceVariant::Sessions => (&["3A", "3B"], Service::Sessions),
+            ServiceVariant::Versions => (&["4B", "4C"], Service::Versions),
+            ServiceVariant::Single => (&["2"], Service::Versions),
         };
-        // The other tests of lab 2 would judge our lock, or measure the memory of our server.
+        // The other tests of lab 2 would test our lock, or measure the memory of our server.
         let of_lab_2 = ["TestReliablePut", "TestPutConcurrentReliable", "TestUnreliableNet"];
         super::all().filter(move |test| {
             let has_service = matches!(test.program, Program::Service { lab, .. } | Program::Users { lab, .. } if lab.service == service);
-            has_service && suites.contains(&test.suite) && (self != Form::Single || of_lab_2.contains(&test.function))
+            has_service && suites.contains(&test.suite) && (self != ServiceVariant::Single || of_lab_2.contains(&test.function))
         })
     }
 
     /// Returns the test with faults at the worst moments for this seed. With two seeds of three, the servers are asked to take snapshots.
     pub fn worst_moments(self, seed: u64) -> Test {
-        let limit = (self != Form::Single && !seed.is_multiple_of(3)).then_some(1_000);
+        let limit = (self != ServiceVariant::Single && !seed.is_multiple_of(3)).then_some(1_000);
         let (lab, servers) = match self {
-            Form::Sessions => (ServiceLab::of("3B", limit), 3),
-            Form::Versions => (ServiceLab::of("4C", limit).versions(), 3),
-            Form::Single => (ServiceLab::of("2", limit).versions(), 1),
+            ServiceVariant::Sessions => (ServiceLab::of("3B", limit), 3),
+            ServiceVariant::Versions => (ServiceLab::of("4C", limit).versions(), 3),
+            ServiceVariant::Single => (ServiceLab::of("2", limit).versions(), 1),
         };
         lab.test("Faults at the worst moments", "WorstMoments", USERS as u16 + 1, worst_moments)
             .servers(servers)
@@ -62,20 +64,20 @@ const USERS: u32 = 3;
 /// The key on which all users work.
 const KEY: &str = "k";
 
-/// The number of strikes in one run.
-const STRIKES: u32 = 6;
+/// The number of injected faults in one run.
+const FAULTS: u32 = 6;
 
 /// Long enough for an election, and for the others to write enough for a snapshot.
 const A_WHILE: Span = Span::millis(1_800);
 
 /// How long the clients may wait for an answer while a majority is connected.
-const PATIENCE: Span = Span::secs(20);
+const PROGRESS_TIMEOUT: Span = Span::secs(20);
 
-/// Lets the users work while faults strike, and judges their history after each strike.
+/// Lets the users work while faults are injected, and checks their history after each fault.
 fn worst_moments(t: &mut ServiceTester) -> Try<()> {
     let has_versions = t.config().service == Service::Versions;
     t.begin_users(USERS, if has_versions { Work::Put(1) } else { Work::OneKey })?;
-    for _ in 0..STRIKES {
+    for _ in 0..FAULTS {
         let pause = Span::millis(300 + u64::from(t.draw(600)));
         t.sleep(pause)?;
         match if t.servers() == 1 { 0 } else { t.draw(11) } {
@@ -90,11 +92,13 @@ fn worst_moments(t: &mut ServiceTester) -> Try<()> {
         }
         heal(t)?;
         expect_progress(t)?;
-        t.judge_so_far()?;
+        t.check_so_far()?;
     }
     t.clients_stop = true;
-    let are_done = t.wait_until(t.now() + PATIENCE, ServiceTester::is_idle)?;
-    t.expect(are_done, || t.stalled(&format!("a client is not answered {PATIENCE} after the last fault")))?;
+    let are_done = t.wait_until(t.now() + PROGRESS_TIMEOUT, ServiceTester::is_idle)?;
+    t.expect(are_done, || {
+        t.stalled(&format!("a client is not answered {PROGRESS_TIMEOUT} after the last fault"))
+    })?;
     t.get(t.client(USERS), KEY).map(drop)
 }
 
@@ -102,9 +106,11 @@ fn worst_moments(t: &mut ServiceTester) -> Try<()> {
 fn expect_progress(t: &mut ServiceTester) -> Try<()> {
     // The answers that are on their way already prove nothing.
     let enough = t.figures().commits + u64::from(USERS) + 2;
-    let goes_on = t.wait_until(t.now() + PATIENCE, |t| t.figures().commits >= enough)?;
+    let goes_on = t.wait_until(t.now() + PROGRESS_TIMEOUT, |t| t.figures().commits >= enough)?;
     t.expect(goes_on, || {
-        t.stalled(&format!("a majority is connected, but hardly any operation is answered in {PATIENCE}"))
+        t.stalled(&format!(
+            "a majority is connected, but hardly any operation is answered in {PROGRESS_TIMEOUT}"
+        ))
     })
 }
 
@@ -203,13 +209,13 @@ fn let_two_new_leaders_take_one_index(t: &mut ServiceTester) -> Try<()> {
     (0..=USERS).try_for_each(|client| t.client_of(client, &[]).map(drop))?;
     t.shut_down_all()?;
     t.start_all()?;
-    t.wait_until(t.now() + PATIENCE, |t| t.leader().is_some())?;
+    t.wait_until(t.now() + PROGRESS_TIMEOUT, |t| t.leader().is_some())?;
     let Some(first) = t.leader() else { return Ok(()) };
     let others = t.cut_off(first)?;
     let user = t.draw(USERS);
     let answers = t.figures().commits;
     t.client_of(user, &others)?;
-    t.wait_until(t.now() + PATIENCE, |t| t.figures().commits > answers)?;
+    t.wait_until(t.now() + PROGRESS_TIMEOUT, |t| t.figures().commits > answers)?;
     let late = t.client_of((user + 1) % USERS, &[first])?;
     next_message(t, |_, from, to| from == late && to == id(first))?;
     t.sleep(Span::millis(15))

@@ -1,8 +1,5 @@
 //! The basic functions with which MIT's tests are written, such as [`Tester::one`] and [`Tester::check_one_leader`].
 //! Their time limits are MIT's, in virtual time.
-//!
-//! A server *delivers* a command when it hands it to its state machine as committed. Servers are numbered
-//! from 0. `stalled` adds to an error message which server is stuck.
 
 use super::agreement::{Look, One};
 use super::harness::Try;
@@ -128,7 +125,7 @@ impl Tester {
     pub(super) fn must_start(&mut self, server: usize, command: &str) -> Try<(Index, Term)> {
         match self.start(server, &command.into())? {
             Some(accepted) => Ok(accepted),
-            None => self.fail_stalled(&format!("S{} leads and did not take a command", server + 1)),
+            None => self.fail_stalled(&format!("S{} leads but did not accept a command", server + 1)),
         }
     }
 

@@ -1,8 +1,4 @@
 //! A user of the service with versions: it puts keys that others put too, and reads them.
-//!
-//! A *user* is a loop that runs in parallel with the test and calls operations through one client of the service.
-//!
-//! `clerk` is the node of that client. `thought` returns a short random pause.
 
 use super::harness::Try;
 use super::service::ServiceTester;
@@ -24,12 +20,12 @@ pub(super) struct Putter {
     key: usize,
     /// The reply to its last put; `None` before the first one.
     put_reply: Option<Reply>,
-    stage: Stage,
+    phase: Phase,
     pub(super) written: Written,
 }
 
 #[derive(Clone, Copy, Debug)]
-enum Stage {
+enum Phase {
     Paused,
     Putting,
     Reading,
@@ -39,23 +35,23 @@ impl Putter {
     /// Creates the user with the number `me`, which chooses among `keys` keys and assumes version 0 for each.
     pub(super) fn new(me: u32, keys: u32) -> Putter {
         let versions = vec![0; keys as usize];
-        Putter { me, versions, key: 0, put_reply: None, stage: Stage::Paused, written: Written::default() }
+        Putter { me, versions, key: 0, put_reply: None, phase: Phase::Paused, written: Written::default() }
     }
 
     /// Returns what the user does next in its cycle: put a random key, read it back, pause.
     pub(super) fn next(&mut self, tester: &mut ServiceTester, clerk: NodeId) -> Try<Next> {
-        match self.stage {
-            Stage::Paused if tester.clients_stop => Ok(Next::End),
-            Stage::Paused => {
+        match self.phase {
+            Phase::Paused if tester.clients_stop => Ok(Next::End),
+            Phase::Paused => {
                 self.key = tester.draw(self.versions.len() as u32) as usize;
                 Ok(self.begin_put(clerk))
             }
-            Stage::Putting => {
+            Phase::Putting => {
                 self.put_reply = tester.answer(clerk).cloned();
-                self.stage = Stage::Reading;
+                self.phase = Phase::Reading;
                 Ok(Next::Ask(Act::Get { client: clerk, key: key(self.key) }))
             }
-            Stage::Reading => {
+            Phase::Reading => {
                 self.check(tester, clerk)?;
                 match self.put_reply {
                     Some(Reply::Done) => self.written.done += 1,
@@ -63,7 +59,7 @@ impl Putter {
                     // Like MIT's users it tries again until the put takes effect, or may have.
                     _ => return Ok(self.begin_put(clerk)),
                 }
-                self.stage = Stage::Paused;
+                self.phase = Phase::Paused;
                 Ok(Next::Pause(thought(tester)))
             }
         }
@@ -71,7 +67,7 @@ impl Putter {
 
     /// Asks the client to put the chosen key at the version that the user knows.
     fn begin_put(&mut self, client: NodeId) -> Next {
-        self.stage = Stage::Putting;
+        self.phase = Phase::Putting;
         let version = self.versions[self.key];
         Next::Ask(Act::ask(client, Op::PutAt { key: key(self.key), value: self.text(), version }))
     }

@@ -90,7 +90,7 @@ pub struct Report {
 pub struct Outcome {
     /// The report.
     pub report: Report,
-    /// The run as a script. It opens at the moment of the failure, or at the most interesting moment of a test that passed.
+    /// The saved run. It opens at the moment of the failure, or at the most interesting moment of a test that passed.
     pub script: Script<Watch>,
     /// All operations of a service's clients, in the order in which they were called; empty in the tests of MapReduce and
     /// Raft.

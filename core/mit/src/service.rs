@@ -2,13 +2,11 @@
 //!
 //! A partition separates only servers: a client reaches every server on both sides, unless the test has connected it to some
 //! servers only ([`ServiceTester::client_of`]).
-//!
-//! A *user* is a loop that runs in parallel with the test and calls operations through one client of the service.
 
-use super::harness::{Lab, Stage, Try, id};
-use super::history::{History, Operation, first_wrong_answer, judge_history};
+use super::harness::{Harness, Lab, Try, id};
+use super::history::{History, Operation, check_history, first_wrong_answer};
 use super::user::{User, Work, Written};
-use super::{Given, LIMIT, ServiceLab, Test};
+use super::{ServiceLab, Setup, TEST_TIMEOUT, Test};
 use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::String;
@@ -23,10 +21,10 @@ use splitbrain::sim::timeline::Place;
 use splitbrain::sim::{Deed, Fault, Gate, World};
 
 /// A running test of a key/value service.
-pub(super) type ServiceTester = Stage<Clients>;
+pub(super) type ServiceTester = Harness<Clients>;
 
 /// A test fails after this many tries of one put. No other client writes that key, so a correct service needs only a few.
-pub(super) const MOST_TRIES: u32 = 100;
+pub(super) const MAX_PUT_TRIES: u32 = 100;
 
 /// What the tester records besides the simulated world.
 #[derive(Default)]
@@ -72,19 +70,19 @@ impl Lab for Clients {
     }
 
     /// Lets the partitioner or the user that is due first take its turn.
-    fn ask_client(stage: &mut ServiceTester) -> Try<()> {
-        let next = stage.lab.next_client();
-        if stage.lab.partitioner == next {
-            return stage.partition_at_random();
+    fn ask_client(harness: &mut ServiceTester) -> Try<()> {
+        let next = harness.lab.next_client();
+        if harness.lab.partitioner == next {
+            return harness.partition_at_random();
         }
-        let Some(index) = stage.lab.users.iter().position(|user| user.due == next) else { return Ok(()) };
-        let mut user = stage.lab.users.remove(index);
+        let Some(index) = harness.lab.users.iter().position(|user| user.due == next) else { return Ok(()) };
+        let mut user = harness.lab.users.remove(index);
         // `look` takes the user's next step, and needs the whole tester. So the user is out of the list meanwhile.
-        let goes_on = user.look(stage)?;
+        let goes_on = user.look(harness)?;
         if goes_on {
-            stage.lab.users.insert(index, user);
+            harness.lab.users.insert(index, user);
         } else {
-            stage.lab.written[user.me as usize] = user.written();
+            harness.lab.written[user.me as usize] = user.written();
         }
         Ok(())
     }
@@ -100,11 +98,11 @@ impl Lab for Clients {
     }
 
     /// Checks that the clients' history is linearizable. The error says why it is not.
-    fn judge(&self) -> Result<(), String> {
-        judge_history(&self.history, self.service)
+    fn check_at_end(&self) -> Result<(), String> {
+        check_history(&self.history, self.service)
     }
 
-    /// Judges the history of a user's own service, and explains its first wrong answer.
+    /// Checks the history of a user's own service, and explains its first wrong answer.
     fn first_wrong_answer(&self, config: &Config) -> Option<(String, (Place, u64))> {
         let (index, why) = first_wrong_answer(self.history.operations(), config)?;
         Some((why, *self.answered.get(&index)?))
@@ -124,7 +122,7 @@ impl ServiceTester {
         (clients, lab): (u16, ServiceLab),
         place: u64,
         seed: u64,
-        given: impl Into<Given<'a>>,
+        setup: impl Into<Setup<'a>>,
     ) -> Result<ServiceTester, String> {
         let ServiceLab { max_raft_state, service, .. } = lab;
         let config = Config {
@@ -135,7 +133,7 @@ impl ServiceTester {
             service,
             ..Config::default()
         };
-        Stage::open(config, place, seed, given.into(), Clients { service, ..Clients::default() })
+        Harness::open(config, place, seed, setup.into(), Clients { service, ..Clients::default() })
     }
 }
 
@@ -180,8 +178,8 @@ impl ServiceTester {
     }
 
     /// Fails the test if the history so far is not linearizable.
-    pub(super) fn judge_so_far(&self) -> Try<()> {
-        self.lab.judge().or_else(|why| self.fail(|| why))
+    pub(super) fn check_so_far(&self) -> Try<()> {
+        self.lab.check_at_end().or_else(|why| self.fail(|| why))
     }
 
     /// Returns true if all users have finished, and no client waits for an answer.
@@ -207,14 +205,14 @@ impl ServiceTester {
     /// Waits until a client's last operation has returned, but not longer than until `latest`. Returns true if it has
     /// returned.
     pub(super) fn returns_by(&mut self, client: NodeId, latest: Time) -> Try<bool> {
-        self.wait_until(latest, |stage| stage.answer(client).is_some())
+        self.wait_until(latest, |harness| harness.answer(client).is_some())
     }
 
     /// Runs an operation and returns its reply.
     pub(super) fn call(&mut self, client: NodeId, op: Op) -> Try<Reply> {
         let description = format!("{op:?}");
         self.begin(client, op)?;
-        self.returns_by(client, Time::ZERO + LIMIT)?;
+        self.returns_by(client, Time::ZERO + TEST_TIMEOUT)?;
         match self.answer(client).cloned() {
             Some(reply) => Ok(reply),
             None if self.has_own_service() => {
@@ -253,7 +251,7 @@ impl ServiceTester {
             return self.write(client, Op::Put { key: key.into(), value: value.into() });
         }
         // A user's clerk may return at once without doing anything, and then no time passes.
-        for _ in 0..MOST_TRIES {
+        for _ in 0..MAX_PUT_TRIES {
             let version = self.version(client, key.into())?;
             let put = Op::PutAt { key: key.into(), value: value.into(), version };
             // A put that was not confirmed may have been done nevertheless, so read the key before trying again.
@@ -261,7 +259,7 @@ impl ServiceTester {
                 return Ok(());
             }
         }
-        self.fail(|| format!("{} has put the key {key} {MOST_TRIES} times at the version that it read, and no put took effect", self.name(client)))
+        self.fail(|| format!("{} has put the key {key} {MAX_PUT_TRIES} times at the version that it read, and no put took effect", self.name(client)))
     }
 
     /// Returns `Some(true)` if the client holds the lock, `Some(false)` if it is still taking or releasing
@@ -341,7 +339,7 @@ impl ServiceTester {
 
     /// Waits until the partitioner has stopped.
     pub(super) fn join_partitioner(&mut self) -> Try<()> {
-        self.wait_until(Time::ZERO + LIMIT, |stage| stage.lab.partitioner.is_none()).map(drop)
+        self.wait_until(Time::ZERO + TEST_TIMEOUT, |harness| harness.lab.partitioner.is_none()).map(drop)
     }
 
     /// Makes a random partition: each server goes to one of two groups. All servers may go to the same group.

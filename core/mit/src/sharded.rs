@@ -3,9 +3,9 @@
 //! All groups and controllers exist from the beginning. MIT's tester makes a new controller where this one restarts one, and a new group
 //! where this one takes a group that has left. The first user writes and reads the test's keys; the others work in parallel with the test.
 
-use super::LIMIT;
-use super::harness::{Lab, Stage, Try};
-use super::history::{History, Operation, judge_history};
+use super::TEST_TIMEOUT;
+use super::harness::{Harness, Lab, Try};
+use super::history::{History, Operation, check_history};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -42,7 +42,7 @@ impl Size {
 }
 
 /// A running test of lab 5.
-pub(super) type ShardTester = Stage<Sharded>;
+pub(super) type ShardTester = Harness<Sharded>;
 
 /// What the tester of lab 5 remembers.
 #[derive(Default)]
@@ -77,8 +77,8 @@ impl Lab for Sharded {
         self.history.count()
     }
 
-    fn judge(&self) -> Result<(), String> {
-        judge_history(&self.history, Service::Versions)
+    fn check_at_end(&self) -> Result<(), String> {
+        check_history(&self.history, Service::Versions)
     }
 
     fn history(self) -> Vec<Operation> {
@@ -125,15 +125,10 @@ impl ShardTester {
         self.replicas(group).into_iter().filter_map(size).max().unwrap_or_default()
     }
 
-    /// Lets time pass until a condition is true. Fails with `what` did not happen, if that takes longer than `patience`.
-    pub(super) fn within(
-        &mut self,
-        patience: Span,
-        what: &str,
-        condition: impl Fn(&Self) -> bool,
-    ) -> Try<()> {
-        let happened = self.wait_until(self.now() + patience, condition)?;
-        self.expect(happened, || format!("{what} within {patience}"))
+    /// Lets time pass until a condition is true. Fails with `what` did not happen, if that takes longer than `timeout`.
+    pub(super) fn within(&mut self, timeout: Span, what: &str, condition: impl Fn(&Self) -> bool) -> Try<()> {
+        let happened = self.wait_until(self.now() + timeout, condition)?;
+        self.expect(happened, || format!("{what} within {timeout}"))
     }
 }
 
@@ -153,9 +148,9 @@ impl ShardTester {
     }
 
     /// Waits until a controller has nothing left to do.
-    pub(super) fn finish(&mut self, controller: NodeId, patience: Span) -> Try<()> {
+    pub(super) fn finish(&mut self, controller: NodeId, timeout: Span) -> Try<()> {
         self.settle()?;
-        self.within(patience, "a controller did not finish", |t| t.is_idle(controller))
+        self.within(timeout, "a controller did not finish", |t| t.is_idle(controller))
     }
 
     /// Asks a controller to let a group leave if it is a member, or else join. Does not wait.
@@ -168,7 +163,7 @@ impl ShardTester {
         groups.into_iter().try_for_each(|group| {
             let (number, was_member) = (self.current().number, self.is_member(group));
             self.toggle(controller, group)?;
-            self.finish(controller, LIMIT)?;
+            self.finish(controller, TEST_TIMEOUT)?;
             let is_changed = self.current().number == number + 1 && self.is_member(group) != was_member;
             self.expect(is_changed, || {
                 format!("group {group} has not joined or left in configuration {}", number + 1)
@@ -197,7 +192,7 @@ impl ShardTester {
         let user = self.nodes(Kind::User)[0];
         self.settle()?;
         self.act(Act::ask(user, op))?;
-        self.within(LIMIT, "an operation did not return", |t| t.reply(user).is_some())?;
+        self.within(TEST_TIMEOUT, "an operation did not return", |t| t.reply(user).is_some())?;
         Ok(self.reply(user).cloned())
     }
 
@@ -247,7 +242,9 @@ impl ShardTester {
         })?;
         self.start_group(group)?;
         let wanted = Reply::Versioned(value, 1);
-        self.within(LIMIT, "a restarted group did not return its key", |t| t.reply(client) == Some(&wanted))
+        self.within(TEST_TIMEOUT, "a restarted group did not return its key", |t| {
+            t.reply(client) == Some(&wanted)
+        })
     }
 
     /// Lets all users but the first get and put `keys` other keys while `meanwhile` runs, and for at least `span`.

@@ -1,13 +1,10 @@
 //! The tester of lab 2. It controls and observes a Raft cluster, and acts as the host of its servers.
-//!
-//! A server *delivers* a command when it hands it to its state machine as committed. Servers are numbered
-//! from 0. An `Act` is an action of the tester on the simulated world.
 
 use super::agreement::{Look, One};
 use super::churn::Churn;
 use super::delivery::Deliveries;
-use super::harness::{Lab, Stage, Try, id};
-use super::{Given, Test};
+use super::harness::{Harness, Lab, Try, id};
+use super::{Setup, Test};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec;
@@ -23,7 +20,7 @@ use splitbrain::protocols::raft::log::{Index, Term};
 use splitbrain::sim::{Cause, Deed, Fault, World};
 
 /// A running test of lab 2.
-pub(super) type Tester = Stage<Lab2>;
+pub(super) type Tester = Harness<Lab2>;
 
 /// What the tester records besides the simulated world.
 pub(super) struct Lab2 {
@@ -81,21 +78,21 @@ impl Lab for Lab2 {
     }
 
     /// Lets the client that is due first take its next step.
-    fn ask_client(stage: &mut Tester) -> Try<()> {
-        let clients = &mut stage.lab.clients;
+    fn ask_client(harness: &mut Tester) -> Try<()> {
+        let clients = &mut harness.lab.clients;
         let next = clients.iter().enumerate().map(|(place, &(due, _))| (due, place)).min();
         let Some((_, place)) = next else { return Ok(()) };
         let (_, mut client) = clients.remove(place);
         let next_turn = match &mut client {
-            Client::One(one) => match one.look(stage)? {
+            Client::One(one) => match one.look(harness)? {
                 Look::Again(at) => Some(at),
                 Look::Done(_) => None,
             },
-            Client::Churn(churn) => churn.look(stage)?,
+            Client::Churn(churn) => churn.look(harness)?,
         };
         match (next_turn, client) {
-            (Some(at), client) => stage.lab.clients.insert(place, (at, client)),
-            (None, Client::Churn(churn)) => stage.lab.seen_by_clients.extend(churn.seen()),
+            (Some(at), client) => harness.lab.clients.insert(place, (at, client)),
+            (None, Client::Churn(churn)) => harness.lab.seen_by_clients.extend(churn.seen()),
             (None, Client::One(_)) => {}
         }
         Ok(())
@@ -119,7 +116,7 @@ impl Tester {
         snapshots: bool,
         place: u64,
         seed: u64,
-        given: impl Into<Given<'a>>,
+        setup: impl Into<Setup<'a>>,
     ) -> Result<Tester, String> {
         let config = Config {
             servers: test.servers,
@@ -140,7 +137,7 @@ impl Tester {
             snapshots,
             due: Vec::new(),
         };
-        Stage::open(config, place, seed, given.into(), lab)
+        Harness::open(config, place, seed, setup.into(), lab)
     }
 
     /// Returns a random server.
@@ -151,7 +148,7 @@ impl Tester {
     /// Returns a random number as a command. It is different each time.
     pub(super) fn random_command(&mut self) -> Text {
         // 63 bits, as in MIT's tests.
-        format!("{}", self.next_chance().draw() >> 1).into()
+        format!("{}", self.next_rng().draw() >> 1).into()
     }
 }
 

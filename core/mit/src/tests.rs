@@ -110,7 +110,7 @@ fn a_leader_that_is_cut_off_goes_on_leading_its_term_and_the_tester_counts_the_l
 }
 
 #[test]
-fn whoever_restarts_delivers_everything_again_and_that_counts_once() {
+fn a_restarted_server_delivers_everything_again_and_that_counts_once() {
     let (mut tester, leader) = led();
     for command in ["1", "2", "3"] {
         tester.one(command, 3, false).unwrap();
@@ -144,7 +144,10 @@ fn a_client_of_some_servers_waits_for_as_long_as_the_test_lasts_if_none_of_them_
     let (mut tester, leader) = served();
     let client = tester.client_of(1, &[(leader + 1) % 5]).unwrap();
     let failure = tester.get(client, "x").unwrap_err();
-    assert!(failure.why.contains("has not returned") && failure.at == Time::ZERO + LIMIT, "{failure:?}");
+    assert!(
+        failure.why.contains("has not returned") && failure.at == Time::ZERO + TEST_TIMEOUT,
+        "{failure:?}"
+    );
 }
 
 #[test]

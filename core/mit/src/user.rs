@@ -121,7 +121,7 @@ impl User {
 pub(super) fn thought(tester: &mut ServiceTester) -> Span {
     // A user's own service takes about a hundred times as much real time for an operation as ours.
     let users = tester.users() * if tester.has_own_service() { 5 } else { 1 };
-    tester.next_chance().within((Span::millis(users), Span::millis(5 * users)))
+    tester.next_rng().within((Span::millis(users), Span::millis(5 * users)))
 }
 
 /// Returns the key with this number, named as in MIT's tests.

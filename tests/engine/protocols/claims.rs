@@ -59,12 +59,12 @@ fn each_claim_breaks_by_itself_and_one_with_a_mistake_does_not_hold() {
     assert_eq!(broken.len(), 3, "{broken:?}");
     assert!(
         broken[0]
-            .ends_with("line 5: a claim returns true or false, not [true, true, true]: add .every(Boolean)"),
+            .ends_with("line 5: a property must return true or false, not [true, true, true]: add .every(Boolean)"),
         "{broken:?}"
     );
     assert!(
         broken[1].ends_with(
-            "line 6: state.a differs from node to node: in a claim, write everywhere(() => state.a)"
+            "line 6: state.a differs from node to node: in a property, write everywhere(() => state.a)"
         ),
         "{broken:?}"
     );

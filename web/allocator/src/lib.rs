@@ -14,7 +14,7 @@ use core::ptr;
 const GRAIN: usize = 8;
 
 /// The size of the largest block that is kept in a list. Larger ones are left to the other allocator.
-const LARGEST: usize = 512;
+const MAX_BLOCK_BYTES: usize = 512;
 
 /// An empty list is refilled with blocks of about this many bytes together.
 const REFILL: usize = 8192;
@@ -23,7 +23,7 @@ const REFILL: usize = 8192;
 pub struct FreeLists<A> {
     general: A,
     /// The first free block of each size, or null. A free block begins with the address of the next one.
-    first: [Cell<*mut u8>; LARGEST / GRAIN + 1],
+    first: [Cell<*mut u8>; MAX_BLOCK_BYTES / GRAIN + 1],
 }
 
 // SAFETY: WebAssembly without atomics has only one thread.
@@ -33,7 +33,7 @@ unsafe impl<A> Sync for FreeLists<A> {}
 /// Returns the size of a layout in grains, which is the number of its list; none if no list has such blocks.
 #[inline]
 fn size_in_grains(layout: Layout) -> Option<usize> {
-    (layout.size() <= LARGEST && layout.align() <= GRAIN).then(|| layout.size().div_ceil(GRAIN))
+    (layout.size() <= MAX_BLOCK_BYTES && layout.align() <= GRAIN).then(|| layout.size().div_ceil(GRAIN))
 }
 
 impl<A: GlobalAlloc> FreeLists<A> {
@@ -127,7 +127,7 @@ mod tests {
         };
         let mut used: Vec<(*mut u8, Layout, u8)> = Vec::new();
         for turn in 0..50_000 {
-            let size = 1 + below(2 * LARGEST);
+            let size = 1 + below(2 * MAX_BLOCK_BYTES);
             // SAFETY: each block is used with its own layout, and is filled before it is read.
             unsafe {
                 let holds = |block, size, byte| {

@@ -6,7 +6,7 @@ use splitbrain::cluster::config;
 use splitbrain::protocols::kv::Guests;
 use splitbrain::protocols::raft::guest::machines::{Instance, Machine, Saved};
 use splitbrain::protocols::raft::guest::{GuestOptions, Program};
-use splitbrain_mit::own_service::Form;
+use splitbrain_mit::own_service::ServiceVariant;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsError;
@@ -113,11 +113,11 @@ pub(crate) fn named_guest(name: String) -> Result<(config::Program, Guests), JsE
 }
 
 /// Returns the form of the key/value service that the registered program is; none if it is only a Raft, or if there is no program.
-pub(crate) fn service_form() -> Option<Form> {
+pub(crate) fn service_form() -> Option<ServiceVariant> {
     match PROGRAM.with_borrow(Option::clone)?.1.service()?.as_str() {
-        "sessions" => Some(Form::Sessions),
-        "versions" => Some(Form::Versions),
-        "single" => Some(Form::Single),
+        "sessions" => Some(ServiceVariant::Sessions),
+        "versions" => Some(ServiceVariant::Versions),
+        "single" => Some(ServiceVariant::Single),
         _ => None,
     }
 }

@@ -78,7 +78,7 @@ impl ServerLogs {
     /// # Errors
     /// If a line of the lesson is wrong. Nothing changes then.
     pub fn teach(&mut self, lesson: &str) -> Result<(), JsError> {
-        self.logs.teach(lesson).map_err(|why| JsError::new(&why))
+        self.logs.set_patterns(lesson).map_err(|why| JsError::new(&why))
     }
 
     /// Reads about so many bytes more. Returns the share that is done, which is 1 only when all is read and judged.
@@ -154,7 +154,7 @@ impl ServerLogs {
 
     /// Tells a fact of the chosen part in one sentence. Returns an empty text if there is no such fact.
     pub fn tell(&self, fact: usize) -> String {
-        self.logs.part().tell(fact)
+        self.logs.part().describe(fact)
     }
 
     /// Returns up to `count` lines of a file, beginning with the line `from`. Lines count from 1.
@@ -192,7 +192,7 @@ impl ServerLogs {
         #[wasm_bindgen(unchecked_param_type = "(string | null)[]")] fields: Vec<JsValue>,
     ) -> Result<String, JsError> {
         let fields: Vec<Option<String>> = fields.iter().map(JsValue::as_string).collect();
-        self.logs.lesson_line(sentence, meaning, &fields).map_err(|why| JsError::new(&why))
+        self.logs.pattern_line(sentence, meaning, &fields).map_err(|why| JsError::new(&why))
     }
 }
 

@@ -81,7 +81,7 @@ pub fn tests() -> Result<JsValue, JsError> {
 /// None that a caller could cause.
 #[wasm_bindgen(js_name = serviceTests, unchecked_return_type = "LabTest[]")]
 pub fn service_tests() -> Result<JsValue, JsError> {
-    list(crate::guest::service_form().into_iter().flat_map(mit::own_service::Form::tests))
+    list(crate::guest::service_form().into_iter().flat_map(mit::own_service::ServiceVariant::tests))
 }
 
 /// Converts tests to the entries of the page's list.

@@ -67,5 +67,5 @@ pub(crate) fn explain_syntax(text: &str, line: &str) -> Option<String> {
 }
 
 /// The message of the error that `Math.random` throws.
-pub(crate) const CHANCE: &str = "there is no chance here: every attempt at a task must give the same answer; \
+pub(crate) const RANDOM: &str = "there is no chance here: every attempt at a task must give the same answer; \
     a number that looks random can be made of the key";

@@ -3,10 +3,6 @@
 //! At the end of a call, the first record or group is processed a second time in the same engine. A program that keeps state
 //! between its functions' calls then gives a different answer, and gets an error that explains the problem. Otherwise the
 //! output of the job could differ from run to run.
-//!
-//! A *call* is one request of MapReduce, such as to map a list of records. A *record* is a key and a value of the input, and a *group* is a
-//! key with all its values. The *ledger* collects the pairs and counts that the program gives out, and its *meter* enforces the limits.
-//! `Judged` is a result whose error is a failure of the program.
 
 use std::rc::Rc;
 
@@ -17,7 +13,7 @@ use crate::failure::{failure, of_limit, shown};
 use crate::ledger::Ledger;
 use crate::limits::{Limits, WEIGHT_OF_A_TEXT};
 use crate::meter::{Limit, Meter};
-use crate::program::{Functions, Judged, Program};
+use crate::program::{Functions, Program, ProgramResult};
 use crate::sandbox::engine;
 
 /// Loads the program `code` into a new JavaScript engine, and answers `call` with it, within limits that grow with the input.
@@ -40,7 +36,7 @@ struct Session<'a, 'js> {
 
 impl<'js> Session<'_, 'js> {
     /// Runs the function of the program that a call names, and collects its results and counters.
-    fn answer(&self, functions: &Functions<'js>, call: &Call<'_>) -> Judged<Answer> {
+    fn answer(&self, functions: &Functions<'js>, call: &Call<'_>) -> ProgramResult<Answer> {
         let mut answer = Answer::default();
         match call {
             // A check only loads the program, and reports which of the optional functions it defines.
@@ -72,7 +68,7 @@ impl<'js> Session<'_, 'js> {
         records: &[(&str, &str)],
         skipping: bool,
         answer: &mut Answer,
-    ) -> Judged<()> {
+    ) -> ProgramResult<()> {
         let emit = self.program.emit()?;
         // Maps one record. If that fails, removes what it has emitted and counted.
         let map_record = |&(key, value): &(&str, &str)| {
@@ -110,7 +106,7 @@ impl<'js> Session<'_, 'js> {
         keys: &[&str],
         reduces: u32,
         answer: &mut Answer,
-    ) -> Judged<()> {
+    ) -> ProgramResult<()> {
         // Returns the number of the reduce task for one key.
         let partition_key = |key: &&str| {
             let returned = self.program.call("partition", partition, (*key, reduces))?;
@@ -145,7 +141,7 @@ impl<'js> Session<'_, 'js> {
         groups: &[(&str, Vec<&str>)],
         skipping: bool,
         answer: &mut Answer,
-    ) -> Judged<()> {
+    ) -> ProgramResult<()> {
         // Returns the result for one group as text, and charges it to the limit on output.
         let process_group = |(key, values): &(&str, Vec<&str>)| {
             let values = self.program.list(values)?;
@@ -175,16 +171,16 @@ impl<'js> Session<'_, 'js> {
     /// it, returns that failure; with `skipping`, a failure that this record alone caused is listed in `answer` and gives none.
     fn finish_item<T>(
         &self,
-        outcome: Judged<T>,
+        outcome: ProgramResult<T>,
         index: u32,
         skipping: bool,
         answer: &mut Answer,
-    ) -> Judged<Option<T>> {
+    ) -> ProgramResult<Option<T>> {
         match outcome {
             Ok(result) => {
-                // `keep` adds this record's counts to the totals. `passed` names an exceeded limit, here that on the number of counters.
+                // `keep` adds this record's counts to the totals. `exceeded` names an exceeded limit, here that on the number of counters.
                 self.ledger.keep();
-                if self.ledger.meter.passed().is_some() {
+                if self.ledger.meter.exceeded().is_some() {
                     return Err(Failure { record: Some(index), ..of_limit(Limit::Counters) });
                 }
                 Ok(Some(result))
@@ -206,9 +202,9 @@ impl<'js> Session<'_, 'js> {
         name: &str,
         key: &str,
         answer: &Answer,
-        outcome: Judged<T>,
+        outcome: ProgramResult<T>,
         is_same: impl FnOnce(T, &Answer) -> bool,
-    ) -> Judged<()> {
+    ) -> ProgramResult<()> {
         // If the first record was left out because it failed, it must fail the second time too.
         let was_left_out = answer.skipped.first() == Some(&0);
         let same = match outcome {
@@ -229,6 +225,6 @@ impl<'js> Session<'_, 'js> {
 }
 
 /// Returns an optional function of the program, or the failure that it is missing.
-fn required<'a, 'js>(name: &str, function: &'a Option<Function<'js>>) -> Judged<&'a Function<'js>> {
+fn required<'a, 'js>(name: &str, function: &'a Option<Function<'js>>) -> ProgramResult<&'a Function<'js>> {
     function.as_ref().ok_or_else(|| failure(FailureKind::Program, format!("the function {name} is missing")))
 }

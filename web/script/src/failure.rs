@@ -4,7 +4,7 @@ use splitbrain::protocols::mapreduce::script::{Failure, FailureKind};
 
 use crate::absent;
 use crate::ledger::Ledger;
-use crate::limits::{COUNTER_NAME, COUNTERS, MESSAGE};
+use crate::limits::{MAX_COUNTER_NAME_BYTES, MAX_COUNTERS, MAX_MESSAGE_BYTES};
 use crate::meter::Limit;
 
 /// The file name of the program in the engine. It appears in every stack trace.
@@ -36,7 +36,7 @@ pub(crate) fn of_limit(limit: Limit) -> Failure {
         Limit::Counters => failure(
             FailureKind::Output,
             format!(
-                "it counted too many things: at most {COUNTERS} names of at most {COUNTER_NAME} bytes; a count of each word is for emit"
+                "it counted too many things: at most {MAX_COUNTERS} names of at most {MAX_COUNTER_NAME_BYTES} bytes; a count of each word is for emit"
             ),
         ),
     }
@@ -45,31 +45,31 @@ pub(crate) fn of_limit(limit: Limit) -> Failure {
 /// Returns the failure for an exception in the program `code`, with its line and column, from the exception's text and stack trace.
 /// `ledger` tells whether this crate threw it, because a function such as `emit` was used wrongly.
 pub(crate) fn of_thrown(code: &str, ledger: &Ledger, text: &str, stack: &str) -> Failure {
-    let place = place(stack).map(|(line, column)| (line, utf16_column(code, line, column)));
+    let position = position(stack).map(|(line, column)| (line, utf16_column(code, line, column)));
     // The text has the form `TypeError: message`. A message of this crate is shown without the class.
     let our_message =
         text.split_once(": ").map(|(_, message)| message).filter(|message| ledger.is_complaint(message));
-    // `Wrong` is the misuse of a function, and `Thrown` any other exception. `absent` adds why a name such as `Date` is missing here.
+    // `Wrong` is a wrong use of a function, and `Thrown` any other exception. `absent` adds why a name such as `Date` is missing here.
     let (kind, message) = match our_message {
         Some(message) => (FailureKind::Wrong, message.to_string()),
         None => (FailureKind::Thrown, absent::explain(text).unwrap_or_else(|| text.to_string())),
     };
-    let line = place.and_then(|(line, _)| code.lines().nth(line as usize - 1)).unwrap_or_default();
+    let line = position.and_then(|(line, _)| code.lines().nth(line as usize - 1)).unwrap_or_default();
     let message = match text.starts_with("SyntaxError: ") {
         true => absent::explain_syntax(text, line).unwrap_or(message),
         false => message,
     };
-    let message = shortened(&message, MESSAGE);
+    let message = shortened(&message, MAX_MESSAGE_BYTES);
     Failure {
-        line: place.map(|(line, _)| line),
-        column: place.map(|(_, column)| column),
+        line: position.map(|(line, _)| line),
+        column: position.map(|(_, column)| column),
         ..failure(kind, message)
     }
 }
 
 /// Returns the line and the column of the first position in a stack trace that is in the user's program; none if there is none. Such a
 /// position looks like `at f (program:3:14)` or `at program:3:14`.
-pub(crate) fn place(stack: &str) -> Option<(u32, u32)> {
+pub(crate) fn position(stack: &str) -> Option<(u32, u32)> {
     stack.lines().find_map(|line| {
         let line = line.trim().trim_end_matches(')');
         let (rest, column) = line.rsplit_once(':')?;

@@ -2,20 +2,17 @@
 //!
 //! The output for the current record is kept apart until the record is done. If the record is then left out, its output can be
 //! removed.
-//!
-//! A *record* is one item of input for the program. The *meter* counts what the program uses, and remembers if it has exceeded a limit.
-//! To *pass* a limit is to exceed it. A *complaint* is an error message that this crate throws to the program.
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::mem;
 use std::rc::Rc;
 
-use crate::limits::{COUNTER_NAME, COUNTERS, WEIGHT_OF_A_TEXT};
+use crate::limits::{MAX_COUNTER_NAME_BYTES, MAX_COUNTERS, WEIGHT_OF_A_TEXT};
 use crate::meter::{Limit, Meter};
 
 /// The largest integer up to which JavaScript and JSON are exact.
-const LARGEST: u64 = (1 << 53) - 1;
+const MAX_SAFE_INTEGER: u64 = (1 << 53) - 1;
 
 pub(crate) struct Ledger {
     pub(crate) meter: Rc<Meter>,
@@ -81,15 +78,15 @@ impl Ledger {
     /// or on the length of their names.
     pub(crate) fn count(&self, name: &str, by: u64) -> bool {
         let mut counts = self.counts.borrow_mut();
-        let full = counts.len() == COUNTERS;
+        let full = counts.len() == MAX_COUNTERS;
         match counts.get_mut(name) {
-            Some(count) => *count = (*count + by).min(LARGEST),
-            None if full || name.len() > COUNTER_NAME => self.meter.pass(Limit::Counters),
+            Some(count) => *count = (*count + by).min(MAX_SAFE_INTEGER),
+            None if full || name.len() > MAX_COUNTER_NAME_BYTES => self.meter.exceed(Limit::Counters),
             None => {
                 counts.insert(name.to_string(), by);
             }
         }
-        self.meter.passed().is_none()
+        self.meter.exceeded().is_none()
     }
 
     /// Accepts the current record's counts: moves them into the counters of the finished records. Tells the meter if there are then too
@@ -98,10 +95,10 @@ impl Ledger {
         let mut counters = self.counters.borrow_mut();
         for (name, by) in mem::take(&mut *self.counts.borrow_mut()) {
             let count = counters.entry(name).or_default();
-            *count = (*count + by).min(LARGEST);
+            *count = (*count + by).min(MAX_SAFE_INTEGER);
         }
-        if counters.len() > COUNTERS {
-            self.meter.pass(Limit::Counters);
+        if counters.len() > MAX_COUNTERS {
+            self.meter.exceed(Limit::Counters);
         }
     }
 

@@ -1,5 +1,5 @@
 //! Runs *map* and *reduce* functions that users write in JavaScript. The interpreter is QuickJS, natively and in WebAssembly.
-//! It also runs their models for the judge of histories; see [`Model`]. And it runs their protocols; see [`Protocols`].
+//! It also runs their models for the linearizability checker; see [`Model`]. And it runs their protocols; see [`Protocols`].
 //!
 //! A program depends only on its input: it has no clock, no random numbers and no network, and everything it uses is limited.
 //! So a call always has the same answer, and MapReduce needs that to repeat tasks (§3.3). The modules are in reading order:
@@ -13,6 +13,9 @@
 //!
 //! So a program may run much longer than its steps suggest. A caller that needs a strict time limit must be able to stop the
 //! thread, as a page can terminate a worker.
+//!
+//! The error of a handler or of a MapReduce task is an effect of its node, so its message is part of the run's fingerprint. Rewording such a
+//! message makes saved runs replay differently. Errors of loading a protocol, of properties and of models can be reworded.
 
 mod limits;
 mod meter;

@@ -2,8 +2,6 @@
 //!
 //! The limits on steps and output have exactly the same effect on every target. The limits on memory and stack do not, because
 //! pointers and stack frames differ in size.
-//!
-//! A *call* is one request to a MapReduce program, such as to map a list of records or to reduce a list of groups.
 
 use splitbrain::protocols::mapreduce::script::Call;
 
@@ -43,7 +41,7 @@ const OUTPUT_A_BYTE: usize = 64;
 
 /// The upper limit on memory and on output, for any size of input. A WebAssembly module has 4 GiB for everything, and it traps
 /// if that is used up.
-const MOST: usize = 1 << 30;
+const MAX_BYTES: usize = 1 << 30;
 
 /// The size of a text besides its bytes, so that empty texts are not free. This is about the memory that a text needs.
 pub(crate) const WEIGHT_OF_A_TEXT: usize = 24;
@@ -73,13 +71,11 @@ pub(crate) const STACK_TO_PROMISE: usize = 8 << 10;
 pub(crate) const STACK_TO_NOTE: usize = 32 << 10;
 
 /// The largest number of counters. People read them, so there is no use for more.
-pub(crate) const COUNTERS: usize = 1_000;
+pub(crate) const MAX_COUNTERS: usize = 1_000;
 
-/// The longest name of a counter, in bytes.
-pub(crate) const COUNTER_NAME: usize = 100;
+pub(crate) const MAX_COUNTER_NAME_BYTES: usize = 100;
 
-/// The longest error message that is kept, in bytes.
-pub(crate) const MESSAGE: usize = 1_000;
+pub(crate) const MAX_MESSAGE_BYTES: usize = 1_000;
 
 /// The limits of one call.
 #[derive(Clone, Copy, Debug)]
@@ -95,8 +91,8 @@ impl Limits {
         let input_bytes = code.len() + input_bytes(call);
         Limits {
             steps: STEPS.saturating_add(STEPS_A_BYTE.saturating_mul(input_bytes as u64)),
-            memory: MEMORY.saturating_add(MEMORY_A_BYTE.saturating_mul(input_bytes)).min(MOST),
-            output: OUTPUT.saturating_add(OUTPUT_A_BYTE.saturating_mul(input_bytes)).min(MOST),
+            memory: MEMORY.saturating_add(MEMORY_A_BYTE.saturating_mul(input_bytes)).min(MAX_BYTES),
+            output: OUTPUT.saturating_add(OUTPUT_A_BYTE.saturating_mul(input_bytes)).min(MAX_BYTES),
         }
     }
 }

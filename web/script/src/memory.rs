@@ -2,9 +2,6 @@
 //!
 //! The engine has a memory limit of its own, but a program can catch its error and continue with an answer that depends on the
 //! target. This allocator records in the meter that memory ran out, so that the call fails.
-//!
-//! The *meter* keeps the bytes that a program may still allocate, and remembers if it has exceeded a limit. To *pass* a limit is to exceed
-//! it.
 #![allow(unsafe_code)] // QuickJS is written in C, and its allocator returns raw pointers.
 
 use std::rc::Rc;
@@ -37,7 +34,7 @@ impl Counted {
         if block.is_null() {
             // The machine has less memory than the limit allows.
             self.0.free(bytes);
-            self.0.pass(Limit::Memory);
+            self.0.exceed(Limit::Memory);
         }
         block
     }
@@ -93,8 +90,8 @@ mod tests {
         let meter = Rc::new(Meter::new(Limits { steps: 0, memory: usize::MAX, output: 0 }));
         let mut memory = Counted(Rc::clone(&meter));
         assert!(!memory.alloc(8).is_null());
-        assert_eq!(meter.passed(), None);
+        assert_eq!(meter.exceeded(), None);
         assert!(memory.alloc(TOO_MUCH - 1).is_null());
-        assert_eq!(meter.passed(), Some(Limit::Memory));
+        assert_eq!(meter.exceeded(), Some(Limit::Memory));
     }
 }

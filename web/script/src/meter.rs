@@ -1,16 +1,12 @@
-//! Counts what a call uses, and remembers which limit it passed first.
+//! Counts what a call uses, and remembers which limit it exceeded first.
 //!
-//! A passed limit stays passed. A program may catch the error that reports it, but the next tick ends the program anyway, and
+//! An exceeded limit stays exceeded. A program may catch the error that reports it, but the next tick ends the program anyway, and
 //! the call fails.
-//!
-//! To *pass* a limit is to exceed it. A *call* is one use of a user's program in the JavaScript engine. A *step* is the engine's unit of
-//! work, and a *tick* is its interrupt after every `STEPS_A_TICK` steps.
 
 use std::cell::Cell;
 
 use crate::limits::{Limits, STACK, STACK_TO_PROMISE, STACK_WITHIN, STEPS_A_TICK};
 
-/// The kinds of limits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Limit {
     Steps,
@@ -23,7 +19,7 @@ pub(crate) enum Limit {
 /// The steps, and the bytes of memory and output, that a call has left.
 #[derive(Debug)]
 pub(crate) struct Meter {
-    passed: Cell<Option<Limit>>,
+    exceeded: Cell<Option<Limit>>,
     steps: Cell<u64>,
     memory: Cell<usize>,
     output: Cell<usize>,
@@ -35,7 +31,7 @@ impl Meter {
     /// Creates a meter with all of `limits` left. The depth of the stack is measured from here.
     pub(crate) fn new(limits: Limits) -> Self {
         Meter {
-            passed: Cell::new(None),
+            exceeded: Cell::new(None),
             steps: Cell::new(limits.steps),
             memory: Cell::new(limits.memory),
             output: Cell::new(limits.output),
@@ -44,14 +40,14 @@ impl Meter {
     }
 
     /// Returns the limit that was exceeded first; none if the program has kept all limits.
-    pub(crate) fn passed(&self) -> Option<Limit> {
-        self.passed.get()
+    pub(crate) fn exceeded(&self) -> Option<Limit> {
+        self.exceeded.get()
     }
 
     /// Records that a limit was exceeded, unless another was exceeded before.
-    pub(crate) fn pass(&self, limit: Limit) {
-        if self.passed.get().is_none() {
-            self.passed.set(Some(limit));
+    pub(crate) fn exceed(&self, limit: Limit) {
+        if self.exceeded.get().is_none() {
+            self.exceeded.set(Some(limit));
         }
     }
 
@@ -76,18 +72,18 @@ impl Meter {
     pub(crate) fn charge(&self, steps: u64) -> bool {
         match self.steps.get().checked_sub(steps) {
             Some(left) => self.steps.set(left),
-            None => self.pass(Limit::Steps),
+            None => self.exceed(Limit::Steps),
         }
-        self.passed.get().is_none()
+        self.exceeded.get().is_none()
     }
 
     /// Charges for this many bytes of output. Returns true if the program may continue.
     pub(crate) fn put_out(&self, bytes: usize) -> bool {
         match self.output.get().checked_sub(bytes) {
             Some(left) => self.output.set(left),
-            None => self.pass(Limit::Output),
+            None => self.exceed(Limit::Output),
         }
-        self.passed.get().is_none()
+        self.exceeded.get().is_none()
     }
 
     /// Gives output back that was charged for a record that is left out.
@@ -100,7 +96,7 @@ impl Meter {
         match self.memory.get().checked_sub(bytes) {
             Some(left) => self.memory.set(left),
             None => {
-                self.pass(Limit::Memory);
+                self.exceed(Limit::Memory);
                 return false;
             }
         }
@@ -130,9 +126,9 @@ impl Meter {
 
     /// Records the stack limit as exceeded if less than `STACK_TO_PROMISE` bytes are left. Call it when a promise is created, because an
     /// overflow in an asynchronous function would vanish in its promise.
-    pub(crate) fn look_down(&self) {
+    pub(crate) fn check_stack(&self) {
         if self.depth() > STACK - STACK_TO_PROMISE {
-            self.pass(Limit::Stack);
+            self.exceed(Limit::Stack);
         }
     }
 

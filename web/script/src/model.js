@@ -8,7 +8,7 @@
   const written = (state) => {
     const json = write(state);
     if (json === undefined)
-      throw "a state is made of null, finite numbers, texts, true, false, lists and plain objects: no undefined, NaN, Set or Map";
+      throw "a state is made of null, finite numbers, strings, true, false, lists and plain objects: no undefined, NaN, Set or Map";
     return json;
   };
   return {

@@ -1,8 +1,5 @@
-//! A user's model for the judge of histories. A search calls it millions of times, so it keeps one engine. Each call has the full
+//! A user's model for the linearizability checker. A search calls it millions of times, so it keeps one engine. Each call has the full
 //! limit of steps.
-//!
-//! A *model* is JavaScript that says how an object such as a queue behaves: which answers are possible in a state, and which state follows.
-//! The judge uses it to check that a history of operations is linearizable.
 
 use std::rc::Rc;
 
@@ -13,7 +10,7 @@ use crate::failure::{failure, of_limit, of_thrown};
 use crate::ledger::Ledger;
 use crate::limits::Limits;
 use crate::meter::{Limit, Meter};
-use crate::sandbox::{engine, furnish, program, script};
+use crate::sandbox::{engine, prepare_globals, program, script};
 
 const DRIVER: &str = include_str!("model.js");
 
@@ -24,7 +21,7 @@ pub struct Model {
     driver: Persistent<Object<'static>>,
     describe_exception: Persistent<Function<'static>>,
     engine: Context,
-    /// Its `meter` counts the engine's steps and memory, and records a limit that was exceeded (*passed*).
+    /// Its `meter` counts the engine's steps and memory, and records a limit that was exceeded.
     ledger: Rc<Ledger>,
     code: String,
 }
@@ -39,16 +36,19 @@ impl Model {
         let engine = engine(&meter).map_err(out_of_memory)?;
         let ledger = Rc::new(Ledger::new(meter));
         let (driver, describe_exception) = engine.with(|ctx| {
-            // `furnish` prepares the globals, and returns helpers: `write` makes JSON of plain data, and `tell` describes an exception.
-            let helpers = furnish(&ctx, &ledger).map_err(out_of_memory)?;
+            // `prepare_globals` prepares the globals, and returns helpers: `write` makes JSON of plain data, and `describe_exception` describes an exception.
+            let helpers = prepare_globals(&ctx, &ledger).map_err(out_of_memory)?;
             // `within` leaves only a small stack, so that parsing deeply nested code fails safely.
             let driver = ledger.meter.within(|| {
                 ctx.eval_with_options::<Value, _>(code, program())?;
                 ctx.eval_with_options::<Function, _>(DRIVER, script("splitbrain", true))?
                     .call::<_, Object>((helpers.write,))
             });
-            let driver = value_or_message(&ctx, driver, &helpers.tell, code, &ledger)?;
-            Ok::<_, String>((Persistent::save(&ctx, driver), Persistent::save(&ctx, helpers.tell)))
+            let driver = value_or_message(&ctx, driver, &helpers.describe_exception, code, &ledger)?;
+            Ok::<_, String>((
+                Persistent::save(&ctx, driver),
+                Persistent::save(&ctx, helpers.describe_exception),
+            ))
         })?;
         Ok(Model { driver, describe_exception, engine, ledger, code: code.into() })
     }
@@ -98,7 +98,7 @@ fn value_or_message<'js, T>(
             Ok([message, stack]) if error.is_exception() => of_thrown(code, ledger, message, stack),
             _ => failure(FailureKind::Program, "it cannot be read as JavaScript in UTF-8"),
         });
-    match ledger.meter.passed() {
+    match ledger.meter.exceeded() {
         Some(limit) => Err(format_failure(&Failure {
             line: result.err().and_then(|failure| failure.line),
             ..of_limit(limit)

@@ -1,7 +1,4 @@
 //! A program that was loaded, and the calls of its functions. Arguments and results are texts.
-//!
-//! The *program* is a user's MapReduce program in JavaScript. The *ledger* collects the pairs and counts that it gives out, and the
-//! ledger's *meter* enforces the limits; to *pass* a limit is to exceed it. An *intermediate file* carries a map's output to a reduce.
 
 use std::rc::Rc;
 
@@ -13,7 +10,7 @@ use crate::failure::{failure, of_limit, of_thrown, shown};
 use crate::ledger::Ledger;
 use crate::limits::STEPS_A_CALL;
 use crate::meter::Limit;
-use crate::sandbox::{Asked, called, complain, furnish, program, script, stop};
+use crate::sandbox::{Helpers, called, complain, prepare_globals, program, script, stop};
 
 /// Returns the functions of a program: `undefined` if the name is not defined, and `null` if it is defined but is not a
 /// function.
@@ -29,7 +26,7 @@ const SHAPE: &str = "a program defines map(key, value, emit) and reduce(key, val
     partition(key, n)";
 
 /// A result or a failure of the program.
-pub(crate) type Judged<T> = std::result::Result<T, Failure>;
+pub(crate) type ProgramResult<T> = std::result::Result<T, Failure>;
 
 /// A value as a text, or else a few words that say what the value is. The outer error is an exception.
 type Converted = Result<std::result::Result<String, &'static str>>;
@@ -40,7 +37,7 @@ pub(crate) struct Program<'a, 'js> {
     code: &'a str,
     ledger: Rc<Ledger>,
     /// JavaScript helpers that were set up before the program ran, so that it cannot replace them. `write` makes JSON of plain data.
-    helpers: Asked<'js>,
+    helpers: Helpers<'js>,
 }
 
 /// The functions of a program.
@@ -53,9 +50,13 @@ pub(crate) struct Functions<'js> {
 
 impl<'a, 'js> Program<'a, 'js> {
     /// Sets up the environment in `ctx`, and runs the top-level code of the program `code`. Returns the program and its functions.
-    pub(crate) fn read(ctx: &Ctx<'js>, code: &'a str, ledger: &Rc<Ledger>) -> Judged<(Self, Functions<'js>)> {
-        // `furnish` prepares the globals, such as `count`. It can fail only for lack of memory.
-        let helpers = furnish(ctx, ledger).map_err(|_| of_limit(Limit::Memory))?;
+    pub(crate) fn read(
+        ctx: &Ctx<'js>,
+        code: &'a str,
+        ledger: &Rc<Ledger>,
+    ) -> ProgramResult<(Self, Functions<'js>)> {
+        // `prepare_globals` prepares the globals, such as `count`. It can fail only for lack of memory.
+        let helpers = prepare_globals(ctx, ledger).map_err(|_| of_limit(Limit::Memory))?;
         let loaded = Program { ctx: ctx.clone(), code, ledger: Rc::clone(ledger), helpers };
         if code.contains('\0') {
             return Err(failure(
@@ -72,7 +73,7 @@ impl<'a, 'js> Program<'a, 'js> {
     }
 
     /// Runs the program's top-level code, and looks up its functions. `map` and `reduce` must exist.
-    fn run_top_level(&self) -> Judged<Functions<'js>> {
+    fn run_top_level(&self) -> ProgramResult<Functions<'js>> {
         // `within` leaves only a small stack, so that parsing deeply nested code fails safely.
         let done: Result<Value> =
             self.ledger.meter.within(|| self.ctx.eval_with_options(self.code, program()));
@@ -82,8 +83,8 @@ impl<'a, 'js> Program<'a, 'js> {
         let names: Result<Object> = self.ctx.eval_with_options(FUNCTIONS, script("splitbrain", true));
         let names = self.settle(names)?;
         // Returns the function at this index of `FUNCTIONS`; none if it is not defined. Fails if the name is defined as something else.
-        let function = |place: u32, name: &str| {
-            let found: Value = self.settle(names.get(place))?;
+        let function = |index: u32, name: &str| {
+            let found: Value = self.settle(names.get(index))?;
             match found.is_null() {
                 true => Err(failure(FailureKind::Program, format!("{name} is not a function: {SHAPE}"))),
                 false => Ok(found.into_function()),
@@ -101,7 +102,7 @@ impl<'a, 'js> Program<'a, 'js> {
     }
 
     /// Creates the JavaScript function `emit(key, value)` that the program's `map` gets. It adds pairs to the ledger.
-    pub(crate) fn emit(&self) -> Judged<Function<'js>> {
+    pub(crate) fn emit(&self) -> ProgramResult<Function<'js>> {
         let ledger = Rc::clone(&self.ledger);
         // The Rust side of `emit`. `emitter` wraps it, and supplies the argument `write`.
         let add_pair = move |ctx: Ctx<'js>, key: Value<'js>, value: Value<'js>, write: Function<'js>| {
@@ -119,10 +120,10 @@ impl<'a, 'js> Program<'a, 'js> {
         name: &str,
         function: &Function<'js>,
         arguments: A,
-    ) -> Judged<Value<'js>> {
+    ) -> ProgramResult<Value<'js>> {
         // The program may emit and count only between `begin` and `end`.
         self.ledger.begin();
-        let returned: Judged<Value> = self.settle(function.call(arguments));
+        let returned: ProgramResult<Value> = self.settle(function.call(arguments));
         self.ledger.end();
         let returned = returned?;
         if returned.is_promise() {
@@ -136,24 +137,24 @@ impl<'a, 'js> Program<'a, 'js> {
     }
 
     /// Converts the value that a reduce returned into a text.
-    pub(crate) fn text(&self, value: &Value<'js>) -> Judged<String> {
+    pub(crate) fn text(&self, value: &Value<'js>) -> ProgramResult<String> {
         self.text_or_failure(text_of(&self.ctx, value), "reduce", TEXTS)
     }
 
     /// Converts the value that a combine returned into its text in an intermediate file.
-    pub(crate) fn value(&self, value: &Value<'js>) -> Judged<String> {
+    pub(crate) fn value(&self, value: &Value<'js>) -> ProgramResult<String> {
         self.text_or_failure(encode(&self.ctx, &self.ledger, value, &self.helpers.write), "combine", VALUES)
     }
 
     /// Returns the text of what the function `name` has returned. If there is none, the failure says which values are `allowed`.
-    fn text_or_failure(&self, converted: Converted, name: &str, allowed: &str) -> Judged<String> {
+    fn text_or_failure(&self, converted: Converted, name: &str, allowed: &str) -> ProgramResult<String> {
         let wrong =
             |what| failure(FailureKind::Wrong, format!("{name} returned {what}: it returns {allowed}"));
         converted.or_else(|error| self.settle(Err(error)))?.map_err(wrong)
     }
 
     /// Returns the kind of an object, for example `[object Generator]`, or `None` if the value is not an object.
-    pub(crate) fn kind(&self, value: &Value<'js>) -> Judged<Option<String>> {
+    pub(crate) fn kind(&self, value: &Value<'js>) -> ProgramResult<Option<String>> {
         if !value.is_object() {
             return Ok(None);
         }
@@ -161,10 +162,10 @@ impl<'a, 'js> Program<'a, 'js> {
     }
 
     /// Decodes texts of intermediate files into a JavaScript array of their values, with a single call into the engine.
-    pub(crate) fn list(&self, texts: &[&str]) -> Judged<Value<'js>> {
+    pub(crate) fn list(&self, texts: &[&str]) -> ProgramResult<Value<'js>> {
         let mut json = String::from("[");
-        for (place, text) in texts.iter().enumerate() {
-            json.push_str(if place > 0 { "," } else { "" });
+        for (index, text) in texts.iter().enumerate() {
+            json.push_str(if index > 0 { "," } else { "" });
             match looks_like_json(text) {
                 true => json.push_str(text),
                 false => json.push_str(&quoted(text)),
@@ -176,7 +177,7 @@ impl<'a, 'js> Program<'a, 'js> {
 
     /// Fails if the program has left promise jobs for later, because a function must do all its work before it returns. It finds the jobs
     /// by running them. `name` is what the error blames.
-    fn check_no_pending_jobs(&self, name: &str) -> Judged<()> {
+    fn check_no_pending_jobs(&self, name: &str) -> ProgramResult<()> {
         let mut had_jobs = false;
         while self.ctx.execute_pending_job() {
             had_jobs = true;
@@ -199,7 +200,7 @@ impl<'a, 'js> Program<'a, 'js> {
 
     /// Returns the value of a call into the engine, or converts its error into a failure. If a limit was exceeded, the failure names that
     /// limit, even if the engine reports no error.
-    pub(crate) fn settle<T>(&self, result: Result<T>) -> Judged<T> {
+    pub(crate) fn settle<T>(&self, result: Result<T>) -> ProgramResult<T> {
         let result = result.map_err(|error| match error {
             Error::Exception => self.failure_of_exception(&self.ctx.catch()),
             // The engine threw no exception, or its value could not be converted for Rust.
@@ -208,15 +209,15 @@ impl<'a, 'js> Program<'a, 'js> {
                 failure(FailureKind::Thrown, error.to_string())
             }
         });
-        let Some(limit) = self.ledger.meter.passed() else { return result };
+        let Some(limit) = self.ledger.meter.exceeded() else { return result };
         let (line, column) = result.err().map_or((None, None), |thrown| (thrown.line, thrown.column));
         Err(Failure { line, column, ..of_limit(limit) })
     }
 
     /// Converts a thrown value into a failure with its message and its place in the program.
     fn failure_of_exception(&self, thrown: &Value<'js>) -> Failure {
-        // `tell` returns a list of two texts: the message and the stack trace.
-        let parts: Result<Object> = self.helpers.tell.call((thrown.clone(),));
+        // `describe_exception` returns a list of two texts: the message and the stack trace.
+        let parts: Result<Object> = self.helpers.describe_exception.call((thrown.clone(),));
         let texts = parts.and_then(|parts| Ok((parts.get::<_, String>(0)?, parts.get::<_, String>(1)?)));
         match texts {
             Ok((message, stack)) => of_thrown(self.code, &self.ledger, &message, &stack),

@@ -1,8 +1,8 @@
 // The environment of a program. This file is evaluated before the program. The code is a function that Rust calls with
-// three functions: `count` adds to a counter, `chance` replaces `Math.random` and throws, and `trace` formats a stack trace.
+// three functions: `count` adds to a counter, `random` replaces `Math.random` and throws, and `trace` formats a stack trace.
 // It keeps its own references to built-in functions, so that it still works if the program
 // changes them.
-(count, chance, trace) => {
+(count, random, trace) => {
   const { apply, defineProperty, deleteProperty, getPrototypeOf } = Reflect;
   const { parse, stringify } = JSON;
   const { isArray } = Array;
@@ -15,7 +15,7 @@
   const global = globalThis;
 
   // ---- Removed features ----
-  defineProperty(Math, "random", { value: chance, writable: true, configurable: true });
+  defineProperty(Math, "random", { value: random, writable: true, configurable: true });
   // Without this, a program could create code that is nested too deeply for the stack of the engine's parser.
   deleteProperty(global, "eval");
   const { prototype } = Function;
@@ -49,7 +49,7 @@
   // Shortens a text for an error message.
   const shown = (text) => whole(apply(slice, text, [0, 1000]));
   // Returns the text of a thrown value and its stack trace. Only a real error has a trace.
-  const tell = (thrown) => {
+  const describe = (thrown) => {
     if (typeof thrown === "string") return [thrown === "" ? "an empty text was thrown" : shown(thrown), ""];
     if (thrown === null || (typeof thrown !== "object" && typeof thrown !== "function")) {
       return [`${toText(thrown)} was thrown`, ""];
@@ -60,11 +60,11 @@
     } catch {}
     const name = read(thrown, "name");
     const message = read(thrown, "message");
-    let told = message || name;
-    if (name && message) told = `${name}: ${message}`;
-    if (typeof thrown === "function" || !told)
-      told = "something was thrown that has no message: throw new Error(message)";
-    return [shown(told), typeof stack === "string" ? whole(stack) : ""];
+    let description = message || name;
+    if (name && message) description = `${name}: ${message}`;
+    if (typeof thrown === "function" || !description)
+      description = "something was thrown that has no message: throw new Error(message)";
+    return [shown(description), typeof stack === "string" ? whole(stack) : ""];
   };
   // Returns the kind of an object, for an error message.
   const kind = (value) => {
@@ -99,5 +99,5 @@
         give(key, value, write);
       },
     }).emit;
-  return [tell, kind, parse, write, emitter];
+  return [describe, kind, parse, write, emitter];
 };

@@ -1,8 +1,5 @@
 //! The environment of a program: the parts of the language that it can use, the function `count`, and functions that Rust
 //! calls.
-//!
-//! The *program* is a user's JavaScript. The *meter* counts its steps and memory; to *pass* a limit is to exceed it, and a *tick* is the
-//! engine's regular interrupt, at which the meter can end the program. The *ledger* holds the meter and collects the program's output.
 
 use std::rc::Rc;
 
@@ -10,7 +7,7 @@ use rquickjs::context::{EvalOptions, intrinsic};
 use rquickjs::function::Opt;
 use rquickjs::{Context, Ctx, Error, Exception, Function, Object, Result, Runtime, Value};
 
-use crate::absent::CHANCE;
+use crate::absent::RANDOM;
 use crate::failure::PROGRAM;
 use crate::ledger::Ledger;
 use crate::limits::{STACK, STEPS_A_CALL};
@@ -19,7 +16,7 @@ use crate::memory::Counted;
 use crate::meter::Meter;
 use crate::trace::note;
 
-const WORLD: &str = include_str!("sandbox.js");
+const SANDBOX: &str = include_str!("sandbox.js");
 const FUEL: &str = include_str!("fuel.js");
 
 /// The parts of the language that a program can use. Dates are missing. So are features that show when memory is collected,
@@ -45,16 +42,15 @@ pub(crate) fn engine(meter: &Rc<Meter>) -> Result<Context> {
     runtime.set_interrupt_handler(Some(Box::new(move || !meter_for_ticks.tick())));
     // If an asynchronous function has too little stack to start, its error goes only into its promise and is not reported. So
     // the stack is checked whenever a promise is created.
-    // `look_down` records the stack limit as passed if too little stack is left.
+    // `check_stack` records the stack limit as exceeded if too little stack is left.
     let meter_for_promises = Rc::clone(meter);
-    runtime.set_promise_hook(Some(Box::new(move |_, _, _, _| meter_for_promises.look_down())));
+    runtime.set_promise_hook(Some(Box::new(move |_, _, _, _| meter_for_promises.check_stack())));
     Context::custom::<Language>(&runtime)
 }
 
 /// Functions of the engine that Rust calls. They are taken before the program runs, so the program cannot replace them.
-pub(crate) struct Asked<'js> {
-    /// Returns the text of a thrown value and its stack trace.
-    pub(crate) tell: Function<'js>,
+pub(crate) struct Helpers<'js> {
+    pub(crate) describe_exception: Function<'js>,
     /// Returns the kind of an object.
     pub(crate) kind: Function<'js>,
     /// `JSON.parse`.
@@ -67,7 +63,7 @@ pub(crate) struct Asked<'js> {
 
 /// Prepares a new context for a program: adds `count`, makes `Math.random` throw, and makes errors and built-in functions cost steps.
 /// Returns the JavaScript helpers that Rust calls later.
-pub(crate) fn furnish<'js>(ctx: &Ctx<'js>, ledger: &Rc<Ledger>) -> Result<Asked<'js>> {
+pub(crate) fn prepare_globals<'js>(ctx: &Ctx<'js>, ledger: &Rc<Ledger>) -> Result<Helpers<'js>> {
     let ledger_for_pay = Rc::clone(ledger);
     // fuel.js calls this to charge for the work of built-in functions.
     let pay = Function::new(ctx.clone(), move |ctx: Ctx<'js>, steps: f64| {
@@ -89,19 +85,18 @@ pub(crate) fn furnish<'js>(ctx: &Ctx<'js>, ledger: &Rc<Ledger>) -> Result<Asked<
         .with_name("count")?
         .with_length(1)?;
     let throwing_random = Function::new(ctx.clone(), |ctx: Ctx<'js>| -> Result<()> {
-        // `CHANCE` is the error message for a program that calls `Math.random`.
-        Err(Exception::throw_message(&ctx, CHANCE))
+        Err(Exception::throw_message(&ctx, RANDOM))
     })?
     .with_name("random")?;
 
     // `note` installs the hook that charges for each new error. It returns the function that formats a stack trace.
     let trace = note(ctx, ledger)?;
-    let world: Function = ctx.eval_with_options(WORLD, script("splitbrain", true))?;
-    let helpers: Object = world.call((count, throwing_random, trace))?;
+    let sandbox: Function = ctx.eval_with_options(SANDBOX, script("splitbrain", true))?;
+    let helpers: Object = sandbox.call((count, throwing_random, trace))?;
     let fuel: Function = ctx.eval_with_options(FUEL, script("splitbrain", true))?;
     fuel.call::<_, ()>((pay, within))?;
-    Ok(Asked {
-        tell: helpers.get(0)?,
+    Ok(Helpers {
+        describe_exception: helpers.get(0)?,
         kind: helpers.get(1)?,
         parse: helpers.get(2)?,
         write: helpers.get(3)?,
@@ -122,7 +117,7 @@ pub(crate) fn program() -> EvalOptions {
     script(PROGRAM, false)
 }
 
-/// Throws an error to a program that has passed a limit. The program may catch it, but the next tick ends the program anyway.
+/// Throws an error to a program that has exceeded a limit. The program may catch it, but the next tick ends the program anyway.
 pub(crate) fn stop(ctx: &Ctx<'_>) -> Error {
     Exception::throw_internal(ctx, "a limit was passed")
 }
@@ -170,7 +165,7 @@ fn count<'js>(
     let Ok(name) = name.to_string() else {
         return refuse("the name of a count is a whole text, without half a surrogate pair");
     };
-    // The ledger returns false if a limit is passed, such as that on the number of counters or on the length of their names.
+    // The ledger returns false if a limit is exceeded, such as that on the number of counters or on the length of their names.
     match ledger.count(&name, by) {
         true => Ok(()),
         false => Err(stop(ctx)),

@@ -1,4 +1,4 @@
-//! Records every error that is created: it costs steps, and if the stack ran out, the limit on the stack counts as passed.
+//! Records every error that is created: it costs steps, and if the stack ran out, the limit on the stack counts as exceeded.
 //!
 //! The engine checks its stack itself and throws an error. A program could catch that error and continue with an answer that
 //! depends on the target. But for each exception and each new error, the engine calls a function that prepares the stack
@@ -30,11 +30,11 @@ pub(crate) fn note<'js>(ctx: &Ctx<'js>, ledger: &Rc<Ledger>) -> Result<Function<
         meter.charge(STEPS_AN_ERROR);
         with_extra_stack(error.ctx(), || {
             if error.is_error() && call_hook_method(&hook, "ranOut", &error) {
-                meter.pass(Limit::Stack);
+                meter.exceed(Limit::Stack);
             }
             // The engine ignores ticks while it calls this function. The next tick has to end the program, so the engine must
             // not call this function any more.
-            if meter.passed().is_some() {
+            if meter.exceeded().is_some() {
                 call_hook_method(&hook, "forget", &error);
             }
         });

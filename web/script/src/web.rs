@@ -19,8 +19,8 @@ pub fn run_protocol(request: &[u8]) -> Result<Vec<u8>, JsError> {
     thread_local! {
         static PROTOCOLS: crate::Protocols = crate::Protocols::default();
     }
-    let (code, nodes, task) =
-        postcard::from_bytes(request).map_err(|_| JsError::new("this is no task of a protocol"))?;
+    let (code, nodes, task) = postcard::from_bytes(request)
+        .map_err(|_| JsError::new("the request is not a valid protocol task"))?;
     let answer = PROTOCOLS.with(|protocols| protocols.run(code, nodes, &task));
     postcard::to_allocvec(&answer).map_err(|_| JsError::new("the answer cannot be written"))
 }

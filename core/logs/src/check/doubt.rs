@@ -4,7 +4,7 @@ use super::monotonic::falls;
 use crate::fact::{Fact, Kind, Part};
 
 /// No cluster goes through its terms faster than one in so many microseconds.
-const QUICKEST_TERM: u64 = 50_000;
+const MIN_TERM_DURATION: u64 = 50_000;
 
 /// If so many lines tell of the terms before some term, a second rise to that term would not have left no line at all.
 const LINES_OF_A_RISE: usize = 7;
@@ -33,17 +33,17 @@ pub(super) enum Doubt {
 }
 
 impl Doubt {
-    /// Completes the sentence "That is a mistake, unless …".
+    /// Completes the sentence "That is a bug, unless …".
     pub(super) fn unless(self) -> &'static str {
-        self.words().0
+        self.texts().0
     }
 
     /// Says how the doubt can be removed.
     pub(super) fn advice(self) -> &'static str {
-        self.words().1
+        self.texts().1
     }
 
-    fn words(self) -> (&'static str, &'static str) {
+    fn texts(self) -> (&'static str, &'static str) {
         match self {
             Doubt::EarlierTest => (
                 "a server of an earlier test still writes",
@@ -59,19 +59,19 @@ impl Doubt {
             ),
             Doubt::Wiped => (
                 "a server or the whole cluster began again with an empty disk, or was restored from a backup",
-                "If data was deleted or restored on purpose, judge the lines before and after that apart. A server without its data must join as a new member.",
+                "If data was deleted or restored on purpose, check the lines before and after that separately. A server without its data must join as a new member.",
             ),
             Doubt::Order => (
                 "the lines were not written in this order, or are of two runs",
                 "Give the files of one run, with a date in each line.",
             ),
             Doubt::Unsaved => (
-                "the server crashed before it had saved this, and had told nobody",
-                "Add the logs of the other servers, which tell what they heard from it.",
+                "the server crashed before it had saved this or sent it to another server",
+                "Add the logs of the other servers, which show what they received from it.",
             ),
             Doubt::Restart => (
                 "the server restarted between the lines",
-                "Log each start of a server, and teach that line as `starts`.",
+                "Log each start of a server, and add a `starts` pattern for that line.",
             ),
             Doubt::Inferred => (
                 "a term is wrong that was taken from an earlier line",
@@ -82,7 +82,7 @@ impl Doubt {
                 "Write the server's own id into each line, and mark it as `who`.",
             ),
             Doubt::LateWin => (
-                "the line tells of a majority that came too late, and the server did not become leader by it",
+                "the line reports a majority that came too late, and the server did not become leader by it",
                 "Write that line only after checking that the server is still a candidate in that term.",
             ),
             Doubt::TwoClusters => (
@@ -103,10 +103,10 @@ impl Doubt {
             ),
             Doubt::Denied => (
                 "a word such as `not`, `false` or `pre` in a line means that its server did not win",
-                "Teach that line with that word: as `leads` if the server won, and as `ignore` if not.",
+                "Add a pattern that contains that word: `leads` if the server won, and `ignore` if not.",
             ),
             Doubt::LateVote => (
-                "the line with the counted vote tells the candidate's term, and the vote was of an earlier one",
+                "the line with the counted vote has the candidate's term, and the vote was of an earlier one",
                 "Log the term in which the vote was asked for, and check that such a vote is not counted.",
             ),
         }
@@ -134,12 +134,12 @@ pub(super) fn of_part(part: &Part) -> Option<Doubt> {
 
 /// Returns the doubt if no lines connect the two servers.
 pub(super) fn of_two_clusters(part: &Part, one: u32, other: u32) -> Option<Doubt> {
-    (part.circles[one as usize] != part.circles[other as usize]).then_some(Doubt::TwoClusters)
+    (part.components[one as usize] != part.components[other as usize]).then_some(Doubt::TwoClusters)
 }
 
 /// Returns true if no new cluster could have reached `term` between the two facts.
 pub(super) fn is_too_soon(part: &Part, earlier: &Fact, later: &Fact, term: Option<u64>) -> bool {
-    part.has_clock && later.at - earlier.at < term.unwrap_or(0).saturating_mul(QUICKEST_TERM)
+    part.has_clock && later.at - earlier.at < term.unwrap_or(0).saturating_mul(MIN_TERM_DURATION)
 }
 
 /// Returns the doubt if the two facts may be of two tests, between which the tester's lines are lost.

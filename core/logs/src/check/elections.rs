@@ -1,7 +1,7 @@
 //! Election safety and the single vote: a term has one leader, and a server has one vote in it.
 
 use super::doubt::{Doubt, of_two_clusters, of_two_tests};
-use super::monotonic::{QUICKEST_RESTART, TERM_NOT_SAVED, falls};
+use super::monotonic::{MIN_RESTART_TIME, TERM_NOT_SAVED, falls};
 use super::{Cause, Check};
 use crate::fact::{Fact, Kind, Part, Role};
 use std::collections::{BTreeMap, BTreeSet};
@@ -31,27 +31,27 @@ const NO_MAJORITY: Cause = Cause {
 
 /// A fact, as far as it says that `server` leads a term or has a vote in it.
 #[derive(Clone, Copy)]
-struct Claim {
+struct Evidence {
     fact: usize,
     server: u32,
 }
 
-/// The first claim of each subject, and the first that is beyond doubt by itself.
+/// The first evidence for each subject, and the first that is beyond doubt by itself.
 #[derive(Default)]
-struct Claims(BTreeMap<(u32, u64), [Option<Claim>; 2]>);
+struct EvidenceBySubject(BTreeMap<(u32, u64), [Option<Evidence>; 2]>);
 
-impl Claims {
-    /// Adds a claim, and returns an earlier one that contradicts it.
-    fn add(&mut self, subject: (u32, u64), claim: Claim, is_firm: bool) -> Option<Claim> {
+impl EvidenceBySubject {
+    /// Adds evidence, and returns earlier evidence that contradicts it.
+    fn add(&mut self, subject: (u32, u64), evidence: Evidence, is_firm: bool) -> Option<Evidence> {
         let [firm, any] = self.0.entry(subject).or_default();
-        let earlier = [*firm, *any].into_iter().flatten().find(|earlier| earlier.server != claim.server);
-        *any = any.or(Some(claim));
-        *firm = firm.or(is_firm.then_some(claim));
+        let earlier = [*firm, *any].into_iter().flatten().find(|earlier| earlier.server != evidence.server);
+        *any = any.or(Some(evidence));
+        *firm = firm.or(is_firm.then_some(evidence));
         earlier
     }
 }
 
-/// What the servers of a part did, by term, to tell the causes of a breach apart.
+/// What the servers of a part did, by term, to tell the causes of a violation apart.
 struct Record<'a> {
     part: &'a Part,
     doubt: Option<Doubt>,
@@ -67,14 +67,17 @@ struct Record<'a> {
 }
 
 pub(super) fn leaders(part: &Part, doubt: Option<Doubt>) -> Check {
-    let (record, mut check, mut claims) = (Record::of(part, doubt), Check::default(), Claims::default());
+    let (record, mut check, mut known) =
+        (Record::of(part, doubt), Check::default(), EvidenceBySubject::default());
     let mut led = BTreeSet::new();
     for (index, fact) in part.facts.iter().enumerate() {
         let Some((server, term)) = leader_in(fact) else { continue };
         led.extend((!fact.is_denied).then_some(term));
-        let claim = Claim { fact: index, server };
-        let Some(earlier) = claims.add((0, term), claim, !fact.inferred && !fact.is_denied) else { continue };
-        check.add((0, term), record.doubt_of(earlier, claim), [earlier.fact, index], || {
+        let evidence = Evidence { fact: index, server };
+        let Some(earlier) = known.add((0, term), evidence, !fact.inferred && !fact.is_denied) else {
+            continue;
+        };
+        check.add((0, term), record.doubt_of(earlier, evidence), [earlier.fact, index], || {
             let sentence = format!(
                 "Term {term} has two leaders, {} and {}",
                 part.server(earlier.server),
@@ -96,19 +99,21 @@ pub(super) fn leaders(part: &Part, doubt: Option<Doubt>) -> Check {
 }
 
 pub(super) fn votes(part: &Part, doubt: Option<Doubt>) -> Check {
-    let (record, mut check, mut claims) = (Record::of(part, doubt), Check::default(), Claims::default());
+    let (record, mut check, mut known) =
+        (Record::of(part, doubt), Check::default(), EvidenceBySubject::default());
     let mut given = BTreeSet::new();
     for (index, fact) in part.facts.iter().enumerate() {
         let Some(term) = fact.term else { continue };
         for (voter, server) in votes_in(fact) {
             given.extend((voter != server).then_some((voter, term)));
-            let claim = Claim { fact: index, server };
+            let evidence = Evidence { fact: index, server };
             let is_firm = !fact.inferred && (part.is_exact || fact.kind != Kind::Counts);
-            let Some(earlier) = claims.add((voter, term), claim, is_firm) else { continue };
-            let doubt =
-                record.doubt_of(earlier, claim).or_else(|| record.doubt_of_vote(voter, term, earlier, claim));
+            let Some(earlier) = known.add((voter, term), evidence, is_firm) else { continue };
+            let doubt = record
+                .doubt_of(earlier, evidence)
+                .or_else(|| record.doubt_of_vote(voter, term, earlier, evidence));
             check.add((voter, term), doubt, [earlier.fact, index], || {
-                record.tell_votes(voter, term, earlier, claim)
+                record.describe_votes(voter, term, earlier, evidence)
             });
         }
     }
@@ -181,19 +186,20 @@ impl<'a> Record<'a> {
     fn late_win(&self, server: u32, term: u64) -> Option<String> {
         let last = self.late_wins.get(&(server, term))?;
         Some(format!(
-            ". The last election that {} tells of before its win is that of term {last}",
+            ". The last election that {} logged before its win is that of term {last}",
             self.part.server(server)
         ))
     }
 
-    fn doubt_of(&self, earlier: Claim, later: Claim) -> Option<Doubt> {
+    fn doubt_of(&self, earlier: Evidence, later: Evidence) -> Option<Doubt> {
         let (first, second) = (&self.part.facts[earlier.fact], &self.part.facts[later.fact]);
         // One line knows a server by its file and the other by its id, or one by its address and the other by its id.
         let is_unnamed = [first, second].iter().any(|fact| self.part.unnamed[fact.server as usize]);
         let is_mixed = is_unnamed && first.kind != second.kind && first.other.or(second.other).is_some();
-        let is_address = |claim: Claim| self.part.server(claim.server).contains(':');
-        let number =
-            |claim: Claim| self.part.server(claim.server).trim_start_matches(|c: char| !c.is_ascii_digit());
+        let is_address = |evidence: Evidence| self.part.server(evidence.server).contains(':');
+        let number = |evidence: Evidence| {
+            self.part.server(evidence.server).trim_start_matches(|c: char| !c.is_ascii_digit())
+        };
         let is_alike = is_address(earlier) != is_address(later)
             || (number(earlier) == number(later) && !number(later).is_empty());
         let has_two_names = is_mixed || (is_alike && !self.part.is_exact);
@@ -206,14 +212,14 @@ impl<'a> Record<'a> {
             .or_else(|| of_two_tests(self.part, [earlier.fact, later.fact]))
     }
 
-    /// Returns true if a server of the later claim had an empty disk between the claims. In a test that is a mistake itself.
-    fn has_begun_anew(&self, earlier: Claim, later: Claim) -> bool {
+    /// Returns true if a server of the later evidence had an empty disk between the two lines. In a test that is a bug itself.
+    fn has_begun_anew(&self, earlier: Evidence, later: Evidence) -> bool {
         let was_blank =
             |server: u32| self.blanks.range((server, earlier.fact)..(server, later.fact)).next().is_some();
         !self.part.is_test && (was_blank(later.server) || was_blank(self.part.facts[later.fact].server))
     }
 
-    fn doubt_of_vote(&self, voter: u32, term: u64, earlier: Claim, later: Claim) -> Option<Doubt> {
+    fn doubt_of_vote(&self, voter: u32, term: u64, earlier: Evidence, later: Evidence) -> Option<Doubt> {
         let (first, second) = (&self.part.facts[earlier.fact], &self.part.facts[later.fact]);
         if !self.part.is_exact {
             return [first, second].iter().any(|fact| fact.kind == Kind::Counts).then_some(Doubt::LateVote);
@@ -222,21 +228,22 @@ impl<'a> Record<'a> {
         let was_heard = earlier.server != voter && self.counted.contains(&(voter, term, earlier.server));
         let is_own = first.server == voter && second.server == voter;
         let may_have_restarted = self.has_restarted(voter, earlier, later)
-            || (self.part.has_clock && second.at - first.at >= QUICKEST_RESTART);
+            || (self.part.has_clock && second.at - first.at >= MIN_RESTART_TIME);
         (is_own && may_have_restarted && !was_heard && !leads(first)).then_some(Doubt::Unsaved)
     }
 
-    fn has_restarted(&self, server: u32, earlier: Claim, later: Claim) -> bool {
+    fn has_restarted(&self, server: u32, earlier: Evidence, later: Evidence) -> bool {
         self.starts.range((server, earlier.fact)..=(server, later.fact)).next().is_some()
     }
 
-    fn tell_votes(&self, voter: u32, term: u64, earlier: Claim, later: Claim) -> (String, Cause) {
-        let whom =
-            |claim: Claim| if claim.server == voter { "itself" } else { self.part.server(claim.server) };
+    fn describe_votes(&self, voter: u32, term: u64, earlier: Evidence, later: Evidence) -> (String, Cause) {
+        let whom = |evidence: Evidence| {
+            if evidence.server == voter { "itself" } else { self.part.server(evidence.server) }
+        };
         let name = self.part.server(voter);
         let win = [earlier, later]
             .into_iter()
-            .find(|claim| claim.server == voter && leads(&self.part.facts[claim.fact]));
+            .find(|evidence| evidence.server == voter && leads(&self.part.facts[evidence.fact]));
         let sentence = match win {
             Some(_) => format!(
                 "{name} voted for {} and leads in term {term}",

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 const OTHER_COMMAND: Cause = Cause {
     rule: "current-term-commit",
     story: "raft/figure-8-rule-off",
-    advice: "If a term has two leaders, mend that first. Then check that a leader counts replicas only for entries of its own term, that a vote \
+    advice: "If a term has two leaders, fix that first. Then check that a leader counts replicas only for entries of its own term, that a vote \
              needs a log that is as up to date as the voter's, and that a follower commits only entries that the request has verified.",
 };
 

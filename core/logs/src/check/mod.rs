@@ -1,7 +1,7 @@
-//! Judges the facts of all parts by four properties of Raft.
+//! Checks the facts of all parts against four properties of Raft.
 //!
-//! A property is *broken* only by lines that contradict each other. A line that is missing proves nothing, and neither does the order
-//! between the lines of two servers. A contradiction that can have a harmless cause is a finding with a *doubt*, and the answer is then
+//! A property is violated only by lines that contradict each other. A line that is missing proves nothing, and neither does the order
+//! between the lines of two servers. A contradiction that can have a harmless cause is a finding with a [`Doubt`], and the answer is then
 //! "cannot tell".
 
 mod monotonic;
@@ -15,8 +15,8 @@ use crate::report::{Finding, Outcome, Verdict};
 use doubt::Doubt;
 use std::collections::BTreeMap;
 
-/// The most findings that are told for one property.
-const MOST_FINDINGS: usize = 50;
+/// The limit for each property.
+const MAX_FINDINGS: usize = 50;
 
 struct Property {
     name: &'static str,
@@ -36,7 +36,7 @@ const PROPERTIES: [Property; 4] = [
         title: "At most one server leads a term",
         check: elections::leaders,
         holds: |seen| format!("A leader is named for {}, and never two.", count(seen, "term")),
-        lacks: "no line tells a leader together with its term. Log `S1 becomes leader at T2` to have it judged",
+        lacks: "no line names a leader together with its term. Log `S1 becomes leader at T2` to have it checked",
         needs_one_leader: true,
     },
     Property {
@@ -45,11 +45,11 @@ const PROPERTIES: [Property; 4] = [
         check: elections::votes,
         holds: |seen| {
             format!(
-                "The lines tell {} for another server, and never two by one server in one term.",
+                "The lines show {} for another server, and never two by one server in one term.",
                 count(seen, "vote")
             )
         },
-        lacks: "no line tells who voted for whom in which term. Log `S2 votes for S1 in T2` to have it judged (hashicorp/raft does at level DEBUG)",
+        lacks: "no line shows who voted for whom in which term. Log `S2 votes for S1 in T2` to have it checked (hashicorp/raft does at level DEBUG)",
         needs_one_leader: true,
     },
     Property {
@@ -62,7 +62,7 @@ const PROPERTIES: [Property; 4] = [
                 count(seen, "time")
             )
         },
-        lacks: "no server tells its term twice. Log the term at each change of role to have it judged",
+        lacks: "no server logs its term twice. Log the term at each change of role to have it checked",
         needs_one_leader: false,
     },
     Property {
@@ -75,7 +75,7 @@ const PROPERTIES: [Property; 4] = [
                 count(seen, "time")
             )
         },
-        lacks: "no two lines tell the command that was applied at one index. Log `S1 applies index 5 command 42`, and teach that line, to have it judged",
+        lacks: "no two lines show the command that was applied at one index. Log `S1 applies index 5 command 42`, and add a pattern for that line, to have it checked",
         needs_one_leader: false,
     },
 ];
@@ -84,13 +84,13 @@ const PROPERTIES: [Property; 4] = [
 #[derive(Default)]
 struct Check {
     seen: usize,
-    breaches: Vec<Breach>,
-    /// For each subject, such as a term, the index of its breach.
+    violations: Vec<Violation>,
+    /// For each subject, such as a term, the index of its violation.
     subjects: BTreeMap<(u32, u64, bool), usize>,
 }
 
 /// Facts that contradict a property.
-struct Breach {
+struct Violation {
     sentence: String,
     /// The indexes of the earlier fact and of the one that contradicts it.
     facts: [usize; 2],
@@ -99,7 +99,7 @@ struct Breach {
     repeats: u32,
 }
 
-/// The likely cause of a breach: a rule of ours, the story that shows it, and what to check.
+/// The likely cause of a violation: a rule of ours, the story that shows it, and what to check.
 #[derive(Clone, Copy)]
 struct Cause {
     rule: &'static str,
@@ -108,13 +108,13 @@ struct Cause {
 }
 
 impl Check {
-    /// Adds a breach, or counts it as a repetition if its subject has one that is as certain.
+    /// Adds a violation, or counts it as a repetition if its subject has one that is as certain.
     fn add(
         &mut self,
         (server, number): (u32, u64),
         doubt: Option<Doubt>,
         facts: [usize; 2],
-        tell: impl FnOnce() -> (String, Cause),
+        describe: impl FnOnce() -> (String, Cause),
     ) {
         let known = self.subjects.get(&(server, number, true)).or(self.subjects.get(&(
             server,
@@ -122,42 +122,47 @@ impl Check {
             doubt.is_none(),
         )));
         if let Some(&index) = known {
-            self.breaches[index].repeats += 1;
+            self.violations[index].repeats += 1;
             return;
         }
-        self.subjects.insert((server, number, doubt.is_none()), self.breaches.len());
-        let (sentence, cause) = tell();
-        self.breaches.push(Breach { sentence, facts, cause, doubt, repeats: 0 });
+        self.subjects.insert((server, number, doubt.is_none()), self.violations.len());
+        let (sentence, cause) = describe();
+        self.violations.push(Violation { sentence, facts, cause, doubt, repeats: 0 });
     }
 }
 
-/// Returns the verdicts, and for each part whether a property is broken in it.
-pub(crate) fn judge(parts: &[Part]) -> (Vec<Verdict>, Vec<bool>) {
+/// Returns the verdicts, and for each part whether a property is violated in it.
+pub(crate) fn check_parts(parts: &[Part]) -> (Vec<Verdict>, Vec<bool>) {
     let doubts: Vec<Option<Doubt>> = parts.iter().map(doubt::of_part).collect();
     let mut broken = vec![false; parts.len()];
     let verdicts = PROPERTIES.iter().map(|property| {
-        let (mut seen, mut breaches) = (0, Vec::new());
+        let (mut seen, mut violations) = (0, Vec::new());
         for (index, part) in
             parts.iter().enumerate().filter(|(_, part)| !(property.needs_one_leader && part.shares_terms))
         {
             let check = (property.check)(part, doubts[index]);
             seen += check.seen;
-            broken[index] |= check.breaches.iter().any(|breach| breach.doubt.is_none());
-            breaches.extend(check.breaches.into_iter().map(|breach| (index, breach)));
+            broken[index] |= check.violations.iter().any(|violation| violation.doubt.is_none());
+            violations.extend(check.violations.into_iter().map(|violation| (index, violation)));
         }
-        verdict(property, parts, seen, breaches)
+        verdict(property, parts, seen, violations)
     });
     (verdicts.collect(), broken)
 }
 
-fn verdict(property: &Property, parts: &[Part], seen: usize, mut breaches: Vec<(usize, Breach)>) -> Verdict {
-    let is_broken = breaches.iter().any(|(_, breach)| breach.doubt.is_none());
-    breaches.sort_by_key(|(_, breach)| breach.doubt.is_some());
-    let (outcome, mut sentence) = match breaches.first() {
-        Some((_, breach)) if is_broken => (Outcome::Broken, breach.told()),
-        Some((_, breach)) => (
+fn verdict(
+    property: &Property,
+    parts: &[Part],
+    seen: usize,
+    mut violations: Vec<(usize, Violation)>,
+) -> Verdict {
+    let is_broken = violations.iter().any(|(_, violation)| violation.doubt.is_none());
+    violations.sort_by_key(|(_, violation)| violation.doubt.is_some());
+    let (outcome, mut sentence) = match violations.first() {
+        Some((_, violation)) if is_broken => (Outcome::Broken, violation.description()),
+        Some((_, violation)) => (
             Outcome::Unknown,
-            format!("Cannot tell, because the lines allow two readings. {}", breach.told()),
+            format!("Cannot tell, because the lines allow two readings. {}", violation.description()),
         ),
         None if property.needs_one_leader && parts.iter().any(|part| part.shares_terms) => (
             Outcome::Unknown,
@@ -166,22 +171,22 @@ fn verdict(property: &Property, parts: &[Part], seen: usize, mut breaches: Vec<(
         None if seen == 0 => (Outcome::Unknown, format!("Cannot tell, because {}.", property.lacks)),
         None => (Outcome::Holds, format!("{} {}", (property.holds)(seen), coverage(parts))),
     };
-    let tells_commits = || parts.iter().flat_map(|part| &part.facts).any(|fact| fact.commit.is_some());
-    if property.name == "only-forward" && outcome == Outcome::Holds && !tells_commits() {
-        sentence += " No line tells a commit index, so only the terms are judged.";
+    let has_commits = || parts.iter().flat_map(|part| &part.facts).any(|fact| fact.commit.is_some());
+    if property.name == "only-forward" && outcome == Outcome::Holds && !has_commits() {
+        sentence += " No line has a commit index, so only the terms are checked.";
     }
-    if breaches.len() > MOST_FINDINGS {
-        sentence += &format!(" The first {MOST_FINDINGS} of {} findings are listed.", breaches.len());
+    if violations.len() > MAX_FINDINGS {
+        sentence += &format!(" The first {MAX_FINDINGS} of {} findings are listed.", violations.len());
     }
-    let findings = breaches
+    let findings = violations
         .iter()
-        .take(MOST_FINDINGS)
-        .map(|(index, breach)| breach.finding(&parts[*index], *index))
+        .take(MAX_FINDINGS)
+        .map(|(index, violation)| violation.finding(&parts[*index], *index))
         .collect();
     Verdict { property: property.name.into(), title: property.title.into(), outcome, sentence, findings }
 }
 
-/// Says whose lines were judged.
+/// Says whose lines were checked.
 fn coverage(parts: &[Part]) -> String {
     let [part] = parts else { return format!("This is over all {} parts.", parts.len()) };
     let mut writes = vec![false; part.servers.len()];
@@ -194,17 +199,17 @@ fn coverage(parts: &[Part]) -> String {
     }
 }
 
-impl Breach {
-    fn told(&self) -> String {
+impl Violation {
+    fn description(&self) -> String {
         match self.doubt {
-            Some(doubt) => format!("{}. That is a mistake, unless {}.", self.sentence, doubt.unless()),
+            Some(doubt) => format!("{}. That is a bug, unless {}.", self.sentence, doubt.unless()),
             None => format!("{}.", self.sentence),
         }
     }
 
     fn finding(&self, part: &Part, index: usize) -> Finding {
         Finding {
-            sentence: self.told(),
+            sentence: self.description(),
             places: self.facts.iter().map(|&fact| part.facts[fact].place).collect(),
             part: index as u32,
             fact: self.facts[1] as u32,

@@ -1,4 +1,4 @@
-//! Only forward: a server's term never falls, nor does its commit index while it is up.
+//! Monotonicity: a server's term never falls, nor does its commit index while it is up.
 
 use super::doubt::{Doubt, is_too_soon};
 use super::elections::counted_votes;
@@ -6,7 +6,7 @@ use super::{Cause, Check};
 use crate::fact::{Fact, Kind, Part, Role};
 
 /// No server restarts in fewer microseconds.
-pub(super) const QUICKEST_RESTART: u64 = 1_000_000;
+pub(super) const MIN_RESTART_TIME: u64 = 1_000_000;
 
 /// The servers of one test that tell their terms within so many microseconds of a fall do so in the same test.
 const SAME_MOMENT: u64 = 100_000;
@@ -68,11 +68,11 @@ pub(super) fn check(part: &Part, doubt: Option<Doubt>) -> Check {
             )
         });
     }
-    let mut has_told = vec![false; part.servers.len()];
+    let mut has_logged = vec![false; part.servers.len()];
     check.seen += part
         .facts
         .iter()
-        .filter(|fact| fact.is_current && std::mem::replace(&mut has_told[fact.server as usize], true))
+        .filter(|fact| fact.is_current && std::mem::replace(&mut has_logged[fact.server as usize], true))
         .count();
     check_commits(part, doubt, &mut check);
     check
@@ -131,10 +131,10 @@ fn doubt_of_fall(part: &Part, past: &Past, from: usize, to: usize) -> Option<Dou
         }
     } else {
         let had_time =
-            if part.has_clock { low.at - high.at >= QUICKEST_RESTART } else { low.term <= Some(1) };
+            if part.has_clock { low.at - high.at >= MIN_RESTART_TIME } else { low.term <= Some(1) };
         // etcd begins in term 1 when it is restored from a backup.
-        let tells_its_disk = low.kind == Kind::Starts && low.term > Some(u64::from(had_time));
-        if !tells_its_disk && (had_time || past.has_restarted || low.term == Some(0)) {
+        let logs_saved_term = low.kind == Kind::Starts && low.term > Some(u64::from(had_time));
+        if !logs_saved_term && (had_time || past.has_restarted || low.term == Some(0)) {
             return Some(Doubt::Wiped);
         }
     }

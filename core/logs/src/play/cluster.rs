@@ -1,4 +1,4 @@
-//! Writes the deeds of a story, and keeps track of the state in which they leave our servers.
+//! Writes the actions of a story, and keeps track of the state in which they leave our servers.
 //!
 //! No timer runs out by itself, a message takes 10 ms and a write 1 ms. So it is known when each message is on its way. After each
 //! method here, only the messages that it has held are still on their way.
@@ -123,9 +123,9 @@ impl Cluster {
     fn steer_requests(&mut self, election: &Election, candidate: Server, held: &Held) {
         for server in self.running_beside(candidate) {
             if election.votes.get(&server) != Some(&candidate) {
-                let deed = if held.requests.contains(&(candidate, server)) { "hold" } else { "drop" };
+                let action = if held.requests.contains(&(candidate, server)) { "hold" } else { "drop" };
                 self.write(&format!(
-                    "{deed} the last vote request from {} to {}",
+                    "{action} the last vote request from {} to {}",
                     name(candidate),
                     name(server)
                 ));
@@ -138,13 +138,13 @@ impl Cluster {
         let must_not_win =
             election.leader != Some(candidate) && election.has_majority(candidate, self.size());
         for voter in election.voters(candidate) {
-            let deed = if held.votes.contains(&(voter, candidate)) {
+            let action = if held.votes.contains(&(voter, candidate)) {
                 Some("hold")
             } else {
                 must_not_win.then_some("drop")
             };
-            if let Some(deed) = deed {
-                self.write(&format!("{deed} the last vote from {} to {}", name(voter), name(candidate)));
+            if let Some(action) = action {
+                self.write(&format!("{action} the last vote from {} to {}", name(voter), name(candidate)));
             }
         }
     }

@@ -1,22 +1,22 @@
-//! A departure: a line at which the servers did what our Raft would not.
+//! A line at which the servers did what our Raft would not.
 
 use super::election::{Elections, Server, leader_in, vote_in};
 use crate::fact::{Fact, Kind, Part};
 
-pub(super) struct Departure {
+pub(super) struct Divergence {
     /// The index of the line's fact.
     pub(super) fact: usize,
     /// The server that does it.
     pub(super) server: Server,
     /// The term in which it does so. For a term that falls, this is the higher one.
     pub(super) term: u64,
-    pub(super) what: What,
+    pub(super) what: DivergenceKind,
     /// The votes of earlier terms that the server has counted in `term`, each as its term and its voter.
     pub(super) late_votes: Vec<(u64, Server)>,
 }
 
 #[derive(Clone, Copy)]
-pub(super) enum What {
+pub(super) enum DivergenceKind {
     /// The server is in the earlier term `to`.
     TermFalls { to: u64 },
     /// The server votes for `second`, and has voted for `first`. A server that leads has voted for itself.
@@ -27,22 +27,22 @@ pub(super) enum What {
     NoMajority,
 }
 
-impl Departure {
+impl Divergence {
     /// Returns what the fact at `index` contradicts among the facts before it; none if that is not about terms, votes or leaders.
-    pub(super) fn at(facts: &[Fact], index: usize) -> Option<Departure> {
+    pub(super) fn at(facts: &[Fact], index: usize) -> Option<Divergence> {
         let (before, fact) = (&facts[..index], &facts[index]);
         let (server, term, what) = fallen_term(before, fact)
             .or_else(|| second_vote(before, fact))
             .or_else(|| second_leader(before, fact))?;
-        Some(Departure { fact: index, server, term, what, late_votes: late_votes(before, server, term) })
+        Some(Divergence { fact: index, server, term, what, late_votes: late_votes(before, server, term) })
     }
 
     /// Returns the candidate whose request our servers will refuse.
     pub(super) fn challenger(&self) -> Option<Server> {
         match self.what {
-            What::SecondVote { second, .. } => Some(second),
-            What::SecondLeader { .. } | What::NoMajority => Some(self.server),
-            What::TermFalls { .. } => None,
+            DivergenceKind::SecondVote { second, .. } => Some(second),
+            DivergenceKind::SecondLeader { .. } | DivergenceKind::NoMajority => Some(self.server),
+            DivergenceKind::TermFalls { .. } => None,
         }
     }
 
@@ -50,24 +50,24 @@ impl Departure {
     pub(super) fn why(&self, name: impl Fn(Server) -> String) -> String {
         let (server, term) = (name(self.server), self.term);
         let mut why = match self.what {
-            What::TermFalls { to } => format!(
+            DivergenceKind::TermFalls { to } => format!(
                 "{server} is in term {to}, and was in term {term} before. Our Raft saves each term before it acts in it, and never goes back."
             ),
-            What::SecondVote { first, second } if second == self.server => format!(
+            DivergenceKind::SecondVote { first, second } if second == self.server => format!(
                 "{server} has voted for {} in term {term}, and claims that term for itself. \
                  In our Raft a server that has voted for another cannot win the term.",
                 name(first)
             ),
-            What::SecondVote { first, second } => format!(
+            DivergenceKind::SecondVote { first, second } => format!(
                 "{server} votes for {} in term {term}, and has voted for {} in that term. Our Raft gives one vote in a term, and remembers it after a restart.",
                 name(second),
                 if first == self.server { "itself".into() } else { name(first) }
             ),
-            What::SecondLeader { first } => format!(
+            DivergenceKind::SecondLeader { first } => format!(
                 "{server} leads term {term}, which {} has won. In our Raft a leader needs a majority, and the votes of a term make only one.",
                 name(first)
             ),
-            What::NoMajority => format!(
+            DivergenceKind::NoMajority => format!(
                 "{server} leads term {term}, though so many of the servers in these logs chose another candidate that no majority is left for it."
             ),
         };
@@ -87,7 +87,7 @@ pub(super) fn by_late_votes(
     end: usize,
     size: usize,
     remarks: &mut Vec<String>,
-) -> Option<Departure> {
+) -> Option<Divergence> {
     let elections = Elections::of(&part.facts);
     let mut doubt = None;
     // For each server, its highest term and whether it has counted a late vote in that term.
@@ -104,7 +104,13 @@ pub(super) fn by_late_votes(
         };
         if !election.can_win(server, size) {
             let late_votes = late_votes(&part.facts[..index], server, term);
-            return Some(Departure { fact: index, server, term, what: What::NoMajority, late_votes });
+            return Some(Divergence {
+                fact: index,
+                server,
+                term,
+                what: DivergenceKind::NoMajority,
+                late_votes,
+            });
         }
         if !election.has_majority(server, size) {
             doubt.get_or_insert((server, term));
@@ -117,13 +123,13 @@ pub(super) fn by_late_votes(
     None
 }
 
-/// The server, the term and the kind of a departure.
-type Found = Option<(Server, u64, What)>;
+/// The server, the term and the kind of a divergence.
+type Found = Option<(Server, u64, DivergenceKind)>;
 
 fn fallen_term(before: &[Fact], fact: &Fact) -> Found {
     let to = own_term(fact)?;
     let highest = before.iter().filter(|earlier| earlier.server == fact.server).filter_map(own_term).max()?;
-    (to < highest).then_some((fact.server as Server, highest, What::TermFalls { to }))
+    (to < highest).then_some((fact.server as Server, highest, DivergenceKind::TermFalls { to }))
 }
 
 fn second_vote(before: &[Fact], fact: &Fact) -> Found {
@@ -132,13 +138,13 @@ fn second_vote(before: &[Fact], fact: &Fact) -> Found {
     let (_, first) = of_term(before, term)
         .filter_map(vote_in)
         .find(|&(earlier, first)| earlier == voter && first != second)?;
-    Some((voter, term, What::SecondVote { first, second }))
+    Some((voter, term, DivergenceKind::SecondVote { first, second }))
 }
 
 fn second_leader(before: &[Fact], fact: &Fact) -> Found {
     let (term, second) = (fact.term?, leader_in(fact)?);
     let first = of_term(before, term).filter_map(leader_in).find(|&first| first != second)?;
-    Some((second, term, What::SecondLeader { first }))
+    Some((second, term, DivergenceKind::SecondLeader { first }))
 }
 
 /// Returns the votes of earlier terms that `server` counted after it had come to `term`.

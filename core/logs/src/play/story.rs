@@ -1,29 +1,29 @@
-//! Tells elections, crashes and a departure to the reader, and has the cluster play them.
+//! Describes elections, crashes and a divergence to the reader, and has the cluster play them.
 
 use super::cluster::{Cluster, Held, name};
-use super::divergence::{Departure, What};
+use super::divergence::{Divergence, DivergenceKind};
 use super::election::{Election, Server};
 use super::outage::{self, Change};
-use crate::fact::{Part, Place};
+use crate::fact::{Location, Part};
 use crate::report::Report;
 use std::collections::{BTreeSet, VecDeque};
 
 /// If the next election of the log is at most this many terms later, our servers skip as many. Otherwise ours is the next term.
-const LONGEST_LEAP: u64 = 3;
+const MAX_TERM_GAP: u64 = 3;
 /// A name from the logs is cut after this many characters.
-const LONGEST_NAME: usize = 80;
+const MAX_NAME_CHARS: usize = 80;
 
 /// A story that is being written.
 pub(super) struct Story<'a> {
     part: &'a Part,
     report: &'a Report,
-    departure: Option<&'a Departure>,
+    divergence: Option<&'a Divergence>,
     cluster: Cluster,
     /// The crashes and restarts that are still to be played.
     changes: VecDeque<Change>,
     /// The term of the latest election, in the log and here.
     terms: (u64, u64),
-    /// The messages that arrive at the departure.
+    /// The messages that arrive at the divergence.
     held: Held,
     /// The server that has stood alone and without votes in the latest elections, and their number.
     lonely: Option<(Server, u32)>,
@@ -34,7 +34,7 @@ impl<'a> Story<'a> {
         part: &'a Part,
         report: &'a Report,
         size: usize,
-        departure: Option<&'a Departure>,
+        divergence: Option<&'a Divergence>,
     ) -> Story<'a> {
         let source = match &report.files[..] {
             [only] => plain(&only.name),
@@ -45,7 +45,7 @@ impl<'a> Story<'a> {
         let mut story = Story {
             part,
             report,
-            departure,
+            divergence,
             cluster,
             changes,
             terms: (0, 0),
@@ -62,19 +62,19 @@ impl<'a> Story<'a> {
     }
 
     /// Plays the next election, after the crashes and restarts before it.
-    pub(super) fn tell(&mut self, mut election: Election, remarks: &mut Vec<String>) {
+    pub(super) fn play_election(&mut self, mut election: Election, remarks: &mut Vec<String>) {
         self.play_changes_before(election.first);
         let challenger = self
-            .departure
-            .filter(|departure| departure.term == election.term)
-            .and_then(Departure::challenger);
+            .divergence
+            .filter(|divergence| divergence.term == election.term)
+            .and_then(Divergence::challenger);
         let challenger = challenger.filter(|&challenger| election.add_vote(challenger, challenger));
         let assumed = self.complete_majority(&mut election, challenger, remarks);
         self.restart_if_down(election.votes.keys().copied());
 
         let leap = election.term - self.terms.0;
         self.terms =
-            (election.term, self.terms.1 + if (1..=LONGEST_LEAP).contains(&leap) { leap } else { 1 });
+            (election.term, self.terms.1 + if (1..=MAX_TERM_GAP).contains(&leap) { leap } else { 1 });
         self.narrate(&election, &assumed);
         let held = self.messages_to_hold(&election, challenger);
         self.cluster.elect(&election, self.terms.1, &held);
@@ -82,10 +82,10 @@ impl<'a> Story<'a> {
         self.held.votes.extend(held.votes);
     }
 
-    /// Plays the departure or the rest of the log, and returns the story's text.
+    /// Plays the divergence or the rest of the log, and returns the story's text.
     pub(super) fn end(mut self) -> String {
-        match self.departure {
-            Some(departure) => self.play_departure(departure),
+        match self.divergence {
+            Some(divergence) => self.play_divergence(divergence),
             None => {
                 self.play_changes_before(self.part.facts.len());
                 self.say("The story ends here. No line proves that the servers elected otherwise than our Raft would.");
@@ -128,46 +128,48 @@ impl<'a> Story<'a> {
         free
     }
 
-    /// Returns the messages of an election that the departure needs: the challenger's requests that will be refused, and the late votes.
+    /// Returns the messages of an election that the divergence needs: the challenger's requests that will be refused, and the late votes.
     fn messages_to_hold(&self, election: &Election, challenger: Option<Server>) -> Held {
-        let Some(departure) = self.departure else { return Held::default() };
-        let is_asked = |voter: Server| match departure.what {
-            What::SecondVote { second, .. } if second != departure.server => voter == departure.server,
+        let Some(divergence) = self.divergence else { return Held::default() };
+        let is_asked = |voter: Server| match divergence.what {
+            DivergenceKind::SecondVote { second, .. } if second != divergence.server => {
+                voter == divergence.server
+            }
             _ => true,
         };
         let refused = |(&voter, &given): (&Server, &Server)| {
             Some((challenger.filter(|&asking| asking != given && is_asked(voter))?, voter))
         };
         let is_late = |&voter: &Server| {
-            election.leader != Some(departure.server)
-                && departure.late_votes.contains(&(election.term, voter))
+            election.leader != Some(divergence.server)
+                && divergence.late_votes.contains(&(election.term, voter))
         };
         Held {
             requests: election.votes.iter().filter_map(refused).collect(),
             votes: election
-                .voters(departure.server)
+                .voters(divergence.server)
                 .into_iter()
                 .filter(is_late)
-                .map(|voter| (voter, departure.server))
+                .map(|voter| (voter, divergence.server))
                 .collect(),
         }
     }
 
     /// Lets the held messages arrive, and asserts what our servers do with them.
-    fn play_departure(&mut self, departure: &Departure) {
-        self.play_changes_before(departure.fact);
+    fn play_divergence(&mut self, divergence: &Divergence) {
+        self.play_changes_before(divergence.fact);
         let Held { requests, votes } = std::mem::take(&mut self.held);
-        self.restart_if_down(requests.iter().flat_map(|&(from, to)| [from, to]).chain([departure.server]));
-        let Place { file, line } = self.part.facts[departure.fact].place;
+        self.restart_if_down(requests.iter().flat_map(|&(from, to)| [from, to]).chain([divergence.server]));
+        let Location { file, line } = self.part.facts[divergence.fact].place;
         let file = plain(&self.report.files[file as usize].name);
         self.say(&format!(
             "At {file}:{line} the log does what our Raft would not. {}",
-            departure.why(|server| self.both_names(server))
+            divergence.why(|server| self.both_names(server))
         ));
 
-        let (server, term) = (name(departure.server), self.cluster.term(departure.server));
-        // A late vote is of another term only if our server has come to the departure's term too.
-        let late = votes.iter().filter(|_| self.terms == (departure.term, term));
+        let (server, term) = (name(divergence.server), self.cluster.term(divergence.server));
+        // A late vote is of another term only if our server has come to the divergence's term too.
+        let late = votes.iter().filter(|_| self.terms == (divergence.term, term));
         let arrivals = late.map(|&ends| ("vote", ends, "vote-reply-of-other-term"));
         let arrivals: Vec<_> = arrivals
             .chain(requests.iter().map(|&ends| ("vote request", ends, "vote-refused-already-voted")))
@@ -180,7 +182,7 @@ impl<'a> Story<'a> {
             ));
         }
         self.cluster.write("wait 20 ms");
-        let ending = match (departure.challenger(), arrivals.first()) {
+        let ending = match (divergence.challenger(), arrivals.first()) {
             (None, _) => format!("Our {server} is still in term {term}."),
             (Some(_), None) => {
                 "No message can make our servers take this step, so the story ends before it.".into()
@@ -232,7 +234,7 @@ impl<'a> Story<'a> {
         }
     }
 
-    /// Tells an election. Of a server that stands alone again and again, only the first two tries are told.
+    /// Describes an election. Of a server that stands alone again and again, only the first two tries are told.
     fn narrate(&mut self, election: &Election, assumed: &[Server]) {
         let alone = election.candidates().pop().filter(|_| election.votes.len() == 1);
         let tries =
@@ -296,11 +298,11 @@ impl<'a> Story<'a> {
     }
 }
 
-/// Makes a text from the logs fit into one line of a story, so that it cannot become a deed.
+/// Makes a text from the logs fit into one line of a story, so that it cannot become an action.
 fn plain(text: &str) -> String {
     let blank = |letter: char| if letter.is_control() || letter.is_whitespace() { ' ' } else { letter };
-    let cut = if text.chars().count() > LONGEST_NAME { "…" } else { "" };
-    text.chars().take(LONGEST_NAME).map(blank).chain(cut.chars()).collect()
+    let cut = if text.chars().count() > MAX_NAME_CHARS { "…" } else { "" };
+    text.chars().take(MAX_NAME_CHARS).map(blank).chain(cut.chars()).collect()
 }
 
 /// Joins words as `a, b and c`.

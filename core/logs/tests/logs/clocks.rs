@@ -1,6 +1,6 @@
 //! The order between files.
 
-use crate::{etcd, outcomes, read, taught, told};
+use crate::{descriptions, etcd, outcomes, read, read_with};
 use splitbrain_logs::Logs;
 
 const ELECTION: [&str; 4] = [
@@ -24,19 +24,19 @@ fn election(vote_at: &str) -> Logs {
         .zip(CANDIDATE)
         .map(|(at, line)| etcd(&[&format!("{at} {line}")]))
         .collect::<String>();
-    taught("", &[("b.log", &etcd(&[&format!("{vote_at} {VOTE}")])), ("a.log", &candidate)])
+    read_with("", &[("b.log", &etcd(&[&format!("{vote_at} {VOTE}")])), ("a.log", &candidate)])
 }
 
 #[test]
 fn a_clock_is_moved_as_little_as_the_votes_demand() {
-    for (vote_at, said, at) in [
+    for (vote_at, matched, at) in [
         ("50.1", "left as they are", 100_000),
         ("20", "b.log was moved 30 s later", 0),
         ("52.2", "a.log was moved 2 s later", 200_000),
     ] {
         let logs = election(vote_at);
-        assert_eq!(told(&logs), ELECTION);
-        assert!(logs.part().clocks.contains(said), "{}", logs.part().clocks);
+        assert_eq!(descriptions(&logs), ELECTION);
+        assert!(logs.part().clocks.contains(matched), "{}", logs.part().clocks);
         assert_eq!(logs.part().facts[1].at, at);
     }
 }
@@ -49,7 +49,7 @@ fn of_three_clocks_the_one_that_differs_is_moved() {
         &format!("50.2 {}", CANDIDATE[1]),
         &format!("50.2 {}", CANDIDATE[1].replace("bbb2", "ccc3")),
     ]);
-    let logs = taught("", &[("a", &candidate), ("b", &etcd(&[&format!("80.2 {VOTE}")])), ("c", &third)]);
+    let logs = read_with("", &[("a", &candidate), ("b", &etcd(&[&format!("80.2 {VOTE}")])), ("c", &third)]);
     assert!(
         logs.part().clocks.starts_with("The clocks differ: b was moved 30 s earlier, which"),
         "{}",
@@ -60,7 +60,7 @@ fn of_three_clocks_the_one_that_differs_is_moved() {
 #[test]
 fn it_is_said_where_clocks_cannot_be_put_right() {
     let clocks =
-        |a: &[&str], b: &[&str]| taught("", &[("a", &etcd(a)), ("b", &etcd(b))]).part().clocks.clone();
+        |a: &[&str], b: &[&str]| read_with("", &[("a", &etcd(a)), ("b", &etcd(b))]).part().clocks.clone();
     assert!(
         clocks(&["1 aaa1 became leader at term 2"], &["2 bbb2 became leader at term 3"])
             .contains("cannot be compared")
@@ -80,9 +80,9 @@ fn it_is_said_where_clocks_cannot_be_put_right() {
 
 #[test]
 fn files_without_a_clock_are_merged_by_their_votes() {
-    let logs = taught("", &[("a.log", &CANDIDATE.join("\n")), ("b.log", VOTE)]);
+    let logs = read_with("", &[("a.log", &CANDIDATE.join("\n")), ("b.log", VOTE)]);
     assert_eq!(
-        (told(&logs), logs.part().has_clock, outcomes(&logs)),
+        (descriptions(&logs), logs.part().has_clock, outcomes(&logs)),
         (ELECTION.map(String::from).to_vec(), false, "HHH-".into())
     );
 }
@@ -98,7 +98,7 @@ fn midnight_and_new_year_pass() {
             read(&format!("{before} aaa1 became candidate at term 2\n{after} aaa1 became leader at term 2"));
         assert_eq!(logs.part().facts[1].at, 1_000_000, "{before}");
     }
-    let logs = taught(
+    let logs = read_with(
         "",
         &[("a", "00:00:01 aaa1 became leader at term 3"), ("b", "23:59:59 bbb2 became leader at term 2")],
     );
@@ -111,5 +111,5 @@ fn containers_that_come_one_after_the_other_in_a_file_are_merged_by_time() {
         "etcd-a | 10:00:00.0 {}\netcd-a | 10:00:00.2 {}\netcd-a | 10:00:00.2 {}\netcd-b | 10:00:00.1 {VOTE}",
         CANDIDATE[0], CANDIDATE[1], CANDIDATE[2]
     ));
-    assert_eq!(told(&logs), ELECTION);
+    assert_eq!(descriptions(&logs), ELECTION);
 }

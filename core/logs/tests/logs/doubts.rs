@@ -1,6 +1,6 @@
-//! Healthy logs that look broken, each beside a true breach, and lines that must not be passed over in silence.
+//! Healthy logs that look broken, each beside a true violation, and lines that must not be passed over in silence.
 
-use crate::{etcd, finding, lines, outcomes, read, taught, told};
+use crate::{descriptions, etcd, finding, lines, outcomes, read, read_with};
 use splitbrain_logs::Logs;
 
 const LESSON: &str =
@@ -15,7 +15,7 @@ fn doubted(logs: &Logs, property: &str, words: &str) {
 #[test]
 fn leaders_that_no_line_connects_may_be_of_two_clusters() {
     let (one, other) = (etcd(&["1 aaa1 became leader at term 2"]), etcd(&["2 bbb2 became leader at term 2"]));
-    doubted(&taught("", &[("a", &one), ("b", &other)]), "election-safety", "two clusters");
+    doubted(&read_with("", &[("a", &one), ("b", &other)]), "election-safety", "two clusters");
     let containers = read(&format!("etcd-1 | {one}other-etcd | {other}"));
     doubted(&containers, "election-safety", "two clusters");
     assert!(finding(&containers, "election-safety").advice.contains("`group`"));
@@ -23,7 +23,7 @@ fn leaders_that_no_line_connects_may_be_of_two_clusters() {
         "3 raft.node: ccc3 elected leader aaa1 at term 3",
         "4 raft.node: ccc3 elected leader bbb2 at term 4",
     ]);
-    assert!(outcomes(&taught("", &[("a", &one), ("b", &other), ("c", &voter)])).starts_with('B'));
+    assert!(outcomes(&read_with("", &[("a", &one), ("b", &other), ("c", &voter)])).starts_with('B'));
 }
 
 #[test]
@@ -35,7 +35,7 @@ fn a_list_of_members_connects_them() {
     };
     let members = "initial configuration: index=1 servers=\"[{Suffrage:Voter ID:left Address:a1:8300} {Suffrage:Voter ID:right Address:b2:8300}]\"\n";
     let with =
-        |start: &str| outcomes(&taught("", &[("a", &format!("{start}{}", won("a1"))), ("b", &won("b2"))]));
+        |start: &str| outcomes(&read_with("", &[("a", &format!("{start}{}", won("a1"))), ("b", &won("b2"))]));
     assert_eq!([with(""), with(members)], ["?-H-", "B-H-"]);
 }
 
@@ -62,7 +62,7 @@ fn tests_may_run_at_once() {
 #[test]
 fn a_pre_vote_or_a_refusal_is_no_vote() {
     let with = |end: &str| {
-        taught(
+        read_with(
             LESSON,
             &[("a", &format!("peer 0 backs peer 2 in term 3\npeer 0 backs peer 1 in term 3 {end}"))],
         )
@@ -75,14 +75,14 @@ fn a_pre_vote_or_a_refusal_is_no_vote() {
         assert_eq!(outcomes(&with(end)), "-BH-", "{end}");
     }
     assert_eq!(
-        told(&taught("votes: S{who=1} vote granted: {for=2}", &[("a", "S1 vote granted: 0")])),
+        descriptions(&read_with("votes: S{who=1} vote granted: {for=2}", &[("a", "S1 vote granted: 0")])),
         ["S1 voted for S0."]
     );
-    let flags = taught(
+    let flags = read_with(
         "votes: S{who=1} backs S{for=2} rejected=0",
         &[("a", "S1 backs S2 rejected=1\nS1 backs S3 rejected=0")],
     );
-    assert_eq!(told(&flags), ["S1 voted for S3."]);
+    assert_eq!(descriptions(&flags), ["S1 voted for S3."]);
 }
 
 #[test]
@@ -109,7 +109,7 @@ fn a_cluster_may_be_created_anew_between_two_leaders() {
     let with = |start: u32| {
         let new =
             etcd(&[&format!("{start} bbb2 became follower at term 0"), "601 bbb2 became leader at term 2"]);
-        taught("", &[("old", &old), ("new", &new)])
+        read_with("", &[("old", &old), ("new", &new)])
     };
     doubted(&with(600), "election-safety", "empty disk");
     assert!(outcomes(&with(1)).starts_with('B'));
@@ -154,13 +154,13 @@ fn a_win_with_a_denial_may_be_a_win() {
             && report.remarks[0].contains("first line 2.")
     );
     let with = |meaning: &str| {
-        taught(
+        read_with(
             &format!("{meaning}: S{{who=1}} became leader at T{{term=1}}, snapshot=false"),
             &[("a", &text(3))],
         )
     };
     assert_eq!([outcomes(&with("leads")), outcomes(&with("ignore"))], ["B---", "H---"]);
-    let both = taught(
+    let both = read_with(
         LESSON,
         &[("a", "peer 0 won term 2\npeer 1 won term 3 (2 yes, 1 no)\npeer 2 won term 3 (2 yes, 1 no)")],
     );
@@ -176,14 +176,14 @@ fn only_the_lines_of_openraft_may_have_two_leaders() {
     ]);
     assert_eq!(outcomes(&read(&leaders)), "B---");
     assert_eq!(
-        outcomes(&taught(LESSON, &[("a", "cwd=openraft-vs-etcd\npeer 0 won term 3\npeer 1 won term 3")])),
+        outcomes(&read_with(LESSON, &[("a", "cwd=openraft-vs-etcd\npeer 0 won term 3\npeer 1 won term 3")])),
         "B---"
     );
 }
 
 #[test]
-fn a_pasted_space_loses_no_line_of_a_log_or_a_lesson() {
+fn a_pasted_space_loses_no_line_of_a_log_or_a_pattern() {
     let (text, pasted) = ("peer 0 won term 3\npeer 1 won term 3", |text: &str| text.replace(' ', "\u{a0}"));
-    assert_eq!(outcomes(&taught(LESSON, &[("a", &pasted(text))])), "B---");
-    assert_eq!(outcomes(&taught(&pasted(LESSON), &[("a", text)])), "B---");
+    assert_eq!(outcomes(&read_with(LESSON, &[("a", &pasted(text))])), "B---");
+    assert_eq!(outcomes(&read_with(&pasted(LESSON), &[("a", text)])), "B---");
 }

@@ -1,6 +1,6 @@
 //! Files as people save them, rotate them and give them twice.
 
-use crate::{etcd, outcomes, read, taught, told};
+use crate::{descriptions, etcd, outcomes, read, read_with};
 use splitbrain_logs::Logs;
 
 const TEXT: &str = "é\r\naaa1 became leader at term 2\r\n";
@@ -44,7 +44,7 @@ fn other_bytes_are_read_as_windows_1252_with_a_remark_and_other_files_are_refuse
     );
     logs.add("a.log", b"\0\0\0\0caf\xe9 aaa1 became leader at term 2").unwrap();
     logs.finish();
-    assert_eq!((logs.report().files.len(), told(&logs).len()), (1, 1));
+    assert_eq!((logs.report().files.len(), descriptions(&logs).len()), (1, 1));
     assert!(logs.lines(0, 1, 1)[0].contains("café"));
     assert!(
         logs.report().remarks[0].starts_with("a.log: Line 1 is not UTF-8, so it is read as Windows-1252.")
@@ -68,11 +68,11 @@ fn rotated_overlapping_and_repeated_files_give_the_facts_of_the_whole() {
         [&whole, &whole],
         [&etcd(&[lines[1], lines[3]]), &etcd(&[lines[0], lines[2]])],
     ] {
-        let logs = taught("", &[("a.log", files[0]), ("a.log.1", files[1])]);
-        assert_eq!((told(&logs), outcomes(&logs)), (told(&read(&whole)), "H-H-".into()));
+        let logs = read_with("", &[("a.log", files[0]), ("a.log.1", files[1])]);
+        assert_eq!((descriptions(&logs), outcomes(&logs)), (descriptions(&read(&whole)), "H-H-".into()));
     }
     assert_eq!(
-        taught("", &[("a", &whole), ("b", &whole)]).report().remarks,
+        read_with("", &[("a", &whole), ("b", &whole)]).report().remarks,
         ["b has the same text as a, and is read once."]
     );
 }
@@ -81,10 +81,10 @@ fn rotated_overlapping_and_repeated_files_give_the_facts_of_the_whole() {
 fn a_fall_between_two_files_is_broken_only_if_their_order_is_known() {
     let (high, low) = ("aaa1 became leader at term 5", "newRaft aaa1 [peers: [], term: 3, commit: 1");
     let dated = [etcd(&[&format!("1 {high}")]), etcd(&[&format!("9 {low}")])];
-    assert_eq!(outcomes(&taught("", &[("b", &dated[1]), ("a", &dated[0])])), "H-B-");
-    assert_eq!(outcomes(&taught("", &[("a", high), ("b", low)])), "H-H-");
+    assert_eq!(outcomes(&read_with("", &[("b", &dated[1]), ("a", &dated[0])])), "H-B-");
+    assert_eq!(outcomes(&read_with("", &[("a", high), ("b", low)])), "H-H-");
     assert_eq!(
-        outcomes(&taught("", &[("a", &format!("10:00:01 {high}")), ("b", &format!("10:00:09 {low}"))])),
+        outcomes(&read_with("", &[("a", &format!("10:00:01 {high}")), ("b", &format!("10:00:09 {low}"))])),
         "H-?-"
     );
     // Rotated files were joined in the wrong order.
@@ -126,9 +126,9 @@ fn damaged_lines_never_panic() {
             }
         }
     }
-    let logs = taught("", &[("a", &text), ("b", &text[..text.floor_char_boundary(text.len() / 2)])]);
+    let logs = read_with("", &[("a", &text), ("b", &text[..text.floor_char_boundary(text.len() / 2)])]);
     assert!(!logs.report().parts.is_empty());
     for index in 0..logs.sentences().len() {
-        let _ = logs.lesson_line(index, "leads", &[Some("who".into()), Some("term".into())]);
+        let _ = logs.pattern_line(index, "leads", &[Some("who".into()), Some("term".into())]);
     }
 }

@@ -1,11 +1,11 @@
-//! Each built-in form, and each wrapping.
+//! Each built-in format, and each wrapping.
 
-use crate::{outcomes, read, taught, told};
+use crate::{descriptions, outcomes, read, read_with};
 
 #[track_caller]
 fn check(form: &str, text: &str, facts: &[&str]) {
     let logs = read(text);
-    assert_eq!(told(&logs), facts);
+    assert_eq!(descriptions(&logs), facts);
     assert_eq!(logs.report().files[0].form.as_deref(), Some(form));
     assert!(!outcomes(&logs).contains(['B', '?']), "{:?}", logs.report().verdicts);
 }
@@ -28,7 +28,7 @@ fn every_wrapping_is_taken_off_and_gives_the_same_time() {
         r#"{"log":"{\"ts\":\"2024-03-05T10:20:30.500Z\",\"msg\":\"MESSAGE\"}\n","stream":"stderr","time":"2024-03-05T10:20:30.6Z"}"#,
     ] {
         let logs = read(&line.replace("MESSAGE", "8e9e05c5 became leader at term 2"));
-        assert_eq!(told(&logs), ["8e9e05c5 became leader in term 2."], "{line}");
+        assert_eq!(descriptions(&logs), ["8e9e05c5 became leader in term 2."], "{line}");
         let hours = if line.contains("+02:00") {
             2
         } else if line.contains("-0700") {
@@ -123,7 +123,7 @@ fn hashicorp_is_read_as_text_as_json_and_in_old_words() {
 2016/01/01 10:00:09 [INFO] raft: Node at 10.0.0.1:8300 [Follower] entering Follower state (Leader: \"\")";
     let deeds =
         ["stood for election", "counted the vote of 10.0.0.2:8300", "became leader", "became a follower"]
-            .map(|deed| format!("10.0.0.1:8300 {deed}."));
+            .map(|action| format!("10.0.0.1:8300 {action}."));
     check("hashicorp/raft", old, &deeds.each_ref().map(String::as_str));
     assert_eq!(outcomes(&read(old)), "----");
 }
@@ -131,7 +131,7 @@ fn hashicorp_is_read_as_text_as_json_and_in_old_words() {
 #[test]
 fn hashicorp_follows_a_leader_only_if_the_line_names_one() {
     let line = |rest: &str| {
-        told(&read(&format!(
+        descriptions(&read(&format!(
             r#"raft: entering follower state: follower="Node at a1:8300 [Follower]" {rest}"#
         )))
     };
@@ -155,12 +155,12 @@ fn zeebe_is_read_with_and_without_the_server_in_its_lines() {
         "S1 became leader, probably in term 7 (the line does not say).",
     ];
     check("Zeebe", text, &facts);
-    let logs = taught(
+    let logs = read_with(
         "",
         &[("zeebe-2.log", "10:00:00 RaftServer{raft-partition-partition-3} - Transitioning to LEADER")],
     );
     assert_eq!(
-        (told(&logs), logs.part().name.as_str()),
+        (descriptions(&logs), logs.part().name.as_str()),
         (vec!["zeebe-2 became leader.".into()], "raft-partition-partition-3")
     );
 }

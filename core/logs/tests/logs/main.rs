@@ -1,4 +1,4 @@
-//! Tests of reading, ordering, judging and teaching. The lines are written for these tests, in the forms of the programs that they name.
+//! Tests of reading, ordering, checking and patterns. The lines are written for these tests, in the formats of the programs that they name.
 
 mod formats;
 mod files;
@@ -11,21 +11,21 @@ mod patterns;
 use splitbrain_logs::Logs;
 use splitbrain_logs::report::{Finding, Outcome};
 
-fn taught(lesson: &str, files: &[(&str, &str)]) -> Logs {
+fn read_with(patterns: &str, files: &[(&str, &str)]) -> Logs {
     let mut logs = Logs::default();
-    logs.teach(lesson).unwrap();
+    logs.set_patterns(patterns).unwrap();
     files.iter().for_each(|(name, text)| logs.add(name, text.as_bytes()).unwrap());
     logs.finish();
     logs
 }
 
 fn read(text: &str) -> Logs {
-    taught("", &[("server.log", text)])
+    read_with("", &[("server.log", text)])
 }
 
 /// Returns the facts of the chosen part in words.
-fn told(logs: &Logs) -> Vec<String> {
-    (0..logs.part().facts.len()).map(|fact| logs.part().tell(fact)).collect()
+fn descriptions(logs: &Logs) -> Vec<String> {
+    (0..logs.part().facts.len()).map(|fact| logs.part().describe(fact)).collect()
 }
 
 /// Returns a letter for each property: `H` if it holds, `B` if it is broken, `?` for a finding with a doubt, and `-` if nothing was seen.

@@ -1,17 +1,17 @@
-//! Teaching forms that are not built in.
+//! Patterns for log formats that are not built in.
 
-use crate::{outcomes, read, taught, told};
+use crate::{descriptions, outcomes, read, read_with};
 use splitbrain_logs::Logs;
 
 /// Accepts every guess, as a person in a hurry would.
 fn by_guesses(files: &[(&str, &str)]) -> Logs {
-    let mut logs = taught("", files);
+    let mut logs = read_with("", files);
     let guesses = logs.sentences().iter().enumerate().filter_map(|(index, sentence)| {
         Some((index, sentence.guess.meaning.as_ref()?, &sentence.guess.fields))
     });
-    let lesson: Vec<String> =
-        guesses.map(|(index, meaning, fields)| logs.lesson_line(index, meaning, fields).unwrap()).collect();
-    logs.teach(&lesson.join("\n")).unwrap();
+    let patterns: Vec<String> =
+        guesses.map(|(index, meaning, fields)| logs.pattern_line(index, meaning, fields).unwrap()).collect();
+    logs.set_patterns(&patterns.join("\n")).unwrap();
     logs.finish();
     logs
 }
@@ -69,8 +69,8 @@ fn the_guess_for_a_line_is_what_it_says() {
     ];
     let wrong = rows.iter().filter_map(|(line, fact)| {
         let logs = by_guesses(&[("server.log", line)]);
-        (told(&logs) != [*fact])
-            .then(|| format!("{line}\n  {:?}\n  {:?}", told(&logs), logs.sentences()[0].guess))
+        (descriptions(&logs) != [*fact])
+            .then(|| format!("{line}\n  {:?}\n  {:?}", descriptions(&logs), logs.sentences()[0].guess))
     });
     let wrong = wrong.collect::<Vec<_>>().join("\n");
     assert!(wrong.is_empty(), "{wrong}");
@@ -110,7 +110,7 @@ fn names_without_digits_are_found_by_taking_each_others_place() {
     assert_eq!(read(&text).sentences().iter().map(|sentence| sentence.count).collect::<Vec<_>>(), [4, 4, 4]);
     let logs = by_guesses(&[("a", &text)]);
     assert_eq!(
-        (told(&logs).len(), told(&logs)[4].as_str(), outcomes(&logs).as_str()),
+        (descriptions(&logs).len(), descriptions(&logs)[4].as_str(), outcomes(&logs).as_str()),
         (12, "coral voted for bravo in term 1.", "HHH-")
     );
 }
@@ -121,7 +121,7 @@ fn changes_to_different_roles_are_different_sentences() {
         "a",
         "node=a from=Candidate to=Leader term=3\nnode=b from=Candidate to=Follower term=3",
     )]);
-    assert_eq!(told(&logs), ["a became leader in term 3.", "b became a follower in term 3."]);
+    assert_eq!(descriptions(&logs), ["a became leader in term 3.", "b became a follower in term 3."]);
 }
 
 #[test]
@@ -130,7 +130,10 @@ fn a_flag_of_0_or_1_is_part_of_its_sentence() {
         format!("node 1 received RequestVoteResponse from {voter} term 3 granted {granted}\n")
     };
     let logs = by_guesses(&[("a", &(line(2, 1) + &line(3, 0) + &line(4, 1)))]);
-    assert_eq!(told(&logs), ["S1 counted the vote of S2 in term 3.", "S1 counted the vote of S4 in term 3."]);
+    assert_eq!(
+        descriptions(&logs),
+        ["S1 counted the vote of S2 in term 3.", "S1 counted the vote of S4 in term 3."]
+    );
 }
 
 #[test]
@@ -139,10 +142,10 @@ fn a_taught_line_fits_its_whole_sentence_and_no_denial_of_it() {
         "a",
         "S1 {x=y} && wins term 3, log [1 2 3 4]\nS2 {x=y} && wins term 4, log [1 2 3 4 5 6]",
     )]);
-    assert_eq!(told(&logs).len(), 2);
+    assert_eq!(descriptions(&logs).len(), 2);
     assert_eq!(logs.sentences()[0].meaning.as_deref(), Some("leads"));
     assert_eq!(
-        told(&taught(
+        descriptions(&read_with(
             "votes: S{who=1} vote for S{for=2}",
             &[("a", "S1 vote for S2 rejected\nS1 vote for S3")]
         )),
@@ -151,31 +154,31 @@ fn a_taught_line_fits_its_whole_sentence_and_no_denial_of_it() {
 }
 
 #[test]
-fn a_lesson_adds_to_a_form_and_can_overrule_it() {
+fn a_pattern_adds_to_a_format_and_can_overrule_it() {
     let text = "aaa1 became leader at term 2\naaa1 became follower at term 3\naaa1 has committed 7";
     let logs =
-        taught("committed: {who=aaa1} has committed {commit=1}\nignore: became follower", &[("a", text)]);
-    assert_eq!(told(&logs), ["aaa1 became leader in term 2.", "aaa1 had committed up to index 7."]);
+        read_with("committed: {who=aaa1} has committed {commit=1}\nignore: became follower", &[("a", text)]);
+    assert_eq!(descriptions(&logs), ["aaa1 became leader in term 2.", "aaa1 had committed up to index 7."]);
     assert_eq!(logs.report().files[0].form.as_deref(), Some("etcd and your lesson"));
 }
 
 #[test]
-fn a_wrong_lesson_is_refused_with_its_line_and_loses_nothing() {
-    let mut logs = taught("leads: S{who=1} rules", &[("a", "S1 rules")]);
+fn a_wrong_pattern_file_is_refused_with_its_line_and_loses_nothing() {
+    let mut logs = read_with("leads: S{who=1} rules", &[("a", "S1 rules")]);
     for (line, why) in [
         ("S1 rules", "write a meaning"),
-        ("reigns: S1", "`reigns` is no meaning"),
-        ("leads: S{whom=1} rules", "`whom` is nothing that can be marked"),
+        ("reigns: S1", "`reigns` is not a meaning"),
+        ("leads: S{whom=1} rules", "`whom` is not a field"),
         ("leads: rules {term=x}", "must be a whole number"),
         ("leads: {who=1} {term=2}", "has no word"),
         ("leads: S{who=1} S{who=2}", "marked twice"),
         ("votes: S{who=1} votes", "needs the mark `for`"),
     ] {
-        let error = logs.teach(&format!("# first\n{line}")).unwrap_err();
-        assert!(error.starts_with("Line 2 of the lesson: ") && error.contains(why), "{error}");
+        let error = logs.set_patterns(&format!("# first\n{line}")).unwrap_err();
+        assert!(error.starts_with("Line 2 of the log patterns: ") && error.contains(why), "{error}");
     }
-    assert_eq!(told(&logs), ["S1 became leader."]);
-    assert!(logs.lesson_line(0, "votes", &[]).unwrap_err().contains("needs the mark `for`"));
+    assert_eq!(descriptions(&logs), ["S1 became leader."]);
+    assert!(logs.pattern_line(0, "votes", &[]).unwrap_err().contains("needs the mark `for`"));
 }
 
 #[test]
@@ -193,33 +196,36 @@ fn among_very_many_sentences_those_of_raft_come_first() {
 #[test]
 fn a_candidate_may_tell_the_term_before_it_rises() {
     let log = "2: kick off, term 4\n2: kick off, term 5\n";
-    let logs = taught("stands: {who=1}: kick off, term {term-before=1}", &[("test.log", log)]);
-    assert_eq!(told(&logs), ["S2 stood for election in term 5.", "S2 stood for election in term 6."]);
+    let logs = read_with("stands: {who=1}: kick off, term {term-before=1}", &[("test.log", log)]);
+    assert_eq!(descriptions(&logs), ["S2 stood for election in term 5.", "S2 stood for election in term 6."]);
     let only_forward = &logs.report().verdicts[2];
-    assert!(only_forward.sentence.ends_with("so only the terms are judged."), "{}", only_forward.sentence);
+    assert!(only_forward.sentence.ends_with("so only the terms are checked."), "{}", only_forward.sentence);
 }
 
 #[test]
-fn a_line_of_the_lesson_that_has_no_effect_is_named() {
+fn a_line_of_the_pattern_file_that_has_no_effect_is_named() {
     let files = [("a", "node 1 wins round 4"), ("b", "node 2 stands in round 5, shard=3")];
     let right = "\u{feff}# Ours.\nleads: node {who=1} wins round {term=4}\nstands:\tnode {who=1} stands in round {term=4}\n";
     let remarks = |more: &str| {
-        let remarks = taught(&format!("{right}{more}"), &files).report().remarks;
+        let remarks = read_with(&format!("{right}{more}"), &files).report().remarks;
         remarks.into_iter().filter(|remark| remark.contains("log pattern")).collect::<Vec<_>>()
     };
     assert_eq!(remarks("also: shard={group=3}"), [""; 0]);
     for (line, remark) in [
-        ("leads: node {who=1} won round {term=4}", "fits no line of the logs, so its `leads` is never used."),
-        ("also: region={group=3}", "fits no line of the logs, so its `also` is never used."),
+        (
+            "leads: node {who=1} won round {term=4}",
+            "matches no line of the logs, so its `leads` is never used.",
+        ),
+        ("also: region={group=3}", "matches no line of the logs, so its `also` is never used."),
         (
             "names: node {who=1} is called {name=x1}",
-            "fits no line of the logs, so its `names` is never used.",
+            "matches no line of the logs, so its `names` is never used.",
         ),
         (
             "follows: wins round {term=4}",
-            "fits only lines of the logs that an earlier line of the pattern takes, so its `follows` is never used.",
+            "matches only lines of the logs that an earlier pattern matches too, so its `follows` is never used.",
         ),
     ] {
-        assert_eq!(remarks(line), [format!("Line 4 of the log pattern {remark}")]);
+        assert_eq!(remarks(line), [format!("Line 4 of the log patterns {remark}")]);
     }
 }

@@ -1,6 +1,6 @@
-//! Each property, with and without its breach.
+//! Each property, with and without its violation.
 
-use crate::{etcd, finding, lines, outcomes, read, taught};
+use crate::{etcd, finding, lines, outcomes, read, read_with};
 
 const LESSON: &str = "
 stands: n{who=1} stands in {term=1}
@@ -13,13 +13,13 @@ is: n{who=1} as {role=leader} in {term=1} has {commit=1}
 applied: n{who=1} runs {entry=x} at {index=1}";
 
 /// Judges lines that are joined by `; `.
-fn judged(text: &str) -> splitbrain_logs::Logs {
-    taught(LESSON, &[("run.log", &text.replace("; ", "\n"))])
+fn checked(text: &str) -> splitbrain_logs::Logs {
+    read_with(LESSON, &[("run.log", &text.replace("; ", "\n"))])
 }
 
 #[track_caller]
 fn broken(text: &str, property: &str, sentence: &str, at: [u32; 2], rule: &str) {
-    let logs = judged(text);
+    let logs = checked(text);
     let finding = finding(&logs, property);
     assert_eq!(
         (finding.sentence.as_str(), lines(&finding), finding.rule.unwrap().as_str()),
@@ -32,13 +32,13 @@ fn broken(text: &str, property: &str, sentence: &str, at: [u32; 2], rule: &str) 
 #[test]
 fn a_healthy_log_holds_and_an_empty_one_says_what_to_log() {
     assert_eq!(
-        outcomes(&judged(
+        outcomes(&checked(
             "n1 stands in 4; n2 backs n1 in 4; n2 backs n1 in 4; n1 heard n2 in 4; n1 leads 4; n1 runs x at 1; n2 runs x at 1"
         )),
         "HHHH"
     );
     assert!(
-        judged("")
+        checked("")
             .report()
             .verdicts
             .iter()
@@ -56,7 +56,7 @@ fn a_term_has_one_leader() {
         [1, 2],
         "one-vote-a-term",
     );
-    let late = "Term 4 has two leaders, n1 and n2. The last election that n2 tells of before its win is that of term 3.";
+    let late = "Term 4 has two leaders, n1 and n2. The last election that n2 logged before its win is that of term 3.";
     broken(
         "n2 stands in 3; n1 leads 4; n2 leads 4",
         "election-safety",
@@ -106,9 +106,9 @@ fn a_server_votes_once_in_a_term() {
 
 #[test]
 fn a_counted_vote_in_unknown_words_may_be_a_late_one() {
-    assert_eq!(outcomes(&judged("n3 backs n1 in 4; n2 heard n3 in 4")), "-?--");
+    assert_eq!(outcomes(&checked("n3 backs n1 in 4; n2 heard n3 in 4")), "-?--");
     // Silence is no proof: no line tells that n3 gave this vote.
-    assert_eq!(outcomes(&judged("n3 stands in 3; n2 heard n3 in 4; n2 leads 4")), "HH--");
+    assert_eq!(outcomes(&checked("n3 stands in 3; n2 heard n3 in 4; n2 leads 4")), "HH--");
 }
 
 #[test]
@@ -127,14 +127,14 @@ fn terms_never_fall() {
         [1, 2],
         "term-persisted",
     );
-    assert_eq!(outcomes(&judged("n1 stands in 4; n1 leads 3")), "H-?-");
-    assert_eq!(outcomes(&judged("n1 stands in 3; n1 stands in 4; n1 heard n2 in 3")), "-HH-");
+    assert_eq!(outcomes(&checked("n1 stands in 4; n1 leads 3")), "H-?-");
+    assert_eq!(outcomes(&checked("n1 stands in 3; n1 stands in 4; n1 heard n2 in 3")), "-HH-");
 }
 
 #[test]
 fn what_nobody_heard_of_may_be_lost_in_a_crash() {
-    assert_eq!(outcomes(&judged("n1 stands in 4; n1 boots in 3")), "--?-");
-    assert_eq!(outcomes(&judged("n1 backs n2 in 4; n2 heard n1 in 4; n1 boots in 3")), "-HB-");
+    assert_eq!(outcomes(&checked("n1 stands in 4; n1 boots in 3")), "--?-");
+    assert_eq!(outcomes(&checked("n1 backs n2 in 4; n2 heard n1 in 4; n1 boots in 3")), "-HB-");
     let vote = |at: u32, candidate: &str| {
         format!(
             "{at} aaa1 [logterm: 1, index: 3, vote: 0] cast MsgVote for {candidate} [logterm: 1, index: 3] at term 4"

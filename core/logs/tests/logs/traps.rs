@@ -1,6 +1,6 @@
 //! Ways in which real logs mislead.
 
-use crate::{etcd, finding, lines, outcomes, read, taught, told};
+use crate::{descriptions, etcd, finding, lines, outcomes, read, read_with};
 
 #[test]
 fn a_server_of_an_earlier_test_may_still_write() {
@@ -27,26 +27,26 @@ fn two_runs_of_a_test_are_two_parts() {
             "003000 VOTE S{b} votes for S{a} in T1\n003010 LEAD S{a} achieved Majority for T1\n019000 PERS S{a} Saved State T:1\n"
         )
     };
-    for logs in [taught("", &[("a", &run(0, 1)), ("b", &run(1, 0))]), read(&(run(0, 1) + &run(1, 0)))] {
+    for logs in [read_with("", &[("a", &run(0, 1)), ("b", &run(1, 0))]), read(&(run(0, 1) + &run(1, 0)))] {
         assert_eq!((logs.parts().len(), outcomes(&logs)), (2, "HHH-".into()));
     }
 }
 
 #[test]
 fn a_word_for_nobody_is_no_vote() {
-    let logs = taught(
+    let logs = read_with(
         "votes: S{who=1} votedFor S{for=2} T{term=1}",
         &[("a", "S1 votedFor S-1 T3\nS1 votedFor S2 T3")],
     );
-    assert_eq!(told(&logs), ["S1 voted for S2 in term 3."]);
-    let logs = taught("votes: node-{who=2} backs node-{for=3}", &[("a", "node-2 backs node-1")]);
-    assert_eq!(told(&logs), ["S2 voted for S1."]);
+    assert_eq!(descriptions(&logs), ["S1 voted for S2 in term 3."]);
+    let logs = read_with("votes: node-{who=2} backs node-{for=3}", &[("a", "node-2 backs node-1")]);
+    assert_eq!(descriptions(&logs), ["S2 voted for S1."]);
 }
 
 #[test]
 fn a_line_without_a_server_is_by_its_file_or_its_container() {
     let won = |term: u32| format!("10:00:0{term} [INFO] raft: election won: term={term} tally=2\n");
-    let leaders = |files: &[(&str, &str)]| taught("", files).part().servers.clone();
+    let leaders = |files: &[(&str, &str)]| read_with("", files).part().servers.clone();
     assert_eq!(
         leaders(&[("logs/a.log", &won(2)), ("logs/b.log", &won(3)), ("logs/a.log.1", &won(1))]),
         ["a", "b"]
@@ -68,15 +68,15 @@ fn an_id_and_an_address_are_one_server() {
     let members = "raft: initial configuration: index=1 servers=\"[{Suffrage:Voter ID:left Address:a1:8300} {Suffrage:Voter ID:right Address:b2:8300}]\"\n";
     let election = "raft: entering candidate state: node=\"Node at a1:8300 [Candidate]\" term=2\nraft: vote granted: from=right term=2 tally=2\n";
     assert_eq!(read(&format!("{members}{election}")).part().servers, ["a1:8300", "b2:8300"]);
-    assert_eq!(told(&read(election))[1], "a1:8300 counted the vote of a server in term 2.");
+    assert_eq!(descriptions(&read(election))[1], "a1:8300 counted the vote of a server in term 2.");
 }
 
 #[test]
 fn a_file_and_an_id_may_be_one_server() {
-    let lesson = "votes: vote for {for=1} in {term=1}\nleads: won {term=1}";
-    assert_eq!(outcomes(&taught(lesson, &[("east", "vote for 7 in 4\nwon 4")])), "H?H-");
+    let patterns = "votes: vote for {for=1} in {term=1}\nleads: won {term=1}";
+    assert_eq!(outcomes(&read_with(patterns, &[("east", "vote for 7 in 4\nwon 4")])), "H?H-");
     assert_eq!(
-        taught(lesson, &[("node1.log", "won 4"), ("node2.log", "vote for 1 in 4")]).part().servers,
+        read_with(patterns, &[("node1.log", "won 4"), ("node2.log", "vote for 1 in 4")]).part().servers,
         ["node1", "node2"]
     );
 }
@@ -96,11 +96,11 @@ fn terms_belong_to_a_group_and_to_a_cluster() {
         ])
     };
     assert_eq!(
-        outcomes(&taught("", &[("a", &member("aaa1", "cccc1")), ("b", &member("bbb2", "cccc2"))])),
+        outcomes(&read_with("", &[("a", &member("aaa1", "cccc1")), ("b", &member("bbb2", "cccc2"))])),
         "H---"
     );
     assert_eq!(
-        outcomes(&taught("", &[("a", &member("aaa1", "cccc1")), ("b", &member("bbb2", "cccc1"))])),
+        outcomes(&read_with("", &[("a", &member("aaa1", "cccc1")), ("b", &member("bbb2", "cccc1"))])),
         "B---"
     );
 }
@@ -118,7 +118,7 @@ b-node | raft: election won: term=3 tally=2";
 
 #[test]
 fn openraft_may_have_two_leaders_in_a_term() {
-    let logs = taught(
+    let logs = read_with(
         "leads: id={who=1} become leader T{term=1}",
         &[("a", "openraft::engine: id=1 become leader T3\nopenraft::engine: id=2 become leader T3")],
     );
@@ -143,7 +143,7 @@ fn a_file_may_begin_in_the_middle() {
 }
 
 #[test]
-fn a_breach_is_told_once_and_its_repetitions_are_counted() {
+fn a_violation_is_told_once_and_its_repetitions_are_counted() {
     let logs = read(&etcd(&[
         "1 aaa1 became leader at term 2",
         "2 bbb2 became leader at term 2",

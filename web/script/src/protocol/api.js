@@ -1,16 +1,15 @@
-// Defines the *words*, the global functions and values that a user's protocol uses, such as `send`: see web/pkg/protocol.d.ts. Rust calls
-// this function before the protocol is loaded. It returns the functions that engine.rs calls.
+// Defines the protocol API: the global functions and values in web/pkg/protocol.d.ts. Rust calls this function before the protocol is
+// loaded. It returns the functions that engine.rs calls.
 //
-// `host` has the functions of call_context.rs, among them `refuse`, which throws an error for the protocol's author. `tell` returns an error's text
-// and stack trace, and `count` is the number of nodes. A *field* is one variable of a node's state. Rust keeps the fields as texts on the
-// *desk*. A *claim* is a condition that must hold always or eventually.
-(host, tell, count) => {
+// `host` has the functions of call_context.rs, among them `refuse`, which throws an error for the protocol's author. `describe` returns an
+// error's text and stack trace, and `count` is the number of nodes.
+(host, describe, count) => {
   const { defineProperty, freeze, getPrototypeOf, keys, preventExtensions } = Object;
   const { isArray } = Array;
   const { isInteger } = Number;
   const { load, refuse } = host;
-  const MOST = { fields: 63, handlers: 100, claims: 32, requests: 500 };
-  const LATEST = 3_600_000;
+  const MAX = { fields: 63, handlers: 100, properties: 32, requests: 500 };
+  const MAX_TIME_MS = 3_600_000;
   const NAME = /^[\p{L}\p{N}_-]{1,40}$/u;
 
   const nodes = freeze(Array.from({ length: count }, (_, node) => `N${node + 1}`));
@@ -18,28 +17,29 @@
   const othersOf = nodes.map((name) => freeze(nodes.filter((other) => other !== name)));
 
   // What the engine is doing.
-  const [LOADING, HANDLING, JUDGING, SHOWING] = [0, 1, 2, 3];
+  const [LOADING, HANDLING, CHECKING, SHOWING] = [0, 1, 2, 3];
   let doing = LOADING;
-  // The node whose fields are seen, and the place of these fields on the desk. A claim sees none outside of `everywhere`.
+  // The node whose fields are seen, and the place of these fields in the call context. A property sees none outside of `everywhere`.
   let self = -1;
   let place = 0;
   let sender = -1;
   let clock = 0;
 
-  // Defines a global name. A program may declare the same names for itself, so that a new word never breaks it.
+  // Defines a global name. A program may declare the same names for itself, so that a new function never breaks it.
   const define = (name, value) => defineProperty(globalThis, name, { value, configurable: true });
   // Defines a global name whose value `get` computes at each use.
   const know = (name, get) => defineProperty(globalThis, name, { get, configurable: true });
   // Returns the line of the protocol in which an error was made; 0 if its stack has none.
-  const lineOf = (error) => Number(/program:(\d+)/.exec(tell(error)[1])?.[1] ?? 0);
-  // These two throw if `word` is used in the wrong place: `outside` after loading, `inHandler` outside of a handler.
-  const outside = (word) => doing === LOADING || refuse(`${word}(…) belongs outside of all handlers`);
-  const inHandler = (word) => doing === HANDLING || refuse(`${word} works only in a handler: start, on, timer or ask`);
+  const lineOf = (error) => Number(/program:(\d+)/.exec(describe(error)[1])?.[1] ?? 0);
+  // These two throw if `builtin` is used in the wrong place: `outside` after loading, `inHandler` outside of a handler.
+  const outside = (builtin) => doing === LOADING || refuse(`${builtin}(…) belongs outside of all handlers`);
+  const inHandler = (builtin) =>
+    doing === HANDLING || refuse(`${builtin} works only in a handler: start, on, timer or ask`);
   // Throws because `what` was read where no node is current.
   const atNode = (what) =>
     refuse(
-      doing === JUDGING
-        ? `${what} differs from node to node: in a claim, write everywhere(() => ${what})`
+      doing === CHECKING
+        ? `${what} differs from node to node: in a property, write everywhere(() => ${what})`
         : `${what} differs from node to node: use it in a handler`,
     );
   // Returns the text of a value, or throws if it is no plain data. `name` is what the error calls the value.
@@ -55,7 +55,7 @@
   let stamp = 0;
   let touched = [];
   let traces = false;
-  // A group is the set of fields of one `disk(…)` or `memory(…)`. Returns the name of the constant that holds it, or else that word.
+  // A group is the set of fields of one `disk(…)` or `memory(…)`. Returns the name of the constant that holds it, or else that function.
   const nameOf = (group) => group.name ?? (group.isOnDisk ? "disk" : "memory");
   const fieldName = (field) => `${nameOf(fields[field].group)}.${fields[field].key}`;
   // Throws because the state `object` has no field `key`.
@@ -81,17 +81,17 @@
     touched[touched.length] = field;
     touched[touched.length] = null;
   };
-  // Makes the word `disk` or `memory`. It returns an object whose fields are loaded when they are first read.
-  const declareState = (word) => (initial) => {
-    outside(word);
+  // Makes the function `disk` or `memory`. It returns an object whose fields are loaded when they are first read.
+  const declareState = (builtin) => (initial) => {
+    outside(builtin);
     if (Object(initial) !== initial || getPrototypeOf(initial) !== Object.prototype) {
-      refuse(`${word} takes an object with the first value of each field: ${word}({ count: 0 })`);
+      refuse(`${builtin} takes an object with the initial value of each field: ${builtin}({ count: 0 })`);
     }
-    const [group, object] = [{ isOnDisk: word === "disk" }, Object.create(strict)];
+    const [group, object] = [{ isOnDisk: builtin === "disk" }, Object.create(strict)];
     for (const key of keys(initial)) {
       const field = fields.push({ group, key, initial: text(initial[key], key) }) - 1;
-      if (field === MOST.fields) refuse(`a node has at most ${MOST.fields} fields: put several into one object`);
-      if (key.length > 40) refuse("the name of a field has at most 40 letters");
+      if (field === MAX.fields) refuse(`a node has at most ${MAX.fields} fields: put several into one object`);
+      if (key.length > 40) refuse("the name of a field has at most 40 characters");
       values[field] = stamps[field] = touches[field] = null;
       defineProperty(object, key, {
         enumerable: true,
@@ -117,66 +117,70 @@
   define("disk", declareState("disk"));
   define("memory", declareState("memory"));
 
-  // ---- Handlers, claims and requests ----
+  // ---- Handlers, properties and requests ----
   const EVENTS = ["start", "on", "timer", "ask"];
   const handlers = [];
   const named = { start: new Map(), on: new Map(), timer: new Map(), ask: new Map() };
-  const claims = [];
+  const properties = [];
   const planned = [];
   let show;
-  // Throws unless `act` is a plain function: not async and no generator. `usage` is an example for the error.
-  const isFunction = (act, usage) => {
-    if (typeof act !== "function") refuse(`a function is missing: ${usage}`);
-    if (act[Symbol.toStringTag]) refuse("a handler cannot wait: return, and go on in the handler of the reply");
+  // Throws unless `fn` is a plain function: not async and no generator. `usage` is an example for the error.
+  const isFunction = (fn, usage) => {
+    if (typeof fn !== "function") refuse(`a function is missing: ${usage}`);
+    if (fn[Symbol.toStringTag]) refuse("a handler cannot wait: return, and go on in the handler of the reply");
   };
-  // Checks and registers the function `act` as the handler called `name`. `word` is its kind of event: one of `EVENTS`.
-  const declareHandler = (word, name, act) => {
-    outside(word);
-    if (word !== "start" && (typeof name !== "string" || !NAME.test(name))) {
-      refuse(`${word} takes a name of at most 40 letters, digits, - and _ first: ${word}("name", () => …)`);
+  // Checks and registers the function `fn` as the handler called `name`. `builtin` is its kind of event: one of `EVENTS`.
+  const declareHandler = (builtin, name, fn) => {
+    outside(builtin);
+    if (builtin !== "start" && (typeof name !== "string" || !NAME.test(name))) {
+      refuse(`${builtin} takes a name of at most 40 letters, digits, - and _ first: ${builtin}("name", () => …)`);
     }
-    isFunction(act, word === "start" ? "start(() => …)" : `${word}("${name}", () => …)`);
-    if (named[word].has(name)) refuse(`there is ${word}(${name && `"${name}", `}…) already: put both into one`);
-    if (handlers.length === MOST.handlers) refuse(`a protocol has at most ${MOST.handlers} handlers`);
-    named[word].set(name, handlers.push({ word, act }) - 1);
-    host.handler(EVENTS.indexOf(word), name, lineOf(new Error()));
+    isFunction(fn, builtin === "start" ? "start(() => …)" : `${builtin}("${name}", () => …)`);
+    if (named[builtin].has(name)) refuse(`there is ${builtin}(${name && `"${name}", `}…) already: put both into one`);
+    if (handlers.length === MAX.handlers) refuse(`a protocol has at most ${MAX.handlers} handlers`);
+    named[builtin].set(name, handlers.push({ builtin, fn }) - 1);
+    host.handler(EVENTS.indexOf(builtin), name, lineOf(new Error()));
   };
-  define("start", (act) => declareHandler("start", "", act));
-  for (const word of ["on", "timer", "ask"]) define(word, (name, act) => declareHandler(word, name, act));
-  // Makes the word `always` or `eventually`, which registers the function `holds` as a claim.
-  const declareClaim = (word) => (name, holds) => {
-    outside(word);
+  define("start", (fn) => declareHandler("start", "", fn));
+  for (const builtin of ["on", "timer", "ask"]) define(builtin, (name, fn) => declareHandler(builtin, name, fn));
+  // Makes the function `always` or `eventually`, which registers the function `holds` as a property.
+  const declareProperty = (builtin) => (name, holds) => {
+    outside(builtin);
     if (typeof name !== "string" || !/^[^"\p{C}]{1,120}$/u.test(name) || name.trim() !== name) {
-      refuse(`${word} takes a sentence of at most 120 letters, without ", first: ${word}("no two leaders", () => …)`);
+      refuse(
+        `${builtin} takes a name first, of at most 120 characters and without quotes: ${builtin}("no two leaders", () => …)`,
+      );
     }
-    isFunction(holds, `${word}("…", () => true)`);
-    // The simulator itself makes the claim "no node fails" for every protocol.
-    if (name === "no node fails" || claims.some((claim) => claim.name === name)) refuse("this claim is made already");
-    if (claims.push({ name, holds }) > MOST.claims) refuse(`a protocol has at most ${MOST.claims} claims`);
-    host.claim(name, word === "always", lineOf(new Error()));
+    isFunction(holds, `${builtin}("…", () => true)`);
+    // The simulator itself makes the property "no node fails" for every protocol.
+    if (name === "no node fails" || properties.some((property) => property.name === name))
+      refuse("a property with this name is already declared");
+    if (properties.push({ name, holds }) > MAX.properties)
+      refuse(`a protocol has at most ${MAX.properties} properties`);
+    host.property(name, builtin === "always", lineOf(new Error()));
   };
-  define("always", declareClaim("always"));
-  define("eventually", declareClaim("eventually"));
+  define("always", declareProperty("always"));
+  define("eventually", declareProperty("eventually"));
   // Registers the functions that give a node's label and the number of its colour.
   define("show", (label, colour = () => 0) => {
     outside("show");
-    for (const act of [label, colour]) isFunction(act, 'show(() => "a label", () => 1)');
+    for (const fn of [label, colour]) isFunction(fn, 'show(() => "a label", () => 1)');
     show = { label, colour };
   });
-  // Returns the index of the node with this name, or throws an error that begins with `word`.
-  const numberOf = (word, node) =>
-    numbers.get(node) ?? refuse(`${word}: there is no node ${shown(node)}; the nodes are "N1" to "N${count}"`);
-  // Returns the index of the handler with this event and name, or throws an error that begins with `word`.
-  const handlerOf = (word, event, name) =>
-    named[event].get(name) ?? refuse(`${word}: there is no ${event}(${shown(name)}, …)`);
+  // Returns the index of the node with this name, or throws an error that begins with `builtin`.
+  const numberOf = (builtin, node) =>
+    numbers.get(node) ?? refuse(`${builtin}: there is no node ${shown(node)}; the nodes are "N1" to "N${count}"`);
+  // Returns the index of the handler with this event and name, or throws an error that begins with `builtin`.
+  const handlerOf = (builtin, event, name) =>
+    named[event].get(name) ?? refuse(`${builtin}: there is no ${event}(${shown(name)}, …)`);
   // Plans a request: at `at` milliseconds, a client sends `value` to the `ask` handler called `name` on `node`.
   define("client", (at, node, name, value = null) => {
     outside("client");
-    if (!isInteger(at) || at < 0 || at > LATEST) {
+    if (!isInteger(at) || at < 0 || at > MAX_TIME_MS) {
       refuse('client takes a time in whole milliseconds first, at most an hour: client(100, "N1", "put", 7)');
     }
     const request = { at, node: numberOf("client", node), name, value: text(value, "the value"), error: new Error() };
-    if (planned.push(request) > MOST.requests) refuse(`a protocol plans at most ${MOST.requests} requests`);
+    if (planned.push(request) > MAX.requests) refuse(`a protocol plans at most ${MAX.requests} requests`);
   });
 
   // ---- What a handler knows and does ----
@@ -184,13 +188,13 @@
   define("majority", (count >> 1) + 1);
   know("me", () => nodes[self] ?? atNode("me"));
   know("others", () => othersOf[self] ?? atNode("others"));
-  // Sends a message to a node, or once to each node of a list. `word` is "send" or "reply", for errors.
-  const send = (word, to, name, body = {}) => {
+  // Sends a message to a node, or once to each node of a list. `builtin` is "send" or "reply", for errors.
+  const send = (builtin, to, name, body = {}) => {
     // Bit `n` of the set stands for node `n`.
     let set = 0;
-    if (isArray(to)) for (let i = 0; i < to.length; i++) set |= 1 << numberOf(word, to[i]);
-    else set = 1 << numberOf(word, to);
-    host.send(classOf, set, handlerOf(word, "on", name), body);
+    if (isArray(to)) for (let i = 0; i < to.length; i++) set |= 1 << numberOf(builtin, to[i]);
+    else set = 1 << numberOf(builtin, to);
+    host.send(classOf, set, handlerOf(builtin, "on", name), body);
   };
   define("send", (to, name, body) => void (inHandler("send") && send("send", to, name, body)));
   // Sends a message to the sender of the message that is being handled.
@@ -213,7 +217,7 @@
     inHandler("after");
     const from = isArray(delay) ? delay[0] : delay;
     const to = isArray(delay) ? delay[1] : delay;
-    if (!isInteger(from) || !isInteger(to) || from < 1 || to < from || to > LATEST) {
+    if (!isInteger(from) || !isInteger(to) || from < 1 || to < from || to > MAX_TIME_MS) {
       refuse('after takes whole milliseconds from 1 to an hour first: after(100, "name") or after([100, 200], "name")');
     }
     host.after(handlerOf("after", "timer", name), from, to);
@@ -225,9 +229,9 @@
     return host.random(below);
   });
   define("now", () => inHandler("now") && clock);
-  // Records a line of text for the user, like `console.log`. It works in a handler and in a claim.
+  // Records a line of text for the user, like `console.log`. It works in a handler and in a property.
   const note = (...parts) => {
-    if (doing !== JUDGING) inHandler("note");
+    if (doing !== CHECKING) inHandler("note");
     const words = parts.map((part) => (typeof part === "string" ? part : text(part, "the note")));
     host.note(words.join(" ").toWellFormed());
   };
@@ -240,20 +244,20 @@
   // The engine also defines a global `count`, for the counters of MapReduce. A protocol does not have it.
   Reflect.deleteProperty(globalThis, "count");
 
-  // ---- What a claim knows ----
-  // Makes `node` current (-1 for none), with its fields at the place `where` on the desk, and forgets loaded values.
+  // ---- What a property knows ----
+  // Makes `node` current (-1 for none), with its fields at the place `where` in the call context, and forgets loaded values.
   const see = (node, where) => {
     self = node;
     place = where;
     stamp++;
     touched = [];
   };
-  // Throws if `word` is used outside of a claim.
-  const inClaim = (word) =>
-    doing === JUDGING || refuse(`${word} works only in a claim: a node knows only its own state`);
+  // Throws if `builtin` is used outside of a property.
+  const inProperty = (builtin) =>
+    doing === CHECKING || refuse(`${builtin} works only in a claim: a node knows only its own state`);
   // Calls `look` once with each node's state, and returns the list of the results.
   define("everywhere", (look) => {
-    inClaim("everywhere");
+    inProperty("everywhere");
     if (typeof look !== "function") refuse("everywhere takes a function: everywhere(() => state.value)");
     const [outer, seen] = [self, []];
     for (let node = 0; node < count; node++) {
@@ -263,10 +267,10 @@
     see(outer, outer);
     return seen;
   });
-  // `asked` lists the requests of clients so far. The list is made once for each claim that reads it, so that the claim may sort it.
+  // `asked` lists the requests of clients so far. The list is made once for each property that reads it, so that the property may sort it.
   let asked;
   know("asked", () => {
-    inClaim("asked");
+    inProperty("asked");
     asked ??= host.asked();
     return asked;
   });
@@ -289,15 +293,15 @@
     // Calls a handler on `node` at the time `now`. `value` is the message or the request, and `from` is the sender's index or the request's
     // number. With `isTraced`, the line of each access to a field is recorded. Returns each field that it touched, followed by its value.
     handle(node, handler, value, from, now, isTraced) {
-      const { word, act } = handlers[handler];
+      const { builtin, fn } = handlers[handler];
       see(node, 0);
       doing = HANDLING;
-      sender = word === "on" ? from : -1;
+      sender = builtin === "on" ? from : -1;
       clock = now;
       traces = isTraced;
-      if (word === "on") act(value, nodes[from]);
-      else if (word === "ask") act(value, `r${from}`);
-      else act();
+      if (builtin === "on") fn(value, nodes[from]);
+      else if (builtin === "ask") fn(value, `r${from}`);
+      else fn();
       for (let i = 0; i < touched.length; i += 2) touched[i + 1] = values[touched[i]];
       // A getter in a value runs when Rust writes the value. It must not act any more.
       doing = SHOWING;
@@ -305,15 +309,17 @@
     },
     // Returns the last line that read or set a field in a traced call.
     lineOf: (field) => lineOf(touches[field]),
-    // Calls the claim with this index and returns its result. Throws if that is no boolean.
-    judge(claim) {
+    // Calls the property with this index and returns its result. Throws if that is no boolean.
+    check(property) {
       see(-1, 0);
-      doing = JUDGING;
+      doing = CHECKING;
       asked = undefined;
       traces = false;
-      const holds = claims[claim].holds();
+      const holds = properties[property].holds();
       if (typeof holds === "boolean") return holds;
-      refuse(`a claim returns true or false, not ${shown(holds)}${isArray(holds) ? ": add .every(Boolean)" : ""}`);
+      refuse(
+        `a property must return true or false, not ${shown(holds)}${isArray(holds) ? ": add .every(Boolean)" : ""}`,
+      );
     },
     // Returns a node's label and the number that colours it.
     show(node) {

@@ -1,12 +1,6 @@
-//! The functions in Rust behind the words of a protocol, and the desk on which they find the task and leave its result.
+//! Rust implementations of the protocol API, and the context that holds the current call and its result.
 //!
 //! api.js has checked their arguments. They convert values to texts at once, because a handler may change a value after it was sent.
-//!
-//! The *words* are the functions that a user's protocol calls, such as `send`. A *task* is one request to the interpreter, such as to call
-//! a handler. The *outline* lists what the protocol has declared, and `handler` and `field` are indexes into it. A *deed* is a message, an
-//! answer, a timer or a note of a handler. A *claim* is a condition that must hold always or eventually. A value's *text* is the value
-//! written as in JavaScript, and `class_of` is a JavaScript function that names an object's class, so that what is no plain data can be
-//! refused.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -18,24 +12,23 @@ use splitbrain::protocols::scripted::interpreter::{
 };
 
 use super::read::read;
-use super::write::{LARGEST, Writer};
+use super::write::{MAX_TEXT_BYTES, Writer};
 use crate::failure::shortened;
 use crate::ledger::Ledger;
 use crate::limits::STEPS_A_CALL;
 use crate::sandbox::{complain, stop};
 
 /// The most messages, answers, timers and notes of one step.
-const MOST_DEEDS: usize = 1_000;
+const MAX_EFFECTS: usize = 1_000;
 
 /// The most bytes that they have together.
-const MOST_BYTES: usize = 16 * LARGEST;
+const MAX_EFFECT_BYTES: usize = 16 * MAX_TEXT_BYTES;
 
-/// The longest note, in bytes.
-const LONGEST_NOTE: usize = 300;
+const MAX_NOTE_BYTES: usize = 300;
 
 /// What the current task has to read, and what it has done so far.
 #[derive(Default)]
-pub(super) struct Desk {
+pub(super) struct CallContext {
     /// What the protocol has declared.
     pub(super) outline: Outline,
     /// The fields of the nodes that the task may read, one node after the other.
@@ -44,29 +37,30 @@ pub(super) struct Desk {
     pub(super) asked: Rc<str>,
     /// The set of fields that were read: bit `n` stands for field `n`.
     pub(super) read: u64,
-    pub(super) deeds: Vec<Deed>,
-    /// The number of deeds, with a message to several nodes counted for each, and their bytes.
+    pub(super) effects: Vec<Deed>,
+    /// The number of effects, with a message to several nodes counted for each, and their bytes.
     pub(super) spent: (usize, usize),
     /// The state of the node's generator of random numbers.
-    pub(super) dice: u64,
-    /// The line of a mistake that was found when the protocol had been loaded.
+    pub(super) rng_state: u64,
+    /// The line of an error that was found when the protocol had been loaded.
     pub(super) blamed: Option<u32>,
 }
 
 /// The state that the functions share. The ledger counts the program's steps and remembers our own error messages.
 #[derive(Clone)]
 struct Host {
-    desk: Rc<RefCell<Desk>>,
+    call_context: Rc<RefCell<CallContext>>,
     ledger: Rc<Ledger>,
 }
 
 /// Returns the functions that api.js calls, as an object.
 pub(super) fn functions<'js>(
     ctx: &Ctx<'js>,
-    desk: &Rc<RefCell<Desk>>,
+    call_context: &Rc<RefCell<CallContext>>,
     ledger: &Rc<Ledger>,
 ) -> Result<Object<'js>> {
-    let (object, host) = (Object::new(ctx.clone())?, Host { desk: desk.clone(), ledger: ledger.clone() });
+    let (object, host) =
+        (Object::new(ctx.clone())?, Host { call_context: call_context.clone(), ledger: ledger.clone() });
     macro_rules! functions {
         ($($name:ident($($argument:ident: $type:ty),*);)+) => {$(
             let shared = host.clone();
@@ -81,9 +75,9 @@ pub(super) fn functions<'js>(
         value(text: String);
         field(name: String, is_on_disk: bool, initial: String);
         handler(event: usize, name: String, line: u32);
-        claim(name: String, is_always: bool, line: u32);
+        property(name: String, is_always: bool, line: u32);
         plan(at: u32, node: u16, handler: u8, value: String);
-        load(place: usize, field: u8);
+        load(index: usize, field: u8);
         asked();
         send(class_of: Function<'js>, to: u32, handler: u8, body: Value<'js>);
         answer(class_of: Function<'js>, request: u16, value: Value<'js>);
@@ -105,7 +99,7 @@ impl Host {
 
     /// Throws like `refuse`, and blames a line of the protocol that is not running now. Line 0 stands for none.
     fn refuse_at(&self, ctx: &Ctx<'_>, line: u32, message: String) -> Result<()> {
-        self.desk.borrow_mut().blamed = Some(line).filter(|&line| line > 0);
+        self.call_context.borrow_mut().blamed = Some(line).filter(|&line| line > 0);
         self.refuse(ctx, message)
     }
 
@@ -128,27 +122,31 @@ impl Host {
 
     /// Adds a field of the nodes' state to the outline. With `is_on_disk` it survives a crash. `initial` is the text of its first value.
     fn field(&self, _: &Ctx<'_>, name: String, is_on_disk: bool, initial: String) -> Result<()> {
-        self.desk.borrow_mut().outline.fields.push(Field { name, is_on_disk, initial: initial.into() });
+        self.call_context.borrow_mut().outline.fields.push(Field {
+            name,
+            is_on_disk,
+            initial: initial.into(),
+        });
         Ok(())
     }
 
     /// Adds a handler to the outline. `event` is 0 for `start`, 1 for `on`, 2 for `timer` and 3 for `ask`.
     fn handler(&self, _: &Ctx<'_>, event: usize, name: String, line: u32) -> Result<()> {
         let event = [Event::Start, Event::Message, Event::Timer, Event::Request][event];
-        self.desk.borrow_mut().outline.handlers.push(Handler { event, name, line });
+        self.call_context.borrow_mut().outline.handlers.push(Handler { event, name, line });
         Ok(())
     }
 
-    /// Adds the claim in this line of the protocol to the outline. It must hold always if `is_always`, and otherwise eventually.
-    fn claim(&self, _: &Ctx<'_>, name: String, is_always: bool, line: u32) -> Result<()> {
-        self.desk.borrow_mut().outline.claims.push(Claim { name, is_always, line });
+    /// Adds the property in this line of the protocol to the outline. It must hold always if `is_always`, and otherwise eventually.
+    fn property(&self, _: &Ctx<'_>, name: String, is_always: bool, line: u32) -> Result<()> {
+        self.call_context.borrow_mut().outline.claims.push(Claim { name, is_always, line });
         Ok(())
     }
 
     /// Adds a planned request to the outline: at `at` milliseconds, `node` gets a request for `handler` with the text `value`. The plan
     /// stays sorted by time.
     fn plan(&self, _: &Ctx<'_>, at: u32, node: u16, handler: u8, value: String) -> Result<()> {
-        let plan = &mut self.desk.borrow_mut().outline.plan;
+        let plan = &mut self.call_context.borrow_mut().outline.plan;
         plan.insert(
             plan.partition_point(|earlier| earlier.at <= at),
             Planned { at, node, handler, value: value.into() },
@@ -156,25 +154,25 @@ impl Host {
         Ok(())
     }
 
-    /// Builds the value of a field from its text, and marks the field as read. `place` is the index of the node in `Desk::states`.
-    fn load<'js>(&self, ctx: &Ctx<'js>, place: usize, field: u8) -> Result<Value<'js>> {
-        let mut desk = self.desk.borrow_mut();
-        desk.read |= 1 << field;
-        let text = desk
+    /// Builds the value of a field from its text, and marks the field as read. `index` is the index of the node in `CallContext::states`.
+    fn load<'js>(&self, ctx: &Ctx<'js>, index: usize, field: u8) -> Result<Value<'js>> {
+        let mut call_context = self.call_context.borrow_mut();
+        call_context.read |= 1 << field;
+        let text = call_context
             .states
-            .get(place * desk.outline.fields.len() + usize::from(field))
+            .get(index * call_context.outline.fields.len() + usize::from(field))
             .cloned()
             .unwrap_or_default();
-        drop(desk);
+        drop(call_context);
         self.charge_for_text(ctx, text.len())?;
         read(ctx, &text)
     }
 
-    /// Builds `asked`, the list of the requests made so far, for a claim to read. Marks the list as read.
+    /// Builds `asked`, the list of the requests made so far, for a property to read. Marks the list as read.
     fn asked<'js>(&self, ctx: &Ctx<'js>) -> Result<Value<'js>> {
         // `ASKED` is the last bit of the set, which no field uses.
-        self.desk.borrow_mut().read |= ASKED;
-        let text = self.desk.borrow().asked.clone();
+        self.call_context.borrow_mut().read |= ASKED;
+        let text = self.call_context.borrow().asked.clone();
         self.charge_for_text(ctx, text.len())?;
         read(ctx, &text)
     }
@@ -190,7 +188,7 @@ impl Host {
     ) -> Result<()> {
         let body = self.to_text(ctx, class_of, &body, || "the message".into())?;
         let to: Vec<u16> = (0..u32::BITS as u16).filter(|node| to >> node & 1 == 1).collect();
-        self.record_deed(ctx, to.len(), body.len(), Deed::Send { to, handler, body })
+        self.record_effect(ctx, to.len(), body.len(), Deed::Send { to, handler, body })
     }
 
     /// Records the answer to the request with this number.
@@ -202,53 +200,53 @@ impl Host {
         value: Value<'js>,
     ) -> Result<()> {
         let value = self.to_text(ctx, class_of, &value, || "the answer".into())?;
-        self.record_deed(ctx, 1, value.len(), Deed::Answer { request, value })
+        self.record_effect(ctx, 1, value.len(), Deed::Answer { request, value })
     }
 
     /// Records that the timer of this handler starts, to run out in `from` to `to` milliseconds.
     fn after(&self, ctx: &Ctx<'_>, handler: u8, from: u32, to: u32) -> Result<()> {
-        self.record_small_deed(ctx, Deed::After { handler, within: (from, to) })
+        self.record_small_effect(ctx, Deed::After { handler, within: (from, to) })
     }
 
     /// Records that the timer of this handler stops.
     fn stop(&self, ctx: &Ctx<'_>, handler: u8) -> Result<()> {
-        self.record_small_deed(ctx, Deed::Stop { handler })
+        self.record_small_effect(ctx, Deed::Stop { handler })
     }
 
-    /// Records a note, cut off at `LONGEST_NOTE`.
+    /// Records a note, cut off at `MAX_NOTE_BYTES`.
     fn note(&self, ctx: &Ctx<'_>, text: String) -> Result<()> {
-        self.record_small_deed(ctx, Deed::Note(shortened(&text, LONGEST_NOTE).into()))
+        self.record_small_effect(ctx, Deed::Note(shortened(&text, MAX_NOTE_BYTES).into()))
     }
 
     /// Draws a number from 0 to `below - 1`, and advances the node's key for random numbers.
     fn random(&self, _: &Ctx<'_>, below: u32) -> Result<u32> {
-        let dice = &mut self.desk.borrow_mut().dice;
-        let chance = Chance::new(*dice);
-        *dice = chance.key(1).draw();
-        Ok(chance.below(below))
+        let rng_state = &mut self.call_context.borrow_mut().rng_state;
+        let rng = Chance::new(*rng_state);
+        *rng_state = rng.key(1).draw();
+        Ok(rng.below(below))
     }
 
-    /// Records a timer or a note, which counts as one deed of no bytes.
-    fn record_small_deed(&self, ctx: &Ctx<'_>, deed: Deed) -> Result<()> {
-        self.record_deed(ctx, 1, 0, deed)
+    /// Records a timer or a note, which counts as one effect of no bytes.
+    fn record_small_effect(&self, ctx: &Ctx<'_>, effect: Deed) -> Result<()> {
+        self.record_effect(ctx, 1, 0, effect)
     }
 
-    /// Records a message, answer, timer or note, which counts as `deeds` towards `MOST_DEEDS` and as `bytes` towards `MOST_BYTES`. Throws
+    /// Records a message, answer, timer or note, which counts as `effects` towards `MAX_EFFECTS` and as `bytes` towards `MAX_EFFECT_BYTES`. Throws
     /// if the handler then exceeds one of these limits.
-    fn record_deed(&self, ctx: &Ctx<'_>, deeds: usize, bytes: usize, deed: Deed) -> Result<()> {
-        let mut desk = self.desk.borrow_mut();
-        desk.spent = (desk.spent.0 + deeds.max(1), desk.spent.1 + bytes);
-        if desk.spent.0 <= MOST_DEEDS && desk.spent.1 <= MOST_BYTES {
-            desk.deeds.push(deed);
+    fn record_effect(&self, ctx: &Ctx<'_>, effects: usize, bytes: usize, effect: Deed) -> Result<()> {
+        let mut call_context = self.call_context.borrow_mut();
+        call_context.spent = (call_context.spent.0 + effects.max(1), call_context.spent.1 + bytes);
+        if call_context.spent.0 <= MAX_EFFECTS && call_context.spent.1 <= MAX_EFFECT_BYTES {
+            call_context.effects.push(effect);
             return Ok(());
         }
-        drop(desk);
-        let most = format!("{MOST_DEEDS} messages, timers and notes, with {} MB", MOST_BYTES >> 20);
+        drop(call_context);
+        let most = format!("{MAX_EFFECTS} messages, timers and notes, with {} MB", MAX_EFFECT_BYTES >> 20);
         self.refuse(ctx, format!("the node does too much in one step: it may have {most} together"))
     }
 
     /// Returns the text of a value and charges steps for it. Throws if the value has no text; `name` is what the error calls the value.
-    /// The desk must not be borrowed, because a getter of the program may run.
+    /// The call context must not be borrowed, because a getter of the program may run.
     fn to_text<'js>(
         &self,
         ctx: &Ctx<'js>,
@@ -258,7 +256,7 @@ impl Host {
     ) -> Result<Rc<str>> {
         let written = Writer::new(class_of).text(value);
         // A refused value is charged like the longest allowed text.
-        self.charge_for_text(ctx, written.as_ref().map_or(LARGEST, |text| text.len()))?;
+        self.charge_for_text(ctx, written.as_ref().map_or(MAX_TEXT_BYTES, |text| text.len()))?;
         // The closure would name another field that shares a list or an object. That is only checked for fields, so it is never called.
         written.map_err(|refusal| match refusal.sentence(&name(), |_| String::new()) {
             Ok(sentence) => complain(ctx, &self.ledger, shortened(&sentence, 250)),

@@ -1,9 +1,4 @@
 //! An engine with one protocol loaded, and the tasks that it does.
-//!
-//! A *protocol* is a user's JavaScript that all nodes run. A *task* is one request to it, such as to call a handler or to judge a *claim*,
-//! a condition that must hold. A node's state is its *fields*, each stored as text. The *desk* holds a task's input and its *deeds*: the
-//! messages, answers, timers and notes. *Steps* measure the engine's work, and to *pass* a limit is to exceed it. api.js defines the
-//! functions that a protocol can call.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -12,24 +7,23 @@ use rquickjs::{Array, Context, Ctx, Function, Object, Persistent, Value};
 use splitbrain::protocols::scripted::Mistake;
 use splitbrain::protocols::scripted::interpreter::{Answer, Call, Deed, Reaction, Task, Verdict};
 
-use super::call_context::{Desk, functions};
+use super::call_context::{CallContext, functions};
 use super::error::{empty_loop, of_limit, of_thrown};
 use super::read::read;
-use super::write::{LARGEST, Refusal, Writer};
+use super::write::{MAX_TEXT_BYTES, Refusal, Writer};
 use crate::failure::{PROGRAM, shortened};
 use crate::ledger::Ledger;
 use crate::limits::Limits;
 use crate::meter::{Limit, Meter};
-use crate::sandbox::{engine, furnish, script};
+use crate::sandbox::{engine, prepare_globals, script};
 
-const WORDS: &str = include_str!("api.js");
+const API: &str = include_str!("api.js");
 const SEAL: &str = include_str!("seal.js");
 
 /// The memory of an engine, in bytes.
 const MEMORY: usize = 32 << 20;
 
-/// The longest label of a node, in bytes.
-const LONGEST_LABEL: usize = 80;
+const MAX_LABEL_BYTES: usize = 80;
 
 /// An engine with one protocol loaded.
 pub(super) struct Engine {
@@ -45,7 +39,7 @@ pub(super) struct Engine {
     context: Context,
     /// Its `meter` counts steps and memory; `refuel` sets the steps that are left.
     ledger: Rc<Ledger>,
-    desk: Rc<RefCell<Desk>>,
+    call_context: Rc<RefCell<CallContext>>,
     /// True if a handler has left work for later, which nothing would ever do.
     used_promises: Rc<Cell<bool>>,
     code: String,
@@ -54,7 +48,7 @@ pub(super) struct Engine {
 
 /// Why a task has no answer.
 enum Stopped {
-    /// The program threw, or passed a limit.
+    /// The program threw, or exceeded a limit.
     Threw(rquickjs::Error),
     /// A field cannot be kept. The sentence says why.
     Field(u8, String),
@@ -81,18 +75,19 @@ impl Engine {
         context
             .runtime()
             .set_host_promise_rejection_tracker(Some(Box::new(move |_, _, _, _| rejected.set(true))));
-        let (ledger, desk) = (Rc::new(Ledger::new(meter)), Rc::<RefCell<Desk>>::default());
+        let (ledger, call_context) = (Rc::new(Ledger::new(meter)), Rc::<RefCell<CallContext>>::default());
         let (driver, handle, class_of, describe_exception) = context.with(|ctx| {
-            let describe_exception = furnish(&ctx, &ledger).map_err(out_of_memory)?.tell;
+            let describe_exception =
+                prepare_globals(&ctx, &ledger).map_err(out_of_memory)?.describe_exception;
             // Evaluates a script of this crate whose value is a function.
             let eval_function =
                 |text: &str| ctx.eval_with_options::<Function, _>(text, script("splitbrain", true));
             // `within` leaves only a small stack, so that parsing deeply nested code fails safely.
             let loaded = ledger.meter.within(|| {
                 // First define the functions that a protocol can call, and freeze JavaScript's built-in objects.
-                let host = functions(&ctx, &desk, &ledger)?;
+                let host = functions(&ctx, &call_context, &ledger)?;
                 let driver: Object =
-                    eval_function(WORDS)?.call((host.clone(), describe_exception.clone(), nodes))?;
+                    eval_function(API)?.call((host.clone(), describe_exception.clone(), nodes))?;
                 let seal: Function = eval_function(SEAL)?.call((host, driver.clone()))?;
                 // Then run the protocol's top-level code.
                 ledger.meter.refuel(steps);
@@ -102,7 +97,7 @@ impl Engine {
                 let constants = eval_function(&constants_lister(code))?;
                 seal.call::<_, ()>((constants, code))?;
                 let shows = driver.get::<_, Function>("finish")?.call(())?;
-                desk.borrow_mut().outline.shows = shows;
+                call_context.borrow_mut().outline.shows = shows;
                 // Keeps a function of api.js for later tasks.
                 let save =
                     |name| driver.get::<_, Function>(name).map(|function| Persistent::save(&ctx, function));
@@ -114,8 +109,8 @@ impl Engine {
                 ))
             });
             // `blamed` is the line that a check after loading has found, such as that of a variable outside of the handlers.
-            value_or_mistake(&ctx, loaded, &describe_exception, &ledger, code)
-                .map_err(|mistake| Mistake { line: mistake.line.or(desk.borrow().blamed), ..mistake })
+            value_or_error(&ctx, loaded, &describe_exception, &ledger, code)
+                .map_err(|error| Mistake { line: error.line.or(call_context.borrow().blamed), ..error })
         })?;
         let code = code.into();
         let engine = Engine {
@@ -125,7 +120,7 @@ impl Engine {
             describe_exception,
             context,
             ledger,
-            desk,
+            call_context,
             used_promises,
             code,
             nodes,
@@ -148,61 +143,61 @@ impl Engine {
 
     /// Returns true if the engine must not be used again, because a task has exceeded a limit or left a promise behind.
     pub(super) fn is_spent(&self) -> bool {
-        self.ledger.meter.passed().is_some() || self.used_promises.get()
+        self.ledger.meter.exceeded().is_some() || self.used_promises.get()
     }
 
-    /// Does a task within so many steps: returns what the protocol declares, calls a handler, judges claims, labels a node, or looks up a
-    /// part of a value. The error is the protocol's mistake, with its line if that is known.
+    /// Does a task within so many steps: returns what the protocol declares, calls a handler, checks properties, labels a node, or looks up a
+    /// part of a value. The error is the protocol's error, with its line if that is known.
     pub(super) fn run(&self, task: &Task, steps: u64) -> Result<Answer, Mistake> {
         let line = if let Task::Handle(call) = task { self.line_of(call.handler) } else { None };
         let answer = self.context.with(|ctx| {
             self.ledger.meter.begin(steps);
             match task {
-                Task::Load => Ok(Answer::Loaded(self.desk.borrow().outline.clone())),
+                Task::Load => Ok(Answer::Loaded(self.call_context.borrow().outline.clone())),
                 Task::Handle(call) => self.handle(&ctx, call, steps).map(Answer::Handled),
                 Task::Judge { claims, states, asked } => {
-                    self.prepare_desk(states).asked = asked.clone();
+                    self.prepare_context(states).asked = asked.clone();
                     claims
                         .iter()
-                        .map(|&claim| self.judge(&ctx, claim, steps))
+                        .map(|&property| self.check(&ctx, property, steps))
                         .collect::<Result<_, _>>()
                         .map(Answer::Judged)
                 }
                 Task::Show { node, state } => {
-                    drop(self.prepare_desk(state));
+                    drop(self.prepare_context(state));
                     // `show` returns the node's label and the number that chooses its colour.
                     let shown = self.call_driver::<Array>(&ctx, "show", (*node,));
                     let shown = shown.and_then(|shown| Ok((shown.get::<String>(0)?, shown.get(1)?)));
-                    self.value_or_mistake(&ctx, shown)
-                        .map(|(label, number)| Answer::Shown(shortened(&label, LONGEST_LABEL), number))
+                    self.value_or_error(&ctx, shown)
+                        .map(|(label, number)| Answer::Shown(shortened(&label, MAX_LABEL_BYTES), number))
                 }
                 Task::Read { text, path } => {
                     // Parses the text, and `at` returns the text of the part at this path of keys.
                     let text = read(&ctx, text)
                         .and_then(|value| self.call_driver::<String>(&ctx, "at", (value, path.clone())));
-                    // The value is typed by a person and is no part of the protocol, so the mistake gets no line and no `SyntaxError:`.
-                    let without_class = |mistake: Mistake| {
-                        Mistake::new(None, mistake.message.trim_start_matches("SyntaxError: "))
+                    // The value is typed by a person and is no part of the protocol, so the error gets no line and no `SyntaxError:`.
+                    let without_class = |error: Mistake| {
+                        Mistake::new(None, error.message.trim_start_matches("SyntaxError: "))
                     };
-                    self.value_or_mistake(&ctx, text)
+                    self.value_or_error(&ctx, text)
                         .map(|text| Answer::Read(text.into()))
                         .map_err(without_class)
                 }
             }
         });
         self.check_no_promises(line)?;
-        answer.map_err(|mistake| Mistake { line: mistake.line.or(line), ..mistake })
+        answer.map_err(|error| Mistake { line: error.line.or(line), ..error })
     }
 
-    /// Calls a handler, and returns its changed fields and its deeds, or its mistake. If a field cannot be stored as text, the call is
+    /// Calls a handler, and returns its changed fields and its effects, or its error. If a field cannot be stored as text, the call is
     /// repeated to learn the last line that touched the field.
     fn handle(&self, ctx: &Ctx<'_>, call: &Call, steps: u64) -> Result<Reaction, Mistake> {
         match self.call_handler_once(ctx, call, false) {
-            Ok(reaction) => self.value_or_mistake(ctx, Ok(reaction)),
-            Err(Stopped::Threw(error)) => self.value_or_mistake(ctx, Err(error)),
+            Ok(reaction) => self.value_or_error(ctx, Ok(reaction)),
+            Err(Stopped::Threw(error)) => self.value_or_error(ctx, Err(error)),
             Err(Stopped::Field(field, sentence)) => {
                 // An exceeded limit is reported instead of the field.
-                self.value_or_mistake(ctx, Ok(()))?;
+                self.value_or_error(ctx, Ok(()))?;
                 // Recording the line of each access costs steps, so the second call gets more.
                 self.ledger.meter.refuel(100 * steps);
                 let line = self
@@ -223,14 +218,13 @@ impl Engine {
         call: &Call,
         records_lines: bool,
     ) -> Result<Reaction, Stopped> {
-        // `dice` is the state of the node's generator of random numbers.
-        self.prepare_desk(&call.state).dice = call.dice;
+        self.prepare_context(&call.state).rng_state = call.dice;
         let value = call.value.as_ref().map(|text| read(ctx, text)).transpose()?;
         let arguments = (call.node, call.handler, value, call.from, call.now as f64, records_lines);
         // The list has the number of each touched field, followed by its value.
         let touched: Array = self.handle.clone().restore(ctx)?.call(arguments)?;
         let mut writer = Writer::new(self.class_of.clone().restore(ctx)?);
-        let name = |field: u8| self.desk.borrow().outline.fields[usize::from(field)].name.clone();
+        let name = |field: u8| self.call_context.borrow().outline.fields[usize::from(field)].name.clone();
         // Converts the reason why a field has no text into the error of this call.
         let refused = |field, refusal: Refusal| match refusal.sentence(&name(field), name) {
             Ok(sentence) => Stopped::Field(field, sentence),
@@ -238,52 +232,66 @@ impl Engine {
         };
         let mut changed = Vec::new();
         let mut size: usize = call.state.iter().map(|text| text.len()).sum();
-        for place in (0..touched.len()).step_by(2) {
-            let field: u8 = touched.get(place)?;
+        for index in (0..touched.len()).step_by(2) {
+            let field: u8 = touched.get(index)?;
             let text =
-                writer.field(field, &touched.get(place + 1)?).map_err(|refusal| refused(field, refusal))?;
+                writer.field(field, &touched.get(index + 1)?).map_err(|refusal| refused(field, refusal))?;
             let old = &call.state[usize::from(field)];
             if text != *old {
                 size = size + text.len() - old.len();
                 changed.push((field, text));
             }
         }
-        // `LARGEST` limits all fields of a node together. The largest changed field is blamed.
+        // `MAX_TEXT_BYTES` limits all fields of a node together. The largest changed field is blamed.
         if let Some((largest, _)) =
-            changed.iter().max_by_key(|(_, text)| text.len()).filter(|_| size > LARGEST)
+            changed.iter().max_by_key(|(_, text)| text.len()).filter(|_| size > MAX_TEXT_BYTES)
         {
             return Err(refused(*largest, Refusal::TooLarge));
         }
-        let mut desk = self.desk.borrow_mut();
-        Ok(Reaction { changed, deeds: std::mem::take(&mut desk.deeds), dice: desk.dice })
+        let mut call_context = self.call_context.borrow_mut();
+        Ok(Reaction {
+            changed,
+            deeds: std::mem::take(&mut call_context.effects),
+            dice: call_context.rng_state,
+        })
     }
 
-    /// Evaluates the claim with this index on the states on the desk, and returns whether it holds and which fields it read. A claim that
+    /// Evaluates the property with this index on the states in the call context, and returns whether it holds and which fields it read. A property that
     /// throws does not hold. One that exceeds a limit ends the task, because the engine is then spent.
-    fn judge(&self, ctx: &Ctx<'_>, claim: u8, steps: u64) -> Result<Verdict, Mistake> {
+    fn check(&self, ctx: &Ctx<'_>, property: u8, steps: u64) -> Result<Verdict, Mistake> {
         self.ledger.meter.refuel(steps);
-        let line = self.desk.borrow().outline.claims.get(usize::from(claim)).map(|claim| claim.line);
-        let holds = self.value_or_mistake(ctx, self.call_driver(ctx, "judge", (claim,)));
-        let holds = holds.map_err(|mistake| Mistake { line: mistake.line.or(line), ..mistake });
-        let mut desk = self.desk.borrow_mut();
-        // A claim's only deeds are notes. The last note is kept as the reason if the claim does not hold.
-        let note = if let Some(Deed::Note(note)) = desk.deeds.pop() { Some(note.to_string()) } else { None };
-        let read = std::mem::take(&mut desk.read);
-        (desk.deeds, desk.spent) = Default::default();
+        let line = self
+            .call_context
+            .borrow()
+            .outline
+            .claims
+            .get(usize::from(property))
+            .map(|property| property.line);
+        let holds = self.value_or_error(ctx, self.call_driver(ctx, "check", (property,)));
+        let holds = holds.map_err(|error| Mistake { line: error.line.or(line), ..error });
+        let mut call_context = self.call_context.borrow_mut();
+        // A property's only effects are notes. The last note is kept as the reason if the property does not hold.
+        let note = if let Some(Deed::Note(note)) = call_context.effects.pop() {
+            Some(note.to_string())
+        } else {
+            None
+        };
+        let read = std::mem::take(&mut call_context.read);
+        (call_context.effects, call_context.spent) = Default::default();
         match holds {
             Ok(holds) => Ok(Verdict { holds, read, said: note.filter(|_| !holds).map(Ok) }),
-            Err(mistake) if self.is_spent() => Err(mistake),
-            Err(mistake) => Ok(Verdict { holds: false, read, said: Some(Err(mistake)) }),
+            Err(error) if self.is_spent() => Err(error),
+            Err(error) => Ok(Verdict { holds: false, read, said: Some(Err(error)) }),
         }
     }
 
-    /// Prepares the desk for a task and returns it: puts `states`, the texts of the nodes' fields, on it, and clears the last task's reads
-    /// and deeds.
-    fn prepare_desk(&self, states: &[Rc<str>]) -> std::cell::RefMut<'_, Desk> {
-        let mut desk = self.desk.borrow_mut();
-        states.clone_into(&mut desk.states);
-        (desk.read, desk.deeds, desk.spent) = Default::default();
-        desk
+    /// Prepares the call context for a task and returns it: sets `states`, the texts of the nodes' fields, and clears the last task's reads
+    /// and effects.
+    fn prepare_context(&self, states: &[Rc<str>]) -> std::cell::RefMut<'_, CallContext> {
+        let mut call_context = self.call_context.borrow_mut();
+        states.clone_into(&mut call_context.states);
+        (call_context.read, call_context.effects, call_context.spent) = Default::default();
+        call_context
     }
 
     /// Calls a function that api.js has returned.
@@ -296,11 +304,11 @@ impl Engine {
         self.driver.clone().restore(ctx)?.get::<_, Function>(name)?.call(arguments)
     }
 
-    /// Returns the value of a call, or the mistake for its exception or for a limit that it has passed.
-    fn value_or_mistake<T>(&self, ctx: &Ctx<'_>, result: rquickjs::Result<T>) -> Result<T, Mistake> {
+    /// Returns the value of a call, or the error for its exception or for a limit that it has exceeded.
+    fn value_or_error<T>(&self, ctx: &Ctx<'_>, result: rquickjs::Result<T>) -> Result<T, Mistake> {
         match result {
             Ok(value) if !self.is_spent() => Ok(value),
-            result => value_or_mistake(
+            result => value_or_error(
                 ctx,
                 result,
                 &self.describe_exception.clone().restore(ctx).expect("it is a value of this engine"),
@@ -312,10 +320,10 @@ impl Engine {
 
     /// Returns the line in which a handler is declared.
     fn line_of(&self, handler: u8) -> Option<u32> {
-        self.desk.borrow().outline.handlers.get(usize::from(handler)).map(|handler| handler.line)
+        self.call_context.borrow().outline.handlers.get(usize::from(handler)).map(|handler| handler.line)
     }
 
-    /// Returns a mistake in `line` if the program waits for a promise, or has rejected one. The engine is then marked as spent.
+    /// Returns an error in `line` if the program waits for a promise, or has rejected one. The engine is then marked as spent.
     fn check_no_promises(&self, line: Option<u32>) -> Result<(), Mistake> {
         self.used_promises.set(self.used_promises.get() || self.context.runtime().is_job_pending());
         match self.used_promises.get() {
@@ -328,9 +336,9 @@ impl Engine {
     }
 }
 
-/// Returns the value of a call into the protocol, or a mistake if it threw or exceeded a limit. `describe_exception` is a JavaScript
+/// Returns the value of a call into the protocol, or an error if it threw or exceeded a limit. `describe_exception` is a JavaScript
 /// function that gives an exception's text and stack trace, and `code` is the protocol's source.
-fn value_or_mistake<'js, T>(
+fn value_or_error<'js, T>(
     ctx: &Ctx<'js>,
     result: rquickjs::Result<T>,
     describe_exception: &Function<'js>,
@@ -342,9 +350,9 @@ fn value_or_mistake<'js, T>(
             Ok([message, stack]) if error.is_exception() => of_thrown(ledger, message, stack),
             _ => Mistake::new(None, "it has a text that is no Unicode, or a zero byte"),
         });
-    match ledger.meter.passed() {
+    match ledger.meter.exceeded() {
         Some(limit) => {
-            let line = result.err().and_then(|mistake| mistake.line);
+            let line = result.err().and_then(|error| error.line);
             // The engine knows no line for an empty loop such as `while (true) {}`, so the source is searched for one.
             Err(of_limit(limit, empty_loop(code, line).filter(|_| limit == Limit::Steps).or(line)))
         }

@@ -1,14 +1,14 @@
-//! Converts what a protocol has thrown, and the limits that it has passed, into sentences for its author.
+//! Converts what a protocol has thrown, and the limits that it has exceeded, into sentences for its author.
 
 use splitbrain::protocols::scripted::Mistake;
 
 use crate::absent;
-use crate::failure::{place, shortened};
+use crate::failure::{position, shortened};
 use crate::ledger::Ledger;
-use crate::limits::MESSAGE;
+use crate::limits::MAX_MESSAGE_BYTES;
 use crate::meter::Limit;
 
-/// Returns the mistake of a protocol that exceeded a limit in this line, if the line is known. It is *portable* if it happens on every
+/// Returns the error of a protocol that exceeded a limit in this line, if the line is known. It is portable if it happens on every
 /// machine, which is not so for memory and stack.
 pub(super) fn of_limit(limit: Limit, line: Option<u32>) -> Mistake {
     let (message, is_portable) = match limit {
@@ -41,7 +41,7 @@ pub(super) fn empty_loop(code: &str, from: Option<u32>) -> Option<u32> {
     loops.map(|(at, _)| code[..at].matches('\n').count() as u32 + 1).filter(|&line| Some(line) >= from).min()
 }
 
-/// Returns the mistake for an exception, from its text and its stack trace. `ledger` tells whether this crate threw it; such a message
+/// Returns the error for an exception, from its text and its stack trace. `ledger` tells whether this crate threw it; such a message
 /// needs no further explanation.
 pub(super) fn of_thrown(ledger: &Ledger, text: &str, stack: &str) -> Mistake {
     // The text has the form `TypeError: message`. A message of this crate is shown without the class.
@@ -52,7 +52,7 @@ pub(super) fn of_thrown(ledger: &Ledger, text: &str, stack: &str) -> Mistake {
         (None, Some(why)) => format!("{text}: {why}"),
         (None, None) => text.to_string(),
     };
-    Mistake::new(place(stack).map(|(line, _)| line), shortened(&message, MESSAGE))
+    Mistake::new(position(stack).map(|(line, _)| line), shortened(&message, MAX_MESSAGE_BYTES))
 }
 
 /// Returns advice for the JavaScript error `text`, if the protocol tried to change a constant or used something that is missing here, such

@@ -3,10 +3,8 @@
 //! A new engine takes two milliseconds, and a search calls handlers millions of times. So each protocol keeps one engine. No state lives
 //! in it: a field is made from its text when a handler first reads it, and is written as text again when the handler ends.
 //!
-//! `api.js` has the words that a protocol uses, and `desk` the functions in Rust behind them. `read` and `write` convert between
-//! values and texts, and `mistake` between errors and sentences.
-//!
-//! A *task* is one request to a protocol, such as to call a handler. An engine is *spent* after it has exceeded a limit or used a promise.
+//! `api.js` has the protocol API, and `call_context` the Rust functions behind it. `read` and `write` convert between
+//! values and texts, and `error` between errors and sentences.
 
 mod call_context;
 mod engine;
@@ -22,7 +20,7 @@ use splitbrain::protocols::scripted::{Interpreter, Mistake};
 use engine::Engine;
 
 /// The number of protocols whose engines are kept.
-const KEPT: usize = 4;
+const MAX_ENGINES: usize = 4;
 
 /// The steps that a task may take in a new engine. They take some tens of milliseconds.
 const STEPS: u64 = 1_000_000;
@@ -40,20 +38,20 @@ impl Interpreter for Protocols {
     /// task is `Load`, or if the kept one exceeds a limit or is left with a promise.
     fn run(&self, code: &str, nodes: u16, task: &Task) -> Result<Answer, Mistake> {
         let mut engines = self.0.borrow_mut();
-        if let Some(place) = engines.iter().position(|engine| engine.runs(code, nodes)) {
+        if let Some(index) = engines.iter().position(|engine| engine.runs(code, nodes)) {
             if *task != Task::Load {
-                let answer = engines[place].run(task, STEPS_WHEN_USED);
-                if !engines[place].is_spent() {
+                let answer = engines[index].run(task, STEPS_WHEN_USED);
+                if !engines[index].is_spent() {
                     return answer;
                 }
             }
-            engines.remove(place);
+            engines.remove(index);
         }
-        // Only a new engine decides that a limit is passed, so that the verdict does not depend on what ran before.
+        // Only a new engine decides that a limit is exceeded, so that the verdict does not depend on what ran before.
         let engine = Engine::load(code, nodes, STEPS)?;
         let answer = engine.run(task, STEPS);
         if !engine.is_spent() {
-            engines.truncate(KEPT - 1);
+            engines.truncate(MAX_ENGINES - 1);
             engines.insert(0, engine);
         }
         answer

@@ -3,13 +3,13 @@
 use rquickjs::object::Property;
 use rquickjs::{Array, Ctx, Exception, Object, Result, Value};
 
-use super::write::DEEPEST;
+use super::write::MAX_DEPTH;
 
 /// Reads a value that is written as in JavaScript. Throws if the text is anything else.
 pub(super) fn read<'js>(ctx: &Ctx<'js>, text: &str) -> Result<Value<'js>> {
     let mut reader = Reader { ctx, rest: text };
     // The list `asked` has values of the deepest kind two levels down.
-    let value = reader.value(DEEPEST + 2)?;
+    let value = reader.value(MAX_DEPTH + 2)?;
     if reader.rest.trim_start().is_empty() { Ok(value) } else { Err(reader.syntax_error()) }
 }
 

@@ -1,7 +1,6 @@
 // Makes everything constant that a protocol could hide state in. Rust calls this function before the protocol is loaded, and the function
 // that it returns afterwards. All nodes run in one engine, so such state would be shared by them and survive crashes and rewinding.
-// `host` has the functions in Rust. A *group* is an object that `disk(…)` or `memory(…)` has returned: it is the allowed state, and is not
-// frozen.
+// `host` has the functions in Rust. The objects that `disk(…)` and `memory(…)` return (`groups`) are the allowed state, and are not frozen.
 (host, { groups, isGroup }) => {
   const { freeze, getOwnPropertyDescriptor, getPrototypeOf } = Object;
   const { ownKeys } = Reflect;
@@ -52,7 +51,7 @@
   // `constants` calls its argument for each name outside of the handlers, with its value and a function that assigns to it.
   return (constants, code) => {
     const lines = code.split("\n");
-    // Returns the line that declares `name` (0 if none is found) and the message of its mistake. It does not throw.
+    // Returns the line that declares `name` (0 if none is found) and the message of its error. It does not throw.
     const refuse = (name, why) => {
       const declares = new RegExp(`\\b(const|let|var)\\b[^;]*?(?<![\\w$])${name.replaceAll("$", "\\$")}(?![\\w$])`);
       // Prefers a line that is not indented and is no comment, because a handler may have a local of the same name.
@@ -62,28 +61,28 @@
     };
     const names = [];
     constants((name, value, assign) => names.push([name, value, assign]));
-    let mistake;
+    let error;
     for (const [name, value, assign] of names) {
       if (builtIn.has(name) && getOwnPropertyDescriptor(globalThis, name).value === value) continue;
       // A group is named after the constant that holds it, which gives field names such as `acceptor.promised`.
       if (isGroup(value)) groups.get(value).name ??= name;
       const changing = freezeAll(value);
       if (changing?.startsWith("RegExp")) {
-        mistake ??= [
+        error ??= [
           refuse(name)[0],
           `${name} holds a ${changing}, which remembers its place: write it where it is used`,
         ];
-      } else if (changing) mistake ??= refuse(name, `holds a ${changing}, which can change`);
+      } else if (changing) error ??= refuse(name, `holds a ${changing}, which can change`);
       // An assignment throws for a `const`. If it succeeds, the name is a variable or a declared function.
       try {
         assign();
         if (typeof value !== "function" || new RegExp(`^(let|var) +${name}\\b`, "m").test(code)) {
-          mistake ??= refuse(name, "is a variable outside of all handlers");
+          error ??= refuse(name, "is a variable outside of all handlers");
         }
       } catch {}
     }
     for (const key of ownKeys(globalThis)) freezeAll(getOwnPropertyDescriptor(globalThis, key).value);
     freeze(globalThis);
-    if (mistake) host.refuse_at(...mistake);
+    if (error) host.refuse_at(...error);
   };
 };

@@ -1,8 +1,6 @@
 //! Writes a value as text, as a program would write it, and refuses what a text cannot hold.
 //!
 //! Unlike JSON the text keeps `undefined`, `NaN`, `Infinity`, `-0` and the holes of a list, so `read` gives the same value back.
-//!
-//! A *field* is one variable of a node's state in a user's protocol, known by its number. Fields are stored as text between steps.
 
 use std::collections::HashMap;
 use std::fmt::Write as _;
@@ -11,16 +9,16 @@ use std::rc::Rc;
 use rquickjs::{Atom, Coerced, Function, Object, Type, Value};
 
 /// The deepest nesting of lists and objects.
-pub(super) const DEEPEST: u32 = 32;
+pub(super) const MAX_DEPTH: u32 = 32;
 
 /// The most bytes of a node's state, and of a message. Every change of a state is kept for going back in time.
-pub(super) const LARGEST: usize = 64 << 10;
+pub(super) const MAX_TEXT_BYTES: usize = 64 << 10;
 
 /// Why a value has no text.
 pub(super) enum Refusal {
-    /// It is no plain data. The words follow the name of the value: `holds a Set: use a list`.
+    /// It is no plain data. The text follows the name of the value: `holds a Set: use a list`.
     NotPlain(String),
-    /// Its text would be longer than [`LARGEST`].
+    /// Its text would be longer than [`MAX_TEXT_BYTES`].
     TooLarge,
     /// It holds a list or an object that this field holds too.
     Shared(u8, &'static str),
@@ -40,7 +38,6 @@ impl From<rquickjs::Error> for Refusal {
     }
 }
 
-/// Writes values.
 pub(super) struct Writer<'js> {
     /// Returns the name of an object's class if it is no plain object: see `classOf` in api.js.
     class_of: Function<'js>,
@@ -62,7 +59,7 @@ impl<'js> Writer<'js> {
     /// Returns the text of a value.
     pub(super) fn text(&mut self, value: &Value<'js>) -> Result<Rc<str>, Refusal> {
         self.text.clear();
-        self.write_value(value, DEEPEST)?;
+        self.write_value(value, MAX_DEPTH)?;
         Ok(self.text.as_str().into())
     }
 
@@ -90,7 +87,7 @@ impl<'js> Writer<'js> {
             (Type::String, _) => self.write_quoted(&value.get::<String>()?)?,
             (Type::Array | Type::Object, _) if depth == 0 => {
                 return not_plain(&format!(
-                    "itself, or lists and objects that are nested more than {DEEPEST} deep"
+                    "itself, or lists and objects that are nested more than {MAX_DEPTH} deep"
                 ));
             }
             (Type::Array, Some(list)) => self.write_list(list, depth - 1)?,
@@ -102,14 +99,14 @@ impl<'js> Writer<'js> {
                 ));
             }
         }
-        if self.text.len() > LARGEST { Err(Refusal::TooLarge) } else { Ok(()) }
+        if self.text.len() > MAX_TEXT_BYTES { Err(Refusal::TooLarge) } else { Ok(()) }
     }
 
     /// Appends a list with its holes. Refuses one that has a key which is no index. `depth` is the nesting left for its elements.
     fn write_list(&mut self, list: &Object<'js>, depth: u32) -> Result<(), Refusal> {
         self.check_not_shared(list, "list")?;
         let length: u32 = list.get::<_, f64>(rquickjs::atom::PredefinedAtom::Length)? as u32;
-        if length as usize > LARGEST {
+        if length as usize > MAX_TEXT_BYTES {
             return Err(Refusal::TooLarge);
         }
         let mut elements = 0;
@@ -145,9 +142,9 @@ impl<'js> Writer<'js> {
         }
         self.check_not_shared(object, "object")?;
         self.text.push('{');
-        for (place, property) in object.props::<String, Value>().enumerate() {
+        for (index, property) in object.props::<String, Value>().enumerate() {
             let (key, value) = property?;
-            if place > 0 {
+            if index > 0 {
                 self.text += ", ";
             }
             match !key.is_empty() && key.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_') {
@@ -163,7 +160,7 @@ impl<'js> Writer<'js> {
 
     /// Appends a text in double quotes, with escapes.
     fn write_quoted(&mut self, text: &str) -> Result<(), Refusal> {
-        if text.len() > LARGEST {
+        if text.len() > MAX_TEXT_BYTES {
             return Err(Refusal::TooLarge);
         }
         self.text.push('"');
@@ -201,7 +198,7 @@ impl Refusal {
             Refusal::NotPlain(what) => format!("{name} {what}"),
             Refusal::TooLarge => format!(
                 "{name} is too large: a node's state and a message may each have {} KB",
-                LARGEST >> 10
+                MAX_TEXT_BYTES >> 10
             ),
             Refusal::Shared(other, what) => {
                 let both = match field(other) {

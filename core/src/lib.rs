@@ -104,8 +104,8 @@
 //!
 //! The modules are in reading order. [`base`] has the foundations, and [`node`] the interface between a protocol and the world that
 //! runs it. [`protocols`] has the protocols, [`sim`] the simulated world and its timeline, and [`check`] the checkers. [`cluster`]
-//! combines them into the playground's cluster, [`swarm`] looks for trouble in it, and [`search`] looks through its futures and
-//! explains what was found.
+//! combines them into the playground's cluster, [`describe`] presents its runs, and [`scenario`] scripts them. [`swarm`] tests the cluster
+//! under random faults, and [`search`] looks for counterexamples and shrinks them.
 #![no_std]
 extern crate alloc;
 
@@ -115,10 +115,10 @@ pub mod protocols;
 pub mod sim;
 pub mod check;
 pub mod cluster;
+pub mod describe;
+pub mod scenario;
 pub mod swarm;
 pub mod search;
 mod compat;
 
-/// The earlier name of [`cluster`].
-#[doc(no_inline)]
-pub use cluster as lab;
+pub use crate::compat::root::*;

@@ -2,9 +2,9 @@
 //! run, and each goal is reached by its solution and not by itself.
 
 use splitbrain::cluster::Watch;
+use splitbrain::cluster::examples::SHELF;
 use splitbrain::cluster::rules::AnyRule;
-use splitbrain::cluster::scenario::{Beat, Judge, Scenario, Standing, Telling};
-use splitbrain::cluster::shelf::SHELF;
+use splitbrain::scenario::{Beat, Judge, Scenario, Standing, Telling};
 use splitbrain::sim::timeline::{Place, Timeline};
 use splitbrain_tests::stories::parse;
 use std::collections::BTreeSet;

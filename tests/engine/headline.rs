@@ -4,8 +4,8 @@
 
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::member::View;
-use splitbrain::cluster::tell::{Headline, headline};
 use splitbrain::cluster::{Act, Config, Watch};
+use splitbrain::describe::{Headline, headline};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::Program;
 use splitbrain::protocols::mapreduce::job::{Input, Job};

@@ -3,9 +3,9 @@
 
 use splitbrain::base::time::Time;
 use splitbrain::cluster::roster::leader;
-use splitbrain::cluster::scenario::{Many, Scenario, Written, acts, language, write};
 use splitbrain::cluster::{Act, Config, Watch};
 use splitbrain::node::NodeId;
+use splitbrain::scenario::{Many, Scenario, Written, acts, language, write};
 use splitbrain::sim::timeline::{Target, Timeline};
 use splitbrain::sim::{Fault, Gate};
 use splitbrain::swarm::profile::SWARM;

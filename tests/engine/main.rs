@@ -2,14 +2,13 @@
 //!
 //! One module runs alone by its name: `cargo test --workspace --test engine museum::`.
 
+mod achievements;
 mod course;
 mod difference;
-mod feats;
-mod futures;
+mod goals;
+mod guided_search;
 mod headline;
-mod hunt;
 mod jobs;
-mod judge;
 mod labs;
 mod language;
 mod museum;
@@ -17,6 +16,7 @@ mod own_program;
 mod progress;
 mod protocol_stories;
 mod protocols;
+mod random_search;
 mod sentences;
 mod shards;
 mod stories;

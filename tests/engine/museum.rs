@@ -3,8 +3,8 @@
 
 use cpu_time::ThreadTime;
 use splitbrain::check::Property;
-use splitbrain::cluster::scenario::{Scenario, Telling};
 use splitbrain::cluster::{Config, Watch};
+use splitbrain::scenario::{Scenario, Telling};
 use splitbrain::search::futures::Here;
 use splitbrain::search::hunt::Hunt;
 use splitbrain::search::shrink::{Shrink, rerun};

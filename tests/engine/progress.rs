@@ -2,7 +2,7 @@
 
 use splitbrain::check::Property;
 use splitbrain::cluster::progress::JUDGED;
-use splitbrain::cluster::scenario::Scenario;
+use splitbrain::scenario::Scenario;
 use splitbrain::swarm::profile::{self, Profile};
 use splitbrain::swarm::{Plan, Run};
 

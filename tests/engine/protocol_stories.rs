@@ -3,13 +3,11 @@
 use serde_json::Value;
 use splitbrain::base::time::Time;
 use splitbrain::check::Property;
-use splitbrain::cluster::scenario::{
-    Judge, Scenario, Source, Standing, Written, acts, language, write, write_test,
-};
-use splitbrain::cluster::shelf::{self, SHELF};
+use splitbrain::cluster::examples::{self, SHELF};
 use splitbrain::cluster::{Act, Config, Watch};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::scripted::Protocol;
+use splitbrain::scenario::{Judge, Scenario, Source, Standing, Written, acts, language, write, write_test};
 use splitbrain::search::protocol::run as attack;
 use splitbrain::search::shrink::Shrink;
 use splitbrain::search::story::trial_of_story;
@@ -74,7 +72,7 @@ fn stories_know_the_same_shelf_as_the_page() {
 fn every_example_about_a_protocol_can_be_written() {
     let chapters =
         language().into_iter().filter(|chapter| chapter.title.to_lowercase().ends_with("a protocol"));
-    let paxos = Protocol::new(shelf::named("paxos").unwrap().code, 3);
+    let paxos = Protocol::new(examples::named("paxos").unwrap().code, 3);
     let mut tried = 0;
     for chapter in chapters {
         let prefix = if chapter.written == Written::Facts { "expect " } else { "" };
@@ -260,7 +258,7 @@ fn a_question_and_a_goal_speak_of_claims_and_values() {
 
 #[test]
 fn a_written_story_keeps_every_program_byte_for_byte() {
-    let paxos = shelf::named("paxos").unwrap().code;
+    let paxos = examples::named("paxos").unwrap().code;
     let programs = [
         (paxos.to_string(), "protocol paxos\nnodes 4"),
         (paxos.replace("\"red\"", "\"röd\""), "\nchange 'client(100"),
@@ -326,7 +324,7 @@ fn a_shrunk_run_is_a_test_that_fails_once_the_program_is_mended() {
     for (name, place) in
         [("paxos", 1), ("gossip", 0), ("counter", 0), ("token-ring", 0), ("two-phase-commit", 0)]
     {
-        let shelved = shelf::named(name).unwrap();
+        let shelved = examples::named(name).unwrap();
         let change = &listed.iter().find(|one| one["name"] == name).unwrap()["changes"][place];
         let [from, to, claim] = ["from", "to", "claim"].map(|field| change[field].as_str().unwrap());
         let config =

@@ -3,8 +3,8 @@
 use splitbrain::base::time::Span;
 use splitbrain::check::Property;
 use splitbrain::cluster::rules::AnyRule;
-use splitbrain::cluster::tell::headline;
 use splitbrain::cluster::{Act, Config, Watch};
+use splitbrain::describe::headline;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::Service;
 use splitbrain::sim::Fault;

@@ -5,9 +5,9 @@
 //! their names, and also shows their text if `--nocapture` is given.
 
 use splitbrain::cluster::member::Note;
-use splitbrain::cluster::scenario::{Beat, Scenario, Telling, note_name};
 use splitbrain::protocols::kv;
 use splitbrain::protocols::raft;
+use splitbrain::scenario::{Beat, Scenario, Telling, note_name};
 use splitbrain_tests::stories::parse;
 use std::collections::BTreeSet;
 use std::fs;

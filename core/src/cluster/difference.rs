@@ -6,7 +6,8 @@
 //! An *act* is a step that the user caused, such as a crash. A *routine* step has the topic `Quiet` or `Disk`, such as a heartbeat. `here`
 //! and `ours` are the first run; `there` and `theirs` are the second. A *script* is a saved run, and a `Timeline` replays it.
 
-use super::tell::{Told, Topic, tell};
+use super::description::{Told, tell};
+use super::member::phrases::Topic;
 use super::{Member, Watch};
 use crate::base::time::{Span, Time};
 use crate::sim::timeline::{Script, Target, Timeline};

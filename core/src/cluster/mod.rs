@@ -3,9 +3,8 @@
 //!
 //! [`config`] describes how a cluster begins, and [`member`] lists the kinds of node. [`act`] has everything that a person can do to a
 //! cluster. [`watch`] runs the checkers after every step, and [`operations`] follows the operations of clients through the cluster.
-//! [`protocol`] adds what a cluster needs whose nodes a user has written, and [`shelf`] has such protocols of ours. [`shards`] does the
+//! [`protocol`] adds what a cluster needs whose nodes a user has written, and [`examples`] has the example protocols. [`shards`] does the
 //! same for the sharded key/value service.
-//! [`tell`] describes steps in sentences, and [`diagram`] lists what happened at each node over time. [`scenario`] runs stories, which are also tests.
 
 pub mod config;
 pub mod member;
@@ -16,7 +15,7 @@ mod peers;
 pub mod attempts;
 pub mod act;
 pub mod protocol;
-pub mod shelf;
+pub mod examples;
 pub mod shards;
 mod mit;
 pub mod tester;
@@ -26,14 +25,14 @@ pub mod operations;
 pub mod losses;
 pub mod evidence;
 pub mod periods;
-pub mod tell;
+pub(crate) mod description;
+pub mod news;
+pub mod achievements;
 pub mod difference;
-pub mod diagram;
-pub mod scenario;
 
+pub use crate::compat::cluster::*;
 pub use act::Act;
 pub use config::Config;
-pub use diagram::Diagram;
 pub use member::{Kind, Member};
 pub use roster::Roster;
 pub use watch::{Mark, MarkKind, Watch};

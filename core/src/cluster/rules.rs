@@ -1,9 +1,10 @@
 //! The rules of all protocols, and which of them are on in a cluster.
 
 use super::config::Config;
-use super::member::{Member, two_phase_commit};
+use super::member::Member;
 use crate::base::rules::{About, Rule as _};
 use crate::protocols::kv::server::Reads;
+use crate::protocols::two_phase_commit;
 use crate::protocols::{kv, mapreduce, raft, shards};
 use crate::sim::World;
 use alloc::format;

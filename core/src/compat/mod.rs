@@ -18,3 +18,6 @@ pub(crate) mod sim;
 pub(crate) mod check;
 pub(crate) mod swarm;
 pub(crate) mod search;
+pub(crate) mod cluster;
+pub(crate) mod member;
+pub(crate) mod root;

@@ -1,7 +1,7 @@
 //! What the words of a protocol do.
 
 use super::*;
-use splitbrain::cluster::tell::tell;
+use splitbrain::describe::tell;
 use splitbrain::sim::Fault;
 
 const STORE: &str = r#"

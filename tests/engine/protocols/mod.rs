@@ -1,8 +1,8 @@
 //! Protocols that users write in JavaScript: their language, their mistakes, their claims, and the searches on the shelf's programs.
 
 mod language;
-mod mistakes;
-mod claims;
+mod errors;
+mod properties;
 mod searches;
 
 use splitbrain::base::time::{Span, Time};

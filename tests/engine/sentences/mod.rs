@@ -11,7 +11,7 @@ mod taught;
 
 use reading::Reading;
 use runs::Moment;
-use splitbrain::cluster::tell::{HEADLINES, HINTS, headline};
+use splitbrain::describe::{HEADLINES, HINTS, headline};
 use states::Gaps;
 use std::collections::BTreeMap;
 use steps::{Event, STEPS};

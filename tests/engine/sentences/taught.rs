@@ -2,8 +2,8 @@
 
 use splitbrain::base::time::Span;
 use splitbrain::cluster::roster::leader;
-use splitbrain::cluster::tell::{Headline, headline};
 use splitbrain::cluster::{Act, Config, Watch};
+use splitbrain::describe::{Headline, headline};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::server::Reads;
 use splitbrain::sim::Fault;

@@ -5,9 +5,9 @@
 //! steps, and perhaps a section of the Raft paper.
 
 use super::part::{Called, Part, Setup, tell_routine};
+use super::phrases::{Names, Phrase, Sentence, Topic, one};
 use super::server::raft;
 use super::turn::Turn;
-use super::words::{Names, Phrase, Sentence, Topic, one};
 use crate::cluster::config::Config;
 use crate::node::{FileOp, Input, NodeId};
 use crate::protocols::kv::clerk::{Config as ClerkConfig, File, Incarnation, Request, Timer};

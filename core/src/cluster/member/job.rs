@@ -2,7 +2,7 @@
 
 use super::coordinator::Coordinator;
 use super::part::Setup;
-use super::words::{Phrase, Sentence, Topic, one};
+use super::phrases::{Phrase, Sentence, Topic, one};
 use crate::cluster::config::Coordination;
 use crate::node::NodeId;
 use crate::protocols::mapreduce::message::{Answer, Ending, FileRequest, Message};

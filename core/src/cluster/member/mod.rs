@@ -5,17 +5,19 @@
 
 pub mod part;
 pub mod turn;
-pub mod words;
+pub mod phrases;
 pub mod server;
 pub mod client;
 pub mod coordinator;
 pub mod store;
 pub mod worker;
 pub mod job;
-pub mod two_phase_commit;
+pub(super) mod transactions;
 pub mod shards;
 mod scripted;
 mod wrap;
+
+pub use crate::compat::member::*;
 
 use crate::base::time::Time;
 use crate::check::Verdicts;
@@ -25,13 +27,16 @@ use crate::protocols::scripted::{
     Client as Caller, Message as ScriptedMessage, Note as ScriptedNote, Scripted,
 };
 use crate::protocols::shards::{Controller, Message as ShardsMessage, Note as ShardsNote, Replica, User};
+use crate::protocols::two_phase_commit::{
+    Manager, Message as TransactionMessage, Note as TransactionNote, Participant,
+};
 use crate::protocols::{kv, mapreduce};
 use crate::sim::{Change, Step};
 use alloc::string::String;
 use alloc::vec::Vec;
 use part::{Ask, Called, Part, Setup, Shown};
+use phrases::{Names, Phrase as _, Sentence};
 use serde::{Deserialize, Serialize};
-use words::{Names, Phrase as _, Sentence};
 pub use wrap::Wrapped;
 use wrap::{kinds, protocols};
 
@@ -47,9 +52,9 @@ kinds! {
     /// A MapReduce worker.
     Worker "worker" (mapreduce::Worker);
     /// The manager of two-phase commit.
-    Manager "manager" (two_phase_commit::Manager);
+    Manager "manager" (Manager);
     /// A participant of two-phase commit.
-    Participant "participant" (two_phase_commit::Participant);
+    Participant "participant" (Participant);
     /// A node that runs a protocol which a user has written.
     Scripted "node" (Scripted);
     /// The client of such nodes.
@@ -68,7 +73,7 @@ protocols! {
     /// The protocol of MapReduce's coordinator, store and workers.
     MapReduce(mapreduce::Message, mapreduce::Note);
     /// The protocol of the manager and the participants of two-phase commit.
-    TwoPhaseCommit(two_phase_commit::Message, two_phase_commit::Note);
+    TwoPhaseCommit(TransactionMessage, TransactionNote);
     /// A protocol that a user has written.
     Scripted(ScriptedMessage, ScriptedNote);
     /// The protocol of the sharded key/value service.

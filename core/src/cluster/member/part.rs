@@ -1,7 +1,7 @@
 //! The trait [`Part`], which makes a node usable in a cluster, and the types that its methods use.
 
+use super::phrases::{Names, Sentence};
 use super::turn::Turn;
-use super::words::{Names, Sentence};
 use crate::base::rules::{Rule, Rules};
 use crate::check::Verdicts;
 use crate::cluster::config::Config;

@@ -4,8 +4,8 @@
 //! loads a protocol; the optimiser then leaves out the code that it guards.
 
 use super::part::{Called, Part, Setup, Shown};
+use super::phrases::{Names, Phrase, Sentence, Topic, join_with_and};
 use super::turn::Turn;
-use super::words::{Names, Phrase, Sentence, Topic, join_with_and};
 use crate::cluster::config::Config;
 use crate::node::{FileOp, Input, NodeId};
 use crate::protocols::scripted::{

@@ -4,8 +4,8 @@
 
 use super::job;
 use super::part::{Called, Part, Setup, tell_routine};
+use super::phrases::{Names, Sentence};
 use super::turn::Turn;
-use super::words::{Names, Sentence};
 use crate::cluster::config::Config;
 use crate::node::{FileOp, Input, NodeId};
 use crate::protocols::mapreduce::{self, Bytes, Chunk, Message, Store};

@@ -3,8 +3,8 @@
 //! This file configures the worker, and describes its steps and disk writes in words.
 
 use super::part::{Called, Part, Setup, tell_routine};
+use super::phrases::{Names, Sentence, Topic};
 use super::turn::Turn;
-use super::words::{Names, Sentence, Topic};
 use super::{job, store};
 use crate::cluster::config::Config;
 use crate::node::{FileOp, Input, NodeId};

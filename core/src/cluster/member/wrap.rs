@@ -8,8 +8,8 @@
 //! that kind's code.
 
 use super::part::Part;
+use super::phrases::{Names, Sentence};
 use super::turn::Turn;
-use super::words::{Names, Sentence};
 use super::{Content, File, Member, Misdirected, Note, View};
 use crate::base::time::Time;
 use crate::node::{Effect, FileOp, Files, Input, NodeId, Outbox, Through};

@@ -3,13 +3,13 @@
 //! Nothing can be promised while faults last. So the time limits run only in a *calm*: a majority is up and connected, and nothing is late.
 //! Each new fault ends the calm, and the limits begin anew with the next one. The checkers and the limits are those of the sweeps.
 
-mod calm;
+mod recovery;
 mod contact;
 mod hand_overs;
 
-pub(crate) use calm::after_effects_end;
 pub(crate) use contact::{follow, is_timeout_now};
 pub(crate) use hand_overs::HandOvers;
+pub(crate) use recovery::after_effects_end;
 
 use super::quorum::Quorum;
 use super::roster::{leader, server};
@@ -110,12 +110,12 @@ impl Progress {
 
     /// Begins a new calm if faults have stopped, or else ends the calm.
     fn look_for_calm(&mut self, config: &Config, world: &World<Member>) {
-        let is_timely = calm::is_timely(config, world);
+        let is_timely = recovery::is_timely(config, world);
         if let Some(stays) = self.stays.as_mut().filter(|_| !is_timely) {
             // A late pre-vote may rightly make a candidate, however long the others have heard the leader.
             stays.doubt();
         }
-        self.calm = is_timely.then(|| calm::present(config, world)).flatten().map(|present| {
+        self.calm = is_timely.then(|| recovery::present(config, world)).flatten().map(|present| {
             let since = after_effects_end(config, world);
             let mut calm = Calm { since, present, liveness: Liveness::new(since, self.bounds) };
             calm.record_servers(config, world);

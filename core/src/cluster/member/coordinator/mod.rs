@@ -7,7 +7,7 @@
 //! A `Keep` is the coordinator's request to read or change its stored state, and a `Kept` is the answer. An *effect* is something that a
 //! node asks the simulator to do, such as to send a message. `Through` is an outbox that passes each effect to a closure.
 
-mod tell;
+mod describe;
 
 use super::{Message, Misdirected, Note};
 use crate::base::time::Time;

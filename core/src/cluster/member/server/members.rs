@@ -3,8 +3,8 @@
 //! A `Turn` is one step of a server; `turn.both()` gives its state before and after, or none if nothing changed. During a joint change,
 //! `voters` are the old members and `next` the new ones. A log names no members until the first change.
 
+use crate::cluster::member::phrases::{Names, Sentence, Topic};
 use crate::cluster::member::turn::Turn;
-use crate::cluster::member::words::{Names, Sentence, Topic};
 use crate::node::NodeId;
 use crate::protocols::kv::{Command, Server, ServerView};
 use crate::protocols::raft::members::Members;

@@ -9,8 +9,8 @@ pub mod members;
 
 use super::client::op;
 use super::part::{Called, Part, Setup, tell_routine};
+use super::phrases::{Names, Sentence, Topic};
 use super::turn::Turn;
-use super::words::{Names, Sentence, Topic};
 use crate::cluster::config::Config;
 use crate::node::{FileOp, Input, NodeId};
 use crate::protocols::kv::message::Outcome;

@@ -5,8 +5,8 @@
 //! ignoring its input. A `Sentence` has a topic by which the page filters steps (`Quiet` is routine), a section of the paper, and a text.
 
 use super::{guest, members};
+use crate::cluster::member::phrases::{Names, Sentence, Topic, entries, upper};
 use crate::cluster::member::turn::Turn;
-use crate::cluster::member::words::{Names, Sentence, Topic, entries, upper};
 use crate::node::NodeId;
 use crate::protocols::kv::{self, Command, Server, ServerView};
 pub(super) use crate::protocols::raft::Note;

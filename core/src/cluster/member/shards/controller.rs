@@ -3,8 +3,8 @@
 use super::{SECTION, counted, courier_config, courier_rules_off};
 use crate::cluster::config::Config as Cluster;
 use crate::cluster::member::part::{Ask, Called, Part, Setup, Shown, tell_routine};
+use crate::cluster::member::phrases::{Names, Sentence, Topic};
 use crate::cluster::member::turn::Turn;
-use crate::cluster::member::words::{Names, Sentence, Topic};
 use crate::node::{Input, NodeId};
 use crate::protocols::shards::controller::Request;
 use crate::protocols::shards::view::{Change, ControllerView, Saving, Stage, Task};

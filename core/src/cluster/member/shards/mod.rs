@@ -8,7 +8,7 @@ mod replica;
 mod user;
 
 use super::part::{Part, Setup};
-use super::words::{Phrase, one};
+use super::phrases::{Phrase, one};
 use super::{Message as AnyMessage, Misdirected, client};
 use crate::base::time::Span;
 use crate::node::NodeId;

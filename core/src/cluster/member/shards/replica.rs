@@ -3,9 +3,9 @@
 use super::{SECTION, counted, order};
 use crate::cluster::config::Config as Cluster;
 use crate::cluster::member::part::{Called, Part, Setup, Shown, tell_routine};
+use crate::cluster::member::phrases::{Names, Sentence, Topic};
 use crate::cluster::member::server::raft::role;
 use crate::cluster::member::turn::Turn;
-use crate::cluster::member::words::{Names, Sentence, Topic};
 use crate::node::{Input, NodeId};
 use crate::protocols::raft::Role;
 use crate::protocols::shards::configuration::GROUP_SIZE;

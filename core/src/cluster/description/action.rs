@@ -1,0 +1,110 @@
+//! Sentences that describe actions on the cluster. They name no actor, because a user, a story or a test may have done the action.
+
+use crate::cluster::member::phrases::{Names, Sentence, Topic, lower, upper};
+use crate::cluster::member::{Kind, Member, MemberConfig};
+use crate::cluster::roster::Roster;
+use crate::cluster::rules::AnyRule;
+use crate::sim::{Action, Fault, Found, Gate, Step};
+use alloc::format;
+use alloc::string::String;
+
+/// Describes the action that caused this step: a fault, a new setting, or a request to a node. `roster` tells each node's kind, and `names`
+/// its name. A request that the node's kind does not describe gives an empty sentence.
+pub(super) fn sentence(
+    action: &Action<Member>,
+    step: &Step<Member>,
+    roster: Roster,
+    names: Names<'_>,
+) -> Sentence {
+    let text = match action {
+        // `found` is what the action met: the state that it asked for (`Already`), or the message that it was done to.
+        Action::Fault(fault) if step.found == Some(Found::Already) => tell_no_change(fault, names),
+        Action::Fault(Fault::Flight { fate, .. })
+            if let Some(Found::Message { from, to, body }) = &step.found =>
+        {
+            let (from, what, to) = (names.of(*from), body.name(), names.of(*to));
+            // `what` is a noun phrase such as `a vote request`, or a plural such as `entries`.
+            let was = if what.ends_with('s') { "were" } else { "was" };
+            format!("{what} from {from} to {to} {was} {}.", fate.done())
+        }
+        Action::Fault(fault) => {
+            let consequence = match fault {
+                Fault::Wipe { node } if roster.kind(*node) == Some(Kind::Worker) => {
+                    ": what maps have left there is lost"
+                }
+                // A scripted node runs a user's JavaScript protocol, so the remark about Raft does not apply to it.
+                Fault::Crash { node } if roster.kind(*node) == Some(Kind::Scripted) => {
+                    ": its memory and its timers are gone"
+                }
+                Fault::Wipe { node } if roster.kind(*node) == Some(Kind::Scripted) => "",
+                Fault::Wipe { .. } => ": Raft does not survive that",
+                _ => "",
+            };
+            format!(
+                "{}{consequence}.",
+                fault.told(&|node| format!("{}{}", names.of(node), leader_title(step)))
+            )
+        }
+        Action::Quality(..) => "The quality of every link was changed.".into(),
+        Action::Configure(node, config) => tell_configuration(&names.of(*node), config),
+        Action::Call(node, _) => {
+            let told = roster.kind(*node).and_then(|kind| kind.tell(step, *node, names));
+            return told.unwrap_or_else(|| Sentence::quiet(String::new()));
+        }
+    };
+    Sentence::plain(Topic::Fault, text)
+}
+
+/// Describes a fault that changed nothing, because the cluster was in that state already.
+fn tell_no_change(fault: &Fault, names: Names<'_>) -> String {
+    let unchanged_state = match fault {
+        Fault::Link { from, to, state } => {
+            let is = match state {
+                Gate::Open => "is open",
+                Gate::Cut => "is cut",
+                Gate::Hold => "holds its messages",
+            };
+            format!("the link from {} to {} {is}", names.of(*from), names.of(*to))
+        }
+        Fault::Heal => "every link is open".into(),
+        Fault::Isolate { node } => format!("{} is cut off from all others", names.of(*node)),
+        Fault::Stall { node } => format!("{}'s disk is stopped", names.of(*node)),
+        Fault::Unstall { node } => format!("{}'s disk works", names.of(*node)),
+        // The only other fault that can change nothing is a partition.
+        _ => "the network is split like this".into(),
+    };
+    format!("Nothing changed: {unchanged_state} already.")
+}
+
+/// Describes the new configuration of the node called `name`: a worker's unusual speed, or else which rules
+/// of the protocol are switched off.
+fn tell_configuration(name: &str, config: &MemberConfig) -> String {
+    // A rule is switched for all nodes of a kind at once, and this sentence is about the last of them.
+    let (who, keep) = match config {
+        MemberConfig::Server(_) => ("the servers".into(), "keep"),
+        MemberConfig::Replica(_) | MemberConfig::Controller(_) | MemberConfig::User(_) => {
+            ("the nodes of the sharded service".into(), "keep")
+        }
+        _ => (String::from(name), "keeps"),
+    };
+    let off = config.rules_off();
+    let text = match (config, &off[..]) {
+        // The speed is in per cent.
+        (MemberConfig::Worker(worker), _) if worker.speed != 100 => {
+            format!("{name} now works at {} % of its usual speed.", worker.speed)
+        }
+        (_, []) => format!("{who} now {keep} every rule."),
+        (_, [rule]) => {
+            let meaning = AnyRule::named(rule).map_or("", |rule| rule.about().meaning);
+            format!("{who} no longer {keep} this rule: {}", lower(meaning))
+        }
+        (_, rules) => format!("{who} no longer {keep} {} of the rules.", rules.len()),
+    };
+    upper(&text)
+}
+
+/// Returns the words to put after a node's name: `, the leader of term 3,` if the node that the step changed was a leader before it, and
+/// otherwise an empty text.
+fn leader_title(step: &Step<Member>) -> String {
+    step.term_led_before().map_or_else(String::new, |term| format!(", the leader of term {term},"))
+}

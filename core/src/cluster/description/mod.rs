@@ -1,0 +1,135 @@
+//! Steps put into words: one plain sentence for each, with what it changed, why, and which rule was involved.
+//!
+//! The protocols do not narrate themselves. A sentence is made of what the step holds: its cause, what the node did, and how the node
+//! looked before and after. Each kind of node describes what it did with an input ([`Part::tell`](super::member::part::Part::tell)).
+
+mod action;
+
+use super::member::phrases::{Names, Sentence, Topic, one, upper};
+use super::member::{Kind, Member, changes};
+use super::protocol;
+use super::roster::Roster;
+use crate::node::NodeId;
+use crate::sim::{Cause, Deed, Missed, Step};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+use serde::Serialize;
+
+/// A step in words.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Told {
+    /// One plain sentence that says what happened.
+    pub text: String,
+    /// The topic of the sentence.
+    pub topic: Topic,
+    /// The section of the paper that has the rule involved.
+    pub section: Option<&'static str>,
+    /// The fields that changed, by their names in the paper.
+    pub changes: Vec<String>,
+    /// The reasons that the node gave.
+    pub notes: Vec<String>,
+}
+
+/// Puts a step into words for the user: one sentence, with the fields that changed and the node's reasons. `roster` has the nodes' names
+/// and kinds.
+pub fn tell(step: &Step<Member>, roster: Roster) -> Told {
+    let name_of = |node| roster.name_in_sentence(node);
+    let names = Names(&name_of);
+    let sentence = sentence(step, roster, names);
+    let views = step.change.as_ref().and_then(|change| change.before.as_deref().zip(change.after.as_deref()));
+    Told {
+        text: upper(&sentence.text),
+        topic: sentence.topic,
+        section: sentence.section,
+        changes: views.map_or_else(Vec::new, |(before, after)| changes(before, after, names)),
+        // The reasons of a built-in node, then the texts that a user's protocol passed to `note(…)`.
+        notes: step.notes().map(|note| note.why()).chain(protocol::notes(step)).map(String::from).collect(),
+    }
+}
+
+/// Returns the topic of a step. It is quicker than [`tell`], because it spells out no names, changes or notes.
+pub(super) fn topic(step: &Step<Member>, roster: Roster) -> Topic {
+    let topic = sentence(step, roster, Names(&|_| String::new())).topic;
+    debug_assert_eq!(topic, tell(step, roster).topic, "a topic does not depend on names");
+    topic
+}
+
+/// Describes the cause of a step and what the node did about it.
+fn sentence(step: &Step<Member>, roster: Roster, names: Names<'_>) -> Sentence {
+    // A node that runs a user's JavaScript protocol crashes when that program makes a mistake.
+    if let Some((node, mistake)) = step.node().zip(protocol::failure(step)) {
+        return Sentence::plain(Topic::Fault, format!("{} crashed: {mistake}.", names.of(node)));
+    }
+    // The sentence that the node's own kind has for this step, if any.
+    let by_node = |node| roster.kind(node).and_then(|kind| kind.tell(step, node, names));
+    // `Topic::Quiet` marks routine, such as heartbeats. An `Alarm` is a timer that ran out.
+    let told = match &step.cause {
+        Cause::Action(action) => return action::sentence(action, step, roster, names),
+        Cause::Start { node, incarnation, .. } => return describe_start(names, *node, *incarnation),
+        Cause::Configured { node, .. } => {
+            return Sentence::quiet(format!("{} follows the new rules.", names.of(*node)));
+        }
+        Cause::Missed { from, to, body, why, .. } => {
+            let (from, to, what) = (names.of(*from), names.of(*to), body.name());
+            let why = match why {
+                Missed::Cut => format!("the link to {to} is cut"),
+                Missed::Down => format!("{to} is down"),
+                Missed::Corrupt => format!("{to} found its checksum wrong"),
+            };
+            return Sentence::quiet(format!("{what} from {from} was lost: {why}."));
+        }
+        Cause::Durable { node, .. } => return describe_durable_write(step, roster, names, *node),
+        Cause::Alarm { node, .. } => by_node(*node),
+        Cause::Arrival { to, .. } => by_node(*to),
+    };
+    told.unwrap_or_else(|| Sentence::quiet("A node ignored what was meant for another kind.".into()))
+}
+
+/// Describes the first start of a node, or a restart. `incarnation` counts the node's starts, from 1.
+fn describe_start(names: Names<'_>, node: NodeId, incarnation: u64) -> Sentence {
+    let name = names.of(node);
+    if incarnation == 1 {
+        return Sentence::quiet(format!("{name} started."));
+    }
+    Sentence::plain(Topic::Fault, format!("{name} runs again, for the {} time.", ordinal(incarnation)))
+}
+
+/// Describes a write that became durable, and the messages that had waited for it.
+fn describe_durable_write(step: &Step<Member>, roster: Roster, names: Names<'_>, node: NodeId) -> Sentence {
+    let name = names.of(node);
+    // A message departs only after its sender's earlier writes are durable. `one` names it: `an acknowledgement`.
+    let sent = step.deeds.iter().filter_map(|deed| match deed {
+        Deed::Departed { to, body, .. } => Some((*to, one(body))),
+        _ => None,
+    });
+    let sent: Vec<(NodeId, String)> = sent.collect();
+    let text = match &sent[..] {
+        [] => format!("{name} has saved its state."),
+        [(_, what), others @ ..] if others.iter().all(|(_, other)| other == what) => {
+            let to: Vec<String> = sent.iter().map(|&(to, _)| names.of(to)).collect();
+            format!("{name} has saved its state, and now sends {what} to {}.", to.join(" "))
+        }
+        all => format!(
+            "{name} has saved its state, and now sends the {} messages that waited for it.",
+            all.len()
+        ),
+    };
+    match roster.kind(node) {
+        // Figure 2 of the Raft paper requires a server to save its state before it answers.
+        Some(Kind::Server) => Sentence::new(Topic::Disk, "Figure 2", text),
+        _ => Sentence::quiet(text),
+    }
+}
+
+/// Formats the ordinal of a number from 2 on: `second`, `third`, `4th`.
+fn ordinal(n: u64) -> String {
+    match n {
+        2 => "second".into(),
+        3 => "third".into(),
+        n if n % 100 / 10 != 1 && (1..=3).contains(&(n % 10)) => {
+            format!("{n}{}", ["st", "nd", "rd"][n as usize % 10 - 1])
+        }
+        n => format!("{n}th"),
+    }
+}

@@ -1,0 +1,195 @@
+//! The coordinator as a kind of node in a cluster: its configuration, and the sentences that describe its steps.
+//!
+//! A `Turn` is one step of the coordinator. Its notes are the reasons that the coordinator gave for what it did. `turn.both()` gives its
+//! state before and after the step; none if the step changed nothing.
+
+use super::{Config, Content, Coordinator, File, Message, Timer};
+use crate::cluster::config::{Config as Cluster, Coordination};
+use crate::cluster::member::job;
+use crate::cluster::member::part::{Called, Part, Setup, tell_routine};
+use crate::cluster::member::phrases::{Names, Sentence, Topic};
+use crate::cluster::member::turn::Turn;
+use crate::node::{FileOp, Input, NodeId};
+use crate::protocols::kv::Clerk;
+use crate::protocols::mapreduce::message::{Answer, Ending};
+use crate::protocols::mapreduce::{self, Note, Request, Stage, TaskId, Worker};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+impl Part for Coordinator {
+    const CALLED: Called = Called::Names(&["coordinator", "standby"]);
+    type Judge = ();
+
+    /// Returns the number of coordinators: 0 without workers, 2 if the coordinator is replicated, otherwise 1.
+    fn count(config: &Cluster) -> u16 {
+        match config.coordinator {
+            _ if config.workers == 0 => 0,
+            Coordination::Plain => 1,
+            Coordination::Replicated => 2,
+        }
+    }
+
+    /// Returns the coordinator's settings. A replicated one also gets a key/value client, through which it stores its state.
+    fn config(id: NodeId, setup: &Setup<'_>) -> Config {
+        let coordinator = job::config(id, setup);
+        let clerk = coordinator.replicated.then(|| Clerk::config(id, setup));
+        Config { coordinator, clerk }
+    }
+
+    fn rules_off(config: &Config) -> Vec<&'static str> {
+        config.coordinator.rules.names_off().collect()
+    }
+
+    /// Returns a timer's name in scripts. A coordinator has the same type of timer as a worker, so it uses the worker's names.
+    fn timer(timer: Timer) -> String {
+        match timer {
+            Timer::Kv(timer) => Clerk::timer(timer),
+            Timer::Job(timer) => Worker::timer(timer),
+        }
+    }
+
+    /// Describes a disk write: the coordinator's count of jobs, or the incarnation number of its key/value client.
+    fn written(write: &FileOp<File, Content>, _: Names<'_>) -> String {
+        match write {
+            FileOp::Put(_, Content::Job(journal)) => format!("{} jobs accepted", journal.jobs),
+            _ => "which of its lives this is".into(),
+        }
+    }
+
+    /// Describes in one sentence what the coordinator did with its input.
+    fn tell(turn: &Turn<'_, Coordinator>, names: Names<'_>) -> Sentence {
+        let name = names.of(turn.node);
+        match &turn.input {
+            Input::Message { from, body: Message::MapReduce(message) } => {
+                tell_message(turn, names, *from, &name, message)
+            }
+            Input::Message { from, .. } => tell_routine(turn, names, *from),
+            Input::Timer(Timer::Job(timer)) => tell_timer(turn, &name, *timer),
+            Input::Timer(Timer::Kv(_)) => job::tell_retry(&name),
+            // `Kept` is the key/value service's answer to a request for the coordinator's stored state.
+            Input::Call { request: Request::Kept(_), .. } => {
+                Sentence::quiet(format!("{name} was told what is kept."))
+            }
+            Input::Call { request: Request::Submit(job), .. } => {
+                let app = &job.spec().app;
+                // Only a program that a user wrote has source `code`.
+                let app = if app.code().is_some() { "a user's program" } else { app.name() };
+                let (maps, reduces) = (job.map_tasks(), job.reduce_tasks());
+                let text =
+                    format!("A job was submitted, {app}: {maps} map tasks and {reduces} reduce tasks.");
+                Sentence::plain(Topic::Mapreduce, text)
+            }
+            Input::Start | Input::Configure(_) => Sentence::quiet(String::new()),
+        }
+    }
+}
+
+/// Describes what the coordinator `name` did when a timer ran out.
+fn tell_timer(turn: &Turn<'_, Coordinator>, name: &str, timer: mapreduce::Timer) -> Sentence {
+    match timer {
+        mapreduce::Timer::Overdue if turn.noted(Note::Overdue.into()) => {
+            let text = format!("{name} has waited too long for a task: another worker will get it.");
+            Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
+        }
+        mapreduce::Timer::Overdue => Sentence::quiet(format!("{name} looked for overdue tasks.")),
+        mapreduce::Timer::Alive => Sentence::quiet(format!("{name} says that it is in charge.")),
+        mapreduce::Timer::TakeOver => {
+            let text = format!("{name} has heard nothing from the coordinator in charge: it takes over.");
+            Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
+        }
+        _ => job::tell_retry(name),
+    }
+}
+
+/// Describes what the coordinator `name` did with a MapReduce message.
+fn tell_message(
+    turn: &Turn<'_, Coordinator>,
+    names: Names<'_>,
+    from: NodeId,
+    name: &str,
+    message: &mapreduce::Message,
+) -> Sentence {
+    let noted = |note: Note| turn.noted(note.into());
+    let sender = names.of(from);
+    match message {
+        mapreduce::Message::Ask { .. } => tell_assignment(turn, &sender, name),
+        mapreduce::Message::Report { task, attempt, ending: Ending::Failed(failure), .. } => {
+            let rest = if noted(Note::JobFailed) { " The job fails." } else { "" };
+            let text = format!("{sender} could not compute {task}, attempt {attempt}: {failure}.{rest}");
+            Sentence::new(Topic::Mapreduce, "MapReduce §4.6", text)
+        }
+        mapreduce::Message::Report { task, ending: Ending::Unread { map, .. }, .. } => {
+            let rest = if noted(Note::OutputLost) { " It runs again." } else { "" };
+            let text = format!("{sender} could not read what map {map} has left for {task}.{rest}");
+            Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
+        }
+        mapreduce::Message::Report { task, attempt, .. } => tell_report(turn, &sender, name, *task, *attempt),
+        // `Alive` is the heartbeat of the coordinator in charge.
+        mapreduce::Message::Alive { .. } if noted(Note::NotInCharge) => {
+            let text = format!(
+                "{name} refuses the job that waited with it, as {sender} is in charge: submit it again."
+            );
+            Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
+        }
+        mapreduce::Message::Alive { .. } => {
+            Sentence::quiet(format!("{name} knows that {sender} is in charge."))
+        }
+        _ => tell_routine(turn, names, from),
+    }
+}
+
+/// Describes what the coordinator did with a worker's report that a task is completed. `worker` and `coordinator` are their names.
+fn tell_report(
+    turn: &Turn<'_, Coordinator>,
+    worker: &str,
+    coordinator: &str,
+    task: TaskId,
+    attempt: u32,
+) -> Sentence {
+    let noted = |note: Note| turn.noted(note.into());
+    if noted(Note::ReportLate) {
+        let text = format!("{worker} reported {task}, attempt {attempt}, which was complete already.");
+        return Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text);
+    }
+    if noted(Note::NotInCharge) {
+        let text = format!("{coordinator} is not in charge: it does not answer {worker}'s report of {task}.");
+        return Sentence::quiet(text);
+    }
+    if noted(Note::ReportOfOtherJob) || noted(Note::ReportUnmatched) {
+        let text = format!("{coordinator} ignores {worker}'s report of {task}, attempt {attempt}.");
+        return Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text);
+    }
+    // Nothing has changed yet: a replicated coordinator first saves the report in the key/value service, and counts it later.
+    let Some((before, after)) = turn.both() else {
+        let text =
+            format!("{coordinator} has it written down that {worker} completed {task}, before it counts.");
+        return Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text);
+    };
+    // The stage of the latest job; none if there is no job.
+    let stage = |view: &mapreduce::CoordinatorView| view.job.as_ref().map(|job| job.stage);
+    let rest = match stage(after).filter(|_| stage(before) != stage(after)) {
+        Some(Stage::Reduce) => " That was the last map: reduces can begin.",
+        Some(Stage::Done) => " That was the last one: the job is done.",
+        _ => "",
+    };
+    let text = format!("{coordinator} counts {task} as completed by {worker}.{rest}");
+    Sentence::new(Topic::Mapreduce, "MapReduce §3.2", text)
+}
+
+/// Describes how the coordinator answered a worker that asked for a task. `worker` and `coordinator` are their names.
+fn tell_assignment(turn: &Turn<'_, Coordinator>, worker: &str, coordinator: &str) -> Sentence {
+    let run = turn.sent.iter().find_map(|(_, message)| match message {
+        Message::MapReduce(mapreduce::Message::Answer { answer: Answer::Run(run), .. }) => Some(run),
+        _ => None,
+    });
+    let Some(run) = run else {
+        return Sentence::quiet(format!("{coordinator} has no task for {worker} now."));
+    };
+    let (section, attempt) = match run {
+        run if run.backup => ("MapReduce §3.6", format!(" as a backup, attempt {}", run.attempt)),
+        run if run.attempt > 1 => ("MapReduce §3.3", format!(", attempt {}", run.attempt)),
+        _ => ("MapReduce §3.1", String::new()),
+    };
+    Sentence::new(Topic::Mapreduce, section, format!("{coordinator} gave {} to {worker}{attempt}.", run.task))
+}

@@ -1,0 +1,162 @@
+//! The latest events, by importance. The headline tells one of them.
+//!
+//! They are remembered as the run goes on, at a constant cost for each step. So a headline never has to search old steps, and it is
+//! right after a seek, a step back and a new branch too, because the timeline keeps the news with its checkpoints.
+//!
+//! An *act* is something that a user or a script does to the cluster, such as a crash. An *event* is a step of a rank above `Other`.
+//! To *tell* a step is to show its sentence as the headline. A *mark* is a notable point on the timeline,
+//! such as a new role or a commit.
+
+use super::description::topic;
+use super::member::phrases::Topic;
+use crate::base::time::{Span, Time};
+use crate::cluster::member::Member;
+use crate::cluster::quorum::Quorum;
+use crate::cluster::roster::{Roster, leader};
+use crate::cluster::watch::{Lane, Mark, MarkKind};
+use crate::protocols::mapreduce::Stage;
+use crate::protocols::raft::{Role, Term};
+use crate::sim::{Action, Cause, Fault, Step, World};
+use alloc::rc::Rc;
+
+/// For this long an event is not replaced by one that matters less. It is a second at the page's usual speed, which is a twentieth of
+/// real time.
+const EVENT_AT_LEAST: Span = Span::millis(50);
+
+/// An event is told for at most this long.
+const EVENT_AT_MOST: Span = Span::millis(250);
+
+/// For this long a step of the rank `Other` is told, if there is no event. It is two seconds at the usual speed: enough to read a
+/// sentence.
+const OTHER_LASTS: Span = Span::millis(100);
+
+/// The importance of an event, highest first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Rank {
+    /// A property was broken.
+    Broken,
+    /// A server was elected.
+    Leader,
+    /// Something was done to the cluster, or came of that: an election, a split vote, a committed operation, the end of a job.
+    Notable,
+    /// Anything else that is not routine. It is told only while there is none of the events above.
+    Other,
+}
+
+/// The latest events, and whether there is any progress.
+#[derive(Clone, Debug, Default)]
+pub struct News {
+    /// The last step of each rank.
+    latest: [Option<Rc<Step<Member>>>; 4],
+    /// The time since which the cluster cannot commit; none while it can.
+    stalled_since: Option<Time>,
+    /// The last term in which the votes were split.
+    last_split_term: Term,
+}
+
+impl News {
+    /// Ranks the world's last step, and stores it as the latest of its rank unless it is routine. Also records since when the cluster
+    /// cannot commit. `marks` are the step's marks on the timeline. `answered` is true if an operation that a user asked for was committed
+    /// in this step, or got a reply other than `Done`.
+    pub fn observe(&mut self, world: &World<Member>, roster: Roster, marks: &[Mark], answered: bool) {
+        let step = world.last_step();
+        let acted = matches!(step.cause, Cause::Action(_));
+        let ranks = marks.iter().filter_map(|mark| match mark.kind {
+            MarkKind::Violation(_) => Some(Rank::Broken),
+            // A server without others elects itself.
+            MarkKind::Role(..) if roster.servers().nth(1).is_none() => None,
+            MarkKind::Role(Lane::Leader, _) => Some(Rank::Leader),
+            // A leader that steps down is often the result of an act.
+            MarkKind::Role(Lane::Follower, _) if step.term_led_before().is_some() => Some(Rank::Notable),
+            MarkKind::Role(Lane::Candidate, _)
+            | MarkKind::Job(Stage::Reduce | Stage::Done | Stage::Failed) => Some(Rank::Notable),
+            _ => None,
+        });
+        let is_notable = acted
+            || answered
+            || changes_members(step)
+            || self.is_forced_timer(step)
+            || self.detect_new_split_vote(world, roster);
+        let rank = ranks.chain(is_notable.then_some(Rank::Notable)).min();
+        if let Some(rank) = rank.or_else(|| self.is_worth_telling(step, roster).then_some(Rank::Other)) {
+            self.latest[rank as usize] = Some(step.clone());
+        }
+        // A commit during a stall restarts the count of its length.
+        if marks.iter().any(|mark| matches!(mark.kind, MarkKind::Commit(_))) {
+            self.stalled_since = self.stalled_since.map(|_| step.at);
+        }
+        // Only acts, new roles and new members change whether the cluster can commit.
+        let roles_or_members_changed =
+            marks.iter().any(|mark| matches!(mark.kind, MarkKind::Role(..))) || changes_members(step);
+        if acted || roles_or_members_changed || step.number == 1 {
+            self.stalled_since =
+                if can_commit(world, roster) { None } else { self.stalled_since.or(Some(step.at)) };
+        }
+    }
+
+    /// Returns true if this step is a timer that an act has just made run out early. The headline tells such a step even if it changed
+    /// nothing.
+    fn is_forced_timer(&self, step: &Step<Member>) -> bool {
+        let Cause::Alarm { node, .. } = step.cause else { return false };
+        let notable = self.latest[Rank::Notable as usize].as_ref().filter(|notable| notable.at == step.at);
+        notable.is_some_and(|notable| matches!(&notable.cause, Cause::Action(Action::Fault(Fault::Fire { node: fired, .. })) if *fired == node))
+    }
+
+    /// Returns true if the last step, a completed write, has split the saved votes of a new term. Stores that
+    /// term in `last_split_term`, so that each split vote is told once.
+    fn detect_new_split_vote(&mut self, world: &World<Member>, roster: Roster) -> bool {
+        if self.stalled_since.is_none()
+            || !matches!(world.last_step().cause, Cause::Durable { .. })
+            || leader(world).is_some()
+        {
+            return false;
+        }
+        let split = Quorum::of(world, roster).split_vote().map(|(term, _)| term);
+        split.is_some_and(|term| core::mem::replace(&mut self.last_split_term, term) < term)
+    }
+
+    /// Returns true if a step should be told although it is no event: it is not routine, and the last such step was told long enough.
+    /// `topic` is called last, because it takes longer than the step itself.
+    fn is_worth_telling(&self, step: &Step<Member>, roster: Roster) -> bool {
+        let told_long_enough = |told: &Rc<Step<Member>>| step.at.since(told.at) >= OTHER_LASTS;
+        // A step is routine if it changed no node's state, or is about heartbeats and the like (`Quiet`) or a disk write.
+        step.change.is_some()
+            && self.latest[Rank::Other as usize].as_ref().is_none_or(told_long_enough)
+            && !matches!(topic(step, roster), Topic::Quiet | Topic::Disk)
+    }
+
+    /// Returns the event for the headline: the most important one within `EVENT_AT_LEAST` before `now`, or else the latest one within
+    /// `EVENT_AT_MOST`. Returns none if all events are older.
+    pub fn event(&self, now: Time) -> Option<&Step<Member>> {
+        // `latest` is ordered by rank, highest first. Its last item has the rank `Other`, which is no event.
+        let [events @ .., _] = &self.latest;
+        let within = |span| events.iter().flatten().filter(move |step| now.since(step.at) < span);
+        within(EVENT_AT_LEAST)
+            .next()
+            .or_else(|| within(EVENT_AT_MOST).max_by_key(|step| step.number))
+            .map(|step| &**step)
+    }
+
+    /// Returns the last step of the rank `Other`, for a headline without an event; none if it is `OTHER_LASTS` old or older.
+    pub fn other(&self, now: Time) -> Option<&Step<Member>> {
+        let [.., other] = &self.latest;
+        other.as_deref().filter(|step| now.since(step.at) < OTHER_LASTS)
+    }
+
+    /// Returns for how long the cluster has been unable to commit; none if it can.
+    pub fn standstill(&self, now: Time) -> Option<Span> {
+        self.stalled_since.map(|since| now.since(since))
+    }
+}
+
+/// Returns true if a leader appended a change of members to its log in this step.
+fn changes_members(step: &Step<Member>) -> bool {
+    let Some((_, before, after)) = step.raft_change() else { return false };
+    matches!(after.role, Role::Leader { .. }) && before.log.members() != after.log.members()
+}
+
+/// Returns true if a leader reaches a majority, or the cluster has no servers.
+fn can_commit(world: &World<Member>, roster: Roster) -> bool {
+    roster.servers().next().is_none()
+        || leader(world).is_some_and(|leader| Quorum::of(world, roster).reaches(leader))
+}

@@ -1,0 +1,172 @@
+//! The sentence on top of the page, and the hint below it: what just happened that matters, and what to try next.
+//!
+//! [`HEADLINES`] and [`HINTS`] list all possible sentences, each with its condition. The first one whose condition holds is shown. A
+//! test checks each sentence independently against the state, and fails for a sentence that it does not know.
+
+use super::state::{Event, Moment, Remedy};
+use crate::base::time::Time;
+use crate::cluster::member::Member;
+use crate::cluster::watch::Watch;
+use crate::protocols::mapreduce::{JobView, Stage};
+use crate::sim::World;
+use alloc::format;
+use alloc::string::String;
+
+/// The headline of the page, with its hint.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Headline {
+    /// The sentence about the latest event or the present state.
+    pub text: String,
+    /// An explanation, or a suggestion what to try next.
+    pub hint: String,
+    /// The section of the paper that has the relevant rule.
+    pub section: Option<&'static str>,
+    /// The step that the headline describes.
+    pub step: Option<u64>,
+}
+
+/// Returns the headline: the most important recent event or else the cluster's state, and a hint for that state. `watch` has the run's
+/// records, such as its latest events and broken properties.
+pub fn headline(world: &World<Member>, watch: &Watch) -> Headline {
+    let now = Moment::of(world, watch);
+    // The text of the first sentence whose condition holds now; empty if there is none.
+    let first = |sentences: &[Sentence]| sentences.iter().find_map(|one| (one.say)(&now)).unwrap_or_default();
+    if let Some(sharding) = watch.sharding() {
+        let (text, hint) = super::shards::state(world, now.roster, sharding);
+        let hint = if now.last_violation().is_some() { first(HINTS) } else { hint.into() };
+        // With several groups and users there is always some step to tell, so only an important one replaces the state.
+        return match now.event.filter(|_| watch.news().event(world.now()).is_some()) {
+            Some(Event { text, section, step }) => Headline { text, hint, section, step: Some(step) },
+            None => Headline { text, hint, section: None, step: None },
+        };
+    }
+    let (text, hint) = (first(HEADLINES), first(HINTS));
+    let (section, step) = now.event.as_ref().map_or((None, None), |event| (event.section, Some(event.step)));
+    Headline { text, hint, section, step }
+}
+
+/// A template for a sentence, with the condition under which it is shown.
+pub struct Sentence {
+    /// The template, with a name in braces for each gap.
+    pub words: &'static str,
+    /// Returns the sentence with its gaps filled, if its condition holds at this moment.
+    say: fn(&Moment<'_>) -> Option<String>,
+}
+
+/// Declares sentences: the words, `when (its condition)`, and the gaps that the condition does not fill.
+macro_rules! sentences {
+    ($(#[$doc:meta])* $list:ident($now:ident) {
+        $($words:literal when ($($condition:tt)+) $(with ($($gap:ident = $value:expr),+))?;)+
+    }) => {
+        $(#[$doc])*
+        pub const $list: &[Sentence] = &[$(
+            Sentence {
+                words: $words,
+                say: |$now| if $($condition)+ { Some(format!($words $($(, $gap = $value)+)?)) } else { None },
+            },
+        )+];
+    };
+}
+
+sentences! {
+    /// The headlines by priority: a recent event, then the reason for a standstill, then the normal state.
+    HEADLINES(now) {
+        "{event}"
+            when (let Some(Event { text: event, .. }) = &now.event);
+        "Nothing committed for {seconds} s: {up} of {all} servers are up."
+            when (let Some(seconds) = now.seconds_without_commit() && now.remedy() == Some(Remedy::Restart))
+            with (up = now.members_up(), all = now.members.len());
+        "Split vote in term {term}: {votes}. Nobody has a majority."
+            when (let Some((term, votes)) = now.split_vote());
+        "Nothing committed for {seconds} s: {leader} leads, but reaches only {reached} of {all} servers."
+            when (let Some(seconds) = now.seconds_without_commit() && let Some(leader) = now.leader_without_majority())
+            with (leader = now.name(leader), reached = now.reached_count(leader), all = now.members.len());
+        "Nothing committed for {seconds} s: no server reaches a majority."
+            when (let Some(seconds) = now.seconds_without_commit() && now.none_reaches_majority());
+        "Nothing committed for {seconds} s: no candidate has had the votes of a majority."
+            when (let Some(seconds) = now.seconds_without_commit() && now.leader.is_none());
+        "The store takes in the job's texts: it has {loaded} of {all}."
+            when (let Some(JobView { stage: Stage::Loading, loaded, job, .. }) = now.job())
+            with (all = job.map_tasks());
+        "The workers have done {maps} of {all_maps} map tasks and {reduces} of {all_reduces} reduce tasks."
+            when (let Some(JobView { stage: Stage::Map | Stage::Reduce, maps_completed: maps, reduces_completed: reduces, job, .. }) = now.job())
+            with (all_maps = job.map_tasks(), all_reduces = job.reduce_tasks());
+        "The members change: {leader} can decide only with {old}, and with {new}."
+            when (let Some((old, new)) = now.joint_majorities() && let Some(leader) = now.leader)
+            with (leader = now.name(leader));
+        "{leader} still thinks that it leads, but it reaches no majority."
+            when (let Some(leader) = now.leader_without_majority())
+            with (leader = now.name(leader));
+        "{what} committed, but {leader}, the new leader, cannot know it yet."
+            when (let Some(what) = now.commits_unknown_to_leader() && let Some(leader) = now.leader)
+            with (leader = now.name(leader));
+        "{leader} leads term {term}, but {other} is in term {later} already."
+            when (let Some(leader) = now.leader && let Some(other) = now.member_in_later_term())
+            with (leader = now.name(leader), term = now.term(leader), other = now.name(other), later = now.term(other));
+        "{leader} leads term {term}. It is the only server."
+            when (let Some(leader) = now.leader && now.members.len() == 1)
+            with (leader = now.name(leader), term = now.term(leader));
+        "{leader} leads term {term}. Its heartbeats keep the others from standing for election."
+            when (let Some(leader) = now.leader && now.missing_heartbeats().is_empty())
+            with (leader = now.name(leader), term = now.term(leader));
+        "{leader} leads term {term}. Its heartbeats do not reach {others}."
+            when (let Some(leader) = now.leader)
+            with (leader = now.name(leader), term = now.term(leader), others = now.names(&now.missing_heartbeats()));
+        "Nothing happens at this moment."
+            when (now.members.is_empty() && now.world.flights().next().is_none());
+        "Messages are on their way."
+            when (now.members.is_empty());
+        "The servers wake up, and nobody leads yet."
+            when (now.world.now() == Time::ZERO);
+        "{candidate} asks for votes in term {term}."
+            when (let Some(candidate) = now.candidate())
+            with (candidate = now.name(candidate), term = now.term(candidate));
+        "Nobody leads at this moment."
+            when (now.leader.is_none());
+    }
+}
+
+sentences! {
+    /// The hints by priority: necessary repairs, then what will happen by itself, then suggestions.
+    HINTS(now) {
+        "This claim was broken: {claim}."
+            when (let Some(claim) = now.last_violation().and_then(|violation| violation.claim));
+        "This rule was broken: {property}"
+            when (let Some(violation) = now.last_violation())
+            with (property = violation.property.sentence());
+        "Without a majority nothing is committed. Restart a server."
+            when (now.remedy() == Some(Remedy::Restart));
+        "Without a majority nothing is committed. Heal the network."
+            when (now.remedy() == Some(Remedy::Heal));
+        "Without a majority nothing is committed. Let the servers and their disks go on."
+            when (now.remedy() == Some(Remedy::GoOn));
+        "Wait: the others will elect a leader."
+            when (now.leader_without_majority().is_some());
+        "{leader} steps down when it hears of the later term."
+            when (let Some(leader) = now.leader && !now.leader_can_commit)
+            with (leader = now.name(leader));
+        "The next server whose election timer runs out asks the others for their votes."
+            when (now.leader.is_none() && !now.members.is_empty());
+        "It learns that by committing an entry of its own term. Let a client put a key."
+            when (now.commits_unknown_to_leader().is_some() && now.has_clients());
+        "{leader} reaches a majority, so it can commit without {others}."
+            when (let Some(leader) = now.leader && !now.unreachable_members().is_empty())
+            with (leader = now.name(leader), others = now.names(&now.unreachable_members()));
+        "A majority is enough to go on. Restart a crashed server to see it catch up."
+            when (now.members_up() < now.members.len());
+        "Try this: crash a worker half-way, and see its task go to another."
+            when (now.job().is_some_and(JobView::is_running) && now.workers_up() > 1);
+        "A server alone decides everything. Try this: let a client put a key, and see the store."
+            when (now.members.len() == 1 && now.has_clients());
+        "Try this: let a client put a key. A crash of either server would stop the cluster."
+            when (!now.survives_leader_crash() && now.has_clients());
+        "Try this: crash {leader}, the leader, and watch an election; or let a client put a key."
+            when (let Some(leader) = now.leader && now.has_clients())
+            with (leader = now.name(leader));
+        "Try this: crash {leader}, the leader, and watch an election."
+            when (let Some(leader) = now.leader && now.survives_leader_crash())
+            with (leader = now.name(leader));
+        "Select a node to see its state and what it can be asked for."
+            when (now.members.is_empty() || !now.has_clients());
+    }
+}

@@ -1,0 +1,12 @@
+//! Presents a run to people: a sentence for each step, the headline for the present state, and the space-time diagram.
+
+mod headline;
+mod state;
+mod shards;
+pub mod diagram;
+
+// The cluster's marks and news contain descriptions of steps, so that part is defined in `cluster`.
+pub use crate::cluster::description::{Told, tell};
+pub use crate::cluster::member::phrases::Topic;
+pub use diagram::Diagram;
+pub use headline::{HEADLINES, HINTS, Headline, Sentence as StateSentence, headline};

@@ -1,0 +1,296 @@
+//! Queries about a cluster at one moment, for the conditions of headlines and hints.
+//!
+//! The *members* are the servers that vote. A server *reaches* another if they can exchange messages and the other can write to its disk; a
+//! server *works* if it runs and its disk is not stalled. `decide` returns true if the given servers are a majority.
+
+use super::tell;
+use crate::check::Violation;
+use crate::cluster::member::Member;
+use crate::cluster::member::client;
+use crate::cluster::member::phrases::{join_with_and, upper};
+use crate::cluster::quorum::Quorum;
+use crate::cluster::roster::{Roster, coordinator, in_charge, leader, server};
+use crate::cluster::watch::Watch;
+use crate::node::NodeId;
+use crate::protocols::mapreduce::JobView;
+use crate::protocols::raft::{Role, Term};
+use crate::sim::{Cause, Gate, Status, World};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// A cluster at one moment, with the facts that several conditions need.
+pub(super) struct Moment<'a> {
+    pub(super) world: &'a World<Member>,
+    pub(super) watch: &'a Watch,
+    pub(super) roster: Roster,
+    quorum: Quorum<'a>,
+    /// The members, in the order of their numbers.
+    pub(super) members: Vec<NodeId>,
+    /// The running server that leads the highest term.
+    pub(super) leader: Option<NodeId>,
+    /// True if the leader reaches a majority that knows of no later term.
+    pub(super) leader_can_commit: bool,
+    /// A server that can be elected without any repair. It is only looked for if the leader does not reach a majority.
+    pub(super) electable: Option<NodeId>,
+    /// The step that the headline should describe, if any.
+    pub(super) event: Option<Event>,
+}
+
+/// The description of a step for the headline.
+pub(super) struct Event {
+    pub(super) text: String,
+    pub(super) section: Option<&'static str>,
+    pub(super) step: u64,
+}
+
+/// The repair that is needed before anything can be committed: restart servers, resume servers and disks, or heal the network.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Remedy {
+    Restart,
+    GoOn,
+    Heal,
+}
+
+impl<'a> Moment<'a> {
+    /// Collects the facts about the world's present state, and chooses the step for the headline.
+    pub(super) fn of(world: &'a World<Member>, watch: &'a Watch) -> Moment<'a> {
+        let (roster, leader) = (watch.roster(), leader(world));
+        let quorum = Quorum::of(world, roster);
+        let leader_can_commit = leader.is_some_and(|leader| {
+            let up_to_date = |node: &NodeId| term(world, *node) <= term(world, leader);
+            quorum.members().decide(&mut quorum.reached(leader).into_iter().filter(up_to_date))
+        });
+        let electable = if leader_can_commit { None } else { quorum.heir() };
+        let members = quorum.members().all();
+        let mut moment = Moment {
+            world,
+            watch,
+            roster,
+            quorum,
+            members,
+            leader,
+            leader_can_commit,
+            electable,
+            event: None,
+        };
+        moment.event = moment.choose_event();
+        moment
+    }
+
+    /// Chooses and describes the step for the headline. None if there is no recent one, or if the cluster's state matters more.
+    fn choose_event(&self) -> Option<Event> {
+        let (news, now) = (self.watch.news(), self.world.now());
+        // An event is an important recent step, such as an act, an election or a broken property.
+        let event = news.event(now);
+        // A split vote has its own headline, which is better than one about the write that saved the last
+        // vote.
+        if event.is_none_or(|step| matches!(step.cause, Cause::Durable { .. })) && self.split_vote().is_some()
+        {
+            return None;
+        }
+        // Without an event, a less important step is described, unless the cluster has been unable to commit for a second.
+        let step = event.or_else(|| news.other(now).filter(|_| self.seconds_without_commit().is_none()))?;
+        let mut violations = self.watch.verdicts().violations().iter().rev();
+        let (text, section) = match violations.find(|violation| violation.moment.step == step.number) {
+            Some(violation) => (upper(&violation.why), Some(violation.property.citation())),
+            None => {
+                let told = tell(step, self.roster);
+                (told.text, told.section)
+            }
+        };
+        Some(Event { text, section, step: step.number })
+    }
+
+    /// Returns the latest violation of a property.
+    pub(super) fn last_violation(&self) -> Option<&Violation> {
+        self.watch.verdicts().violations().last().map(|violation| &**violation)
+    }
+
+    /// Returns a node's name for a sentence: `S1`.
+    pub(super) fn name(&self, node: NodeId) -> String {
+        self.roster.name(node)
+    }
+
+    /// Joins the names of nodes: `S1, S2 and S3`.
+    pub(super) fn names(&self, nodes: &[NodeId]) -> String {
+        let names: Vec<String> = nodes.iter().map(|&node| self.name(node)).collect();
+        join_with_and(&names)
+    }
+
+    /// Returns a server's current term; 0 while it is down.
+    pub(super) fn term(&self, node: NodeId) -> Term {
+        term(self.world, node).unwrap_or_default()
+    }
+
+    fn is_up(&self, node: NodeId) -> bool {
+        self.world.status(node) != Status::Down
+    }
+
+    /// Returns the number of members that are not down.
+    pub(super) fn members_up(&self) -> usize {
+        self.members.iter().filter(|&&node| self.is_up(node)).count()
+    }
+
+    /// Returns for how many whole seconds the cluster has been unable to commit; none if it can commit, or in the first second.
+    pub(super) fn seconds_without_commit(&self) -> Option<u64> {
+        // `span` is the time for which the cluster has been unable to commit, in microseconds.
+        let span = self.watch.news().standstill(self.world.now())?;
+        Some(span.0 / 1_000_000).filter(|&seconds| seconds > 0 && !self.leader_can_commit)
+    }
+
+    /// Returns the number of members that can answer this server, itself included.
+    pub(super) fn reached_count(&self, node: NodeId) -> usize {
+        self.quorum.reached(node).len()
+    }
+
+    /// Returns true if no member reaches a majority.
+    pub(super) fn none_reaches_majority(&self) -> bool {
+        !self.members.iter().any(|&node| self.quorum.reaches(node))
+    }
+
+    /// Returns the leader if it does not reach a majority; none if it does, or if there is no leader.
+    pub(super) fn leader_without_majority(&self) -> Option<NodeId> {
+        self.leader.filter(|&leader| !self.quorum.reaches(leader))
+    }
+
+    /// Returns the repair that is needed before a leader can reach a majority; none if the cluster needs no help.
+    pub(super) fn remedy(&self) -> Option<Remedy> {
+        if self.members.is_empty()
+            || self.leader_can_commit
+            || self.electable.is_some()
+            || self.leader_is_outdated()
+        {
+            return None;
+        }
+        let members = self.quorum.members();
+        let mut up = self.members.iter().copied().filter(|&node| self.is_up(node));
+        if !members.decide(&mut up) {
+            return Some(Remedy::Restart);
+        }
+        let mut working = self.members.iter().copied().filter(|&node| self.quorum.works(node));
+        let leader_works = self.leader.is_none_or(|leader| self.quorum.works(leader));
+        let is_any_link_closed = self
+            .members
+            .iter()
+            .any(|&from| self.members.iter().any(|&to| self.world.gate(from, to) != Gate::Open));
+        // Healing is advised only if the servers themselves work. `GoOn` means to resume paused servers and stalled disks.
+        Some(if members.decide(&mut working) && leader_works && is_any_link_closed {
+            Remedy::Heal
+        } else {
+            Remedy::GoOn
+        })
+    }
+
+    /// Returns true if the leader reaches a majority, but cannot commit because some of those members are in a later term.
+    fn leader_is_outdated(&self) -> bool {
+        !self.leader_can_commit && self.leader.is_some_and(|leader| self.quorum.reaches(leader))
+    }
+
+    /// Returns the member with the highest term, if that term is later than the leader's.
+    pub(super) fn member_in_later_term(&self) -> Option<NodeId> {
+        let term = self.term(self.leader?);
+        self.members
+            .iter()
+            .copied()
+            .filter(|&node| self.term(node) > term)
+            .max_by_key(|&node| self.term(node))
+    }
+
+    /// Returns the running members that do not receive the leader's heartbeats.
+    pub(super) fn missing_heartbeats(&self) -> Vec<NodeId> {
+        // True for the leader itself, and for a server that receives its heartbeats.
+        let hears =
+            |node| self.leader.is_some_and(|leader| node == leader || self.quorum.hears(node, leader));
+        self.members.iter().copied().filter(|&node| self.is_up(node) && !hears(node)).collect()
+    }
+
+    /// Returns the running members that cannot answer the leader.
+    pub(super) fn unreachable_members(&self) -> Vec<NodeId> {
+        let reached = self.leader.map_or_else(Vec::new, |leader| self.quorum.reached(leader));
+        self.members.iter().copied().filter(|&node| self.is_up(node) && !reached.contains(&node)).collect()
+    }
+
+    /// If the latest term has a split vote, returns that term and its votes as text: `S1 has 2, S2 has 2`. Returns none if there is a
+    /// leader, or a candidate can still win.
+    pub(super) fn split_vote(&self) -> Option<(Term, String)> {
+        let (term, votes) = if self.leader.is_some() { return None } else { self.quorum.split_vote()? };
+        // The number of votes for a candidate.
+        let count = |candidate| votes.iter().filter(|&&(_, voted)| voted == candidate).count();
+        let candidates = self.members.iter().map(|&node| (node, count(node))).filter(|&(_, votes)| votes > 0);
+        let each: Vec<String> =
+            candidates.map(|(node, votes)| format!("{} has {votes}", self.name(node))).collect();
+        Some((term, each.join(", ")))
+    }
+
+    /// Returns the candidate with the highest term.
+    pub(super) fn candidate(&self) -> Option<NodeId> {
+        let is_candidate = |&node: &NodeId| {
+            server(self.world, node).is_some_and(|view| matches!(view.raft.role, Role::Candidate { .. }))
+        };
+        self.members.iter().copied().filter(is_candidate).max_by_key(|&node| self.term(node))
+    }
+
+    /// Names the entries that are committed although the new leader cannot know it, as in `Entry 3 is`. The leader learns it only by
+    /// committing an entry of its own term (§5.4.2). Returns none if there are no such entries, if no leader can commit, or if the cluster
+    /// has no clients, because then no answer needs to be explained.
+    pub(super) fn commits_unknown_to_leader(&self) -> Option<String> {
+        self.roster.clients().next()?;
+        let view = server(self.world, self.leader.filter(|_| self.leader_can_commit)?)?;
+        // `applied` is the longest log that any server has applied, so all its entries are committed.
+        let (log, applied) = (&view.raft.log, self.watch.applied_log());
+        let (first_unknown, last_committed) = (view.raft.commit_index + 1, applied.last_index());
+        // There is nothing to say if the leader knows of all commits, has an entry of its own term already,
+        // or has a log whose hash differs from that of the applied entries.
+        if first_unknown > last_committed
+            || log.last_term() == view.raft.current_term
+            || log.chain_at(last_committed) != Some(applied.chain())
+        {
+            return None;
+        }
+        let command = log.entry(last_committed).and_then(|entry| entry.command());
+        Some(match command {
+            Some(command) if first_unknown == last_committed => format!("“{}” is", client::op(&command.op)),
+            _ if first_unknown == last_committed => format!("Entry {last_committed} is"),
+            _ => format!("Entries {first_unknown} to {last_committed} are"),
+        })
+    }
+
+    /// Returns the latest MapReduce job of the coordinator in charge; none if there is no such coordinator or job.
+    pub(super) fn job(&self) -> Option<&JobView> {
+        coordinator(self.world, in_charge(self.world, self.roster)?)?.job.as_ref()
+    }
+
+    /// Describes the old and the new majority, each like `2 of S1 S2 S3`; none unless a joint membership change is under way.
+    pub(super) fn joint_majorities(&self) -> Option<(String, String)> {
+        // Describes a majority of these voters: `2 of S1 S2 S3`.
+        let majority_of = |voters: &[NodeId]| {
+            let names: Vec<String> = voters.iter().map(|&voter| self.name(voter)).collect();
+            format!("{} of {}", voters.len() / 2 + 1, names.join(" "))
+        };
+        // `voters` are the old members, and `next` the new ones, which exist only during a joint change.
+        let members = self.quorum.members();
+        Some((majority_of(&members.voters), majority_of(members.next.as_ref()?)))
+    }
+
+    /// Returns true if a majority of the members would still work after a crash of the leader.
+    pub(super) fn survives_leader_crash(&self) -> bool {
+        let mut others =
+            self.members.iter().copied().filter(|&node| Some(node) != self.leader && self.quorum.works(node));
+        self.quorum.members().decide(&mut others)
+    }
+
+    /// Returns the number of workers that are not down.
+    pub(super) fn workers_up(&self) -> usize {
+        self.roster.workers().filter(|&node| self.is_up(node)).count()
+    }
+
+    pub(super) fn has_clients(&self) -> bool {
+        self.roster.clients().next().is_some()
+    }
+}
+
+/// Returns a server's current term; none while it is down.
+fn term(world: &World<Member>, node: NodeId) -> Option<Term> {
+    server(world, node).map(|view| view.raft.current_term)
+}

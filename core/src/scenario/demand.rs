@@ -1,0 +1,134 @@
+//! Describes a fact of a goal as a demand on the user: `S3 must lead`.
+//!
+//! A *goal* is an exercise in which the user must make some *facts* true: statements about the cluster. A `Word` is a node's name as the
+//! exercise writes it, such as `S3` or `leader`. A *flight* is a message on its way.
+
+use super::Word;
+use super::fact::{Fact, Many};
+use crate::cluster::member::phrases::join_with_and;
+use crate::protocols::shards::store::State;
+use alloc::format;
+use alloc::string::{String, ToString as _};
+use alloc::vec::Vec;
+
+/// Returns a clause that says what must become true; `name` gives the text for a node. Returns none for facts about notes and properties:
+/// they have only technical names, so the goal's task must explain them.
+pub(super) fn demand(fact: &Fact, name: &dyn Fn(&Word) -> String) -> Option<String> {
+    clause(fact, false, name)
+}
+
+/// Like [`demand`]. If `negated` is true, the clause demands the opposite of the fact.
+fn clause(fact: &Fact, negated: bool, name: &dyn Fn(&Word) -> String) -> Option<String> {
+    // Joins a subject and a verb phrase: `S3 must lead`. With `negated`: `S3 must not lead`, or `no server may lead`.
+    let must = |who: &str, what: &str| match who.strip_prefix("a ").or(who.strip_prefix("an ")) {
+        Some(who) if negated => format!("no {who} may {what}"),
+        _ if negated => format!("{who} must not {what}"),
+        _ => format!("{who} must {what}"),
+    };
+    // Like `must`, with a node as the subject.
+    let node_must = |node: &Word, what: &str| must(&name(node), what);
+    Some(match fact {
+        Fact::Noted { .. } | Fact::Broken(_) => return None,
+        Fact::Not(fact) => return clause(fact, !negated, name),
+        Fact::All(facts) => {
+            let clauses = facts.iter().filter_map(|fact| clause(fact, negated, name));
+            clauses.collect::<Vec<_>>().join(if negated { ", or " } else { ", and " })
+        }
+        Fact::Leader { but: None } => must("a server", "lead"),
+        Fact::Leader { but: Some(but) } => must(&format!("a server other than {}", name(but)), "lead"),
+        Fact::NoLeader => return clause(&Fact::Leader { but: None }, !negated, name),
+        Fact::TwoLeaders if negated => "no two servers may lead at the same time".into(),
+        Fact::TwoLeaders => "two servers must lead at the same time".into(),
+        Fact::OneLeaderATerm if negated => "a term must have two leaders".into(),
+        Fact::OneLeaderATerm => "no term may have two leaders".into(),
+        Fact::Leads(node) => node_must(node, "lead"),
+        Fact::Follows(node) => node_must(node, "be a follower"),
+        Fact::Stands(node) => node_must(node, "stand for election"),
+        Fact::SplitVote => must("the votes", "be split, so that no candidate has a majority"),
+        Fact::Crashed(node) => node_must(node, "crash"),
+        Fact::VotedFor { node, candidate: Some(candidate) } => {
+            node_must(node, &format!("vote for {}", name(candidate)))
+        }
+        Fact::VotedFor { node, candidate: None } => node_must(node, "have its vote left"),
+        Fact::Terms { node, terms } => {
+            let terms: Vec<_> = terms.iter().map(|term| format!("{term}")).collect();
+            match &terms[..] {
+                [] => must(&format!("the log of {}", name(node)), "be empty"),
+                [term] => must(&format!("the only entry of {}", name(node)), &format!("be of term {term}")),
+                _ => must(
+                    &format!("the entries of {}", name(node)),
+                    &format!("be of terms {}", join_with_and(&terms)),
+                ),
+            }
+        }
+        Fact::Members { node, members: None } => node_must(node, "be changing the members"),
+        Fact::Members { node, members: Some(members) } => {
+            let members: Vec<_> = members.iter().map(name).collect();
+            must(
+                &format!("the members that {} knows", name(node)),
+                &format!("be {}", join_with_and(&members)),
+            )
+        }
+        Fact::EqualLogs => must("all logs", "be equal"),
+        Fact::Flight { flights, held } => {
+            // `entries` is the only built-in kind of message whose name is a plural.
+            let is_plural = flights.kind == "entries";
+            let article = if flights.kind.starts_with(['a', 'e', 'i', 'o']) { "an " } else { "a " };
+            let (article_or_none, possessive) = if is_plural { ("", "their") } else { (article, "its") };
+            // Writes one end of the message's path, such as ` from S3`; empty if the fact names no node there.
+            let end = |word: &str, node: &Option<Word>| {
+                node.as_ref().map_or_else(String::new, |node| format!(" {word} {}", name(node)))
+            };
+            let who = format!(
+                "{article_or_none}{}{}{}",
+                flights.kind,
+                end("from", &flights.from),
+                end("to", &flights.to)
+            );
+            must(&who, &if *held { "be held".to_string() } else { format!("be on {possessive} way") })
+        }
+        Fact::Number { what, node, least, most } => {
+            // All numbers but the two terms are indexes of log entries.
+            let entry = if matches!(what, Many::Term | Many::SavedTerm) { "" } else { "entry " };
+            let number = match (least, most) {
+                (least, most) if least == most => format!("be {entry}{least}"),
+                // The parser writes `at least` as a range up to `u64::MAX`.
+                (least, &u64::MAX) => format!("be {entry}{least} or a later one"),
+                (_, most) => format!("be {entry}{most} or an earlier one"),
+            };
+            must(&format!("{} of {}", what.noun(), name(node)), &number)
+        }
+        Fact::Value { key, node, value } => {
+            must(&format!("the value of {key} on {}", name(node)), &format!("be {value}"))
+        }
+        Fact::Shows(node, role) => node_must(node, &format!("be {role}")),
+        Fact::Waits(client) if negated => format!("{} must get its answer", name(client)),
+        Fact::Waits(client) => node_must(client, "wait for an answer"),
+        Fact::Holds { client, lock } => node_must(client, &format!("hold the lock {lock}")),
+        Fact::Answer { client, answer } => node_must(client, &format!("get the answer “{answer}”")),
+        Fact::BusyWorker => must("a worker", "have a task"),
+        Fact::Reissued => must("a task", "be given to another worker"),
+        Fact::MapsDone(count) => must(&format!("{count} map tasks"), "be done"),
+        Fact::ReduceBegun => must("a reduce task", "begin"),
+        Fact::Counted { name, value } => {
+            must("the job", &format!("count {value} {}", name.replace('-', " ")))
+        }
+        Fact::JobDone => must("the job", "be done"),
+        Fact::OutputEquals => must("the output", "equal that of a run without a cluster"),
+        Fact::AllHold => must("all properties", "hold"),
+        Fact::Configuration(number) => must(&format!("configuration {number}"), "be the current one"),
+        Fact::Shard { group, shard, state } => {
+            let verb = match state {
+                State::Served => "serve",
+                State::Frozen => "have frozen",
+                State::Absent => "lack",
+            };
+            must(&format!("group {group}"), &format!("{verb} shard {shard}"))
+        }
+        // A fact about a user's own protocol supplies its subject and verb phrase itself.
+        Fact::Protocol(fact) => {
+            let (who, what) = fact.demand(name);
+            must(&who, &what)
+        }
+    })
+}

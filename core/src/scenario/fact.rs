@@ -1,0 +1,488 @@
+//! Facts: the statements about a cluster that a scenario can wait for or assert, and their evaluation.
+//!
+//! A `Word` is a node's name as the scenario writes it, such as `S1` or `leader`. A *note* is a node's reason for refusing or ignoring an
+//! input. The `Watch` holds the checkers of the run, and its *roster* lists the nodes and their names. A *view* is a node's state.
+
+use super::Word;
+use super::flights::Flights;
+use super::protocol::ProtocolFact;
+use crate::check::Property;
+use crate::cluster::member::client::reply;
+use crate::cluster::member::phrases::{Names, named};
+use crate::cluster::member::{Member, Note, View};
+use crate::cluster::quorum::{Quorum, durable};
+use crate::cluster::roster::{Roster, coordinator, in_charge, leader, leaders, server};
+use crate::cluster::shards::Sharding;
+use crate::cluster::watch::Watch;
+use crate::node::NodeId;
+use crate::protocols::kv::{Clerk, ClerkView, ServerView};
+use crate::protocols::mapreduce::{JobView, Stage, Task, TaskState};
+use crate::protocols::raft::members::Members;
+use crate::protocols::raft::{self, Role};
+use crate::protocols::shards::User;
+use crate::protocols::shards::store::State as ShardState;
+use crate::protocols::shards::view::UserView;
+use crate::sim::{Status, World};
+use alloc::boxed::Box;
+use alloc::collections::BTreeMap;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// A statement that is true or false of a cluster at one moment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Fact {
+    /// The inner fact is false.
+    Not(Box<Fact>),
+    /// All of these facts are true.
+    All(Vec<Fact>),
+    /// Some server leads.
+    Leader {
+        /// A server that must not be the leader.
+        but: Option<Word>,
+    },
+    /// No server leads.
+    NoLeader,
+    /// Two servers lead at the same time, each in its own term as long as all rules are kept.
+    TwoLeaders,
+    /// No two servers lead the same term.
+    OneLeaderATerm,
+    /// This server leads.
+    Leads(Word),
+    /// This server follows.
+    Follows(Word),
+    /// This server stands for election.
+    Stands(Word),
+    /// Every running server has voted in the latest term, and no candidate has the votes of a majority.
+    SplitVote,
+    /// A node is down, or has been down.
+    Crashed(Word),
+    /// A server has voted for this candidate in its current term.
+    VotedFor {
+        /// The server.
+        node: Word,
+        /// The candidate; none if the server has not voted.
+        candidate: Option<Word>,
+    },
+    /// The entries in a server's log have these terms.
+    Terms {
+        /// The server.
+        node: Word,
+        /// The terms, from the first entry that is kept.
+        terms: Vec<u64>,
+    },
+    /// A server's log names these voting members.
+    Members {
+        /// The server.
+        node: Word,
+        /// The members; none for a joint change that is under way.
+        members: Option<Vec<Word>>,
+    },
+    /// All running members have the same log.
+    EqualLogs,
+    /// A matching message is in flight.
+    Flight {
+        /// The messages that match.
+        flights: Flights,
+        /// True if the message must be held, false if it must be moving.
+        held: bool,
+    },
+    /// A node left this note since the scenario's last `>` line.
+    Noted {
+        /// The node.
+        node: Word,
+        /// The reason.
+        note: Note,
+        /// The exact number of times; none for at least once.
+        times: Option<u64>,
+    },
+    /// A property has been broken.
+    Broken(Property),
+    /// A number in a server's state is within a range.
+    Number {
+        /// The field of the state.
+        what: Many,
+        /// The server.
+        node: Word,
+        /// The smallest allowed value.
+        least: u64,
+        /// The largest allowed value.
+        most: u64,
+    },
+    /// A key has this value in a server's store.
+    Value {
+        /// The key.
+        key: String,
+        /// The server.
+        node: Word,
+        /// The value.
+        value: String,
+    },
+    /// A node with a generic drawing shows this role, such as `prepared`.
+    Shows(Word, String),
+    /// A client waits for an answer.
+    Waits(Word),
+    /// A client holds a lock.
+    Holds {
+        /// The client.
+        client: Word,
+        /// The key of the lock.
+        lock: String,
+    },
+    /// The last operation of a client that returned had this answer; a put's is `done`.
+    Answer {
+        /// The client.
+        client: Word,
+        /// The answer.
+        answer: String,
+    },
+    /// Some worker has a task.
+    BusyWorker,
+    /// A task was taken from a worker and given to another.
+    Reissued,
+    /// This number of map tasks is completed.
+    MapsDone(u32),
+    /// A reduce task has been given to a worker.
+    ReduceBegun,
+    /// A counter of the job has this value.
+    Counted {
+        /// The counter.
+        name: String,
+        /// Its value.
+        value: u64,
+    },
+    /// The job is done.
+    JobDone,
+    /// The job is done, and its output was found to equal a sequential run's.
+    OutputEquals,
+    /// No property has been broken.
+    AllHold,
+    /// A fact about the protocol that the nodes run.
+    Protocol(ProtocolFact),
+    /// The current configuration of a sharded service has this number.
+    Configuration(u64),
+    /// A shard is in this state in a group.
+    Shard {
+        /// The group.
+        group: u8,
+        /// The shard.
+        shard: u8,
+        /// The state.
+        state: ShardState,
+    },
+}
+
+impl Fact {
+    /// Returns true if this fact, or a fact inside it, is about the voting members.
+    fn is_about_members(&self) -> bool {
+        match self {
+            Fact::Not(fact) => fact.is_about_members(),
+            Fact::All(facts) => facts.iter().any(Fact::is_about_members),
+            other => matches!(other, Fact::Members { .. }),
+        }
+    }
+}
+
+named! {
+    /// A number in a server's state that a fact can be about: a term, or the index of an entry.
+    pub enum Many: "The number of", pub(super) fn noun;
+    Term "term" "the term";
+    Log "log" "the last entry";
+    Commit "commit" "the last committed entry";
+    Applied "applied" "the last executed entry";
+    Snapshot "snapshot" "the last entry in the snapshot";
+    SavedTerm "saved term" "the term on the disk";
+    SavedLog "saved log" "the last entry on the disk";
+    SavedSnapshot "saved snapshot" "the last entry in the snapshot on the disk";
+}
+
+/// A cluster at one moment, against which facts are evaluated.
+pub(super) struct Scene<'a> {
+    pub(super) world: &'a World<Member>,
+    pub(super) watch: &'a Watch,
+    /// The number of times that each node left each note since the scenario's last `>` line.
+    pub(super) noted: &'a BTreeMap<(NodeId, Note), u64>,
+    /// Finds the node that a name of the scenario means.
+    pub(super) resolve: &'a dyn Fn(&Word) -> Result<NodeId, String>,
+}
+
+impl Scene<'_> {
+    /// Returns true if the fact holds. Fails if it names an unknown node, or a node of the wrong kind.
+    pub(super) fn is(&self, fact: &Fact) -> Result<bool, String> {
+        Ok(match fact {
+            Fact::Not(fact) => !self.is(fact)?,
+            Fact::All(facts) => {
+                let facts = facts.iter().map(|fact| self.is(fact)).collect::<Result<Vec<_>, _>>()?;
+                facts.into_iter().all(|is| is)
+            }
+            Fact::Leader { but } => {
+                let but = but.as_ref().map(self.resolve).transpose()?;
+                leader(self.world).is_some_and(|leader| Some(leader) != but)
+            }
+            Fact::NoLeader => leader(self.world).is_none(),
+            Fact::TwoLeaders => leaders(self.world).nth(1).is_some(),
+            Fact::OneLeaderATerm => self.watch.verdicts().of(Property::ElectionSafety).is_none(),
+            Fact::Leads(node) => self.server(node)?.is_some_and(leads),
+            Fact::Follows(node) => {
+                self.server(node)?.is_some_and(|view| matches!(view.raft.role, Role::Follower))
+            }
+            Fact::Stands(node) => {
+                self.server(node)?.is_some_and(|view| matches!(view.raft.role, Role::Candidate { .. }))
+            }
+            Fact::SplitVote => self.is_vote_split(),
+            Fact::Crashed(node) => {
+                let node = (self.resolve)(node)?;
+                // The incarnation counts a node's starts, so more than 1 means that the node has been down.
+                self.world.status(node) == Status::Down || self.world.incarnation(node) > 1
+            }
+            Fact::VotedFor { node, candidate } => {
+                let candidate = candidate.as_ref().map(self.resolve).transpose()?;
+                self.server(node)?.is_some_and(|view| view.raft.voted_for == candidate)
+            }
+            Fact::Terms { node, terms } => {
+                self.server(node)?.is_some_and(|view| terms_of(view).eq(terms.iter().copied()))
+            }
+            Fact::Members { node, members } => {
+                let wanted = members.iter().flatten().map(self.resolve).collect::<Result<Vec<_>, _>>()?;
+                let first = self.watch.roster().first_members();
+                self.server(node)?.is_some_and(|view| {
+                    let current = view.raft.log.members().map_or(&first, |members| members);
+                    // `next` holds the new members during a joint change, which is what a fact without `members` asks for.
+                    if members.is_none() { current.next.is_some() } else { *current == Members::new(wanted) }
+                })
+            }
+            Fact::EqualLogs => {
+                // The last index of a server's log and the hash of all its entries; none while the server is down.
+                let log = |node| {
+                    server(self.world, node).map(|view| (view.raft.log.last_index(), view.raft.log.chain()))
+                };
+                let members = Quorum::of(self.world, self.watch.roster()).members().all();
+                let mut logs = members.into_iter().filter_map(log);
+                let first = logs.next();
+                logs.all(|log| Some(log) == first)
+            }
+            Fact::Flight { flights, held } => {
+                // A message has no arrival time while it is held.
+                let between = self.between(flights)?;
+                self.world
+                    .flights()
+                    .any(|flight| flights.fits(between, flight) && flight.arrives_at.is_none() == *held)
+            }
+            Fact::Noted { node, note, times } => {
+                let count = self.noted.get(&((self.resolve)(node)?, *note)).copied().unwrap_or_default();
+                times.map_or(count > 0, |times| count == times)
+            }
+            Fact::Broken(property) => self.watch.verdicts().of(*property).is_some(),
+            Fact::Number { what, node, least, most } => {
+                let number = self.number(*what, node)?;
+                number.is_some_and(|number| (*least..=*most).contains(&number))
+            }
+            Fact::Value { key, node, value } => {
+                // True if the server's store has this value for the key. A missing key counts as an empty text.
+                let held = |view: &ServerView| {
+                    view.store.get(&key.as_str().into()).map_or("", |held| held.as_str()) == value
+                };
+                self.server(node)?.is_some_and(held)
+            }
+            Fact::Shows(node, role) => self.shown(node)?.is_some_and(|shown| shown == *role),
+            Fact::Waits(user) if let Some(view) = self.user(user)? => view.pending.is_some(),
+            Fact::Answer { client, answer } if let Some(view) = self.user(client)? => {
+                view.pending.is_none()
+                    && view.history.last().is_some_and(|last| reply(&last.reply) == *answer)
+            }
+            Fact::Configuration(number) => self.sharding()?.current().number == *number,
+            Fact::Shard { group, shard, state } => {
+                let groups = self.sharding()?.groups(self.world);
+                let slot = groups
+                    .iter()
+                    .find(|one| one.group == *group)
+                    .and_then(|one| one.shards.0.get(usize::from(*shard)));
+                slot.ok_or_else(|| format!("there is no shard {shard} in a group {group}"))?.state == *state
+            }
+            Fact::Waits(client) => self.client(client)?.pending.is_some(),
+            Fact::Holds { client, lock } => {
+                self.client(client)?.locks.iter().any(|one| one.key.as_str() == *lock && one.is_held())
+            }
+            Fact::Answer { client, answer } => {
+                let view = self.client(client)?;
+                // The operations that a client sends by itself to take a lock do not count as waiting.
+                let waits = view.pending.is_some() && !view.locks.iter().any(|lock| lock.asked);
+                !waits && self.was_answered(client, answer)
+            }
+            Fact::BusyWorker => busy_worker(self.world).is_some(),
+            Fact::Reissued => self.job().is_some_and(|job| job.reissued > 0),
+            Fact::MapsDone(count) => self.job().is_some_and(|job| job.maps_completed == *count),
+            Fact::ReduceBegun => {
+                let begun = |task: &Task| task.state != TaskState::Idle;
+                self.job().is_some_and(|job| job.reduces.iter().any(|(_, task)| begun(task)))
+            }
+            Fact::Counted { name, value } => self.job().is_some_and(|job| job.counters.get(name) == *value),
+            Fact::JobDone => self.job().is_some_and(|job| job.stage == Stage::Done),
+            Fact::OutputEquals => {
+                self.job().is_some_and(|job| job.stage == Stage::Done)
+                    && self.watch.verdicts().of(Property::OutputEqualsSequential).is_none()
+            }
+            Fact::AllHold => self.watch.verdicts().all_hold(),
+            Fact::Protocol(fact) => self.is_of_protocol(fact)?,
+        })
+    }
+
+    /// Returns the label that the page shows on a node, such as `prepared`; none while it is down, or if its kind has a special drawing, as
+    /// a Raft server has. Fails if the name is unknown.
+    pub(super) fn shown(&self, node: &Word) -> Result<Option<String>, String> {
+        let view = self.world.view((self.resolve)(node)?);
+        let names = |node| self.watch.roster().name(node);
+        Ok(view.and_then(|view| view.show(Names(&names))).map(|shown| shown.role))
+    }
+
+    /// Returns true if this is the last answer that the client received, even if it now waits for another one.
+    pub(super) fn was_answered(&self, client: &Word, answer: &str) -> bool {
+        let Ok(view) = self.client(client) else { return false };
+        view.history
+            .recent()
+            .last()
+            .is_some_and(|last| crate::cluster::member::client::reply(&last.reply) == answer)
+    }
+
+    /// Describes the cluster's actual state, for the error about the fact `instead_of`, which does not hold. The members are listed only if
+    /// that fact is about them.
+    pub(super) fn describe_state(&self, instead_of: &Fact) -> String {
+        // A cluster has claims only if it runs a user's own protocol. It then has no Raft servers to list.
+        if let Some(claims) = self.watch.claims() {
+            return self.describe_protocol(claims, instead_of);
+        }
+        let roster: Roster = self.watch.roster();
+        let (first, with_members) = (roster.first_members(), instead_of.is_about_members());
+        let names =
+            |nodes: &[NodeId]| nodes.iter().map(|&node| roster.name(node)).collect::<Vec<_>>().join(" ");
+        let mut text = format!("At {}:", self.world.now());
+        for node in roster.servers() {
+            let server_text = match server(self.world, node) {
+                Some(view) => {
+                    let role = crate::cluster::member::server::raft::role(&view.raft.role);
+                    let (term, last) = (view.raft.current_term, view.raft.log.last_index());
+                    let terms: Vec<String> = terms_of(view).take(16).map(|term| format!("{term}")).collect();
+                    let Members { voters, next } = view.raft.log.members().map_or(&first, |members| members);
+                    let next =
+                        next.as_ref().map(|next| format!(" changing to {}", names(next))).unwrap_or_default();
+                    let members = with_members.then(|| format!(" members {}{next}", names(voters)));
+                    format!(
+                        " {} {role} term {term} log {last} ({}) commit {}{};",
+                        roster.name(node),
+                        terms.join(" "),
+                        view.raft.commit_index,
+                        members.unwrap_or_default()
+                    )
+                }
+                _ => format!(" {} down;", roster.name(node)),
+            };
+            text.push_str(&server_text);
+        }
+        for client in roster.clients() {
+            if matches!(self.world.view(client), Some(View::Client(view)) if view.pending.is_some()) {
+                text.push_str(&format!(" {} waits;", roster.name(client)));
+            }
+        }
+        if let Some(job) = self.job() {
+            let (maps, reduces) = (job.maps_completed, job.reduces_completed);
+            text.push_str(&format!(" the job has {maps} maps and {reduces} reduces completed;"));
+        }
+        for violation in self.watch.verdicts().violations() {
+            text.push_str(&format!(" {violation};"));
+        }
+        for (node, note) in self.noted.keys().take(16) {
+            text.push_str(&format!(" {} noted {};", roster.name(*node), super::notes::name(*note)));
+        }
+        text
+    }
+
+    /// Returns a number in a server's state. None while the server is down, unless the number is read from its disk.
+    fn number(&self, what: Many, word: &Word) -> Result<Option<u64>, String> {
+        let saved = durable(self.world, (self.resolve)(word)?);
+        Ok(match what {
+            Many::Term => self.server(word)?.map(|view| view.raft.current_term.0),
+            Many::Log => self.server(word)?.map(|view| view.raft.log.last_index()),
+            Many::Commit => self.server(word)?.map(|view| view.raft.commit_index),
+            Many::Applied => self.server(word)?.map(|view| view.raft.last_applied),
+            // A log's base index is that of the last entry in its snapshot.
+            Many::Snapshot => self.server(word)?.map(|view| view.raft.log.base_index()),
+            Many::SavedTerm => Some(saved.current_term.0),
+            Many::SavedLog => Some(saved.log.last_index()),
+            Many::SavedSnapshot => Some(saved.log.base_index()),
+        })
+    }
+
+    /// Returns true if all running members have voted in the latest term, and their votes are split.
+    fn is_vote_split(&self) -> bool {
+        let quorum = Quorum::of(self.world, self.watch.roster());
+        let members = quorum.members().all();
+        let running: Vec<_> =
+            members.into_iter().filter_map(|node| Some((node, &server(self.world, node)?.raft))).collect();
+        let latest = running.iter().map(|(_, raft)| raft.current_term).max();
+        // This server with the candidate that it voted for in the latest term; none if it has not voted in that term.
+        let vote = |(node, raft): &(NodeId, &raft::View<_>)| {
+            Some((*node, raft.voted_for.filter(|_| Some(raft.current_term) == latest)?))
+        };
+        let votes: Option<Vec<_>> = running.iter().map(vote).collect();
+        votes.is_some_and(|votes| quorum.is_split(&votes))
+    }
+
+    /// Returns the ids of the sender and the receiver that a selection of messages names; none for an end that it leaves open. Fails if a
+    /// name is unknown.
+    pub(super) fn between(&self, flights: &Flights) -> Result<super::flights::Between, String> {
+        let from = flights.from.as_ref().map(self.resolve).transpose()?;
+        Ok((from, flights.to.as_ref().map(self.resolve).transpose()?))
+    }
+
+    /// Returns the view of the named server; none while it is down. Fails if the name is unknown, or means a running node of another kind.
+    fn server(&self, word: &Word) -> Result<Option<&ServerView>, String> {
+        match self.world.view((self.resolve)(word)?) {
+            Some(View::Server(view)) => Ok(Some(view)),
+            Some(_) => Err(format!("{} is not a server", word.0)),
+            None => Ok(None),
+        }
+    }
+
+    /// Returns the view of the named client. Fails if the name is unknown, or the node is down or is not a client.
+    fn client(&self, word: &Word) -> Result<&ClerkView, String> {
+        let view = self.world.view((self.resolve)(word)?).and_then(View::of::<Clerk>);
+        view.ok_or_else(|| format!("{} is not a running client", word.0))
+    }
+
+    /// Returns the view of a user of the sharded service; none if the node is down or of another kind.
+    fn user(&self, word: &Word) -> Result<Option<&UserView>, String> {
+        Ok(self.world.view((self.resolve)(word)?).and_then(View::of::<User>).map(|view| &**view))
+    }
+
+    /// Returns the observer of the sharded service. Fails if the cluster has no such service.
+    fn sharding(&self) -> Result<&Sharding, String> {
+        self.watch
+            .sharding()
+            .ok_or_else(|| "this cluster has no shards: give it `replicas` and `controllers`".into())
+    }
+
+    /// Returns the latest MapReduce job of the coordinator in charge; none if no coordinator is up, or it has no job.
+    fn job(&self) -> Option<&JobView> {
+        coordinator(self.world, in_charge(self.world, self.watch.roster())?)?.job.as_ref()
+    }
+}
+
+/// Returns the terms of the entries in a server's log.
+fn terms_of(view: &ServerView) -> impl Iterator<Item = u64> + '_ {
+    let log = &view.raft.log;
+    (log.base_index() + 1..=log.last_index()).filter_map(|index| log.term_at(index)).map(|term| term.0)
+}
+
+fn leads(view: &ServerView) -> bool {
+    matches!(view.raft.role, Role::Leader { .. })
+}
+
+/// Returns the first running server that does not lead.
+pub(super) fn follower(world: &World<Member>) -> Option<NodeId> {
+    world.ids().find(|&node| server(world, node).is_some_and(|view| !leads(view)))
+}
+
+/// Returns the first worker that has a task.
+pub(super) fn busy_worker(world: &World<Member>) -> Option<NodeId> {
+    world.ids().find(|&node| matches!(world.view(node), Some(View::Worker(view)) if view.attempt.is_some()))
+}

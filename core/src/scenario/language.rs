@@ -1,0 +1,198 @@
+//! The reference of the scenario language: every form with an example, in chapters. It is built from the parser's own tables.
+
+use super::flights::kinds;
+use super::parse::{BEATS, DEEDS, FIXED, FORMS, HEAD, PROGRAM, PROTOCOL_FACTS, faults, properties};
+use crate::cluster::examples::SHELF;
+use crate::cluster::rules::AnyRule;
+use crate::describe::Topic;
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+use serde::Serialize;
+
+/// The kind of entries in a chapter.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Written {
+    /// Whole lines.
+    Lines,
+    /// Facts, which are used in lines.
+    Facts,
+    /// Names, which are used in lines and facts.
+    Names,
+}
+
+/// A chapter of the reference.
+#[derive(Clone, Debug, Serialize)]
+pub struct Chapter {
+    /// Its title.
+    pub title: &'static str,
+    /// The introduction to its entries.
+    pub about: &'static str,
+    /// The kind of its entries.
+    pub written: Written,
+    /// Its entries, in reading order.
+    pub entries: Vec<Entry>,
+}
+
+/// A form of line, a form of fact, or a name.
+#[derive(Clone, Debug, Serialize)]
+pub struct Entry {
+    /// An example of it.
+    pub example: String,
+    /// The meaning of the example.
+    pub means: String,
+}
+
+/// The lines of a question, in their order.
+const QUESTION: [(&str, &str); 7] = [
+    ("question Which server will lead?", "the reader is asked before the run gives the answer"),
+    (
+        "answer S1: servers lead in their order: S1 leads",
+        "its words, and after the last colon the fact that makes it right",
+    ),
+    (
+        "because All servers are equal. Only their timers differ.",
+        "what the reader is told who chooses this answer: why it is right, or what speaks for it and what against it",
+    ),
+    ("answer The one whose timer runs out first: not S1 leads", "another answer; a question has two or more"),
+    ("because The first server that asks finds all votes free.", "each answer can have its reason"),
+    ("answered", "from here on exactly one of the answers is true; a test fails otherwise"),
+    ("take The votes of a majority make a leader.", "the sentence to take along"),
+];
+
+/// The lines of a goal, in their order.
+const GOAL: [(&str, &str); 8] = [
+    ("goal Keep the cluster without a leader for five seconds.", "what the reader is to bring about"),
+    ("reach no leader for 5 s", "the facts to reach, and how long they must stay true"),
+    (
+        "allow crash 3, heal",
+        "the acts that are allowed and how often; `links` are all changes of links, `anything` each act that is not named",
+    ),
+    ("within 30 s", "the time that the reader has; 60 s if not said"),
+    ("hint Two servers are no majority of five.", "help, from little to much; any number of them"),
+    ("solution", "the lines after it reach the goal with the allowed acts; a test fails otherwise"),
+    ("crash S1 S2 S3", "the number of acts in the solution is the par"),
+    ("wait 5 s", "a fact that must stay true needs its time here too"),
+];
+
+/// Lines of other chapters, as they look in a story whose nodes run a protocol.
+const WITH_A_PROTOCOL: [(&str, &str); 6] = [
+    (r#"breaks "only one value is chosen""#, "in the head: these claims will be broken, and no others"),
+    (
+        r#"ask N1 propose "red""#,
+        "the client asks N1, with the value up to the end of the line, written as in JavaScript; `allow` calls this `ask`",
+    ),
+    ("fire N1 retry", "a timer has the name that the program gives it"),
+    (
+        "drop the promise from N2 to N1",
+        "so has a message; those of the client are a `request` and an `answer`",
+    ),
+    ("partition N1 client | others", "the client is a node too, but it cannot crash"),
+    ("tell client fault replication", "`replication` tells each step in which a field changes"),
+];
+
+/// Returns the reference manual of the scenario language: its chapters, in the order in which a scenario uses
+/// them. Most entries come from the parser's tables, in which each form of line has an example and its
+/// meaning.
+pub fn language() -> Vec<Chapter> {
+    let entry = |example: &str, means: &str| Entry { example: example.to_string(), means: means.to_string() };
+    let chapter = |title, written, about, entries| Chapter { title, about, written, entries };
+    // Turns a table of examples and their meanings into entries.
+    let entries_of =
+        |entries: &[(&str, &str)]| entries.iter().map(|(example, means)| entry(example, means)).collect();
+    // `FIXED` has the facts without arguments, and `FORMS` all others.
+    let facts = FIXED.iter().map(|(example, means, _)| entry(example, means));
+    // The faults that take no argument or only a node. The meaning of each is the sentence that reports it for S1.
+    let simple_faults = faults().map(|(word, fault)| {
+        let means = fault.told(&|_| "S1".into());
+        Entry { example: if fault.node().is_some() { format!("{word} S1") } else { word.into() }, means }
+    });
+    alloc::vec![
+        chapter(
+            "The head",
+            Written::Lines,
+            "How the cluster begins. These lines come first, and only the title is needed.",
+            HEAD.iter().map(|form| entry(form.example, form.means)).collect(),
+        ),
+        chapter(
+            "Telling and waiting",
+            Written::Lines,
+            "A paragraph of the text ends a beat: the reader goes on from one to the next.",
+            BEATS.iter().map(|form| entry(form.example, form.means)).collect(),
+        ),
+        chapter(
+            "Facts",
+            Written::Facts,
+            "What `until` waits for, `expect` asserts, and answers and goals need. `not` before a fact is its opposite, and `and` joins several.",
+            facts.chain(FORMS.iter().map(|form| entry(form.example, form.means))).collect(),
+        ),
+        chapter(
+            "Deeds",
+            Written::Lines,
+            "What is done to the cluster. Several nodes may be named where the example has only one at its end, and before a timer.",
+            simple_faults.chain(DEEDS.iter().map(|form| entry(form.example, form.means))).collect(),
+        ),
+        chapter(
+            "Questions",
+            Written::Lines,
+            "A question is asked before the run gives the answer, and the run decides which answer is right.",
+            entries_of(&QUESTION)
+        ),
+        chapter(
+            "A goal",
+            Written::Lines,
+            "A scenario may end with a task. The reader goes on from there, and a judge says when the goal is reached.",
+            entries_of(&GOAL)
+        ),
+        chapter(
+            "A protocol",
+            Written::Lines,
+            "The nodes can run a protocol in JavaScript. They are called `N1`, `N2` and so on, and `client` makes their requests. \
+            These lines belong to the head. A story that has or changes a program runs from a link only after the reader's click.",
+            PROGRAM.iter().map(|form| entry(form.example, form.means)).collect(),
+        ),
+        chapter(
+            "Lines about a protocol",
+            Written::Lines,
+            "All faults, questions and goals work as above. The examples are about `protocol paxos`.",
+            entries_of(&WITH_A_PROTOCOL)
+        ),
+        chapter(
+            "Facts about a protocol",
+            Written::Facts,
+            "With a protocol these are the facts. The client's requests are called `r1`, `r2` and so on, in the order in which it makes them.",
+            PROTOCOL_FACTS.iter().map(|form| entry(form.example, form.means)).collect(),
+        ),
+        chapter(
+            "The shelf",
+            Written::Names,
+            "For `protocol`.",
+            SHELF.iter().map(|shelved| entry(shelved.name, "")).collect(),
+        ),
+        chapter(
+            "Topics",
+            Written::Names,
+            "For `tell`.",
+            Topic::ALL.iter().map(|topic| entry(topic.name(), topic.about())).collect(),
+        ),
+        chapter(
+            "Messages",
+            Written::Names,
+            "Their kinds, for facts and deeds about messages in flight.",
+            kinds().into_iter().map(|kind| entry(kind, "")).collect(),
+        ),
+        chapter(
+            "Properties",
+            Written::Names,
+            "What is checked, for `breaks` and `is broken`. Only sweeps check progress, unless a story has a line `judge`.",
+            properties().map(|property| entry(property.name(), property.sentence())).collect(),
+        ),
+        chapter(
+            "Rules",
+            Written::Names,
+            "What can be switched off, for `without` and `rule`.",
+            AnyRule::all().map(|rule| entry(rule.name(), rule.about().meaning)).collect(),
+        ),
+    ]
+}

@@ -1,0 +1,330 @@
+//! The scenario language: a lesson in plain words that is also a test.
+//!
+//! A scenario says how a cluster begins, what is done to it and what must then be true. Its lines are read in order:
+//! `>` tells the student something, `question` asks, `until` waits for a fact, `expect` asserts one, and everything else is
+//! done to the cluster. At the end, `goal` may give the student a task. After every step all properties are checked,
+//! whatever the scenario asserts.
+//!
+//! In the code, a parsed line is a [`Beat`], and a line that acts on the cluster holds a [`Deed`].
+//!
+//! ```text
+//! title A crashed leader is replaced
+//! paper §5.2
+//! servers 5
+//!
+//! > Whose election timer runs out first asks the others for their votes.
+//! until a leader
+//! name OLD the leader
+//! crash OLD
+//! > The others hear no more heartbeats.
+//! until a leader other than OLD within 5 s
+//! expect all properties hold
+//! ```
+//!
+//! [`language`] has every form of line with an example, as `docs/scenarios.md` shows them.
+//!
+//! # Questions
+//!
+//! A question is asked before the run gives the answer. Each answer is a fact, and at the line `answered` exactly one of them must be
+//! true. So the run decides which answer is right, and the scenario fails if it does not.
+//!
+//! ```text
+//! question Which server will lead?
+//! answer S1: servers lead in their order: S1 leads                     the words, and after the last colon the fact
+//! because They are equal: only their timers differ.                    why it is right, or what is wrong with it
+//! answer The one whose timer runs out first: not S1 leads and a leader
+//! because The first to ask gets the votes.
+//! until a leader
+//! answered                                    may follow at once, if the question is about the present
+//! take The votes of a majority make a leader. the sentence to take along
+//! ```
+//!
+//! # Goals
+//!
+//! A scenario may end with a task. The user continues the run, and [`Judge`] says when the goal is reached. The lines after `solution`
+//! are part of the test: they must reach the goal with the allowed acts. Their number of acts is the *par*, the score to match.
+//!
+//! ```text
+//! goal Keep the cluster without a leader for five seconds.
+//! reach no leader for 5 s                     facts, and how long they must stay true
+//! allow crash 3, heal                         acts and how often; without a number they are free
+//! within 30 s                                 60 s if not said
+//! hint Two servers are no majority of five.   several, from little help to much
+//! solution
+//! crash S1 S2 S3
+//! wait 5 s
+//! ```
+//!
+//! `allow` has the names of the deeds, but `links` for all changes of links, and `isolate`, `partition` and `cut` are three acts.
+//! A link that is cut in both directions at once counts once. `anything` stands for each act that the line does not name, so `rule 0,
+//! anything 5` allows five acts, but no rule may be switched.
+//!
+//! # Protocols
+//!
+//! The nodes may run a protocol in JavaScript. Its messages, timers, requests, fields and claims then have their own names.
+//!
+//! ```text
+//! protocol paxos                              from the shelf; or `program ---`, the program, and `---`
+//! change "acceptor = disk" to "acceptor = memory"
+//! ask N1 propose "red"
+//! until N2 acceptor.promised is 3
+//! expect "only one value is chosen" holds
+//! ```
+//!
+//! # The lessons
+//!
+//! `core/scenarios/course.txt` has the chapters with their lessons, and every other scenario.
+
+mod fact;
+mod protocol;
+mod source;
+mod quotes;
+mod flights;
+mod notes;
+mod question;
+mod goal;
+mod parse;
+mod stage;
+mod run;
+mod demand;
+mod goal_checker;
+mod solution;
+mod statement;
+mod language;
+mod write;
+
+pub use fact::{Fact, Many};
+pub use flights::{Flights, Which, kinds};
+pub use goal::{ANYTHING, Allowed, Goal, Wanted};
+pub use goal_checker::{Judge, Judged, Standing};
+pub use language::{Chapter, Entry, Written, language};
+pub use notes::name as note_name;
+pub use parse::PANELS;
+pub use protocol::{Expected, ProtocolFact};
+pub use question::{Answered, Choice, Question};
+pub use run::{Failure, Played, Telling};
+pub use source::Source;
+pub use statement::acts;
+pub use write::{Said, write, write_named_test, write_test};
+
+use crate::base::time::Span;
+use crate::check::Property;
+use crate::cluster::act::Act;
+use crate::cluster::config::Config;
+use crate::describe::Topic;
+use crate::protocols::kv::Op;
+use crate::protocols::scripted::{Protocol, Runtime};
+use crate::sim::{Fault, FlightAction, Gate};
+use alloc::string::String;
+use alloc::vec::Vec;
+use core::fmt;
+
+/// A parsed scenario: a story, a lesson or a challenge.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Scenario {
+    /// The title.
+    pub title: String,
+    /// The section of the paper that it illustrates.
+    pub paper: String,
+    /// The address of the bug report that it tells. It begins with `https://`.
+    pub report: Option<String>,
+    /// The panel that opens beside it.
+    pub panel: Option<&'static str>,
+    /// The configuration of its cluster.
+    pub config: Config,
+    /// The properties that it will break.
+    pub breaks: Vec<Property>,
+    /// The claims of its protocol that it will break.
+    pub breaks_claims: Vec<&'static str>,
+    /// The origin of the protocol in `config`, if its nodes run one.
+    pub source: Option<Source>,
+    /// The lines between the head and the goal, in order.
+    pub lines: Vec<Line>,
+    /// The conclusion that the student should remember.
+    pub take: Option<String>,
+    /// The task for the student at the end.
+    pub goal: Option<Goal>,
+}
+
+/// One line of a scenario.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Line {
+    /// Its number in the text, from 1.
+    pub number: u32,
+    /// The parsed line.
+    pub beat: Beat,
+}
+
+/// A parsed line. Nodes are still names here, because a name may be bound only when the scenario runs.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Beat {
+    /// The student is told something.
+    Say(String),
+    /// From here on only steps about these topics are told.
+    Tell {
+        /// The topics.
+        topics: Vec<Topic>,
+        /// True if steps that refuse or ignore an input are also told, with the reason.
+        notes: bool,
+    },
+    /// A word becomes the name of a node.
+    Name(String, Who),
+    /// Time passes.
+    Wait(Span),
+    /// This number of steps happens.
+    Steps(u32),
+    /// Time passes until a fact is true, at most for this long.
+    Until(Fact, Span),
+    /// The scenario fails unless this fact is true.
+    Expect(Fact),
+    /// A text becomes an input of the next job.
+    Text {
+        /// The input's name.
+        name: String,
+        /// The text.
+        text: String,
+    },
+    /// The student is asked something.
+    Question(Question),
+    /// The run has answered the question: exactly one of its answers is true.
+    Answered,
+    /// The line acts on the cluster.
+    Do(Deed),
+    /// Time passes, but the steps that are due at the very end of this time do not happen yet.
+    WaitUpTo(Span),
+}
+
+/// The node to which a `name` line gives a name.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Who {
+    /// The leader of the highest term.
+    Leader,
+    /// The first running server that does not lead.
+    Follower,
+    /// The first worker that has a task.
+    BusyWorker,
+}
+
+/// A node, as a scenario names it: `S1`, `leader`, or a name given earlier.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Word(pub String);
+
+/// One direction of some links, or both.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Ends {
+    /// The senders.
+    pub from: Vec<Word>,
+    /// The addressees.
+    pub to: Vec<Word>,
+    /// True if the opposite direction is included.
+    pub both: bool,
+}
+
+/// An act on the cluster as a scenario writes it. It becomes one or more [`Act`]s when the names of its nodes are resolved.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Deed {
+    /// The same act is done to each of these nodes, in order.
+    Node(Vec<Word>, NodeDeed),
+    /// The network is split.
+    Partition(Vec<Vec<Word>>),
+    /// Links open, are cut, or hold what is sent.
+    Link(Ends, Gate),
+    /// The quality of these links changes; none means all links.
+    Quality(Option<Ends>, Change),
+    /// Messages in flight are dropped, held, delayed or otherwise affected.
+    Flight(Flights, FlightAction),
+    /// The first server is asked to hand leadership to the second.
+    Transfer(Word, Word),
+    /// A server is asked to make these the members, by joint consensus.
+    Members(Word, Vec<Word>),
+    /// A server is asked to add or remove one member.
+    Member {
+        /// The server that is asked.
+        by: Word,
+        /// The member.
+        who: Word,
+        /// True to add the member, false to remove it.
+        added: bool,
+    },
+    /// A MapReduce job is submitted, with the texts given so far as its inputs.
+    Submit(crate::protocols::mapreduce::Spec),
+    /// An act that has no names to resolve.
+    Plain(Act),
+}
+
+/// A change to the quality of links.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Change {
+    /// The shortest and the longest time that a message takes.
+    Latency((Span, Span)),
+    /// The share of messages that are lost, per mille.
+    Loss(u32),
+    /// The share of messages that arrive twice, per mille.
+    Duplication(u32),
+    /// The share of messages that are overtaken, per mille.
+    Reordering(u32),
+}
+
+/// An act on one node, without the node.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[expect(missing_docs, reason = "named after the acts that they become")]
+pub enum NodeDeed {
+    /// A fault. Its own node is a placeholder for the nodes that the line names.
+    Fault(Fault),
+    Speed(u32),
+    Ask(Op),
+    Load(Span, u32),
+    Quiet,
+    Lock(String),
+    Unlock(String),
+    Please(String),
+    Start(String),
+    Snapshot(u64),
+    Request {
+        what: String,
+        value: String,
+    },
+    /// A controller is asked to let this group join.
+    Join(u8),
+    /// A controller is asked to let this group leave.
+    Leave(u8),
+}
+
+/// An error in the text of a scenario.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ScenarioError {
+    /// The line, from 1.
+    pub line: u32,
+    /// A message that says what is wrong and how to correct it.
+    pub why: String,
+}
+
+impl fmt::Display for ScenarioError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "line {}: {}", self.line, self.why)
+    }
+}
+
+impl core::error::Error for ScenarioError {}
+
+impl Scenario {
+    /// Parses the text of a scenario. One whose nodes run a protocol is refused: see [`Scenario::parse_with`].
+    pub fn parse(text: &str) -> Result<Scenario, ScenarioError> {
+        Scenario::parse_with(text, &Runtime::default(), None)
+    }
+
+    /// Parses the text of a scenario whose nodes may run a protocol. That program is loaded with `runtime`, which runs its code. `given` is
+    /// a protocol from outside, which replaces the one that the text names. [`Source::read`] finds the program without running it.
+    pub fn parse_with(
+        text: &str,
+        runtime: &Runtime,
+        given: Option<&Protocol>,
+    ) -> Result<Scenario, ScenarioError> {
+        parse::scenario(text, runtime, given)
+    }
+
+    /// Runs the scenario. Returns its transcript and timeline, or the line at which it failed.
+    pub fn run(&self) -> Result<Telling, Failure> {
+        run::run(self)
+    }
+}

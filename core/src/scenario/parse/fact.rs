@@ -1,0 +1,261 @@
+//! Parses facts, such as `S1 leads`.
+//!
+//! A parameter `program` is the user's protocol that the nodes run, if any. `Read` is a result whose error is a message for the author.
+
+use super::tokens::{addressed, nodes, number, word};
+use super::{Loaded, Read, protocol};
+use crate::check::Property;
+use crate::protocols::shards::store::State as ShardState;
+use crate::scenario::Word;
+use crate::scenario::fact::{Fact, Many};
+use crate::scenario::flights::{Which, kinds_of};
+use crate::scenario::notes;
+use crate::scenario::quotes::split_outside;
+use alloc::boxed::Box;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// A form of fact. Its reader returns none for a text of another form.
+pub(in crate::scenario) struct FactForm<F = fn(&str) -> Option<Read<Fact>>> {
+    pub(in crate::scenario) example: &'static str,
+    pub(in crate::scenario) means: &'static str,
+    pub(super) read: F,
+}
+
+/// Creates a form of fact from an example, the example's meaning, and the function that parses it.
+pub(super) const fn form<F>(example: &'static str, means: &'static str, read: F) -> FactForm<F> {
+    FactForm { example, means, read }
+}
+
+/// The facts without arguments: the words, their meaning, and the fact.
+pub(in crate::scenario) const FIXED: [(&str, &str, Fact); 12] = [
+    ("a leader", "some server leads", Fact::Leader { but: None }),
+    ("no leader", "no server leads", Fact::NoLeader),
+    ("two leaders", "two servers lead, each in its own term", Fact::TwoLeaders),
+    ("one leader a term", "no term has two leaders", Fact::OneLeaderATerm),
+    ("a split vote", "every running server has voted, and no candidate has a majority", Fact::SplitVote),
+    ("all logs are equal", "those of all running members", Fact::EqualLogs),
+    ("all properties hold", "no check has failed so far", Fact::AllHold),
+    ("a worker is busy", "some worker has a task", Fact::BusyWorker),
+    ("a task was issued again", "because its worker took too long, or for a backup", Fact::Reissued),
+    ("a reduce has begun", "some reduce task was handed out", Fact::ReduceBegun),
+    ("the job is done", "and has succeeded", Fact::JobDone),
+    (
+        "the output equals the sequential run",
+        "the job's output is that of the same program without a cluster",
+        Fact::OutputEquals,
+    ),
+];
+
+/// All other facts. The first form that fits a text reads it.
+pub(in crate::scenario) const FORMS: &[FactForm] = &[
+    form("a leader other than S1", "some other server leads", |text| {
+        let but = text.strip_prefix("a leader other than ")?;
+        Some(word(but).map(|but| Fact::Leader { but: Some(but) }))
+    }),
+    form(
+        "a vote from S3 to S1 is on its way",
+        "such a message is in flight; without `from` or `to`, any sender or receiver will do",
+        |text| flight(text, None),
+    ),
+    form("entries to S1 are held", "such a message is in flight and waits", |text| flight(text, None)),
+    form(
+        "terms of S1 are 1 1 2",
+        "the terms of the entries in its log, from the first that is kept",
+        |text| {
+            let (node, terms) = text.strip_prefix("terms of ")?.split_once(" are")?;
+            let terms = terms.split_whitespace().map(number).collect::<Read<_>>();
+            Some(word(node).and_then(|node| Ok(Fact::Terms { node, terms: terms? })))
+        },
+    ),
+    form(
+        "members of S1 are S1 S2 S3",
+        "who votes, as S1 knows it; also `… are changing`, while a decision needs two majorities",
+        |text| {
+            let (node, members) = text.strip_prefix("members of ")?.split_once(" are ")?;
+            let members = if members == "changing" { Ok(None) } else { nodes(members).map(Some) };
+            Some(word(node).and_then(|node| Ok(Fact::Members { node, members: members? })))
+        },
+    ),
+    form(
+        "S3 noted vote-refused-log-behind",
+        "S3 gave this reason since the last words; also `… once` or `… 4 times`",
+        |text| text.split_once(" noted ").map(|(node, reason)| note_fact(node, reason)),
+    ),
+    form("S3 voted for S1", "S3 gave S1 its vote of the current term; also `voted for nobody`", |text| {
+        let (node, candidate) = text.split_once(" voted for ")?;
+        let candidate = if candidate == "nobody" { Ok(None) } else { word(candidate).map(Some) };
+        Some(word(node).and_then(|node| Ok(Fact::VotedFor { node, candidate: candidate? })))
+    }),
+    form("4 maps are done", "exactly so many map tasks", |text| {
+        text.strip_suffix(" maps are done").map(|count| number(count).map(Fact::MapsDone))
+    }),
+    form("the job counted 4 map-input-records", "a counter of the job", |text| {
+        let (value, name) = text.strip_prefix("the job counted ")?.split_once(' ')?;
+        Some(number(value).map(|value| Fact::Counted { name: name.into(), value }))
+    }),
+    form(
+        "C1 has the answer 1",
+        "to its last operation, which it no longer waits for; a put's is `done`",
+        |text| {
+            let (node, answer) = text.split_once(" has the answer ")?;
+            Some(word(node).map(|client| Fact::Answer { client, answer: answer.into() }))
+        },
+    ),
+    form("C1 holds the lock l", "it has taken the lock, and has not given it back", |text| {
+        let (node, lock) = text.split_once(" holds the lock ")?;
+        Some(word(node).map(|client| Fact::Holds { client, lock: lock.into() }))
+    }),
+    form("configuration 2 is current", "in the store of a sharded service", |text| {
+        let current = text.strip_prefix("configuration ")?.strip_suffix(" is current")?;
+        Some(number(current).map(Fact::Configuration))
+    }),
+    form(
+        "group 2 serves shard 11",
+        "it executes gets and puts on it; also `has frozen` and `lacks`",
+        |text| {
+            let (before, shard) = text.strip_prefix("group ")?.split_once(" shard ")?;
+            let (group, state) = match before.split_once(' ')? {
+                (group, "serves") => (group, ShardState::Served),
+                (group, "has frozen") => (group, ShardState::Frozen),
+                (group, "lacks") => (group, ShardState::Absent),
+                _ => return None,
+            };
+            Some(number(group).and_then(|group| Ok(Fact::Shard { group, shard: number(shard)?, state })))
+        },
+    ),
+    form("election-safety is broken", "a check has failed", |text| {
+        let name = text.strip_suffix(" is broken").filter(|name| !name.contains(' '))?;
+        Some(property(name).map(Fact::Broken))
+    }),
+    form(
+        "log of S1 is 2",
+        "the last index of its log; also `term`, `commit`, `applied` and `snapshot`, on its disk `saved term`, `saved log` and `saved snapshot`, and `is at least` or `is at most`",
+        |text| {
+            // Each wording, and whether its number is a lower bound and an upper bound.
+            let forms = [(" is at least ", true, false), (" is at most ", false, true), (" is ", true, true)];
+            forms.into_iter().find_map(|(is, least, most)| {
+                let (what, value) = text.rsplit_once(is)?;
+                let (what, node) = what.rsplit_once(" of ")?;
+                let what = Many::ALL.into_iter().find(|number| number.name() == what)?;
+                Some(word(node).and_then(|node| {
+                    let value = number(value)?;
+                    let (least, most) = (if least { value } else { 0 }, if most { value } else { u64::MAX });
+                    Ok(Fact::Number { what, node, least, most })
+                }))
+            })
+        },
+    ),
+    form("S1 leads", "in its own opinion", |text| node_with_suffix(text, " leads", Fact::Leads)),
+    form("S1 follows", "it is a follower", |text| node_with_suffix(text, " follows", Fact::Follows)),
+    form("S1 stands", "it is a candidate", |text| node_with_suffix(text, " stands", Fact::Stands)),
+    form("S1 crashed", "now or before", |text| node_with_suffix(text, " crashed", Fact::Crashed)),
+    form("C1 waits", "for an answer", |text| node_with_suffix(text, " waits", Fact::Waits)),
+    form("x on S1 is 1", "a key in a server's store", |text| {
+        let (what, value) = text.rsplit_once(" is ")?;
+        let (key, node) = what.rsplit_once(" on ")?;
+        Some(word(node).map(|node| Fact::Value { key: key.into(), node, value: value.into() }))
+    }),
+    form("P1 is prepared", "what a node of another kind shows", shown),
+];
+
+/// Parses a fact, or several joined by `and`. Each may begin with `not`.
+pub(super) fn fact(text: &str, program: Loaded<'_>) -> Read<Fact> {
+    if let parts @ [_, _, ..] = &split_at_and(text, program)[..] {
+        return parts.iter().map(|part| fact(part, program)).collect::<Read<_>>().map(Fact::All);
+    }
+    if let Some(text) = text.strip_prefix("not ") {
+        return Ok(Fact::Not(Box::new(fact(text, program)?)));
+    }
+    if let Some(program) = program {
+        // A user's protocol has its own facts, and the tables above are not used.
+        return protocol::fact(text, program);
+    }
+    if let Some((.., fact)) = FIXED.into_iter().find(|(words, ..)| *words == text) {
+        return Ok(fact);
+    }
+    FORMS.iter().find_map(|form| (form.read)(text)).unwrap_or_else(|| {
+        let known = FIXED.iter().map(|(words, ..)| *words).chain(FORMS.iter().map(|form| form.example));
+        Err(unknown(text, "a fact", known))
+    })
+}
+
+/// Splits a text into the facts that `and` joins. With a protocol, an `and` inside quotes or brackets does
+/// not split, because it is part of a claim or a value.
+pub(super) fn split_at_and<'a>(text: &'a str, program: Loaded<'_>) -> Vec<&'a str> {
+    if program.is_some() { split_outside(text, " and ") } else { text.split(" and ").collect() }
+}
+
+/// Parses a node's name followed by `suffix`, as in `S1 leads`; none if the text has another ending.
+pub(super) fn node_with_suffix(text: &str, suffix: &str, fact: fn(Word) -> Fact) -> Option<Read<Fact>> {
+    text.strip_suffix(suffix).map(|node| word(node).map(fact))
+}
+
+/// Parses a fact about the label that a node shows, such as `P1 is prepared`; none for a text of another form.
+pub(super) fn shown(text: &str) -> Option<Read<Fact>> {
+    let (node, label) = text.split_once(" is ").filter(|(node, _)| !node.contains(' '))?;
+    Some(word(node).map(|node| Fact::Shows(node, label.into())))
+}
+
+/// Returns the error for a text that is not `what`, such as “a fact”. It lists the `examples` of facts.
+pub(super) fn unknown<'a>(text: &str, what: &str, examples: impl Iterator<Item = &'a str>) -> String {
+    let known = examples.map(|example| format!("`{example}`")).collect::<Vec<_>>().join(", ");
+    format!("`{text}` is not {what}: use {known}, each also after `not`, and several with `and` between them")
+}
+
+/// Parses a fact about a message: `a vote from S3 to S1 is on its way`, `entries to S1 are held`. Returns none for a text of another form.
+pub(super) fn flight(text: &str, program: Loaded<'_>) -> Option<Read<Fact>> {
+    let forms =
+        [(" is on its way", false), (" are on their way", false), (" is held", true), (" are held", true)];
+    let (rest, held) = forms.into_iter().find_map(|(end, held)| Some((text.strip_suffix(end)?, held)))?;
+    let without_article = ["a ", "an "].into_iter().find_map(|article| rest.strip_prefix(article));
+    let rest = without_article.map(String::from).or_else(|| singular(rest, program))?;
+    // The fact holds if any message matches, so `Which::First` has no effect.
+    Some(addressed(&rest, Which::First, program).map(|flights| Fact::Flight { flights, held }))
+}
+
+/// Replaces a leading plural by the name of the kind of message: `heartbeats to S1` becomes `heartbeat to S1`. `entries` stays. Returns
+/// none if the text does not begin with such a plural.
+fn singular(text: &str, program: Loaded<'_>) -> Option<String> {
+    kinds_of(program).into_iter().find_map(|kind| {
+        let rest = text.strip_prefix(kind)?;
+        // The name `entries` is a plural already.
+        let rest = if kind == "entries" { rest } else { rest.strip_prefix('s')? };
+        (rest.is_empty() || rest.starts_with(' ')).then(|| format!("{kind}{rest}"))
+    })
+}
+
+/// Parses the fact that a node has left a *note*, its reason for refusing or ignoring an input. `node` is the
+/// text before the word `noted`. `reason` is the text after it: the note's name, optionally with `once` or
+/// `4 times`.
+fn note_fact(node: &str, reason: &str) -> Read<Fact> {
+    let (name, times) = match reason.split_once(' ') {
+        None => (reason, None),
+        Some((name, "once")) => (name, Some(1)),
+        Some((name, times)) => {
+            let times = times.strip_suffix(" times").ok_or_else(|| {
+                format!("`{times}` is not how often: write `once`, `4 times`, or nothing for at least once")
+            })?;
+            (name, Some(number(times)?))
+        }
+    };
+    let note = notes::named(name).ok_or_else(|| {
+        format!("`{name}` is no note: the notes are those of raft::Note, kv::Note and mapreduce::Note")
+    })?;
+    Ok(Fact::Noted { node: word(node)?, note, times })
+}
+
+/// Returns the checked properties that a scenario can name. `Property::Claim` is left out: it stands for all claims of a user's protocol,
+/// which a scenario names by their own words.
+pub(in crate::scenario) fn properties() -> impl Iterator<Item = Property> {
+    Property::ALL.iter().copied().filter(|&property| property != Property::Claim)
+}
+
+/// Parses the name of a property.
+pub(super) fn property(name: &str) -> Read<Property> {
+    // The names of all properties, for the error message.
+    let known = || properties().map(|property| property.name()).collect::<Vec<_>>().join(", ");
+    let found = properties().find(|property| property.name() == name.trim());
+    found.ok_or_else(|| format!("`{name}` is no property: there are {}", known()))
+}

@@ -1,0 +1,73 @@
+//! Parses the lines that describe a goal: a task for the user at the end of a scenario, such as “keep the
+//! cluster without a leader”. A *fact* is a condition such as `S1 leads`. `Read` is a result whose error is
+//! a message for the author.
+
+use super::fact;
+use super::tokens::{number, span, split};
+use super::{Loaded, Read};
+use crate::base::time::Span;
+use crate::scenario::goal::{Allowed, Goal, Wanted, words};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// The default time limit of a goal.
+const DEFAULT_TIME_LIMIT: Span = Span::secs(60);
+
+/// Creates a goal from its first line: `line` is that line's number, and `task` is its text for the user. Later lines fill in the rest.
+pub(super) fn begin(line: u32, task: &str) -> Goal {
+    Goal { line, task: task.into(), within: DEFAULT_TIME_LIMIT, ..Goal::default() }
+}
+
+/// Parses a line between `goal` and `solution` into the goal. `word` is the line's first word and `rest` the others; `program` is the
+/// user's protocol that the nodes run, if any.
+pub(super) fn line(goal: &mut Goal, word: &str, rest: &str, program: Loaded<'_>) -> Read<()> {
+    match word {
+        "reach" => {
+            // An ending such as `for 5 s` says how long the facts must stay true. Without it, one moment is enough.
+            let lasting = rest.rsplit_once(" for ").and_then(|(facts, time)| Some((facts, span(time).ok()?)));
+            let (facts, lasting) = lasting.unwrap_or((rest, Span(0)));
+            // Parses one fact that the goal needs, and keeps its text.
+            let wanted = |text: &str| Ok(Wanted { text: text.into(), fact: fact::fact(text, program)? });
+            goal.reach = fact::split_at_and(facts, program).into_iter().map(wanted).collect::<Read<_>>()?;
+            goal.lasting = lasting;
+        }
+        "allow" => goal.allowance = rest.split(',').map(allowed).collect::<Read<_>>()?,
+        "within" => goal.within = span(rest)?,
+        "hint" => goal.hints.push(rest.into()),
+        _ => {
+            return Err(format!(
+                "`{word}` says nothing about a goal: use reach, allow, within or hint, and then `solution` and what reaches the goal"
+            ));
+        }
+    }
+    Ok(())
+}
+
+/// Parses one item of an `allow` line: an act that the user may do, and how often. `crash 2` allows two
+/// crashes, and `heal` without a number sets no limit.
+fn allowed(text: &str) -> Read<Allowed> {
+    let (what, most) = split(text.trim());
+    if !words().any(|word| word == what) {
+        let known = words().collect::<Vec<_>>().join(", ");
+        return Err(format!(
+            "`{what}` cannot be allowed: use {known}, each with how often, such as `crash 2`"
+        ));
+    }
+    let most = if most.is_empty() { None } else { Some(number(most)?) };
+    Ok(Allowed { what: String::from(what), most })
+}
+
+/// Returns an error message if the goal is incomplete; none if it is complete. `has_solution_line` is true if
+/// it has a line `solution`.
+pub(super) fn missing_part(goal: &Goal, has_solution_line: bool) -> Option<&'static str> {
+    if goal.reach.is_empty() {
+        Some("a goal needs a fact: `reach no leader for 5 s`")
+    } else if goal.allowance.is_empty() {
+        Some("a goal needs what is allowed: `allow crash 1, heal`, or `allow anything`")
+    } else if !has_solution_line || goal.solution.is_empty() {
+        Some("a goal needs a line `solution`, and after it what reaches the goal")
+    } else {
+        None
+    }
+}

@@ -1,0 +1,220 @@
+//! Parses the head of a scenario: its title, and the configuration of its cluster.
+
+use super::Read;
+use super::fact;
+use super::program::PROGRAM;
+use super::protocol::claims;
+use super::statement;
+use super::syntax::{Form, Wrong, parse_by_first_word};
+use super::tokens::{number, range, span, switch};
+use crate::base::json;
+use crate::cluster::member::Kind;
+use crate::cluster::progress;
+use crate::cluster::rules::AnyRule;
+use crate::scenario::Scenario;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+use serde::de::DeserializeOwned;
+
+/// Parses what follows the first word of a line, and stores the result in the scenario.
+type Setting = fn(&str, &mut Scenario) -> Result<(), Wrong>;
+
+/// Makes a [`Setting`] that parses a field of the configuration with `$read`.
+macro_rules! set {
+    ($field:ident, $read:expr) => {
+        |rest, Scenario { config, .. }| {
+            config.$field = $read(rest)?;
+            Ok(())
+        }
+    };
+}
+
+/// The panels that can open beside a scenario.
+pub const PANELS: [&str; 7] = ["logs", "kv", "history", "mapreduce", "checks", "steps", "rules"];
+
+/// The forms of the lines in the head.
+pub(in crate::scenario) const HEAD: &[Form<Setting>] = &[
+    Form::new("title A crashed leader is replaced", "what the scenario is called", |rest, scenario| {
+        scenario.title = rest.into();
+        Ok(())
+    }),
+    Form::new("paper §5.2", "where its claim stands", |rest, scenario| {
+        scenario.paper = rest.into();
+        Ok(())
+    }),
+    Form::new(
+        "panel logs",
+        "what opens beside the story; also `kv`, `history`, `mapreduce`, `checks`, `steps` and `rules`",
+        |rest, scenario| {
+            let panel = PANELS.into_iter().find(|&panel| panel == rest);
+            let why = || Wrong::Why(format!("`{rest}` is not a panel: use {}", PANELS.join(", ")));
+            scenario.panel = Some(panel.ok_or_else(why)?);
+            Ok(())
+        },
+    ),
+    Form::new(
+        "report https://github.com/etcd-io/etcd/issues/20418",
+        "the address of the bug report that the story tells; the page shows it as a link, and fetches nothing",
+        |rest, scenario| {
+            scenario.report = Some(address(rest)?);
+            Ok(())
+        },
+    ),
+    Form::new("servers 5", "how many servers there are", set!(servers, number)),
+    Form::new("spares 2", "how many more servers stand by, to become members later", set!(spares, number)),
+    Form::new("clients 1", "how many clients; 1 if not said", set!(clients, number)),
+    Form::new("workers 4", "how many workers; none if not said", set!(workers, number)),
+    Form::new("seed 3", "the seed of all chance", set!(seed, number)),
+    Form::new("latency 8 ms to 16 ms", "how long messages take", set!(latency, range)),
+    Form::new("loss 100", "how many messages in a thousand are lost", set!(loss, number)),
+    Form::new("duplication 100", "how many in a thousand arrive twice", set!(duplication, number)),
+    Form::new("reordering 100", "how many in a thousand are overtaken", set!(reordering, number)),
+    Form::new("disk 1 ms to 4 ms", "how long a write takes", set!(disk_latency, range)),
+    Form::new(
+        "election-timeout 300 ms to 600 ms",
+        "how long a follower waits for a leader; with many seconds it stands for election only if told to",
+        set!(election_timeout, range),
+    ),
+    Form::new("heartbeat 100 ms", "how often a leader sends heartbeats", set!(heartbeat, span)),
+    Form::new("pre-vote on", "candidates ask first whether they could win", set!(pre_vote, switch)),
+    Form::new("check-quorum on", "a leader that reaches no majority steps down", set!(check_quorum, switch)),
+    Form::new(
+        "reads log",
+        "how reads are answered; also `read-index`, `lease` and `local`",
+        set!(reads, one_of("log, read-index, lease, local")),
+    ),
+    Form::new(
+        "service versions",
+        "a put names the version of the key that it replaces; also `sessions`, which is usual",
+        set!(service, one_of("sessions, versions")),
+    ),
+    Form::new("lease-drift 10000 ppm", "how much a lease allows clocks to differ", |rest, scenario| {
+        scenario.config.lease_drift = number(rest.trim_end_matches("ppm"))?;
+        Ok(())
+    }),
+    Form::new(
+        "lease-look 5 s",
+        "how often a leader looks whether its lease has ended; at every read if not said",
+        set!(lease_look, |rest| span(rest).map(Some)),
+    ),
+    Form::new(
+        "entries-per-message 1",
+        "the most entries in one message; no limit if not said",
+        set!(entries_per_message, |rest| number(rest).map(Some)),
+    ),
+    Form::new(
+        "snapshot-near 800 bytes",
+        "servers take a snapshot when their state on disk nears this size",
+        set!(max_raft_state, |rest| bytes(rest).map(Some)),
+    ),
+    Form::new(
+        "chunks-of 64 bytes",
+        "snapshots are sent in pieces",
+        set!(snapshot_chunk, |rest| bytes(rest).map(Some)),
+    ),
+    Form::new(
+        "host tester",
+        "there is no service: commands are handed to a server with `start`; also `service`",
+        set!(host, one_of("service, tester")),
+    ),
+    Form::new("task-timeout 10 s", "when a task is handed out again", set!(task_timeout, span)),
+    Form::new(
+        "backup-after 5 s",
+        "when a task gets a second worker near the end of a job",
+        set!(backup_after, |rest| span(rest).map(Some)),
+    ),
+    Form::new(
+        "coordinator replicated",
+        "the coordinator's state is in the servers' log; also `plain`",
+        set!(coordinator, one_of("plain, replicated")),
+    ),
+    Form::new(
+        "intermediate local",
+        "what map tasks write stays on their workers' disks; also `shared`",
+        set!(intermediate, one_of("shared, local")),
+    ),
+    Form::new("without current-term-commit", "rules that are off from the beginning", |rest, scenario| {
+        for name in rest.split_whitespace() {
+            // This only checks that the rule exists.
+            AnyRule::named(name)?;
+            scenario.config.without.push(name.into());
+        }
+        Ok(())
+    }),
+    Form::new(
+        "judge leader-in-time",
+        "this property of progress is checked too; also `followers-in-time`, `leader-stays` and `hand-over-in-time`",
+        |rest, scenario| {
+            for name in rest.split_whitespace() {
+                scenario.config.judged.push(progress::named(name)?.name().into());
+            }
+            Ok(())
+        },
+    ),
+    Form::new(
+        "breaks state-machine-safety",
+        "these properties will be broken, and without a rule off no others",
+        |rest, scenario| {
+            // If the nodes run a user's protocol, the line lists that protocol's claims, in quotes, and no built-in properties.
+            match scenario.config.loaded() {
+                Ok(Some(program)) => scenario.breaks_claims = claims(rest, &program)?,
+                _ => scenario.breaks = rest.split_whitespace().map(fact::property).collect::<Read<_>>()?,
+            }
+            Ok(())
+        },
+    ),
+];
+
+/// Parses a line of the head, stores its setting in `scenario`, and returns true. Returns false if the line does not belong to the head.
+/// `word` is the line's first word, `rest` the others.
+pub(super) fn apply_setting(word: &str, rest: &str, scenario: &mut Scenario) -> Read<bool> {
+    // `disk S1 takes …` is a deed, not a setting.
+    if word == "disk" && rest.contains(" takes ") {
+        return Ok(false);
+    }
+    if let Some(set) = parse_by_first_word(HEAD, word, |set| set(rest, scenario)) {
+        return set.map(|()| true);
+    }
+    // A line can also give the number of nodes of another kind, by the plural of that kind's name.
+    let kind = Kind::others().find(|kind| word.strip_suffix('s') == Some(kind.name()));
+    if let Some(kind) = kind {
+        scenario.config.others.insert(kind.name().into(), number(rest)?);
+    }
+    Ok(kind.is_some())
+}
+
+/// Returns the error for an unknown word in the head, with a list of the known words.
+pub(super) fn unknown(word: &str) -> String {
+    // `PROGRAM` has the other lines of the head: those that name a user's protocol.
+    let mut head: Vec<_> = HEAD.iter().map(Form::word).chain(PROGRAM.iter().map(Form::word)).collect();
+    head.dedup();
+    let (head, verbs) = (head.join(", "), statement::verbs());
+    format!(
+        "`{word}` is not known here. A cluster is described with {head}. After that something is done to it, with {verbs}"
+    )
+}
+
+/// Parses the address of a report. The page makes a link of it, so it must be a plain one: `https://`, the name of a site, and a path.
+fn address(text: &str) -> Read<String> {
+    let site =
+        text.strip_prefix("https://").and_then(|rest| rest.split(['/', '?', '#']).next()).unwrap_or_default();
+    let is_name = !site.is_empty()
+        && site.chars().all(|letter| letter.is_ascii_alphanumeric() || "-.:".contains(letter));
+    if !is_name || text.contains(|letter: char| letter.is_whitespace() || letter.is_control()) {
+        return Err(format!(
+            "`{text}` is not the address of a report: write https://, the site and the path, without spaces"
+        ));
+    }
+    Ok(text.into())
+}
+
+/// Parses a size: `800 bytes`.
+fn bytes<T: core::str::FromStr>(text: &str) -> Read<T> {
+    number(text.trim_end_matches("bytes"))
+}
+
+/// Returns the parser of an enum whose variants are written as in a saved run. `words` lists them for the error message.
+fn one_of<T: DeserializeOwned>(words: &str) -> impl Fn(&str) -> Read<T> {
+    move |text| json::understand(text.into()).map_err(|_| format!("`{text}` does not fit here: use {words}"))
+}

@@ -1,0 +1,329 @@
+//! The parser of scenarios. Every error names the line, the word that is wrong, and what would be right.
+//!
+//! The *head* is the lines at the beginning that describe the cluster. A `Beat` is a parsed line after the head. A *protocol* is a user's
+//! JavaScript that the nodes run: `Source` is its code with its origin, and `Program` is that code after
+//! loading. A *deed* is a line that acts on the cluster, and a *fact* is a condition such as `S1 leads`.
+
+mod syntax;
+mod program;
+mod head;
+mod fact;
+mod protocol;
+mod statement;
+mod goal;
+mod tokens;
+mod blanks;
+
+use super::quotes::split_last;
+use super::{Beat, Choice, Line, Question, Scenario, ScenarioError, Source, Who};
+use crate::base::time::Span;
+use crate::cluster::config::Config;
+use crate::describe::Topic;
+use crate::protocols::scripted::{Program, Protocol, Runtime};
+use alloc::collections::BTreeSet;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+pub(super) use fact::{FIXED, FORMS, properties};
+pub(super) use head::HEAD;
+pub use head::PANELS;
+pub(super) use program::PROGRAM;
+use program::StoryLine;
+pub(super) use protocol::PROTOCOL_FACTS;
+pub(super) use statement::{DEEDS, faults};
+use syntax::{Form, Reader, Wrong};
+use tokens::{number, span, split};
+
+/// The default time limit of `until`.
+const DEFAULT_TIME_LIMIT: Span = Span::secs(10);
+
+/// A parsed value, or an error message for the scenario's author.
+type Read<T> = Result<T, String>;
+
+/// The protocol that the nodes of a story run, if they run one. It has the names of messages, fields and claims.
+type Loaded<'a> = Option<&'a Program>;
+
+/// Returns the configuration of a scenario whose head sets nothing.
+pub(super) fn default_config() -> Config {
+    Config { workers: 0, clients: 1, ..Config::default() }
+}
+
+/// Finds the protocol of a scenario without running it; none if there is none. `given` is a protocol from outside, which replaces the one
+/// that the text names.
+pub(super) fn source(text: &str, given: Option<&Protocol>) -> Result<Option<Source>, ScenarioError> {
+    program::source(&program::lines(text)?, given)
+}
+
+/// Parses a whole scenario, and loads its protocol with `runtime`. `given` is a protocol from outside, which replaces the one that the text
+/// names.
+pub(super) fn scenario(
+    text: &str,
+    runtime: &Runtime,
+    given: Option<&Protocol>,
+) -> Result<Scenario, ScenarioError> {
+    let lines = program::lines(text)?;
+    let source = program::source(&lines, given)?;
+    // Loads the protocol. A mistake in its code is reported at the scenario's line from which that code came.
+    let load = |source: &Source| runtime.load(&source.protocol).map_err(|mistake| source.blame(&mistake));
+    let program = source.as_ref().map(load).transpose()?;
+    // The configuration of a cluster that runs only this protocol.
+    let of_protocol = |source: &Source| Config::of_protocol(source.protocol.clone(), runtime);
+    let config = source.as_ref().map_or_else(default_config, of_protocol);
+    let mut scenario = Scenario { config, source, ..Scenario::default() };
+    let mut part = Part::Story;
+    for StoryLine { number, text: line, .. } in lines {
+        let failed = |why| ScenarioError { line: number, why };
+        let line = &blanks::plain_line(line, program.is_some());
+        let (word, rest) = split(line);
+        // Lines of the head are allowed only before the first beat. `program::source` has read those about the protocol already.
+        if program::is_protocol_setting(word)
+            || head::apply_setting(word, rest, &mut scenario).map_err(failed)?
+        {
+            if scenario.lines.is_empty() {
+                continue;
+            }
+            return Err(failed(format!("`{line}` belongs to the beginning, before anything happens")));
+        }
+        part = parse_body_line(part, number, line, &mut scenario, program.as_ref()).map_err(failed)?;
+    }
+    let failed = |why: String| ScenarioError { line: 1, why };
+    if scenario.title.is_empty() {
+        return Err(failed("a scenario needs a title: begin with `title ...`".into()));
+    }
+    scenario.config.check().map_err(failed)?;
+    check_complete(&scenario, part)?;
+    Ok(scenario)
+}
+
+/// The parts of a scenario after its head, in order.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Part {
+    /// The lines that are played to the student.
+    Story,
+    /// The lines from `goal` to `solution`, which describe the student's task.
+    Goal,
+    /// The lines after `solution`, which reach the goal.
+    Solution,
+}
+
+/// Parses a line after the head into the scenario, and returns the part to which the next line belongs. `number` is the line's number, and
+/// `part` is the part that it is in.
+fn parse_body_line(
+    part: Part,
+    number: u32,
+    line: &str,
+    scenario: &mut Scenario,
+    program: Loaded<'_>,
+) -> Read<Part> {
+    let (word, rest) = split(line);
+    // `take` gives the conclusion that the student should remember. It may stand in any part.
+    if word == "take" {
+        scenario.take = Some(rest.into());
+        return Ok(part);
+    }
+    let lines = match (part, &mut scenario.goal) {
+        (Part::Story, _) if word == "goal" => {
+            scenario.goal = Some(goal::begin(number, rest));
+            return Ok(Part::Goal);
+        }
+        (Part::Goal, Some(_)) if word == "solution" => return Ok(Part::Solution),
+        (Part::Goal, Some(goal)) => return goal::line(goal, word, rest, program).map(|()| part),
+        (Part::Solution, Some(goal)) => &mut goal.solution,
+        _ => &mut scenario.lines,
+    };
+    if word == "answer" {
+        attach_answer(lines, rest, program)?;
+        return Ok(part);
+    }
+    if word == "because" {
+        attach_reason(lines, rest)?;
+        return Ok(part);
+    }
+    let beat = try_beat(line, program).unwrap_or_else(|| {
+        let at_the_beginning = part == Part::Story && lines.is_empty();
+        Err(if at_the_beginning { head::unknown(word) } else { unknown(word) })
+    })?;
+    if part == Part::Solution && matches!(beat, Beat::Question(_) | Beat::Answered) {
+        return Err("questions come before the goal".into());
+    }
+    lines.push(Line { number, beat });
+    Ok(part)
+}
+
+/// Parses what follows `answer`, and adds it as a choice to the last line. Fails if that is no question.
+fn attach_answer(lines: &mut [Line], rest: &str, program: Loaded<'_>) -> Read<()> {
+    let Some(Line { beat: Beat::Question(question), .. }) = lines.last_mut() else {
+        return Err("an answer follows its question: begin with `question ...`".into());
+    };
+    // Any blank may follow the colon.
+    let separators = rest.matches(char::is_whitespace).collect::<BTreeSet<_>>();
+    let splits =
+        separators.into_iter().filter_map(|blank| split_at_last(rest, &format!(":{blank}"), program));
+    let (text, fact) = splits
+        .max_by_key(|(text, _)| text.len())
+        .ok_or("an answer is `answer its words: the fact that makes it right`")?;
+    let fact = fact::fact(&blanks::plain_facts(fact, program.is_some()), program)?;
+    question.choices.push(Choice { text: text.trim().into(), fact, why: None });
+    Ok(())
+}
+
+/// Attaches the text of a `because` line to the last answer. Fails if the last line is no answer, or that answer has a reason already.
+fn attach_reason(lines: &mut [Line], why: &str) -> Read<()> {
+    let answer = match lines.last_mut() {
+        Some(Line { beat: Beat::Question(question), .. }) => question.choices.last_mut(),
+        _ => None,
+    };
+    match answer {
+        Some(Choice { why: Some(_), .. }) => {
+            Err("this answer has its reason already: write all of it on one line".into())
+        }
+        Some(answer) => {
+            answer.why = Some(why.into());
+            Ok(())
+        }
+        None => Err("a reason follows its answer: write `answer ...` before it".into()),
+    }
+}
+
+/// Checks that each question is answered, and that the goal has all its parts. `part` is the part in which the text ended.
+fn check_complete(scenario: &Scenario, part: Part) -> Result<(), ScenarioError> {
+    let mut open_question_line = None;
+    for Line { number, beat } in &scenario.lines {
+        let failed = |why: &str| ScenarioError { line: *number, why: why.into() };
+        match (beat, open_question_line) {
+            (Beat::Question(question), None) if question.choices.len() < 2 => {
+                return Err(failed("a question needs two answers or more: `answer its words: a fact`"));
+            }
+            (Beat::Question(_), None) => open_question_line = Some(*number),
+            (Beat::Question(_), Some(_)) => {
+                return Err(failed("the question before is still open: end it with `answered`"));
+            }
+            (Beat::Answered, None) => return Err(failed("no question is open here")),
+            (Beat::Answered, Some(_)) => open_question_line = None,
+            _ => {}
+        }
+    }
+    if let Some(line) = open_question_line {
+        return Err(ScenarioError {
+            line,
+            why: "this question is never answered: write `answered` where the run has decided it".into(),
+        });
+    }
+    if let Some(goal) = &scenario.goal
+        && let Some(why) = goal::missing_part(goal, part == Part::Solution)
+    {
+        return Err(ScenarioError { line: goal.line, why: why.into() });
+    }
+    Ok(())
+}
+
+/// The forms of lines that neither belong to the head nor do anything to the cluster.
+pub(super) const BEATS: &[Form<Reader<Beat>>] = &[
+    Form::new(
+        "> Some server stands for election first.",
+        "the reader is told this; lines in a row are a paragraph",
+        |rest, _| Ok(Beat::Say(rest.into())),
+    ),
+    Form::new("until a leader", "time passes until a fact is true; an error after 10 s", until),
+    Form::new("until S1 leads within 5 s", "an error after this time", until),
+    Form::new("wait 500 ms", "time passes", wait),
+    Form::new(
+        "wait up to 500 ms",
+        "the same, but what is due at the very end of this time happens after the next deed",
+        wait,
+    ),
+    Form::new("wait 3 steps", "so many steps happen", wait),
+    Form::new("expect S1 leads", "an error if the fact is not true now", |rest, program| {
+        Ok(Beat::Expect(fact::fact(rest, program)?))
+    }),
+    Form::new(
+        "name OLD the leader",
+        "`OLD` stands for this node from now on; also `a follower` and `a busy worker`. In told texts the reader sees `S1` in its place, if the name is in capitals and has more than one",
+        |rest, _| {
+            let (name, who) = split(rest);
+            Ok(Beat::Name(name.into(), node_to_name(who)?))
+        },
+    ),
+    Form::new(
+        "tell election fault notes",
+        "which steps are told from now on; `notes` are what is refused or ignored",
+        |rest, _| {
+            let (notes, topics): (Vec<&str>, Vec<&str>) =
+                rest.split_whitespace().partition(|&topic| topic == "notes");
+            let topics = topics.into_iter().map(topic).collect::<Read<_>>()?;
+            Ok(Beat::Tell { topics, notes: !notes.is_empty() })
+        },
+    ),
+    Form::new("text fox: The quick brown fox", "a text becomes an input of the next job", |rest, _| {
+        let (name, text) = rest.split_once(':').ok_or(Wrong::Form)?;
+        Ok(Beat::Text { name: name.trim().into(), text: text.trim().into() })
+    }),
+];
+
+/// Parses one line of a story or a solution.
+pub(super) fn beat(line: &str, program: Loaded<'_>) -> Read<Beat> {
+    let line = &blanks::plain_line(line, program.is_some());
+    try_beat(line, program).unwrap_or_else(|| Err(unknown(split(line).0)))
+}
+
+/// Like [`beat`], but returns none if the first word is unknown.
+fn try_beat(line: &str, program: Loaded<'_>) -> Option<Read<Beat>> {
+    let (word, rest) = split(line);
+    match word {
+        "question" => Some(Ok(Beat::Question(Question { text: rest.into(), choices: Vec::new() }))),
+        "answered" => Some(Ok(Beat::Answered)),
+        _ => syntax::parse_by_first_word(BEATS, word, |read| read(rest, program))
+            .or_else(|| statement::deed(word, rest, program).map(|deed| deed.map(Beat::Do))),
+    }
+}
+
+/// Returns the error for an unknown word after the head, with a list of the known words.
+fn unknown(word: &str) -> String {
+    let verbs = statement::verbs();
+    format!(
+        "`{word}` is not something that can be done: use {verbs}, wait, until, expect, name, text, tell or >"
+    )
+}
+
+/// Parses what follows `wait`: `500 ms`, `up to 500 ms` or `3 steps`.
+fn wait(rest: &str, _: Loaded<'_>) -> Result<Beat, Wrong> {
+    Ok(match (rest.strip_suffix(" steps"), rest.strip_prefix("up to ")) {
+        (Some(count), _) => Beat::Steps(number(count)?),
+        (None, Some(time)) => Beat::WaitUpTo(span(time)?),
+        (None, None) => Beat::Wait(span(rest)?),
+    })
+}
+
+/// Parses what follows `until`: a fact, optionally with `within 5 s`.
+fn until(rest: &str, program: Loaded<'_>) -> Result<Beat, Wrong> {
+    let (fact, time_limit) = match split_at_last(rest, " within ", program) {
+        Some((fact, time_limit)) => (fact, span(time_limit)?),
+        None => (rest, DEFAULT_TIME_LIMIT),
+    };
+    Ok(Beat::Until(fact::fact(fact, program)?, time_limit))
+}
+
+/// Splits a text at its last `separator`; none if it has none. With a protocol, a separator inside quotes or brackets does not count.
+fn split_at_last<'a>(text: &'a str, separator: &str, program: Loaded<'_>) -> Option<(&'a str, &'a str)> {
+    if program.is_some() { split_last(text, separator) } else { text.rsplit_once(separator) }
+}
+
+/// Parses the node of a `name` line, such as `the leader`.
+fn node_to_name(text: &str) -> Read<Who> {
+    match text {
+        "the leader" => Ok(Who::Leader),
+        "a follower" => Ok(Who::Follower),
+        "a busy worker" => Ok(Who::BusyWorker),
+        _ => {
+            Err(format!("a name is given to `the leader`, `a follower` or `a busy worker`, not to `{text}`"))
+        }
+    }
+}
+
+/// Parses the name of a topic.
+fn topic(text: &str) -> Read<Topic> {
+    Topic::ALL.into_iter().find(|topic| topic.name() == text).ok_or_else(|| {
+        let known = Topic::ALL.map(Topic::name).join(", ");
+        format!("`{text}` is not a topic: use {known}, or notes for what is refused and ignored")
+    })
+}

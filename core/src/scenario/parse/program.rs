@@ -1,0 +1,251 @@
+//! Parses the lines of the head that say which protocol the nodes run. They are read before all others, because the other lines use the
+//! protocol's own names. Nothing here runs the program.
+//!
+//! A *story* is a scenario, and its *head* is the lines at the beginning that describe the cluster. The *program* is the protocol's
+//! JavaScript. The *shelf* is the list of built-in protocols.
+
+use super::syntax::{Form, Wrong, parse_by_first_word};
+use super::tokens::{number, split, switch};
+use crate::cluster::examples::{self, SHELF, Shelved};
+use crate::protocols::scripted::Protocol;
+use crate::scenario::source::places;
+use crate::scenario::{ScenarioError, Source};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// A line of a story that is neither empty nor a comment.
+pub(in crate::scenario) struct StoryLine<'a> {
+    /// Its number, from 1.
+    pub(super) number: u32,
+    /// Its text, trimmed.
+    pub(super) text: &'a str,
+    /// After `program`, the text up to the closing mark, without the line break before that mark.
+    block: &'a str,
+}
+
+/// What the head has said about the protocol so far.
+#[derive(Default)]
+pub(in crate::scenario) struct Head {
+    /// The program, with the number of the line that names it.
+    program: Option<(u32, ProgramOrigin)>,
+    nodes: Option<u16>,
+    /// Each change: the number of its line, the old text and the new one.
+    changes: Vec<(u32, String, String)>,
+    has_planned_requests: bool,
+}
+
+/// The ways in which a head names its program.
+enum ProgramOrigin {
+    /// `protocol paxos`: a built-in protocol.
+    Shelf(&'static Shelved),
+    /// `program ---`: code in the story itself.
+    Block(String),
+    /// `protocol given`: the caller supplies it.
+    Given,
+}
+
+/// Parses what follows the first word of a line, and stores the result in the head.
+type Setting = fn(&str, &StoryLine<'_>, &mut Head) -> Result<(), Wrong>;
+
+/// The forms of the lines that describe a protocol.
+pub(in crate::scenario) const PROGRAM: &[Form<Setting>] = &[
+    Form::new("protocol paxos", "the nodes run this protocol from the shelf", protocol),
+    Form::new(
+        "protocol given",
+        "the program comes from outside: from the element that shows the story, or from `--protocol FILE`",
+        protocol,
+    ),
+    Form::new(
+        "program ---",
+        "the program follows, up to a line that has only the same mark; any word can be the mark",
+        |_, line, head| head.set_program(line, ProgramOrigin::Block(line.block.into())),
+    ),
+    Form::new(
+        "nodes 5",
+        "how many nodes run it; as many as the shelf says, or 3, if not said",
+        |rest, _, head| {
+            head.nodes = Some(number(rest)?);
+            Ok(())
+        },
+    ),
+    Form::new(
+        r#"change "acceptor = disk" to "acceptor = memory""#,
+        "the first text must stand once in the program, and is replaced; write each as in JSON, or as it is between single quotes",
+        |rest, line, head| {
+            let (from, rest) = quoted(rest).ok_or(Wrong::Form)?;
+            let (word, rest) = split(rest);
+            match quoted(rest) {
+                Some((to, "")) if word == "to" && !from.is_empty() => {
+                    head.changes.push((line.number, from, to))
+                }
+                _ => return Err(Wrong::Form),
+            }
+            Ok(())
+        },
+    ),
+    Form::new(
+        "planned-requests on",
+        "the client also makes the requests that the program plans with `client(…)`; off if not said",
+        |rest, _, head| {
+            head.has_planned_requests = switch(rest)?;
+            Ok(())
+        },
+    ),
+];
+
+/// Splits a story into its lines, without empty lines and comments. The code of a program becomes the `block` of the line `program`. Fails
+/// if that code lacks its opening or closing mark.
+pub(super) fn lines(text: &str) -> Result<Vec<StoryLine<'_>>, ScenarioError> {
+    let mut end = 0;
+    let mut numbered_lines = (1..).zip(text.split_inclusive('\n')).map(|(number, line)| {
+        end += line.len();
+        // U+FEFF is the byte order mark, and U+001A is the end-of-file mark of DOS.
+        (number, line.trim_matches(['\u{feff}', '\u{1a}']).trim(), end - line.len()..end)
+    });
+    let mut lines = Vec::new();
+    while let Some((number, line, byte_range)) = numbered_lines.next() {
+        let failed = |why| ScenarioError { line: number, why };
+        let block = match split(line) {
+            ("program", "") => {
+                return Err(failed(
+                    "a program stands between two marks: write `program ---`, the program, and `---`".into(),
+                ));
+            }
+            ("program", mark) => {
+                let closing = numbered_lines.find(|(_, line, _)| *line == mark);
+                let (.., closing) = closing.ok_or_else(|| {
+                    failed(format!("this program has no end: write `{mark}` on a line after it"))
+                })?;
+                text[byte_range.end..closing.start].strip_suffix('\n').unwrap_or_default()
+            }
+            _ => "",
+        };
+        if !line.is_empty() && !line.starts_with('#') {
+            lines.push(StoryLine { number, text: line, block });
+        }
+    }
+    Ok(lines)
+}
+
+/// Returns true if a line that begins with this word describes the protocol.
+pub(super) fn is_protocol_setting(word: &str) -> bool {
+    PROGRAM.iter().any(|form| form.word() == word)
+}
+
+/// Returns the protocol that a story names, with its `change` lines applied; none if there is no protocol. `given` is a protocol from
+/// outside. It replaces a program that the story has or takes from the shelf, and the `change` lines are then ignored.
+pub(super) fn source(
+    lines: &[StoryLine<'_>],
+    given: Option<&Protocol>,
+) -> Result<Option<Source>, ScenarioError> {
+    let (mut head, mut first_protocol_line) = (Head::default(), None);
+    for line in lines {
+        let (word, rest) = split(line.text);
+        if let Some(result) = parse_by_first_word(PROGRAM, word, |set| set(rest, line, &mut head)) {
+            result.map_err(|why| ScenarioError { line: line.number, why })?;
+            first_protocol_line.get_or_insert(line.number);
+        }
+    }
+    let line = head.program.as_ref().map(|(line, _)| *line).or(first_protocol_line).unwrap_or(1);
+    let failed = |why: &str| Err(ScenarioError { line, why: why.into() });
+    let named = head.program.as_ref().map(|(_, named)| named);
+    let (code, nodes) = match (named, given) {
+        (_, Some(given)) => (&*given.script.code, given.nodes),
+        (Some(ProgramOrigin::Shelf(shelved)), None) => (shelved.code, shelved.nodes),
+        (Some(ProgramOrigin::Block(code)), None) => (code.as_str(), Source::USUAL_NODES),
+        (Some(ProgramOrigin::Given), None) => {
+            return failed("this story needs a program from outside, and none was given");
+        }
+        (None, None) if first_protocol_line.is_some() => {
+            return failed("this line needs a protocol: add `protocol paxos`, or a `program`");
+        }
+        (None, None) => return Ok(None),
+    };
+    let is_block = matches!((named, given), (Some(ProgramOrigin::Block(_)), None));
+    let is_replaced =
+        given.is_some() && matches!(named, Some(ProgramOrigin::Shelf(_) | ProgramOrigin::Block(_)));
+    let shelved = if let Some(ProgramOrigin::Shelf(shelved)) = named { Some(*shelved) } else { None };
+    let mut source = Source {
+        protocol: Protocol {
+            // A quiet client leaves out the requests that the program plans with `client(…)`.
+            quiet: !head.has_planned_requests,
+            ..Protocol::new(code, head.nodes.unwrap_or(nodes))
+        },
+        shelved,
+        line,
+        // The story's line for each line of the code, for error messages.
+        origins: (1..)
+            .zip(code.split('\n'))
+            .map(|(code_line, _)| if is_block { line + code_line } else { line })
+            .collect(),
+    };
+    for (line, from, to) in head.changes.iter().filter(|_| !is_replaced) {
+        apply_change(&mut source, *line, from, to)?;
+    }
+    Ok(Some(source))
+}
+
+impl Head {
+    /// Stores the program that a line names. Fails if an earlier line has named one.
+    fn set_program(&mut self, line: &StoryLine<'_>, named: ProgramOrigin) -> Result<(), Wrong> {
+        match self.program.replace((line.number, named)) {
+            Some((earlier, _)) => {
+                Err(format!("all nodes run the same program, and line {earlier} has named it already").into())
+            }
+            None => Ok(()),
+        }
+    }
+}
+
+/// Parses the name after `protocol`, which is `given` or one from the shelf, and stores it in the head.
+fn protocol(name: &str, line: &StoryLine<'_>, head: &mut Head) -> Result<(), Wrong> {
+    let named =
+        examples::named(name).map(ProgramOrigin::Shelf).or((name == "given").then_some(ProgramOrigin::Given));
+    // The names on the shelf, for the error message.
+    let known = || SHELF.iter().map(|shelved| shelved.name).collect::<Vec<_>>().join(", ");
+    head.set_program(
+        line,
+        named.ok_or_else(|| {
+            format!("`{name}` is not on the shelf: use {}, or `given` for a program from outside", known())
+        })?,
+    )
+}
+
+/// Parses a text in single quotes or a JSON string at the beginning of `text`, and returns it with what follows it; none if there is
+/// neither.
+fn quoted(text: &str) -> Option<(String, &str)> {
+    let text = text.trim_start();
+    if let Some(rest) = text.strip_prefix('\'') {
+        return rest.split_once('\'').map(|(inside, rest)| (inside.into(), rest.trim()));
+    }
+    let mut texts = serde_json::Deserializer::from_str(text).into_iter::<String>();
+    let inside = texts.next()?.ok()?;
+    Some((inside, text[texts.byte_offset()..].trim()))
+}
+
+/// Replaces `from` by `to` in the program. Fails unless `from` occurs exactly once.
+/// A mistake in the changed lines is then reported at `line`, the line of the change in the story.
+fn apply_change(source: &mut Source, line: u32, from: &str, to: &str) -> Result<(), ScenarioError> {
+    let code = source.protocol.script.code.clone();
+    let failed = |why| Err(ScenarioError { line, why });
+    let offset = match places(&code, from).collect::<Vec<_>>()[..] {
+        [offset] => offset,
+        [] => return failed(format!("`{from}` does not stand in the program")),
+        ref all => {
+            return failed(format!(
+                "`{from}` stands {} times in the program: quote more of its line",
+                all.len()
+            ));
+        }
+    };
+    let line_breaks = |text: &str| text.matches('\n').count();
+    let first_changed_line = line_breaks(&code[..offset]);
+    // `origins` has the story's line for each line of the code. The lines of the new text all come from `line`.
+    source.origins.splice(
+        first_changed_line..=first_changed_line + line_breaks(from),
+        core::iter::repeat_n(line, line_breaks(to) + 1),
+    );
+    source.protocol.script.code = code.replacen(from, to, 1).into();
+    Ok(())
+}

@@ -1,0 +1,180 @@
+//! Parses the facts of a story whose nodes run a protocol. They use the protocol's own names for fields and claims.
+//!
+//! `program` is the user's loaded protocol, and a *claim* is a property that it states in words. The `about_` functions return none for a
+//! text of another form, and an error for a mistake within their own form.
+
+use super::Read;
+use super::fact::{FactForm, flight, form, node_with_suffix, shown, unknown};
+use super::tokens::{nodes, number};
+use crate::check::claims::NO_NODE_FAILS;
+use crate::protocols::scripted::Program;
+use crate::scenario::quotes::split_outside;
+use crate::scenario::{Expected, Fact, ProtocolFact};
+use alloc::boxed::Box;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// Parses a fact about this program; none for a text of another form.
+type Reader = fn(&str, &Program) -> Option<Read<Fact>>;
+
+/// The facts about a protocol. The first form that fits a text reads it.
+pub(in crate::scenario) const PROTOCOL_FACTS: &[FactForm<Reader>] = &[
+    form(r#""only one value is chosen" is broken"#, "this claim has failed, now or before", about_claim),
+    form(r#""only one value is chosen" holds"#, "it has not failed so far", about_claim),
+    form(
+        r#""everyone who proposed is told what was chosen""#,
+        "the claim is true at this moment, also one that only has to be true eventually",
+        about_claim,
+    ),
+    form(
+        "all properties hold",
+        "no claim has failed so far, and no node has crashed by a mistake in the program",
+        |text, _| (text == "all properties hold").then_some(Ok(Fact::AllHold)),
+    ),
+    form(
+        "a promise from N2 to N1 is on its way",
+        "a message by the protocol's own name, or a `request` or an `answer`; also `is held`",
+        |text, program| flight(text, Some(program)),
+    ),
+    form(r#"client has the answer "red""#, "to its latest request", about_request),
+    form("client waits", "some request has no answer yet", about_request),
+    form(r#"r2 has the answer "red""#, "the same for the second request; also `r2 waits`", about_request),
+    form("r2 is answered", "with any value", about_request),
+    form(
+        "N1 acceptor.promised is 4",
+        "a field has this value, written as in JavaScript; a node that is down is seen as it would start again",
+        about_field,
+    ),
+    form(
+        r#"N1 N2 chosen is "red""#,
+        "at each of these nodes; a field needs no more of its name if no other field has that name",
+        about_field,
+    ),
+    form(
+        "N1 proposer.accepts.length is at least 2",
+        "a part of a field, also `promises.N2` or `accepts[0]`; also `is at most`, with a whole number",
+        about_field,
+    ),
+    form("N1 crashed", "now or before", |text, _| node_with_suffix(text, " crashed", Fact::Crashed)),
+    form("N1 is promised 0", "the whole label that `show` gives the node", |text, _| shown(text)),
+];
+
+/// Parses one fact, without `not` and `and`.
+pub(super) fn fact(text: &str, program: &Program) -> Read<Fact> {
+    PROTOCOL_FACTS.iter().find_map(|form| (form.read)(text, program)).unwrap_or_else(|| {
+        Err(unknown(text, "a fact about a protocol", PROTOCOL_FACTS.iter().map(|form| form.example)))
+    })
+}
+
+/// Parses claims, each in double quotes.
+pub(super) fn claims(mut text: &str, program: &Program) -> Read<Vec<&'static str>> {
+    let mut claims = Vec::new();
+    while !text.is_empty() {
+        let (claim, rest) = claim(text, program)?;
+        claims.push(claim);
+        text = rest;
+    }
+    Ok(claims)
+}
+
+/// Parses the claim in double quotes with which a text begins, and returns it with what follows it.
+fn claim<'a>(text: &'a str, program: &Program) -> Read<(&'static str, &'a str)> {
+    // The program's claims, and the built-in claim that no node fails.
+    let all = || program.claims().iter().copied().chain([NO_NODE_FAILS]);
+    let quoted = text.strip_prefix('"').and_then(|rest| rest.split_once('"'));
+    let found = quoted.and_then(|(words, rest)| Some((all().find(|claim| *claim == words)?, rest.trim())));
+    found.ok_or_else(|| {
+        let known: Vec<_> = all().map(|claim| format!("\"{claim}\"")).collect();
+        format!(
+            "`{}` is no claim of this protocol: write one of {}",
+            quoted.map_or(text, |(words, _)| words),
+            known.join(", ")
+        )
+    })
+}
+
+/// Parses a claim, alone or before `is broken` or `holds`.
+fn about_claim(text: &str, program: &Program) -> Option<Read<Fact>> {
+    text.starts_with('"').then(|| match claim(text, program)? {
+        (claim, "") => Ok(Fact::Protocol(ProtocolFact::True(claim))),
+        (claim, "is broken") => Ok(Fact::Protocol(ProtocolFact::Broken(claim))),
+        (claim, "holds") => Ok(Fact::Not(Box::new(Fact::Protocol(ProtocolFact::Broken(claim))))),
+        (_, rest) => Err(format!("`{rest}` cannot follow a claim: write `is broken`, `holds`, or nothing for a claim that is true now")),
+    })
+}
+
+/// Parses a fact about the client or one of its requests.
+fn about_request(text: &str, program: &Program) -> Option<Read<Fact>> {
+    let (who, predicate) = text.split_once(' ')?;
+    // `r2` is the client's second request. `client` has no number: it means the latest request, or any request for `waits`.
+    let request = if who == "client" { None } else { Some(who.strip_prefix('r')?.parse().ok()?) };
+    let fact = match predicate {
+        "waits" => Ok(ProtocolFact::Waits(request)),
+        "is answered" => Ok(ProtocolFact::Answered { request, with: None }),
+        _ => value(predicate.strip_prefix("has the answer ")?, program)
+            .map(|with| ProtocolFact::Answered { request, with: Some(with) }),
+    };
+    Some(fact.map(Fact::Protocol))
+}
+
+/// Parses nodes, a field and its value: `N1 N2 acceptor.promised is at least 4`.
+fn about_field(text: &str, program: &Program) -> Option<Read<Fact>> {
+    let subject = *split_outside(text, " is ").first()?;
+    let predicate = text[subject.len()..].strip_prefix(" is ")?;
+    let (names, field_text) = subject.rsplit_once(' ')?;
+    // This is a closure so that `?` gives an error here, and not none.
+    let build_fact = || {
+        let (field, path) = field(field_text, program)?;
+        let is = match (predicate.strip_prefix("at least "), predicate.strip_prefix("at most ")) {
+            (Some(least), _) => Expected::AtLeast(number(least)?),
+            (_, Some(most)) => Expected::AtMost(number(most)?),
+            _ => Expected::Exactly(value(predicate, program)?),
+        };
+        let fact_for_node = |node| {
+            Fact::Protocol(ProtocolFact::Field {
+                node,
+                field: field.clone(),
+                path: path.clone(),
+                is: is.clone(),
+            })
+        };
+        Ok(Fact::All(nodes(names)?.into_iter().map(fact_for_node).collect()))
+    };
+    Some(build_fact())
+}
+
+/// Parses `proposer.promises.N2` or `promises.N2` into the full name of a field and the path in that field.
+fn field(text: &str, program: &Program) -> Read<(String, Vec<String>)> {
+    // A field's full name is its object and its key, as in `acceptor.promised`. The path may also use brackets: `accepts[0]`.
+    let keys: Vec<&str> = text.split(['.', '[', ']', '"']).filter(|key| !key.is_empty()).collect();
+    // The full names of the program's fields.
+    let all = || program.outline().fields.iter().map(|field| field.name.as_str());
+    // Finds the fields whose names, without their first `skipped` parts, begin the text. Each comes with the
+    // keys that are left. Full names are tried first (0), then names without their object (1).
+    let matching = |skipped: usize| -> Vec<(&str, &[&str])> {
+        let names = all().map(|name| (name, name.split('.').skip(skipped).collect::<Vec<_>>()));
+        names.filter_map(|(name, parts)| Some((name, keys.strip_prefix(&parts[..])?))).collect()
+    };
+    let found = Some(matching(0)).filter(|found| !found.is_empty()).unwrap_or_else(|| matching(1));
+    match found[..] {
+        [(name, path)] => Ok((name.into(), path.iter().map(|&key| key.into()).collect())),
+        [] if all().next().is_none() => {
+            Err(format!("`{text}` is no field: this protocol has neither disk(…) nor memory(…)"))
+        }
+        [] => Err(format!(
+            "`{text}` is no field of this protocol: it has {}",
+            all().collect::<Vec<_>>().join(", ")
+        )),
+        _ => {
+            let names: Vec<&str> = found.iter().map(|(name, _)| *name).collect();
+            Err(format!("`{text}` can be several fields: write {}", names.join(" or ")))
+        }
+    }
+}
+
+/// Parses a JavaScript value, and returns it as the interpreter writes it.
+fn value(text: &str, program: &Program) -> Read<String> {
+    // The empty path selects the whole value, and not a part of it.
+    program.read(text, &[]).map(|value| String::from(&**value.text())).map_err(|mistake| mistake.message)
+}

@@ -1,0 +1,122 @@
+//! Parses the smallest parts of a line: names, numbers, lengths of time and selections of messages.
+//!
+//! `Read` is a result whose error is a message for the author. `program` is the user's protocol that the nodes run, if any; it has its own
+//! kinds of message.
+
+use super::{Loaded, Read};
+use crate::base::time::Span;
+use crate::scenario::flights::{Flights, Which, kinds_of};
+use crate::scenario::{Ends, Word};
+use alloc::format;
+use alloc::string::ToString;
+use alloc::vec::Vec;
+
+/// Parses the name of exactly one node.
+pub(super) fn word(text: &str) -> Read<Word> {
+    match text.trim() {
+        "" => Err("a node is missing here: name one, such as S1".into()),
+        text if text.contains(char::is_whitespace) => Err(format!("`{text}` is more than one node")),
+        text => Ok(Word(text.to_string())),
+    }
+}
+
+/// Parses the names of one or more nodes.
+pub(super) fn nodes(text: &str) -> Read<Vec<Word>> {
+    if text.trim().is_empty() {
+        // This always fails, with the message of `word` for a missing node.
+        return word(text).map(|word| alloc::vec![word]);
+    }
+    text.split_whitespace().map(word).collect()
+}
+
+/// Parses links: `S1 -> S2 S3`, or `S1 <-> others` for both directions.
+pub(super) fn ends(text: &str) -> Read<Ends> {
+    let (from, to, both) = match (text.split_once("<->"), text.split_once("->")) {
+        (Some((from, to)), _) => (from, to, true),
+        (None, Some((from, to))) => (from, to, false),
+        (None, None) => {
+            return Err("a link is given as `S1 -> S2`, one direction, or as `S1 <-> S2`, both".into());
+        }
+    };
+    Ok(Ends { from: nodes(from)?, to: nodes(to)?, both })
+}
+
+/// Parses a selection of messages: `the vote from S3 to S1`, `every heartbeat from S1`.
+pub(super) fn flights(text: &str, program: Loaded<'_>) -> Read<Flights> {
+    let (which, rest) = [("every ", Which::Every), ("the last ", Which::Last), ("the ", Which::First)]
+        .into_iter()
+        .find_map(|(prefix, which)| Some((which, text.trim().strip_prefix(prefix)?)))
+        .ok_or_else(|| {
+            format!(
+                "`{text}` is no message: say which, such as `the vote from S3 to S1`, `the last` or `every`"
+            )
+        })?;
+    addressed(rest, which, program)
+}
+
+/// Parses a kind of message with an optional sender and receiver: `vote from S3 to S1`. `which` says which of the matching messages are
+/// selected: the first, the last or all.
+pub(super) fn addressed(text: &str, which: Which, program: Loaded<'_>) -> Read<Flights> {
+    let (rest, to) = match text.rsplit_once(" to ") {
+        Some((rest, to)) => (rest, Some(word(to)?)),
+        None => (text, None),
+    };
+    let (kind, from) = match rest.rsplit_once(" from ") {
+        Some((kind, from)) => (kind, Some(word(from)?)),
+        None => (rest, None),
+    };
+    let kinds = kinds_of(program);
+    let known = kinds.iter().copied().find(|known| *known == kind.trim());
+    let kind = known.ok_or_else(|| format!("`{kind}` is no kind of message: use {}", kinds.join(", ")))?;
+    Ok(Flights { which, kind, from, to })
+}
+
+/// Parses a number. Fails if the text is no number or does not fit the type `T`.
+pub(super) fn number<T: core::str::FromStr>(text: &str) -> Read<T> {
+    text.trim().parse().map_err(|_| format!("`{}` is not a number that fits here", text.trim()))
+}
+
+/// Parses `on` or `off`.
+pub(super) fn switch(text: &str) -> Read<bool> {
+    match text {
+        "on" => Ok(true),
+        "off" => Ok(false),
+        _ => Err(format!("`{text}` is no state of a switch: use on or off")),
+    }
+}
+
+/// Parses a range of time: `5 ms to 9 ms`, or `5 ms` for both ends.
+pub(super) fn range(text: &str) -> Read<(Span, Span)> {
+    match text.split_once(" to ") {
+        Some((from, to)) => Ok((span(from)?, span(to)?)),
+        None => span(text).map(|span| (span, span)),
+    }
+}
+
+/// Parses a length of time of at most an hour: `50 us`, `300 ms`, `2.5 s`.
+pub(super) fn span(text: &str) -> Read<Span> {
+    let wrong = || format!("`{text}` is not a length of time: write 300 ms, 2 s or 50 us");
+    let (count, unit) = text.trim().split_once(' ').ok_or_else(wrong)?;
+    // The number of decimal places between this unit and microseconds.
+    let decimals = match unit {
+        "us" => 0,
+        "ms" => 3,
+        "s" => 6,
+        _ => return Err(wrong()),
+    };
+    let (whole, fraction) = count.split_once('.').unwrap_or((count, ""));
+    if fraction.len() > decimals {
+        return Err(wrong());
+    }
+    match format!("{whole}{fraction:0<decimals$}").parse() {
+        Ok(micros) if micros <= 3_600_000_000 => Ok(Span(micros)),
+        Ok(_) => Err(format!("`{text}` is longer than an hour")),
+        Err(_) => Err(wrong()),
+    }
+}
+
+/// Splits a line into its first word and the rest.
+pub(super) fn split(line: &str) -> (&str, &str) {
+    let (word, rest) = line.split_once(char::is_whitespace).unwrap_or((line, ""));
+    (word, rest.trim())
+}

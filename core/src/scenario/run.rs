@@ -1,0 +1,584 @@
+//! Runs a scenario line by line, on a timeline like that of any other run.
+//!
+//! A `Beat` is a parsed line. A `Deed` is a line that acts on the cluster; it becomes `Act`s when the names of its nodes are resolved. The
+//! `Stage` holds the timeline and those names. A *note* is a node's reason for refusing or ignoring an input.
+//!
+//! A *fact* is a condition such as `S1 leads`. A *goal* is a task for the user at the end of a scenario. A
+//! *claim* is a property that a user's protocol declares. A *flight* is a message on its way.
+
+use super::fact;
+use super::flights::{Flights, in_flight};
+use super::goal::Goal;
+use super::goal_checker::{Judge, Judged, Standing};
+use super::question::{Answered, OpenQuestion, Question};
+use super::stage::{self, Stage};
+use super::{Beat, Change, Deed, Ends, Fact, Line, NodeDeed, Scenario, ScenarioError, Who, Word};
+use crate::base::time::{Span, Time};
+use crate::cluster::act::Act;
+use crate::cluster::member::Note;
+use crate::cluster::member::phrases::upper;
+use crate::cluster::roster::{leader, members_of};
+use crate::cluster::rules::{AllRules, AnyRule};
+use crate::cluster::watch::Watch;
+use crate::describe::{Topic, tell};
+use crate::node::NodeId;
+use crate::protocols::mapreduce::{Input, Job, Spec};
+use crate::sim::timeline::{LATEST, Moment, Target, Timeline};
+use crate::sim::{Fault, FlightAction};
+use alloc::collections::{BTreeMap, VecDeque};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+use core::fmt;
+
+/// The result of a scenario that ran to its end.
+pub struct Telling {
+    /// The transcript: the narration, and the sentences about the steps.
+    pub text: String,
+    /// Each paragraph of the narration, with its moment.
+    pub said: Vec<(Moment, String)>,
+    /// Each question, with the answer that the run gave.
+    pub questions: Vec<Answered>,
+    /// The run, at its end or where its goal begins.
+    pub timeline: Timeline<Watch>,
+    /// The solution of the goal, if there is one.
+    pub solution: Option<Played>,
+    /// All notes that nodes left, without duplicates.
+    pub notes: Vec<Note>,
+    /// Every rule that was off for a while.
+    pub rules_off: Vec<AnyRule>,
+    /// The first line that behaves differently than in an earlier release, because a mistake was corrected.
+    pub corrected: Option<u32>,
+    /// The nodes that `name` lines have named, up to the goal.
+    pub names: BTreeMap<String, NodeId>,
+}
+
+/// A solution that reached its goal.
+pub struct Played {
+    /// The run, at its end.
+    pub timeline: Timeline<Watch>,
+    /// The verdict on it. The acts that it spent are the goal's par.
+    pub judged: Judged,
+}
+
+/// The failure of a scenario at one of its lines.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Failure {
+    /// The line, from 1.
+    pub line: u32,
+    /// A message that says what was expected and what happened.
+    pub why: String,
+}
+
+impl fmt::Display for Failure {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "line {}: {}", self.line, self.why)
+    }
+}
+
+impl core::error::Error for Failure {}
+
+/// The word for all nodes that a partition or a link does not name.
+const OTHERS: &str = "others";
+
+/// Executes the lines of a scenario, and collects the parts of its [`Telling`].
+pub(super) struct Runner {
+    pub(super) stage: Stage,
+    /// The inputs of the next MapReduce job.
+    job_inputs: Vec<Input>,
+    /// The topics whose steps go into the transcript.
+    topics: Vec<Topic>,
+    /// True if steps with a note also go into the transcript.
+    shows_notes: bool,
+    /// All notes that nodes have left so far, without duplicates.
+    notes: Vec<Note>,
+    rules_off: Vec<AnyRule>,
+    /// The first `until` line that version 0.1.0 passed at once by mistake.
+    corrected: Option<u32>,
+    /// The transcript so far.
+    text: String,
+    /// Each paragraph of the narration so far, with its moment.
+    said: Vec<(Moment, String)>,
+    /// True if the previous line was narration, so that the next one continues its paragraph.
+    is_in_paragraph: bool,
+    /// The questions that are still to be answered.
+    open: VecDeque<OpenQuestion>,
+    answered: Vec<Answered>,
+}
+
+/// Runs a scenario. If its nodes run a user's program, also fails if that program keeps state outside of its
+/// declared fields, because the run could then not be replayed.
+pub(super) fn run(scenario: &Scenario) -> Result<Telling, Failure> {
+    // `source` and `program` are the user's protocol, as text and loaded. A scenario with built-in nodes has neither.
+    let (Some(source), Ok(Some(program))) = (&scenario.source, scenario.config.loaded()) else {
+        return play(scenario);
+    };
+    if source.is_ours() {
+        return play(scenario);
+    }
+    // Only programs that do not come with the project are checked for hidden state.
+    // The check repeats every call that `play` made to the program, and expects the same results.
+    program.remembers_nothing(|| play(scenario)).unwrap_or_else(|mistake| {
+        let ScenarioError { line, why } = source.blame(&mistake);
+        Err(Failure { line, why })
+    })
+}
+
+/// Runs a scenario and the solution of its goal. Also checks that every property and claim in `breaks` was broken.
+fn play(scenario: &Scenario) -> Result<Telling, Failure> {
+    let mut runner = Runner::open(scenario)?;
+    runner.run_lines(&scenario.lines, scenario)?;
+    let begin = runner.stage.clone();
+    let solution = match &scenario.goal {
+        Some(goal) => Some(runner.play_solution(goal, scenario)?),
+        None => None,
+    };
+    let verdicts = runner.stage.timeline.subject().verdicts();
+    if let Some(unbroken) = scenario.will_break().find(|name| verdicts.named(name).is_none()) {
+        let why = format!("`{unbroken}` should have been broken by the end, and holds");
+        let last = scenario.goal.as_ref().map_or(&scenario.lines, |goal| &goal.solution).last();
+        return Err(Failure { line: last.map_or(1, |line| line.number), why });
+    }
+    let Runner { text, said, notes, rules_off, corrected, answered: questions, .. } = runner;
+    let Stage { timeline, names, .. } = begin;
+    Ok(Telling { text, said, questions, timeline, solution, notes, rules_off, corrected, names })
+}
+
+/// Runs a scenario up to its goal, without the solution.
+pub(super) fn up_to_the_goal(scenario: &Scenario) -> Result<Stage, Failure> {
+    let mut runner = Runner::open(scenario)?;
+    runner.run_lines(&scenario.lines, scenario)?;
+    Ok(runner.goal_stage())
+}
+
+impl Scenario {
+    /// Returns the names of the properties and the claims that the scenario will break.
+    fn will_break(&self) -> impl Iterator<Item = &'static str> {
+        self.breaks.iter().map(|property| property.name()).chain(self.breaks_claims.iter().copied())
+    }
+}
+
+impl Deed {
+    fn is_about_a_timer(&self) -> bool {
+        matches!(self, Deed::Node(_, NodeDeed::Fault(Fault::Fire { .. } | Fault::Postpone { .. })))
+    }
+}
+
+impl Runner {
+    /// Creates the scenario's cluster. No line is run yet.
+    pub(super) fn open(scenario: &Scenario) -> Result<Runner, Failure> {
+        let timeline = Timeline::open(scenario.config.clone()).map_err(|why| Failure { line: 1, why })?;
+        let questions = scenario.lines.iter().filter_map(|line| match &line.beat {
+            Beat::Question(question) => Some(OpenQuestion::new(question)),
+            _ => None,
+        });
+        Ok(Runner {
+            stage: Stage::new(timeline),
+            job_inputs: Vec::new(),
+            topics: alloc::vec![Topic::Election, Topic::Fault, Topic::Client],
+            shows_notes: false,
+            notes: Vec::new(),
+            rules_off: Vec::new(),
+            corrected: None,
+            text: format!("{} ({})\n", scenario.title, scenario.paper),
+            said: Vec::new(),
+            is_in_paragraph: false,
+            open: questions.collect(),
+            answered: Vec::new(),
+        })
+    }
+
+    /// Runs lines in order. Fails if a property breaks that the scenario does not list in `breaks`, unless a
+    /// rule was off. Also sets `corrected`, so that the reader of an old scenario can be warned.
+    fn run_lines(&mut self, lines: &[Line], scenario: &Scenario) -> Result<(), Failure> {
+        for line in lines {
+            let failed = |why| Failure { line: line.number, why };
+            // Version 0.1.0 accepted a client's answer to an earlier operation, so such a line now waits longer.
+            if matches!(&line.beat, Beat::Until(fact, _) if self.stage.held_only_in_old_release(fact)) {
+                self.corrected.get_or_insert(line.number);
+            }
+            self.beat(&line.beat).map_err(failed)?;
+            self.collect_rules_off();
+            let verdicts = self.stage.timeline.subject().verdicts();
+            // True if a violation of this property is expected: the scenario lists it, or a rule has been off.
+            let is_expected =
+                |name| !self.rules_off.is_empty() || scenario.will_break().any(|known| known == name);
+            let unexpected = verdicts.violations().iter().find(|violation| !is_expected(violation.name()));
+            if let Some(violation) = unexpected {
+                return Err(failed(format!("{violation}")));
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns a copy of the stage after the story's last line, from which its goal begins. The counts that facts such as `S3 noted …`
+    /// read are cleared first, so that what the story has done cannot reach the goal.
+    fn goal_stage(&mut self) -> Stage {
+        self.stage.note_counts.clear();
+        self.stage.clone()
+    }
+
+    /// Runs the solution of a goal, and judges it like a user's run. Fails if a line fails, or the solution does not reach the goal.
+    fn play_solution(&mut self, goal: &Goal, scenario: &Scenario) -> Result<Played, Failure> {
+        self.text.push_str(&format!("\nTask: {}\n", self.stage.replace_names(&goal.task)));
+        self.is_in_paragraph = false;
+        let begin = self.goal_stage();
+        self.run_lines(&goal.solution, scenario)?;
+        let timeline = self.stage.timeline.clone();
+        let judged = Judge::starting_at(goal.clone(), begin).judge(&timeline.script());
+        if judged.standing != Standing::Solved {
+            let line = goal.solution.last().map_or(1, |line| line.number);
+            let why = format!("the solution does not reach the goal. {}", judged.why);
+            return Err(Failure { line, why });
+        }
+        Ok(Played { timeline, judged })
+    }
+
+    /// Returns true if the line `beat` would do exactly this act at this moment. The code that converts a
+    /// recorded run into a scenario tests its candidate lines with this. The line is not run, but a `submit`
+    /// line empties `job_inputs`, as running it would.
+    pub(super) fn would_do(&mut self, beat: &Beat, act: &Act) -> bool {
+        match beat {
+            Beat::Do(Deed::Flight(flights, fate)) => {
+                // `between` is the sender and the receiver, as ids. The line must select exactly the act's message.
+                let between = self.stage.with_scene(|scene| scene.between(flights));
+                let found = between.map(|between| flights.find(between, self.stage.timeline.world()));
+                matches!(found.as_deref(), Ok([flight]) if *act == Fault::Flight { flight: *flight, fate: *fate }.into())
+            }
+            // A line about a timer first takes the steps that are due now, so its act would come too late.
+            Beat::Do(deed)
+                if deed.is_about_a_timer() && self.stage.is_step_due(self.stage.timeline.now().at) =>
+            {
+                false
+            }
+            Beat::Do(deed) => self.resolve_acts(deed).is_ok_and(|acts| acts == [act.clone()]),
+            _ => false,
+        }
+    }
+
+    /// Executes one line, and adds its narration and its steps to the transcript. Fails if an act is not
+    /// possible, or a fact does not come true.
+    pub(super) fn beat(&mut self, beat: &Beat) -> Result<(), String> {
+        self.is_in_paragraph &= matches!(beat, Beat::Say(_));
+        match beat {
+            Beat::Say(words) => self.narrate(words),
+            Beat::Tell { topics, notes } => {
+                self.topics.clone_from(topics);
+                self.shows_notes = *notes;
+            }
+            Beat::Name(name, who) => self.bind_name(name, who)?,
+            Beat::Wait(span) => self.wait(*span),
+            Beat::WaitUpTo(Span::ZERO) => {}
+            Beat::WaitUpTo(span) => self.wait_up_to(*span),
+            Beat::Steps(count) => self.take_steps(*count)?,
+            Beat::Until(fact, time_limit) => self.wait_for_fact(fact, *time_limit)?,
+            Beat::Expect(fact) => self.assert_fact(fact)?,
+            Beat::Text { name, text } => self.job_inputs.push(Input::new(name, text)),
+            Beat::Question(_) => self.ask_question()?,
+            Beat::Answered => self.answer_question()?,
+            Beat::Do(Deed::Flight(flights, action)) => self.handle_flights(flights, *action)?,
+            Beat::Do(deed) => self.do_deed(deed)?,
+        }
+        Ok(())
+    }
+
+    /// Adds a line of narration to the transcript, and restarts the counts that facts such as `S3 noted …`
+    /// read. Lines that follow each other are one paragraph.
+    fn narrate(&mut self, words: &str) {
+        let words = self.stage.replace_names(words);
+        let separator = if self.is_in_paragraph { "" } else { "\n" };
+        self.text.push_str(&format!("{separator}{words}\n"));
+        match self.said.last_mut().filter(|_| self.is_in_paragraph) {
+            Some((_, paragraph)) => {
+                paragraph.push(' ');
+                paragraph.push_str(&words);
+            }
+            None => self.said.push((self.stage.timeline.now(), words)),
+        }
+        self.is_in_paragraph = true;
+        self.stage.note_counts.clear();
+    }
+
+    /// Takes all steps that are due within `span` from now, including those at its very end.
+    fn wait(&mut self, span: Span) {
+        let until = self.stage.timeline.now().at + span;
+        while self.stage.timeline.step(until) {
+            self.record_new_steps();
+        }
+    }
+
+    /// Advances the clock by `span`, which is not zero, but does not take the steps at its very end.
+    fn wait_up_to(&mut self, span: Span) {
+        let at = self.stage.timeline.now().at + span;
+        // Take the steps up to one microsecond before the end. The seek then moves only the clock, because its step is the present one.
+        self.wait(Span(span.0 - 1));
+        let step = Some(self.stage.timeline.now().step);
+        self.stage.timeline.seek(Target { at, step }, &mut || true);
+    }
+
+    /// Takes this number of steps, however long they take. Fails if the cluster has no further step.
+    fn take_steps(&mut self, count: u32) -> Result<(), String> {
+        for _ in 0..count {
+            // `LATEST` is the latest possible time of a run, so this takes the next step whenever it is due.
+            if !self.stage.timeline.step(LATEST) {
+                return Err("nothing else will ever happen here".into());
+            }
+            self.record_new_steps();
+        }
+        Ok(())
+    }
+
+    /// Takes steps until the fact holds. Fails if it does not within `time_limit`.
+    fn wait_for_fact(&mut self, fact: &Fact, time_limit: Span) -> Result<(), String> {
+        let until = self.stage.timeline.now().at + time_limit;
+        while !self.stage.holds(fact)? {
+            if !self.stage.timeline.step(until) {
+                let state = self.stage.with_scene(|scene| scene.describe_state(fact));
+                return Err(format!("this was not so within {time_limit}. {state}"));
+            }
+            self.record_new_steps();
+        }
+        Ok(())
+    }
+
+    /// Fails with a description of the cluster's state unless the fact holds now.
+    fn assert_fact(&self, fact: &Fact) -> Result<(), String> {
+        if self.stage.holds(fact)? {
+            return Ok(());
+        }
+        Err(format!("this is not so. {}", self.stage.with_scene(|scene| scene.describe_state(fact))))
+    }
+
+    /// Marks the first open question as asked, and adds it with its choices to the transcript.
+    fn ask_question(&mut self) -> Result<(), String> {
+        let open = self.open.front_mut().ok_or("nothing was to be asked")?;
+        open.ask(&self.stage);
+        let Question { text, choices } = &open.question;
+        let choices: String = choices.iter().map(|choice| format!("  - {}\n", choice.text)).collect();
+        self.text.push_str(&format!("\nQuestion: {text}\n{choices}"));
+        Ok(())
+    }
+
+    /// Closes the first open question, and adds its right answer to the transcript. Fails unless it was
+    /// asked and exactly one of its answers is true.
+    fn answer_question(&mut self) -> Result<(), String> {
+        let open = self.open.pop_front();
+        let (open, asked) =
+            open.and_then(|open| open.asked.map(|asked| (open, asked))).ok_or("nothing was asked")?;
+        let answered = open.find_right_answer(asked, &self.stage)?;
+        self.text.push_str(&format!("Answer: {}\n", open.question.choices[answered.right as usize].text));
+        self.answered.push(answered);
+        Ok(())
+    }
+
+    /// Does the acts of a deed to the cluster, in order. Fails at the first act that is not possible.
+    fn do_deed(&mut self, deed: &Deed) -> Result<(), String> {
+        if deed.is_about_a_timer() {
+            // A server that boots at this very moment has yet to set its timers.
+            self.wait(Span::ZERO);
+        }
+        for act in self.resolve_acts(deed)? {
+            self.stage.timeline.act(act)?;
+            self.record_new_steps();
+        }
+        Ok(())
+    }
+
+    /// Binds a name to the node that `who` selects at this moment. Fails if there is no such node.
+    fn bind_name(&mut self, name: &str, who: &Who) -> Result<(), String> {
+        let world = self.stage.timeline.world();
+        let (node, what) = match who {
+            Who::Leader => (leader(world), "leader"),
+            Who::Follower => (fact::follower(world), "follower"),
+            Who::BusyWorker => (fact::busy_worker(world), "busy worker"),
+        };
+        let node = node.ok_or_else(|| format!("there is no {what} to be called {name} at this moment"))?;
+        self.stage.names.insert(name.into(), node);
+        Ok(())
+    }
+
+    /// Resolves the names in a deed, and returns its acts in order; no acts for a deed on messages. A job
+    /// takes its inputs out of `job_inputs`.
+    fn resolve_acts(&mut self, deed: &Deed) -> Result<Vec<Act>, String> {
+        Ok(match deed {
+            Deed::Node(words, deed) => {
+                let acts = words.iter().map(|word| Ok(node_act(self.stage.node(word)?, deed.clone())));
+                return acts.collect();
+            }
+            Deed::Partition(groups) => {
+                let named = groups.iter().map(|group| self.nodes(group)).collect::<Result<_, _>>()?;
+                alloc::vec![Fault::Partition { groups: self.with_others(named) }.into()]
+            }
+            Deed::Link(ends, state) => {
+                let links = self.links(ends)?.into_iter();
+                links.map(|(from, to)| Fault::Link { from, to, state: *state }.into()).collect()
+            }
+            Deed::Quality(None, change) => alloc::vec![change.on_links(None, None).into()],
+            Deed::Quality(Some(ends), change) => {
+                let links = self.links(ends)?.into_iter();
+                links.map(|(from, to)| change.on_links(Some(from), Some(to)).into()).collect()
+            }
+            // `handle_flights` does these, so that the transcript has the scenario's words for the messages.
+            Deed::Flight(..) => Vec::new(),
+            Deed::Transfer(from, to) => {
+                alloc::vec![Act::Transfer { node: self.stage.node(from)?, to: self.stage.node(to)? }]
+            }
+            Deed::Members(by, voters) => {
+                // `single: false` makes the change by joint consensus.
+                alloc::vec![Act::Members {
+                    node: self.stage.node(by)?,
+                    voters: self.nodes(voters)?,
+                    single: false
+                }]
+            }
+            Deed::Member { by, who, added } => {
+                let (node, who) = (self.stage.node(by)?, self.stage.node(who)?);
+                let mut voters =
+                    members_of(self.stage.timeline.world(), self.stage.timeline.subject().roster(), node);
+                voters.retain(|&voter| voter != who);
+                voters.extend(added.then_some(who));
+                // `single` changes one server at a time, without joint consensus.
+                alloc::vec![Act::Members { node, voters, single: true }]
+            }
+            Deed::Submit(spec) => {
+                let inputs = core::mem::take(&mut self.job_inputs).into();
+                alloc::vec![Act::Submit { job: Job::from(Spec { inputs, ..spec.clone() }) }]
+            }
+            Deed::Plain(act) => alloc::vec![act.clone()],
+        })
+    }
+
+    /// Returns the nodes that these words name. The word `others` is left out: [`Runner::with_others`] fills it in.
+    fn nodes(&self, words: &[Word]) -> Result<Vec<NodeId>, String> {
+        words.iter().filter(|word| word.0 != OTHERS).map(|word| self.stage.node(word)).collect()
+    }
+
+    /// Returns the links between these ends as pairs of sender and receiver.
+    fn links(&self, ends: &Ends) -> Result<Vec<(NodeId, NodeId)>, String> {
+        let groups = self.with_others(alloc::vec![self.nodes(&ends.from)?, self.nodes(&ends.to)?]);
+        let mut links = Vec::new();
+        let [from, to] = &groups[..] else { return Ok(links) };
+        for &from in from {
+            for &to in to.iter().filter(|&&to| to != from) {
+                links.push((from, to));
+                if ends.both {
+                    links.push((to, from));
+                }
+            }
+        }
+        Ok(links)
+    }
+
+    /// Applies `fate` to the selected messages, and fails if there are none. The transcript names them as the scenario does, not by number.
+    fn handle_flights(&mut self, flights: &Flights, fate: FlightAction) -> Result<(), String> {
+        let between = self.stage.with_scene(|scene| scene.between(flights))?;
+        let found = flights.find(between, self.stage.timeline.world());
+        if found.is_empty() {
+            let seen = in_flight(self.stage.timeline.world(), self.stage.timeline.subject().roster());
+            return Err(format!(
+                "there is no {} in flight for `{flights}`; in flight are: {seen}",
+                flights.kind
+            ));
+        }
+        for flight in found {
+            self.stage.timeline.act(Fault::Flight { flight, fate })?;
+            // Skip this step in `record_new_steps`, because the line below describes it.
+            self.stage.last_visited_step = self.stage.timeline.now().step;
+        }
+        let at = format!("{}", self.stage.timeline.now().at);
+        self.text.push_str(&format!("  {at:>9}  {}: {flights}.\n", upper(fate.done())));
+        Ok(())
+    }
+
+    /// Fills the first empty group, which stands for `others`, with the nodes that are in no group.
+    fn with_others(&self, mut groups: Vec<Vec<NodeId>>) -> Vec<Vec<NodeId>> {
+        let named = groups.concat();
+        if let Some(group) = groups.iter_mut().find(|group| group.is_empty()) {
+            group.extend(self.stage.timeline.world().ids().filter(|node| !named.contains(node)));
+        }
+        groups
+    }
+
+    /// Adds the new steps of the chosen topics to the transcript, collects their notes, and evaluates the open questions.
+    fn record_new_steps(&mut self) {
+        let roster = self.stage.timeline.subject().roster();
+        let Runner { stage, topics, shows_notes, notes, text, .. } = self;
+        stage.visit_new_steps(|step| {
+            let told = tell(step, roster);
+            let is_shown_for_note = *shows_notes && step.notes().next().is_some();
+            if topics.contains(&told.topic) || is_shown_for_note {
+                text.push_str(&format!("  {:>9}  {}\n", format!("{}", step.at), told.text));
+            }
+            for &note in step.notes() {
+                if is_shown_for_note {
+                    text.push_str(&format!("             {}\n", note.why()));
+                }
+                if !notes.contains(&note) {
+                    notes.push(note);
+                }
+            }
+        });
+        for question in &mut self.open {
+            question.evaluate_choices(&self.stage);
+        }
+    }
+
+    /// Adds the rules that are off now to `rules_off`.
+    fn collect_rules_off(&mut self) {
+        for rule in AllRules::of(self.stage.timeline.world()).off() {
+            if !self.rules_off.contains(&rule) {
+                self.rules_off.push(rule);
+            }
+        }
+    }
+}
+
+/// Returns the act that does a deed to this node. In a scenario's load, 500 of 1,000 operations are writes.
+fn node_act(node: NodeId, deed: NodeDeed) -> Act {
+    match deed {
+        NodeDeed::Fault(fault) => fault.at(node).into(),
+        NodeDeed::Speed(percent) => Act::Speed { node, percent },
+        NodeDeed::Start(command) => Act::Start { node, command: command.as_str().into() },
+        NodeDeed::Snapshot(index) => Act::Snapshot { node, index },
+        NodeDeed::Ask(op) => Act::ask(node, op),
+        NodeDeed::Load(every, keys) => {
+            // The zeros mean: no favourite key, no compare-and-sets, no deletes and no locks.
+            Act::Load { client: node, every, keys, writes: 500, hot: 0, cas: 0, deletes: 0, locks: 0 }
+        }
+        NodeDeed::Lock(key) => Act::Lock { client: node, key: key.as_str().into() },
+        NodeDeed::Unlock(key) => Act::Unlock { client: node, key: key.as_str().into() },
+        NodeDeed::Join(group) => Act::Join { node, group },
+        NodeDeed::Leave(group) => Act::Leave { node, group },
+        NodeDeed::Quiet => Act::Quiet { client: node },
+        // `Please` is a named request to a built-in node, such as `begin`. `Request` goes to a node of a user's protocol.
+        NodeDeed::Please(what) => Act::Ask { node, what },
+        NodeDeed::Request { what, value } => Act::Request { node, what, value },
+    }
+}
+
+impl Change {
+    /// Returns the fault that makes this change to the links from `from` to `to`. An end that is none stands for every node.
+    pub(crate) fn on_links(self, from: Option<NodeId>, to: Option<NodeId>) -> Fault {
+        let (mut latency, mut loss, mut duplication, mut reordering) = (None, None, None, None);
+        match self {
+            Change::Latency(range) => latency = Some(range),
+            Change::Loss(share) => loss = Some(share),
+            Change::Duplication(share) => duplication = Some(share),
+            Change::Reordering(share) => reordering = Some(share),
+        }
+        Fault::Quality { from, to, latency, loss, duplication, reordering }
+    }
+}
+
+impl Telling {
+    /// Replaces names such as `OLD` in a text by the nodes that they mean at the end of the story.
+    pub fn told(&self, text: &str) -> String {
+        stage::replace_names(text, &self.names, self.timeline.subject().roster())
+    }
+
+    /// Returns the moment at which the story ends, as the target of a seek.
+    pub fn end(&self) -> Target {
+        let now = self.timeline.now();
+        Target { at: now.at.max(Time::ZERO), step: Some(now.step) }
+    }
+}

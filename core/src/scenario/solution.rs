@@ -1,0 +1,31 @@
+//! Describes the solution of a goal in sentences, for a user who does not know the scenario language.
+
+use super::run::Played;
+use crate::cluster::member::phrases::upper;
+use crate::cluster::watch::Watch;
+use crate::describe::tell;
+use crate::sim::Cause;
+use crate::sim::timeline::Timeline;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+impl Played {
+    /// Replays the played scenario, and returns a sentence for each act (such as a crash or a client's request) after the step number
+    /// `after`. These sentences tell the user how to reach the goal.
+    ///
+    /// # Errors
+    /// If the run cannot be replayed, which would be a mistake of the engine.
+    pub fn deeds(&self, after: u64) -> Result<Vec<String>, String> {
+        let script = self.timeline.script();
+        let saved = script.saved;
+        let mut run = Timeline::<Watch>::from_script(script)?;
+        let mut sentences = Vec::new();
+        while run.now().step < saved.step && run.step(saved.at) {
+            let step = run.world().last_step();
+            if step.number > after && matches!(step.cause, Cause::Action(_)) {
+                sentences.push(upper(&tell(step, run.subject().roster()).text));
+            }
+        }
+        Ok(sentences)
+    }
+}

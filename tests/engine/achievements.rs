@@ -1,0 +1,185 @@
+//! Tests of the feats of free play: each is recognised in the step in which it happens, once a run, and only if somebody did something.
+
+use splitbrain::base::time::{Span, Time};
+use splitbrain::cluster::achievements::FEATS;
+use splitbrain::cluster::watch::Lane;
+use splitbrain::cluster::{Act, Config, MarkKind, Watch};
+use splitbrain::describe::tell;
+use splitbrain::node::NodeId;
+use splitbrain::protocols::mapreduce::{Input, Job, Program};
+use splitbrain::scenario::Scenario;
+use splitbrain::sim::Fault;
+use splitbrain::sim::timeline::{Target, Timeline};
+
+/// S1 leads three servers, which have one entry.
+const SERVERS: &str = "
+servers 3
+clients 1
+latency 10 ms
+disk 2 ms
+election-timeout 1 s to 2 s
+snapshot-near 512 bytes
+
+fire S1 election
+until S1 leads
+put C1 x 1
+until all logs are equal and log of S3 is 1
+wait 100 ms
+";
+
+/// S3 hears S1 first, and S4 hears S2.
+const FOUR: &str = "
+servers 4
+clients 0
+seed 1
+
+link S1 -> S4 takes 60 ms
+link S2 -> S3 takes 60 ms
+";
+
+/// A worker has just begun with a map.
+const JOB: &str = "
+servers 1
+clients 0
+workers 2
+seed 4
+backup-after 500 ms
+task-timeout 2 s
+
+text one: the cat and the dog
+text two: the dog and the bird
+text three: the bird and the cat
+submit word-count into 2
+until a worker is busy
+name BUSY a busy worker
+";
+
+/// A feat, a script that brings it about, and the step in which it happens.
+struct Case(&'static str, &'static str, &'static str, &'static str);
+
+const CASES: [Case; FEATS.len()] = [
+    Case("old-leader-steps-down", SERVERS, "fire S2 election\nwait 1 s", "S1 learned of term 2 from S2"),
+    Case("two-leaders", SERVERS, "isolate S1\nwait 5 s", "S2 leads and tells everybody so"),
+    Case("five-seconds-without-a-leader", SERVERS, "crash S1 S2\nwait 10 s", "S3 heard from no leader"),
+    Case(
+        "split-vote",
+        FOUR,
+        "wait 100 ms\nfire S1 election\nfire S2 election\nwait 1 s",
+        "S3 heard from no leader",
+    ),
+    Case(
+        "majority-is-back",
+        SERVERS,
+        "crash S2 S3\nput C1 x 2\nwait 1 s\nrestart S2 S3\nwait 5 s",
+        "“put x 2” is committed",
+    ),
+    Case(
+        "overwritten-entry",
+        SERVERS,
+        "partition S1 C1 | S2 S3\nput C1 x 2\nwait 200 ms\npartition S1 | C1 S2 S3\nwait 5 s\nheal\nwait 500 ms",
+        "S1 dropped conflicting entry 2",
+    ),
+    Case(
+        "snapshot-for-a-follower",
+        SERVERS,
+        "crash S3\nload C1 every 15 ms over 3 keys\nuntil snapshot of S1 is at least 2\nrestart S3\nwait 1 s",
+        "S3 installed S1's snapshot",
+    ),
+    Case(
+        "sent-twice-executed-once",
+        SERVERS,
+        "cut S1 -> C1\nappend C1 x 2\nwait 10 s",
+        "S2 has executed C1's request 2 before",
+    ),
+    Case("job-survives-a-crash", JOB, "crash BUSY\nwait 20 s", "That was the last one: the job is done."),
+    Case(
+        "late-result",
+        JOB,
+        "pause BUSY\nuntil a reduce has begun\nresume BUSY\nwait 5 s",
+        "which was complete already",
+    ),
+    Case(
+        "backup-wins",
+        JOB,
+        "slow BUSY by 1 s\nwait 20 s",
+        "The coordinator counts map 0 as completed by W2",
+    ),
+    Case("broken-property", SERVERS, "wipe S2\nrestart S2\nwait 1 s", "S2 was restarted"),
+];
+
+fn run(Case(name, head, script, _): &Case) -> Timeline<Watch> {
+    let breaks = if *name == "broken-property" { "breaks only-forward restarts-from-disk" } else { "" };
+    let text = format!("title {name}\npaper §5\n{breaks}\n{head}\n{script}\n");
+    let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
+    scenario.run().unwrap_or_else(|failure| panic!("{name}: {failure}")).timeline
+}
+
+/// The feats of a run up to this moment, by name, with their steps.
+fn managed(run: &Timeline<Watch>) -> Vec<(&'static str, u64)> {
+    run.subject().feats().iter().filter_map(|(feat, told)| Some((feat.name, told?.step))).collect()
+}
+
+fn step_of(name: &str, run: &Timeline<Watch>) -> u64 {
+    let found = managed(run).into_iter().find(|(feat, _)| *feat == name);
+    found.unwrap_or_else(|| panic!("{name} was not recognised, only {:?}", managed(run))).1
+}
+
+#[test]
+fn each_feat_is_told_once_in_the_step_in_which_it_happens() {
+    for (case, feat) in CASES.iter().zip(&FEATS) {
+        assert_eq!(case.0, feat.name);
+        let run = run(case);
+        let step = step_of(feat.name, &run);
+        let told = tell(&run.step_at(step).expect("it happened"), run.subject().roster()).text;
+        assert!(told.contains(case.3), "{}: {told}", feat.name);
+        let marks = run.marks().filter(|mark| mark.kind == MarkKind::Feat(feat.sentence));
+        assert_eq!(marks.map(|mark| mark.step).collect::<Vec<_>>(), [step], "{}", feat.name);
+    }
+}
+
+#[test]
+fn a_seek_a_step_back_and_a_branch_know_the_feats_of_their_moment() {
+    for case in &CASES {
+        let mut run = run(case);
+        let (end, all, step) = (run.now(), managed(&run), step_of(case.0, &run));
+        let at = run.step_at(step).expect("it happened").at;
+        run.seek(Target { at, step: Some(step) }, &mut || true);
+        assert_eq!(step_of(case.0, &run), step);
+        run.step_back();
+        assert!(managed(&run).iter().all(|(feat, _)| *feat != case.0), "{}", case.0);
+        run.seek(Target { at: end.at, step: Some(end.step) }, &mut || true);
+        assert_eq!(managed(&run), all);
+        // On another branch nothing has happened yet.
+        run.seek(Target { at: Time(1_000), step: None }, &mut || true);
+        run.act(Fault::Heal).expect("links can always be opened");
+        assert_eq!((run.branches().count(), managed(&run)), (2, Vec::new()));
+        assert!(run.marks().all(|mark| !matches!(mark.kind, MarkKind::Feat(_))));
+    }
+}
+
+#[test]
+fn what_happens_by_itself_is_nobodys_feat() {
+    let mut elections = 0;
+    for seed in 0..100 {
+        let lossy = Config { loss: 250, backup_after: Some(Span::millis(200)), seed, ..Config::default() };
+        let mut run = Timeline::<Watch>::open(lossy).expect("the config is sound");
+        let inputs = ["a b", "b c"].map(|text| Input::new(text, text));
+        run.act(Act::Submit { job: Job::new(Program::WordCount, 2, inputs) })
+            .expect("a job can be submitted");
+        let client = NodeId(5);
+        run.act(Act::Put { client, key: "x".into(), value: "1".into() }).expect("a client can put a key");
+        while run.step(Time(8_000_000)) {}
+        elections += run.marks().filter(|mark| matches!(mark.kind, MarkKind::Role(Lane::Leader, _))).count();
+        assert_eq!(managed(&run), [], "seed {seed}");
+    }
+    assert!(elections > 120, "leaders were replaced without a fault: {elections}");
+}
+
+#[test]
+fn a_run_in_which_a_rule_was_off_has_no_feats() {
+    let Case(name, head, script, _) = CASES[0];
+    let script = format!("rule fast-backup off\nrule fast-backup on\n{script}");
+    let text = format!("title {name}\npaper §5\n{head}\n{script}\n");
+    let telling = Scenario::parse(&text).expect("it is well formed").run().expect("it runs");
+    assert_eq!(managed(&telling.timeline), []);
+}

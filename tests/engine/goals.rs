@@ -1,0 +1,192 @@
+//! Tests of the judge of goals: what counts, what is refused, and that a run that grows is judged like one that is read anew.
+
+use splitbrain::base::chance::Chance;
+use splitbrain::base::time::{Span, Time};
+use splitbrain::cluster::{Act, Watch};
+use splitbrain::node::NodeId;
+use splitbrain::scenario::{Judge, Judged, Scenario, Standing};
+use splitbrain::sim::timeline::{Target, Timeline};
+use splitbrain::sim::{Fault, Gate};
+
+/// Three servers with a leader, S1, and a person who may do little.
+const TEXT: &str = "title Nobody leads\nservers 3\nclients 1\nelection-timeout 300 ms to 600 ms\n\
+    fire S1 election\nuntil S1 leads\n\
+    goal Keep the cluster without a leader.\nreach no leader for 1 s\n\
+    allow crash 2, cut 2, restart\nwithin 10 s\nhint Crash them.\n\
+    solution\ncrash S1 S2\nwait 1 s\n";
+
+const SERVERS: [NodeId; 3] = [NodeId(0), NodeId(1), NodeId(2)];
+
+struct Run {
+    scenario: Scenario,
+    timeline: Timeline<Watch>,
+    judge: Judge,
+}
+
+/// The run of a person who has just been given the goal.
+fn begin(text: &str) -> Run {
+    let scenario = Scenario::parse(text).expect("it is a scenario");
+    let telling = scenario.run().unwrap_or_else(|failure| panic!("{failure}"));
+    let timeline = Timeline::from_script(telling.timeline.script()).expect("it opens");
+    let judge = Judge::new(&scenario).expect("it has a goal");
+    let mut run = Run { scenario, timeline, judge };
+    let saved = telling.timeline.now();
+    run.timeline.seek(Target { at: saved.at, step: Some(saved.step) }, &mut || true);
+    run
+}
+
+impl Run {
+    fn act(&mut self, act: impl Into<Act>) -> &mut Run {
+        self.timeline.act(act).expect("it is possible");
+        self
+    }
+
+    fn wait(&mut self, span: Span) -> &mut Run {
+        let until = self.timeline.now().at + span;
+        while self.timeline.step(until) {}
+        self
+    }
+
+    fn judged(&mut self) -> Judged {
+        self.judge.judge(&self.timeline.script())
+    }
+}
+
+fn crash(node: NodeId) -> Fault {
+    Fault::Crash { node }
+}
+
+fn link(from: NodeId, to: NodeId, state: Gate) -> Fault {
+    Fault::Link { from, to, state }
+}
+
+#[test]
+fn a_goal_is_reached_once_its_facts_have_been_true_for_long_enough() {
+    let mut run = begin(TEXT);
+    let judged = run.judged();
+    assert_eq!((judged.standing, judged.spent), (Standing::Open, vec![0, 0, 0]));
+    assert_eq!((&*judged.why, judged.due), ("Still to do: no server may lead.", None));
+    let [s1, s2, _] = SERVERS;
+    let crashed = run.timeline.now().at;
+    let judged = run.act(crash(s1)).act(crash(s2)).wait(Span::millis(400)).judged();
+    assert_eq!((judged.standing, judged.spent), (Standing::Open, vec![2, 0, 0]));
+    assert_eq!(judged.why, "This has been so for 400 ms of 1 s.");
+    assert_eq!(judged.due, Some(crashed + Span::secs(1)));
+    let judged = run.wait(Span::secs(3)).judged();
+    assert_eq!((judged.standing, judged.at.at), (Standing::Solved, crashed + Span::secs(1)));
+    // What comes later changes nothing, allowed or not.
+    let judged = run.act(Fault::Wipe { node: s2 }).wait(Span::secs(60)).judged();
+    assert_eq!((judged.standing, judged.spent), (Standing::Solved, vec![2, 0, 0]));
+}
+
+#[test]
+fn an_act_that_is_not_allowed_ends_the_attempt_until_it_is_taken_back() {
+    let [s1, s2, s3] = SERVERS;
+    let mut run = begin(TEXT);
+    let judged = run.act(crash(s1)).wait(Span::millis(10)).act(Fault::Isolate { node: s2 }).judged();
+    assert_eq!((judged.standing, judged.spent.clone()), (Standing::Failed, vec![1, 0, 0]));
+    assert_eq!(
+        judged.why,
+        "To isolate a node is not allowed here. Allowed: crash a node 2 times, cut a link 2 times, restart a node."
+    );
+    assert_eq!(run.wait(Span::secs(5)).judged(), judged, "nothing that follows helps");
+    // Back to where it happened, and on in another way.
+    run.timeline.seek(Target { at: judged.at.at, step: Some(judged.at.step) }, &mut || true);
+    assert_eq!(run.judged().standing, Standing::Open);
+    assert_eq!(run.act(crash(s2)).wait(Span::secs(1)).judged().standing, Standing::Solved);
+
+    let mut run = begin(&TEXT.replace("allow crash 2, cut 2, restart", "allow isolate 0, anything 5"));
+    let judged = run.act(crash(s1)).act(Fault::Isolate { node: s2 }).judged();
+    assert_eq!(judged.why, "To isolate a node is not allowed here. Allowed: anything else 5 times.");
+
+    let mut run = begin(TEXT);
+    let judged = run.act(crash(s3)).act(crash(s2)).act(Fault::Restart { node: s2 }).act(crash(s2)).judged();
+    assert_eq!((judged.standing, judged.spent), (Standing::Failed, vec![2, 0, 0]));
+    assert!(judged.why.starts_with("That was too much. Allowed: crash a node 2 times"), "{}", judged.why);
+}
+
+#[test]
+fn a_link_that_is_cut_both_ways_counts_once_and_what_has_no_limit_does_not_count() {
+    let [s1, s2, s3] = SERVERS;
+    let mut run = begin(TEXT);
+    run.act(link(s1, s2, Gate::Cut)).act(link(s2, s1, Gate::Cut));
+    assert_eq!(run.judged().spent, [0, 1, 0]);
+    run.act(link(s1, s3, Gate::Cut)).wait(Span::millis(1)).act(crash(s3)).act(Fault::Restart { node: s3 });
+    assert_eq!((run.judged().standing, run.judged().spent), (Standing::Open, vec![1, 2, 0]));
+    assert_eq!(
+        run.act(link(s3, s1, Gate::Cut)).judged().standing,
+        Standing::Failed,
+        "that was another moment"
+    );
+}
+
+#[test]
+fn the_time_for_a_goal_ends() {
+    let mut run = begin(TEXT);
+    let began = run.timeline.now().at;
+    assert_eq!(run.wait(Span::millis(9_999)).judged().standing, Standing::Open);
+    let judged = run.wait(Span::secs(30)).judged();
+    assert_eq!((judged.standing, judged.at.at), (Standing::Failed, began + Span::secs(10)));
+    assert_eq!(judged.why, "The 10 s are over. Still to do: no server may lead.");
+}
+
+#[test]
+fn a_run_that_begins_in_another_way_is_refused_with_a_reason() {
+    let mut run = begin(TEXT);
+    let mut script = run.timeline.script();
+    script.config.seed += 1;
+    let judged = run.judge.judge(&script);
+    assert_eq!(judged.standing, Standing::Failed);
+    assert!(judged.why.contains("differs from the lesson"), "{}", judged.why);
+
+    // An act before the goal begins.
+    run.timeline.seek(Target { at: Time(1_000), step: None }, &mut || true);
+    let judged = run.judged();
+    assert_eq!(judged.standing, Standing::Open);
+    assert!(judged.why.starts_with("The task begins at "), "{}", judged.why);
+    let judged = run.act(crash(NodeId(1))).wait(Span::secs(2)).judged();
+    assert!(judged.why.contains("differs from the lesson"), "{}", judged.why);
+    // And after that the judge still knows the right run.
+    assert_eq!(begin(TEXT).judged(), run.judge.judge(&begin(TEXT).timeline.script()));
+
+    let without = Scenario::parse("title A\n").expect("it is a scenario");
+    assert!(Judge::new(&without).is_err_and(|failure| failure.why.contains("no goal")));
+}
+
+#[test]
+fn a_run_that_grows_or_goes_back_is_judged_like_one_that_is_read_anew() {
+    let text = TEXT.replace("allow crash 2, cut 2, restart", "allow wipe 1, anything");
+    let mut seen = [0; 3];
+    for seed in 0..60 {
+        let chance = Chance::new(seed);
+        let mut run = begin(&text);
+        let began = run.timeline.now();
+        for turn in 0..12 {
+            let draw = |what: u64, below: u32| chance.key(what).key(turn).below(below);
+            let node = SERVERS[draw(1, 3) as usize];
+            let other = SERVERS[draw(2, 3) as usize];
+            let act = match draw(3, 9) {
+                0..=2 => crash(node),
+                3 => Fault::Restart { node },
+                4 => Fault::Isolate { node },
+                5 => link(node, other, Gate::Cut),
+                6 => Fault::Heal,
+                7 => Fault::Wipe { node },
+                _ => Fault::Fire { node, timer: "election".into() },
+            };
+            // What is not possible at this moment is left out.
+            let _ = run.timeline.act(act);
+            run.wait(Span::millis(u64::from(draw(4, 900))));
+            if draw(5, 4) == 0 {
+                let since = run.timeline.now().at.since(began.at).0 / 1_000;
+                let back = began.at + Span::millis(u64::from(draw(6, since as u32 + 1)));
+                run.timeline.seek(Target { at: back, step: None }, &mut || true);
+            }
+            let judged = run.judged();
+            let anew = Judge::new(&run.scenario).expect("it has a goal").judge(&run.timeline.script());
+            assert_eq!(judged, anew, "seed {seed}, turn {turn}");
+            seen[judged.standing as usize] += 1;
+        }
+    }
+    assert!(seen.iter().all(|&times| times > 20), "each verdict is given: {seen:?}");
+}

@@ -1,11 +1,11 @@
-//! Rules for the code of the core. A room is a group of modules with a row in the table of ARCHITECTURE.md.
+//! Rules for the code of the core. Each top-level module and each protocol has a row in the table of ARCHITECTURE.md.
 
 use crate::source::{Segments, Source};
 use crate::{files, root, text};
 
 /// The parts of a protocol that a checker may import: views and messages, and the types in them. The store is included
 /// because it is also the sequential specification, and a program's map and reduce functions because a sequential run
-/// calls them. A user's protocol is included because its claims are a part of it.
+/// calls them. A user's protocol is included because its properties are a part of it.
 const SEEN_FROM_OUTSIDE: &[&str] = &[
     "raft::log",
     "raft::members",
@@ -42,10 +42,10 @@ const SEEN_FROM_OUTSIDE: &[&str] = &[
     "shards::view",
 ];
 
-/// Returns the rooms of the core with what each may import, from the table in ARCHITECTURE.md.
-fn rooms() -> Vec<(String, Vec<String>)> {
+/// Returns the modules of the core with what each may import, from the table in ARCHITECTURE.md.
+fn import_table() -> Vec<(String, Vec<String>)> {
     let map = text(&root().join("ARCHITECTURE.md")).expect("ARCHITECTURE.md can be read");
-    let table = map.lines().skip_while(|line| !line.starts_with("| room of `core`")).skip(2);
+    let table = map.lines().skip_while(|line| !line.starts_with("| module of `core`")).skip(2);
     let named = |cell: &str| cell.split('`').skip(1).step_by(2).map(String::from).collect::<Vec<_>>();
     table
         .take_while(|line| line.starts_with('|'))
@@ -56,68 +56,84 @@ fn rooms() -> Vec<(String, Vec<String>)> {
         .collect()
 }
 
-struct Module {
-    file: String,
+struct File {
+    name: String,
     path: Segments,
     source: Source,
 }
 
-impl Module {
-    fn parse(file: &str, text: &str) -> Module {
+impl File {
+    fn parse(file: &str, text: &str) -> File {
         let inside = file.trim_start_matches("core/src/").trim_end_matches(".rs").trim_end_matches("/mod");
         let path: Segments = inside.split('/').filter(|name| *name != "lib").map(String::from).collect();
-        Module { file: file.into(), source: Source::parse(text, &path), path }
+        File { name: file.into(), source: Source::parse(text, &path), path }
     }
 
-    /// Returns a message for each path into a room that the table does not allow.
-    fn forbidden_imports(&self, rooms: &[(String, Vec<String>)]) -> Vec<String> {
-        let (file, own) = (&self.file, room(&self.path));
-        let Some((_, allowed)) = rooms.iter().find(|(name, _)| name == own) else {
-            return vec![format!("{file} is in a room that has no row in the table")];
+    /// Returns a message for each path into a module that the table does not allow.
+    fn forbidden_imports(&self, table: &[(String, Vec<String>)]) -> Vec<String> {
+        let (file, own) = (&self.name, module_of(&self.path));
+        let Some((_, allowed)) = table.iter().find(|(name, _)| name == own) else {
+            return vec![format!("{file} is in a module that has no row in the table")];
         };
-        let imported = self.source.paths.iter().map(|path| room(path));
+        let imported = self.source.paths.iter().map(|path| module_of(path));
         imported
-            .filter(|other| *other != own && !allowed.iter().any(|name| name == other))
+            .filter(|other| ![own, COMPAT].contains(other) && !allowed.iter().any(|name| name == other))
             .map(|other| format!("{file}: {own} must not import {other}"))
+            .collect()
+    }
+
+    /// Returns a message for each path into `compat` that is not a line `pub use crate::compat::name::*;`.
+    fn uses_of_compat(&self) -> Vec<String> {
+        let into_compat = self.source.paths.iter().filter(|path| module_of(path) == COMPAT);
+        let mut uses: Vec<&Segments> = into_compat.collect();
+        for export in &self.source.glob_exports {
+            if let Some(index) = uses.iter().position(|path| *path == export) {
+                uses.remove(index);
+            }
+        }
+        uses.iter()
+            .map(|path| format!("{} uses {}: use the current name", self.name, path.join("::")))
             .collect()
     }
 }
 
-/// Returns the modules of the core, except those that are compiled only for tests.
-fn core_modules() -> Vec<Module> {
+/// Returns the files of the core, except those that are compiled only for tests.
+fn core_files() -> Vec<File> {
     let sources = files("core/src").into_iter().filter(|(name, _)| name.ends_with(".rs"));
-    let mut modules: Vec<Module> = sources
-        .map(|(name, path)| Module::parse(&name, &text(&path).expect("source code is text")))
-        .collect();
-    let tests: Vec<Segments> = modules.iter().flat_map(|module| module.source.test_modules.clone()).collect();
-    modules.retain(|module| !tests.iter().any(|test| module.path.starts_with(test)));
-    assert!(modules.iter().any(|module| module.file == "core/src/protocols/raft/mod.rs"));
-    modules
+    let mut parsed: Vec<File> =
+        sources.map(|(name, path)| File::parse(&name, &text(&path).expect("source code is text"))).collect();
+    let tests: Vec<Segments> = parsed.iter().flat_map(|file| file.source.test_modules.clone()).collect();
+    parsed.retain(|file| !tests.iter().any(|test| file.path.starts_with(test)));
+    assert!(parsed.iter().any(|file| file.name == "core/src/protocols/raft/mod.rs"));
+    parsed
 }
 
-/// What `room` returns for the crate's root and for `protocols`. A name for either would reach rooms unseen.
-const SEVERAL_ROOMS: &str = "a parent of several rooms";
+/// The module of earlier names. It may import everything, and other modules may only re-export its contents.
+const COMPAT: &str = "compat";
 
-/// Each protocol is a room, so its paths are read from below `protocols`.
-fn from_room(path: &[String]) -> &[String] {
+/// What `module_of` returns for the crate's root and for `protocols`. A name for either would reach modules unseen.
+const SEVERAL_MODULES: &str = "a parent of several modules";
+
+/// Each protocol has its own row, so its paths are read from below `protocols`.
+fn below_protocols(path: &[String]) -> &[String] {
     if path.first().is_some_and(|first| first == "protocols") { &path[1..] } else { path }
 }
 
-fn room(path: &[String]) -> &str {
-    from_room(path).first().map_or(SEVERAL_ROOMS, String::as_str)
+fn module_of(path: &[String]) -> &str {
+    below_protocols(path).first().map_or(SEVERAL_MODULES, String::as_str)
 }
 
 #[test]
-fn a_room_imports_only_what_it_may() {
-    let (rooms, modules) = (rooms(), core_modules());
-    let in_rooms = modules.iter().filter(|module| room(&module.path) != SEVERAL_ROOMS);
-    let wrong: Vec<String> = in_rooms.flat_map(|module| module.forbidden_imports(&rooms)).collect();
+fn a_module_imports_only_what_it_may() {
+    let (table, files) = (import_table(), core_files());
+    let ruled = files.iter().filter(|file| ![SEVERAL_MODULES, COMPAT].contains(&module_of(&file.path)));
+    let wrong: Vec<String> = ruled.flat_map(|file| file.forbidden_imports(&table)).collect();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
 #[test]
 fn a_forbidden_import_is_found_however_it_is_written() {
-    let found = |text| Module::parse("core/src/sim/world/mod.rs", text).forbidden_imports(&rooms());
+    let found = |text| File::parse("core/src/sim/world/mod.rs", text).forbidden_imports(&import_table());
     for text in [
         "use crate::protocols::raft::Raft;",
         "#[cfg(test)] mod tests; use crate::protocols::raft::Raft;",
@@ -132,8 +148,32 @@ fn a_forbidden_import_is_found_however_it_is_written() {
 }
 
 #[test]
+fn earlier_names_are_only_re_exported() {
+    let files = core_files();
+    let outside = files.iter().filter(|file| module_of(&file.path) != COMPAT);
+    let wrong: Vec<String> = outside.flat_map(File::uses_of_compat).collect();
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn any_other_path_into_compat_is_found() {
+    let found = |text| File::parse("core/src/sim/mod.rs", text).uses_of_compat().len();
+    assert_eq!(found("pub use crate::compat::sim::*;"), 0);
+    for text in [
+        "use crate::compat::sim::*;",
+        "pub(crate) use crate::compat::sim::*;",
+        "pub use crate::compat::sim::Old;",
+        "fn f() { super::compat::sim::old() }",
+        "pub use crate::compat::sim::*; use crate::compat::sim;",
+    ] {
+        assert_eq!(found(text), 1, "{text}");
+    }
+}
+
+#[test]
 fn a_checker_sees_a_protocol_only_from_outside() {
-    for Module { file, source, .. } in core_modules().iter().filter(|module| room(&module.path) == "check") {
+    for File { name: file, source, .. } in core_files().iter().filter(|file| module_of(&file.path) == "check")
+    {
         for path in source.paths.iter().filter(|path| path.first().is_some_and(|first| first == "protocols"))
         {
             let part = path[1..path.len().min(3)].join("::");
@@ -145,8 +185,9 @@ fn a_checker_sees_a_protocol_only_from_outside() {
 #[test]
 fn nothing_in_the_core_depends_on_an_address_a_rounding_or_a_machine() {
     // What writes or reads data must have a method for every type that serde knows.
-    let serializers = ["core/src/base/fingerprint.rs", "core/src/base/json/mod.rs", "core/src/base/json/data.rs"];
-    for Module { file, source: Source { tokens, .. }, .. } in core_modules() {
+    let serializers =
+        ["core/src/base/fingerprint.rs", "core/src/base/json/mod.rs", "core/src/base/json/data.rs"];
+    for File { name: file, source: Source { tokens, .. }, .. } in core_files() {
         let says = |word: &str| tokens.iter().any(|token| token.contains(word));
         for word in ["HashMap", "HashSet", "unsafe", "isize", "Instant", "SystemTime"] {
             assert!(!says(word), "{file} says {word}");

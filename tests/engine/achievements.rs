@@ -1,10 +1,10 @@
 //! Tests of the feats of free play: each is recognised in the step in which it happens, once a run, and only if somebody did something.
 
 use splitbrain::base::time::{Span, Time};
-use splitbrain::cluster::achievements::FEATS;
+use splitbrain::cluster::achievements::ACHIEVEMENTS;
 use splitbrain::cluster::watch::Lane;
 use splitbrain::cluster::{Act, Config, MarkKind, Watch};
-use splitbrain::describe::tell;
+use splitbrain::describe::describe_step;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::{Input, Job, Program};
 use splitbrain::scenario::Scenario;
@@ -57,7 +57,7 @@ name BUSY a busy worker
 /// A feat, a script that brings it about, and the step in which it happens.
 struct Case(&'static str, &'static str, &'static str, &'static str);
 
-const CASES: [Case; FEATS.len()] = [
+const CASES: [Case; ACHIEVEMENTS.len()] = [
     Case("old-leader-steps-down", SERVERS, "fire S2 election\nwait 1 s", "S1 learned of term 2 from S2"),
     Case("two-leaders", SERVERS, "isolate S1\nwait 5 s", "S2 leads and tells everybody so"),
     Case("five-seconds-without-a-leader", SERVERS, "crash S1 S2\nwait 10 s", "S3 heard from no leader"),
@@ -116,24 +116,28 @@ fn run(Case(name, head, script, _): &Case) -> Timeline<Watch> {
 
 /// The feats of a run up to this moment, by name, with their steps.
 fn managed(run: &Timeline<Watch>) -> Vec<(&'static str, u64)> {
-    run.subject().feats().iter().filter_map(|(feat, told)| Some((feat.name, told?.step))).collect()
+    run.subject()
+        .achievements()
+        .iter()
+        .filter_map(|(achievement, told)| Some((achievement.name, told?.step)))
+        .collect()
 }
 
 fn step_of(name: &str, run: &Timeline<Watch>) -> u64 {
-    let found = managed(run).into_iter().find(|(feat, _)| *feat == name);
+    let found = managed(run).into_iter().find(|(achievement, _)| *achievement == name);
     found.unwrap_or_else(|| panic!("{name} was not recognised, only {:?}", managed(run))).1
 }
 
 #[test]
 fn each_feat_is_told_once_in_the_step_in_which_it_happens() {
-    for (case, feat) in CASES.iter().zip(&FEATS) {
-        assert_eq!(case.0, feat.name);
+    for (case, achievement) in CASES.iter().zip(&ACHIEVEMENTS) {
+        assert_eq!(case.0, achievement.name);
         let run = run(case);
-        let step = step_of(feat.name, &run);
-        let told = tell(&run.step_at(step).expect("it happened"), run.subject().roster()).text;
-        assert!(told.contains(case.3), "{}: {told}", feat.name);
-        let marks = run.marks().filter(|mark| mark.kind == MarkKind::Feat(feat.sentence));
-        assert_eq!(marks.map(|mark| mark.step).collect::<Vec<_>>(), [step], "{}", feat.name);
+        let step = step_of(achievement.name, &run);
+        let told = describe_step(&run.step_at(step).expect("it happened"), run.subject().roster()).text;
+        assert!(told.contains(case.3), "{}: {told}", achievement.name);
+        let marks = run.marks().filter(|mark| mark.kind == MarkKind::Feat(achievement.sentence));
+        assert_eq!(marks.map(|mark| mark.step).collect::<Vec<_>>(), [step], "{}", achievement.name);
     }
 }
 
@@ -146,7 +150,7 @@ fn a_seek_a_step_back_and_a_branch_know_the_feats_of_their_moment() {
         run.seek(Target { at, step: Some(step) }, &mut || true);
         assert_eq!(step_of(case.0, &run), step);
         run.step_back();
-        assert!(managed(&run).iter().all(|(feat, _)| *feat != case.0), "{}", case.0);
+        assert!(managed(&run).iter().all(|(achievement, _)| *achievement != case.0), "{}", case.0);
         run.seek(Target { at: end.at, step: Some(end.step) }, &mut || true);
         assert_eq!(managed(&run), all);
         // On another branch nothing has happened yet.

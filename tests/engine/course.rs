@@ -2,9 +2,9 @@
 //! run, and each goal is reached by its solution and not by itself.
 
 use splitbrain::cluster::Watch;
-use splitbrain::cluster::examples::SHELF;
+use splitbrain::cluster::examples::EXAMPLES;
 use splitbrain::cluster::rules::AnyRule;
-use splitbrain::scenario::{Beat, Judge, Scenario, Standing, Telling};
+use splitbrain::scenario::{Beat, GoalChecker, Scenario, Standing, Transcript};
 use splitbrain::sim::timeline::{Place, Timeline};
 use splitbrain_tests::stories::parse;
 use std::collections::BTreeSet;
@@ -43,7 +43,7 @@ fn course() -> Vec<Listed> {
     found
 }
 
-fn run(listed: &Listed) -> Telling {
+fn run(listed: &Listed) -> Transcript {
     listed.scenario.run().unwrap_or_else(|failure| panic!("{}, {failure}", listed.name))
 }
 
@@ -135,7 +135,7 @@ fn each_protocol_on_the_shelf_has_one_lesson_with_a_challenge() {
         assert_eq!(name, format!("protocols/{}", shelved.name));
         Some(shelved.name)
     });
-    assert_eq!(lessons.collect::<Vec<_>>(), SHELF.iter().map(|shelved| shelved.name).collect::<Vec<_>>());
+    assert_eq!(lessons.collect::<Vec<_>>(), EXAMPLES.iter().map(|shelved| shelved.name).collect::<Vec<_>>());
 }
 
 fn asks_something(scenario: &Scenario) -> bool {
@@ -162,7 +162,7 @@ fn no_goal_is_reached_without_the_person() {
     for listed in course() {
         let Some(goal) = &listed.scenario.goal else { continue };
         let telling = run(&listed);
-        let mut judge = Judge::new(&listed.scenario).expect("it has a goal");
+        let mut judge = GoalChecker::new(&listed.scenario).expect("it has a goal");
         let mut script = telling.timeline.script();
         let begin = script.saved.at;
         script.saved = Place { at: begin + goal.within, step: u64::MAX };
@@ -199,7 +199,7 @@ fn each_solution_is_told_act_by_act() {
     for listed in course() {
         let telling = run(&listed);
         let Some(played) = &telling.solution else { continue };
-        let deeds = played.deeds(telling.timeline.now().step).expect("it is replayed");
+        let deeds = played.describe_actions(telling.timeline.now().step).expect("it is replayed");
         assert!(deeds.len() as u32 >= played.judged.spent.iter().sum(), "{}: {deeds:?}", listed.name);
         for deed in &deeds {
             let is_sentence = deed.starts_with(char::is_uppercase) && deed.ends_with(['.', '”']);

@@ -4,7 +4,7 @@ use splitbrain::base::chance::Chance;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::{Act, Watch};
 use splitbrain::node::NodeId;
-use splitbrain::scenario::{Judge, Judged, Scenario, Standing};
+use splitbrain::scenario::{GoalChecker, GoalStatus, Scenario, Standing};
 use splitbrain::sim::timeline::{Target, Timeline};
 use splitbrain::sim::{Fault, Gate};
 
@@ -20,7 +20,7 @@ const SERVERS: [NodeId; 3] = [NodeId(0), NodeId(1), NodeId(2)];
 struct Run {
     scenario: Scenario,
     timeline: Timeline<Watch>,
-    judge: Judge,
+    judge: GoalChecker,
 }
 
 /// The run of a person who has just been given the goal.
@@ -28,7 +28,7 @@ fn begin(text: &str) -> Run {
     let scenario = Scenario::parse(text).expect("it is a scenario");
     let telling = scenario.run().unwrap_or_else(|failure| panic!("{failure}"));
     let timeline = Timeline::from_script(telling.timeline.script()).expect("it opens");
-    let judge = Judge::new(&scenario).expect("it has a goal");
+    let judge = GoalChecker::new(&scenario).expect("it has a goal");
     let mut run = Run { scenario, timeline, judge };
     let saved = telling.timeline.now();
     run.timeline.seek(Target { at: saved.at, step: Some(saved.step) }, &mut || true);
@@ -47,8 +47,8 @@ impl Run {
         self
     }
 
-    fn judged(&mut self) -> Judged {
-        self.judge.judge(&self.timeline.script())
+    fn judged(&mut self) -> GoalStatus {
+        self.judge.check(&self.timeline.script())
     }
 }
 
@@ -135,7 +135,7 @@ fn a_run_that_begins_in_another_way_is_refused_with_a_reason() {
     let mut run = begin(TEXT);
     let mut script = run.timeline.script();
     script.config.seed += 1;
-    let judged = run.judge.judge(&script);
+    let judged = run.judge.check(&script);
     assert_eq!(judged.standing, Standing::Failed);
     assert!(judged.why.contains("differs from the lesson"), "{}", judged.why);
 
@@ -147,10 +147,10 @@ fn a_run_that_begins_in_another_way_is_refused_with_a_reason() {
     let judged = run.act(crash(NodeId(1))).wait(Span::secs(2)).judged();
     assert!(judged.why.contains("differs from the lesson"), "{}", judged.why);
     // And after that the judge still knows the right run.
-    assert_eq!(begin(TEXT).judged(), run.judge.judge(&begin(TEXT).timeline.script()));
+    assert_eq!(begin(TEXT).judged(), run.judge.check(&begin(TEXT).timeline.script()));
 
     let without = Scenario::parse("title A\n").expect("it is a scenario");
-    assert!(Judge::new(&without).is_err_and(|failure| failure.why.contains("no goal")));
+    assert!(GoalChecker::new(&without).is_err_and(|failure| failure.why.contains("no goal")));
 }
 
 #[test]
@@ -183,7 +183,7 @@ fn a_run_that_grows_or_goes_back_is_judged_like_one_that_is_read_anew() {
                 run.timeline.seek(Target { at: back, step: None }, &mut || true);
             }
             let judged = run.judged();
-            let anew = Judge::new(&run.scenario).expect("it has a goal").judge(&run.timeline.script());
+            let anew = GoalChecker::new(&run.scenario).expect("it has a goal").check(&run.timeline.script());
             assert_eq!(judged, anew, "seed {seed}, turn {turn}");
             seen[judged.standing as usize] += 1;
         }

@@ -5,7 +5,7 @@ use splitbrain::base::time::Time;
 use splitbrain::cluster::roster::leader;
 use splitbrain::cluster::{Act, Config, Watch};
 use splitbrain::node::NodeId;
-use splitbrain::scenario::{Many, Scenario, Written, acts, language, write};
+use splitbrain::scenario::{EntryKind, Many, Scenario, acts, language, write};
 use splitbrain::sim::timeline::{Target, Timeline};
 use splitbrain::sim::{Fault, Gate};
 use splitbrain::swarm::profile::SWARM;
@@ -199,9 +199,9 @@ fn the_list_of_stories_has_every_beat() {
 fn every_example_can_be_written() {
     for chapter in language() {
         let prefix = match chapter.written {
-            Written::Lines => "",
-            Written::Facts => "expect ",
-            Written::Names => continue,
+            EntryKind::Lines => "",
+            EntryKind::Facts => "expect ",
+            EntryKind::Names => continue,
         };
         if chapter.title.to_lowercase().ends_with("a protocol") {
             continue; // protocol_stories.rs tries these.

@@ -4,7 +4,7 @@
 use cpu_time::ThreadTime;
 use splitbrain::check::Property;
 use splitbrain::cluster::{Config, Watch};
-use splitbrain::scenario::{Scenario, Telling};
+use splitbrain::scenario::{Scenario, Transcript};
 use splitbrain::search::futures::Here;
 use splitbrain::search::hunt::Hunt;
 use splitbrain::search::shrink::{Shrink, rerun};
@@ -52,7 +52,7 @@ fn story(name: &str) -> Scenario {
     Scenario::parse(&text(&format!("museum/{name}"))).unwrap_or_else(|error| panic!("{name}, {error}"))
 }
 
-fn run(scenario: &Scenario) -> Telling {
+fn run(scenario: &Scenario) -> Transcript {
     scenario.run().unwrap_or_else(|failure| panic!("{}, {failure}", scenario.title))
 }
 

@@ -3,11 +3,13 @@
 use serde_json::Value;
 use splitbrain::base::time::Time;
 use splitbrain::check::Property;
-use splitbrain::cluster::examples::{self, SHELF};
+use splitbrain::cluster::examples::{self, EXAMPLES};
 use splitbrain::cluster::{Act, Config, Watch};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::scripted::Protocol;
-use splitbrain::scenario::{Judge, Scenario, Source, Standing, Written, acts, language, write, write_test};
+use splitbrain::scenario::{
+    EntryKind, GoalChecker, Scenario, Source, Standing, acts, language, write, write_test,
+};
 use splitbrain::search::protocol::run as attack;
 use splitbrain::search::shrink::Shrink;
 use splitbrain::search::story::trial_of_story;
@@ -64,7 +66,7 @@ fn open(protocol: Protocol) -> Timeline<Watch> {
 fn stories_know_the_same_shelf_as_the_page() {
     let listed = shelf_json();
     let listed: Vec<_> = listed.iter().map(|one| (one["name"].as_str(), one["nodes"].as_u64())).collect();
-    let known: Vec<_> = SHELF.iter().map(|one| (Some(one.name), Some(one.nodes.into()))).collect();
+    let known: Vec<_> = EXAMPLES.iter().map(|one| (Some(one.name), Some(one.nodes.into()))).collect();
     assert_eq!(known, listed);
 }
 
@@ -75,7 +77,7 @@ fn every_example_about_a_protocol_can_be_written() {
     let paxos = Protocol::new(examples::named("paxos").unwrap().code, 3);
     let mut tried = 0;
     for chapter in chapters {
-        let prefix = if chapter.written == Written::Facts { "expect " } else { "" };
+        let prefix = if chapter.written == EntryKind::Facts { "expect " } else { "" };
         for entry in chapter.entries {
             let end = entry.example.strip_prefix("program ").unwrap_or_default();
             let text = format!("title A\n{prefix}{}\n{end}", entry.example);
@@ -242,7 +244,7 @@ fn a_question_and_a_goal_speak_of_claims_and_values() {
     let telling = story.run().unwrap();
     assert_eq!(telling.questions[0].right, 1);
     assert_eq!(telling.solution.unwrap().judged.spent, [1]);
-    let (mut judge, mut run) = (Judge::new(&story).unwrap(), telling.timeline);
+    let (mut judge, mut run) = (GoalChecker::new(&story).unwrap(), telling.timeline);
     assert_eq!(
         judge.judge(&run.script()).why,
         "Still to do: the claim “one: two and three within 5 s” must break; seen.count of N3 must be at least 2."
@@ -309,7 +311,7 @@ fn an_act_that_goes_before_a_step_of_the_same_time_stays_before_it_in_the_story(
 
 #[test]
 fn runs_under_faults_are_written_as_stories_that_lead_to_the_same_state() {
-    for (seed, shelved) in (1..).zip(SHELF) {
+    for (seed, shelved) in (1..).zip(EXAMPLES) {
         let config = Config::of_protocol(Protocol::new(shelved.code, shelved.nodes), &runtime());
         let run = attack(&config, seed).unwrap();
         let story = write(&run.script(), "A").unwrap_or_else(|why| panic!("{}: {why}", shelved.name));
@@ -349,7 +351,7 @@ fn a_shrunk_run_is_a_test_that_fails_once_the_program_is_mended() {
 #[test]
 fn a_lesson_is_true_of_the_program_on_the_shelf_and_its_challenge_needs_the_change() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../core/scenarios/protocols");
-    for shelved in SHELF {
+    for shelved in EXAMPLES {
         let text = std::fs::read_to_string(format!("{folder}/{}.txt", shelved.name)).unwrap();
         if Source::read(&text, None).unwrap().unwrap().is_ours() {
             continue;

@@ -7,7 +7,7 @@
 use splitbrain::cluster::member::Note;
 use splitbrain::protocols::kv;
 use splitbrain::protocols::raft;
-use splitbrain::scenario::{Beat, Scenario, Telling, note_name};
+use splitbrain::scenario::{Beat, Scenario, Transcript, note_name};
 use splitbrain_tests::stories::parse;
 use std::collections::BTreeSet;
 use std::fs;
@@ -33,7 +33,7 @@ fn name(path: &Path) -> String {
     path.file_name().unwrap_or_default().to_string_lossy().into_owned()
 }
 
-fn run(path: &Path) -> Result<Telling, String> {
+fn run(path: &Path) -> Result<Transcript, String> {
     let text = fs::read_to_string(path).map_err(|error| error.to_string())?;
     let scenario = parse(&text).map_err(|error| error.to_string())?;
     scenario.run().map_err(|failure| failure.to_string())

@@ -31,7 +31,7 @@ const MAX_DELAY_AFTER_ACT: Span = Span::secs(60);
 
 /// A feat: what the page says about it, and how it is recognised.
 #[derive(Debug)]
-pub struct Feat {
+pub struct Achievement {
     /// Its name.
     pub name: &'static str,
     /// The section of the paper that explains it.
@@ -46,15 +46,15 @@ pub struct Feat {
 }
 
 /// Declares the feats: for each its name, section, sentence and hint, and the function that recognises it.
-macro_rules! feats {
+macro_rules! achievements {
     ($($name:literal $section:literal $sentence:literal $hint:literal $recognise:ident;)+) => {
         /// All feats.
-        pub static FEATS: [Feat; [$($name),+].len()] =
-            [$(Feat { name: $name, section: $section, sentence: $sentence, hint: $hint, recognise: $recognise }),+];
+        pub static ACHIEVEMENTS: [Achievement; [$($name),+].len()] =
+            [$(Achievement { name: $name, section: $section, sentence: $sentence, hint: $hint, recognise: $recognise }),+];
     };
 }
 
-feats! {
+achievements! {
     "old-leader-steps-down" "Raft §5.1" "You made a leader step down."
         "Let the election timer of a follower run out while there is a leader." leader_stepped_down;
     "two-leaders" "Raft §5.1" "You made two servers lead at the same time."
@@ -84,7 +84,7 @@ feats! {
 
 /// A feat that happened.
 #[derive(Debug)]
-pub struct Told {
+pub struct Occurrence {
     /// The number of the step.
     pub step: u64,
     /// The description of what happened.
@@ -93,9 +93,9 @@ pub struct Told {
 
 /// The feats of a run so far, and what must be remembered to recognise the others.
 #[derive(Clone, Debug, Default)]
-pub struct Feats {
-    /// The occurrence of each feat, in the order of [`FEATS`].
-    occurrences: [Option<Rc<Told>>; FEATS.len()],
+pub struct Achievements {
+    /// The occurrence of each feat, in the order of [`ACHIEVEMENTS`].
+    occurrences: [Option<Rc<Occurrence>>; ACHIEVEMENTS.len()],
     /// The time of the last act on the cluster.
     last_act_at: Option<Time>,
     /// True if a rule was off or a property was broken.
@@ -129,10 +129,10 @@ struct Scene<'a> {
     history: &'a History,
 }
 
-impl Feats {
+impl Achievements {
     /// Returns all feats, each with its occurrence in this run, if any.
-    pub fn iter(&self) -> impl Iterator<Item = (&'static Feat, Option<&Told>)> {
-        FEATS.iter().zip(self.occurrences.iter().map(Option::as_deref))
+    pub fn iter(&self) -> impl Iterator<Item = (&'static Achievement, Option<&Occurrence>)> {
+        ACHIEVEMENTS.iter().zip(self.occurrences.iter().map(Option::as_deref))
     }
 
     /// Records each feat that first happened in the world's last step, and appends a mark for it. The step's other marks are
@@ -163,12 +163,12 @@ impl Feats {
         let scene =
             Scene { world, step, roster, operations, marks: &marks[first_mark..], history: &self.history };
         let mut announcements = Vec::new();
-        for (feat, occurrence) in FEATS.iter().zip(&mut self.occurrences) {
+        for (achievement, occurrence) in ACHIEVEMENTS.iter().zip(&mut self.occurrences) {
             if occurrence.is_none()
-                && let Some(text) = (feat.recognise)(&scene)
+                && let Some(text) = (achievement.recognise)(&scene)
             {
-                *occurrence = Some(Rc::new(Told { step: step.number, text }));
-                announcements.push(feat.sentence);
+                *occurrence = Some(Rc::new(Occurrence { step: step.number, text }));
+                announcements.push(achievement.sentence);
             }
         }
         // This comes after the loop, because the first broken property is a feat itself.

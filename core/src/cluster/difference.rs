@@ -6,7 +6,7 @@
 //! An *act* is a step that the user caused, such as a crash. A *routine* step has the topic `Quiet` or `Disk`, such as a heartbeat. `here`
 //! and `ours` are the first run; `there` and `theirs` are the second. A *script* is a saved run, and a `Timeline` replays it.
 
-use super::description::{Told, tell};
+use super::description::{Description, describe_step};
 use super::member::phrases::Topic;
 use super::{Member, Watch};
 use crate::base::time::{Span, Time};
@@ -152,7 +152,7 @@ impl Walk {
     /// Advances past acts and routine steps, and returns the first other step; none if the limit is reached first.
     fn next_notable(&mut self) -> Option<Event> {
         while let Some(step) = &self.next {
-            let Told { text, topic, .. } = tell(step, self.run.subject().roster());
+            let Description { text, topic, .. } = describe_step(step, self.run.subject().roster());
             if !is_act(step) && !matches!(topic, Topic::Quiet | Topic::Disk) {
                 return Some(Event { at: step.at, step: step.number, text });
             }
@@ -164,7 +164,11 @@ impl Walk {
     /// Describes the step `next`; none if the limit is reached.
     fn event(&self) -> Option<Event> {
         let step = self.next.as_ref()?;
-        Some(Event { at: step.at, step: step.number, text: tell(step, self.run.subject().roster()).text })
+        Some(Event {
+            at: step.at,
+            step: step.number,
+            text: describe_step(step, self.run.subject().roster()).text,
+        })
     }
 }
 

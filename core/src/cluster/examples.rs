@@ -2,7 +2,7 @@
 
 /// A protocol on the shelf.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Shelved {
+pub struct Example {
     /// Its name, which is that of its file without `.js`.
     pub name: &'static str,
     /// Its text.
@@ -12,15 +12,15 @@ pub struct Shelved {
 }
 
 /// Declares the shelf: `"name" nodes;` for each protocol.
-macro_rules! shelf {
+macro_rules! examples {
     ($($name:literal $nodes:literal;)+) => {
         /// All protocols on the shelf, in the order of `core/example-protocols/index.json`.
-        pub const SHELF: &[Shelved] =
-            &[$(Shelved { name: $name, code: include_str!(concat!("../../example-protocols/", $name, ".js")), nodes: $nodes }),+];
+        pub const EXAMPLES: &[Example] =
+            &[$(Example { name: $name, code: include_str!(concat!("../../example-protocols/", $name, ".js")), nodes: $nodes }),+];
     };
 }
 
-shelf! {
+examples! {
     "paxos" 3;
     "multi-paxos" 3;
     "viewstamped" 3;
@@ -36,11 +36,11 @@ shelf! {
 }
 
 /// Returns the protocol with this name.
-pub fn named(name: &str) -> Option<&'static Shelved> {
-    SHELF.iter().find(|shelved| shelved.name == name)
+pub fn named(name: &str) -> Option<&'static Example> {
+    EXAMPLES.iter().find(|example| example.name == name)
 }
 
 /// Returns the protocol that has exactly this text.
-pub fn with_code(code: &str) -> Option<&'static Shelved> {
-    SHELF.iter().find(|shelved| shelved.code == code)
+pub fn with_code(code: &str) -> Option<&'static Example> {
+    EXAMPLES.iter().find(|example| example.code == code)
 }

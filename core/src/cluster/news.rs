@@ -21,14 +21,14 @@ use alloc::rc::Rc;
 
 /// For this long an event is not replaced by one that matters less. It is a second at the page's usual speed, which is a twentieth of
 /// real time.
-const EVENT_AT_LEAST: Span = Span::millis(50);
+const MIN_EVENT_TIME: Span = Span::millis(50);
 
 /// An event is told for at most this long.
-const EVENT_AT_MOST: Span = Span::millis(250);
+const MAX_EVENT_TIME: Span = Span::millis(250);
 
 /// For this long a step of the rank `Other` is told, if there is no event. It is two seconds at the usual speed: enough to read a
 /// sentence.
-const OTHER_LASTS: Span = Span::millis(100);
+const MAX_OTHER_TIME: Span = Span::millis(100);
 
 /// The importance of an event, highest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -78,7 +78,7 @@ impl News {
             || self.is_forced_timer(step)
             || self.detect_new_split_vote(world, roster);
         let rank = ranks.chain(is_notable.then_some(Rank::Notable)).min();
-        if let Some(rank) = rank.or_else(|| self.is_worth_telling(step, roster).then_some(Rank::Other)) {
+        if let Some(rank) = rank.or_else(|| self.is_worth_showing(step, roster).then_some(Rank::Other)) {
             self.latest[rank as usize] = Some(step.clone());
         }
         // A commit during a stall restarts the count of its length.
@@ -117,30 +117,31 @@ impl News {
 
     /// Returns true if a step should be told although it is no event: it is not routine, and the last such step was told long enough.
     /// `topic` is called last, because it takes longer than the step itself.
-    fn is_worth_telling(&self, step: &Step<Member>, roster: Roster) -> bool {
-        let told_long_enough = |told: &Rc<Step<Member>>| step.at.since(told.at) >= OTHER_LASTS;
+    fn is_worth_showing(&self, step: &Step<Member>, roster: Roster) -> bool {
+        let shown_long_enough =
+            |description: &Rc<Step<Member>>| step.at.since(description.at) >= MAX_OTHER_TIME;
         // A step is routine if it changed no node's state, or is about heartbeats and the like (`Quiet`) or a disk write.
         step.change.is_some()
-            && self.latest[Rank::Other as usize].as_ref().is_none_or(told_long_enough)
+            && self.latest[Rank::Other as usize].as_ref().is_none_or(shown_long_enough)
             && !matches!(topic(step, roster), Topic::Quiet | Topic::Disk)
     }
 
-    /// Returns the event for the headline: the most important one within `EVENT_AT_LEAST` before `now`, or else the latest one within
-    /// `EVENT_AT_MOST`. Returns none if all events are older.
+    /// Returns the event for the headline: the most important one within `MIN_EVENT_TIME` before `now`, or else the latest one within
+    /// `MAX_EVENT_TIME`. Returns none if all events are older.
     pub fn event(&self, now: Time) -> Option<&Step<Member>> {
         // `latest` is ordered by rank, highest first. Its last item has the rank `Other`, which is no event.
         let [events @ .., _] = &self.latest;
         let within = |span| events.iter().flatten().filter(move |step| now.since(step.at) < span);
-        within(EVENT_AT_LEAST)
+        within(MIN_EVENT_TIME)
             .next()
-            .or_else(|| within(EVENT_AT_MOST).max_by_key(|step| step.number))
+            .or_else(|| within(MAX_EVENT_TIME).max_by_key(|step| step.number))
             .map(|step| &**step)
     }
 
-    /// Returns the last step of the rank `Other`, for a headline without an event; none if it is `OTHER_LASTS` old or older.
+    /// Returns the last step of the rank `Other`, for a headline without an event; none if it is `MAX_OTHER_TIME` old or older.
     pub fn other(&self, now: Time) -> Option<&Step<Member>> {
         let [.., other] = &self.latest;
-        other.as_deref().filter(|step| now.since(step.at) < OTHER_LASTS)
+        other.as_deref().filter(|step| now.since(step.at) < MAX_OTHER_TIME)
     }
 
     /// Returns for how long the cluster has been unable to commit; none if it can.

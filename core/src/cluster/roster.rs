@@ -95,8 +95,8 @@ impl Roster {
             Called::Letter(letter) => format!("{letter}{}", position + 1),
             Called::Names(names) => names.get(position).copied().unwrap_or_default().into(),
             Called::Groups(letter, size) => {
-                let (group, place) = (position / usize::from(size), position % usize::from(size));
-                format!("{letter}{}{}", group + 1, char::from(b'a' + place as u8))
+                let (group, index) = (position / usize::from(size), position % usize::from(size));
+                format!("{letter}{}{}", group + 1, char::from(b'a' + index as u8))
             }
         }
     }

@@ -1,4 +1,16 @@
 //! Earlier names in [`crate::cluster::member`].
 
-pub use crate::cluster::member::phrases as words;
+pub use crate::cluster::member::{KindCheckers as Judges, phrases as words};
 pub use crate::protocols::two_phase_commit;
+
+use crate::cluster::member::phrases::{Names, Sentence};
+use crate::cluster::{Kind, Member};
+use crate::node::NodeId;
+use crate::sim::Step;
+
+impl Kind {
+    /// The earlier name of [`Kind::describe`].
+    pub fn tell(self, step: &Step<Member>, node: NodeId, names: Names<'_>) -> Option<Sentence> {
+        self.describe(step, node, names)
+    }
+}

@@ -3,7 +3,7 @@
 //! [`HEADLINES`] and [`HINTS`] list all possible sentences, each with its condition. The first one whose condition holds is shown. A
 //! test checks each sentence independently against the state, and fails for a sentence that it does not know.
 
-use super::state::{Event, Moment, Remedy};
+use super::state::{ClusterState, Event, Remedy};
 use crate::base::time::Time;
 use crate::cluster::member::Member;
 use crate::cluster::watch::Watch;
@@ -28,9 +28,9 @@ pub struct Headline {
 /// Returns the headline: the most important recent event or else the cluster's state, and a hint for that state. `watch` has the run's
 /// records, such as its latest events and broken properties.
 pub fn headline(world: &World<Member>, watch: &Watch) -> Headline {
-    let now = Moment::of(world, watch);
+    let now = ClusterState::of(world, watch);
     // The text of the first sentence whose condition holds now; empty if there is none.
-    let first = |sentences: &[Sentence]| sentences.iter().find_map(|one| (one.say)(&now)).unwrap_or_default();
+    let first = |sentences: &[Template]| sentences.iter().find_map(|one| (one.say)(&now)).unwrap_or_default();
     if let Some(sharding) = watch.sharding() {
         let (text, hint) = super::shards::state(world, now.roster, sharding);
         let hint = if now.last_violation().is_some() { first(HINTS) } else { hint.into() };
@@ -46,11 +46,11 @@ pub fn headline(world: &World<Member>, watch: &Watch) -> Headline {
 }
 
 /// A template for a sentence, with the condition under which it is shown.
-pub struct Sentence {
+pub struct Template {
     /// The template, with a name in braces for each gap.
     pub words: &'static str,
     /// Returns the sentence with its gaps filled, if its condition holds at this moment.
-    say: fn(&Moment<'_>) -> Option<String>,
+    say: fn(&ClusterState<'_>) -> Option<String>,
 }
 
 /// Declares sentences: the words, `when (its condition)`, and the gaps that the condition does not fill.
@@ -59,8 +59,8 @@ macro_rules! sentences {
         $($words:literal when ($($condition:tt)+) $(with ($($gap:ident = $value:expr),+))?;)+
     }) => {
         $(#[$doc])*
-        pub const $list: &[Sentence] = &[$(
-            Sentence {
+        pub const $list: &[Template] = &[$(
+            Template {
                 words: $words,
                 say: |$now| if $($condition)+ { Some(format!($words $($(, $gap = $value)+)?)) } else { None },
             },
@@ -139,7 +139,7 @@ sentences! {
         "Without a majority nothing is committed. Heal the network."
             when (now.remedy() == Some(Remedy::Heal));
         "Without a majority nothing is committed. Let the servers and their disks go on."
-            when (now.remedy() == Some(Remedy::GoOn));
+            when (now.remedy() == Some(Remedy::Resume));
         "Wait: the others will elect a leader."
             when (now.leader_without_majority().is_some());
         "{leader} steps down when it hears of the later term."

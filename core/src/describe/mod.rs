@@ -6,7 +6,7 @@ mod shards;
 pub mod diagram;
 
 // The cluster's marks and news contain descriptions of steps, so that part is defined in `cluster`.
-pub use crate::cluster::description::{Told, tell};
+pub use crate::cluster::description::{Description, describe_step};
 pub use crate::cluster::member::phrases::Topic;
 pub use diagram::Diagram;
-pub use headline::{HEADLINES, HINTS, Headline, Sentence as StateSentence, headline};
+pub use headline::{HEADLINES, HINTS, Headline, Template, headline};

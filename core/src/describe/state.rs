@@ -3,7 +3,7 @@
 //! The *members* are the servers that vote. A server *reaches* another if they can exchange messages and the other can write to its disk; a
 //! server *works* if it runs and its disk is not stalled. `decide` returns true if the given servers are a majority.
 
-use super::tell;
+use super::describe_step;
 use crate::check::Violation;
 use crate::cluster::member::Member;
 use crate::cluster::member::client;
@@ -20,7 +20,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 /// A cluster at one moment, with the facts that several conditions need.
-pub(super) struct Moment<'a> {
+pub(super) struct ClusterState<'a> {
     pub(super) world: &'a World<Member>,
     pub(super) watch: &'a Watch,
     pub(super) roster: Roster,
@@ -48,13 +48,13 @@ pub(super) struct Event {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Remedy {
     Restart,
-    GoOn,
+    Resume,
     Heal,
 }
 
-impl<'a> Moment<'a> {
+impl<'a> ClusterState<'a> {
     /// Collects the facts about the world's present state, and chooses the step for the headline.
-    pub(super) fn of(world: &'a World<Member>, watch: &'a Watch) -> Moment<'a> {
+    pub(super) fn of(world: &'a World<Member>, watch: &'a Watch) -> ClusterState<'a> {
         let (roster, leader) = (watch.roster(), leader(world));
         let quorum = Quorum::of(world, roster);
         let leader_can_commit = leader.is_some_and(|leader| {
@@ -63,7 +63,7 @@ impl<'a> Moment<'a> {
         });
         let electable = if leader_can_commit { None } else { quorum.heir() };
         let members = quorum.members().all();
-        let mut moment = Moment {
+        let mut state = ClusterState {
             world,
             watch,
             roster,
@@ -74,8 +74,8 @@ impl<'a> Moment<'a> {
             electable,
             event: None,
         };
-        moment.event = moment.choose_event();
-        moment
+        state.event = state.choose_event();
+        state
     }
 
     /// Chooses and describes the step for the headline. None if there is no recent one, or if the cluster's state matters more.
@@ -95,8 +95,8 @@ impl<'a> Moment<'a> {
         let (text, section) = match violations.find(|violation| violation.moment.step == step.number) {
             Some(violation) => (upper(&violation.why), Some(violation.property.citation())),
             None => {
-                let told = tell(step, self.roster);
-                (told.text, told.section)
+                let description = describe_step(step, self.roster);
+                (description.text, description.section)
             }
         };
         Some(Event { text, section, step: step.number })
@@ -174,11 +174,11 @@ impl<'a> Moment<'a> {
             .members
             .iter()
             .any(|&from| self.members.iter().any(|&to| self.world.gate(from, to) != Gate::Open));
-        // Healing is advised only if the servers themselves work. `GoOn` means to resume paused servers and stalled disks.
+        // Healing is advised only if the servers themselves work. `Resume` means to resume paused servers and stalled disks.
         Some(if members.decide(&mut working) && leader_works && is_any_link_closed {
             Remedy::Heal
         } else {
-            Remedy::GoOn
+            Remedy::Resume
         })
     }
 

@@ -1,9 +1,9 @@
 //! Describes a fact of a goal as a demand on the user: `S3 must lead`.
 //!
-//! A *goal* is an exercise in which the user must make some *facts* true: statements about the cluster. A `Word` is a node's name as the
+//! A *goal* is an exercise in which the user must make some *facts* true: statements about the cluster. A `NodeName` is a node's name as the
 //! exercise writes it, such as `S3` or `leader`. A *flight* is a message on its way.
 
-use super::Word;
+use super::NodeName;
 use super::fact::{Fact, Many};
 use crate::cluster::member::phrases::join_with_and;
 use crate::protocols::shards::store::State;
@@ -13,12 +13,12 @@ use alloc::vec::Vec;
 
 /// Returns a clause that says what must become true; `name` gives the text for a node. Returns none for facts about notes and properties:
 /// they have only technical names, so the goal's task must explain them.
-pub(super) fn demand(fact: &Fact, name: &dyn Fn(&Word) -> String) -> Option<String> {
+pub(super) fn demand(fact: &Fact, name: &dyn Fn(&NodeName) -> String) -> Option<String> {
     clause(fact, false, name)
 }
 
 /// Like [`demand`]. If `negated` is true, the clause demands the opposite of the fact.
-fn clause(fact: &Fact, negated: bool, name: &dyn Fn(&Word) -> String) -> Option<String> {
+fn clause(fact: &Fact, negated: bool, name: &dyn Fn(&NodeName) -> String) -> Option<String> {
     // Joins a subject and a verb phrase: `S3 must lead`. With `negated`: `S3 must not lead`, or `no server may lead`.
     let must = |who: &str, what: &str| match who.strip_prefix("a ").or(who.strip_prefix("an ")) {
         Some(who) if negated => format!("no {who} may {what}"),
@@ -26,7 +26,7 @@ fn clause(fact: &Fact, negated: bool, name: &dyn Fn(&Word) -> String) -> Option<
         _ => format!("{who} must {what}"),
     };
     // Like `must`, with a node as the subject.
-    let node_must = |node: &Word, what: &str| must(&name(node), what);
+    let node_must = |node: &NodeName, what: &str| must(&name(node), what);
     Some(match fact {
         Fact::Noted { .. } | Fact::Broken(_) => return None,
         Fact::Not(fact) => return clause(fact, !negated, name),
@@ -76,7 +76,7 @@ fn clause(fact: &Fact, negated: bool, name: &dyn Fn(&Word) -> String) -> Option<
             let article = if flights.kind.starts_with(['a', 'e', 'i', 'o']) { "an " } else { "a " };
             let (article_or_none, possessive) = if is_plural { ("", "their") } else { (article, "its") };
             // Writes one end of the message's path, such as ` from S3`; empty if the fact names no node there.
-            let end = |word: &str, node: &Option<Word>| {
+            let end = |word: &str, node: &Option<NodeName>| {
                 node.as_ref().map_or_else(String::new, |node| format!(" {word} {}", name(node)))
             };
             let who = format!(

@@ -1,9 +1,9 @@
 //! Facts: the statements about a cluster that a scenario can wait for or assert, and their evaluation.
 //!
-//! A `Word` is a node's name as the scenario writes it, such as `S1` or `leader`. A *note* is a node's reason for refusing or ignoring an
+//! A `NodeName` is a node's name as the scenario writes it, such as `S1` or `leader`. A *note* is a node's reason for refusing or ignoring an
 //! input. The `Watch` holds the checkers of the run, and its *roster* lists the nodes and their names. A *view* is a node's state.
 
-use super::Word;
+use super::NodeName;
 use super::flights::Flights;
 use super::protocol::ProtocolFact;
 use crate::check::Property;
@@ -39,7 +39,7 @@ pub enum Fact {
     /// Some server leads.
     Leader {
         /// A server that must not be the leader.
-        but: Option<Word>,
+        but: Option<NodeName>,
     },
     /// No server leads.
     NoLeader,
@@ -48,35 +48,35 @@ pub enum Fact {
     /// No two servers lead the same term.
     OneLeaderATerm,
     /// This server leads.
-    Leads(Word),
+    Leads(NodeName),
     /// This server follows.
-    Follows(Word),
+    Follows(NodeName),
     /// This server stands for election.
-    Stands(Word),
+    Stands(NodeName),
     /// Every running server has voted in the latest term, and no candidate has the votes of a majority.
     SplitVote,
     /// A node is down, or has been down.
-    Crashed(Word),
+    Crashed(NodeName),
     /// A server has voted for this candidate in its current term.
     VotedFor {
         /// The server.
-        node: Word,
+        node: NodeName,
         /// The candidate; none if the server has not voted.
-        candidate: Option<Word>,
+        candidate: Option<NodeName>,
     },
     /// The entries in a server's log have these terms.
     Terms {
         /// The server.
-        node: Word,
+        node: NodeName,
         /// The terms, from the first entry that is kept.
         terms: Vec<u64>,
     },
     /// A server's log names these voting members.
     Members {
         /// The server.
-        node: Word,
+        node: NodeName,
         /// The members; none for a joint change that is under way.
-        members: Option<Vec<Word>>,
+        members: Option<Vec<NodeName>>,
     },
     /// All running members have the same log.
     EqualLogs,
@@ -90,7 +90,7 @@ pub enum Fact {
     /// A node left this note since the scenario's last `>` line.
     Noted {
         /// The node.
-        node: Word,
+        node: NodeName,
         /// The reason.
         note: Note,
         /// The exact number of times; none for at least once.
@@ -103,7 +103,7 @@ pub enum Fact {
         /// The field of the state.
         what: Many,
         /// The server.
-        node: Word,
+        node: NodeName,
         /// The smallest allowed value.
         least: u64,
         /// The largest allowed value.
@@ -114,25 +114,25 @@ pub enum Fact {
         /// The key.
         key: String,
         /// The server.
-        node: Word,
+        node: NodeName,
         /// The value.
         value: String,
     },
     /// A node with a generic drawing shows this role, such as `prepared`.
-    Shows(Word, String),
+    Shows(NodeName, String),
     /// A client waits for an answer.
-    Waits(Word),
+    Waits(NodeName),
     /// A client holds a lock.
     Holds {
         /// The client.
-        client: Word,
+        client: NodeName,
         /// The key of the lock.
         lock: String,
     },
     /// The last operation of a client that returned had this answer; a put's is `done`.
     Answer {
         /// The client.
-        client: Word,
+        client: NodeName,
         /// The answer.
         answer: String,
     },
@@ -203,7 +203,7 @@ pub(super) struct Scene<'a> {
     /// The number of times that each node left each note since the scenario's last `>` line.
     pub(super) noted: &'a BTreeMap<(NodeId, Note), u64>,
     /// Finds the node that a name of the scenario means.
-    pub(super) resolve: &'a dyn Fn(&Word) -> Result<NodeId, String>,
+    pub(super) resolve: &'a dyn Fn(&NodeName) -> Result<NodeId, String>,
 }
 
 impl Scene<'_> {
@@ -329,14 +329,14 @@ impl Scene<'_> {
 
     /// Returns the label that the page shows on a node, such as `prepared`; none while it is down, or if its kind has a special drawing, as
     /// a Raft server has. Fails if the name is unknown.
-    pub(super) fn shown(&self, node: &Word) -> Result<Option<String>, String> {
+    pub(super) fn shown(&self, node: &NodeName) -> Result<Option<String>, String> {
         let view = self.world.view((self.resolve)(node)?);
         let names = |node| self.watch.roster().name(node);
         Ok(view.and_then(|view| view.show(Names(&names))).map(|shown| shown.role))
     }
 
     /// Returns true if this is the last answer that the client received, even if it now waits for another one.
-    pub(super) fn was_answered(&self, client: &Word, answer: &str) -> bool {
+    pub(super) fn was_answered(&self, client: &NodeName, answer: &str) -> bool {
         let Ok(view) = self.client(client) else { return false };
         view.history
             .recent()
@@ -397,7 +397,7 @@ impl Scene<'_> {
     }
 
     /// Returns a number in a server's state. None while the server is down, unless the number is read from its disk.
-    fn number(&self, what: Many, word: &Word) -> Result<Option<u64>, String> {
+    fn number(&self, what: Many, word: &NodeName) -> Result<Option<u64>, String> {
         let saved = durable(self.world, (self.resolve)(word)?);
         Ok(match what {
             Many::Term => self.server(word)?.map(|view| view.raft.current_term.0),
@@ -435,7 +435,7 @@ impl Scene<'_> {
     }
 
     /// Returns the view of the named server; none while it is down. Fails if the name is unknown, or means a running node of another kind.
-    fn server(&self, word: &Word) -> Result<Option<&ServerView>, String> {
+    fn server(&self, word: &NodeName) -> Result<Option<&ServerView>, String> {
         match self.world.view((self.resolve)(word)?) {
             Some(View::Server(view)) => Ok(Some(view)),
             Some(_) => Err(format!("{} is not a server", word.0)),
@@ -444,13 +444,13 @@ impl Scene<'_> {
     }
 
     /// Returns the view of the named client. Fails if the name is unknown, or the node is down or is not a client.
-    fn client(&self, word: &Word) -> Result<&ClerkView, String> {
+    fn client(&self, word: &NodeName) -> Result<&ClerkView, String> {
         let view = self.world.view((self.resolve)(word)?).and_then(View::of::<Clerk>);
         view.ok_or_else(|| format!("{} is not a running client", word.0))
     }
 
     /// Returns the view of a user of the sharded service; none if the node is down or of another kind.
-    fn user(&self, word: &Word) -> Result<Option<&UserView>, String> {
+    fn user(&self, word: &NodeName) -> Result<Option<&UserView>, String> {
         Ok(self.world.view((self.resolve)(word)?).and_then(View::of::<User>).map(|view| &**view))
     }
 

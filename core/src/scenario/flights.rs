@@ -1,6 +1,6 @@
 //! Selects messages in flight for a scenario: by kind, sender and receiver.
 
-use super::Word;
+use super::NodeName;
 use crate::cluster::member::{Member, Message};
 use crate::cluster::roster::Roster;
 use crate::node::{Message as _, NodeId};
@@ -20,9 +20,9 @@ pub struct Flights {
     /// The kind of message, one of [`kinds`] or of the protocol that the nodes run.
     pub kind: &'static str,
     /// The sender; none matches every sender.
-    pub from: Option<Word>,
+    pub from: Option<NodeName>,
     /// The receiver; none matches every receiver.
-    pub to: Option<Word>,
+    pub to: Option<NodeName>,
 }
 
 /// A choice among several matching messages.

@@ -7,7 +7,7 @@
 use super::demand::demand;
 use super::goal::Goal;
 use super::stage::Stage;
-use super::{Failure, Scenario, Word, run};
+use super::{Failure, NodeName, Scenario, run};
 use crate::base::time::{Span, Time};
 use crate::cluster::watch::Watch;
 use crate::sim::timeline::{Place, Script};
@@ -28,7 +28,7 @@ pub enum Standing {
 
 /// A verdict on a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Judged {
+pub struct GoalStatus {
     /// The state of the attempt.
     pub standing: Standing,
     /// The moment at which this was decided; the run's end while it is open.
@@ -43,7 +43,7 @@ pub struct Judged {
 
 /// Judges runs that go on from the moment at which a scenario's goal begins. A run that has only grown since the last call costs
 /// only its new steps.
-pub struct Judge {
+pub struct GoalChecker {
     goal: Goal,
     /// The number of acts that belong to the scenario.
     scenario_acts: usize,
@@ -63,19 +63,19 @@ struct Progress {
     reached: Option<Place>,
 }
 
-impl Judge {
+impl GoalChecker {
     /// Creates the judge of a scenario's goal, by running the scenario up to that goal. Fails if it has no goal, or if a line fails.
-    pub fn new(scenario: &Scenario) -> Result<Judge, Failure> {
+    pub fn new(scenario: &Scenario) -> Result<GoalChecker, Failure> {
         let no_goal = || Failure { line: 1, why: "this scenario has no goal".into() };
         let goal = scenario.goal.clone().ok_or_else(no_goal)?;
-        Ok(Judge::starting_at(goal, run::up_to_the_goal(scenario)?))
+        Ok(GoalChecker::starting_at(goal, run::up_to_the_goal(scenario)?))
     }
 
     /// Creates the judge of a goal that begins at the stage's present moment.
-    pub(super) fn starting_at(goal: Goal, stage: Stage) -> Judge {
+    pub(super) fn starting_at(goal: Goal, stage: Stage) -> GoalChecker {
         let start = Progress { stage, true_since: None, reached: None };
         let scenario_acts = start.stage.timeline.script().acts.len();
-        Judge { goal, scenario_acts, last: start.clone(), start }
+        GoalChecker { goal, scenario_acts, last: start.clone(), start }
     }
 
     /// Returns the moment at which the goal begins.
@@ -86,10 +86,10 @@ impl Judge {
 
     /// Replays the script up to the moment at which it was saved, and returns the verdict: solved, failed or still open. Keeps the replay,
     /// so that the next call can continue from there.
-    pub fn judge(&mut self, script: &Script<Watch>) -> Judged {
+    pub fn check(&mut self, script: &Script<Watch>) -> GoalStatus {
         let (begin, saved) = (self.goal_start(), script.saved);
         // Builds a verdict that has no `due` time.
-        let judged = |standing, at, spent, why| Judged { standing, at, spent, why, due: None };
+        let judged = |standing, at, spent, why| GoalStatus { standing, at, spent, why, due: None };
         if (saved.step, saved.at) < (begin.step, begin.at) {
             return judged(Standing::Open, saved, Vec::new(), format!("The task begins at {}.", begin.at));
         }
@@ -121,7 +121,7 @@ impl Judge {
             return judged(Standing::Failed, at, spent, why);
         }
         let due = self.last.true_since.map(|since| since + self.goal.lasting);
-        Judged { due, ..judged(Standing::Open, saved, spent, missing) }
+        GoalStatus { due, ..judged(Standing::Open, saved, spent, missing) }
     }
 
     /// Makes the replay follow `script`: from where the last call left it if possible, or else from the
@@ -170,7 +170,7 @@ impl Progress {
         }
         let missing = goal.reach.iter().filter(|wanted| !self.stage.holds(&wanted.fact).unwrap_or(false));
         // The name by which the user knows a node.
-        let name = |word: &Word| self.stage.display_name(word);
+        let name = |word: &NodeName| self.stage.display_name(word);
         // `demand` words a fact as `S3 must lead`. Facts about notes and properties have no wording and are left out.
         let missing: Vec<_> = missing.filter_map(|wanted| demand(&wanted.fact, &name)).collect();
         match missing[..] {

@@ -1,8 +1,8 @@
 //! The reference of the scenario language: every form with an example, in chapters. It is built from the parser's own tables.
 
 use super::flights::kinds;
-use super::parse::{BEATS, DEEDS, FIXED, FORMS, HEAD, PROGRAM, PROTOCOL_FACTS, faults, properties};
-use crate::cluster::examples::SHELF;
+use super::parse::{BEATS, FACTS, FIXED, HEAD, PROGRAM, PROTOCOL_FACTS, STATEMENTS, faults, properties};
+use crate::cluster::examples::EXAMPLES;
 use crate::cluster::rules::AnyRule;
 use crate::describe::Topic;
 use alloc::format;
@@ -13,7 +13,7 @@ use serde::Serialize;
 /// The kind of entries in a chapter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
-pub enum Written {
+pub enum EntryKind {
     /// Whole lines.
     Lines,
     /// Facts, which are used in lines.
@@ -30,7 +30,7 @@ pub struct Chapter {
     /// The introduction to its entries.
     pub about: &'static str,
     /// The kind of its entries.
-    pub written: Written,
+    pub written: EntryKind,
     /// Its entries, in reading order.
     pub entries: Vec<Entry>,
 }
@@ -101,7 +101,7 @@ pub fn language() -> Vec<Chapter> {
     // Turns a table of examples and their meanings into entries.
     let entries_of =
         |entries: &[(&str, &str)]| entries.iter().map(|(example, means)| entry(example, means)).collect();
-    // `FIXED` has the facts without arguments, and `FORMS` all others.
+    // `FIXED` has the facts without arguments, and `FACTS` all others.
     let facts = FIXED.iter().map(|(example, means, _)| entry(example, means));
     // The faults that take no argument or only a node. The meaning of each is the sentence that reports it for S1.
     let simple_faults = faults().map(|(word, fault)| {
@@ -111,86 +111,88 @@ pub fn language() -> Vec<Chapter> {
     alloc::vec![
         chapter(
             "The head",
-            Written::Lines,
+            EntryKind::Lines,
             "How the cluster begins. These lines come first, and only the title is needed.",
-            HEAD.iter().map(|form| entry(form.example, form.means)).collect(),
+            HEAD.iter().map(|syntax| entry(syntax.example, syntax.means)).collect(),
         ),
         chapter(
             "Telling and waiting",
-            Written::Lines,
+            EntryKind::Lines,
             "A paragraph of the text ends a beat: the reader goes on from one to the next.",
-            BEATS.iter().map(|form| entry(form.example, form.means)).collect(),
+            BEATS.iter().map(|syntax| entry(syntax.example, syntax.means)).collect(),
         ),
         chapter(
             "Facts",
-            Written::Facts,
+            EntryKind::Facts,
             "What `until` waits for, `expect` asserts, and answers and goals need. `not` before a fact is its opposite, and `and` joins several.",
-            facts.chain(FORMS.iter().map(|form| entry(form.example, form.means))).collect(),
+            facts.chain(FACTS.iter().map(|syntax| entry(syntax.example, syntax.means))).collect(),
         ),
         chapter(
             "Deeds",
-            Written::Lines,
+            EntryKind::Lines,
             "What is done to the cluster. Several nodes may be named where the example has only one at its end, and before a timer.",
-            simple_faults.chain(DEEDS.iter().map(|form| entry(form.example, form.means))).collect(),
+            simple_faults
+                .chain(STATEMENTS.iter().map(|syntax| entry(syntax.example, syntax.means)))
+                .collect(),
         ),
         chapter(
             "Questions",
-            Written::Lines,
+            EntryKind::Lines,
             "A question is asked before the run gives the answer, and the run decides which answer is right.",
             entries_of(&QUESTION)
         ),
         chapter(
             "A goal",
-            Written::Lines,
+            EntryKind::Lines,
             "A scenario may end with a task. The reader goes on from there, and a judge says when the goal is reached.",
             entries_of(&GOAL)
         ),
         chapter(
             "A protocol",
-            Written::Lines,
+            EntryKind::Lines,
             "The nodes can run a protocol in JavaScript. They are called `N1`, `N2` and so on, and `client` makes their requests. \
             These lines belong to the head. A story that has or changes a program runs from a link only after the reader's click.",
-            PROGRAM.iter().map(|form| entry(form.example, form.means)).collect(),
+            PROGRAM.iter().map(|syntax| entry(syntax.example, syntax.means)).collect(),
         ),
         chapter(
             "Lines about a protocol",
-            Written::Lines,
+            EntryKind::Lines,
             "All faults, questions and goals work as above. The examples are about `protocol paxos`.",
             entries_of(&WITH_A_PROTOCOL)
         ),
         chapter(
             "Facts about a protocol",
-            Written::Facts,
+            EntryKind::Facts,
             "With a protocol these are the facts. The client's requests are called `r1`, `r2` and so on, in the order in which it makes them.",
-            PROTOCOL_FACTS.iter().map(|form| entry(form.example, form.means)).collect(),
+            PROTOCOL_FACTS.iter().map(|syntax| entry(syntax.example, syntax.means)).collect(),
         ),
         chapter(
             "The shelf",
-            Written::Names,
+            EntryKind::Names,
             "For `protocol`.",
-            SHELF.iter().map(|shelved| entry(shelved.name, "")).collect(),
+            EXAMPLES.iter().map(|shelved| entry(shelved.name, "")).collect(),
         ),
         chapter(
             "Topics",
-            Written::Names,
+            EntryKind::Names,
             "For `tell`.",
             Topic::ALL.iter().map(|topic| entry(topic.name(), topic.about())).collect(),
         ),
         chapter(
             "Messages",
-            Written::Names,
+            EntryKind::Names,
             "Their kinds, for facts and deeds about messages in flight.",
             kinds().into_iter().map(|kind| entry(kind, "")).collect(),
         ),
         chapter(
             "Properties",
-            Written::Names,
+            EntryKind::Names,
             "What is checked, for `breaks` and `is broken`. Only sweeps check progress, unless a story has a line `judge`.",
             properties().map(|property| entry(property.name(), property.sentence())).collect(),
         ),
         chapter(
             "Rules",
-            Written::Names,
+            EntryKind::Names,
             "What can be switched off, for `without` and `rule`.",
             AnyRule::all().map(|rule| entry(rule.name(), rule.about().meaning)).collect(),
         ),

@@ -5,7 +5,7 @@
 //! done to the cluster. At the end, `goal` may give the student a task. After every step all properties are checked,
 //! whatever the scenario asserts.
 //!
-//! In the code, a parsed line is a [`Beat`], and a line that acts on the cluster holds a [`Deed`].
+//! In the code, a parsed line is a [`Beat`], and a line that acts on the cluster holds a [`Statement`].
 //!
 //! ```text
 //! title A crashed leader is replaced
@@ -41,7 +41,7 @@
 //!
 //! # Goals
 //!
-//! A scenario may end with a task. The user continues the run, and [`Judge`] says when the goal is reached. The lines after `solution`
+//! A scenario may end with a task. The user continues the run, and [`GoalChecker`] says when the goal is reached. The lines after `solution`
 //! are part of the test: they must reach the goal with the allowed acts. Their number of acts is the *par*, the score to match.
 //!
 //! ```text
@@ -96,16 +96,16 @@ mod write;
 pub use fact::{Fact, Many};
 pub use flights::{Flights, Which, kinds};
 pub use goal::{ANYTHING, Allowed, Goal, Wanted};
-pub use goal_checker::{Judge, Judged, Standing};
-pub use language::{Chapter, Entry, Written, language};
+pub use goal_checker::{GoalChecker, GoalStatus, Standing};
+pub use language::{Chapter, Entry, EntryKind, language};
 pub use notes::name as note_name;
 pub use parse::PANELS;
 pub use protocol::{Expected, ProtocolFact};
 pub use question::{Answered, Choice, Question};
-pub use run::{Failure, Played, Telling};
+pub use run::{Failure, Played, Transcript};
 pub use source::Source;
 pub use statement::acts;
-pub use write::{Said, write, write_named_test, write_test};
+pub use write::{Narration, write, write_named_test, write_test};
 
 use crate::base::time::Span;
 use crate::check::Property;
@@ -168,7 +168,7 @@ pub enum Beat {
         notes: bool,
     },
     /// A word becomes the name of a node.
-    Name(String, Who),
+    Name(String, NodeSelector),
     /// Time passes.
     Wait(Span),
     /// This number of steps happens.
@@ -189,14 +189,14 @@ pub enum Beat {
     /// The run has answered the question: exactly one of its answers is true.
     Answered,
     /// The line acts on the cluster.
-    Do(Deed),
+    Do(Statement),
     /// Time passes, but the steps that are due at the very end of this time do not happen yet.
     WaitUpTo(Span),
 }
 
 /// The node to which a `name` line gives a name.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Who {
+pub enum NodeSelector {
     /// The leader of the highest term.
     Leader,
     /// The first running server that does not lead.
@@ -207,26 +207,26 @@ pub enum Who {
 
 /// A node, as a scenario names it: `S1`, `leader`, or a name given earlier.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Word(pub String);
+pub struct NodeName(pub String);
 
 /// One direction of some links, or both.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ends {
     /// The senders.
-    pub from: Vec<Word>,
+    pub from: Vec<NodeName>,
     /// The addressees.
-    pub to: Vec<Word>,
+    pub to: Vec<NodeName>,
     /// True if the opposite direction is included.
     pub both: bool,
 }
 
 /// An act on the cluster as a scenario writes it. It becomes one or more [`Act`]s when the names of its nodes are resolved.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Deed {
+pub enum Statement {
     /// The same act is done to each of these nodes, in order.
-    Node(Vec<Word>, NodeDeed),
+    Node(Vec<NodeName>, NodeStatement),
     /// The network is split.
-    Partition(Vec<Vec<Word>>),
+    Partition(Vec<Vec<NodeName>>),
     /// Links open, are cut, or hold what is sent.
     Link(Ends, Gate),
     /// The quality of these links changes; none means all links.
@@ -234,15 +234,15 @@ pub enum Deed {
     /// Messages in flight are dropped, held, delayed or otherwise affected.
     Flight(Flights, FlightAction),
     /// The first server is asked to hand leadership to the second.
-    Transfer(Word, Word),
+    Transfer(NodeName, NodeName),
     /// A server is asked to make these the members, by joint consensus.
-    Members(Word, Vec<Word>),
+    Members(NodeName, Vec<NodeName>),
     /// A server is asked to add or remove one member.
     Member {
         /// The server that is asked.
-        by: Word,
+        by: NodeName,
         /// The member.
-        who: Word,
+        who: NodeName,
         /// True to add the member, false to remove it.
         added: bool,
     },
@@ -268,7 +268,7 @@ pub enum Change {
 /// An act on one node, without the node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "named after the acts that they become")]
-pub enum NodeDeed {
+pub enum NodeStatement {
     /// A fault. Its own node is a placeholder for the nodes that the line names.
     Fault(Fault),
     Speed(u32),
@@ -324,7 +324,7 @@ impl Scenario {
     }
 
     /// Runs the scenario. Returns its transcript and timeline, or the line at which it failed.
-    pub fn run(&self) -> Result<Telling, Failure> {
+    pub fn run(&self) -> Result<Transcript, Failure> {
         run::run(self)
     }
 }

@@ -3,7 +3,7 @@
 //! A *claim* is a property that the protocol states in words. `Claims` is their checker; it also has the latest state of each node and of
 //! the client. A `Scene` is the cluster at one moment.
 
-use super::Word;
+use super::NodeName;
 use super::fact::{Fact, Scene};
 use super::flights::in_flight;
 use super::quotes::split_outside;
@@ -16,7 +16,7 @@ use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;
 
 /// The length at which a sentence cuts a value off, in bytes.
-const LONGEST_VALUE_SHOWN: usize = 200;
+const MAX_SHOWN_BYTES: usize = 200;
 
 /// The number of requests that an error lists.
 const REQUESTS_LISTED: usize = 8;
@@ -27,7 +27,7 @@ pub enum ProtocolFact {
     /// A field of a node, or a part of that field, has a value. A node that is down is seen as it would start again.
     Field {
         /// The node.
-        node: Word,
+        node: NodeName,
         /// The full name of the field, such as `acceptor.promised`.
         field: String,
         /// The keys that lead to the part.
@@ -78,7 +78,7 @@ impl Expected {
 impl ProtocolFact {
     /// Returns the subject and the predicate of a sentence that tells the user what a goal needs: `r2` must `be answered`. `name` gives the
     /// text for a node.
-    pub(super) fn demand(&self, name: &dyn Fn(&Word) -> String) -> (String, String) {
+    pub(super) fn demand(&self, name: &dyn Fn(&NodeName) -> String) -> (String, String) {
         // Names the request with this number, or the client if there is no number.
         let request = |number: &Option<u16>| {
             number.map_or("the client".into(), |number| format!("the request r{number}"))
@@ -119,7 +119,7 @@ impl Scene<'_> {
             ProtocolFact::True(claim) => {
                 // The checker identifies a claim by its index in the program's list of claims.
                 match (0..=u8::MAX).zip(claims.program().claims()).find(|(_, name)| *name == claim) {
-                    Some((place, _)) => claims.is_true(place),
+                    Some((index, _)) => claims.is_true(index),
                     // `no node fails` has no function in the program.
                     None => verdicts.named(claim).is_none(),
                 }
@@ -152,12 +152,8 @@ impl Scene<'_> {
         let describe_request = |(number, Asked { request, answer, .. }): (&u16, &Asked)| {
             let answer = answer
                 .as_ref()
-                .map(|answer| format!("has the answer {}", answer.value.short(LONGEST_VALUE_SHOWN)));
-            format!(
-                "r{number} ({}) {}",
-                request.short(LONGEST_VALUE_SHOWN),
-                answer.as_deref().unwrap_or("waits")
-            )
+                .map(|answer| format!("has the answer {}", answer.value.short(MAX_SHOWN_BYTES)));
+            format!("r{number} ({}) {}", request.short(MAX_SHOWN_BYTES), answer.as_deref().unwrap_or("waits"))
         };
         let mut latest: Vec<String> =
             claims.client().asked.iter().rev().take(REQUESTS_LISTED).map(describe_request).collect();
@@ -180,7 +176,7 @@ impl Scene<'_> {
             }
             Fact::Protocol(ProtocolFact::Field { node, field, path, .. }) => {
                 let value =
-                    self.field_value(claims, node, field, path).map(|value| value.short(LONGEST_VALUE_SHOWN));
+                    self.field_value(claims, node, field, path).map(|value| value.short(MAX_SHOWN_BYTES));
                 parts.extend(
                     value.ok().map(|value| format!("{} {} is {value}", node.0, format_path(field, path))),
                 );
@@ -200,7 +196,7 @@ impl Scene<'_> {
     fn field_value(
         &self,
         claims: &Claims,
-        word: &Word,
+        word: &NodeName,
         field: &str,
         path: &[String],
     ) -> Result<Data, String> {
@@ -217,7 +213,7 @@ impl Scene<'_> {
         }
         let path: Vec<&str> = path.iter().map(String::as_str).collect();
         // Values are stored as JavaScript text, so the interpreter must parse the text to follow the path.
-        program.read(value.text(), &path).map_err(|mistake| mistake.message)
+        program.read(value.text(), &path).map_err(|error| error.message)
     }
 }
 
@@ -252,7 +248,7 @@ fn equals_ignoring_key_order(expected: &str, value: &Data) -> bool {
 
 /// Returns the text of a value, cut off for use in a sentence.
 fn shorten(value: &str) -> String {
-    Data::new(value.into()).short(LONGEST_VALUE_SHOWN)
+    Data::new(value.into()).short(MAX_SHOWN_BYTES)
 }
 
 /// Returns the text of a value with the keys of each object in alphabetical order.

@@ -1,6 +1,6 @@
 //! Runs a scenario line by line, on a timeline like that of any other run.
 //!
-//! A `Beat` is a parsed line. A `Deed` is a line that acts on the cluster; it becomes `Act`s when the names of its nodes are resolved. The
+//! A `Beat` is a parsed line. A `Statement` is a line that acts on the cluster; it becomes `Act`s when the names of its nodes are resolved. The
 //! `Stage` holds the timeline and those names. A *note* is a node's reason for refusing or ignoring an input.
 //!
 //! A *fact* is a condition such as `S1 leads`. A *goal* is a task for the user at the end of a scenario. A
@@ -9,10 +9,12 @@
 use super::fact;
 use super::flights::{Flights, in_flight};
 use super::goal::Goal;
-use super::goal_checker::{Judge, Judged, Standing};
+use super::goal_checker::{GoalChecker, GoalStatus, Standing};
 use super::question::{Answered, OpenQuestion, Question};
 use super::stage::{self, Stage};
-use super::{Beat, Change, Deed, Ends, Fact, Line, NodeDeed, Scenario, ScenarioError, Who, Word};
+use super::{
+    Beat, Change, Ends, Fact, Line, NodeName, NodeSelector, NodeStatement, Scenario, ScenarioError, Statement,
+};
 use crate::base::time::{Span, Time};
 use crate::cluster::act::Act;
 use crate::cluster::member::Note;
@@ -20,7 +22,7 @@ use crate::cluster::member::phrases::upper;
 use crate::cluster::roster::{leader, members_of};
 use crate::cluster::rules::{AllRules, AnyRule};
 use crate::cluster::watch::Watch;
-use crate::describe::{Topic, tell};
+use crate::describe::{Topic, describe_step};
 use crate::node::NodeId;
 use crate::protocols::mapreduce::{Input, Job, Spec};
 use crate::sim::timeline::{LATEST, Moment, Target, Timeline};
@@ -32,7 +34,7 @@ use alloc::vec::Vec;
 use core::fmt;
 
 /// The result of a scenario that ran to its end.
-pub struct Telling {
+pub struct Transcript {
     /// The transcript: the narration, and the sentences about the steps.
     pub text: String,
     /// Each paragraph of the narration, with its moment.
@@ -58,7 +60,7 @@ pub struct Played {
     /// The run, at its end.
     pub timeline: Timeline<Watch>,
     /// The verdict on it. The acts that it spent are the goal's par.
-    pub judged: Judged,
+    pub judged: GoalStatus,
 }
 
 /// The failure of a scenario at one of its lines.
@@ -81,7 +83,7 @@ impl core::error::Error for Failure {}
 /// The word for all nodes that a partition or a link does not name.
 const OTHERS: &str = "others";
 
-/// Executes the lines of a scenario, and collects the parts of its [`Telling`].
+/// Executes the lines of a scenario, and collects the parts of its [`Transcript`].
 pub(super) struct Runner {
     pub(super) stage: Stage,
     /// The inputs of the next MapReduce job.
@@ -108,7 +110,7 @@ pub(super) struct Runner {
 
 /// Runs a scenario. If its nodes run a user's program, also fails if that program keeps state outside of its
 /// declared fields, because the run could then not be replayed.
-pub(super) fn run(scenario: &Scenario) -> Result<Telling, Failure> {
+pub(super) fn run(scenario: &Scenario) -> Result<Transcript, Failure> {
     // `source` and `program` are the user's protocol, as text and loaded. A scenario with built-in nodes has neither.
     let (Some(source), Ok(Some(program))) = (&scenario.source, scenario.config.loaded()) else {
         return play(scenario);
@@ -118,14 +120,14 @@ pub(super) fn run(scenario: &Scenario) -> Result<Telling, Failure> {
     }
     // Only programs that do not come with the project are checked for hidden state.
     // The check repeats every call that `play` made to the program, and expects the same results.
-    program.remembers_nothing(|| play(scenario)).unwrap_or_else(|mistake| {
-        let ScenarioError { line, why } = source.blame(&mistake);
+    program.remembers_nothing(|| play(scenario)).unwrap_or_else(|error| {
+        let ScenarioError { line, why } = source.blame(&error);
         Err(Failure { line, why })
     })
 }
 
 /// Runs a scenario and the solution of its goal. Also checks that every property and claim in `breaks` was broken.
-fn play(scenario: &Scenario) -> Result<Telling, Failure> {
+fn play(scenario: &Scenario) -> Result<Transcript, Failure> {
     let mut runner = Runner::open(scenario)?;
     runner.run_lines(&scenario.lines, scenario)?;
     let begin = runner.stage.clone();
@@ -141,7 +143,7 @@ fn play(scenario: &Scenario) -> Result<Telling, Failure> {
     }
     let Runner { text, said, notes, rules_off, corrected, answered: questions, .. } = runner;
     let Stage { timeline, names, .. } = begin;
-    Ok(Telling { text, said, questions, timeline, solution, notes, rules_off, corrected, names })
+    Ok(Transcript { text, said, questions, timeline, solution, notes, rules_off, corrected, names })
 }
 
 /// Runs a scenario up to its goal, without the solution.
@@ -158,9 +160,9 @@ impl Scenario {
     }
 }
 
-impl Deed {
+impl Statement {
     fn is_about_a_timer(&self) -> bool {
-        matches!(self, Deed::Node(_, NodeDeed::Fault(Fault::Fire { .. } | Fault::Postpone { .. })))
+        matches!(self, Statement::Node(_, NodeStatement::Fault(Fault::Fire { .. } | Fault::Postpone { .. })))
     }
 }
 
@@ -225,7 +227,7 @@ impl Runner {
         let begin = self.goal_stage();
         self.run_lines(&goal.solution, scenario)?;
         let timeline = self.stage.timeline.clone();
-        let judged = Judge::starting_at(goal.clone(), begin).judge(&timeline.script());
+        let judged = GoalChecker::starting_at(goal.clone(), begin).check(&timeline.script());
         if judged.standing != Standing::Solved {
             let line = goal.solution.last().map_or(1, |line| line.number);
             let why = format!("the solution does not reach the goal. {}", judged.why);
@@ -239,19 +241,19 @@ impl Runner {
     /// line empties `job_inputs`, as running it would.
     pub(super) fn would_do(&mut self, beat: &Beat, act: &Act) -> bool {
         match beat {
-            Beat::Do(Deed::Flight(flights, fate)) => {
+            Beat::Do(Statement::Flight(flights, fate)) => {
                 // `between` is the sender and the receiver, as ids. The line must select exactly the act's message.
                 let between = self.stage.with_scene(|scene| scene.between(flights));
                 let found = between.map(|between| flights.find(between, self.stage.timeline.world()));
                 matches!(found.as_deref(), Ok([flight]) if *act == Fault::Flight { flight: *flight, fate: *fate }.into())
             }
             // A line about a timer first takes the steps that are due now, so its act would come too late.
-            Beat::Do(deed)
-                if deed.is_about_a_timer() && self.stage.is_step_due(self.stage.timeline.now().at) =>
+            Beat::Do(statement)
+                if statement.is_about_a_timer() && self.stage.is_step_due(self.stage.timeline.now().at) =>
             {
                 false
             }
-            Beat::Do(deed) => self.resolve_acts(deed).is_ok_and(|acts| acts == [act.clone()]),
+            Beat::Do(statement) => self.resolve_acts(statement).is_ok_and(|acts| acts == [act.clone()]),
             _ => false,
         }
     }
@@ -276,8 +278,8 @@ impl Runner {
             Beat::Text { name, text } => self.job_inputs.push(Input::new(name, text)),
             Beat::Question(_) => self.ask_question()?,
             Beat::Answered => self.answer_question()?,
-            Beat::Do(Deed::Flight(flights, action)) => self.handle_flights(flights, *action)?,
-            Beat::Do(deed) => self.do_deed(deed)?,
+            Beat::Do(Statement::Flight(flights, action)) => self.handle_flights(flights, *action)?,
+            Beat::Do(statement) => self.do_statement(statement)?,
         }
         Ok(())
     }
@@ -372,12 +374,12 @@ impl Runner {
     }
 
     /// Does the acts of a deed to the cluster, in order. Fails at the first act that is not possible.
-    fn do_deed(&mut self, deed: &Deed) -> Result<(), String> {
-        if deed.is_about_a_timer() {
+    fn do_statement(&mut self, statement: &Statement) -> Result<(), String> {
+        if statement.is_about_a_timer() {
             // A server that boots at this very moment has yet to set its timers.
             self.wait(Span::ZERO);
         }
-        for act in self.resolve_acts(deed)? {
+        for act in self.resolve_acts(statement)? {
             self.stage.timeline.act(act)?;
             self.record_new_steps();
         }
@@ -385,12 +387,12 @@ impl Runner {
     }
 
     /// Binds a name to the node that `who` selects at this moment. Fails if there is no such node.
-    fn bind_name(&mut self, name: &str, who: &Who) -> Result<(), String> {
+    fn bind_name(&mut self, name: &str, who: &NodeSelector) -> Result<(), String> {
         let world = self.stage.timeline.world();
         let (node, what) = match who {
-            Who::Leader => (leader(world), "leader"),
-            Who::Follower => (fact::follower(world), "follower"),
-            Who::BusyWorker => (fact::busy_worker(world), "busy worker"),
+            NodeSelector::Leader => (leader(world), "leader"),
+            NodeSelector::Follower => (fact::follower(world), "follower"),
+            NodeSelector::BusyWorker => (fact::busy_worker(world), "busy worker"),
         };
         let node = node.ok_or_else(|| format!("there is no {what} to be called {name} at this moment"))?;
         self.stage.names.insert(name.into(), node);
@@ -399,31 +401,31 @@ impl Runner {
 
     /// Resolves the names in a deed, and returns its acts in order; no acts for a deed on messages. A job
     /// takes its inputs out of `job_inputs`.
-    fn resolve_acts(&mut self, deed: &Deed) -> Result<Vec<Act>, String> {
-        Ok(match deed {
-            Deed::Node(words, deed) => {
-                let acts = words.iter().map(|word| Ok(node_act(self.stage.node(word)?, deed.clone())));
+    fn resolve_acts(&mut self, statement: &Statement) -> Result<Vec<Act>, String> {
+        Ok(match statement {
+            Statement::Node(words, statement) => {
+                let acts = words.iter().map(|word| Ok(node_act(self.stage.node(word)?, statement.clone())));
                 return acts.collect();
             }
-            Deed::Partition(groups) => {
+            Statement::Partition(groups) => {
                 let named = groups.iter().map(|group| self.nodes(group)).collect::<Result<_, _>>()?;
                 alloc::vec![Fault::Partition { groups: self.with_others(named) }.into()]
             }
-            Deed::Link(ends, state) => {
+            Statement::Link(ends, state) => {
                 let links = self.links(ends)?.into_iter();
                 links.map(|(from, to)| Fault::Link { from, to, state: *state }.into()).collect()
             }
-            Deed::Quality(None, change) => alloc::vec![change.on_links(None, None).into()],
-            Deed::Quality(Some(ends), change) => {
+            Statement::Quality(None, change) => alloc::vec![change.on_links(None, None).into()],
+            Statement::Quality(Some(ends), change) => {
                 let links = self.links(ends)?.into_iter();
                 links.map(|(from, to)| change.on_links(Some(from), Some(to)).into()).collect()
             }
             // `handle_flights` does these, so that the transcript has the scenario's words for the messages.
-            Deed::Flight(..) => Vec::new(),
-            Deed::Transfer(from, to) => {
+            Statement::Flight(..) => Vec::new(),
+            Statement::Transfer(from, to) => {
                 alloc::vec![Act::Transfer { node: self.stage.node(from)?, to: self.stage.node(to)? }]
             }
-            Deed::Members(by, voters) => {
+            Statement::Members(by, voters) => {
                 // `single: false` makes the change by joint consensus.
                 alloc::vec![Act::Members {
                     node: self.stage.node(by)?,
@@ -431,7 +433,7 @@ impl Runner {
                     single: false
                 }]
             }
-            Deed::Member { by, who, added } => {
+            Statement::Member { by, who, added } => {
                 let (node, who) = (self.stage.node(by)?, self.stage.node(who)?);
                 let mut voters =
                     members_of(self.stage.timeline.world(), self.stage.timeline.subject().roster(), node);
@@ -440,16 +442,16 @@ impl Runner {
                 // `single` changes one server at a time, without joint consensus.
                 alloc::vec![Act::Members { node, voters, single: true }]
             }
-            Deed::Submit(spec) => {
+            Statement::Submit(spec) => {
                 let inputs = core::mem::take(&mut self.job_inputs).into();
                 alloc::vec![Act::Submit { job: Job::from(Spec { inputs, ..spec.clone() }) }]
             }
-            Deed::Plain(act) => alloc::vec![act.clone()],
+            Statement::Plain(act) => alloc::vec![act.clone()],
         })
     }
 
     /// Returns the nodes that these words name. The word `others` is left out: [`Runner::with_others`] fills it in.
-    fn nodes(&self, words: &[Word]) -> Result<Vec<NodeId>, String> {
+    fn nodes(&self, words: &[NodeName]) -> Result<Vec<NodeId>, String> {
         words.iter().filter(|word| word.0 != OTHERS).map(|word| self.stage.node(word)).collect()
     }
 
@@ -504,10 +506,10 @@ impl Runner {
         let roster = self.stage.timeline.subject().roster();
         let Runner { stage, topics, shows_notes, notes, text, .. } = self;
         stage.visit_new_steps(|step| {
-            let told = tell(step, roster);
+            let description = describe_step(step, roster);
             let is_shown_for_note = *shows_notes && step.notes().next().is_some();
-            if topics.contains(&told.topic) || is_shown_for_note {
-                text.push_str(&format!("  {:>9}  {}\n", format!("{}", step.at), told.text));
+            if topics.contains(&description.topic) || is_shown_for_note {
+                text.push_str(&format!("  {:>9}  {}\n", format!("{}", step.at), description.text));
             }
             for &note in step.notes() {
                 if is_shown_for_note {
@@ -534,25 +536,25 @@ impl Runner {
 }
 
 /// Returns the act that does a deed to this node. In a scenario's load, 500 of 1,000 operations are writes.
-fn node_act(node: NodeId, deed: NodeDeed) -> Act {
-    match deed {
-        NodeDeed::Fault(fault) => fault.at(node).into(),
-        NodeDeed::Speed(percent) => Act::Speed { node, percent },
-        NodeDeed::Start(command) => Act::Start { node, command: command.as_str().into() },
-        NodeDeed::Snapshot(index) => Act::Snapshot { node, index },
-        NodeDeed::Ask(op) => Act::ask(node, op),
-        NodeDeed::Load(every, keys) => {
+fn node_act(node: NodeId, statement: NodeStatement) -> Act {
+    match statement {
+        NodeStatement::Fault(fault) => fault.at(node).into(),
+        NodeStatement::Speed(percent) => Act::Speed { node, percent },
+        NodeStatement::Start(command) => Act::Start { node, command: command.as_str().into() },
+        NodeStatement::Snapshot(index) => Act::Snapshot { node, index },
+        NodeStatement::Ask(op) => Act::ask(node, op),
+        NodeStatement::Load(every, keys) => {
             // The zeros mean: no favourite key, no compare-and-sets, no deletes and no locks.
             Act::Load { client: node, every, keys, writes: 500, hot: 0, cas: 0, deletes: 0, locks: 0 }
         }
-        NodeDeed::Lock(key) => Act::Lock { client: node, key: key.as_str().into() },
-        NodeDeed::Unlock(key) => Act::Unlock { client: node, key: key.as_str().into() },
-        NodeDeed::Join(group) => Act::Join { node, group },
-        NodeDeed::Leave(group) => Act::Leave { node, group },
-        NodeDeed::Quiet => Act::Quiet { client: node },
+        NodeStatement::Lock(key) => Act::Lock { client: node, key: key.as_str().into() },
+        NodeStatement::Unlock(key) => Act::Unlock { client: node, key: key.as_str().into() },
+        NodeStatement::Join(group) => Act::Join { node, group },
+        NodeStatement::Leave(group) => Act::Leave { node, group },
+        NodeStatement::Quiet => Act::Quiet { client: node },
         // `Please` is a named request to a built-in node, such as `begin`. `Request` goes to a node of a user's protocol.
-        NodeDeed::Please(what) => Act::Ask { node, what },
-        NodeDeed::Request { what, value } => Act::Request { node, what, value },
+        NodeStatement::Please(what) => Act::Ask { node, what },
+        NodeStatement::Request { what, value } => Act::Request { node, what, value },
     }
 }
 
@@ -570,9 +572,9 @@ impl Change {
     }
 }
 
-impl Telling {
+impl Transcript {
     /// Replaces names such as `OLD` in a text by the nodes that they mean at the end of the story.
-    pub fn told(&self, text: &str) -> String {
+    pub fn resolve_names(&self, text: &str) -> String {
         stage::replace_names(text, &self.names, self.timeline.subject().roster())
     }
 

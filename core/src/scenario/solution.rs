@@ -3,7 +3,7 @@
 use super::run::Played;
 use crate::cluster::member::phrases::upper;
 use crate::cluster::watch::Watch;
-use crate::describe::tell;
+use crate::describe::describe_step;
 use crate::sim::Cause;
 use crate::sim::timeline::Timeline;
 use alloc::string::String;
@@ -15,7 +15,7 @@ impl Played {
     ///
     /// # Errors
     /// If the run cannot be replayed, which would be a mistake of the engine.
-    pub fn deeds(&self, after: u64) -> Result<Vec<String>, String> {
+    pub fn describe_actions(&self, after: u64) -> Result<Vec<String>, String> {
         let script = self.timeline.script();
         let saved = script.saved;
         let mut run = Timeline::<Watch>::from_script(script)?;
@@ -23,7 +23,7 @@ impl Played {
         while run.now().step < saved.step && run.step(saved.at) {
             let step = run.world().last_step();
             if step.number > after && matches!(step.cause, Cause::Action(_)) {
-                sentences.push(upper(&tell(step, run.subject().roster()).text));
+                sentences.push(upper(&describe_step(step, run.subject().roster()).text));
             }
         }
         Ok(sentences)

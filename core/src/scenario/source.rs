@@ -4,14 +4,14 @@
 //! *protocol* is a program with its settings, such as the number of nodes. The *shelf* holds the protocols that come with the project.
 
 use super::ScenarioError;
-use crate::cluster::examples::{self, SHELF, Shelved};
+use crate::cluster::examples::{self, EXAMPLES, Example};
 use crate::protocols::scripted::{Mistake, Protocol};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
 /// A program that differs from one on the shelf in more bytes than this is written whole.
-const LONGEST_CHANGE: usize = 400;
+const MAX_CHANGE_BYTES: usize = 400;
 
 /// The protocol that the head of a story describes. Reading it runs no code.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,7 +19,7 @@ pub struct Source {
     /// The protocol, after all changes.
     pub protocol: Protocol,
     /// The protocol on the shelf that the head names, also if it is changed.
-    pub shelved: Option<&'static Shelved>,
+    pub shelved: Option<&'static Example>,
     /// The line of the story that names or begins the program.
     pub(super) line: u32,
     /// For each line of the program, the line of the story that it comes from.
@@ -28,7 +28,7 @@ pub struct Source {
 
 impl Source {
     /// The number of nodes that run a program from elsewhere than the shelf, if nothing says how many.
-    pub const USUAL_NODES: u16 = 3;
+    pub const DEFAULT_NODES: u16 = 3;
 
     /// Reads the protocol of a story; none if the story has none.
     ///
@@ -47,7 +47,7 @@ impl Source {
     /// mistake without a line is reported at the line that names the program.
     pub fn blame(&self, Mistake { line, message, .. }: &Mistake) -> ScenarioError {
         let Some(line) = line else { return ScenarioError { line: self.line, why: message.clone() } };
-        let origin = line.checked_sub(1).and_then(|place| self.origins.get(place as usize));
+        let origin = line.checked_sub(1).and_then(|index| self.origins.get(index as usize));
         let why = format!("in line {line} of the program: {message}");
         ScenarioError { line: origin.copied().unwrap_or(self.line), why }
     }
@@ -57,14 +57,14 @@ impl Source {
 pub(super) fn head(Protocol { nodes, script, quiet }: &Protocol) -> Vec<String> {
     let code = &*script.code;
     // Writes the program as a change to this shelved one; none if no short change gives it.
-    let as_change = |shelved: &Shelved| {
-        let (from, to) = short_change(shelved.code, code)?;
+    let as_change = |example: &Example| {
+        let (from, to) = short_change(example.code, code)?;
         let (from, to) = (quoted(from)?, quoted(to)?);
-        Some(format!("protocol {}\nchange {from} to {to}", shelved.name))
+        Some(format!("protocol {}\nchange {from} to {to}", example.name))
     };
     let program = match examples::with_code(code) {
-        Some(shelved) => format!("protocol {}", shelved.name),
-        None => SHELF.iter().find_map(as_change).unwrap_or_else(|| program_block(code)),
+        Some(example) => format!("protocol {}", example.name),
+        None => EXAMPLES.iter().find_map(as_change).unwrap_or_else(|| program_block(code)),
     };
     // A client that is not `quiet` also makes the requests that the program plans with `client(…)`.
     let planned = (!quiet).then(|| "planned-requests on".into());
@@ -72,11 +72,11 @@ pub(super) fn head(Protocol { nodes, script, quiet }: &Protocol) -> Vec<String> 
 }
 
 /// Returns the short change that turns `old` into `new`: whole lines that occur once in `old`, and what replaces them. Returns none if
-/// there is no such change within `LONGEST_CHANGE` bytes.
+/// there is no such change within `MAX_CHANGE_BYTES` bytes.
 fn short_change<'a>(old: &'a str, new: &'a str) -> Option<(&'a str, &'a str)> {
-    // Returns the byte offset at which the line of `old` with the offset `place` begins.
-    let line_start = |place: usize| {
-        old.as_bytes()[..place].iter().rposition(|&byte| byte == b'\n').map_or(0, |end| end + 1)
+    // Returns the byte offset at which the line of `old` with the offset `offset` begins.
+    let line_start = |offset: usize| {
+        old.as_bytes()[..offset].iter().rposition(|&byte| byte == b'\n').map_or(0, |end| end + 1)
     };
     let common_prefix_len = old.bytes().zip(new.bytes()).take_while(|(a, b)| a == b).count();
     let bytes_from_end =
@@ -89,10 +89,10 @@ fn short_change<'a>(old: &'a str, new: &'a str) -> Option<(&'a str, &'a str)> {
     loop {
         let (from, to) =
             (&old[start..old.len() - unchanged_tail_len], &new[start..new.len() - unchanged_tail_len]);
-        if from.len() + to.len() > LONGEST_CHANGE {
+        if from.len() + to.len() > MAX_CHANGE_BYTES {
             return None;
         }
-        if places(old, from).eq([start]) {
+        if occurrences(old, from).eq([start]) {
             return Some((from, to));
         }
         start = line_start(start.checked_sub(1)?);
@@ -100,8 +100,8 @@ fn short_change<'a>(old: &'a str, new: &'a str) -> Option<(&'a str, &'a str)> {
 }
 
 /// Returns every byte offset at which `part` begins in `code`, also of occurrences that overlap.
-pub(super) fn places<'a>(code: &'a str, part: &'a str) -> impl Iterator<Item = usize> + 'a {
-    code.char_indices().map(|(place, _)| place).filter(move |&place| code[place..].starts_with(part))
+pub(super) fn occurrences<'a>(code: &'a str, part: &'a str) -> impl Iterator<Item = usize> + 'a {
+    code.char_indices().map(|(offset, _)| offset).filter(move |&offset| code[offset..].starts_with(part))
 }
 
 /// Writes a text for a `change` line: between single quotes if that saves backslashes, or else as in JSON. None if JSON cannot encode the

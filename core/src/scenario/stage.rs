@@ -2,7 +2,7 @@
 //!
 //! A *fact* is a condition that a scenario expects or waits for, such as `S1 leads`. A *note* is a node's reason for a decision.
 
-use super::Word;
+use super::NodeName;
 use super::fact::{Fact, Scene};
 use crate::base::time::Time;
 use crate::cluster::member::{Member, Note};
@@ -83,13 +83,13 @@ impl Stage {
     /// Calls `evaluate` with a `Scene`: the present state of the cluster, with the methods that evaluate and
     /// describe facts.
     pub(super) fn with_scene<T>(&self, evaluate: impl FnOnce(Scene<'_>) -> T) -> T {
-        let resolve = |word: &Word| self.node(word);
+        let resolve = |word: &NodeName| self.node(word);
         let (world, watch) = (self.timeline.world(), self.timeline.subject());
         evaluate(Scene { world, watch, noted: &self.note_counts, resolve: &resolve })
     }
 
     /// Returns a node's name for the reader: `S1`. `leader` becomes `the leader`, because that node can change.
-    pub(super) fn display_name(&self, word: &Word) -> String {
+    pub(super) fn display_name(&self, word: &NodeName) -> String {
         match self.node(word) {
             _ if word.0 == LEADER => "the leader".into(),
             Ok(node) => self.timeline.subject().roster().name(node),
@@ -104,7 +104,7 @@ impl Stage {
 
     /// Returns the node that a word means: a name from a `name` line, `leader`, or a node's own name such as `S1`. Fails if the word is
     /// unknown, or is `leader` while no server leads.
-    pub(super) fn node(&self, word: &Word) -> Result<NodeId, String> {
+    pub(super) fn node(&self, word: &NodeName) -> Result<NodeId, String> {
         if let Some(&named) = self.names.get(&word.0) {
             return Ok(named);
         }

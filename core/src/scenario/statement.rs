@@ -16,9 +16,9 @@ use alloc::vec::Vec;
 /// Returns the acts that a line means at the moment at which the script was saved. Fails if the line does not act on the cluster, if it is
 /// not possible at that moment, or if the script cannot be replayed that far.
 pub fn acts(script: Script<Watch>, line: &str) -> Result<Vec<Act>, String> {
-    let program = script.config.loaded().map_err(|mistake| mistake.to_string())?;
-    let deed = beat(line.trim(), program.as_ref())?;
-    if !matches!(deed, Beat::Do(_)) {
+    let program = script.config.loaded().map_err(|error| error.to_string())?;
+    let statement = beat(line.trim(), program.as_ref())?;
+    if !matches!(statement, Beat::Do(_)) {
         return Err(format!("`{line}` does nothing to a cluster: write a deed, such as `crash leader`"));
     }
     let saved = script.saved;
@@ -30,7 +30,7 @@ pub fn acts(script: Script<Watch>, line: &str) -> Result<Vec<Act>, String> {
     if runner.stage.timeline.now().step != saved.step {
         return Err(format!("`{line}` is not possible in a run with texts or programs of its own"));
     }
-    runner.beat(&deed)?;
+    runner.beat(&statement)?;
     // The acts that were recorded after the saved step are those of this line.
     let acts = runner.stage.timeline.script().acts.into_iter();
     Ok(acts.skip_while(|recorded| recorded.after < saved.step).map(|recorded| recorded.act).collect())

@@ -26,11 +26,11 @@ use core::slice;
 use serde::Serialize;
 
 /// The longest time that a single line waits, in microseconds.
-const LONGEST_WAIT: u64 = 3_600_000_000;
+const MAX_WAIT_MICROS: u64 = 3_600_000_000;
 
 /// A line of narration to insert after a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Said {
+pub struct Narration {
     /// The step.
     pub step: u64,
     /// The words, on one line.
@@ -51,7 +51,7 @@ pub fn write(script: &Script<Watch>, title: &str) -> Result<String, String> {
 pub fn write_test(
     script: &Script<Watch>,
     title: &str,
-    said: &[Said],
+    said: &[Narration],
     broken: Property,
 ) -> Result<String, String> {
     write_named_test(script, title, said, broken.name())
@@ -61,7 +61,7 @@ pub fn write_test(
 pub fn write_named_test(
     script: &Script<Watch>,
     title: &str,
-    said: &[Said],
+    said: &[Narration],
     broken: &str,
 ) -> Result<String, String> {
     let (head, text) = write_lines(script, title, said, Some(broken))?;
@@ -73,7 +73,7 @@ pub fn write_named_test(
 fn write_lines(
     script: &Script<Watch>,
     title: &str,
-    said: &[Said],
+    said: &[Narration],
     expected: Option<&str>,
 ) -> Result<(String, String), String> {
     let head = head_lines(&script.config);
@@ -199,7 +199,7 @@ struct Writer<'a> {
     runner: Runner,
     text: String,
     /// The narration that is not written yet.
-    narration: slice::Iter<'a, Said>,
+    narration: slice::Iter<'a, Narration>,
     /// Facts that the last act may make true. They are candidates for the next `until` line.
     awaited: Vec<String>,
 }
@@ -232,9 +232,9 @@ impl Writer<'_> {
         Ok(())
     }
 
-    /// Writes and runs the `until` and `wait` lines that advance the run to `place`, a time with a step number.
-    fn write_waits(&mut self, place: Place) -> Result<(), String> {
-        let Lookahead { fact, has_more_steps } = self.look_ahead(place);
+    /// Writes and runs the `until` and `wait` lines that advance the run to `position`, a time with a step number.
+    fn write_waits(&mut self, position: Place) -> Result<(), String> {
+        let Lookahead { fact, has_more_steps } = self.look_ahead(position);
         if let Some((fact, delay)) = fact {
             let seconds = delay.0.div_ceil(1_000_000);
             // Without `within`, an `until` line waits for at most 10 s.
@@ -242,14 +242,14 @@ impl Writer<'_> {
             self.write_line(&format!("until {fact}{within}"))?;
         }
         let now = self.runner.stage.timeline.now();
-        let steps = place.step.saturating_sub(now.step);
+        let steps = position.step.saturating_sub(now.step);
         // Steps are counted if a length of time cannot say where to stop.
-        if steps > 0 && (place.at <= now.at || has_more_steps) {
+        if steps > 0 && (position.at <= now.at || has_more_steps) {
             self.write_line(&format!("wait {steps} steps"))?;
         }
-        let mut left = place.at.since(self.runner.stage.timeline.now().at).0;
+        let mut left = position.at.since(self.runner.stage.timeline.now().at).0;
         while left > 0 {
-            let part = left.min(LONGEST_WAIT);
+            let part = left.min(MAX_WAIT_MICROS);
             let up_to = if has_more_steps && part == left { "up to " } else { "" };
             self.write_line(&format!("wait {up_to}{}", format_span(Span(part))))?;
             left -= part;
@@ -257,9 +257,9 @@ impl Writer<'_> {
         Ok(())
     }
 
-    /// Runs a copy of the run up to `place`, to find a fact that an `until` line can wait for. The candidates
+    /// Runs a copy of the run up to `position`, to find a fact that an `until` line can wait for. The candidates
     /// are `S1 leads` for each server and the facts in `awaited`, if they are false now.
-    fn look_ahead(&self, place: Place) -> Lookahead {
+    fn look_ahead(&self, position: Place) -> Lookahead {
         let mut stage = self.runner.stage.clone();
         let begin = stage.timeline.now().at;
         let servers = stage.timeline.subject().roster().servers();
@@ -273,12 +273,12 @@ impl Writer<'_> {
             .filter(|(_, fact)| stage.holds(fact) == Ok(false))
             .collect();
         let mut last_to_come_true = None;
-        while stage.timeline.now().step < place.step && stage.timeline.step(place.at) {
+        while stage.timeline.now().step < position.step && stage.timeline.step(position.at) {
             if let Some(found) = false_facts.iter().position(|(_, fact)| stage.holds(fact) == Ok(true)) {
                 last_to_come_true = Some((false_facts.remove(found).0, stage.timeline.now().at.since(begin)));
             }
         }
-        Lookahead { fact: last_to_come_true, has_more_steps: stage.is_step_due(place.at) }
+        Lookahead { fact: last_to_come_true, has_more_steps: stage.is_step_due(position.at) }
     }
 
     /// Writes and runs an act: in the scenario language, or as `act` with JSON if no line would mean exactly the same.
@@ -289,12 +289,12 @@ impl Writer<'_> {
         {
             return lines.iter().try_for_each(|line| self.write_line(line));
         }
-        let usual_line = self.format_act(act).filter(|words| !words.contains('\n'));
+        let plain_line = self.format_act(act).filter(|words| !words.contains('\n'));
         // Of several messages of one kind on a link, a line can name the first or the last.
         let is_flight = matches!(act, Act::Fault(Fault::Flight { .. }));
         let line_for_last_message =
-            usual_line.as_ref().filter(|_| is_flight).map(|words| words.replacen(" the ", " the last ", 1));
-        let words = usual_line
+            plain_line.as_ref().filter(|_| is_flight).map(|words| words.replacen(" the ", " the last ", 1));
+        let words = plain_line
             .into_iter()
             .chain(line_for_last_message)
             .find(|words| self.parse(words).is_ok_and(|beat| self.runner.would_do(&beat, act)));

@@ -18,7 +18,7 @@ pub(super) fn sentence(
 ) -> Sentence {
     let text = match action {
         // `found` is what the action met: the state that it asked for (`Already`), or the message that it was done to.
-        Action::Fault(fault) if step.found == Some(Found::Already) => tell_no_change(fault, names),
+        Action::Fault(fault) if step.found == Some(Found::Already) => describe_no_change(fault, names),
         Action::Fault(Fault::Flight { fate, .. })
             if let Some(Found::Message { from, to, body }) = &step.found =>
         {
@@ -46,17 +46,17 @@ pub(super) fn sentence(
             )
         }
         Action::Quality(..) => "The quality of every link was changed.".into(),
-        Action::Configure(node, config) => tell_configuration(&names.of(*node), config),
+        Action::Configure(node, config) => describe_configuration(&names.of(*node), config),
         Action::Call(node, _) => {
-            let told = roster.kind(*node).and_then(|kind| kind.tell(step, *node, names));
-            return told.unwrap_or_else(|| Sentence::quiet(String::new()));
+            let description = roster.kind(*node).and_then(|kind| kind.describe(step, *node, names));
+            return description.unwrap_or_else(|| Sentence::quiet(String::new()));
         }
     };
     Sentence::plain(Topic::Fault, text)
 }
 
 /// Describes a fault that changed nothing, because the cluster was in that state already.
-fn tell_no_change(fault: &Fault, names: Names<'_>) -> String {
+fn describe_no_change(fault: &Fault, names: Names<'_>) -> String {
     let unchanged_state = match fault {
         Fault::Link { from, to, state } => {
             let is = match state {
@@ -78,7 +78,7 @@ fn tell_no_change(fault: &Fault, names: Names<'_>) -> String {
 
 /// Describes the new configuration of the node called `name`: a worker's unusual speed, or else which rules
 /// of the protocol are switched off.
-fn tell_configuration(name: &str, config: &MemberConfig) -> String {
+fn describe_configuration(name: &str, config: &MemberConfig) -> String {
     // A rule is switched for all nodes of a kind at once, and this sentence is about the last of them.
     let (who, keep) = match config {
         MemberConfig::Server(_) => ("the servers".into(), "keep"),

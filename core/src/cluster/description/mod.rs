@@ -18,7 +18,7 @@ use serde::Serialize;
 
 /// A step in words.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Told {
+pub struct Description {
     /// One plain sentence that says what happened.
     pub text: String,
     /// The topic of the sentence.
@@ -33,12 +33,12 @@ pub struct Told {
 
 /// Puts a step into words for the user: one sentence, with the fields that changed and the node's reasons. `roster` has the nodes' names
 /// and kinds.
-pub fn tell(step: &Step<Member>, roster: Roster) -> Told {
+pub fn describe_step(step: &Step<Member>, roster: Roster) -> Description {
     let name_of = |node| roster.name_in_sentence(node);
     let names = Names(&name_of);
     let sentence = sentence(step, roster, names);
     let views = step.change.as_ref().and_then(|change| change.before.as_deref().zip(change.after.as_deref()));
-    Told {
+    Description {
         text: upper(&sentence.text),
         topic: sentence.topic,
         section: sentence.section,
@@ -48,10 +48,10 @@ pub fn tell(step: &Step<Member>, roster: Roster) -> Told {
     }
 }
 
-/// Returns the topic of a step. It is quicker than [`tell`], because it spells out no names, changes or notes.
+/// Returns the topic of a step. It is quicker than [`describe_step`], because it spells out no names, changes or notes.
 pub(super) fn topic(step: &Step<Member>, roster: Roster) -> Topic {
     let topic = sentence(step, roster, Names(&|_| String::new())).topic;
-    debug_assert_eq!(topic, tell(step, roster).topic, "a topic does not depend on names");
+    debug_assert_eq!(topic, describe_step(step, roster).topic, "a topic does not depend on names");
     topic
 }
 
@@ -62,9 +62,9 @@ fn sentence(step: &Step<Member>, roster: Roster, names: Names<'_>) -> Sentence {
         return Sentence::plain(Topic::Fault, format!("{} crashed: {mistake}.", names.of(node)));
     }
     // The sentence that the node's own kind has for this step, if any.
-    let by_node = |node| roster.kind(node).and_then(|kind| kind.tell(step, node, names));
+    let by_node = |node| roster.kind(node).and_then(|kind| kind.describe(step, node, names));
     // `Topic::Quiet` marks routine, such as heartbeats. An `Alarm` is a timer that ran out.
-    let told = match &step.cause {
+    let description = match &step.cause {
         Cause::Action(action) => return action::sentence(action, step, roster, names),
         Cause::Start { node, incarnation, .. } => return describe_start(names, *node, *incarnation),
         Cause::Configured { node, .. } => {
@@ -83,7 +83,7 @@ fn sentence(step: &Step<Member>, roster: Roster, names: Names<'_>) -> Sentence {
         Cause::Alarm { node, .. } => by_node(*node),
         Cause::Arrival { to, .. } => by_node(*to),
     };
-    told.unwrap_or_else(|| Sentence::quiet("A node ignored what was meant for another kind.".into()))
+    description.unwrap_or_else(|| Sentence::quiet("A node ignored what was meant for another kind.".into()))
 }
 
 /// Describes the first start of a node, or a restart. `incarnation` counts the node's starts, from 1.

@@ -4,7 +4,7 @@
 //! client; its views `before` and `after` are none if the step changed nothing. A `Sentence` has a text, a topic by which the page filters
 //! steps, and perhaps a section of the Raft paper.
 
-use super::part::{Called, Part, Setup, tell_routine};
+use super::part::{Called, Part, Setup, describe_routine};
 use super::phrases::{Names, Phrase, Sentence, Topic, one};
 use super::server::raft;
 use super::turn::Turn;
@@ -112,20 +112,20 @@ impl Part for Clerk {
     fn tell(turn: &Turn<'_, Clerk>, names: Names<'_>) -> Sentence {
         match &turn.input {
             Input::Message { from, body: Message::Reply { number, outcome, .. } } => {
-                tell_reply(turn, names, &names.of(*from), &names.of(turn.node), *number, outcome)
+                describe_reply(turn, names, &names.of(*from), &names.of(turn.node), *number, outcome)
             }
             Input::Message { from, body: Message::Raft(GuestMessage::Guest(call)) } => {
-                tell_guest(turn, names, &format!("got “{}” from {}", call.describe(), names.of(*from)))
+                describe_guest(turn, names, &format!("got “{}” from {}", call.describe(), names.of(*from)))
             }
             Input::Timer(Timer::Retry)
                 if turn.sent.iter().any(|(_, sent)| matches!(sent, Message::Raft(_))) =>
             {
-                tell_guest(turn, names, "has waited")
+                describe_guest(turn, names, "has waited")
             }
-            Input::Message { from, .. } => tell_routine(turn, names, *from),
-            Input::Timer(timer) => tell_timer(turn, names, *timer),
+            Input::Message { from, .. } => describe_routine(turn, names, *from),
+            Input::Timer(timer) => describe_timer(turn, names, *timer),
             Input::Call { request, .. } => {
-                Sentence::plain(Topic::Client, tell_request(&names.of(turn.node), request))
+                Sentence::plain(Topic::Client, describe_request(&names.of(turn.node), request))
             }
             Input::Start | Input::Configure(_) => Sentence::quiet(String::new()),
         }
@@ -166,7 +166,7 @@ impl Part for Clerk {
 }
 
 /// Describes a step of a client that runs a user's own `Clerk`. `cause` continues a sentence that begins with the client's name.
-fn tell_guest(turn: &Turn<'_, Clerk>, names: Names<'_>, cause: &str) -> Sentence {
+fn describe_guest(turn: &Turn<'_, Clerk>, names: Names<'_>, cause: &str) -> Sentence {
     let name = names.of(turn.node);
     let returned = turn.both().filter(|(before, after)| after.history.count() > before.history.count());
     let text = match (returned.and_then(|(_, after)| after.history.last()), turn.sent.first()) {
@@ -209,7 +209,7 @@ pub fn locked(lock: &Lock) -> &'static str {
 }
 
 /// Describes a user's request to the client `name`.
-fn tell_request(name: &str, request: &Request) -> String {
+fn describe_request(name: &str, request: &Request) -> String {
     match request {
         Request::Lock { key } => format!("{name} was asked to take the lock “{}”.", short(key.as_str())),
         Request::Unlock { key } => {
@@ -224,7 +224,7 @@ fn tell_request(name: &str, request: &Request) -> String {
 }
 
 /// Describes what a client did when a timer ran out.
-fn tell_timer(turn: &Turn<'_, Clerk>, names: Names<'_>, timer: Timer) -> Sentence {
+fn describe_timer(turn: &Turn<'_, Clerk>, names: Names<'_>, timer: Timer) -> Sentence {
     let name = names.of(turn.node);
     let waiting_for = turn.after.and_then(|view| view.pending.as_ref());
     let before = turn.before.and_then(|view| view.pending.as_ref());
@@ -256,7 +256,7 @@ fn tell_timer(turn: &Turn<'_, Clerk>, names: Names<'_>, timer: Timer) -> Sentenc
 }
 
 /// Describes what the client did with a server's reply to its request `number`. `server` and `client` are their names.
-fn tell_reply(
+fn describe_reply(
     turn: &Turn<'_, Clerk>,
     names: Names<'_>,
     server: &str,
@@ -308,10 +308,10 @@ mod tests {
     fn a_text_is_told_as_far_as_a_line_goes() {
         let long = "a".repeat(MAX_SHOWN_CHARS + 1);
         let cut = format!("{}…", "a".repeat(MAX_SHOWN_CHARS));
-        for (text, told) in
+        for (text, description) in
             [("", ""), ("x", "x"), ("epoch 1\njobs 2", "epoch 1…"), (&long, &cut), (&long[1..], &long[1..])]
         {
-            assert_eq!(short(text), told);
+            assert_eq!(short(text), description);
         }
     }
 }

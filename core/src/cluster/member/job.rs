@@ -48,12 +48,12 @@ impl Phrase for Message {
 }
 
 /// Returns the sentence for a node that repeats a request after a time-out.
-pub(super) fn tell_retry(name: &str) -> Sentence {
+pub(super) fn describe_retry(name: &str) -> Sentence {
     Sentence::quiet(format!("{name} had no answer and asks again."))
 }
 
 /// Describes what the node named `to` did with a file request of the node named `from`. The two are the same if a worker uses its own disk.
-pub(super) fn tell_file_request(from: &str, to: &str, request: &FileRequest) -> Sentence {
+pub(super) fn describe_file_request(from: &str, to: &str, request: &FileRequest) -> Sentence {
     match request {
         FileRequest::Rename { moves } => {
             let whose = if from == to { "its".into() } else { format!("{from}'s") };

@@ -152,6 +152,6 @@ impl Setup<'_> {
 }
 
 /// Returns the sentence for a routine message, which changed nothing worth describing.
-pub(super) fn tell_routine(turn: &Turn<'_, impl Node>, names: Names<'_>, from: NodeId) -> Sentence {
+pub(super) fn describe_routine(turn: &Turn<'_, impl Node>, names: Names<'_>, from: NodeId) -> Sentence {
     Sentence::quiet(format!("{} heard from {}.", names.of(turn.node), names.of(from)))
 }

@@ -3,7 +3,7 @@
 //! This file configures that node, the *store*, and describes its steps and disk writes in words.
 
 use super::job;
-use super::part::{Called, Part, Setup, tell_routine};
+use super::part::{Called, Part, Setup, describe_routine};
 use super::phrases::{Names, Sentence};
 use super::turn::Turn;
 use crate::cluster::config::Config;
@@ -39,10 +39,10 @@ impl Part for Store {
         let name = names.of(turn.node);
         match &turn.input {
             Input::Message { from, body: Message::File { request, .. } } => {
-                job::tell_file_request(&names.of(*from), &name, request)
+                job::describe_file_request(&names.of(*from), &name, request)
             }
-            Input::Message { from, .. } => tell_routine(turn, names, *from),
-            Input::Timer(_) => job::tell_retry(&name),
+            Input::Message { from, .. } => describe_routine(turn, names, *from),
+            Input::Timer(_) => job::describe_retry(&name),
             Input::Start | Input::Configure(_) | Input::Call { .. } => Sentence::quiet(String::new()),
         }
     }

@@ -2,7 +2,7 @@
 //!
 //! This file configures the worker, and describes its steps and disk writes in words.
 
-use super::part::{Called, Part, Setup, tell_routine};
+use super::part::{Called, Part, Setup, describe_routine};
 use super::phrases::{Names, Sentence, Topic};
 use super::turn::Turn;
 use super::{job, store};
@@ -49,7 +49,7 @@ impl Part for Worker {
     fn tell(turn: &Turn<'_, Worker>, names: Names<'_>) -> Sentence {
         let name = names.of(turn.node);
         match &turn.input {
-            Input::Message { from, body } => tell_message(turn, names, *from, &name, body),
+            Input::Message { from, body } => describe_message(turn, names, *from, &name, body),
             Input::Timer(Timer::Work) => {
                 let task = turn.before.and_then(|view| view.attempt.as_ref()).map(|run| run.task);
                 let text = match task {
@@ -59,14 +59,14 @@ impl Part for Worker {
                 Sentence::new(Topic::Mapreduce, "MapReduce §3.1", text)
             }
             Input::Timer(Timer::Poll) => Sentence::quiet(format!("{name} asks for a task again.")),
-            Input::Timer(_) => job::tell_retry(&name),
+            Input::Timer(_) => job::describe_retry(&name),
             Input::Start | Input::Configure(_) | Input::Call { .. } => Sentence::quiet(String::new()),
         }
     }
 }
 
 /// Describes what the worker `name` did with a message.
-fn tell_message(
+fn describe_message(
     turn: &Turn<'_, Worker>,
     names: Names<'_>,
     from: NodeId,
@@ -80,7 +80,7 @@ fn tell_message(
         }
         Message::Answer { .. } => Sentence::quiet(format!("{name} has nothing to do for now.")),
         Message::Reported { .. } => Sentence::quiet(format!("{name} knows that its report arrived.")),
-        Message::File { request, .. } => job::tell_file_request(&names.of(from), name, request),
-        _ => tell_routine(turn, names, from),
+        Message::File { request, .. } => job::describe_file_request(&names.of(from), name, request),
+        _ => describe_routine(turn, names, from),
     }
 }

@@ -103,9 +103,9 @@ macro_rules! kinds {
         /// The state of each kind's own checker.
         #[derive(Clone, Debug, Default)]
         #[allow(non_snake_case, reason = "one field for each kind")]
-        pub struct Judges { $($kind: <$node as Part>::Judge,)+ }
+        pub struct KindCheckers { $($kind: <$node as Part>::Judge,)+ }
 
-        impl Judges {
+        impl KindCheckers {
             /// Passes a node's new state to the checker of its kind.
             pub fn observe(&mut self, change: &Change<Member>, verdicts: &mut Verdicts) {
                 match change.after.as_deref() {
@@ -260,7 +260,7 @@ macro_rules! kinds {
             }
 
             /// Describes in one sentence what a node of this kind did in this step; none if the step gave it no input.
-            pub fn tell(self, step: &Step<Member>, node: NodeId, names: Names<'_>) -> Option<Sentence> {
+            pub fn describe(self, step: &Step<Member>, node: NodeId, names: Names<'_>) -> Option<Sentence> {
                 match self { $(Kind::$kind => wrap::tell::<$node>(step, node, names),)+ }
             }
         }

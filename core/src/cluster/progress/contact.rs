@@ -9,8 +9,8 @@ use crate::protocols::raft::{self, Role};
 use crate::sim::{Cause, Step, World};
 
 /// Records who leads and who hears the leader after the last step, and checks a server that has just become a candidate.
-/// `calm` gets the violations; while faults last it is none, and candidates are not checked.
-pub(crate) fn follow(stays: &mut Stays, world: &World<Member>, calm: Option<&mut Verdicts>) {
+/// `verdicts` gets the violations; while faults last it is none, and candidates are not checked.
+pub(crate) fn follow(stays: &mut Stays, world: &World<Member>, verdicts: Option<&mut Verdicts>) {
     let (step, now) = (world.last_step(), world.now());
     let Some(change) = &step.change else { return record_leader_contact(stays, world) };
     let (before, after) = (raft_view(change.before.as_deref()), raft_view(change.after.as_deref()));
@@ -31,7 +31,7 @@ pub(crate) fn follow(stays: &mut Stays, world: &World<Member>, calm: Option<&mut
         // election that the leader has ordered is allowed.
         (_, Role::Candidate { .. }) if before.current_term < after.current_term => {
             if !is_timeout_now(step)
-                && let Some(verdicts) = calm
+                && let Some(verdicts) = verdicts
             {
                 verdicts.begin_step(Moment { step: world.steps(), at: now });
                 stays.stands(change.node, after.current_term, verdicts);

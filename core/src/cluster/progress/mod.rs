@@ -59,12 +59,12 @@ pub(super) struct Progress {
     /// The checker of stable leaders, if they are judged.
     stays: Option<Stays>,
     /// None while faults last.
-    calm: Option<Calm>,
+    recovery: Option<Recovery>,
 }
 
 /// A time without faults.
 #[derive(Clone, Debug)]
-struct Calm {
+struct Recovery {
     /// When the after-effects of the faults are over.
     since: Time,
     /// The servers that are up.
@@ -87,7 +87,7 @@ impl Progress {
             },
             hand_overs: asks(Property::HandOverInTime).then(|| HandOvers::new(config)),
             stays: asks(Property::LeaderStays).then(|| stays(config)),
-            calm: None,
+            recovery: None,
         })
     }
 
@@ -96,35 +96,35 @@ impl Progress {
         if let Some(hand_overs) = &mut self.hand_overs {
             hand_overs.see(world, verdicts);
         }
-        if self.calm.is_none() || is_fault(world.last_step()) {
-            self.look_for_calm(config, world);
+        if self.recovery.is_none() || is_fault(world.last_step()) {
+            self.update_recovery(config, world);
         }
         if let Some(stays) = &mut self.stays {
-            follow(stays, world, self.calm.is_some().then_some(&mut *verdicts));
+            follow(stays, world, self.recovery.is_some().then_some(&mut *verdicts));
         }
-        if let Some(calm) = &mut self.calm {
-            calm.observe(config, self.bounds, world);
-            calm.liveness.judge(verdicts);
+        if let Some(recovery) = &mut self.recovery {
+            recovery.observe(config, self.bounds, world);
+            recovery.liveness.judge(verdicts);
         }
     }
 
     /// Begins a new calm if faults have stopped, or else ends the calm.
-    fn look_for_calm(&mut self, config: &Config, world: &World<Member>) {
+    fn update_recovery(&mut self, config: &Config, world: &World<Member>) {
         let is_timely = recovery::is_timely(config, world);
         if let Some(stays) = self.stays.as_mut().filter(|_| !is_timely) {
             // A late pre-vote may rightly make a candidate, however long the others have heard the leader.
             stays.doubt();
         }
-        self.calm = is_timely.then(|| recovery::present(config, world)).flatten().map(|present| {
+        self.recovery = is_timely.then(|| recovery::present(config, world)).flatten().map(|present| {
             let since = after_effects_end(config, world);
-            let mut calm = Calm { since, present, liveness: Liveness::new(since, self.bounds) };
-            calm.record_servers(config, world);
-            calm
+            let mut recovery = Recovery { since, present, liveness: Liveness::new(since, self.bounds) };
+            recovery.record_servers(config, world);
+            recovery
         });
     }
 }
 
-impl Calm {
+impl Recovery {
     /// Passes on what the last step changed at a server. A new leader gets new time limits, because it may know less to be committed.
     fn observe(&mut self, config: &Config, bounds: Bounds, world: &World<Member>) {
         let Some((_, before, after)) = world.last_step().raft_change() else { return };

@@ -6,17 +6,17 @@
 //! An *act* is something that a user or a script does to the cluster. *News* are the latest events for the
 //! page's headline, and *feats* are instructive events that the user has caused, such as a split vote.
 
-use super::achievements::Feats;
+use super::achievements::Achievements;
 use super::act::Act;
 use super::attempts::Attempts;
 use super::config::Config;
-use super::description::tell;
+use super::description::describe_step;
 use super::evidence::Evidence;
 use super::losses::Losses;
 use super::member::client::op;
 use super::member::coordinator::Coordinator;
 use super::member::transactions::promises;
-use super::member::{Content, File, Judges, Member, Message, Timer, View, Wrapped};
+use super::member::{Content, File, KindCheckers, Member, Message, Timer, View, Wrapped};
 use super::news::News;
 use super::operations::Operations;
 use super::progress::Progress;
@@ -67,9 +67,9 @@ pub struct Watch {
     losses: Losses,
     evidence: Evidence,
     attempts: Attempts,
-    judges: Judges,
+    judges: KindCheckers,
     news: News,
-    feats: Feats,
+    achievements: Achievements,
     /// False if only verdicts are wanted: see [`Watch::only_checks`].
     is_shown: bool,
     /// False once a user's program has failed in a way that another machine may not repeat.
@@ -149,7 +149,7 @@ impl Watch {
 
     /// Returns the three checkers that need only the views of the node that a step changed: those of Raft, of
     /// the key/value service, and of the other kinds of node.
-    pub fn checkers(&self) -> (&raft::Checker<kv::Command>, &service::Checker, &Judges) {
+    pub fn checkers(&self) -> (&raft::Checker<kv::Command>, &service::Checker, &KindCheckers) {
         (&self.raft, &self.service, &self.judges)
     }
 
@@ -190,8 +190,8 @@ impl Watch {
     }
 
     /// The instructive events that the visitor has caused so far.
-    pub fn feats(&self) -> &Feats {
-        &self.feats
+    pub fn achievements(&self) -> &Achievements {
+        &self.achievements
     }
 
     /// The kinds and names of the nodes.
@@ -200,7 +200,7 @@ impl Watch {
     }
 
     /// Returns true if this property is checked in this run. A guest (a user's own Raft) is checked for other properties than our Raft.
-    pub fn judges(&self, property: Property) -> bool {
+    pub fn checks(&self, property: Property) -> bool {
         // A user's protocol is checked only for its claims, and a guest only for the properties in `JUDGED`. `KeepsRunning` says that a
         // guest does not end by itself, so our Raft is checked for all but that one.
         match self.config.program {
@@ -267,7 +267,7 @@ impl Watch {
             mark(Some(change.node), MarkKind::Role(lane, Term(0)));
         }
         if is_fault(step) {
-            mark(step.node(), MarkKind::Act(tell(step, self.roster).text));
+            mark(step.node(), MarkKind::Act(describe_step(step, self.roster).text));
         }
         for violation in &self.verdicts.violations()[earlier_violations..] {
             mark(violation.nodes.first().copied(), MarkKind::Violation(violation.name()));
@@ -276,7 +276,7 @@ impl Watch {
         // The log of a guest is not known, and what a user's program does is not the visitor's feat.
         if self.config.program.is_none() && self.claims.is_none() {
             self.losses.observe(world);
-            self.feats.observe(world, self.roster, &self.operations, marks, first);
+            self.achievements.observe(world, self.roster, &self.operations, marks, first);
         }
     }
 
@@ -545,9 +545,9 @@ impl Subject for Watch {
             losses: Losses::default(),
             evidence: Evidence::default(),
             attempts: Attempts::default(),
-            judges: Judges::default(),
+            judges: KindCheckers::default(),
             news: News::default(),
-            feats: Feats::default(),
+            achievements: Achievements::default(),
             is_shown: true,
             portable: true,
             roster: config.roster(),

@@ -16,9 +16,9 @@ macro_rules! events {
     ($($(#[$doc:meta])* $what:ident $name:literal;)+) => {
         /// The kind of an event.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-        pub enum What { $($(#[$doc])* $what,)+ }
+        pub enum EventKind { $($(#[$doc])* $what,)+ }
 
-        impl What {
+        impl EventKind {
             /// The names of the kinds, in the order of the variants.
             pub const NAMES: &'static [&'static str] = &[$($name),+];
         }
@@ -60,16 +60,16 @@ pub struct Event {
     /// The step that caused it.
     pub cause: Option<u64>,
     /// The kind of event.
-    pub what: What,
+    pub what: EventKind,
     /// The node; none if the event concerns several nodes. A message that did not arrive belongs to its sender.
     pub node: Option<NodeId>,
     /// The message that it is about.
-    pub message: Option<Way>,
+    pub message: Option<MessagePath>,
 }
 
 /// The path of a message from one node to another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Way {
+pub struct MessagePath {
     /// The node at the other end.
     pub other: NodeId,
     /// The time at which the message was sent.
@@ -112,29 +112,29 @@ impl Observer {
             step: step.number,
             at: step.at,
             cause: step.caused_by(),
-            what: What::Fault,
+            what: EventKind::Fault,
             node: step.node(),
             message: None,
         };
         event.what = match &step.cause {
-            Cause::Start { .. } => What::Start,
-            Cause::Alarm { .. } => What::Alarm,
-            Cause::Durable { .. } => What::Write,
-            Cause::Configured { .. } => What::Configure,
-            Cause::Action(Action::Call(..)) => What::Ask,
-            Cause::Action(_) if crashed => What::Crash,
+            Cause::Start { .. } => EventKind::Start,
+            Cause::Alarm { .. } => EventKind::Alarm,
+            Cause::Durable { .. } => EventKind::Write,
+            Cause::Configured { .. } => EventKind::Configure,
+            Cause::Action(Action::Call(..)) => EventKind::Ask,
+            Cause::Action(_) if crashed => EventKind::Crash,
             // A user dropped a message in flight. Its `Lose` event was prepared when it was sent.
             Cause::Action(Action::Fault(Fault::Flight { flight, fate: FlightAction::Drop })) => {
                 if let Some((_, lost)) = self.flying.remove(flight) {
-                    events.push(Event { at: step.at, what: What::Lose, ..lost });
+                    events.push(Event { at: step.at, what: EventKind::Lose, ..lost });
                 }
-                What::Fault
+                EventKind::Fault
             }
-            Cause::Action(_) => What::Fault,
+            Cause::Action(_) => EventKind::Fault,
             Cause::Arrival { flight, from, body, .. } | Cause::Missed { flight, from, body, .. } => {
                 let sent = self.flying.remove(flight).map_or(step.at, |(sent, _)| sent);
                 event.message = Some(self.message_path(*from, body, sent, Some(step.at)));
-                if matches!(step.cause, Cause::Arrival { .. }) { What::Receive } else { What::Miss }
+                if matches!(step.cause, Cause::Arrival { .. }) { EventKind::Receive } else { EventKind::Miss }
             }
         };
         events.push(event);
@@ -151,7 +151,7 @@ impl Observer {
             // The event of this message's loss. It is recorded now, or kept in case a user drops the message later.
             let lost = Event {
                 cause: Some(step.number),
-                what: What::Lose,
+                what: EventKind::Lose,
                 node: Some(*from),
                 message: Some(self.message_path(*to, body, step.at, due)),
                 ..event
@@ -178,14 +178,14 @@ impl Observer {
             step: flight.sent_in,
             at,
             cause: Some(flight.sent_in),
-            what: What::Fly,
+            what: EventKind::Fly,
             node: Some(flight.from),
             message: Some(self.message_path(flight.to, &flight.body, flight.sent_at, flight.arrives_at)),
         }
     }
 
     /// Returns the path of a message to or from the node `other`. `due` is its time of arrival; none if its link is cut or holds it.
-    fn message_path(&self, other: NodeId, body: &Message, sent: Time, due: Option<Time>) -> Way {
+    fn message_path(&self, other: NodeId, body: &Message, sent: Time, due: Option<Time>) -> MessagePath {
         let kind = body.kind();
         let index = self.kinds.iter().position(|known| known.class == kind.class && *known == kind);
         let term = match body {
@@ -193,6 +193,6 @@ impl Observer {
             _ => None,
         };
         // `u8::MAX` stands for a kind that is not in the list.
-        Way { other, sent, due, kind: index.map_or(u8::MAX, |index| index as u8), term }
+        MessagePath { other, sent, due, kind: index.map_or(u8::MAX, |index| index as u8), term }
     }
 }

@@ -13,13 +13,13 @@ mod counts;
 mod tests;
 
 pub use counts::Counts;
-pub use event::{Event, Way, What};
+pub use event::{Event, EventKind, MessagePath};
 
 use crate::base::time::{Span, Time};
 use crate::cluster::member::phrases::upper;
 use crate::cluster::member::{Member, Message};
 use crate::cluster::watch::Watch;
-use crate::describe::{Told, Topic, tell};
+use crate::describe::{Description, Topic, describe_step};
 use crate::node::{Message as _, NodeId};
 use crate::sim::timeline::{Moment, Place, Target, Timeline};
 use crate::sim::{Deed, Fate, World};
@@ -28,10 +28,10 @@ use alloc::vec::Vec;
 use event::Observer;
 
 /// The largest number of events that are returned one by one.
-pub const MOST: usize = 200_000;
+pub const MAX_EVENTS: usize = 200_000;
 
 /// A message is on its way for at most about this long, unless it is held.
-const LONGEST_FLIGHT: Span = Span::secs(3);
+const MAX_FLIGHT_TIME: Span = Span::secs(3);
 
 /// The diagram of a run up to some moment.
 pub struct Diagram {
@@ -108,8 +108,8 @@ impl Diagram {
                 let Some(node) = event.node else { continue };
                 counts.add(event.at, node);
                 match event.what {
-                    What::Crash => outages.push(Outage { node, from: event.at, to: None }),
-                    What::Start => {
+                    EventKind::Crash => outages.push(Outage { node, from: event.at, to: None }),
+                    EventKind::Start => {
                         let last = outages.iter_mut().rev().find(|outage| outage.node == node);
                         if let Some(outage) = last {
                             outage.to.get_or_insert(event.at);
@@ -118,8 +118,8 @@ impl Diagram {
                     _ => {}
                 }
             }
-            if latest.len() > 2 * MOST {
-                latest.drain(..MOST);
+            if latest.len() > 2 * MAX_EVENTS {
+                latest.drain(..MAX_EVENTS);
                 // Some events of that moment may be gone.
                 *since = latest[0].at + Span(1);
             }
@@ -135,21 +135,21 @@ impl Diagram {
         false
     }
 
-    /// Returns the events between two times, with all messages that were on their way then. If there are more than `MOST` events, returns
+    /// Returns the events between two times, with all messages that were on their way then. If there are more than `MAX_EVENTS` events, returns
     /// the counts of the whole run instead.
     pub fn between(&self, from: Time, to: Time) -> Stretch {
-        if self.counts.between(from, to) > MOST as u64 {
+        if self.counts.between(from, to) > MAX_EVENTS as u64 {
             return Stretch::Counts(self.counts.clone());
         }
         // True if the event is in the stretch, or is later but about a message that was sent before the stretch ended.
         let is_wanted = |event: &Event| {
-            event.at >= from && (event.at <= to || event.message.is_some_and(|way| way.sent <= to))
+            event.at >= from && (event.at <= to || event.message.is_some_and(|path| path.sent <= to))
         };
         let mut events: Vec<Event> = if from >= self.since {
             let first = self.latest.partition_point(|event| event.at < from);
             self.latest[first..].iter().filter(|event| is_wanted(event)).copied().collect()
         } else {
-            self.replay(from, to + LONGEST_FLIGHT, is_wanted)
+            self.replay(from, to + MAX_FLIGHT_TIME, is_wanted)
         };
         events.extend(self.observer.flying(self.run.world()).filter(is_wanted));
         Stretch::Events(events)
@@ -177,10 +177,10 @@ impl Diagram {
 
     /// Describes a step. With `to`, describes instead the message that the step sent to that node and that did not arrive. Returns none if
     /// the run has no such step, or the step sent nothing to `to`.
-    pub fn tell(&self, step: u64, to: Option<NodeId>) -> Option<Told> {
+    pub fn describe(&self, step: u64, to: Option<NodeId>) -> Option<Description> {
         let step = self.run.step_at(step)?;
         let roster = self.run.subject().roster();
-        let Some(to) = to else { return Some(tell(&step, roster)) };
+        let Some(to) = to else { return Some(describe_step(&step, roster)) };
         let (from, body, fate) = step.deeds.iter().find_map(|deed| match deed {
             Deed::Departed { from, to: other, body, fate, .. } if *other == to => Some((*from, body, *fate)),
             _ => None,
@@ -192,7 +192,7 @@ impl Diagram {
             Fate::Lost => "was lost on the way",
             Fate::Cut => "was lost: the link is cut",
         };
-        Some(Told {
+        Some(Description {
             text: upper(&format!("{} from {from} to {to} {outcome}.", body.name())),
             topic: Topic::Quiet,
             section: None,
@@ -206,7 +206,7 @@ impl Diagram {
         Message::kinds()
     }
 
-    /// Returns the kinds of message of the built-in protocols, and then those of the user's protocol if the run has one. [`Way::kind`] is
+    /// Returns the kinds of message of the built-in protocols, and then those of the user's protocol if the run has one. [`MessagePath::kind`] is
     /// an index into this list.
     pub fn own_kinds(&self) -> Vec<&'static crate::node::Kind> {
         crate::cluster::protocol::kinds(self.run.world())

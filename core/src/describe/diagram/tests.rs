@@ -52,7 +52,7 @@ fn every_step_is_an_event_and_every_message_ends_once() {
     let run = lively();
     let diagram = diagram(&run);
     let all = events(&diagram, 0, 3_000);
-    let is_step = |event: &&Event| !matches!(event.what, What::Lose | What::Fly);
+    let is_step = |event: &&Event| !matches!(event.what, EventKind::Lose | EventKind::Fly);
     let steps: Vec<u64> = all.iter().filter(is_step).map(|event| event.step).collect();
     assert_eq!(steps, (1..=run.now().step).collect::<Vec<_>>());
 
@@ -62,7 +62,14 @@ fn every_step_is_an_event_and_every_message_ends_once() {
     });
     // A message that will be lost is drawn as such from its sending on.
     assert_eq!(all.iter().filter(|event| event.message.is_some()).count(), sent);
-    for what in [What::Crash, What::Start, What::Alarm, What::Write, What::Lose, What::Fly] {
+    for what in [
+        EventKind::Crash,
+        EventKind::Start,
+        EventKind::Alarm,
+        EventKind::Write,
+        EventKind::Lose,
+        EventKind::Fly,
+    ] {
         assert!(all.iter().any(|event| event.what == what), "{what:?}");
     }
     let [outage] = diagram.outages() else { panic!("one node was down") };
@@ -103,12 +110,14 @@ fn a_diagram_goes_on_with_a_run_that_was_changed_at_its_end_and_begins_again_aft
 fn a_sentence_tells_of_a_step_or_of_a_message_that_was_lost_in_it() {
     let diagram = diagram(&lively());
     let all = events(&diagram, 0, 2_000);
-    let told = |what| {
+    let description = |what| {
         let event = all.iter().find(|event| event.what == what).expect("there is one");
-        let to = event.message.map(|way| way.other);
-        diagram.tell(event.step, to).expect("it can be told").text
+        let to = event.message.map(|path| path.other);
+        diagram.describe(event.step, to).expect("it can be told").text
     };
-    assert!(told(What::Lose).contains(" was lost"), "{}", told(What::Lose));
-    let crash = all.iter().find(|event| event.what == What::Crash).expect("a server crashed");
-    assert!(diagram.tell(crash.step, None).is_some_and(|told| told.text.contains("crashed")));
+    assert!(description(EventKind::Lose).contains(" was lost"), "{}", description(EventKind::Lose));
+    let crash = all.iter().find(|event| event.what == EventKind::Crash).expect("a server crashed");
+    assert!(
+        diagram.describe(crash.step, None).is_some_and(|description| description.text.contains("crashed"))
+    );
 }

@@ -6,7 +6,7 @@ use super::tokens::{addressed, nodes, number, word};
 use super::{Loaded, Read, protocol};
 use crate::check::Property;
 use crate::protocols::shards::store::State as ShardState;
-use crate::scenario::Word;
+use crate::scenario::NodeName;
 use crate::scenario::fact::{Fact, Many};
 use crate::scenario::flights::{Which, kinds_of};
 use crate::scenario::notes;
@@ -24,7 +24,7 @@ pub(in crate::scenario) struct FactForm<F = fn(&str) -> Option<Read<Fact>>> {
 }
 
 /// Creates a form of fact from an example, the example's meaning, and the function that parses it.
-pub(super) const fn form<F>(example: &'static str, means: &'static str, read: F) -> FactForm<F> {
+pub(super) const fn syntax<F>(example: &'static str, means: &'static str, read: F) -> FactForm<F> {
     FactForm { example, means, read }
 }
 
@@ -49,18 +49,18 @@ pub(in crate::scenario) const FIXED: [(&str, &str, Fact); 12] = [
 ];
 
 /// All other facts. The first form that fits a text reads it.
-pub(in crate::scenario) const FORMS: &[FactForm] = &[
-    form("a leader other than S1", "some other server leads", |text| {
+pub(in crate::scenario) const FACTS: &[FactForm] = &[
+    syntax("a leader other than S1", "some other server leads", |text| {
         let but = text.strip_prefix("a leader other than ")?;
         Some(word(but).map(|but| Fact::Leader { but: Some(but) }))
     }),
-    form(
+    syntax(
         "a vote from S3 to S1 is on its way",
         "such a message is in flight; without `from` or `to`, any sender or receiver will do",
         |text| flight(text, None),
     ),
-    form("entries to S1 are held", "such a message is in flight and waits", |text| flight(text, None)),
-    form(
+    syntax("entries to S1 are held", "such a message is in flight and waits", |text| flight(text, None)),
+    syntax(
         "terms of S1 are 1 1 2",
         "the terms of the entries in its log, from the first that is kept",
         |text| {
@@ -69,7 +69,7 @@ pub(in crate::scenario) const FORMS: &[FactForm] = &[
             Some(word(node).and_then(|node| Ok(Fact::Terms { node, terms: terms? })))
         },
     ),
-    form(
+    syntax(
         "members of S1 are S1 S2 S3",
         "who votes, as S1 knows it; also `… are changing`, while a decision needs two majorities",
         |text| {
@@ -78,24 +78,24 @@ pub(in crate::scenario) const FORMS: &[FactForm] = &[
             Some(word(node).and_then(|node| Ok(Fact::Members { node, members: members? })))
         },
     ),
-    form(
+    syntax(
         "S3 noted vote-refused-log-behind",
         "S3 gave this reason since the last words; also `… once` or `… 4 times`",
         |text| text.split_once(" noted ").map(|(node, reason)| note_fact(node, reason)),
     ),
-    form("S3 voted for S1", "S3 gave S1 its vote of the current term; also `voted for nobody`", |text| {
+    syntax("S3 voted for S1", "S3 gave S1 its vote of the current term; also `voted for nobody`", |text| {
         let (node, candidate) = text.split_once(" voted for ")?;
         let candidate = if candidate == "nobody" { Ok(None) } else { word(candidate).map(Some) };
         Some(word(node).and_then(|node| Ok(Fact::VotedFor { node, candidate: candidate? })))
     }),
-    form("4 maps are done", "exactly so many map tasks", |text| {
+    syntax("4 maps are done", "exactly so many map tasks", |text| {
         text.strip_suffix(" maps are done").map(|count| number(count).map(Fact::MapsDone))
     }),
-    form("the job counted 4 map-input-records", "a counter of the job", |text| {
+    syntax("the job counted 4 map-input-records", "a counter of the job", |text| {
         let (value, name) = text.strip_prefix("the job counted ")?.split_once(' ')?;
         Some(number(value).map(|value| Fact::Counted { name: name.into(), value }))
     }),
-    form(
+    syntax(
         "C1 has the answer 1",
         "to its last operation, which it no longer waits for; a put's is `done`",
         |text| {
@@ -103,15 +103,15 @@ pub(in crate::scenario) const FORMS: &[FactForm] = &[
             Some(word(node).map(|client| Fact::Answer { client, answer: answer.into() }))
         },
     ),
-    form("C1 holds the lock l", "it has taken the lock, and has not given it back", |text| {
+    syntax("C1 holds the lock l", "it has taken the lock, and has not given it back", |text| {
         let (node, lock) = text.split_once(" holds the lock ")?;
         Some(word(node).map(|client| Fact::Holds { client, lock: lock.into() }))
     }),
-    form("configuration 2 is current", "in the store of a sharded service", |text| {
+    syntax("configuration 2 is current", "in the store of a sharded service", |text| {
         let current = text.strip_prefix("configuration ")?.strip_suffix(" is current")?;
         Some(number(current).map(Fact::Configuration))
     }),
-    form(
+    syntax(
         "group 2 serves shard 11",
         "it executes gets and puts on it; also `has frozen` and `lacks`",
         |text| {
@@ -125,17 +125,18 @@ pub(in crate::scenario) const FORMS: &[FactForm] = &[
             Some(number(group).and_then(|group| Ok(Fact::Shard { group, shard: number(shard)?, state })))
         },
     ),
-    form("election-safety is broken", "a check has failed", |text| {
+    syntax("election-safety is broken", "a check has failed", |text| {
         let name = text.strip_suffix(" is broken").filter(|name| !name.contains(' '))?;
         Some(property(name).map(Fact::Broken))
     }),
-    form(
+    syntax(
         "log of S1 is 2",
         "the last index of its log; also `term`, `commit`, `applied` and `snapshot`, on its disk `saved term`, `saved log` and `saved snapshot`, and `is at least` or `is at most`",
         |text| {
             // Each wording, and whether its number is a lower bound and an upper bound.
-            let forms = [(" is at least ", true, false), (" is at most ", false, true), (" is ", true, true)];
-            forms.into_iter().find_map(|(is, least, most)| {
+            let syntaxes =
+                [(" is at least ", true, false), (" is at most ", false, true), (" is ", true, true)];
+            syntaxes.into_iter().find_map(|(is, least, most)| {
                 let (what, value) = text.rsplit_once(is)?;
                 let (what, node) = what.rsplit_once(" of ")?;
                 let what = Many::ALL.into_iter().find(|number| number.name() == what)?;
@@ -147,17 +148,17 @@ pub(in crate::scenario) const FORMS: &[FactForm] = &[
             })
         },
     ),
-    form("S1 leads", "in its own opinion", |text| node_with_suffix(text, " leads", Fact::Leads)),
-    form("S1 follows", "it is a follower", |text| node_with_suffix(text, " follows", Fact::Follows)),
-    form("S1 stands", "it is a candidate", |text| node_with_suffix(text, " stands", Fact::Stands)),
-    form("S1 crashed", "now or before", |text| node_with_suffix(text, " crashed", Fact::Crashed)),
-    form("C1 waits", "for an answer", |text| node_with_suffix(text, " waits", Fact::Waits)),
-    form("x on S1 is 1", "a key in a server's store", |text| {
+    syntax("S1 leads", "in its own opinion", |text| node_with_suffix(text, " leads", Fact::Leads)),
+    syntax("S1 follows", "it is a follower", |text| node_with_suffix(text, " follows", Fact::Follows)),
+    syntax("S1 stands", "it is a candidate", |text| node_with_suffix(text, " stands", Fact::Stands)),
+    syntax("S1 crashed", "now or before", |text| node_with_suffix(text, " crashed", Fact::Crashed)),
+    syntax("C1 waits", "for an answer", |text| node_with_suffix(text, " waits", Fact::Waits)),
+    syntax("x on S1 is 1", "a key in a server's store", |text| {
         let (what, value) = text.rsplit_once(" is ")?;
         let (key, node) = what.rsplit_once(" on ")?;
         Some(word(node).map(|node| Fact::Value { key: key.into(), node, value: value.into() }))
     }),
-    form("P1 is prepared", "what a node of another kind shows", shown),
+    syntax("P1 is prepared", "what a node of another kind shows", shown),
 ];
 
 /// Parses a fact, or several joined by `and`. Each may begin with `not`.
@@ -175,8 +176,8 @@ pub(super) fn fact(text: &str, program: Loaded<'_>) -> Read<Fact> {
     if let Some((.., fact)) = FIXED.into_iter().find(|(words, ..)| *words == text) {
         return Ok(fact);
     }
-    FORMS.iter().find_map(|form| (form.read)(text)).unwrap_or_else(|| {
-        let known = FIXED.iter().map(|(words, ..)| *words).chain(FORMS.iter().map(|form| form.example));
+    FACTS.iter().find_map(|syntax| (syntax.read)(text)).unwrap_or_else(|| {
+        let known = FIXED.iter().map(|(words, ..)| *words).chain(FACTS.iter().map(|syntax| syntax.example));
         Err(unknown(text, "a fact", known))
     })
 }
@@ -188,7 +189,7 @@ pub(super) fn split_at_and<'a>(text: &'a str, program: Loaded<'_>) -> Vec<&'a st
 }
 
 /// Parses a node's name followed by `suffix`, as in `S1 leads`; none if the text has another ending.
-pub(super) fn node_with_suffix(text: &str, suffix: &str, fact: fn(Word) -> Fact) -> Option<Read<Fact>> {
+pub(super) fn node_with_suffix(text: &str, suffix: &str, fact: fn(NodeName) -> Fact) -> Option<Read<Fact>> {
     text.strip_suffix(suffix).map(|node| word(node).map(fact))
 }
 
@@ -206,9 +207,9 @@ pub(super) fn unknown<'a>(text: &str, what: &str, examples: impl Iterator<Item =
 
 /// Parses a fact about a message: `a vote from S3 to S1 is on its way`, `entries to S1 are held`. Returns none for a text of another form.
 pub(super) fn flight(text: &str, program: Loaded<'_>) -> Option<Read<Fact>> {
-    let forms =
+    let syntaxes =
         [(" is on its way", false), (" are on their way", false), (" is held", true), (" are held", true)];
-    let (rest, held) = forms.into_iter().find_map(|(end, held)| Some((text.strip_suffix(end)?, held)))?;
+    let (rest, held) = syntaxes.into_iter().find_map(|(end, held)| Some((text.strip_suffix(end)?, held)))?;
     let without_article = ["a ", "an "].into_iter().find_map(|article| rest.strip_prefix(article));
     let rest = without_article.map(String::from).or_else(|| singular(rest, program))?;
     // The fact holds if any message matches, so `Which::First` has no effect.

@@ -5,7 +5,7 @@ use super::fact;
 use super::program::PROGRAM;
 use super::protocol::claims;
 use super::statement;
-use super::syntax::{Form, Wrong, parse_by_first_word};
+use super::syntax::{LineError, Syntax, parse_by_first_word};
 use super::tokens::{number, range, span, switch};
 use crate::base::json;
 use crate::cluster::member::Kind;
@@ -18,7 +18,7 @@ use alloc::vec::Vec;
 use serde::de::DeserializeOwned;
 
 /// Parses what follows the first word of a line, and stores the result in the scenario.
-type Setting = fn(&str, &mut Scenario) -> Result<(), Wrong>;
+type Setting = fn(&str, &mut Scenario) -> Result<(), LineError>;
 
 /// Makes a [`Setting`] that parses a field of the configuration with `$read`.
 macro_rules! set {
@@ -34,26 +34,26 @@ macro_rules! set {
 pub const PANELS: [&str; 7] = ["logs", "kv", "history", "mapreduce", "checks", "steps", "rules"];
 
 /// The forms of the lines in the head.
-pub(in crate::scenario) const HEAD: &[Form<Setting>] = &[
-    Form::new("title A crashed leader is replaced", "what the scenario is called", |rest, scenario| {
+pub(in crate::scenario) const HEAD: &[Syntax<Setting>] = &[
+    Syntax::new("title A crashed leader is replaced", "what the scenario is called", |rest, scenario| {
         scenario.title = rest.into();
         Ok(())
     }),
-    Form::new("paper §5.2", "where its claim stands", |rest, scenario| {
+    Syntax::new("paper §5.2", "where its claim stands", |rest, scenario| {
         scenario.paper = rest.into();
         Ok(())
     }),
-    Form::new(
+    Syntax::new(
         "panel logs",
         "what opens beside the story; also `kv`, `history`, `mapreduce`, `checks`, `steps` and `rules`",
         |rest, scenario| {
             let panel = PANELS.into_iter().find(|&panel| panel == rest);
-            let why = || Wrong::Why(format!("`{rest}` is not a panel: use {}", PANELS.join(", ")));
+            let why = || LineError::Why(format!("`{rest}` is not a panel: use {}", PANELS.join(", ")));
             scenario.panel = Some(panel.ok_or_else(why)?);
             Ok(())
         },
     ),
-    Form::new(
+    Syntax::new(
         "report https://github.com/etcd-io/etcd/issues/20418",
         "the address of the bug report that the story tells; the page shows it as a link, and fetches nothing",
         |rest, scenario| {
@@ -61,80 +61,84 @@ pub(in crate::scenario) const HEAD: &[Form<Setting>] = &[
             Ok(())
         },
     ),
-    Form::new("servers 5", "how many servers there are", set!(servers, number)),
-    Form::new("spares 2", "how many more servers stand by, to become members later", set!(spares, number)),
-    Form::new("clients 1", "how many clients; 1 if not said", set!(clients, number)),
-    Form::new("workers 4", "how many workers; none if not said", set!(workers, number)),
-    Form::new("seed 3", "the seed of all chance", set!(seed, number)),
-    Form::new("latency 8 ms to 16 ms", "how long messages take", set!(latency, range)),
-    Form::new("loss 100", "how many messages in a thousand are lost", set!(loss, number)),
-    Form::new("duplication 100", "how many in a thousand arrive twice", set!(duplication, number)),
-    Form::new("reordering 100", "how many in a thousand are overtaken", set!(reordering, number)),
-    Form::new("disk 1 ms to 4 ms", "how long a write takes", set!(disk_latency, range)),
-    Form::new(
+    Syntax::new("servers 5", "how many servers there are", set!(servers, number)),
+    Syntax::new("spares 2", "how many more servers stand by, to become members later", set!(spares, number)),
+    Syntax::new("clients 1", "how many clients; 1 if not said", set!(clients, number)),
+    Syntax::new("workers 4", "how many workers; none if not said", set!(workers, number)),
+    Syntax::new("seed 3", "the seed of all chance", set!(seed, number)),
+    Syntax::new("latency 8 ms to 16 ms", "how long messages take", set!(latency, range)),
+    Syntax::new("loss 100", "how many messages in a thousand are lost", set!(loss, number)),
+    Syntax::new("duplication 100", "how many in a thousand arrive twice", set!(duplication, number)),
+    Syntax::new("reordering 100", "how many in a thousand are overtaken", set!(reordering, number)),
+    Syntax::new("disk 1 ms to 4 ms", "how long a write takes", set!(disk_latency, range)),
+    Syntax::new(
         "election-timeout 300 ms to 600 ms",
         "how long a follower waits for a leader; with many seconds it stands for election only if told to",
         set!(election_timeout, range),
     ),
-    Form::new("heartbeat 100 ms", "how often a leader sends heartbeats", set!(heartbeat, span)),
-    Form::new("pre-vote on", "candidates ask first whether they could win", set!(pre_vote, switch)),
-    Form::new("check-quorum on", "a leader that reaches no majority steps down", set!(check_quorum, switch)),
-    Form::new(
+    Syntax::new("heartbeat 100 ms", "how often a leader sends heartbeats", set!(heartbeat, span)),
+    Syntax::new("pre-vote on", "candidates ask first whether they could win", set!(pre_vote, switch)),
+    Syntax::new(
+        "check-quorum on",
+        "a leader that reaches no majority steps down",
+        set!(check_quorum, switch),
+    ),
+    Syntax::new(
         "reads log",
         "how reads are answered; also `read-index`, `lease` and `local`",
         set!(reads, one_of("log, read-index, lease, local")),
     ),
-    Form::new(
+    Syntax::new(
         "service versions",
         "a put names the version of the key that it replaces; also `sessions`, which is usual",
         set!(service, one_of("sessions, versions")),
     ),
-    Form::new("lease-drift 10000 ppm", "how much a lease allows clocks to differ", |rest, scenario| {
+    Syntax::new("lease-drift 10000 ppm", "how much a lease allows clocks to differ", |rest, scenario| {
         scenario.config.lease_drift = number(rest.trim_end_matches("ppm"))?;
         Ok(())
     }),
-    Form::new(
+    Syntax::new(
         "lease-look 5 s",
         "how often a leader looks whether its lease has ended; at every read if not said",
         set!(lease_look, |rest| span(rest).map(Some)),
     ),
-    Form::new(
+    Syntax::new(
         "entries-per-message 1",
         "the most entries in one message; no limit if not said",
         set!(entries_per_message, |rest| number(rest).map(Some)),
     ),
-    Form::new(
+    Syntax::new(
         "snapshot-near 800 bytes",
         "servers take a snapshot when their state on disk nears this size",
         set!(max_raft_state, |rest| bytes(rest).map(Some)),
     ),
-    Form::new(
+    Syntax::new(
         "chunks-of 64 bytes",
         "snapshots are sent in pieces",
         set!(snapshot_chunk, |rest| bytes(rest).map(Some)),
     ),
-    Form::new(
+    Syntax::new(
         "host tester",
         "there is no service: commands are handed to a server with `start`; also `service`",
         set!(host, one_of("service, tester")),
     ),
-    Form::new("task-timeout 10 s", "when a task is handed out again", set!(task_timeout, span)),
-    Form::new(
+    Syntax::new("task-timeout 10 s", "when a task is handed out again", set!(task_timeout, span)),
+    Syntax::new(
         "backup-after 5 s",
         "when a task gets a second worker near the end of a job",
         set!(backup_after, |rest| span(rest).map(Some)),
     ),
-    Form::new(
+    Syntax::new(
         "coordinator replicated",
         "the coordinator's state is in the servers' log; also `plain`",
         set!(coordinator, one_of("plain, replicated")),
     ),
-    Form::new(
+    Syntax::new(
         "intermediate local",
         "what map tasks write stays on their workers' disks; also `shared`",
         set!(intermediate, one_of("shared, local")),
     ),
-    Form::new("without current-term-commit", "rules that are off from the beginning", |rest, scenario| {
+    Syntax::new("without current-term-commit", "rules that are off from the beginning", |rest, scenario| {
         for name in rest.split_whitespace() {
             // This only checks that the rule exists.
             AnyRule::named(name)?;
@@ -142,7 +146,7 @@ pub(in crate::scenario) const HEAD: &[Form<Setting>] = &[
         }
         Ok(())
     }),
-    Form::new(
+    Syntax::new(
         "judge leader-in-time",
         "this property of progress is checked too; also `followers-in-time`, `leader-stays` and `hand-over-in-time`",
         |rest, scenario| {
@@ -152,7 +156,7 @@ pub(in crate::scenario) const HEAD: &[Form<Setting>] = &[
             Ok(())
         },
     ),
-    Form::new(
+    Syntax::new(
         "breaks state-machine-safety",
         "these properties will be broken, and without a rule off no others",
         |rest, scenario| {
@@ -187,7 +191,7 @@ pub(super) fn apply_setting(word: &str, rest: &str, scenario: &mut Scenario) -> 
 /// Returns the error for an unknown word in the head, with a list of the known words.
 pub(super) fn unknown(word: &str) -> String {
     // `PROGRAM` has the other lines of the head: those that name a user's protocol.
-    let mut head: Vec<_> = HEAD.iter().map(Form::word).chain(PROGRAM.iter().map(Form::word)).collect();
+    let mut head: Vec<_> = HEAD.iter().map(Syntax::word).chain(PROGRAM.iter().map(Syntax::word)).collect();
     head.dedup();
     let (head, verbs) = (head.join(", "), statement::verbs());
     format!(

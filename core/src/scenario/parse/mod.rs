@@ -15,7 +15,7 @@ mod tokens;
 mod blanks;
 
 use super::quotes::split_last;
-use super::{Beat, Choice, Line, Question, Scenario, ScenarioError, Source, Who};
+use super::{Beat, Choice, Line, NodeSelector, Question, Scenario, ScenarioError, Source};
 use crate::base::time::Span;
 use crate::cluster::config::Config;
 use crate::describe::Topic;
@@ -24,14 +24,14 @@ use alloc::collections::BTreeSet;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
-pub(super) use fact::{FIXED, FORMS, properties};
+pub(super) use fact::{FACTS, FIXED, properties};
 pub(super) use head::HEAD;
 pub use head::PANELS;
 pub(super) use program::PROGRAM;
 use program::StoryLine;
 pub(super) use protocol::PROTOCOL_FACTS;
-pub(super) use statement::{DEEDS, faults};
-use syntax::{Form, Reader, Wrong};
+pub(super) use statement::{STATEMENTS, faults};
+use syntax::{LineError, Reader, Syntax};
 use tokens::{number, span, split};
 
 /// The default time limit of `until`.
@@ -64,7 +64,7 @@ pub(super) fn scenario(
     let lines = program::lines(text)?;
     let source = program::source(&lines, given)?;
     // Loads the protocol. A mistake in its code is reported at the scenario's line from which that code came.
-    let load = |source: &Source| runtime.load(&source.protocol).map_err(|mistake| source.blame(&mistake));
+    let load = |source: &Source| runtime.load(&source.protocol).map_err(|error| source.blame(&error));
     let program = source.as_ref().map(load).transpose()?;
     // The configuration of a cluster that runs only this protocol.
     let of_protocol = |source: &Source| Config::of_protocol(source.protocol.clone(), runtime);
@@ -218,25 +218,25 @@ fn check_complete(scenario: &Scenario, part: Part) -> Result<(), ScenarioError> 
 }
 
 /// The forms of lines that neither belong to the head nor do anything to the cluster.
-pub(super) const BEATS: &[Form<Reader<Beat>>] = &[
-    Form::new(
+pub(super) const BEATS: &[Syntax<Reader<Beat>>] = &[
+    Syntax::new(
         "> Some server stands for election first.",
         "the reader is told this; lines in a row are a paragraph",
         |rest, _| Ok(Beat::Say(rest.into())),
     ),
-    Form::new("until a leader", "time passes until a fact is true; an error after 10 s", until),
-    Form::new("until S1 leads within 5 s", "an error after this time", until),
-    Form::new("wait 500 ms", "time passes", wait),
-    Form::new(
+    Syntax::new("until a leader", "time passes until a fact is true; an error after 10 s", until),
+    Syntax::new("until S1 leads within 5 s", "an error after this time", until),
+    Syntax::new("wait 500 ms", "time passes", wait),
+    Syntax::new(
         "wait up to 500 ms",
         "the same, but what is due at the very end of this time happens after the next deed",
         wait,
     ),
-    Form::new("wait 3 steps", "so many steps happen", wait),
-    Form::new("expect S1 leads", "an error if the fact is not true now", |rest, program| {
+    Syntax::new("wait 3 steps", "so many steps happen", wait),
+    Syntax::new("expect S1 leads", "an error if the fact is not true now", |rest, program| {
         Ok(Beat::Expect(fact::fact(rest, program)?))
     }),
-    Form::new(
+    Syntax::new(
         "name OLD the leader",
         "`OLD` stands for this node from now on; also `a follower` and `a busy worker`. In told texts the reader sees `S1` in its place, if the name is in capitals and has more than one",
         |rest, _| {
@@ -244,7 +244,7 @@ pub(super) const BEATS: &[Form<Reader<Beat>>] = &[
             Ok(Beat::Name(name.into(), node_to_name(who)?))
         },
     ),
-    Form::new(
+    Syntax::new(
         "tell election fault notes",
         "which steps are told from now on; `notes` are what is refused or ignored",
         |rest, _| {
@@ -254,8 +254,8 @@ pub(super) const BEATS: &[Form<Reader<Beat>>] = &[
             Ok(Beat::Tell { topics, notes: !notes.is_empty() })
         },
     ),
-    Form::new("text fox: The quick brown fox", "a text becomes an input of the next job", |rest, _| {
-        let (name, text) = rest.split_once(':').ok_or(Wrong::Form)?;
+    Syntax::new("text fox: The quick brown fox", "a text becomes an input of the next job", |rest, _| {
+        let (name, text) = rest.split_once(':').ok_or(LineError::Syntax)?;
         Ok(Beat::Text { name: name.trim().into(), text: text.trim().into() })
     }),
 ];
@@ -273,7 +273,7 @@ fn try_beat(line: &str, program: Loaded<'_>) -> Option<Read<Beat>> {
         "question" => Some(Ok(Beat::Question(Question { text: rest.into(), choices: Vec::new() }))),
         "answered" => Some(Ok(Beat::Answered)),
         _ => syntax::parse_by_first_word(BEATS, word, |read| read(rest, program))
-            .or_else(|| statement::deed(word, rest, program).map(|deed| deed.map(Beat::Do))),
+            .or_else(|| statement::statement(word, rest, program).map(|statement| statement.map(Beat::Do))),
     }
 }
 
@@ -286,7 +286,7 @@ fn unknown(word: &str) -> String {
 }
 
 /// Parses what follows `wait`: `500 ms`, `up to 500 ms` or `3 steps`.
-fn wait(rest: &str, _: Loaded<'_>) -> Result<Beat, Wrong> {
+fn wait(rest: &str, _: Loaded<'_>) -> Result<Beat, LineError> {
     Ok(match (rest.strip_suffix(" steps"), rest.strip_prefix("up to ")) {
         (Some(count), _) => Beat::Steps(number(count)?),
         (None, Some(time)) => Beat::WaitUpTo(span(time)?),
@@ -295,7 +295,7 @@ fn wait(rest: &str, _: Loaded<'_>) -> Result<Beat, Wrong> {
 }
 
 /// Parses what follows `until`: a fact, optionally with `within 5 s`.
-fn until(rest: &str, program: Loaded<'_>) -> Result<Beat, Wrong> {
+fn until(rest: &str, program: Loaded<'_>) -> Result<Beat, LineError> {
     let (fact, time_limit) = match split_at_last(rest, " within ", program) {
         Some((fact, time_limit)) => (fact, span(time_limit)?),
         None => (rest, DEFAULT_TIME_LIMIT),
@@ -309,11 +309,11 @@ fn split_at_last<'a>(text: &'a str, separator: &str, program: Loaded<'_>) -> Opt
 }
 
 /// Parses the node of a `name` line, such as `the leader`.
-fn node_to_name(text: &str) -> Read<Who> {
+fn node_to_name(text: &str) -> Read<NodeSelector> {
     match text {
-        "the leader" => Ok(Who::Leader),
-        "a follower" => Ok(Who::Follower),
-        "a busy worker" => Ok(Who::BusyWorker),
+        "the leader" => Ok(NodeSelector::Leader),
+        "a follower" => Ok(NodeSelector::Follower),
+        "a busy worker" => Ok(NodeSelector::BusyWorker),
         _ => {
             Err(format!("a name is given to `the leader`, `a follower` or `a busy worker`, not to `{text}`"))
         }

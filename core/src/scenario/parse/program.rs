@@ -4,11 +4,11 @@
 //! A *story* is a scenario, and its *head* is the lines at the beginning that describe the cluster. The *program* is the protocol's
 //! JavaScript. The *shelf* is the list of built-in protocols.
 
-use super::syntax::{Form, Wrong, parse_by_first_word};
+use super::syntax::{LineError, Syntax, parse_by_first_word};
 use super::tokens::{number, split, switch};
-use crate::cluster::examples::{self, SHELF, Shelved};
+use crate::cluster::examples::{self, EXAMPLES, Example};
 use crate::protocols::scripted::Protocol;
-use crate::scenario::source::places;
+use crate::scenario::source::occurrences;
 use crate::scenario::{ScenarioError, Source};
 use alloc::format;
 use alloc::string::String;
@@ -38,7 +38,7 @@ pub(in crate::scenario) struct Head {
 /// The ways in which a head names its program.
 enum ProgramOrigin {
     /// `protocol paxos`: a built-in protocol.
-    Shelf(&'static Shelved),
+    Example(&'static Example),
     /// `program ---`: code in the story itself.
     Block(String),
     /// `protocol given`: the caller supplies it.
@@ -46,22 +46,22 @@ enum ProgramOrigin {
 }
 
 /// Parses what follows the first word of a line, and stores the result in the head.
-type Setting = fn(&str, &StoryLine<'_>, &mut Head) -> Result<(), Wrong>;
+type Setting = fn(&str, &StoryLine<'_>, &mut Head) -> Result<(), LineError>;
 
 /// The forms of the lines that describe a protocol.
-pub(in crate::scenario) const PROGRAM: &[Form<Setting>] = &[
-    Form::new("protocol paxos", "the nodes run this protocol from the shelf", protocol),
-    Form::new(
+pub(in crate::scenario) const PROGRAM: &[Syntax<Setting>] = &[
+    Syntax::new("protocol paxos", "the nodes run this protocol from the shelf", protocol),
+    Syntax::new(
         "protocol given",
         "the program comes from outside: from the element that shows the story, or from `--protocol FILE`",
         protocol,
     ),
-    Form::new(
+    Syntax::new(
         "program ---",
         "the program follows, up to a line that has only the same mark; any word can be the mark",
         |_, line, head| head.set_program(line, ProgramOrigin::Block(line.block.into())),
     ),
-    Form::new(
+    Syntax::new(
         "nodes 5",
         "how many nodes run it; as many as the shelf says, or 3, if not said",
         |rest, _, head| {
@@ -69,22 +69,22 @@ pub(in crate::scenario) const PROGRAM: &[Form<Setting>] = &[
             Ok(())
         },
     ),
-    Form::new(
+    Syntax::new(
         r#"change "acceptor = disk" to "acceptor = memory""#,
         "the first text must stand once in the program, and is replaced; write each as in JSON, or as it is between single quotes",
         |rest, line, head| {
-            let (from, rest) = quoted(rest).ok_or(Wrong::Form)?;
+            let (from, rest) = quoted(rest).ok_or(LineError::Syntax)?;
             let (word, rest) = split(rest);
             match quoted(rest) {
                 Some((to, "")) if word == "to" && !from.is_empty() => {
                     head.changes.push((line.number, from, to))
                 }
-                _ => return Err(Wrong::Form),
+                _ => return Err(LineError::Syntax),
             }
             Ok(())
         },
     ),
-    Form::new(
+    Syntax::new(
         "planned-requests on",
         "the client also makes the requests that the program plans with `client(…)`; off if not said",
         |rest, _, head| {
@@ -130,7 +130,7 @@ pub(super) fn lines(text: &str) -> Result<Vec<StoryLine<'_>>, ScenarioError> {
 
 /// Returns true if a line that begins with this word describes the protocol.
 pub(super) fn is_protocol_setting(word: &str) -> bool {
-    PROGRAM.iter().any(|form| form.word() == word)
+    PROGRAM.iter().any(|syntax| syntax.word() == word)
 }
 
 /// Returns the protocol that a story names, with its `change` lines applied; none if there is no protocol. `given` is a protocol from
@@ -152,8 +152,8 @@ pub(super) fn source(
     let named = head.program.as_ref().map(|(_, named)| named);
     let (code, nodes) = match (named, given) {
         (_, Some(given)) => (&*given.script.code, given.nodes),
-        (Some(ProgramOrigin::Shelf(shelved)), None) => (shelved.code, shelved.nodes),
-        (Some(ProgramOrigin::Block(code)), None) => (code.as_str(), Source::USUAL_NODES),
+        (Some(ProgramOrigin::Example(shelved)), None) => (shelved.code, shelved.nodes),
+        (Some(ProgramOrigin::Block(code)), None) => (code.as_str(), Source::DEFAULT_NODES),
         (Some(ProgramOrigin::Given), None) => {
             return failed("this story needs a program from outside, and none was given");
         }
@@ -164,8 +164,8 @@ pub(super) fn source(
     };
     let is_block = matches!((named, given), (Some(ProgramOrigin::Block(_)), None));
     let is_replaced =
-        given.is_some() && matches!(named, Some(ProgramOrigin::Shelf(_) | ProgramOrigin::Block(_)));
-    let shelved = if let Some(ProgramOrigin::Shelf(shelved)) = named { Some(*shelved) } else { None };
+        given.is_some() && matches!(named, Some(ProgramOrigin::Example(_) | ProgramOrigin::Block(_)));
+    let shelved = if let Some(ProgramOrigin::Example(shelved)) = named { Some(*shelved) } else { None };
     let mut source = Source {
         protocol: Protocol {
             // A quiet client leaves out the requests that the program plans with `client(…)`.
@@ -188,7 +188,7 @@ pub(super) fn source(
 
 impl Head {
     /// Stores the program that a line names. Fails if an earlier line has named one.
-    fn set_program(&mut self, line: &StoryLine<'_>, named: ProgramOrigin) -> Result<(), Wrong> {
+    fn set_program(&mut self, line: &StoryLine<'_>, named: ProgramOrigin) -> Result<(), LineError> {
         match self.program.replace((line.number, named)) {
             Some((earlier, _)) => {
                 Err(format!("all nodes run the same program, and line {earlier} has named it already").into())
@@ -199,11 +199,12 @@ impl Head {
 }
 
 /// Parses the name after `protocol`, which is `given` or one from the shelf, and stores it in the head.
-fn protocol(name: &str, line: &StoryLine<'_>, head: &mut Head) -> Result<(), Wrong> {
-    let named =
-        examples::named(name).map(ProgramOrigin::Shelf).or((name == "given").then_some(ProgramOrigin::Given));
+fn protocol(name: &str, line: &StoryLine<'_>, head: &mut Head) -> Result<(), LineError> {
+    let named = examples::named(name)
+        .map(ProgramOrigin::Example)
+        .or((name == "given").then_some(ProgramOrigin::Given));
     // The names on the shelf, for the error message.
-    let known = || SHELF.iter().map(|shelved| shelved.name).collect::<Vec<_>>().join(", ");
+    let known = || EXAMPLES.iter().map(|shelved| shelved.name).collect::<Vec<_>>().join(", ");
     head.set_program(
         line,
         named.ok_or_else(|| {
@@ -229,7 +230,7 @@ fn quoted(text: &str) -> Option<(String, &str)> {
 fn apply_change(source: &mut Source, line: u32, from: &str, to: &str) -> Result<(), ScenarioError> {
     let code = source.protocol.script.code.clone();
     let failed = |why| Err(ScenarioError { line, why });
-    let offset = match places(&code, from).collect::<Vec<_>>()[..] {
+    let offset = match occurrences(&code, from).collect::<Vec<_>>()[..] {
         [offset] => offset,
         [] => return failed(format!("`{from}` does not stand in the program")),
         ref all => {

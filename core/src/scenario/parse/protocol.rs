@@ -4,7 +4,7 @@
 //! text of another form, and an error for a mistake within their own form.
 
 use super::Read;
-use super::fact::{FactForm, flight, form, node_with_suffix, shown, unknown};
+use super::fact::{FactForm, flight, node_with_suffix, shown, syntax, unknown};
 use super::tokens::{nodes, number};
 use crate::check::claims::NO_NODE_FAILS;
 use crate::protocols::scripted::Program;
@@ -20,50 +20,50 @@ type Reader = fn(&str, &Program) -> Option<Read<Fact>>;
 
 /// The facts about a protocol. The first form that fits a text reads it.
 pub(in crate::scenario) const PROTOCOL_FACTS: &[FactForm<Reader>] = &[
-    form(r#""only one value is chosen" is broken"#, "this claim has failed, now or before", about_claim),
-    form(r#""only one value is chosen" holds"#, "it has not failed so far", about_claim),
-    form(
+    syntax(r#""only one value is chosen" is broken"#, "this claim has failed, now or before", about_claim),
+    syntax(r#""only one value is chosen" holds"#, "it has not failed so far", about_claim),
+    syntax(
         r#""everyone who proposed is told what was chosen""#,
         "the claim is true at this moment, also one that only has to be true eventually",
         about_claim,
     ),
-    form(
+    syntax(
         "all properties hold",
         "no claim has failed so far, and no node has crashed by a mistake in the program",
         |text, _| (text == "all properties hold").then_some(Ok(Fact::AllHold)),
     ),
-    form(
+    syntax(
         "a promise from N2 to N1 is on its way",
         "a message by the protocol's own name, or a `request` or an `answer`; also `is held`",
         |text, program| flight(text, Some(program)),
     ),
-    form(r#"client has the answer "red""#, "to its latest request", about_request),
-    form("client waits", "some request has no answer yet", about_request),
-    form(r#"r2 has the answer "red""#, "the same for the second request; also `r2 waits`", about_request),
-    form("r2 is answered", "with any value", about_request),
-    form(
+    syntax(r#"client has the answer "red""#, "to its latest request", about_request),
+    syntax("client waits", "some request has no answer yet", about_request),
+    syntax(r#"r2 has the answer "red""#, "the same for the second request; also `r2 waits`", about_request),
+    syntax("r2 is answered", "with any value", about_request),
+    syntax(
         "N1 acceptor.promised is 4",
         "a field has this value, written as in JavaScript; a node that is down is seen as it would start again",
         about_field,
     ),
-    form(
+    syntax(
         r#"N1 N2 chosen is "red""#,
         "at each of these nodes; a field needs no more of its name if no other field has that name",
         about_field,
     ),
-    form(
+    syntax(
         "N1 proposer.accepts.length is at least 2",
         "a part of a field, also `promises.N2` or `accepts[0]`; also `is at most`, with a whole number",
         about_field,
     ),
-    form("N1 crashed", "now or before", |text, _| node_with_suffix(text, " crashed", Fact::Crashed)),
-    form("N1 is promised 0", "the whole label that `show` gives the node", |text, _| shown(text)),
+    syntax("N1 crashed", "now or before", |text, _| node_with_suffix(text, " crashed", Fact::Crashed)),
+    syntax("N1 is promised 0", "the whole label that `show` gives the node", |text, _| shown(text)),
 ];
 
 /// Parses one fact, without `not` and `and`.
 pub(super) fn fact(text: &str, program: &Program) -> Read<Fact> {
-    PROTOCOL_FACTS.iter().find_map(|form| (form.read)(text, program)).unwrap_or_else(|| {
-        Err(unknown(text, "a fact about a protocol", PROTOCOL_FACTS.iter().map(|form| form.example)))
+    PROTOCOL_FACTS.iter().find_map(|syntax| (syntax.read)(text, program)).unwrap_or_else(|| {
+        Err(unknown(text, "a fact about a protocol", PROTOCOL_FACTS.iter().map(|syntax| syntax.example)))
     })
 }
 
@@ -176,5 +176,5 @@ fn field(text: &str, program: &Program) -> Read<(String, Vec<String>)> {
 /// Parses a JavaScript value, and returns it as the interpreter writes it.
 fn value(text: &str, program: &Program) -> Read<String> {
     // The empty path selects the whole value, and not a part of it.
-    program.read(text, &[]).map(|value| String::from(&**value.text())).map_err(|mistake| mistake.message)
+    program.read(text, &[]).map(|value| String::from(&**value.text())).map_err(|error| error.message)
 }

@@ -1,9 +1,9 @@
 //! Parses deeds: the lines that act on a cluster, such as `crash S1`. In all functions, `rest` is the line after its first word.
 //!
-//! A parameter `program` is the user's protocol that the nodes run, if any; it has the names of its messages. `Wrong::Form` is the error
+//! A parameter `program` is the user's protocol that the nodes run, if any; it has the names of its messages. `LineError::Syntax` is the error
 //! for a line that does not look like the examples.
 
-use super::syntax::{Form, Reader, Wrong, parse_by_first_word};
+use super::syntax::{LineError, Reader, Syntax, parse_by_first_word};
 use super::tokens::{ends, flights, nodes, number, range, span, split, switch, word};
 use super::{Loaded, Read};
 use crate::base::json;
@@ -14,7 +14,7 @@ use crate::cluster::rules::AnyRule;
 use crate::node::NodeId;
 use crate::protocols::kv::Op;
 use crate::protocols::mapreduce::{Program, Records, Spec};
-use crate::scenario::{Change, Deed, NodeDeed};
+use crate::scenario::{Change, NodeStatement, Statement};
 use crate::sim::{Fault, FlightAction, Gate};
 use alloc::format;
 use alloc::string::{String, ToString as _};
@@ -22,118 +22,118 @@ use alloc::vec;
 use alloc::vec::Vec;
 use serde::de::value::MapDeserializer;
 
-type DeedResult = Result<Deed, Wrong>;
+type StatementResult = Result<Statement, LineError>;
 
 /// The forms of deeds. Faults without arguments, or with only a node, are not listed: they are parsed by their names in [`Fault`].
-pub(in crate::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
-    Form::new("slow S1 by 20 ms", "everything that S1 does takes this much longer", |rest, _| {
+pub(in crate::scenario) const STATEMENTS: &[Syntax<Reader<Statement>>] = &[
+    Syntax::new("slow S1 by 20 ms", "everything that S1 does takes this much longer", |rest, _| {
         fault(rest, |more| Ok(Fault::Slow { node: PLACEHOLDER, by: span_after("by ", more)? }))
     }),
-    Form::new(
+    Syntax::new(
         "drift S1 by 100000 ppm",
         "the clock of S1 is this much too quick, in millionths",
         |rest, _| {
             fault(rest, |more| {
                 let ppm = more.strip_prefix("by ").and_then(|text| text.strip_suffix(" ppm"));
-                let ppm = ppm.and_then(|ppm| ppm.trim().parse().ok()).ok_or(Wrong::Form)?;
+                let ppm = ppm.and_then(|ppm| ppm.trim().parse().ok()).ok_or(LineError::Syntax)?;
                 Ok(Fault::Drift { node: PLACEHOLDER, ppm })
             })
         },
     ),
-    Form::new("fire S1 election", "a timer of S1 runs out now", |rest, _| {
+    Syntax::new("fire S1 election", "a timer of S1 runs out now", |rest, _| {
         timer_fault(rest, |timer| Fault::Fire { node: PLACEHOLDER, timer })
     }),
-    Form::new("postpone S1 election by 2 s", "a timer of S1 runs out this much later", |rest, _| {
-        let (which, more) = rest.split_at(rest.rfind("by ").ok_or(Wrong::Form)?);
+    Syntax::new("postpone S1 election by 2 s", "a timer of S1 runs out this much later", |rest, _| {
+        let (which, more) = rest.split_at(rest.rfind("by ").ok_or(LineError::Syntax)?);
         let by = span_after("by ", more)?;
         timer_fault(which, |timer| Fault::Postpone { node: PLACEHOLDER, timer, by })
     }),
-    Form::new("disk S1 takes 20 ms to 30 ms", "writes of S1 take this long", |rest, _| {
+    Syntax::new("disk S1 takes 20 ms to 30 ms", "writes of S1 take this long", |rest, _| {
         fault(rest, |more| {
-            let latency = more.strip_prefix("takes ").ok_or(Wrong::Form)?;
+            let latency = more.strip_prefix("takes ").ok_or(LineError::Syntax)?;
             Ok(Fault::Disk { node: PLACEHOLDER, latency: range(latency)? })
         })
     }),
-    Form::new(
+    Syntax::new(
         "partition S1 C1 | others",
         "the network is split: messages pass only within a group",
-        |rest, _| Ok(Deed::Partition(rest.split('|').map(nodes).collect::<Read<Vec<_>>>()?)),
+        |rest, _| Ok(Statement::Partition(rest.split('|').map(nodes).collect::<Read<Vec<_>>>()?)),
     ),
-    Form::new("cut S1 -> S2 S3", "what S1 sends to S2 and S3 is lost", |rest, _| link(rest, Gate::Cut)),
-    Form::new("cut S1 <-> others", "the same in both directions, with all other nodes", |rest, _| {
+    Syntax::new("cut S1 -> S2 S3", "what S1 sends to S2 and S3 is lost", |rest, _| link(rest, Gate::Cut)),
+    Syntax::new("cut S1 <-> others", "the same in both directions, with all other nodes", |rest, _| {
         link(rest, Gate::Cut)
     }),
-    Form::new("open S1 -> S2", "messages pass again", |rest, _| link(rest, Gate::Open)),
-    Form::new("hold S1 -> S2", "messages wait until they are released or the link is opened", hold),
-    Form::new("hold the vote from S3 to S1", "one message in flight waits", hold),
-    Form::new("release the vote from S3 to S1", "it goes on", |rest, program| {
+    Syntax::new("open S1 -> S2", "messages pass again", |rest, _| link(rest, Gate::Open)),
+    Syntax::new("hold S1 -> S2", "messages wait until they are released or the link is opened", hold),
+    Syntax::new("hold the vote from S3 to S1", "one message in flight waits", hold),
+    Syntax::new("release the vote from S3 to S1", "it goes on", |rest, program| {
         flight(rest, program, FlightAction::Release)
     }),
-    Form::new("deliver the last heartbeat to S2", "it arrives now", |rest, program| {
+    Syntax::new("deliver the last heartbeat to S2", "it arrives now", |rest, program| {
         flight(rest, program, FlightAction::Deliver)
     }),
-    Form::new("drop every vote to S1", "all such messages in flight are lost", |rest, program| {
+    Syntax::new("drop every vote to S1", "all such messages in flight are lost", |rest, program| {
         flight(rest, program, FlightAction::Drop)
     }),
-    Form::new("duplicate the vote to S1", "a copy of it sets off now", |rest, program| {
+    Syntax::new("duplicate the vote to S1", "a copy of it sets off now", |rest, program| {
         flight(rest, program, FlightAction::Duplicate)
     }),
-    Form::new("corrupt the vote to S1", "it is damaged, which its checksum gives away", |rest, program| {
+    Syntax::new("corrupt the vote to S1", "it is damaged, which its checksum gives away", |rest, program| {
         flight(rest, program, FlightAction::Corrupt)
     }),
-    Form::new("delay the vote from S3 to S1 by 1 s", "it arrives this much later", |rest, program| {
-        let (what, later) = rest.rsplit_once(" by ").ok_or(Wrong::Form)?;
+    Syntax::new("delay the vote from S3 to S1 by 1 s", "it arrives this much later", |rest, program| {
+        let (what, later) = rest.rsplit_once(" by ").ok_or(LineError::Syntax)?;
         flight(what, program, FlightAction::Delay(span(later)?))
     }),
-    Form::new("hurry the vote from S3 to S1 by 1 ms", "it arrives this much sooner", |rest, program| {
-        let (what, sooner) = rest.rsplit_once(" by ").ok_or(Wrong::Form)?;
+    Syntax::new("hurry the vote from S3 to S1 by 1 ms", "it arrives this much sooner", |rest, program| {
+        let (what, sooner) = rest.rsplit_once(" by ").ok_or(LineError::Syntax)?;
         flight(what, program, FlightAction::Hurry(span(sooner)?))
     }),
-    Form::new("links take 5 ms to 9 ms", "how long messages take on every link", |rest, _| {
-        Ok(Deed::Quality(None, quality_change(rest)?))
+    Syntax::new("links take 5 ms to 9 ms", "how long messages take on every link", |rest, _| {
+        Ok(Statement::Quality(None, quality_change(rest)?))
     }),
-    Form::new("links lose 100", "of a thousand messages; also `double` and `reorder`", |rest, _| {
-        Ok(Deed::Quality(None, quality_change(rest)?))
+    Syntax::new("links lose 100", "of a thousand messages; also `double` and `reorder`", |rest, _| {
+        Ok(Statement::Quality(None, quality_change(rest)?))
     }),
-    Form::new(
+    Syntax::new(
         "link S1 -> S2 takes 50 ms",
         "the same for one link; also `loses`, `doubles` and `reorders`",
         |rest, _| {
             let at = ["takes", "loses", "doubles", "reorders"].into_iter().find_map(|verb| rest.find(verb));
             let (link, rest) = rest.split_at(at.unwrap_or(rest.len()));
-            Ok(Deed::Quality(Some(ends(link)?), quality_change(rest)?))
+            Ok(Statement::Quality(Some(ends(link)?), quality_change(rest)?))
         },
     ),
-    Form::new(
+    Syntax::new(
         "network unreliable",
         "the network of the course's labs; also `reliable` and `reordering`",
         |rest, _| {
             let why = |_| format!("the course's network is reliable, unreliable or reordering, not `{rest}`");
             let mode = json::understand(rest.into()).map_err(why)?;
-            Ok(Deed::Plain(Act::Network { mode }))
+            Ok(Statement::Plain(Act::Network { mode }))
         },
     ),
-    Form::new("get C1 x", "a client asks for a key", |rest, _| {
+    Syntax::new("get C1 x", "a client asks for a key", |rest, _| {
         client_operation(rest, |key| Ok(Op::Get { key: key.into() }))
     }),
-    Form::new("put C1 x 1", "a client sets a key", |rest, _| {
+    Syntax::new("put C1 x 1", "a client sets a key", |rest, _| {
         client_operation(rest, |more| {
             let (key, value) = split(more);
             Ok(Op::Put { key: key.into(), value: value.into() })
         })
     }),
-    Form::new("append C1 x 1", "a client appends to a key's value", |rest, _| {
+    Syntax::new("append C1 x 1", "a client appends to a key's value", |rest, _| {
         client_operation(rest, |more| {
             let (key, value) = split(more);
             Ok(Op::Append { key: key.into(), value: value.into() })
         })
     }),
-    Form::new("cas C1 x 1 2", "a client sets a key if it has the first value", cas),
-    Form::new("cas C1 x nothing 1", "a client sets a key if it has no value", cas),
-    Form::new("delete C1 x", "a client deletes a key", |rest, _| {
+    Syntax::new("cas C1 x 1 2", "a client sets a key if it has the first value", cas),
+    Syntax::new("cas C1 x nothing 1", "a client sets a key if it has no value", cas),
+    Syntax::new("delete C1 x", "a client deletes a key", |rest, _| {
         client_operation(rest, |key| Ok(Op::Delete { key: key.into() }))
     }),
-    Form::new(
+    Syntax::new(
         "put-at C1 x 0 1",
         "a client sets a key if it has this version, with `service versions`; 0 if it has no value",
         |rest, _| {
@@ -144,102 +144,115 @@ pub(in crate::scenario) const DEEDS: &[Form<Reader<Deed>>] = &[
             })
         },
     ),
-    Form::new(
+    Syntax::new(
         "lock C1 l",
         "a client takes a lock as soon as it is free, with `service versions`",
-        |rest, _| node_deed(rest, |key| Ok(NodeDeed::Lock(key.into()))),
+        |rest, _| node_statement(rest, |key| Ok(NodeStatement::Lock(key.into()))),
     ),
-    Form::new("unlock C1 l", "it gives the lock back", |rest, _| {
-        node_deed(rest, |key| Ok(NodeDeed::Unlock(key.into())))
+    Syntax::new("unlock C1 l", "it gives the lock back", |rest, _| {
+        node_statement(rest, |key| Ok(NodeStatement::Unlock(key.into())))
     }),
-    Form::new("load C1 every 10 ms over 5 keys", "a client sends operations without end", |rest, _| {
-        node_deed(rest, |more| {
-            let (every, keys) = more.split_once(" over ").ok_or(Wrong::Form)?;
+    Syntax::new("load C1 every 10 ms over 5 keys", "a client sends operations without end", |rest, _| {
+        node_statement(rest, |more| {
+            let (every, keys) = more.split_once(" over ").ok_or(LineError::Syntax)?;
             let keys = keys.trim_end_matches("keys").trim_end_matches("key");
-            Ok(NodeDeed::Load(span(every.trim_start_matches("every "))?, number(keys)?))
+            Ok(NodeStatement::Load(span(every.trim_start_matches("every "))?, number(keys)?))
         })
     }),
-    Form::new("quiet C1", "the load ends", |rest, _| Ok(Deed::Node(nodes(rest)?, NodeDeed::Quiet))),
-    Form::new("transfer S1 to S2", "the leader S1 is asked to hand leadership to S2", |rest, _| {
-        let (from, to) = rest.split_once(" to ").ok_or(Wrong::Form)?;
-        Ok(Deed::Transfer(word(from)?, word(to)?))
+    Syntax::new("quiet C1", "the load ends", |rest, _| {
+        Ok(Statement::Node(nodes(rest)?, NodeStatement::Quiet))
     }),
-    Form::new(
+    Syntax::new("transfer S1 to S2", "the leader S1 is asked to hand leadership to S2", |rest, _| {
+        let (from, to) = rest.split_once(" to ").ok_or(LineError::Syntax)?;
+        Ok(Statement::Transfer(word(from)?, word(to)?))
+    }),
+    Syntax::new(
         "members S1 S2 S4 by S1",
         "the leader S1 is asked to make these the members, by joint consensus",
         |rest, _| {
-            let (voters, by) = rest.rsplit_once(" by ").ok_or(Wrong::Form)?;
-            Ok(Deed::Members(word(by)?, nodes(voters)?))
+            let (voters, by) = rest.rsplit_once(" by ").ok_or(LineError::Syntax)?;
+            Ok(Statement::Members(word(by)?, nodes(voters)?))
         },
     ),
-    Form::new("add S4 by S1", "the leader S1 is asked to add one member", |rest, _| member(rest, true)),
-    Form::new("remove S4 by S1", "the leader S1 is asked to remove one member", |rest, _| {
+    Syntax::new("add S4 by S1", "the leader S1 is asked to add one member", |rest, _| member(rest, true)),
+    Syntax::new("remove S4 by S1", "the leader S1 is asked to remove one member", |rest, _| {
         member(rest, false)
     }),
-    Form::new(
+    Syntax::new(
         "join 2 by K1",
         "the controller K1 is asked to give group 2 its share of the shards",
-        |rest, _| group_deed(rest, NodeDeed::Join),
+        |rest, _| group_statement(rest, NodeStatement::Join),
     ),
-    Form::new("leave 2 by K1", "it is asked to give the shards of group 2 to the other groups", |rest, _| {
-        group_deed(rest, NodeDeed::Leave)
+    Syntax::new(
+        "leave 2 by K1",
+        "it is asked to give the shards of group 2 to the other groups",
+        |rest, _| group_statement(rest, NodeStatement::Leave),
+    ),
+    Syntax::new("start S1 a", "a command is handed to a server, with `host tester`", |rest, _| {
+        node_statement(rest, |command| Ok(NodeStatement::Start(command.into())))
     }),
-    Form::new("start S1 a", "a command is handed to a server, with `host tester`", |rest, _| {
-        node_deed(rest, |command| Ok(NodeDeed::Start(command.into())))
-    }),
-    Form::new(
+    Syntax::new(
         "snapshot S1 at 5",
         "a server replaces its log up to this index, with `host tester`",
         |rest, _| {
-            node_deed(rest, |more| {
-                let index = more.strip_prefix("at ").ok_or(Wrong::Form)?;
-                Ok(NodeDeed::Snapshot(number(index)?))
+            node_statement(rest, |more| {
+                let index = more.strip_prefix("at ").ok_or(LineError::Syntax)?;
+                Ok(NodeStatement::Snapshot(number(index)?))
             })
         },
     ),
-    Form::new(
+    Syntax::new(
         "submit word-count into 3",
         "a job begins, with the texts so far and this many reduce tasks",
         submit,
     ),
-    Form::new(
+    Syntax::new(
         "submit word-count by lines combining skipping into 3",
         "it reads lines, combines what a map task emits, and skips records that crash its program",
         submit,
     ),
-    Form::new("speed W1 25", "a worker works this quickly, in per cent", |rest, _| {
-        node_deed(rest, |more| Ok(NodeDeed::Speed(number(more)?)))
+    Syntax::new("speed W1 25", "a worker works this quickly, in per cent", |rest, _| {
+        node_statement(rest, |more| Ok(NodeStatement::Speed(number(more)?)))
     }),
     // With a user's protocol this is a request that may have a value. Otherwise `Please` names a built-in node's request.
-    Form::new("ask manager begin", "a node of another kind is asked for what it can do", |rest, program| {
-        node_deed(
-            rest,
-            |more| if program.is_some() { request(more) } else { Ok(NodeDeed::Please(more.into())) },
-        )
-    }),
-    Form::new("rule current-term-commit off", "every node works without this rule from now on", |rest, _| {
-        let (name, state) = split(rest);
-        // This only checks that the rule exists.
-        AnyRule::named(name)?;
-        let on = switch(state).map_err(|_| format!("a rule is switched `on` or `off`, not `{state}`"))?;
-        Ok(Deed::Plain(Act::Rule { rule: name.into(), on }))
-    }),
-    Form::new(
+    Syntax::new(
+        "ask manager begin",
+        "a node of another kind is asked for what it can do",
+        |rest, program| {
+            node_statement(rest, |more| {
+                if program.is_some() { request(more) } else { Ok(NodeStatement::Please(more.into())) }
+            })
+        },
+    ),
+    Syntax::new(
+        "rule current-term-commit off",
+        "every node works without this rule from now on",
+        |rest, _| {
+            let (name, state) = split(rest);
+            // This only checks that the rule exists.
+            AnyRule::named(name)?;
+            let on = switch(state).map_err(|_| format!("a rule is switched `on` or `off`, not `{state}`"))?;
+            Ok(Statement::Plain(Act::Rule { rule: name.into(), on }))
+        },
+    ),
+    Syntax::new(
         r#"act {"do":"fire","node":0,"timer":"election"}"#,
         "any act, as a saved run has it",
-        |rest, _| Ok(Deed::Plain(json::read(rest).map_err(|error| error.to_string())?)),
+        |rest, _| Ok(Statement::Plain(json::read(rest).map_err(|error| error.to_string())?)),
     ),
-    Form::new("reseed 8", "from here on chance has another seed", |rest, _| {
-        Ok(Deed::Plain(Fault::Reseed { seed: number(rest)? }.into()))
+    Syntax::new("reseed 8", "from here on chance has another seed", |rest, _| {
+        Ok(Statement::Plain(Fault::Reseed { seed: number(rest)? }.into()))
     }),
 ];
 
 /// Parses a deed from its first word `verb` and the rest of its line; none if no deed begins with this verb.
-pub(super) fn deed(verb: &str, rest: &str, program: Loaded<'_>) -> Option<Read<Deed>> {
-    parse_by_first_word(DEEDS, verb, |read| read(rest, program)).or_else(|| {
+pub(super) fn statement(verb: &str, rest: &str, program: Loaded<'_>) -> Option<Read<Statement>> {
+    parse_by_first_word(STATEMENTS, verb, |read| read(rest, program)).or_else(|| {
         match (fault_with_only_a_node(verb), fault_without_arguments(verb)) {
-            (Some(fault), _) => Some(nodes(rest).map(|nodes| Deed::Node(nodes, NodeDeed::Fault(fault)))),
-            (None, Some(fault)) => Some(Ok(Deed::Plain(fault.into()))),
+            (Some(fault), _) => {
+                Some(nodes(rest).map(|nodes| Statement::Node(nodes, NodeStatement::Fault(fault))))
+            }
+            (None, Some(fault)) => Some(Ok(Statement::Plain(fault.into()))),
             (None, None) => None,
         }
     })
@@ -248,7 +261,7 @@ pub(super) fn deed(verb: &str, rest: &str, program: Loaded<'_>) -> Option<Read<D
 /// Lists the first words of all deeds, for error messages.
 pub(super) fn verbs() -> String {
     let mut known: Vec<_> = faults().map(|(name, _)| name).collect();
-    known.extend(DEEDS.iter().map(Form::word));
+    known.extend(STATEMENTS.iter().map(Syntax::word));
     known.dedup();
     known.join(", ")
 }
@@ -279,45 +292,48 @@ fn fault_without_arguments(name: &str) -> Option<Fault> {
 }
 
 /// Parses a node's name, and then with `read` the deed for that node.
-fn node_deed(rest: &str, read: impl FnOnce(&str) -> Result<NodeDeed, Wrong>) -> DeedResult {
+fn node_statement(
+    rest: &str,
+    read: impl FnOnce(&str) -> Result<NodeStatement, LineError>,
+) -> StatementResult {
     let (name, more) = split(rest);
-    Ok(Deed::Node(vec![word(name)?], read(more)?))
+    Ok(Statement::Node(vec![word(name)?], read(more)?))
 }
 
 /// Parses a node's name, and then with `read` the fault for that node.
-fn fault(rest: &str, read: impl FnOnce(&str) -> Result<Fault, Wrong>) -> DeedResult {
-    node_deed(rest, |more| read(more).map(NodeDeed::Fault))
+fn fault(rest: &str, read: impl FnOnce(&str) -> Result<Fault, LineError>) -> StatementResult {
+    node_statement(rest, |more| read(more).map(NodeStatement::Fault))
 }
 
 /// Parses nodes and a timer: `S2 S3 election`. `fault` makes the fault from the timer's name.
-fn timer_fault(rest: &str, fault: impl FnOnce(String) -> Fault) -> DeedResult {
-    let (names, timer) = rest.trim().rsplit_once(char::is_whitespace).ok_or(Wrong::Form)?;
+fn timer_fault(rest: &str, fault: impl FnOnce(String) -> Fault) -> StatementResult {
+    let (names, timer) = rest.trim().rsplit_once(char::is_whitespace).ok_or(LineError::Syntax)?;
     let names = names.split_whitespace().map(word).collect::<Result<_, _>>()?;
-    Ok(Deed::Node(names, NodeDeed::Fault(fault(timer.into()))))
+    Ok(Statement::Node(names, NodeStatement::Fault(fault(timer.into()))))
 }
 
 /// Parses a client's name, and then with `read` the operation for that client.
-fn client_operation(rest: &str, read: impl FnOnce(&str) -> Result<Op, Wrong>) -> DeedResult {
-    node_deed(rest, |more| read(more).map(NodeDeed::Ask))
+fn client_operation(rest: &str, read: impl FnOnce(&str) -> Result<Op, LineError>) -> StatementResult {
+    node_statement(rest, |more| read(more).map(NodeStatement::Ask))
 }
 
 /// Parses a request to a protocol, which may have a value: `propose "red"`.
-fn request(text: &str) -> Result<NodeDeed, Wrong> {
+fn request(text: &str) -> Result<NodeStatement, LineError> {
     match split(text) {
-        ("", _) => Err(Wrong::Why("a request is written like this: `ask N1 propose \"red\"`".into())),
+        ("", _) => Err(LineError::Why("a request is written like this: `ask N1 propose \"red\"`".into())),
         // The value is JavaScript text, so a missing value is written `null`.
-        (what, "") => Ok(NodeDeed::Request { what: what.into(), value: "null".into() }),
-        (what, value) => Ok(NodeDeed::Request { what: what.into(), value: value.into() }),
+        (what, "") => Ok(NodeStatement::Request { what: what.into(), value: "null".into() }),
+        (what, value) => Ok(NodeStatement::Request { what: what.into(), value: value.into() }),
     }
 }
 
 /// Parses a compare-and-set: `C1 x 1 2`, or `C1 x nothing 1`.
-fn cas(rest: &str, _: Loaded<'_>) -> DeedResult {
+fn cas(rest: &str, _: Loaded<'_>) -> StatementResult {
     client_operation(rest, |more| {
         let (key, values) = split(more);
         let (expected, value) = split(values);
         if value.is_empty() {
-            return Err(Wrong::Form);
+            return Err(LineError::Syntax);
         }
         let expected = (expected != "nothing").then(|| expected.into());
         Ok(Op::Cas { key: key.into(), expected, value: value.into() })
@@ -325,35 +341,35 @@ fn cas(rest: &str, _: Loaded<'_>) -> DeedResult {
 }
 
 /// Parses the addition (`added` is true) or the removal of one member: `S4 by S1`.
-fn member(rest: &str, added: bool) -> DeedResult {
-    let (who, by) = rest.rsplit_once(" by ").ok_or(Wrong::Form)?;
-    Ok(Deed::Member { by: word(by)?, who: word(who)?, added })
+fn member(rest: &str, added: bool) -> StatementResult {
+    let (who, by) = rest.rsplit_once(" by ").ok_or(LineError::Syntax)?;
+    Ok(Statement::Member { by: word(by)?, who: word(who)?, added })
 }
 
-/// Parses a group and the controller that is asked to let it join or leave: `2 by K1`. `deed` makes the deed from the group.
-fn group_deed(rest: &str, deed: fn(u8) -> NodeDeed) -> DeedResult {
-    let (group, by) = rest.rsplit_once(" by ").ok_or(Wrong::Form)?;
-    Ok(Deed::Node(vec![word(by)?], deed(number(group)?)))
+/// Parses a group and the controller that is asked to let it join or leave: `2 by K1`. `statement` makes the deed from the group.
+fn group_statement(rest: &str, statement: fn(u8) -> NodeStatement) -> StatementResult {
+    let (group, by) = rest.rsplit_once(" by ").ok_or(LineError::Syntax)?;
+    Ok(Statement::Node(vec![word(by)?], statement(number(group)?)))
 }
 
 /// Parses the links that are put into this state: `S1 -> S2`.
-fn link(rest: &str, state: Gate) -> DeedResult {
-    Ok(Deed::Link(ends(rest)?, state))
+fn link(rest: &str, state: Gate) -> StatementResult {
+    Ok(Statement::Link(ends(rest)?, state))
 }
 
 /// Parses the messages to which this action is done: `the vote to S1`.
-fn flight(rest: &str, program: Loaded<'_>, action: FlightAction) -> DeedResult {
-    Ok(Deed::Flight(flights(rest, program)?, action))
+fn flight(rest: &str, program: Loaded<'_>, action: FlightAction) -> StatementResult {
+    Ok(Statement::Flight(flights(rest, program)?, action))
 }
 
 /// Parses the links or the messages that follow `hold`.
-fn hold(rest: &str, program: Loaded<'_>) -> DeedResult {
+fn hold(rest: &str, program: Loaded<'_>) -> StatementResult {
     if rest.contains("->") { link(rest, Gate::Hold) } else { flight(rest, program, FlightAction::Hold) }
 }
 
 /// Parses a job: `word-count into 3`, optionally with `by lines`, `combining` and `skipping` before `into`.
-fn submit(text: &str, _: Loaded<'_>) -> DeedResult {
-    let (job_words, reduces) = text.split_once(" into ").ok_or(Wrong::Form)?;
+fn submit(text: &str, _: Loaded<'_>) -> StatementResult {
+    let (job_words, reduces) = text.split_once(" into ").ok_or(LineError::Syntax)?;
     let mut words = job_words.split_whitespace();
     let name = words.next().unwrap_or_default();
     // The names of the built-in MapReduce programs, for the error message.
@@ -369,25 +385,25 @@ fn submit(text: &str, _: Loaded<'_>) -> DeedResult {
             "by" if words.next() == Some("lines") => spec.records = Records::Lines,
             "combining" => spec.combine = true,
             "skipping" => spec.skip_bad_records = true,
-            _ => return Err(Wrong::Form),
+            _ => return Err(LineError::Syntax),
         }
     }
-    Ok(Deed::Submit(spec))
+    Ok(Statement::Submit(spec))
 }
 
 /// Parses a length of time that follows `word`: `by 20 ms`.
-fn span_after(word: &str, text: &str) -> Result<Span, Wrong> {
-    Ok(span(text.strip_prefix(word).ok_or(Wrong::Form)?)?)
+fn span_after(word: &str, text: &str) -> Result<Span, LineError> {
+    Ok(span(text.strip_prefix(word).ok_or(LineError::Syntax)?)?)
 }
 
 /// Parses a change to the quality of links: `take 5 ms to 9 ms`, `loses 100`.
-fn quality_change(text: &str) -> Result<Change, Wrong> {
+fn quality_change(text: &str) -> Result<Change, LineError> {
     let (verb, how) = split(text);
     Ok(match verb {
         "take" | "takes" => Change::Latency(range(how)?),
         "lose" | "loses" => Change::Loss(number(how)?),
         "double" | "doubles" => Change::Duplication(number(how)?),
         "reorder" | "reorders" => Change::Reordering(number(how)?),
-        _ => return Err(Wrong::Form),
+        _ => return Err(LineError::Syntax),
     })
 }

@@ -7,10 +7,10 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 /// Parses what follows the first word of a line, with the names of the story's protocol if it has one.
-pub(in crate::scenario) type Reader<T> = fn(&str, Loaded<'_>) -> Result<T, Wrong>;
+pub(in crate::scenario) type Reader<T> = fn(&str, Loaded<'_>) -> Result<T, LineError>;
 
 /// A form of line.
-pub(in crate::scenario) struct Form<F> {
+pub(in crate::scenario) struct Syntax<F> {
     /// An example of it. Its first word is the one by which the form is found.
     pub(in crate::scenario) example: &'static str,
     /// The meaning of the example.
@@ -19,9 +19,9 @@ pub(in crate::scenario) struct Form<F> {
     pub(super) read: F,
 }
 
-impl<F> Form<F> {
-    pub(super) const fn new(example: &'static str, means: &'static str, read: F) -> Form<F> {
-        Form { example, means, read }
+impl<F> Syntax<F> {
+    pub(super) const fn new(example: &'static str, means: &'static str, read: F) -> Syntax<F> {
+        Syntax { example, means, read }
     }
 
     /// Returns the word with which lines of this form begin.
@@ -31,33 +31,33 @@ impl<F> Form<F> {
 }
 
 /// The reason why a line could not be parsed.
-pub(in crate::scenario) enum Wrong {
+pub(in crate::scenario) enum LineError {
     /// The line does not have the form of the examples.
-    Form,
+    Syntax,
     /// Another mistake, with its message.
     Why(String),
 }
 
-impl From<String> for Wrong {
-    fn from(why: String) -> Wrong {
-        Wrong::Why(why)
+impl From<String> for LineError {
+    fn from(why: String) -> LineError {
+        LineError::Why(why)
     }
 }
 
-/// Parses a line with the first of `forms` whose example begins with `word`; none if there is no such form.
-/// `run_parser` gets that form's parser, and calls it with the rest of the line. The error [`Wrong::Form`]
+/// Parses a line with the first of `syntaxes` whose example begins with `word`; none if there is no such form.
+/// `run_parser` gets that form's parser, and calls it with the rest of the line. The error [`LineError::Syntax`]
 /// becomes a message that lists all examples for that word.
 pub(super) fn parse_by_first_word<F: Copy, T>(
-    forms: &[Form<F>],
+    syntaxes: &[Syntax<F>],
     word: &str,
-    run_parser: impl FnOnce(F) -> Result<T, Wrong>,
+    run_parser: impl FnOnce(F) -> Result<T, LineError>,
 ) -> Option<Read<T>> {
-    let form = forms.iter().find(|form| form.word() == word)?;
-    Some(run_parser(form.read).map_err(|wrong| match wrong {
-        Wrong::Why(why) => why,
-        Wrong::Form => {
-            let examples = forms.iter().filter(|form| form.word() == word);
-            let examples: Vec<_> = examples.map(|form| format!("`{}`", form.example)).collect();
+    let syntax = syntaxes.iter().find(|syntax| syntax.word() == word)?;
+    Some(run_parser(syntax.read).map_err(|wrong| match wrong {
+        LineError::Why(why) => why,
+        LineError::Syntax => {
+            let examples = syntaxes.iter().filter(|syntax| syntax.word() == word);
+            let examples: Vec<_> = examples.map(|syntax| format!("`{}`", syntax.example)).collect();
             format!("`{word}` is written like this: {}", examples.join(" or "))
         }
     }))

@@ -6,22 +6,22 @@
 use super::{Loaded, Read};
 use crate::base::time::Span;
 use crate::scenario::flights::{Flights, Which, kinds_of};
-use crate::scenario::{Ends, Word};
+use crate::scenario::{Ends, NodeName};
 use alloc::format;
 use alloc::string::ToString;
 use alloc::vec::Vec;
 
 /// Parses the name of exactly one node.
-pub(super) fn word(text: &str) -> Read<Word> {
+pub(super) fn word(text: &str) -> Read<NodeName> {
     match text.trim() {
         "" => Err("a node is missing here: name one, such as S1".into()),
         text if text.contains(char::is_whitespace) => Err(format!("`{text}` is more than one node")),
-        text => Ok(Word(text.to_string())),
+        text => Ok(NodeName(text.to_string())),
     }
 }
 
 /// Parses the names of one or more nodes.
-pub(super) fn nodes(text: &str) -> Read<Vec<Word>> {
+pub(super) fn nodes(text: &str) -> Read<Vec<NodeName>> {
     if text.trim().is_empty() {
         // This always fails, with the message of `word` for a missing node.
         return word(text).map(|word| alloc::vec![word]);

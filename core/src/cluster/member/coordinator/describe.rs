@@ -6,7 +6,7 @@
 use super::{Config, Content, Coordinator, File, Message, Timer};
 use crate::cluster::config::{Config as Cluster, Coordination};
 use crate::cluster::member::job;
-use crate::cluster::member::part::{Called, Part, Setup, tell_routine};
+use crate::cluster::member::part::{Called, Part, Setup, describe_routine};
 use crate::cluster::member::phrases::{Names, Sentence, Topic};
 use crate::cluster::member::turn::Turn;
 use crate::node::{FileOp, Input, NodeId};
@@ -62,11 +62,11 @@ impl Part for Coordinator {
         let name = names.of(turn.node);
         match &turn.input {
             Input::Message { from, body: Message::MapReduce(message) } => {
-                tell_message(turn, names, *from, &name, message)
+                describe_message(turn, names, *from, &name, message)
             }
-            Input::Message { from, .. } => tell_routine(turn, names, *from),
-            Input::Timer(Timer::Job(timer)) => tell_timer(turn, &name, *timer),
-            Input::Timer(Timer::Kv(_)) => job::tell_retry(&name),
+            Input::Message { from, .. } => describe_routine(turn, names, *from),
+            Input::Timer(Timer::Job(timer)) => describe_timer(turn, &name, *timer),
+            Input::Timer(Timer::Kv(_)) => job::describe_retry(&name),
             // `Kept` is the key/value service's answer to a request for the coordinator's stored state.
             Input::Call { request: Request::Kept(_), .. } => {
                 Sentence::quiet(format!("{name} was told what is kept."))
@@ -86,7 +86,7 @@ impl Part for Coordinator {
 }
 
 /// Describes what the coordinator `name` did when a timer ran out.
-fn tell_timer(turn: &Turn<'_, Coordinator>, name: &str, timer: mapreduce::Timer) -> Sentence {
+fn describe_timer(turn: &Turn<'_, Coordinator>, name: &str, timer: mapreduce::Timer) -> Sentence {
     match timer {
         mapreduce::Timer::Overdue if turn.noted(Note::Overdue.into()) => {
             let text = format!("{name} has waited too long for a task: another worker will get it.");
@@ -98,12 +98,12 @@ fn tell_timer(turn: &Turn<'_, Coordinator>, name: &str, timer: mapreduce::Timer)
             let text = format!("{name} has heard nothing from the coordinator in charge: it takes over.");
             Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
         }
-        _ => job::tell_retry(name),
+        _ => job::describe_retry(name),
     }
 }
 
 /// Describes what the coordinator `name` did with a MapReduce message.
-fn tell_message(
+fn describe_message(
     turn: &Turn<'_, Coordinator>,
     names: Names<'_>,
     from: NodeId,
@@ -113,7 +113,7 @@ fn tell_message(
     let noted = |note: Note| turn.noted(note.into());
     let sender = names.of(from);
     match message {
-        mapreduce::Message::Ask { .. } => tell_assignment(turn, &sender, name),
+        mapreduce::Message::Ask { .. } => describe_assignment(turn, &sender, name),
         mapreduce::Message::Report { task, attempt, ending: Ending::Failed(failure), .. } => {
             let rest = if noted(Note::JobFailed) { " The job fails." } else { "" };
             let text = format!("{sender} could not compute {task}, attempt {attempt}: {failure}.{rest}");
@@ -124,7 +124,9 @@ fn tell_message(
             let text = format!("{sender} could not read what map {map} has left for {task}.{rest}");
             Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
         }
-        mapreduce::Message::Report { task, attempt, .. } => tell_report(turn, &sender, name, *task, *attempt),
+        mapreduce::Message::Report { task, attempt, .. } => {
+            describe_report(turn, &sender, name, *task, *attempt)
+        }
         // `Alive` is the heartbeat of the coordinator in charge.
         mapreduce::Message::Alive { .. } if noted(Note::NotInCharge) => {
             let text = format!(
@@ -135,12 +137,12 @@ fn tell_message(
         mapreduce::Message::Alive { .. } => {
             Sentence::quiet(format!("{name} knows that {sender} is in charge."))
         }
-        _ => tell_routine(turn, names, from),
+        _ => describe_routine(turn, names, from),
     }
 }
 
 /// Describes what the coordinator did with a worker's report that a task is completed. `worker` and `coordinator` are their names.
-fn tell_report(
+fn describe_report(
     turn: &Turn<'_, Coordinator>,
     worker: &str,
     coordinator: &str,
@@ -178,7 +180,7 @@ fn tell_report(
 }
 
 /// Describes how the coordinator answered a worker that asked for a task. `worker` and `coordinator` are their names.
-fn tell_assignment(turn: &Turn<'_, Coordinator>, worker: &str, coordinator: &str) -> Sentence {
+fn describe_assignment(turn: &Turn<'_, Coordinator>, worker: &str, coordinator: &str) -> Sentence {
     let run = turn.sent.iter().find_map(|(_, message)| match message {
         Message::MapReduce(mapreduce::Message::Answer { answer: Answer::Run(run), .. }) => Some(run),
         _ => None,

@@ -16,7 +16,7 @@ use alloc::string::String;
 
 /// Describes a change of the role, log or delivered entries of the guest `name`; none if the step changed none of them. To deliver an entry
 /// is to hand it to the service, which applies it.
-fn tell_change(turn: &Turn<'_, Server>, name: &str) -> Option<Sentence> {
+fn describe_change(turn: &Turn<'_, Server>, name: &str) -> Option<Sentence> {
     let (before, after) = turn.both()?;
     let (old, new) = (&before.raft, &after.raft);
     let (term, same_term) = (new.current_term, old.current_term == new.current_term);
@@ -66,13 +66,14 @@ fn describe_delivered(before: u64, after: u64) -> Option<String> {
 }
 
 /// Describes what a guest did when one of its own timers was due.
-pub(super) fn tell_wake_up(turn: &Turn<'_, Server>, names: Names<'_>) -> Sentence {
+pub(super) fn describe_wake_up(turn: &Turn<'_, Server>, names: Names<'_>) -> Sentence {
     let name = names.of(turn.node);
-    tell_change(turn, &name).unwrap_or_else(|| Sentence::quiet(format!("{name}'s program looked around.")))
+    describe_change(turn, &name)
+        .unwrap_or_else(|| Sentence::quiet(format!("{name}'s program looked around.")))
 }
 
 /// Describes what a guest did with a call or a reply from another server.
-pub(super) fn tell_call(
+pub(super) fn describe_call(
     turn: &Turn<'_, Server>,
     names: Names<'_>,
     from: NodeId,
@@ -96,7 +97,7 @@ pub(super) fn tell_call(
             format!("{name} got “{}” from {from_name}.", call.describe()),
         );
     }
-    tell_change(turn, &name).unwrap_or_else(|| {
+    describe_change(turn, &name).unwrap_or_else(|| {
         let what = Message::<kv::Command>::Guest(call.clone());
         Sentence::quiet(format!("{name} got {} from {from_name}.", kv::Message::Raft(what).phrase()))
     })

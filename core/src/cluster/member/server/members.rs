@@ -25,7 +25,7 @@ pub fn short(members: &Members, names: Names<'_>) -> String {
 }
 
 /// Describes the membership entry that a leader appended to its log in this step; none if the log has no new last entry of that kind.
-pub(super) fn tell_new_members(turn: &Turn<'_, Server>, names: Names<'_>) -> Option<Sentence> {
+pub(super) fn describe_new_members(turn: &Turn<'_, Server>, names: Names<'_>) -> Option<Sentence> {
     let (before, after) = turn.both()?;
     let (old, new) = (&before.raft.log, &after.raft.log);
     let Entry { content: Content::Members(members), .. } = new.entry(new.last_index())? else { return None };

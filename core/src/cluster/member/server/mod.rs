@@ -8,7 +8,7 @@ mod guest;
 pub mod members;
 
 use super::client::op;
-use super::part::{Called, Part, Setup, tell_routine};
+use super::part::{Called, Part, Setup, describe_routine};
 use super::phrases::{Names, Sentence, Topic};
 use super::turn::Turn;
 use crate::cluster::config::Config;
@@ -73,14 +73,14 @@ impl Part for Server {
     fn tell(turn: &Turn<'_, Server>, names: Names<'_>) -> Sentence {
         match &turn.input {
             Input::Message { from, body: Message::Raft(message) } => {
-                raft::tell_message(turn, names, *from, message)
+                raft::describe_message(turn, names, *from, message)
             }
             Input::Message { from, body: Message::Request { op: asked, number, .. } } => {
-                tell_client_request(turn, names, &names.of(*from), &op(asked), *number)
+                describe_client_request(turn, names, &names.of(*from), &op(asked), *number)
             }
-            Input::Message { from, .. } => tell_routine(turn, names, *from),
-            Input::Timer(timer) => raft::tell_timer(turn, names, *timer),
-            Input::Call { request, .. } => tell_request(turn, names, request),
+            Input::Message { from, .. } => describe_routine(turn, names, *from),
+            Input::Timer(timer) => raft::describe_timer(turn, names, *timer),
+            Input::Call { request, .. } => describe_request(turn, names, request),
             Input::Start | Input::Configure(_) => Sentence::quiet(String::new()),
         }
     }
@@ -92,7 +92,7 @@ impl Part for Server {
 }
 
 /// Describes what a server did with request `number` of the client named `client`. `asked` is the operation as text.
-fn tell_client_request(
+fn describe_client_request(
     turn: &Turn<'_, Server>,
     names: Names<'_>,
     client: &str,
@@ -141,7 +141,7 @@ fn tell_client_request(
 }
 
 /// Describes a request of a user or a tester to a server, with the reason if the server refused it.
-fn tell_request(turn: &Turn<'_, Server>, names: Names<'_>, request: &Request<Command>) -> Sentence {
+fn describe_request(turn: &Turn<'_, Server>, names: Names<'_>, request: &Request<Command>) -> Sentence {
     let name = names.of(turn.node);
     let asked = match request {
         Request::Propose(command) => format!("put “{}” into its log", op(&command.op)),

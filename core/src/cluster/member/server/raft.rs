@@ -74,7 +74,7 @@ pub fn describe(message: &Message<Command>) -> String {
 }
 
 /// Describes what a server did when a timer ran out.
-pub(super) fn tell_timer(turn: &Turn<'_, Server>, names: Names, timer: Timer) -> Sentence {
+pub(super) fn describe_timer(turn: &Turn<'_, Server>, names: Names, timer: Timer) -> Sentence {
     let name = names.of(turn.node);
     match (timer, turn.after) {
         (Timer::Election, _) if note(turn) == Some(Note::StandsNotOutside) => {
@@ -122,7 +122,7 @@ pub(super) fn tell_timer(turn: &Turn<'_, Server>, names: Names, timer: Timer) ->
             Sentence::new(Topic::Election, "dissertation §3.10", text)
         }
         // Only a guest has this timer, which lets its program go on.
-        (Timer::Wake, _) => guest::tell_wake_up(turn, names),
+        (Timer::Wake, _) => guest::describe_wake_up(turn, names),
         (Timer::Heartbeat, _) if note(turn) == Some(Note::RemovedFromCluster) => {
             let text = format!(
                 "{name} is no member of the cluster any more, and that is committed. It leads no more."
@@ -130,26 +130,26 @@ pub(super) fn tell_timer(turn: &Turn<'_, Server>, names: Names, timer: Timer) ->
             Sentence::new(Topic::Election, "§6", text)
         }
         // A leader may append a membership entry on a heartbeat. Then that is described instead.
-        (Timer::Heartbeat, _) => members::tell_new_members(turn, names).unwrap_or_else(|| {
+        (Timer::Heartbeat, _) => members::describe_new_members(turn, names).unwrap_or_else(|| {
             Sentence::new(Topic::Quiet, "§5.2", format!("{name} leads and tells everybody so."))
         }),
     }
 }
 
 /// Describes what a server did with a Raft message. Stepping down and committing matter most, so they replace the usual sentence.
-pub(super) fn tell_message(
+pub(super) fn describe_message(
     turn: &Turn<'_, Server>,
     names: Names,
     from: NodeId,
     message: &Message<Command>,
 ) -> Sentence {
     if let Message::Guest(call) = message {
-        return guest::tell_call(turn, names, from, call);
+        return guest::describe_call(turn, names, from, call);
     }
     let (from, to) = (names.of(from), names.of(turn.node));
     let sentence = match message {
-        Message::RequestVote { term, .. } => tell_vote_request(turn, &from, &to, term.0),
-        Message::VoteReply { granted, .. } => tell_vote_reply(turn, &from, &to, *granted),
+        Message::RequestVote { term, .. } => describe_vote_request(turn, &from, &to, term.0),
+        Message::VoteReply { granted, .. } => describe_vote_reply(turn, &from, &to, *granted),
         Message::RequestPreVote { .. } => {
             let why = match note(turn) {
                 Some(Note::PreVoteRefusedLeaderHeard) => ": it hears a leader",
@@ -183,17 +183,18 @@ pub(super) fn tell_message(
             };
             Sentence::new(Topic::Election, "dissertation §3.10", text)
         }
-        Message::AppendEntries { .. } => tell_append_entries(turn, &from, &to),
-        Message::AppendReply { outcome, .. } => tell_append_reply(turn, &from, &to, outcome),
+        Message::AppendEntries { .. } => describe_append_entries(turn, &from, &to),
+        Message::AppendReply { outcome, .. } => describe_append_reply(turn, &from, &to, outcome),
         Message::InstallSnapshot { last_included_index, .. } => {
-            tell_install_snapshot(turn, &from, &to, *last_included_index)
+            describe_install_snapshot(turn, &from, &to, *last_included_index)
         }
         Message::SnapshotReply { last_included_index, outcome, .. } => {
-            tell_snapshot_reply(turn, &from, &to, *last_included_index, *outcome)
+            describe_snapshot_reply(turn, &from, &to, *last_included_index, *outcome)
         }
     };
-    let sentence =
-        tell_step_down(turn, &from, &to).or_else(|| tell_commit(turn, names, &from)).unwrap_or(sentence);
+    let sentence = describe_step_down(turn, &from, &to)
+        .or_else(|| describe_commit(turn, names, &from))
+        .unwrap_or(sentence);
     // A snapshot that came from the leader is already described, and must not be told as the server's own.
     if matches!(message, Message::InstallSnapshot { .. }) {
         sentence
@@ -220,7 +221,7 @@ fn with_snapshot(turn: &Turn<'_, Server>, name: &str, sentence: Sentence) -> Sen
 }
 
 /// Describes how a server answered a RequestVote for `term`.
-fn tell_vote_request(turn: &Turn<'_, Server>, from: &str, to: &str, term: u64) -> Sentence {
+fn describe_vote_request(turn: &Turn<'_, Server>, from: &str, to: &str, term: u64) -> Sentence {
     let granted = turn
         .sent
         .iter()
@@ -240,7 +241,7 @@ fn tell_vote_request(turn: &Turn<'_, Server>, from: &str, to: &str, term: u64) -
 }
 
 /// Describes what a server did with the reply to its RequestVote.
-fn tell_vote_reply(turn: &Turn<'_, Server>, from: &str, to: &str, granted: bool) -> Sentence {
+fn describe_vote_reply(turn: &Turn<'_, Server>, from: &str, to: &str, granted: bool) -> Sentence {
     if note(turn) == Some(Note::VoteReplyOfOtherTerm) {
         let text = format!("{from}'s answer belongs to an earlier election, so {to} does not count it.");
         return Sentence::new(Topic::Quiet, "§5.1", text);
@@ -281,7 +282,7 @@ fn tell_vote_reply(turn: &Turn<'_, Server>, from: &str, to: &str, granted: bool)
 }
 
 /// Describes what a server did with an AppendEntries.
-fn tell_append_entries(turn: &Turn<'_, Server>, from: &str, to: &str) -> Sentence {
+fn describe_append_entries(turn: &Turn<'_, Server>, from: &str, to: &str) -> Sentence {
     let refused = match note(turn) {
         Some(Note::EntriesRefusedTooShort) => Some(("its log ends before them", "§5.3")),
         Some(Note::EntriesRefusedConflict) => Some(("the entry before them is another one here", "§5.3")),
@@ -329,7 +330,7 @@ fn tell_append_entries(turn: &Turn<'_, Server>, from: &str, to: &str) -> Sentenc
 }
 
 /// Describes what a server did with an InstallSnapshot that covers the log up to `index`.
-fn tell_install_snapshot(turn: &Turn<'_, Server>, from: &str, to: &str, index: u64) -> Sentence {
+fn describe_install_snapshot(turn: &Turn<'_, Server>, from: &str, to: &str, index: u64) -> Sentence {
     if let Some((before, after)) = turn.both() {
         // The server installed a snapshot that is older than its own state, which correct Raft never does.
         if after.raft.last_applied < before.raft.last_applied {
@@ -363,7 +364,7 @@ fn tell_install_snapshot(turn: &Turn<'_, Server>, from: &str, to: &str, index: u
 }
 
 /// Describes what a leader learned from the reply to its InstallSnapshot, which covers the log up to `index`.
-fn tell_snapshot_reply(
+fn describe_snapshot_reply(
     turn: &Turn<'_, Server>,
     from: &str,
     to: &str,
@@ -372,7 +373,7 @@ fn tell_snapshot_reply(
 ) -> Sentence {
     // A note in this step means that the leader ignored the reply.
     if note(turn).is_some() {
-        return tell_ignored_reply(from, to);
+        return describe_ignored_reply(from, to);
     }
     let text = match outcome {
         Received::Installed => format!("{to} knows that {from} holds everything up to {index}."),
@@ -385,12 +386,12 @@ fn tell_snapshot_reply(
 }
 
 /// Returns the sentence for a reply that the server ignored. The step's note gives the reason.
-fn tell_ignored_reply(from: &str, to: &str) -> Sentence {
+fn describe_ignored_reply(from: &str, to: &str) -> Sentence {
     Sentence::new(Topic::Quiet, "§5.1", format!("{to} did not use what {from} answered."))
 }
 
 /// Describes what a leader learned from the reply to its AppendEntries.
-fn tell_append_reply(turn: &Turn<'_, Server>, from: &str, to: &str, outcome: &Appended) -> Sentence {
+fn describe_append_reply(turn: &Turn<'_, Server>, from: &str, to: &str, outcome: &Appended) -> Sentence {
     match note(turn) {
         Some(Note::RefusalSettled) => {
             let text = format!("Another refusal by {from} reached {to}, which is backing up already.");
@@ -401,7 +402,7 @@ fn tell_append_reply(turn: &Turn<'_, Server>, from: &str, to: &str, outcome: &Ap
             | Note::AppendReplyAfterLeading
             | Note::AppendReplyFromStranger
             | Note::MatchBeyondLog,
-        ) => return tell_ignored_reply(from, to),
+        ) => return describe_ignored_reply(from, to),
         _ => {}
     }
     let (topic, text) = match outcome {
@@ -424,7 +425,7 @@ fn tell_append_reply(turn: &Turn<'_, Server>, from: &str, to: &str, outcome: &Ap
 }
 
 /// Describes the entries that a leader committed in this step, after a message of `from`; none if it committed nothing or does not lead.
-fn tell_commit(turn: &Turn<'_, Server>, names: Names, from: &str) -> Option<Sentence> {
+fn describe_commit(turn: &Turn<'_, Server>, names: Names, from: &str) -> Option<Sentence> {
     let (before, after) = turn.both()?;
     let (first, last) = (before.raft.commit_index + 1, after.raft.commit_index);
     if first > last {
@@ -450,7 +451,7 @@ fn tell_commit(turn: &Turn<'_, Server>, names: Names, from: &str) -> Option<Sent
 }
 
 /// Describes why a leader or candidate became a follower in this step; none if the server did not step down.
-fn tell_step_down(turn: &Turn<'_, Server>, from: &str, to: &str) -> Option<Sentence> {
+fn describe_step_down(turn: &Turn<'_, Server>, from: &str, to: &str) -> Option<Sentence> {
     let (before, after) = turn.both()?;
     let became_follower =
         !matches!(before.raft.role, Role::Follower) && matches!(after.raft.role, Role::Follower);

@@ -2,7 +2,7 @@
 
 use super::{SECTION, counted, courier_config, courier_rules_off};
 use crate::cluster::config::Config as Cluster;
-use crate::cluster::member::part::{Ask, Called, Part, Setup, Shown, tell_routine};
+use crate::cluster::member::part::{Ask, Called, Part, Setup, Shown, describe_routine};
 use crate::cluster::member::phrases::{Names, Sentence, Topic};
 use crate::cluster::member::turn::Turn;
 use crate::node::{Input, NodeId};
@@ -72,13 +72,13 @@ impl Part for Controller {
                 format!("{name} was asked to let group {group} leave.")
             }
             (Input::Call { .. }, _) => format!("{name} was asked to finish any change that is open."),
-            (_, Some((before, after))) => match tell_task(turn, &name, before, after) {
+            (_, Some((before, after))) => match describe_task(turn, &name, before, after) {
                 Some(text) => text,
                 None => {
                     return Sentence::quiet(format!("{name} is looking for an open change."));
                 }
             },
-            (Input::Message { from, .. }, None) => return tell_routine(turn, names, *from),
+            (Input::Message { from, .. }, None) => return describe_routine(turn, names, *from),
             (_, None) => {
                 return Sentence::quiet(format!("{name} has no answer yet, and keeps asking."));
             }
@@ -88,7 +88,7 @@ impl Part for Controller {
 }
 
 /// Describes that the controller called `name` went from the task `before` to the task `after`; none if it only reads, or has nothing to do.
-fn tell_task(turn: &Turn<'_, Controller>, name: &str, before: Task, after: Task) -> Option<String> {
+fn describe_task(turn: &Turn<'_, Controller>, name: &str, before: Task, after: Task) -> Option<String> {
     let moves = |change: Change| counted(change.from.moves_to(&change.to).count() as u64, "shard");
     Some(match (before, after) {
         (Task::Save(change, _), _) if turn.noted(Note::ChangeLost) => {

@@ -2,7 +2,7 @@
 
 use super::{SECTION, counted, order};
 use crate::cluster::config::Config as Cluster;
-use crate::cluster::member::part::{Called, Part, Setup, Shown, tell_routine};
+use crate::cluster::member::part::{Called, Part, Setup, Shown, describe_routine};
 use crate::cluster::member::phrases::{Names, Sentence, Topic};
 use crate::cluster::member::server::raft::role;
 use crate::cluster::member::turn::Turn;
@@ -66,14 +66,16 @@ impl Part for Replica {
     /// Describes the replica's step: a new role, what its group did with a shard or an order, or else the routine of Raft.
     fn tell(turn: &Turn<'_, Replica>, names: Names<'_>) -> Sentence {
         let name = names.of(turn.node);
-        let told = tell_role(turn, &name).or_else(|| tell_shard(turn)).or_else(|| tell_answer(turn, names));
-        told.unwrap_or_else(|| match &turn.input {
+        let description = describe_role(turn, &name)
+            .or_else(|| describe_shard(turn))
+            .or_else(|| describe_answer(turn, names));
+        description.unwrap_or_else(|| match &turn.input {
             Input::Message { from, body: Message::Request(command) } => {
                 let text =
                     format!("{name} put {}'s “{}” into its log.", names.of(*from), order(&command.order));
                 Sentence::new(Topic::Replication, "§5.3", text)
             }
-            Input::Message { from, .. } => tell_routine(turn, names, *from),
+            Input::Message { from, .. } => describe_routine(turn, names, *from),
             Input::Timer(timer) => {
                 Sentence::quiet(format!("{name}'s {} timer ran out.", Replica::timer(*timer)))
             }
@@ -83,7 +85,7 @@ impl Part for Replica {
 }
 
 /// Describes that the replica called `name` has stood for election, won it, or stepped down; none for other steps.
-fn tell_role(turn: &Turn<'_, Replica>, name: &str) -> Option<Sentence> {
+fn describe_role(turn: &Turn<'_, Replica>, name: &str) -> Option<Sentence> {
     let (before, after) = turn.both()?;
     let (group, term) = (after.group, after.raft.current_term);
     let text = match (&before.raft.role, &after.raft.role) {
@@ -99,7 +101,7 @@ fn tell_role(turn: &Turn<'_, Replica>, name: &str) -> Option<Sentence> {
 }
 
 /// Describes that a leader has frozen, installed or deleted a shard; none for other steps, and for followers, which only repeat that.
-fn tell_shard(turn: &Turn<'_, Replica>) -> Option<Sentence> {
+fn describe_shard(turn: &Turn<'_, Replica>) -> Option<Sentence> {
     let (before, after) = turn.both().filter(|(_, after)| matches!(after.raft.role, Role::Leader { .. }))?;
     let slots = before.shards.0.iter().zip(&after.shards.0);
     let (shard, (_, slot)) = slots.enumerate().find(|(_, (old, new))| old.state != new.state)?;
@@ -115,7 +117,7 @@ fn tell_shard(turn: &Turn<'_, Replica>) -> Option<Sentence> {
 }
 
 /// Describes the first answer that the replica sent in this step; none if it sent none.
-fn tell_answer(turn: &Turn<'_, Replica>, names: Names<'_>) -> Option<Sentence> {
+fn describe_answer(turn: &Turn<'_, Replica>, names: Names<'_>) -> Option<Sentence> {
     let (to, answer) = turn.sent.iter().find_map(|(to, message)| match message {
         Message::Answer(answer) => Some((names.of(*to), answer)),
         _ => None,

@@ -5,7 +5,7 @@ use super::{SECTION, courier_config, courier_rules_off};
 use crate::base::time::Span;
 use crate::cluster::config::Config as Cluster;
 use crate::cluster::member::client::{op, reply, short};
-use crate::cluster::member::part::{Ask, Called, Part, Setup, Shown, tell_routine};
+use crate::cluster::member::part::{Ask, Called, Part, Setup, Shown, describe_routine};
 use crate::cluster::member::phrases::{Names, Sentence, Topic};
 use crate::cluster::member::turn::Turn;
 use crate::node::{Input, NodeId};
@@ -73,11 +73,11 @@ impl Part for User {
             }
             Input::Call { .. } => format!("{name}'s steady work ended."),
             _ if let Some(text) =
-                turn.both().and_then(|(before, after)| tell_progress(&name, before, after)) =>
+                turn.both().and_then(|(before, after)| describe_progress(&name, before, after)) =>
             {
                 text
             }
-            Input::Message { from, .. } => return tell_routine(turn, names, *from),
+            Input::Message { from, .. } => return describe_routine(turn, names, *from),
             _ => return Sentence::quiet(format!("{name}'s timer ran out.")),
         };
         Sentence::new(Topic::Client, SECTION, text)
@@ -85,9 +85,9 @@ impl Part for User {
 }
 
 /// Describes that an operation of the user called `name` has returned, or was sent to a group; none for other steps.
-fn tell_progress(name: &str, before: &UserView, after: &UserView) -> Option<String> {
+fn describe_progress(name: &str, before: &UserView, after: &UserView) -> Option<String> {
     if before.history.count() < after.history.count() {
-        return after.history.last().map(|last| tell_returned(name, last));
+        return after.history.last().map(|last| describe_returned(name, last));
     }
     let pending = after.pending.as_ref()?;
     let (shard, number) = (shard_of(pending.op.key()), after.configuration.number);
@@ -103,7 +103,7 @@ fn tell_progress(name: &str, before: &UserView, after: &UserView) -> Option<Stri
 }
 
 /// Describes how an operation of the user called `name` has ended.
-fn tell_returned(name: &str, last: &Returned) -> String {
+fn describe_returned(name: &str, last: &Returned) -> String {
     match (&last.op, &last.reply) {
         (Op::Get { key }, answer) => format!("{name} read {}: {}.", short(key.as_str()), reply(answer)),
         (put, Reply::Done) => format!("{name}'s “{}” is done.", op(put)),

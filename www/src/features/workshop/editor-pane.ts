@@ -13,7 +13,7 @@ import { NOT_FETCHED } from "../../ui/panel.js";
 import { controls } from "../../ui/style/controls.js";
 import { type Vocabulary, vocabulary } from "./api.js";
 import type { Knowledge } from "./completion.js";
-import { beatsStyle, drawBeats } from "./counterexample.js";
+import { beatsStyle, drawBeats } from "../../ui/counterexample.js";
 import type { Outcome } from "./counterexample-search.js";
 import type { ProtocolCode } from "./editor.js";
 import { difference } from "./edits.js";

@@ -13,7 +13,7 @@ import { copyOrShow } from "../../ui/dom/copy.js";
 import { send } from "../../ui/dom/dom.js";
 import { statusOf } from "../../ui/search-panel.js";
 import { controls } from "../../ui/style/controls.js";
-import { beatsStyle, drawBeats } from "./counterexample.js";
+import { beatsStyle, drawBeats } from "../../ui/counterexample.js";
 import type { Outcome } from "./counterexample-search.js";
 import { difference } from "./edits.js";
 import type { Bench } from "./layout.js";

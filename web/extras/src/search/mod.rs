@@ -1,0 +1,7 @@
+//! The searches.
+
+pub mod random;
+pub mod guided;
+pub mod long_wait;
+pub mod model_checking;
+pub mod shrink;

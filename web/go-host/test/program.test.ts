@@ -7,7 +7,7 @@ import { Program } from "../src/runtime/program.js";
 import { RECORD } from "../src/runtime/records.js";
 import { Suite, testsIn } from "../src/runtime/suite.js";
 
-const program = Program.read(new Uint8Array(readFileSync(new URL("../../target/go/raft.wasm", import.meta.url))));
+const program = Program.read(new Uint8Array(readFileSync(new URL("../../../target/go/raft.wasm", import.meta.url))));
 
 const SERVERS = 3;
 const EVENT = { boot: 1, request: 2, reply: 3, start: 4 };
@@ -131,7 +131,7 @@ test("a program whose tests start processes says so", { timeout: 60_000 }, () =>
   const marker = Buffer.from("tester1.runDaemon");
   // A section without a meaning, whose name is that text.
   const section = Buffer.concat([Buffer.from([0, marker.length + 1, marker.length]), marker]);
-  const bytes = readFileSync(new URL("../../target/go/raft.wasm", import.meta.url));
+  const bytes = readFileSync(new URL("../../../target/go/raft.wasm", import.meta.url));
   expect(program.startsProcesses).toBe(false);
   expect(Program.read(new Uint8Array(Buffer.concat([bytes, section]))).startsProcesses).toBe(true);
 });

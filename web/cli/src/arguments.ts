@@ -2,7 +2,7 @@
 
 import { sentence } from "@splitbrain/shared/format.js";
 import { Command, CommanderError, Help, Option } from "commander";
-import { Misuse } from "./command.js";
+import { UsageError } from "./command.js";
 import { COMMAND_NAMES, type COMMANDS, type CommandName, declarationOf } from "./commands/table.js";
 import { expandPattern } from "./io/globs.js";
 
@@ -23,7 +23,7 @@ export interface Arguments<Name extends CommandName> {
 
 const MAX_COLUMNS = 100;
 
-/** Parses the words after a command's name. Throws `Misuse` for an unknown option or a missing value. */
+/** Parses the words after a command's name. Throws `UsageError` for an unknown option or a missing value. */
 export function parseArguments<Name extends CommandName>(name: Name, words: readonly string[]): Arguments<Name> {
   const command = commandOf(name);
   refuseOptionAsValue(command, words);
@@ -44,14 +44,14 @@ export function parseArguments<Name extends CommandName>(name: Name, words: read
   };
 }
 
-/** Throws `Misuse` for a first word that is no command, with the nearest command as a suggestion. */
+/** Throws `UsageError` for a first word that is no command, with the nearest command as a suggestion. */
 export function refuseCommand(word: string): never {
   const advice = "“splitbrain --help” lists the commands.";
   const program = quiet(new Command("splitbrain")).option("--version");
   for (const name of COMMAND_NAMES) program.addCommand(commandOf(name));
   // Commander would take `--` for the end of the options, and then print its own help.
   if (word !== "--") parse(program, [word], advice);
-  throw new Misuse(`Unknown command '${word}'. ${advice}`);
+  throw new UsageError(`Unknown command '${word}'. ${advice}`);
 }
 
 /** Returns the lines of a command's help. */
@@ -87,9 +87,9 @@ function commandOf(name: CommandName): Command {
     .helpOption("-h, --help", "print this help")
     .allowExcessArguments();
   command.parent = new Command("splitbrain");
-  for (const [long, { value, about, group, default: usual }] of Object.entries(options)) {
+  for (const [long, { value, about, group, default: defaultValue }] of Object.entries(options)) {
     const option = new Option(value ? `--${long} <${value}>` : `--${long}`, about);
-    if (usual !== undefined) option.default(usual, usual);
+    if (defaultValue !== undefined) option.default(defaultValue, defaultValue);
     command.addOption(group ? option.helpGroup(group) : option);
   }
   return command;
@@ -105,7 +105,7 @@ function parse(command: Command, words: readonly string[], advice: string): void
     if (!(error instanceof CommanderError)) throw error;
     // Commander puts its suggestion on a second line, in parentheses.
     const message = error.message.replace(/^error: /, "").replace(/\n\((.*)\)$/, ". $1");
-    throw new Misuse(`${sentence(message)} ${advice}`);
+    throw new UsageError(`${sentence(message)} ${advice}`);
   }
 }
 
@@ -115,6 +115,6 @@ function refuseOptionAsValue({ options }: Command, words: readonly string[]): vo
     if (word === "--") return;
     const next = words[i + 1];
     if (next?.startsWith("--") && options.some(({ long, required }) => required && long === word))
-      throw new Misuse(`${word} needs a value. If that is “${next}”, write ${word}=${next}.`);
+      throw new UsageError(`${word} needs a value. If that is “${next}”, write ${word}=${next}.`);
   }
 }

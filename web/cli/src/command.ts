@@ -14,7 +14,7 @@ export interface Outcome {
 }
 
 /** A wrong use of the command, or a failure of its environment. The message says in one line what is wrong, and what to do. */
-export class Misuse extends Error {
+export class UsageError extends Error {
   /** `more` has the lines that follow the message, such as the rest of a compiler's output. */
   constructor(
     message: string,
@@ -41,7 +41,7 @@ export function reasonOf(error: unknown): string {
 
 /** Returns the lines that tell the user of any error. */
 export function errorLines(error: unknown): string[] {
-  if (error instanceof Misuse) return [error.message, ...error.more];
+  if (error instanceof UsageError) return [error.message, ...error.more];
   // JavaScript throws this if it cannot allocate a buffer, a string or the memory of a WebAssembly module.
   if (error instanceof RangeError) return [NO_MEMORY];
   const { syscall, path } = Object(error) as NodeJS.ErrnoException;
@@ -50,18 +50,18 @@ export function errorLines(error: unknown): string[] {
 }
 
 /**
- * Returns the only file among a command's arguments. Throws `Misuse` if there is none or several. For that message, `what` names the kind
+ * Returns the only file among a command's arguments. Throws `UsageError` if there is none or several. For that message, `what` names the kind
  * of file, and `example` is a valid command.
  */
 export function oneFile([file, ...others]: readonly string[], what: string, example: string): string {
-  if (file === undefined) throw new Misuse(`Which ${what}? Name its file, as in “splitbrain ${example}”.`);
-  if (others.length > 0) throw new Misuse(`One ${what} at a time: “${others.join(" ")}” is too much.`);
+  if (file === undefined) throw new UsageError(`Which ${what}? Name its file, as in “splitbrain ${example}”.`);
+  if (others.length > 0) throw new UsageError(`One ${what} at a time: “${others.join(" ")}” is too much.`);
   return file;
 }
 
 /** Parses the value of `--option` as a whole number. Throws a usage error if it is not one. */
 export function wholeNumber(option: string, value: string): number {
-  if (!/^\d+$/.test(value)) throw new Misuse(`--${option} is a whole number, not “${value}”.`);
+  if (!/^\d+$/.test(value)) throw new UsageError(`--${option} is a whole number, not “${value}”.`);
   return Number(value);
 }
 

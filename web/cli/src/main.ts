@@ -3,7 +3,7 @@
 
 import { type Arguments, helpOf, overview, parseArguments, refuseCommand } from "./arguments.js";
 import { errorLines, type Outcome, version } from "./command.js";
-import { type CommandName, declarationOf, isCommand, WRONG_USE } from "./commands/table.js";
+import { type CommandName, declarationOf, EXIT_USAGE, isCommand } from "./commands/table.js";
 import { print, printNote } from "./io/terminal.js";
 
 type Loader<Name extends CommandName> = () => Promise<{ run(args: Arguments<Name>): Outcome | Promise<Outcome> }>;
@@ -58,7 +58,7 @@ const words = process.argv.slice(2);
 const [name] = words;
 // Node's own exit code for an error is 1, which is a verdict of every command.
 const fail = (error: unknown) =>
-  exit((isCommand(name) ? declarationOf(name).wrongUse : undefined) ?? WRONG_USE, errorLines(error));
+  exit((isCommand(name) ? declarationOf(name).usageExitCode : undefined) ?? EXIT_USAGE, errorLines(error));
 process.on("uncaughtException", fail);
 
 run(words)

@@ -10,13 +10,13 @@ import { parseArguments } from "../src/arguments.js";
 import { parseRubric } from "../src/commands/grade/rubric.js";
 import { failedFirst } from "../src/commands/test/last-failures.js";
 import { optionsOf } from "../src/commands/test/options.js";
-import { plain } from "../src/commands/test/save-failures.js";
+import { fileNameOf } from "../src/commands/test/save-failures.js";
 import { summary } from "../src/commands/test/summary.js";
-import { line } from "../src/io/progress.js";
+import { progressLine } from "../src/io/progress.js";
 import type { Result } from "../src/labs/run-test.js";
 import { Tally } from "../src/labs/tally.js";
 import { courseTests, ownTests, type Run, runsOf, type Test } from "../src/labs/tests.js";
-import { ask, performAll } from "../src/labs/worker-pool.js";
+import { ask, runAll } from "../src/labs/worker-pool.js";
 
 const options = (words = "") =>
   optionsOf(parseArguments("test", ["raft.wasm", ...words.split(" ").filter((word) => word !== "")]));
@@ -149,13 +149,13 @@ test("bad luck is told, and is no failure", () => {
 });
 
 test("progress fits into a line", () => {
-  expect(line(0, 50, 0, 0)).toBe("0 of 50 runs");
-  expect(line(10, 50, 2, 30_000)).toBe("10 of 50 runs, 2 failed, about 2 min left");
-  expect(line(50, 50, 0, 30_000)).toBe("50 of 50 runs");
+  expect(progressLine(0, 50, 0, 0)).toBe("0 of 50 runs");
+  expect(progressLine(10, 50, 2, 30_000)).toBe("10 of 50 runs, 2 failed, about 2 min left");
+  expect(progressLine(50, 50, 0, 30_000)).toBe("50 of 50 runs");
 });
 
 test("a failure's file has the name of its test", () => {
-  expect(plain("Test (2B): RPC counts aren't too high")).toBe("2B-RPC-counts-arent-too-high");
+  expect(fileNameOf("Test (2B): RPC counts aren't too high")).toBe("2B-RPC-counts-arent-too-high");
 });
 
 test("a worker that crashes or hangs is replaced, and costs only its run", async () => {
@@ -166,18 +166,18 @@ test("a worker that crashes or hangs is replaced, and costs only its run", async
       while (seed === 3);
       parentPort.postMessage({ verdict: "passed", figures: [seed], failure: null });
     });`;
-  let hired = 0;
-  const hire = () => {
-    hired++;
+  let started = 0;
+  const startWorker = () => {
+    started++;
     return new Worker(code, { eval: true });
   };
   const results: [Run, Result][] = [];
   const runs = runsOf([A], { from: 1, to: 6 });
-  await performAll(runs, { size: 2, timeout: 2, hire }, (run, result) => results.push([run, result]));
+  await runAll(runs, { size: 2, timeout: 2, startWorker }, (run, result) => results.push([run, result]));
   const verdicts = results.sort(([a], [b]) => a.seed - b.seed).map(([, { failure }]) => failure?.why ?? "passed");
   const stopped = "The run was stopped after 2 seconds of real time.";
   expect(verdicts).toEqual(["passed", "no memory", stopped, "passed", "passed", "passed"]);
-  expect(hired).toBeLessThanOrEqual(4);
+  expect(started).toBeLessThanOrEqual(4);
 });
 
 test("the error of a worker is told, also if its exit comes at the same moment", async () => {
@@ -190,6 +190,6 @@ test("the error of a worker is told, also if its exit comes at the same moment",
 
 test("an item of a rubric gives no points for the tests of another lab", () => {
   const text = JSON.stringify([{ name: "Service", lab: "kvraft", points: 100 }]);
-  const chosen = parseRubric(text, "rubric.json", 2023).flatMap(({ choice }) => courseTests(known, choice));
+  const chosen = parseRubric(text, "rubric.json", 2023).flatMap(({ selection }) => courseTests(known, selection));
   expect(chosen.map(({ title }) => title)).toEqual(["Test: one client (3A)"]);
 });

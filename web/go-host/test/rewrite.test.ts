@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { Writer } from "../src/runtime/binary.js";
 import type { Instance } from "../src/runtime/instance.js";
 import { EMPTY, I32, OP } from "../src/runtime/instructions.js";
-import { NotAProgram, Program } from "../src/runtime/program.js";
+import { Program, UnsuitableProgram } from "../src/runtime/program.js";
 import { RECORD } from "../src/runtime/records.js";
 
 const utf8 = (text: string) => new TextEncoder().encode(text);
@@ -90,7 +90,7 @@ const refusal = (bytes: Uint8Array): string => {
   try {
     Program.read(bytes);
   } catch (error) {
-    if (error instanceof NotAProgram) return error.message;
+    if (error instanceof UnsuitableProgram) return error.message;
     throw error;
   }
   return "";

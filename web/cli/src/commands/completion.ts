@@ -1,11 +1,11 @@
 // `splitbrain completion`: prints a shell's script for completions. The script holds all words, so a Tab does not start Node.
 
 import type { Arguments } from "../arguments.js";
-import { Misuse, type Outcome } from "../command.js";
+import { type Outcome, UsageError } from "../command.js";
 import { COMMAND_NAMES, declarationOf, SHELLS } from "./table.js";
 
 /** What a shell offers at one place of the command line. */
-interface Offers {
+interface Completions {
   readonly words: readonly string[];
   readonly paths: boolean;
 }
@@ -14,10 +14,10 @@ const COMMANDS = COMMAND_NAMES.map((name) => {
   const { examples, options, choices } = declarationOf(name);
   const declared = Object.entries({ ...options, help: { about: "print the help" } }).map(([long, option]) => {
     const { about, value, choices = [] } = option as (typeof options)[string];
-    const offers = value === undefined ? null : { words: choices, paths: value === "file" || value === "folder" };
-    return { long, about, offers };
+    const completions = value === undefined ? null : { words: choices, paths: value === "file" || value === "folder" };
+    return { long, about, completions };
   });
-  const operands: Offers = { words: choices ?? [], paths: choices === undefined };
+  const operands: Completions = { words: choices ?? [], paths: choices === undefined };
   return { name, about: examples[0]?.[1] ?? "", options: declared, operands };
 });
 
@@ -25,12 +25,12 @@ const COMMANDS = COMMAND_NAMES.map((name) => {
  * The offers by a pattern for “command, previous word, current word”, with blanks between them. The first pattern that matches counts. On
  * the first word, the command is empty.
  */
-const RULES: readonly (readonly [pattern: string, offers: Offers])[] = [
+const RULES: readonly (readonly [pattern: string, completions: Completions])[] = [
   [" * -*", { words: ["--help", "--version"], paths: false }],
   [" *", { words: [...COMMAND_NAMES, "help"], paths: false }],
   ["help *", { words: COMMAND_NAMES, paths: false }],
   ...COMMANDS.flatMap(({ name, options, operands }) => [
-    ...options.flatMap(({ long, offers }) => (offers ? [[`${name} --${long} *`, offers] as const] : [])),
+    ...options.flatMap(({ long, completions }) => (completions ? [[`${name} --${long} *`, completions] as const] : [])),
     [`${name} * -*`, { words: options.map(({ long }) => `--${long}`), paths: false }] as const,
     [`${name} *`, operands] as const,
   ]),
@@ -68,13 +68,13 @@ const SCRIPTS: Record<(typeof SHELLS)[number], () => string[]> = {
     "complete -c splitbrain -n __fish_use_subcommand -l version",
     ...COMMANDS.flatMap(({ name, about, options, operands }) => {
       const within = `complete -c splitbrain -n 'test (commandline -opc)[2] = ${name} 2>/dev/null'`;
-      const offered = ({ words, paths }: Offers) => `${paths ? "-F" : "-f"} -a ${inFish(words.join(" "))}`;
+      const completing = ({ words, paths }: Completions) => `${paths ? "-F" : "-f"} -a ${inFish(words.join(" "))}`;
       return [
         `complete -c splitbrain -n __fish_use_subcommand -a ${name} -d ${inFish(about)}`,
-        `${within} ${offered(operands)}`,
+        `${within} ${completing(operands)}`,
         ...options.map(
-          ({ long, about, offers }) =>
-            `${within} -l ${long} -d ${inFish(about)}${offers ? ` -r ${offered(offers)}` : ""}`,
+          ({ long, about, completions }) =>
+            `${within} -l ${long} -d ${inFish(about)}${completions ? ` -r ${completing(completions)}` : ""}`,
         ),
       ];
     }),
@@ -94,12 +94,12 @@ const SCRIPTS: Record<(typeof SHELLS)[number], () => string[]> = {
 
 export function run({ operands }: Arguments<"completion">): Outcome {
   const shell = SHELLS.find((known) => known === operands[0]);
-  if (shell === undefined || operands.length > 1) throw new Misuse(`Name one shell: ${SHELLS.join(", ")}.`);
+  if (shell === undefined || operands.length > 1) throw new UsageError(`Name one shell: ${SHELLS.join(", ")}.`);
   return { lines: SCRIPTS[shell](), exitCode: 0 };
 }
 
 /** Returns the rules as the branches of a `case` in bash or zsh. */
-const cases = (action: (offers: Offers) => string): string[] =>
-  RULES.map(([pattern, offers]) => `    ${pattern.replaceAll(" ", "\\ ")}) ${action(offers)} ;;`);
+const cases = (action: (completions: Completions) => string): string[] =>
+  RULES.map(([pattern, completions]) => `    ${pattern.replaceAll(" ", "\\ ")}) ${action(completions)} ;;`);
 
 const inFish = (text: string): string => `'${text.replaceAll(/['\\]/g, "\\$&")}'`;

@@ -3,7 +3,7 @@
 import { existsSync } from "node:fs";
 import { buildCommands } from "@splitbrain/go-host/runtime/refusal.js";
 import type { Arguments } from "../arguments.js";
-import { Misuse, type Outcome } from "../command.js";
+import { type Outcome, UsageError } from "../command.js";
 import { outputFile } from "../io/output.js";
 import { printNote } from "../io/terminal.js";
 import { labIn } from "../labs/repository.js";
@@ -14,11 +14,12 @@ export function run({ operands }: Arguments<"file">): Outcome {
   // No error: released versions accepted these words.
   if (operands.length > 0)
     printNote([`“${operands.join(" ")}” is ignored: “splitbrain file” writes into the current folder.`]);
-  if (existsSync(HOST_FILE)) throw new Misuse(`There is a file ${HOST_FILE} here already. Delete it to get a new one.`);
+  if (existsSync(HOST_FILE))
+    throw new UsageError(`There is a file ${HOST_FILE} here already. Delete it to get a new one.`);
   const { name, hostFiles } = labIn(".") ?? RAFT;
   const text = hostFiles[HOST_FILE];
   if (text === undefined)
-    throw new Misuse(`The lab ${name} needs no file: its own tests judge it. Type “splitbrain test .”.`);
+    throw new UsageError(`The lab ${name} needs no file: its own tests judge it. Type “splitbrain test .”.`);
   outputFile(HOST_FILE, () => false)(text);
   const { posix, powerShell } = buildCommands(`${name}.wasm`);
   return {

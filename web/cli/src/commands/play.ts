@@ -4,19 +4,19 @@ import { fileURLToPath } from "node:url";
 import { errorText } from "@splitbrain/shared/format.js";
 import { announce } from "../../../../tools/serve.mjs";
 import type { Arguments } from "../arguments.js";
-import { interruption, Misuse, type Outcome } from "../command.js";
+import { interruption, type Outcome, UsageError } from "../command.js";
 import { print } from "../io/terminal.js";
 
 const PAGE = fileURLToPath(new URL("../page", import.meta.url));
 
 /** Serves the page and prints its address. It ends when the process is interrupted. */
 export async function run({ values, operands }: Arguments<"play">): Promise<Outcome> {
-  if (operands.length > 0) throw new Misuse(`“splitbrain play” takes no file. Open ${operands[0]} in the page.`);
+  if (operands.length > 0) throw new UsageError(`“splitbrain play” takes no file. Open ${operands[0]} in the page.`);
   const exitCode = interruption();
   // `announce` starts the server. The callback formats an option for its error messages.
   const lines = await announce(PAGE, values.port, values.host, (name, value) => `--${name} ${value}`).catch(
     (error: unknown) => {
-      throw new Misuse(errorText(error));
+      throw new UsageError(errorText(error));
     },
   );
   await print(lines);

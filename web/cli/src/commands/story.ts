@@ -7,7 +7,7 @@ import { encode, STORY } from "@splitbrain/shared/link.js";
 import { isTrap } from "@splitbrain/shared/trap.js";
 import { type Story, setProtocolInterpreter, story, storyProgram } from "splitbrain/extras";
 import type { Arguments } from "../arguments.js";
-import { errorLines, interruption, Misuse, type Outcome, oneFile } from "../command.js";
+import { errorLines, interruption, type Outcome, oneFile, UsageError } from "../command.js";
 import { loadEngine } from "../engine.js";
 import { nameOf, readText, STANDARD_INPUT } from "../io/input.js";
 import { print } from "../io/terminal.js";
@@ -17,8 +17,9 @@ export async function run({ values, operands }: Arguments<"story">): Promise<Out
   const file = oneFile(operands, "story", "story lost-leader.txt");
   const base = values.base === undefined ? "" : parseBaseUrl(values.base);
   const files = values.protocol === undefined ? [file] : [file, values.protocol];
-  if (values.watch && values.json) throw new Misuse("--watch prints for people. Leave out --json, or --watch.");
-  if (values.watch && files.includes(STANDARD_INPUT)) throw new Misuse("--watch needs files, not the standard input.");
+  if (values.watch && values.json) throw new UsageError("--watch prints for people. Leave out --json, or --watch.");
+  if (values.watch && files.includes(STANDARD_INPUT))
+    throw new UsageError("--watch needs files, not the standard input.");
   loadEngine();
   const first = await runStory(file, base, values.protocol);
   if (!values.watch) return first;
@@ -38,7 +39,7 @@ export async function run({ values, operands }: Arguments<"story">): Promise<Out
 /** Checks that the value of `--base` is an HTTP or HTTPS URL, and returns it without its fragment. */
 function parseBaseUrl(given: string): string {
   if (!/^https?:\/\//i.test(given) || !URL.canParse(given))
-    throw new Misuse(`--base is the address of the page, such as http://127.0.0.1:8080/, not “${given}”.`);
+    throw new UsageError(`--base is the address of the page, such as http://127.0.0.1:8080/, not “${given}”.`);
   return new URL(given).href.replace(/#.*/, "");
 }
 
@@ -50,12 +51,12 @@ async function loadInterpreter(): Promise<void> {
 }
 
 /** Returns what the engine returns, or its sentence about a mistake in the story. A trap of the engine is no such mistake. */
-function orMistake<Value>(work: () => Value): { value: Value } | { mistake: string } {
+function orError<Value>(work: () => Value): { value: Value } | { error: string } {
   try {
     return { value: work() };
   } catch (error) {
     if (isTrap(error)) throw error;
-    return { mistake: errorText(error) };
+    return { error: errorText(error) };
   }
 }
 
@@ -67,14 +68,14 @@ async function runStory(path: string, base: string, protocol: string | undefined
   const file = nameOf(path);
   const text = readText(path);
   const code = protocol === undefined ? undefined : readText(protocol);
-  const program = orMistake(() => storyProgram(text, code));
+  const program = orError(() => storyProgram(text, code));
   if ("value" in program && program.value) await loadInterpreter();
   // `true` allows the story's own protocol code to run.
-  const told = "mistake" in program ? program : orMistake(() => story(text, true, code));
-  if ("mistake" in told)
+  const result = "error" in program ? program : orError(() => story(text, true, code));
+  if ("error" in result)
     return {
-      lines: [`${file}: ${told.mistake}`, "", "The story does not hold."],
-      json: { file, holds: false, error: told.mistake },
+      lines: [`${file}: ${result.error}`, "", "The story does not hold."],
+      json: { file, holds: false, error: result.error },
       exitCode: 1,
     };
 
@@ -86,9 +87,9 @@ async function runStory(path: string, base: string, protocol: string | undefined
       : link === null
         ? ["The story holds. It is too long for a link: put its file beside your page."]
         : ["The story holds. Its link:", link];
-  const { title, beats, questions, take, goal, corrected } = told.value;
+  const { title, beats, questions, take, goal, corrected } = result.value;
   return {
-    lines: [...narrationLines(told.value), "", ...closing],
+    lines: [...narrationLines(result.value), "", ...closing],
     json: { file, holds: true, title, beats, questions, take, goal, corrected, link },
     exitCode: 0,
   };

@@ -24,11 +24,11 @@ export interface Declaration {
   readonly options: Readonly<Record<string, OptionDeclaration>>;
   /** The operands that shells offer. Without this, they are paths. */
   readonly choices?: readonly string[];
-  /** The exit code for wrong use and for a failure of the environment, if it is not `WRONG_USE`. */
-  readonly wrongUse?: number;
+  /** The exit code for wrong use and for a failure of the environment, if it is not `EXIT_USAGE`. */
+  readonly usageExitCode?: number;
 }
 
-export const WRONG_USE = 2;
+export const EXIT_USAGE = 2;
 export const DEFAULT_LAB = "raft";
 export const SHELLS = ["bash", "zsh", "fish", "powershell"] as const;
 export const OF_HISTORIES = "For a history:";
@@ -186,7 +186,7 @@ Exit codes: 0 all are judged or the shard is done, 1 a submission is not judged,
     usage: "<history> [options]\n       splitbrain check <log>... [options]",
     description: `Checks whether a history is linearizable: Jepsen's events (EDN, JSON, CSV or its log), a line of JSON for each operation, etcd's operations.json or the folder of its report, or the page porcupine-*.html that a failed test of MIT 6.5840 writes.
 
-Given the logs of Raft servers, it tells what happened, and whether terms, votes and leaders keep the rules of Raft. It knows etcd, TiKV and raft-rs, hashicorp/raft (Consul, Nomad, Vault), Zeebe, traces of etcd/raft and CCF, and dslogs. For any other format it prints a guess at a log pattern.`,
+Given the logs of Raft servers, it tells what happened, and whether terms, votes and leaders saveFailure the rules of Raft. It knows etcd, TiKV and raft-rs, hashicorp/raft (Consul, Nomad, Vault), Zeebe, traces of etcd/raft and CCF, and dslogs. For any other format it prints a guess at a log pattern.`,
     options: {
       model: {
         value: "file",
@@ -244,7 +244,7 @@ Given the logs of Raft servers, it tells what happened, and whether terms, votes
     },
     notes:
       "Exit codes: 0 linearizable, or what the logs tell holds; 1 not linearizable, or broken; 2 undecided, or the logs cannot tell; 3 wrong use, or neither a history nor logs in a known format; 130 or 143 interrupted.",
-    wrongUse: 3,
+    usageExitCode: 3,
   },
 
   story: {

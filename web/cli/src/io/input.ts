@@ -4,7 +4,7 @@ import { closeSync, existsSync, fstatSync, openSync, readSync, realpathSync, sta
 import { errorText } from "@splitbrain/shared/format.js";
 import { isTrap } from "@splitbrain/shared/trap.js";
 import { decodeTextFile } from "splitbrain/extras";
-import { Misuse, reasonOf } from "../command.js";
+import { reasonOf, UsageError } from "../command.js";
 import { loadEngine } from "../engine.js";
 import { printNote } from "./terminal.js";
 
@@ -34,16 +34,16 @@ export const nameOf = (file: string): string => (file === STANDARD_INPUT ? "stdi
 
 /** Returns the size of a file without reading it; 0 if it is not known, as for a pipe. */
 export function sizeOf(file: string): number {
-  const found = orMisuse(file, () => (file === STANDARD_INPUT ? fstatSync(0) : statSync(file)));
+  const found = orUsageError(file, () => (file === STANDARD_INPUT ? fstatSync(0) : statSync(file)));
   return found.isFile() ? found.size : 0;
 }
 
-/** Throws `Misuse` if `size` is beyond the limit. */
+/** Throws `UsageError` if `size` is beyond the limit. */
 export function refuseOversized(name: string, size: number, { of, bytes }: Limit): void {
-  if (size > bytes) throw new Misuse(`${name} is too large: ${of} can have at most ${bytes / MIB} MiB.`);
+  if (size > bytes) throw new UsageError(`${name} is too large: ${of} can have at most ${bytes / MIB} MiB.`);
 }
 
-/** Reads a whole file. Throws `Misuse` if it cannot be read or is too large. A pipe is read only up to the limit. */
+/** Reads a whole file. Throws `UsageError` if it cannot be read or is too large. A pipe is read only up to the limit. */
 export function readBytes(file: string, limit: Limit): Uint8Array<ArrayBuffer> {
   refuseOversized(nameOf(file), sizeOf(file), limit);
   const bytes = readStart(file, limit.bytes + 1);
@@ -51,7 +51,7 @@ export function readBytes(file: string, limit: Limit): Uint8Array<ArrayBuffer> {
   return bytes;
 }
 
-/** Reads a text in any encoding that the engine knows, and prints the decoder's note. Throws `Misuse` if it is no text. */
+/** Reads a text in any encoding that the engine knows, and prints the decoder's note. Throws `UsageError` if it is no text. */
 export function readText(file: string): string {
   const bytes = readBytes(file, MAX_TEXT);
   loadEngine();
@@ -60,22 +60,22 @@ export function readText(file: string): string {
     if (note) void printNote([`${nameOf(file)}: ${note}`]);
     return text;
   } catch (error) {
-    throw isTrap(error) ? error : new Misuse(`${nameOf(file)}: ${errorText(error)}.`);
+    throw isTrap(error) ? error : new UsageError(`${nameOf(file)}: ${errorText(error)}.`);
   }
 }
 
-/** Reads the first `most` bytes of a file, or all if it has fewer. */
-export function readStart(file: string, most: number): Uint8Array<ArrayBuffer> {
+/** Reads the first `max` bytes of a file, or all if it has fewer. */
+export function readStart(file: string, max: number): Uint8Array<ArrayBuffer> {
   if (file === STANDARD_INPUT) {
-    if (hasReadStandardInput) throw new Misuse("The standard input can be read only once: name - only once.");
+    if (hasReadStandardInput) throw new UsageError("The standard input can be read only once: name - only once.");
     hasReadStandardInput = true;
-    return orMisuse(file, () => readUpTo(0, most));
+    return orUsageError(file, () => readUpTo(0, max));
   }
-  return orMisuse(file, () => {
+  return orUsageError(file, () => {
     const descriptor = openSync(file, "r");
     try {
       if (fstatSync(descriptor).isFile()) inputs.add(realPathOf(file));
-      return readUpTo(descriptor, most);
+      return readUpTo(descriptor, max);
     } finally {
       closeSync(descriptor);
     }
@@ -91,12 +91,12 @@ function realPathOf(file: string): string {
   }
 }
 
-function readUpTo(descriptor: number, most: number): Uint8Array<ArrayBuffer> {
+function readUpTo(descriptor: number, max: number): Uint8Array<ArrayBuffer> {
   const chunks: Uint8Array<ArrayBuffer>[] = [];
   let length = 0;
   // A file fits into the first chunk, and is not copied again.
-  for (let size = Math.max(fstatSync(descriptor).size + 1, MIB); length < most; size = MIB) {
-    const chunk = new Uint8Array(Math.min(size, most - length));
+  for (let size = Math.max(fstatSync(descriptor).size + 1, MIB); length < max; size = MIB) {
+    const chunk = new Uint8Array(Math.min(size, max - length));
     const filled = fill(chunk, descriptor);
     chunks.push(chunk.subarray(0, filled));
     length += filled;
@@ -137,12 +137,12 @@ export function joined(parts: readonly Uint8Array<ArrayBuffer>[]): Uint8Array<Ar
   return whole;
 }
 
-function orMisuse<Value>(file: string, read: () => Value): Value {
+function orUsageError<Value>(file: string, read: () => Value): Value {
   try {
     return read();
   } catch (error) {
     if (!(error as NodeJS.ErrnoException).syscall) throw error;
     const why = /[*?]/.test(file) && !existsSync(file) ? "no file matches this pattern" : reasonOf(error);
-    throw new Misuse(`${nameOf(file)} cannot be read: ${why}.`);
+    throw new UsageError(`${nameOf(file)} cannot be read: ${why}.`);
   }
 }

@@ -21,7 +21,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { Misuse, reasonOf } from "../command.js";
+import { reasonOf, UsageError } from "../command.js";
 import { isInput } from "./input.js";
 
 type Contents = string | Uint8Array;
@@ -36,20 +36,20 @@ const TEMPORARY = /^\.splitbrain-[0-9a-f]{16}\.part$/;
 /** Returns the SHA-256 of a text or of bytes, in hexadecimal. */
 export const hashOf = (contents: Contents): string => createHash("sha256").update(contents).digest("hex");
 
-/** Checks that a single file can be written, and returns the function that writes it. Both throw `Misuse`. */
+/** Checks that a single file can be written, and returns the function that writes it. Both throw `UsageError`. */
 export function outputFile(path: string, isOurs: Recogniser): (contents: Contents) => void {
-  if (isStream(path)) return (contents) => orMisuse(path, () => appendFileSync(path, contents));
+  if (isStream(path)) return (contents) => orUsageError(path, () => appendFileSync(path, contents));
   // An empty file, as `mktemp` makes it, has nothing to lose.
   const check = () => refuseForeign(path, (contents) => contents.length === 0 || isOurs(contents, path));
   check();
-  orMisuse(path, () => probe(dirname(path)));
+  orUsageError(path, () => probe(dirname(path)));
   return (contents) => {
     check();
     writeWhole(path, contents);
   };
 }
 
-/** A folder of results. It is created when the first file is written. All methods throw `Misuse`. */
+/** A folder of results. It is created when the first file is written. All methods throw `UsageError`. */
 export class OutputFolder {
   /** For each name in the manifest, its hashes. There are two while a file is being replaced. */
   #hashes = new Map<string, Set<string>>();
@@ -88,7 +88,7 @@ export class OutputFolder {
     for (const name of names) this.#refuseForeign(name);
     let nearest = resolve(this.path);
     while (!entryAt(nearest) && dirname(nearest) !== nearest) nearest = dirname(nearest);
-    orMisuse(this.path, () => probe(nearest));
+    orUsageError(this.path, () => probe(nearest));
   }
 
   /** Writes a file, and returns its path. */
@@ -96,7 +96,7 @@ export class OutputFolder {
     const path = join(this.path, name);
     this.#refuseLinks();
     this.#refuseForeign(name);
-    orMisuse(this.path, () => mkdirSync(this.path, { recursive: true }));
+    orUsageError(this.path, () => mkdirSync(this.path, { recursive: true }));
     this.#append([lineOf(name, hashOf(contents))]);
     writeWhole(path, contents);
     return path;
@@ -115,13 +115,13 @@ export class OutputFolder {
   /** Removes those of these files that are ours, in this order. Any other stays. */
   remove(names: readonly string[]): void {
     for (const path of this.adopt(names).map((name) => join(this.path, name)))
-      orMisuse(path, () => rmSync(path, { force: true }));
+      orUsageError(path, () => rmSync(path, { force: true }));
   }
 
   /** Removes what a killed process has left half written. No other process may be writing into the folder. */
   removeTemporary(): void {
     for (const name of this.#entries().filter((name) => TEMPORARY.test(name)))
-      orMisuse(this.path, () => rmSync(join(this.path, name)));
+      orUsageError(this.path, () => rmSync(join(this.path, name)));
   }
 
   /** Sorts the manifest and drops its outdated lines, so that the same files give the same bytes. */
@@ -161,7 +161,7 @@ export class OutputFolder {
 
   #entries(): string[] {
     this.#refuseLinks();
-    return existsSync(this.path) ? orMisuse(this.path, () => readdirSync(this.path).sort()) : [];
+    return existsSync(this.path) ? orUsageError(this.path, () => readdirSync(this.path).sort()) : [];
   }
 
   #load(): void {
@@ -186,7 +186,7 @@ export class OutputFolder {
     const path = join(this.path, MANIFEST);
     if (this.#hashes.size === 0 || !entryAt(path)?.isFile()) this.#load();
     // The empty line ends a line that a full disk has cut short.
-    orMisuse(this.path, () => appendFileSync(path, textOf([entryAt(path)?.size ? "" : HEADING, ...added])));
+    orUsageError(this.path, () => appendFileSync(path, textOf([entryAt(path)?.size ? "" : HEADING, ...added])));
     this.#adopted.clear();
     for (const line of added) this.#remember(line);
   }
@@ -196,7 +196,8 @@ const lineOf = (name: string, hash: string): string => `${hash}  ${name}`;
 const textOf = (lines: readonly string[]): string => `${lines.join("\n")}\n`;
 
 /** Returns what is at a path, without following a link; undefined if there is nothing. */
-const entryAt = (path: string): Stats | undefined => orMisuse(path, () => lstatSync(path, { throwIfNoEntry: false }));
+const entryAt = (path: string): Stats | undefined =>
+  orUsageError(path, () => lstatSync(path, { throwIfNoEntry: false }));
 
 /** Returns true for a device, a pipe and /dev/stdout, where writing replaces nothing. */
 function isStream(path: string): boolean {
@@ -212,8 +213,8 @@ function refuseForeign(path: string, isOurs: (contents: Buffer) => boolean): voi
   if (obstacle !== null && entryAt(path)) throw refusal(path, obstacle);
 }
 
-const refusal = (path: string, obstacle: string): Misuse =>
-  new Misuse(`${path} ${obstacle}, so it is not replaced: move it away, or write to another place.`);
+const refusal = (path: string, obstacle: string): UsageError =>
+  new UsageError(`${path} ${obstacle}, so it is not replaced: move it away, or write to another place.`);
 
 /** Returns why the entry at `path` must stay, to follow its name; null if there is none or it may go. */
 function obstacleAt(path: string, isOurs: (contents: Buffer) => boolean): string | null {
@@ -241,7 +242,9 @@ function probe(folder: string): void {
 }
 
 function writeWhole(path: string, contents: Contents): void {
-  orMisuse(path, () => withTemporary(dirname(path), contents, (file) => renameSync(file, path), entryAt(path)?.mode));
+  orUsageError(path, () =>
+    withTemporary(dirname(path), contents, (file) => renameSync(file, path), entryAt(path)?.mode),
+  );
 }
 
 function withTemporary(folder: string, contents: Contents, use: (file: string) => void, mode = 0o666): void {
@@ -254,11 +257,11 @@ function withTemporary(folder: string, contents: Contents, use: (file: string) =
   }
 }
 
-function orMisuse<Value>(path: string, work: () => Value): Value {
+function orUsageError<Value>(path: string, work: () => Value): Value {
   try {
     return work();
   } catch (error) {
     if (!(error as NodeJS.ErrnoException).syscall) throw error;
-    throw new Misuse(`${path} cannot be written: ${reasonOf(error)}.`);
+    throw new UsageError(`${path} cannot be written: ${reasonOf(error)}.`);
   }
 }

@@ -31,7 +31,7 @@ export class Progress {
 }
 
 /** Formats the progress: `40 of 100 runs, 2 failed, about 30 s left`. `took` is the time so far in milliseconds. */
-export function line(done: number, total: number, failed: number, took: number): string {
+export function progressLine(done: number, total: number, failed: number, took: number): string {
   const left = (took / done) * (total - done);
   return [
     `${done.toLocaleString("en")} of ${count(total, "run")}`,

@@ -2,7 +2,7 @@
 // user's file can neither command the terminal nor begin a line of its own.
 
 import { fstatSync, writeFileSync } from "node:fs";
-import { Misuse, reasonOf } from "../command.js";
+import { reasonOf, UsageError } from "../command.js";
 
 /** Control characters except the tab, the marks that reorder text, and the separators of lines and paragraphs. */
 const UNSAFE = /[^\P{Cc}\t]|[\p{Bidi_Control}\p{Zl}\p{Zp}]/gu;
@@ -16,7 +16,7 @@ export const escapeLine = (line: string): string =>
 
 const textOf = (lines: readonly string[]): string => lines.map((line) => `${escapeLine(line)}\n`).join("");
 
-/** Prints lines on the standard output. Throws `Misuse` if that fails, unless the reader has closed the pipe, as `head` does. */
+/** Prints lines on the standard output. Throws `UsageError` if that fails, unless the reader has closed the pipe, as `head` does. */
 export async function print(lines: readonly string[]): Promise<void> {
   try {
     // On POSIX systems a full disk can take a part of the text, which Node's stream does not notice.
@@ -24,7 +24,7 @@ export async function print(lines: readonly string[]): Promise<void> {
     else await write("stdout", textOf(lines));
   } catch (error) {
     if (!["EPIPE", "EOF", "ERR_STREAM_DESTROYED"].includes((error as NodeJS.ErrnoException).code ?? ""))
-      throw new Misuse(`The standard output cannot be written: ${reasonOf(error)}.`);
+      throw new UsageError(`The standard output cannot be written: ${reasonOf(error)}.`);
   }
 }
 

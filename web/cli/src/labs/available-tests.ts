@@ -2,13 +2,13 @@
 
 import { MAPREDUCE_TESTS } from "@splitbrain/go-host/mapreduce/tests.js";
 import { probe } from "@splitbrain/go-host/runtime/probe.js";
-import { NotAProgram, type Program } from "@splitbrain/go-host/runtime/program.js";
+import { type Program, UnsuitableProgram } from "@splitbrain/go-host/runtime/program.js";
 import { testsIn } from "@splitbrain/go-host/runtime/suite.js";
 import { WITHOUT_SNAPSHOTS } from "@splitbrain/go-host/unsuitable.js";
 import { tests as engineTests, type LabTest, serviceTests } from "splitbrain/extras";
 import { RAFT } from "./table.js";
 
-export interface Offer {
+export interface AvailableTests {
   /** Our tests of the program's lab. */
   readonly ours: readonly LabTest[];
   /** A suite of these that the program cannot take, with the reason as a sentence. */
@@ -17,26 +17,26 @@ export interface Offer {
   readonly own: readonly string[];
 }
 
-/** Returns the program's own Go tests if `own` is true, and ours otherwise. Throws `NotAProgram` if these cannot run. */
-export const offerOf = (program: Program, own: boolean): Offer =>
+/** Returns the program's own Go tests if `own` is true, and ours otherwise. Throws `UnsuitableProgram` if these cannot run. */
+export const availableTests = (program: Program, own: boolean): AvailableTests =>
   own ? { ours: [], lacks: null, own: goTestNames(program) } : { ...ourTests(program), own: [] };
 
 /** Returns the names of the Go tests in the program. Throws if it has no tests, or if they cannot run here. */
 function goTestNames(program: Program): string[] {
-  if (!program.tests) throw new NotAProgram("This program has no Go tests. Build it with “go test -c”.");
+  if (!program.tests) throw new UnsuitableProgram("This program has no Go tests. Build it with “go test -c”.");
   if (program.startsProcesses)
-    throw new NotAProgram(
+    throw new UnsuitableProgram(
       "The course's own tests start each server as a process since 2026, which is not possible here. Without --own, our tests judge your MapReduce, Raft or key/value service.",
     );
   return testsIn(program);
 }
 
 /** Returns our tests of the lab that the program's host file serves. Throws if the program cannot be a server. */
-function ourTests(program: Program): Omit<Offer, "own"> {
+function ourTests(program: Program): Omit<AvailableTests, "own"> {
   if (program.isMapReduce) return { ours: MAPREDUCE_TESTS.map(asLabTest), lacks: null };
   if (program.service) return { ours: serviceTests(), lacks: null };
   if (!program.serves)
-    throw new NotAProgram(
+    throw new UnsuitableProgram(
       "This program cannot be a server, because the file “splitbrain_test.go” is not in it. " +
         "“splitbrain file” writes that file. Or run your own tests, with --own.",
     );

@@ -4,7 +4,7 @@
 import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, dirname, isAbsolute, join, relative, sep } from "node:path";
-import { Misuse, reasonOf } from "../command.js";
+import { reasonOf, UsageError } from "../command.js";
 import { go } from "./go.js";
 import { withoutLocalImports } from "./local-imports.js";
 import { goFilesIn, moduleOf, packageIn } from "./repository.js";
@@ -21,7 +21,7 @@ export interface Recipe {
 }
 
 /** A build that gave no program. The message is what Go printed, or a sentence. */
-export class NotBuilt extends Error {
+export class BuildError extends Error {
   /** `isInCode` is true if the student's code is wrong for certain, and false if the cause may be this computer or our host file. */
   constructor(
     message: string,
@@ -44,7 +44,7 @@ interface Prepared {
   readonly settings: Readonly<Record<string, string>>;
 }
 
-/** Builds the folder with its tests, and returns the program. The same sources and the same Go give the same bytes. Throws `NotBuilt`. */
+/** Builds the folder with its tests, and returns the program. The same sources and the same Go give the same bytes. Throws `BuildError`. */
 export const build = (recipe: Recipe, signal: AbortSignal): Promise<Uint8Array<ArrayBuffer>> =>
   withOverlay(recipe, async (prepared) => {
     const { folder } = recipe;
@@ -53,8 +53,8 @@ export const build = (recipe: Recipe, signal: AbortSignal): Promise<Uint8Array<A
     // With one compiler at a time, errors come in a fixed order. The vet of an older Go ignores overlays.
     const args = ["test", "-c", "-p=1", "-trimpath", "-vet=off", ...flags, "-o", program, "."];
     const { succeeded, output } = await go(args, { folder, settings, signal });
-    if (!succeeded) throw errorOf(withTrueNames(output, recipe, prepared), recipe);
-    if (!existsSync(program)) throw new NotBuilt(`The folder ${basename(folder)} has no Go tests to run.`, false);
+    if (!succeeded) throw errorOf(withRepositoryPaths(output, recipe, prepared), recipe);
+    if (!existsSync(program)) throw new BuildError(`The folder ${basename(folder)} has no Go tests to run.`, false);
     return new Uint8Array(readFileSync(program));
   });
 
@@ -87,12 +87,12 @@ async function withOverlay<Value>(recipe: Recipe, use: (prepared: Prepared) => P
   }
 }
 
-/** Throws `Misuse` if a write into the temporary folder fails, since that says nothing about the student's files. */
+/** Throws `UsageError` if a write into the temporary folder fails, since that says nothing about the student's files. */
 function inTemporary<Value>(write: () => Value): Value {
   try {
     return write();
   } catch (error) {
-    throw new Misuse(`The temporary folder ${tmpdir()} cannot be written: ${reasonOf(error)}.`);
+    throw new UsageError(`The temporary folder ${tmpdir()} cannot be written: ${reasonOf(error)}.`);
   }
 }
 
@@ -119,7 +119,7 @@ function textsOf({ folder, repository, hostFiles, replaced = {} }: Recipe): Map<
 }
 
 /** Makes Go's output name each file of the overlay by its place in the repository, and the repository by no path of this computer. */
-function withTrueNames(output: string, { folder, repository }: Recipe, { overlay, scratch }: Prepared): string {
+function withRepositoryPaths(output: string, { folder, repository }: Recipe, { overlay, scratch }: Prepared): string {
   let text = output;
   // Go prints the shorter of a file's two paths.
   for (const [place, file] of Object.entries(overlay).filter(([, file]) => file !== ""))
@@ -129,15 +129,15 @@ function withTrueNames(output: string, { folder, repository }: Recipe, { overlay
 }
 
 /** Turns the output of a build that failed into an error, which says whether the student's code is the cause. */
-function errorOf(output: string, { folder, hostFiles, replaced = {} }: Recipe): NotBuilt {
-  if (goFilesIn(folder).length === 0) return new NotBuilt(`The folder ${basename(folder)} has no Go files.`, false);
+function errorOf(output: string, { folder, hostFiles, replaced = {} }: Recipe): BuildError {
+  if (goFilesIn(folder).length === 0) return new BuildError(`The folder ${basename(folder)} has no Go files.`, false);
   if (MISSING_MODULE.test(output))
-    return new NotBuilt(`${output}\nSplitbrain fetches nothing. Type “go mod download” beside go.mod, once.`, false);
+    return new BuildError(`${output}\nSplitbrain fetches nothing. Type “go mod download” beside go.mod, once.`, false);
   // An error begins with a place, as in `./raft.go:12:3: undefined: x`.
   const files = [...output.matchAll(/^\s*(\S+\.(?:go|mod)):\d+/gm)].map(([, path = ""]) => basename(path));
   // An error in our host file or in one of the staff's files is not the student's for certain.
   const ofStaff = Object.keys(replaced).filter((path) => replaced[path] !== "");
   const foreign = [...Object.keys(hostFiles), ...ofStaff.map((path) => basename(path))];
   const isInCode = !LACKING.test(output) && files.some((name) => !foreign.includes(name));
-  return new NotBuilt(output || "Go ended without a word.", isInCode);
+  return new BuildError(output || "Go ended without a word.", isInCode);
 }

@@ -2,7 +2,7 @@
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { Misuse, reasonOf } from "../command.js";
+import { reasonOf, UsageError } from "../command.js";
 
 const SETTINGS = {
   GOOS: "js",
@@ -17,12 +17,12 @@ const SETTINGS = {
 };
 
 /** Go 1.21 is the first that can import functions from JavaScript. */
-const OLDEST_MINOR = 21;
-const INSTALL = `Install Go 1.${OLDEST_MINOR} or newer from go.dev/dl.`;
+const MIN_GO_MINOR = 21;
+const INSTALL = `Install Go 1.${MIN_GO_MINOR} or newer from go.dev/dl.`;
 /** Output beyond this many characters is dropped. */
-const MOST_OUTPUT = 1_000_000;
+const MAX_OUTPUT_CHARACTERS = 1_000_000;
 
-export interface Call {
+export interface GoOptions {
   readonly folder: string;
   /** More environment variables. */
   readonly settings?: Readonly<Record<string, string>>;
@@ -32,7 +32,7 @@ export interface Call {
 /** Runs `go` with the arguments `args`. When the signal aborts, it ends Go and its compilers, and throws the signal's reason. */
 export async function go(
   args: readonly string[],
-  { folder, settings, signal }: Call,
+  { folder, settings, signal }: GoOptions,
 ): Promise<{ succeeded: boolean; output: string }> {
   signal?.throwIfAborted();
   // A group of processes can be ended as a whole. Windows has none.
@@ -49,25 +49,25 @@ export async function go(
   let output = "";
   for (const stream of [child.stdout, child.stderr])
     stream.setEncoding("utf8").on("data", (text: string) => {
-      if (output.length < MOST_OUTPUT) output += text;
+      if (output.length < MAX_OUTPUT_CHARACTERS) output += text;
     });
   signal?.addEventListener("abort", end);
   const [exitCode] = await once(child, "close")
     .catch((error: NodeJS.ErrnoException) => {
-      if (error.code !== "ENOENT") throw new Misuse(`Go cannot be started: ${reasonOf(error)}.`);
-      throw new Misuse(`A folder must be built, but there is no “go” on the PATH. ${INSTALL}`);
+      if (error.code !== "ENOENT") throw new UsageError(`Go cannot be started: ${reasonOf(error)}.`);
+      throw new UsageError(`A folder must be built, but there is no “go” on the PATH. ${INSTALL}`);
     })
     .finally(() => signal?.removeEventListener("abort", end));
   signal?.throwIfAborted();
   return { succeeded: exitCode === 0, output: output.trimEnd() };
 }
 
-/** Returns the version of Go, such as `go1.22.3`. Throws `Misuse` if there is no Go, or if it is too old. */
+/** Returns the version of Go, such as `go1.22.3`. Throws `UsageError` if there is no Go, or if it is too old. */
 export async function goVersion(): Promise<string> {
   // An old Go does not know the flag in `SETTINGS`.
   const { output } = await go(["version"], { folder: process.cwd(), settings: { GOFLAGS: "" } });
   const [version, minor] = /go1\.(\d+)\S*/.exec(output) ?? [];
-  if (version === undefined || Number(minor) < OLDEST_MINOR)
-    throw new Misuse(`The Go on the PATH cannot be used. It says “${output}”. ${INSTALL}`);
+  if (version === undefined || Number(minor) < MIN_GO_MINOR)
+    throw new UsageError(`The Go on the PATH cannot be used. It says “${output}”. ${INSTALL}`);
   return version;
 }

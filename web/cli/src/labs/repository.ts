@@ -7,7 +7,7 @@ import { hashOf } from "../io/output.js";
 import { LABS, type Lab, yearsOf } from "./table.js";
 
 /** Where a lab is. `root` is the folder that holds all labs, usually `src`. */
-export interface Place {
+export interface LabLocation {
   readonly root: string;
   readonly folder: string;
 }
@@ -55,7 +55,7 @@ export function labIn(folder: string): Lab | undefined {
  * Finds a lab in a repository: below `src`, at the top, or below `src` in one more folder, as archives have it. If the repository has the
  * folders of several years, that of `year` is taken.
  */
-export function placeOf(lab: Lab, repository: string, year: number): Place | undefined {
+export function locateLab(lab: Lab, repository: string, year: number): LabLocation | undefined {
   const roots = ["src", "", ...namesIn(repository).map((name) => join(name, "src"))];
   const folders = yearsOf(year) === "since-2025" ? lab.folders.toReversed() : lab.folders;
   return roots

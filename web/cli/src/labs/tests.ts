@@ -1,8 +1,8 @@
 // The tests to run: the course's as the engine has them, a run under faults, or those in the student's program.
 
 import type { LabTest } from "splitbrain/extras";
-import type { Choice, Seeds } from "../commands/test/options.js";
-import type { Offer } from "./available-tests.js";
+import type { Seeds, TestSelection } from "../commands/test/options.js";
+import type { AvailableTests } from "./available-tests.js";
 import { partOf, RAFT } from "./table.js";
 
 export interface Test {
@@ -28,13 +28,13 @@ const FAULTS: Test = { kind: "faults", name: "faults", title: "Faults at the wor
 const SURVIVE_CRASHES = ["2C", "2", "3B", "4C"];
 
 /** Returns the chosen tests among those that a program can take. */
-export function chosenTests({ ours, lacks, own }: Offer, choice: Choice): Test[] {
+export function chosenTests({ ours, lacks, own }: AvailableTests, selection: TestSelection): Test[] {
   const possible = ours.filter(({ suite }) => suite !== lacks?.suite);
-  return choice.own ? ownTests(own, choice) : courseTests(possible, choice);
+  return selection.own ? ownTests(own, selection) : courseTests(possible, selection);
 }
 
 /** Returns the chosen tests among `known`, followed by the run under random faults if that is chosen too. */
-export function courseTests(known: readonly LabTest[], { labs, run, year, adversary }: Choice): Test[] {
+export function courseTests(known: readonly LabTest[], { labs, run, year, adversary }: TestSelection): Test[] {
   // `suite` is the engine's name for a test's lab, and `function` the test's name in Go. Both names of a test contain the suite.
   const inYear = (name: string, suite: string) => name.replace(new RegExp(`${suite}\\b`), partOf(suite, year));
   const chosen = known.filter(({ suite }) => labs.includes(suite));
@@ -52,7 +52,7 @@ export function courseTests(known: readonly LabTest[], { labs, run, year, advers
  * Returns the chosen ones among the program's own Go tests. The name of a test ends in its part, such as `3A`. A test without a part runs
  * only if no part is named, or all of Raft's are.
  */
-export function ownTests(names: readonly string[], { parts, run }: Choice): Test[] {
+export function ownTests(names: readonly string[], { parts, run }: TestSelection): Test[] {
   // Raft's parts were 2A to 2D until 2023, and are 3A to 3D since. Either name chooses both.
   const earlier = (part: string) => part.replace(/^3(?=[A-D])/, "2");
   const wanted = parts?.map(earlier);

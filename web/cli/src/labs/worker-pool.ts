@@ -3,7 +3,7 @@
 import { once } from "node:events";
 import type { Worker } from "node:worker_threads";
 import { errorText } from "@splitbrain/shared/format.js";
-import { Misuse, NO_MEMORY } from "../command.js";
+import { NO_MEMORY, UsageError } from "../command.js";
 import type { Failure, Result } from "./run-test.js";
 import type { Run } from "./tests.js";
 import type { Request } from "./worker.js";
@@ -14,12 +14,12 @@ export const EXIT_NO_MEMORY = 12;
 /** Why a worker gave no answer. */
 export type NoAnswer = Required<Pick<Failure, "why" | "unfinished">>;
 
-export interface Crew {
+export interface WorkerPool {
   readonly size: number;
   /** The seconds after which a worker that does not answer is replaced. */
   readonly timeout: number;
   /** Starts a new worker thread. */
-  readonly hire: () => Worker;
+  readonly startWorker: () => Worker;
   /** Ends all workers when it aborts. */
   readonly signal?: AbortSignal;
 }
@@ -28,9 +28,9 @@ export interface Crew {
  * Performs all runs in `size` workers, and passes each result to `onResult`. If a worker crashes or hangs, its run fails as unfinished and
  * the worker is replaced. When the signal aborts or `onResult` throws, all workers end, and runs in progress have no result.
  */
-export async function performAll(
+export async function runAll(
   runs: Iterable<Run>,
-  { size, timeout, hire, signal }: Crew,
+  { size, timeout, startWorker, signal }: WorkerPool,
   onResult: (run: Run, result: Result) => void,
 ): Promise<void> {
   // Each worker that is free takes the next run from here.
@@ -42,7 +42,7 @@ export async function performAll(
     let worker: Worker | null = null;
     try {
       for (let next = queue.next(); !next.done && !stop.aborted; next = queue.next()) {
-        worker ??= hire();
+        worker ??= startWorker();
         const result = await ask<Result>(worker, next.value, timeout, stop);
         if (stop.aborted) return;
         if ("unfinished" in result) {
@@ -59,7 +59,7 @@ export async function performAll(
 }
 
 /**
- * Sends a request to a worker and waits at most `timeout` seconds, or until `stop` aborts. Throws `Misuse` if the computer has no memory for
+ * Sends a request to a worker and waits at most `timeout` seconds, or until `stop` aborts. Throws `UsageError` if the computer has no memory for
  * the worker.
  */
 export async function ask<Answer extends object>(
@@ -81,7 +81,7 @@ export async function ask<Answer extends object>(
     // A worker throws a `RangeError` only while it loads the engine. It wraps the errors of its runs.
     const cannotStart =
       error instanceof RangeError || (error as NodeJS.ErrnoException).code === "ERR_WORKER_INIT_FAILED";
-    if (cannotStart || exited.signal.reason === EXIT_NO_MEMORY) throw new Misuse(NO_MEMORY);
+    if (cannotStart || exited.signal.reason === EXIT_NO_MEMORY) throw new UsageError(NO_MEMORY);
     if (limit.signal.aborted)
       return { why: `The run was stopped after ${timeout} seconds of real time.`, unfinished: "timeout" };
     // A worker that throws also exits, sometimes before this line runs.
@@ -94,12 +94,12 @@ export async function ask<Answer extends object>(
 }
 
 /** The longest wait of a timer, in milliseconds. A longer one would end at once. */
-const LONGEST_TIMER = 2 ** 31 - 1;
+const MAX_TIMER_MS = 2 ** 31 - 1;
 
 /** Returns a signal that aborts after `seconds`. Node 20 can lose the timer of `AbortSignal.timeout` inside `AbortSignal.any`. */
 export function timeLimit(seconds: number): { signal: AbortSignal; cancel: () => void } {
   const limit = new AbortController();
-  const timer = setTimeout(() => limit.abort(), Math.min(seconds * 1000, LONGEST_TIMER));
+  const timer = setTimeout(() => limit.abort(), Math.min(seconds * 1000, MAX_TIMER_MS));
   return { signal: limit.signal, cancel: () => clearTimeout(timer) };
 }
 

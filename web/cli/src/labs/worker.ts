@@ -7,7 +7,7 @@ import { Program } from "@splitbrain/go-host/runtime/program.js";
 import { errorText } from "@splitbrain/shared/format.js";
 import { setGuestProgram } from "splitbrain/extras";
 import { loadEngine } from "../engine.js";
-import { offerOf } from "./available-tests.js";
+import { availableTests } from "./available-tests.js";
 import { perform } from "./run-test.js";
 import type { Run } from "./tests.js";
 import { EXIT_NO_MEMORY } from "./worker-pool.js";
@@ -42,7 +42,9 @@ setGuestProgram(hash, program);
 
 parentPort?.on("message", (request: Request) => {
   try {
-    parentPort?.postMessage("own" in request ? offerOf(program, request.own) : perform(request, program, name, hash));
+    parentPort?.postMessage(
+      "own" in request ? availableTests(program, request.own) : perform(request, program, name, hash),
+    );
   } catch (error) {
     // The engine cannot go on after that, so the worker ends with this error.
     throw new Error(firstConsoleError ?? errorText(error));

@@ -1,6 +1,6 @@
 // The map and reduce functions that the workers call, their input files, and the result of a sequential run.
 
-import type { Chance } from "./event-queue.js";
+import type { Rng } from "./event-queue.js";
 
 export type Pair = readonly [key: string, value: string];
 
@@ -48,9 +48,9 @@ const VOCABULARY =
 const WORDS_PER_FILE = 80;
 
 /** Makes eight small texts. As in the course, they lie in the parent of the working directory. */
-export function makeInputs(chance: Chance): Inputs {
+export function makeInputs(rng: Rng): Inputs {
   // The smaller of two draws makes the first words of the vocabulary frequent, and the last ones rare.
-  const draw = () => chance.between(0, VOCABULARY.length - 1);
+  const draw = () => rng.between(0, VOCABULARY.length - 1);
   const word = (_: unknown, i: number) => `${VOCABULARY[Math.min(draw(), draw())]}${i % 10 === 9 ? ".\n" : " "}`;
   return new Map(TITLES.map((title) => [`../pg-${title}.txt`, Array.from({ length: WORDS_PER_FILE }, word).join("")]));
 }

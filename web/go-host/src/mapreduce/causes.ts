@@ -1,28 +1,29 @@
 // Says why a job has gone wrong. Each function looks for one kind of cause, and returns sentences about what was seen, or undefined.
 // An “attempt” is one worker's go at one task. It is “finished” when the worker sends its next message after map or reduce.
 
+import { seconds } from "@splitbrain/shared/format.js";
 import { mapSequentially } from "./applications.js";
-import { inSeconds, SECOND } from "./event-queue.js";
+import { SECOND } from "./event-queue.js";
 import type { Phase } from "./faults.js";
-import { type Entry, type Glimpse, type Opening, WORKING_DIRECTORY } from "./folder.js";
+import { type Entry, type OpenFile, type PartialRead, WORKING_DIRECTORY } from "./folder.js";
 import { type Job, REDUCE_TASKS } from "./job.js";
-import { type Flaw, quote } from "./output.js";
-import type { Member } from "./process.js";
+import { type Mismatch, quote } from "./output.js";
+import type { JobProcess } from "./process.js";
 import { shortPath } from "./system-calls.js";
 import type { Attempt } from "./trace.js";
 
 type Cause = string | undefined;
 
 /** Says how a process has ended, as in “W2 panicked at 1.234 s in worker.go:12: index out of range.” */
-export function endOf({ name, ending }: Member): string {
+export function endOf({ name, ending }: JobProcess): string {
   const who = name === "coordinator" ? "The coordinator" : name;
   if (ending === null) return `${who} is still running.`;
-  return `${`${who} ${ending.verb} at ${inSeconds(ending.at)} ${ending.details}`.trimEnd()}.`;
+  return `${`${who} ${ending.verb} at ${seconds(ending.at)} ${ending.details}`.trimEnd()}.`;
 }
 
 /** Explains a flaw of the output; empty if no cause was seen. */
-export function whyWrong(job: Job, flaw: Flaw, files: ReadonlyMap<string, Entry>): string {
-  const { key } = flaw;
+export function whyWrong(job: Job, mismatch: Mismatch, files: ReadonlyMap<string, Entry>): string {
+  const { key } = mismatch;
   if (key === null) return "";
   const name = `mr-out-${reduceTaskOf(key)}`;
   const attempts = job.history.attempts.filter(
@@ -33,7 +34,7 @@ export function whyWrong(job: Job, flaw: Flaw, files: ReadonlyMap<string, Entry>
     doneTooEarly(job, key, attempts) ??
     halfWrittenOutput(job, name, files.get(name)) ??
     halfWrittenInput(job, attempts) ??
-    wrongValues(job, key, flaw.values) ??
+    wrongValues(job, key, mismatch.values) ??
     writtenAgain(name, files.get(name), attempts) ??
     failedWorker(job) ??
     (job.history.reductions.some((call) => call.key === key) ? "" : `Reduce was never called for ${quote(key)}.`)
@@ -74,7 +75,7 @@ const finished = (job: Job, phase: Phase, subject: string | undefined, by = Numb
     .filter(({ ending, to }) => ending === "reported" && to <= by)
     .sort((a, b) => a.to - b.to);
 
-const endingOf = (job: Job, name: string) => job.members.find((member) => member.name === name)?.ending ?? null;
+const endingOf = (job: Job, name: string) => job.processes.find((process) => process.name === name)?.ending ?? null;
 
 /** Whether map was called with the names of the input files as the coordinator got them. Only then can a missing map be named. */
 const mapsByName = (job: Job): boolean =>
@@ -85,7 +86,7 @@ function reduceTooEarly(job: Job, attempts: readonly Attempt[]): Cause {
   for (const { worker, from, subjects } of attempts) {
     const file = [...job.inputs.keys()].find((file) => finished(job, "map", file, from).length === 0);
     if (file === undefined) continue;
-    const early = `${worker} began ${taskOf("reduce", subjects[0])} at ${inSeconds(from)}, before any worker had finished ${taskOf("map", file)}.`;
+    const early = `${worker} began ${taskOf("reduce", subjects[0])} at ${seconds(from)}, before any worker had finished ${taskOf("map", file)}.`;
     return `${early} ${finishedTwice(job, "map", from) ?? "No reduce may begin until all maps are done."}`;
   }
   return undefined;
@@ -96,7 +97,7 @@ function doneTooEarly(job: Job, key: string, attempts: readonly Attempt[]): Caus
   if (doneAt === null || attempts.some(({ ending, to }) => ending === "reported" && to <= doneAt)) return undefined;
   // Without any attempt, the task may have run and found no keys.
   if (attempts.length === 0 && hasOutputFor(job, key)) return undefined;
-  const early = `Done() returned true at ${inSeconds(doneAt)}, before any worker had finished ${taskOf("reduce", key)}.`;
+  const early = `Done() returned true at ${seconds(doneAt)}, before any worker had finished ${taskOf("reduce", key)}.`;
   return [early, failedWorker(job) ?? finishedTwice(job, "reduce", doneAt)].join(" ").trimEnd();
 }
 
@@ -108,7 +109,7 @@ function finishedTwice(job: Job, phase: Phase, by?: number): Cause {
   for (const { subjects } of job.history.attempts) {
     const [first, second] = finished(job, phase, subjects[0], by);
     if (first && second)
-      return `Is a late report counted? Before that, ${taskOf(phase, subjects[0])} was finished twice, by ${first.worker} at ${inSeconds(first.to)} and by ${second.worker} at ${inSeconds(second.to)}.`;
+      return `Is a late report counted? Before that, ${taskOf(phase, subjects[0])} was finished twice, by ${first.worker} at ${seconds(first.to)} and by ${second.worker} at ${seconds(second.to)}.`;
   }
   return undefined;
 }
@@ -116,44 +117,44 @@ function finishedTwice(job: Job, phase: Phase, by?: number): Cause {
 const RENAME = "Write to a temporary file, and rename it when it is complete.";
 
 /** Says how far a writer had come at the time `at`, when the file had `size` bytes. */
-function progressOf(job: Job, { by, entry, at: openedAt }: Opening, size: number, at: number): string {
+function progressOf(job: Job, { by, entry, at: openedAt }: OpenFile, size: number, at: number): string {
   const ending = endingOf(job, by);
-  const crash = ending && ending.at <= at ? `, and ${ending.verb} at ${inSeconds(ending.at)}` : "";
-  return `${by} had opened it at ${inSeconds(openedAt)}, had written ${size} of its ${entry.fullest} bytes${crash}.`;
+  const crash = ending && ending.at <= at ? `, and ${ending.verb} at ${seconds(ending.at)}` : "";
+  return `${by} had opened it at ${seconds(openedAt)}, had written ${size} of its ${entry.maxSize} bytes${crash}.`;
 }
 
 function halfWrittenOutput(job: Job, name: string, entry: Entry | undefined): Cause {
-  if (!entry?.writer || !entry.isUnfinished || entry.size >= entry.fullest) return undefined;
-  return `${name} is half written: ${progressOf(job, entry.writer, entry.size, job.agenda.now)} ${RENAME}`;
+  if (!entry?.writer || !entry.isUnfinished || entry.size >= entry.maxSize) return undefined;
+  return `${name} is half written: ${progressOf(job, entry.writer, entry.size, job.events.now)} ${RENAME}`;
 }
 
 function halfWrittenInput(job: Job, attempts: readonly Attempt[]): Cause {
   for (const { worker, from, to } of [...attempts].reverse())
-    for (const { reader, writer, at, size } of job.folder.glimpses) {
+    for (const { reader, writer, at, size } of job.folder.partialReads) {
       if (reader.by !== worker || at < from || at > to) continue;
-      const read = `${worker} read ${shortPath(reader.path)} at ${inSeconds(at)}`;
-      if (size < writer.entry.fullest) return describeGlimpse(job, { reader, writer, at, size });
+      const read = `${worker} read ${shortPath(reader.path)} at ${seconds(at)}`;
+      if (size < writer.entry.maxSize) return describePartialRead(job, { reader, writer, at, size });
       const crash = job.history.attempts.find((other) => other.worker === writer.by && other.ending === "crashed");
       if (crash && crash.from <= writer.at && crash.to <= at)
-        return `${read}, which ${writer.by} still had open for writing when it crashed at ${inSeconds(crash.to)}.`;
+        return `${read}, which ${writer.by} still had open for writing when it crashed at ${seconds(crash.to)}.`;
     }
   return undefined;
 }
 
 /** Finds a file that a worker has read although its writer ended halfway, and that is still in that state. */
 function leftHalfWritten(job: Job): Cause {
-  const glimpse = job.folder.glimpses.find(
+  const partialRead = job.folder.partialReads.find(
     ({ writer, size }) =>
       writer.entry.writer === writer &&
       size === writer.entry.size &&
-      size < writer.entry.fullest &&
+      size < writer.entry.maxSize &&
       endingOf(job, writer.by),
   );
-  return glimpse && [describeGlimpse(job, glimpse), failedWorker(job)].join(" ").trimEnd();
+  return partialRead && [describePartialRead(job, partialRead), failedWorker(job)].join(" ").trimEnd();
 }
 
-const describeGlimpse = (job: Job, { reader, writer, at, size }: Glimpse): string =>
-  `${reader.by} read ${shortPath(reader.path)} at ${inSeconds(at)}, when it was half written: ${progressOf(job, writer, size, at)} ${RENAME}`;
+const describePartialRead = (job: Job, { reader, writer, at, size }: PartialRead): string =>
+  `${reader.by} read ${shortPath(reader.path)} at ${seconds(at)}, when it was half written: ${progressOf(job, writer, size, at)} ${RENAME}`;
 
 /** Looks at the last call of reduce for a key. `values` are those of a sequential run. */
 function wrongValues(job: Job, key: string, values: readonly string[]): Cause {
@@ -168,7 +169,7 @@ function writtenAgain(name: string, entry: Entry | undefined, attempts: readonly
     writer &&
     attempts.find(({ ending, to, worker }) => ending === "reported" && to < entry.changedAt && worker !== writer.by);
   if (!writer || !earlier) return undefined;
-  return `${earlier.worker} had finished that task at ${inSeconds(earlier.to)}, and ${writer.by} wrote ${name} again at ${inSeconds(entry.changedAt)}.`;
+  return `${earlier.worker} had finished that task at ${seconds(earlier.to)}, and ${writer.by} wrote ${name} again at ${seconds(entry.changedAt)}.`;
 }
 
 /** Finds the first worker that ended with an error of its own while the job was still running. */
@@ -182,11 +183,11 @@ function failedWorker(job: Job): Cause {
 
 /** Finds goroutines that wait for a lock. Code takes no time here, so a lock is only found taken if its holder waits too. */
 function deadlock(job: Job): Cause {
-  for (const member of job.members) {
-    const places = member.waiting().flatMap(({ reason, place }) => (reason === "a lock" ? [place] : []));
+  for (const process of job.processes) {
+    const places = process.waiting().flatMap(({ reason, place }) => (reason === "a lock" ? [place] : []));
     // The goroutine with the deepest calls is the likeliest to hold the lock itself.
     const distinct = [...new Set(places)].sort((a, b) => b.length - a.length).slice(0, 3);
-    const who = member === job.coordinator ? "The coordinator" : member.name;
+    const who = process === job.coordinator ? "The coordinator" : process.name;
     if (distinct.length > 0)
       return [`${who} waits for a lock ${distinct.join("; and ")}.`, blocked(job)].join(" ").trimEnd();
   }
@@ -205,7 +206,7 @@ function lostTask(job: Job): Cause {
       ),
   );
   const worker = job.workers.find(({ name }) => name === lost?.worker);
-  if (!lost || !worker || job.agenda.now - lost.to < 20 * SECOND) return undefined;
+  if (!lost || !worker || job.events.now - lost.to < 20 * SECOND) return undefined;
   const task = taskOf(lost.phase, lost.subjects[0]);
   return `${endOf(worker)} It had ${task}, and that task was never given out again. ${blocked(job) ?? "Give a task to another worker after ten seconds."}`;
 }
@@ -229,18 +230,18 @@ function neverCalled(job: Job): Cause {
 
 /** Finds a call that has had no reply for a second, or else a worker that waits for another of its goroutines. */
 function blocked(job: Job): Cause {
-  const call = job.network.unanswered.find(({ at }) => job.agenda.now - at > SECOND);
-  const members = call ? [job.coordinator] : job.workers;
-  const [wait] = members.flatMap((member) =>
-    member
+  const call = job.network.unanswered.find(({ at }) => job.events.now - at > SECOND);
+  const processes = call ? [job.coordinator] : job.workers;
+  const [wait] = processes.flatMap((process) =>
+    process
       .waiting()
       .filter(({ reason }) => reason !== "a lock")
       .map(
-        ({ reason, place }) => `A goroutine of ${call ? "the coordinator" : member.name} waits on ${reason} ${place}.`,
+        ({ reason, place }) => `A goroutine of ${call ? "the coordinator" : process.name} waits on ${reason} ${place}.`,
       ),
   );
   if (call === undefined) return wait;
-  return [`The call of ${call.method} that ${call.caller.name} made at ${inSeconds(call.at)} has no reply.`, wait]
+  return [`The call of ${call.method} that ${call.caller.name} made at ${seconds(call.at)} has no reply.`, wait]
     .join(" ")
     .trimEnd();
 }

@@ -3,27 +3,24 @@
 export const MILLISECOND = 1_000;
 export const SECOND = 1_000_000;
 
-/** Writes a time as “1.234 s”. */
-export const inSeconds = (time: number): string => `${(time / SECOND).toFixed(3)} s`;
-
 /** What is going to happen, in order of time. */
-export class Agenda {
+export class EventQueue {
   now = 0;
   /** The number of things that have happened. */
   steps = 0;
   /** The next thing is the last in this list. */
-  readonly #planned: { readonly at: number; readonly act: () => void }[] = [];
+  readonly #planned: { readonly at: number; readonly action: () => void }[] = [];
 
-  /** Plans `act` for a time. Things with the same time happen in the order in which they were planned. */
-  at(time: number, act: () => void): void {
+  /** Plans `action` for a time. Things with the same time happen in the order in which they were planned. */
+  at(time: number, action: () => void): void {
     const at = Math.max(time, this.now);
-    let place = this.#planned.length;
-    while ((this.#planned[place - 1]?.at ?? Number.POSITIVE_INFINITY) <= at) place--;
-    this.#planned.splice(place, 0, { at, act });
+    const index = this.#planned.length;
+    while ((this.#planned[index - 1]?.at ?? Number.POSITIVE_INFINITY) <= at) index--;
+    this.#planned.splice(index, 0, { at, action });
   }
 
-  after(delay: number, act: () => void): void {
-    this.at(this.now + delay, act);
+  after(delay: number, action: () => void): void {
+    this.at(this.now + delay, action);
   }
 
   /** Does the next thing. If there is none until `limit`, moves the time there and returns false. */
@@ -36,13 +33,13 @@ export class Agenda {
     this.#planned.pop();
     this.now = next.at;
     this.steps++;
-    next.act();
+    next.action();
     return true;
   }
 }
 
 /** Random numbers that follow from a seed (the generator “splitmix32”). */
-export class Chance {
+export class Rng {
   #state: number;
 
   constructor(seed: number) {
@@ -57,9 +54,9 @@ export class Chance {
     return (bits ^ (bits >>> 15)) >>> 0;
   }
 
-  /** Returns a whole number from `least` to `most`, both included. */
-  between(least: number, most: number): number {
-    return least + (this.bits() % (most - least + 1));
+  /** Returns a whole number from `min` to `max`, both included. */
+  between(min: number, max: number): number {
+    return min + (this.bits() % (max - min + 1));
   }
 
   oneIn(count: number): boolean {

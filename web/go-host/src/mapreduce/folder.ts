@@ -17,15 +17,15 @@ export interface Entry {
   /** The virtual time of the last change. */
   changedAt: number;
   /** The largest size that it has had. */
-  fullest: number;
+  maxSize: number;
   /** The last opening for writing. */
-  writer: Opening | null;
+  writer: OpenFile | null;
   /** Whether that writer has neither closed nor renamed the file yet. */
   isUnfinished: boolean;
 }
 
 /** An open file. */
-export interface Opening {
+export interface OpenFile {
   readonly entry: Entry;
   readonly path: string;
   /** The name of the process that has opened it. */
@@ -38,9 +38,9 @@ export interface Opening {
 }
 
 /** A process has read to the end of a file that another process had open for writing. */
-export interface Glimpse {
-  readonly reader: Opening;
-  readonly writer: Opening;
+export interface PartialRead {
+  readonly reader: OpenFile;
+  readonly writer: OpenFile;
   readonly at: number;
   /** The size of the file then. */
   readonly size: number;
@@ -52,7 +52,7 @@ export function emptyEntry(inode: number, isDirectory: boolean, changedAt: numbe
     isDirectory,
     bytes: new Uint8Array(),
     size: 0,
-    fullest: 0,
+    maxSize: 0,
     changedAt,
     writer: null,
     isUnfinished: false,
@@ -64,7 +64,7 @@ export const writes = (flags: number): boolean => (flags & (OPEN.write | OPEN.bo
 const parentOf = (path: string): string => path.slice(0, path.lastIndexOf("/")) || "/";
 
 export class Folder {
-  readonly glimpses: Glimpse[] = [];
+  readonly partialReads: PartialRead[] = [];
   readonly #entries = new Map<string, Entry>();
   readonly #clock: { readonly now: number };
   #inodes = 0;
@@ -87,7 +87,7 @@ export class Folder {
   }
 
   /** Opens a file or directory for the process named `by`. `flags` are bits of `OPEN`. */
-  open(path: string, flags: number, by: string): Opening {
+  open(path: string, flags: number, by: string): OpenFile {
     const creates = (flags & OPEN.create) !== 0;
     if (creates && (!this.has(path) || (flags & OPEN.exclusive) !== 0)) this.link(this.#newEntry(false), path);
     const entry = this.find(path);
@@ -99,12 +99,12 @@ export class Folder {
     return opening;
   }
 
-  close(opening: Opening): void {
+  close(opening: OpenFile): void {
     if (opening.entry.writer === opening) opening.entry.isUnfinished = false;
   }
 
   /** Reads at `position`, or at the opening's own position if that is null, and returns the number of bytes read. */
-  read(opening: Opening, into: Uint8Array, position: number | null): number {
+  read(opening: OpenFile, into: Uint8Array, position: number | null): number {
     const { entry } = opening;
     if (entry.isDirectory) throw new HostError("EISDIR");
     if ((opening.flags & OPEN.write) !== 0) throw new HostError("EBADF");
@@ -113,12 +113,12 @@ export class Folder {
     into.set(bytes);
     if (position === null) opening.position += bytes.length;
     if (bytes.length < into.length && entry.isUnfinished && entry.writer && entry.writer.by !== opening.by)
-      this.glimpses.push({ reader: opening, writer: entry.writer, at: this.#clock.now, size: entry.size });
+      this.partialReads.push({ reader: opening, writer: entry.writer, at: this.#clock.now, size: entry.size });
     return bytes.length;
   }
 
   /** Writes at `position`, or at the opening's own position if that is null. In append mode it writes at the end. */
-  write(opening: Opening, bytes: Uint8Array, position: number | null): void {
+  write(opening: OpenFile, bytes: Uint8Array, position: number | null): void {
     const { entry, flags } = opening;
     if (!writes(flags)) throw new HostError("EBADF");
     const from = (flags & OPEN.append) !== 0 ? entry.size : (position ?? opening.position);
@@ -140,7 +140,7 @@ export class Folder {
     }
     entry.bytes.fill(0, size, entry.size);
     entry.size = size;
-    entry.fullest = Math.max(entry.fullest, size);
+    entry.maxSize = Math.max(entry.maxSize, size);
     entry.changedAt = this.#clock.now;
   }
 

@@ -79,7 +79,7 @@ const ZEROS: Readonly<Record<number, Decoded>> = {
   [ID.string]: '""',
 };
 
-const MOST_CHARACTERS = 300;
+const MAX_MESSAGE_LENGTH = 300;
 const LINE_FEED = 10;
 const utf8 = new TextDecoder();
 
@@ -159,7 +159,7 @@ export class RpcStream {
     return {
       method: show(ServiceMethod).slice(1, -1),
       sequence: Number(Seq),
-      text: text.length > MOST_CHARACTERS ? `${text.slice(0, MOST_CHARACTERS)}…` : text,
+      text: text.length > MAX_MESSAGE_LENGTH ? `${text.slice(0, MAX_MESSAGE_LENGTH)}…` : text,
     };
   }
 

@@ -1,16 +1,17 @@
 // One MapReduce job: a coordinator and its workers, started as the course's tests start them, with one folder, one network and one clock.
-// The processes are `Member`s. Each emits “records” from our file mapreduce_test.go and asks for file operations, and the job answers.
+// The processes are `JobProcess`s. Each emits “records” from our file mapreduce_test.go and asks for file operations, and the job answers.
 
+import { seconds } from "@splitbrain/shared/format.js";
 import { resolve } from "../runtime/files.js";
 import type { Program } from "../runtime/program.js";
 import { type Application, type Inputs, makeInputs } from "./applications.js";
-import { Agenda, Chance, inSeconds, MILLISECOND, SECOND } from "./event-queue.js";
-import type { Faults, Moment, Phase } from "./faults.js";
+import { EventQueue, MILLISECOND, Rng, SECOND } from "./event-queue.js";
+import type { FaultPoint, Faults, Phase } from "./faults.js";
 import { Folder, WORKING_DIRECTORY } from "./folder.js";
 import { Network } from "./network.js";
-import { type Ending, Member, textOf, type World } from "./process.js";
+import { type Ending, type JobContext, JobProcess, textOf } from "./process.js";
 import { type Operation, USER_ID } from "./system-calls.js";
-import { History } from "./trace.js";
+import { JobHistory } from "./trace.js";
 
 export const REDUCE_TASKS = 10;
 
@@ -18,15 +19,15 @@ export interface Setup {
   readonly application: Application;
   readonly workers: number;
   /** How long a call of map or reduce takes. `subject` is its file or key. */
-  duration(chance: Chance, phase: Phase, subject: string): number;
+  duration(rng: Rng, phase: Phase, subject: string): number;
   /** Creates the faults of one run. In a test with faults, a worker that ends is replaced after a second. */
-  readonly faults?: (chance: Chance) => Faults;
+  readonly faults?: (rng: Rng) => Faults;
 }
 
 /** The socket that is offered to a program in the form of 2026. */
 const SOCKET = "/tmp/5840-mr-socket";
 /** Where the course's skeletons listen. Any other socket is found because the program removes its file before it listens. */
-const USUAL_SOCKETS = [
+const DEFAULT_SOCKETS = [
   ["unix", SOCKET],
   ["unix", `/var/tmp/5840-mr-${USER_ID}`],
   ["unix", `/var/tmp/824-mr-${USER_ID}`],
@@ -34,7 +35,7 @@ const USUAL_SOCKETS = [
 ] as const;
 
 /** How each moment of a fault is worded. */
-const MOMENTS: Readonly<Record<Moment["kind"], string>> = {
+const FAULT_POINTS: Readonly<Record<FaultPoint["kind"], string>> = {
   start: "at the start of its task",
   call: "in a call of the application",
   write: "in the middle of writing",
@@ -47,16 +48,16 @@ const PROBE_DELAY = 10;
 
 const FIRST_PID = 4000;
 
-export class Job implements World {
+export class Job implements JobContext {
   readonly program: Program;
   readonly setup: Setup;
-  readonly agenda = new Agenda();
-  readonly folder = new Folder(this.agenda);
-  readonly history = new History(this.agenda);
+  readonly events = new EventQueue();
+  readonly folder = new Folder(this.events);
+  readonly history = new JobHistory(this.events);
   readonly network: Network;
   readonly inputs: Inputs;
-  readonly coordinator: Member;
-  readonly workers: Member[] = [];
+  readonly coordinator: JobProcess;
+  readonly workers: JobProcess[] = [];
   /** When each call of map or reduce began and returned. */
   readonly calls: { readonly worker: string; readonly phase: Phase; readonly from: number; readonly to: number }[] = [];
   /** When `Done()` returned true; null while it has not. */
@@ -69,142 +70,142 @@ export class Job implements World {
   refusal: string | null = null;
   /** The names that the coordinator has removed. Before the workers start, it is asked again whether it listens at one of them. */
   readonly #removed = new Set<string>();
-  readonly #chance: Chance;
+  readonly #rng: Rng;
   readonly #faults: Faults | null;
   /** The number of each worker's calls of map and reduce that have not returned. */
-  readonly #openCalls = new Map<Member, number>();
+  readonly #openCalls = new Map<JobProcess, number>();
 
   constructor(program: Program, setup: Setup, seed: number) {
     this.program = program;
     this.setup = setup;
-    this.#chance = new Chance(seed);
-    this.#faults = setup.faults?.(new Chance(this.#chance.bits())) ?? null;
-    this.network = new Network(this.agenda, this.#chance, (call) => this.history.noteCall(call));
-    this.inputs = makeInputs(this.#chance);
+    this.#rng = new Rng(seed);
+    this.#faults = setup.faults?.(new Rng(this.#rng.bits())) ?? null;
+    this.network = new Network(this.events, this.#rng, (call) => this.history.noteCall(call));
+    this.inputs = makeInputs(this.#rng);
     for (const [file, contents] of this.inputs) this.folder.put(resolve(`${WORKING_DIRECTORY}/${file}`), contents);
-    this.coordinator = new Member(this, "coordinator", FIRST_PID, this.#chance.bits());
-    this.agenda.at(0, () => this.coordinator.start());
-    this.agenda.at(SECOND - MILLISECOND, () => {
-      for (const [kind, address] of USUAL_SOCKETS) this.#probe(this.coordinator, kind, address);
+    this.coordinator = new JobProcess(this, "coordinator", FIRST_PID, this.#rng.bits());
+    this.events.at(0, () => this.coordinator.start());
+    this.events.at(SECOND - MILLISECOND, () => {
+      for (const [kind, address] of DEFAULT_SOCKETS) this.#probe(this.coordinator, kind, address);
       for (const name of this.#removed) this.#probe(this.coordinator, "unix", name);
     });
     for (let i = 0; i < setup.workers; i++)
-      this.agenda.at(SECOND + this.#chance.between(1, 20 * MILLISECOND), () => this.#startWorker());
+      this.events.at(SECOND + this.#rng.between(1, 20 * MILLISECOND), () => this.#startWorker());
   }
 
-  get members(): Member[] {
+  get processes(): JobProcess[] {
     return [this.coordinator, ...this.workers];
   }
 
   /** Frees the memory of all processes. */
   release(): void {
-    for (const member of this.members) member.release();
+    for (const process of this.processes) process.release();
   }
 
-  note(member: Member, text: string): void {
-    this.history.note(member.name, text);
+  note(process: JobProcess, text: string): void {
+    this.history.note(process.name, text);
   }
 
-  onRecord(member: Member, kind: string, fields: readonly Uint8Array[]): void {
+  onRecord(process: JobProcess, kind: string, fields: readonly Uint8Array[]): void {
     const [first, second] = [textOf(fields[0]), kind === "data" ? "" : textOf(fields[1])];
-    if (kind === "ready") this.#welcome(member);
+    if (kind === "ready") this.#welcome(process);
     else if (kind === "takes socket") this.takesSocket = true;
     else if (kind === "unsuitable") this.refusal = first;
-    else if (kind === "listens") this.#publish(member, first, second);
-    else if (kind === "dialed") this.network.dial(member, first, second);
-    else if (kind === "data") this.#write(member, first, fields[1] ?? new Uint8Array());
-    else if (kind === "close") this.network.close(member, first);
-    else if (kind === "map" || kind === "reduce") this.#call(member, kind, first, second, fields.slice(2).map(textOf));
+    else if (kind === "listens") this.#publish(process, first, second);
+    else if (kind === "dialed") this.network.dial(process, first, second);
+    else if (kind === "data") this.#write(process, first, fields[1] ?? new Uint8Array());
+    else if (kind === "close") this.network.close(process, first);
+    else if (kind === "map" || kind === "reduce") this.#call(process, kind, first, second, fields.slice(2).map(textOf));
     else if (kind === "done") {
-      this.doneAt = this.agenda.now;
-      this.note(member, "says that the job is done: Done() returns true");
+      this.doneAt = this.events.now;
+      this.note(process, "says that the job is done: Done() returns true");
     }
   }
 
   /** Lets a file operation take its time, and a fault come before it. */
-  onOperation(member: Member, operation: Operation): void {
+  onOperation(process: JobProcess, operation: Operation): void {
     const { kind, file } = operation;
     // Go looks at a socket's directory before it listens. That must be over when the probe comes.
     const isQuick =
       kind === "stat" && file !== null && this.folder.has(file.path) && this.folder.find(file.path).isDirectory;
     const proceed = () =>
-      member.after(isQuick ? 1 : this.#chance.between(20, 200), () => this.#complete(member, operation));
-    const attempt = this.history.current(member.name);
-    if (attempt && (kind === "write" || kind === "rename")) this.#pass(member, kind, attempt.phase, proceed);
-    else if (!attempt && file && kind === "open to read" && member !== this.coordinator) {
+      process.after(isQuick ? 1 : this.#rng.between(20, 200), () => this.#complete(process, operation));
+    const attempt = this.history.current(process.name);
+    if (attempt && (kind === "write" || kind === "rename")) this.#pass(process, kind, attempt.phase, proceed);
+    else if (!attempt && file && kind === "open to read" && process !== this.coordinator) {
       const isInput = [...this.inputs.keys()].some((input) => file.path.endsWith(input.slice("..".length)));
-      const { phase } = this.history.begin(member.name, isInput ? "map" : "reduce");
-      this.#pass(member, "start", phase, proceed);
+      const { phase } = this.history.begin(process.name, isInput ? "map" : "reduce");
+      this.#pass(process, "start", phase, proceed);
     } else proceed();
   }
 
-  onEnd(member: Member, ending: Ending): void {
-    this.note(member, `${ending.verb} ${ending.details}`.trimEnd());
-    this.history.finish(member.name, ending);
-    this.network.leave(member);
-    if (member === this.coordinator || this.#faults === null) return;
-    this.agenda.after(SECOND, () => {
+  onEnd(process: JobProcess, ending: Ending): void {
+    this.note(process, `${ending.verb} ${ending.details}`.trimEnd());
+    this.history.finish(process.name, ending);
+    this.network.leave(process);
+    if (process === this.coordinator || this.#faults === null) return;
+    this.events.after(SECOND, () => {
       if (this.coordinator.ending === null && this.doneAt === null) this.#startWorker();
     });
   }
 
   #startWorker(): void {
     const number = this.workers.length + 1;
-    const worker = new Member(this, `W${number}`, FIRST_PID + number, this.#chance.bits());
+    const worker = new JobProcess(this, `W${number}`, FIRST_PID + number, this.#rng.bits());
     this.workers.push(worker);
     worker.start();
   }
 
   /** Gives a process its role when it is ready for events. */
-  #welcome(member: Member): void {
-    this.note(member, `starts as process ${member.pid}`);
-    this.network.join(member);
-    if (member === this.coordinator) member.send("coordinate", SOCKET, String(REDUCE_TASKS), ...this.inputs.keys());
-    else member.send("work", SOCKET);
+  #welcome(process: JobProcess): void {
+    this.note(process, `starts as process ${process.pid}`);
+    this.network.join(process);
+    if (process === this.coordinator) process.send("coordinate", SOCKET, String(REDUCE_TASKS), ...this.inputs.keys());
+    else process.send("work", SOCKET);
   }
 
   /** Completes a file operation. Go removes a missing file with a failing `unlink` and `rmdir`, after which the program may listen there. */
-  #complete(member: Member, operation: Operation): void {
+  #complete(process: JobProcess, operation: Operation): void {
     const { kind, file } = operation;
     const wasMissing = file !== null && !this.folder.has(file.path);
-    member.complete(operation);
+    process.complete(operation);
     if (file === null || (kind !== "unlink" && kind !== "rmdir")) return;
     if (!wasMissing) this.network.withdraw(file.name);
-    else member.after(PROBE_DELAY, () => this.#probe(member, "unix", file.name));
-    if (member === this.coordinator) this.#removed.add(file.name);
+    else process.after(PROBE_DELAY, () => this.#probe(process, "unix", file.name));
+    if (process === this.coordinator) this.#removed.add(file.name);
   }
 
   /** Asks a process whether the user's code listens at an address. If so, the record "listens" follows. */
-  #probe(member: Member, kind: string, address: string): void {
-    if (!this.network.sockets.has(address)) member.send("probe", kind, address);
+  #probe(process: JobProcess, kind: string, address: string): void {
+    if (!this.network.sockets.has(address)) process.send("probe", kind, address);
   }
 
-  #publish(member: Member, kind: string, address: string): void {
+  #publish(process: JobProcess, kind: string, address: string): void {
     if (this.network.sockets.has(address)) return;
-    this.hasListened ||= member === this.coordinator;
-    this.note(member, `listens on ${address}`);
-    this.network.publish(member, kind, address);
+    this.hasListened ||= process === this.coordinator;
+    this.note(process, `listens on ${address}`);
+    this.network.publish(process, kind, address);
     // A socket has a file, which some workers look for.
     const path = resolve(address.startsWith("/") ? address : `${WORKING_DIRECTORY}/${address}`);
     if (kind === "unix" && this.folder.has(resolve(`${path}/..`))) this.folder.put(path, "");
   }
 
   /** Passes on what a process has written to a connection. A worker's first message after map or reduce ends its attempt. */
-  #write(member: Member, connection: string, bytes: Uint8Array): void {
-    const send = () => this.network.write(member, connection, bytes);
-    const attempt = this.history.current(member.name);
-    if (!attempt || this.#openCalls.get(member) || !this.network.isClient(member, connection)) {
+  #write(process: JobProcess, connection: string, bytes: Uint8Array): void {
+    const send = () => this.network.write(process, connection, bytes);
+    const attempt = this.history.current(process.name);
+    if (!attempt || this.#openCalls.get(process) || !this.network.isClient(process, connection)) {
       send();
       return;
     }
-    this.#pass(member, "report", attempt.phase, () => {
-      this.history.finish(member.name, "reported");
+    this.#pass(process, "report", attempt.phase, () => {
+      this.history.finish(process.name, "reported");
       send();
     });
   }
 
   /** Answers a worker's call of map or reduce, named `call`. `rest` is the contents of the file, or the values of the key. */
-  #call(worker: Member, phase: Phase, call: string, subject: string, rest: readonly string[]): void {
+  #call(worker: JobProcess, phase: Phase, call: string, subject: string, rest: readonly string[]): void {
     const { application } = this.setup;
     const current = this.history.current(worker.name);
     const isSameTask = current?.phase === phase && (phase === "reduce" || current.subjects.length === 0);
@@ -218,8 +219,8 @@ export class Job implements World {
     const count = (change: number) => this.#openCalls.set(worker, (this.#openCalls.get(worker) ?? 0) + change);
     count(1);
     const answer = (delay: number) => {
-      const duration = delay + this.setup.duration(this.#chance, phase, subject);
-      this.calls.push({ worker: worker.name, phase, from: this.agenda.now, to: this.agenda.now + duration });
+      const duration = delay + this.setup.duration(this.#rng, phase, subject);
+      this.calls.push({ worker: worker.name, phase, from: this.events.now, to: this.events.now + duration });
       worker.after(duration, () => {
         count(-1);
         worker.send("result", call, ...result);
@@ -229,16 +230,22 @@ export class Job implements World {
   }
 
   /** Takes a worker through a moment at which a fault may strike. Unless it crashes, it goes on with `proceed`, which is told any delay. */
-  #pass(worker: Member, kind: Moment["kind"], phase: Phase, proceed: (delay: number) => void, subject = ""): void {
-    const at = this.agenda.now;
+  #pass(
+    worker: JobProcess,
+    kind: FaultPoint["kind"],
+    phase: Phase,
+    proceed: (delay: number) => void,
+    subject = "",
+  ): void {
+    const at = this.events.now;
     const fault = this.#faults?.({ kind, phase, worker: worker.name, at, subject });
     if (!fault) proceed(0);
-    else if (fault.kind === "crash") worker.crash(MOMENTS[kind]);
+    else if (fault.kind === "crash") worker.crash(FAULT_POINTS[kind]);
     else if (fault.kind === "delay") {
-      this.note(worker, `is slow: that call takes ${inSeconds(fault.duration)} longer`);
+      this.note(worker, `is slow: that call takes ${seconds(fault.duration)} longer`);
       proceed(fault.duration);
     } else {
-      this.note(worker, `stalls for ${inSeconds(fault.duration)} ${MOMENTS[kind]}`);
+      this.note(worker, `stalls for ${seconds(fault.duration)} ${FAULT_POINTS[kind]}`);
       this.history.current(worker.name)?.stalls.push({ from: at, to: at + fault.duration });
       worker.stall(fault.duration, () => {
         this.note(worker, "goes on");

@@ -1,13 +1,13 @@
 // The sockets of a job. Go's own sockets work only within a process. So when the user's code listens in one process, our file listens at the
 // same address in all others, and the bytes of each connection pass through here. As on one computer, nothing is lost or reordered.
 
-import { type Agenda, type Chance, MILLISECOND } from "./event-queue.js";
+import { type EventQueue, MILLISECOND, type Rng } from "./event-queue.js";
 import { RpcStream } from "./gob.js";
-import type { Member } from "./process.js";
+import type { JobProcess } from "./process.js";
 
 /** A call through net/rpc. */
 export interface Call {
-  readonly caller: Member;
+  readonly caller: JobProcess;
   readonly method: string;
   readonly args: string;
   readonly at: number;
@@ -16,7 +16,7 @@ export interface Call {
 
 /** One end of a connection. */
 interface End {
-  readonly member: Member;
+  readonly process: JobProcess;
   /** What this end has sent. */
   readonly stream: RpcStream;
   /** When the last thing that was sent to this end arrives. */
@@ -39,19 +39,19 @@ const POLL_DELAY = 100 * MILLISECOND;
 
 export class Network {
   /** The sockets on which the user's code listens, by address. */
-  readonly sockets = new Map<string, { readonly kind: string; readonly owner: Member }>();
+  readonly sockets = new Map<string, { readonly kind: string; readonly owner: JobProcess }>();
   readonly #connections = new Map<string, Connection>();
-  readonly #members = new Set<Member>();
+  readonly #processes = new Set<JobProcess>();
   /** Each member's last answered call, and how often it has been repeated in quick succession. */
-  readonly #polls = new Map<Member, { readonly text: string; readonly at: number; readonly repeats: number }>();
-  readonly #agenda: Agenda;
-  readonly #chance: Chance;
+  readonly #polls = new Map<JobProcess, { readonly text: string; readonly at: number; readonly repeats: number }>();
+  readonly #events: EventQueue;
+  readonly #rng: Rng;
   readonly #onCall: (call: Call) => void;
 
   /** `onCall` hears of each call when it is made, and again when it is answered. */
-  constructor(agenda: Agenda, chance: Chance, onCall: (call: Call) => void) {
-    this.#agenda = agenda;
-    this.#chance = chance;
+  constructor(events: EventQueue, rng: Rng, onCall: (call: Call) => void) {
+    this.#events = events;
+    this.#rng = rng;
     this.#onCall = onCall;
   }
 
@@ -60,57 +60,57 @@ export class Network {
   }
 
   /** Lets a new process reach the sockets that exist. */
-  join(member: Member): void {
-    this.#members.add(member);
-    for (const [address, { kind }] of this.sockets) member.send("listen", kind, address);
+  join(process: JobProcess): void {
+    this.#processes.add(process);
+    for (const [address, { kind }] of this.sockets) process.send("listen", kind, address);
   }
 
   /** Closes the sockets and the connections of a process that has ended. */
-  leave(member: Member): void {
-    this.#members.delete(member);
-    for (const [address, { owner }] of this.sockets) if (owner === member) this.withdraw(address);
+  leave(process: JobProcess): void {
+    this.#processes.delete(process);
+    for (const [address, { owner }] of this.sockets) if (owner === process) this.withdraw(address);
     for (const [name, { client, server }] of this.#connections)
-      if (client.member === member || server.member === member) this.close(member, name);
+      if (client.process === process || server.process === process) this.close(process, name);
   }
 
   /** Lets all processes reach a socket. `kind` is "unix" or "tcp". */
-  publish(owner: Member, kind: string, address: string): void {
+  publish(owner: JobProcess, kind: string, address: string): void {
     this.sockets.set(address, { kind, owner });
-    for (const member of this.#members) if (member !== owner) member.send("listen", kind, address);
+    for (const process of this.#processes) if (process !== owner) process.send("listen", kind, address);
   }
 
   /** Makes further dials of an address fail. */
   withdraw(address: string): void {
-    if (this.sockets.delete(address)) for (const member of this.#members) member.send("unlisten", address);
+    if (this.sockets.delete(address)) for (const process of this.#processes) process.send("unlisten", address);
   }
 
-  /** Opens the connection `name`, which the user's code in `member` has dialed. */
-  dial(member: Member, name: string, address: string): void {
+  /** Opens the connection `name`, which the user's code in `process` has dialed. */
+  dial(process: JobProcess, name: string, address: string): void {
     const socket = this.sockets.get(address);
     if (socket === undefined) {
-      member.send("close", name);
+      process.send("close", name);
       return;
     }
-    const end = (member: Member): End => ({ member, stream: new RpcStream(), arrival: 0 });
+    const end = (process: JobProcess): End => ({ process, stream: new RpcStream(), arrival: 0 });
     const server = end(socket.owner);
-    this.#connections.set(name, { client: end(member), server, calls: new Map() });
+    this.#connections.set(name, { client: end(process), server, calls: new Map() });
     this.#carry(server, 0, ["dial", name, socket.kind, address]);
   }
 
-  /** Whether `member` is the one that has dialed the connection. */
-  isClient(member: Member, name: string): boolean {
-    return this.#connections.get(name)?.client.member === member;
+  /** Whether `process` is the one that has dialed the connection. */
+  isClient(process: JobProcess, name: string): boolean {
+    return this.#connections.get(name)?.client.process === process;
   }
 
-  /** Carries bytes from `member` to the other end of a connection. */
-  write(member: Member, name: string, bytes: Uint8Array): void {
+  /** Carries bytes from `process` to the other end of a connection. */
+  write(process: JobProcess, name: string, bytes: Uint8Array): void {
     const connection = this.#connections.get(name);
     if (connection === undefined) return;
     const { client, server, calls } = connection;
     let delay = 0;
-    if (member === client.member)
+    if (process === client.process)
       for (const { method, sequence, text } of client.stream.add(bytes)) {
-        const call = { caller: member, method, args: text, at: this.#agenda.now, reply: null };
+        const call = { caller: process, method, args: text, at: this.#events.now, reply: null };
         calls.set(sequence, call);
         this.#onCall(call);
       }
@@ -123,20 +123,20 @@ export class Network {
         this.#onCall(call);
         delay = this.#delayOf(call);
       }
-    this.#carry(member === client.member ? server : client, delay, ["data", name, bytes]);
+    this.#carry(process === client.process ? server : client, delay, ["data", name, bytes]);
   }
 
-  /** Closes a connection from the side of `member`. */
-  close(member: Member, name: string): void {
+  /** Closes a connection from the side of `process`. */
+  close(process: JobProcess, name: string): void {
     const connection = this.#connections.get(name);
     if (connection === undefined) return;
     this.#connections.delete(name);
-    this.#carry(member === connection.client.member ? connection.server : connection.client, 0, ["close", name]);
+    this.#carry(process === connection.client.process ? connection.server : connection.client, 0, ["close", name]);
   }
 
   /** Counts an answered call, and returns by how much its reply is delayed. See `FREE_POLLS`. */
   #delayOf({ caller, method, args, reply }: Call): number {
-    const [text, at] = [`${method} ${args} ${reply}`, this.#agenda.now];
+    const [text, at] = [`${method} ${args} ${reply}`, this.#events.now];
     const last = this.#polls.get(caller);
     const repeats = last?.text === text && at - last.at < 1.5 * POLL_DELAY ? last.repeats + 1 : 0;
     this.#polls.set(caller, { text, at, repeats });
@@ -145,7 +145,7 @@ export class Network {
 
   /** Sends an event to one end, to arrive after all that was sent to it before. */
   #carry(to: End, delay: number, event: readonly (string | Uint8Array)[]): void {
-    to.arrival = Math.max(to.arrival, this.#agenda.now + delay + this.#chance.between(50, 400));
-    this.#agenda.at(to.arrival, () => to.member.send(...event));
+    to.arrival = Math.max(to.arrival, this.#events.now + delay + this.#rng.between(50, 400));
+    this.#events.at(to.arrival, () => to.process.send(...event));
   }
 }

@@ -5,7 +5,7 @@ import { type Entry, WORKING_DIRECTORY } from "./folder.js";
 import type { Job } from "./job.js";
 
 /** The first thing that is wrong with the output. */
-export interface Flaw {
+export interface Mismatch {
   /** The key that is wrong; null for a line that belongs to no key. */
   readonly key: string | null;
   /** The values that the maps of a sequential run give that key. */
@@ -13,10 +13,10 @@ export interface Flaw {
   readonly sentence: string;
 }
 
-const MOST_QUOTED = 120;
+const MAX_QUOTE_LENGTH = 120;
 
 export const quote = (text: string): string =>
-  `“${(text.length > MOST_QUOTED ? `${text.slice(0, MOST_QUOTED)}…` : text).replaceAll("\0", "\\0")}”`;
+  `“${(text.length > MAX_QUOTE_LENGTH ? `${text.slice(0, MAX_QUOTE_LENGTH)}…` : text).replaceAll("\0", "\\0")}”`;
 
 /**
  * The output files by name. Until 2025 the course's tests read all of `mr-out*`. With `exactNames`, a temporary file such as
@@ -30,22 +30,22 @@ export function outputFiles({ folder }: Job, exactNames: boolean): Map<string, E
 }
 
 /** Returns the first flaw of the output, in the order of the keys; null if the output is right. */
-export function flawOf(job: Job, files: ReadonlyMap<string, Entry>): Flaw | null {
+export function firstMismatch(job: Job, files: ReadonlyMap<string, Entry>): Mismatch | null {
   const { application } = job.setup;
   const lines = linesByKey(files);
   const expected = mapSequentially(application, job.inputs);
-  const flaws: Flaw[] = [];
+  const mismatches: Mismatch[] = [];
   for (const [key, values] of [...expected].sort(([a], [b]) => (a < b ? -1 : 1))) {
     const sentence = describe(key, application.reduce(values), lines.get(key) ?? []);
-    if (sentence !== null) flaws.push({ key, values, sentence });
+    if (sentence !== null) mismatches.push({ key, values, sentence });
   }
-  const [flaw] = flaws;
-  const others = flaws.length > 1 ? ` (${flaws.length} of ${expected.size} keys are wrong)` : "";
-  if (flaw && files.size === 0) return { ...flaw, sentence: "There is no output file mr-out-X." };
+  const [mismatch] = mismatches;
+  const others = mismatches.length > 1 ? ` (${mismatches.length} of ${expected.size} keys are wrong)` : "";
+  if (mismatch && files.size === 0) return { ...mismatch, sentence: "There is no output file mr-out-X." };
   const [stray] = [...lines].find(([key]) => !expected.has(key))?.[1] ?? [];
   const strayLine =
     stray && `${stray.file} has the line ${quote(stray.text)}, which is not a key, a space and the result of reduce.`;
-  if (flaw) return { ...flaw, sentence: `${flaw.sentence}${others}.${strayLine ? ` ${strayLine}` : ""}` };
+  if (mismatch) return { ...mismatch, sentence: `${mismatch.sentence}${others}.${strayLine ? ` ${strayLine}` : ""}` };
   return strayLine ? { key: null, values: [], sentence: strayLine } : null;
 }
 

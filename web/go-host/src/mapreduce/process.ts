@@ -4,14 +4,14 @@
 import { crashOf } from "../runtime/crash.js";
 import { Process } from "../runtime/process.js";
 import type { Program } from "../runtime/program.js";
-import { GoFunction, type Thing } from "../runtime/values.js";
-import type { Agenda } from "./event-queue.js";
+import { GoFunction, type JsObject } from "../runtime/values.js";
+import type { EventQueue } from "./event-queue.js";
 import type { Folder } from "./folder.js";
 import { placeIn, traceOfExit, type Waiting, waitingIn } from "./source-lines.js";
 import { type Operation, type Owner, SystemCalls } from "./system-calls.js";
 
 /** How many bytes of code a process may go through in loops without a pause. An endless loop takes about a second for that. */
-const MOST_WORK = 2_000_000_000;
+const MAX_CALL_WORK = 2_000_000_000;
 /** The place of the global object among a process's references, as `syscall/js` has fixed it. */
 const GLOBAL_OBJECT = 5;
 /** How many of the last printed lines are kept, to explain the end of a process. */
@@ -27,25 +27,25 @@ export interface Ending {
 }
 
 /** What a member needs of its job. */
-export interface World {
+export interface JobContext {
   readonly program: Program;
-  readonly agenda: Agenda;
+  readonly events: EventQueue;
   readonly folder: Folder;
-  note(member: Member, text: string): void;
-  onRecord(member: Member, kind: string, fields: readonly Uint8Array[]): void;
-  onOperation(member: Member, operation: Operation): void;
-  onEnd(member: Member, ending: Ending): void;
+  note(member: JobProcess, text: string): void;
+  onRecord(member: JobProcess, kind: string, fields: readonly Uint8Array[]): void;
+  onOperation(member: JobProcess, operation: Operation): void;
+  onEnd(member: JobProcess, ending: Ending): void;
 }
 
 const utf8 = new TextDecoder("utf-8", { ignoreBOM: true });
 const toUtf8 = new TextEncoder();
 export const textOf = (field: Uint8Array | undefined): string => utf8.decode(field);
 
-export class Member implements Owner {
+export class JobProcess implements Owner {
   readonly name: string;
   readonly pid: number;
   ending: Ending | null = null;
-  readonly #world: World;
+  readonly #job: JobContext;
   readonly #process: Process;
   readonly #queue: (() => void)[] = [];
   #isBusy = false;
@@ -61,15 +61,15 @@ export class Member implements Owner {
   #printedAt = 0;
   #partialLine = "";
 
-  constructor(world: World, name: string, pid: number, seed: number) {
-    this.#world = world;
+  constructor(job: JobContext, name: string, pid: number, seed: number) {
+    this.#job = job;
     this.name = name;
     this.pid = pid;
-    const machine = world.program.takeMachine();
-    machine.load(world.program.birth);
-    if (world.program.lines) machine.stopWithin(world.program.lines.own);
+    const machine = job.program.takeMachine();
+    machine.load(job.program.initialMemory);
+    if (job.program.lines) machine.stopWithin(job.program.lines.own);
     this.#process = Process.create(machine, seed, this);
-    for (const [member, value] of Object.entries(new SystemCalls(world.folder, this).globals()))
+    for (const [member, value] of Object.entries(new SystemCalls(job.folder, this).globals()))
       this.#globals.set(member, value);
   }
 
@@ -94,29 +94,29 @@ export class Member implements Owner {
   }
 
   /** Does something as a step of this process: at once, or after its stall, or never if it has ended. */
-  do(act: () => void): void {
-    this.#queue.push(act);
+  do(action: () => void): void {
+    this.#queue.push(action);
     this.#drain();
   }
 
   /** Like `do`, after a delay. */
-  after(delay: number, act: () => void): void {
-    this.#world.agenda.after(delay, () => this.do(act));
+  after(delay: number, action: () => void): void {
+    this.#job.events.after(delay, () => this.do(action));
   }
 
   /** Holds the whole process still for a while. `resume` is its first step after that. */
   stall(duration: number, resume: () => void): void {
     this.#isStalled = true;
     this.#queue.unshift(resume);
-    this.#world.agenda.after(duration, () => {
+    this.#job.events.after(duration, () => {
       this.#isStalled = false;
       this.#drain();
     });
   }
 
-  /** Kills the process. `moment` says what it was doing, such as “in the middle of writing”. */
-  crash(moment: string): void {
-    this.#end({ kind: "crashed", at: this.#world.agenda.now, verb: "crashed", details: moment });
+  /** Kills the process. `point` says what it was doing, such as “in the middle of writing”. */
+  crash(point: string): void {
+    this.#end({ kind: "crashed", at: this.#job.events.now, verb: "crashed", details: point });
   }
 
   /** Asks the process which of the user's goroutines wait for another one. A stalled or ended process tells none. */
@@ -129,7 +129,7 @@ export class Member implements Owner {
   /** Frees the memory for another process, unless the end of the process has done so. */
   release(): void {
     this.#hasStopped = true;
-    if (this.#process.machine.user === this.#process) this.#world.program.giveBack(this.#process.machine);
+    if (this.#process.machine.user === this.#process) this.#job.program.giveBack(this.#process.machine);
   }
 
   // ── Calls of the program ───────────────────────────────────────────────────────────────────────────────────────
@@ -139,13 +139,13 @@ export class Member implements Owner {
     const kind = textOf(first);
     if (kind === "ready") this.#ourFile = textOf(fields[0]);
     if (kind === "stacks") this.#stacks = textOf(fields[0]);
-    else this.#queue.push(() => this.#world.onRecord(this, kind, fields));
+    else this.#queue.push(() => this.#job.onRecord(this, kind, fields));
   }
 
   print(bytes: Uint8Array): void {
     const lines = (this.#partialLine + textOf(bytes)).split("\n");
     this.#partialLine = lines.pop() ?? "";
-    this.#printedAt = this.#world.agenda.now;
+    this.#printedAt = this.#job.events.now;
     for (const line of lines) {
       if (this.#printed.push(line) > KEPT_LINES) this.#printed.shift();
       this.note(`prints: ${line}`);
@@ -153,17 +153,17 @@ export class Member implements Owner {
   }
 
   request(operation: Operation): void {
-    this.#queue.push(() => this.#world.onOperation(this, operation));
+    this.#queue.push(() => this.#job.onOperation(this, operation));
   }
 
   note(text: string): void {
-    this.#world.note(this, text);
+    this.#job.note(this, text);
   }
 
   // ── Running ────────────────────────────────────────────────────────────────────────────────────────────────────
 
-  get #globals(): Thing["members"] {
-    return (this.#process.references.at(GLOBAL_OBJECT) as Thing).members;
+  get #globals(): JsObject["members"] {
+    return (this.#process.references.at(GLOBAL_OBJECT) as JsObject).members;
   }
 
   /** Works off the queue, unless an outer call does so already. */
@@ -188,13 +188,13 @@ export class Member implements Owner {
   /** Makes a call into the Go code. Returns how the process has ended; null if it goes on. */
   #run(call: (process: Process) => void): Ending | null {
     const process = this.#process;
-    const at = this.#world.agenda.now;
+    const at = this.#job.events.now;
     process.now = at;
-    process.workLeft = MOST_WORK;
+    process.workLeft = MAX_CALL_WORK;
     try {
       call(process);
     } catch (error) {
-      const { names, lines } = this.#world.program;
+      const { names, lines } = this.#job.program;
       const { isSpent, reason } = crashOf(error, process, names);
       if (!isSpent) return { kind: "panicked", at, verb: "broke down", details: `(${reason})` };
       const place = placeIn(lines?.trace(process.machine) ?? "", this.#ourFile);
@@ -208,7 +208,7 @@ export class Member implements Owner {
   /** Tells a panic, a `log.Fatal` and an `os.Exit` apart, and finds the line of each. */
   #explainExit(code: number, at: number): Ending {
     if (code === 0) return { kind: "exited", at, verb: "exited", details: "" };
-    const { lines } = this.#world.program;
+    const { lines } = this.#job.program;
     const trace = lines ? traceOfExit(this.#process.machine, lines) : "";
     const printed = this.#printed.join("\n");
     const panic = trace === "" ? /^(?:panic|fatal error): (.*)/m.exec(printed) : null;
@@ -230,7 +230,7 @@ export class Member implements Owner {
     if (due === this.#due) return;
     this.#due = due;
     if (due === null) return;
-    this.#world.agenda.at(due, () =>
+    this.#job.events.at(due, () =>
       this.#enter((process) => {
         if (this.#due !== due) return;
         this.#due = null;
@@ -243,7 +243,7 @@ export class Member implements Owner {
     if (this.#partialLine !== "") this.note(`prints: ${this.#partialLine}`);
     this.ending = ending;
     this.release();
-    this.#world.onEnd(this, ending);
+    this.#job.onEnd(this, ending);
   }
 }
 

@@ -1,7 +1,7 @@
 // Finds the lines of the user's code in Go's stack traces. `ourFile` is the path that splitbrain_test.go has in those traces: the user's
 // files are the others in its folder, or below it. A “place” is a file's name and a line, such as “worker.go:12”.
 
-import type { Lines } from "../runtime/lines.js";
+import type { LineTable } from "../runtime/lines.js";
 import type { Machine } from "../runtime/machine.js";
 
 /** Go counts code positions in return addresses from this number on. */
@@ -39,7 +39,7 @@ export function waitingIn(stacks: string, ourFile: string): Waiting[] {
  * Returns the stack trace of the goroutine that has called `os.Exit`; empty if none has. Go prints no trace then, but the stack is still in
  * the memory. Where its innermost return address lies depends on the version of Go, so the first few words are tried.
  */
-export function traceOfExit({ view, size, stackPointer }: Machine, lines: Lines): string {
+export function traceOfExit({ view, size, stackPointer }: Machine, lines: LineTable): string {
   for (let at = stackPointer(); at < stackPointer() + 64 && at + 8 <= size; at += 8) {
     const stoppedAt = view.getUint32(at, true) - FIRST_POSITION - 1;
     const trace = lines.trace({ view, size, stoppedAt, stackPointer: () => at + 8 } as Machine);

@@ -1,10 +1,10 @@
 // What one process of a job sees of its computer: Node's `fs`, `path` and `process`, which Go's standard library calls. A file operation
-// is answered later, through its callback, so other processes run between two operations. A `Thing` is our stand-in for an object.
+// is answered later, through its callback, so other processes run between two operations. A `JsObject` is our stand-in for an object.
 
 import { OPEN_FLAGS } from "../runtime/environment.js";
 import { OPEN, resolve } from "../runtime/files.js";
-import { GoFunction, HostError, HostFunction, Thing, type Value } from "../runtime/values.js";
-import { type Entry, emptyEntry, type Folder, type Opening, WORKING_DIRECTORY, writes } from "./folder.js";
+import { GoFunction, HostError, HostFunction, JsObject, type Value } from "../runtime/values.js";
+import { type Entry, emptyEntry, type Folder, type OpenFile, WORKING_DIRECTORY, writes } from "./folder.js";
 
 export const USER_ID = 1000;
 /** The date at virtual time 0 as the processes see it, in milliseconds since 1970. */
@@ -43,7 +43,7 @@ const returning = (value: Value): HostFunction => new HostFunction(() => value);
 export class SystemCalls {
   readonly #folder: Folder;
   readonly #owner: Owner;
-  readonly #openings = new Map<number, Opening>();
+  readonly #openings = new Map<number, OpenFile>();
   #lastDescriptor = LAST_STANDARD_STREAM;
   #directory = WORKING_DIRECTORY;
 
@@ -53,13 +53,16 @@ export class SystemCalls {
   }
 
   /** The members of the global object that replace those of a process on its own. */
-  globals(): Record<string, Thing> {
-    const functions = Object.entries(this.#fileFunctions()).map(([name, act]) => [name, this.#deferred(name, act)]);
-    const constants = new Thing(OPEN_FLAGS);
+  globals(): Record<string, JsObject> {
+    const functions = Object.entries(this.#fileFunctions()).map(([name, action]) => [
+      name,
+      this.#deferred(name, action),
+    ]);
+    const constants = new JsObject(OPEN_FLAGS);
     return {
-      fs: new Thing({ constants, ...Object.fromEntries(functions) }),
-      path: new Thing({ resolve: new HostFunction((_, [path]) => this.#path(path)) }),
-      process: new Thing({
+      fs: new JsObject({ constants, ...Object.fromEntries(functions) }),
+      path: new JsObject({ resolve: new HostFunction((_, [path]) => this.#path(path)) }),
+      process: new JsObject({
         ...Object.fromEntries(["getuid", "getgid", "geteuid", "getegid"].map((name) => [name, returning(USER_ID)])),
         getgroups: new HostFunction(() => []),
         pid: this.#owner.pid,
@@ -105,14 +108,14 @@ export class SystemCalls {
   }
 
   /** Wraps a function of `fs`, so that a call only hands an `Operation` to the owner. */
-  #deferred(name: string, act: (...values: Value[]) => unknown): HostFunction {
+  #deferred(name: string, action: (...values: Value[]) => unknown): HostFunction {
     return new HostFunction((_, values) => {
       const [file, flags] = values;
       const callback = values.at(-1);
       if (!(callback instanceof GoFunction)) throw new HostError("EINVAL");
       const perform = (): Value[] => {
         try {
-          return [null, act(...values.slice(0, -1)) as Value];
+          return [null, action(...values.slice(0, -1)) as Value];
         } catch (error) {
           if (!(error instanceof HostError)) throw error;
           return [error.value];
@@ -167,7 +170,7 @@ export class SystemCalls {
     return resolve(path.startsWith("/") ? path : `${this.#directory}/${path}`);
   }
 
-  #opening(descriptor: Value): Opening {
+  #opening(descriptor: Value): OpenFile {
     const opening = this.#openings.get(Number(descriptor));
     if (opening === undefined) throw new HostError("EBADF");
     return opening;
@@ -190,9 +193,9 @@ function span([buffer, offset, length, position]: readonly Value[]): [Uint8Array
 }
 
 /** A file's status in the form of Node's `fs.Stats`. */
-function statusOf({ inode, isDirectory, size, changedAt }: Entry): Thing {
+function statusOf({ inode, isDirectory, size, changedAt }: Entry): JsObject {
   const date = EPOCH + Math.floor(changedAt / 1000);
-  return new Thing({
+  return new JsObject({
     isDirectory: returning(isDirectory),
     mode: isDirectory ? 0o40_755 : 0o100_644,
     ...{ size, ino: inode, uid: USER_ID, gid: USER_ID, atimeMs: date, mtimeMs: date, ctimeMs: date },

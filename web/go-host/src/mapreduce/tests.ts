@@ -2,13 +2,14 @@
 // faults. A test is one job. As in the course, the output is judged when the coordinator exits, and a worker that ends with an error
 // fails no test by that alone.
 
+import { seconds } from "@splitbrain/shared/format.js";
 import type { Program } from "../runtime/program.js";
 import { FILE_SIZES, INDEXER, WORD_COUNT, withKeys } from "./applications.js";
 import { endOf, whyUnfinished, whyWrong } from "./causes.js";
-import { type Chance, inSeconds, MILLISECOND, SECOND } from "./event-queue.js";
+import { MILLISECOND, type Rng, SECOND } from "./event-queue.js";
 import { crashesInCalls, type Phase, worstMoments } from "./faults.js";
 import { Job, type Setup } from "./job.js";
-import { flawOf, outputFiles } from "./output.js";
+import { firstMismatch, outputFiles } from "./output.js";
 import type { Attempt } from "./trace.js";
 
 export type { Attempt };
@@ -41,20 +42,18 @@ interface Test extends Setup {
 }
 
 /** The inputs are small, but a call takes about as long as with the course's books. */
-const usual = (chance: Chance, phase: Phase): number =>
-  phase === "map"
-    ? chance.between(100 * MILLISECOND, 600 * MILLISECOND)
-    : chance.between(MILLISECOND, 20 * MILLISECOND);
+const defaultDuration = (rng: Rng, phase: Phase): number =>
+  phase === "map" ? rng.between(100 * MILLISECOND, 600 * MILLISECOND) : rng.between(MILLISECOND, 20 * MILLISECOND);
 
-/** Lets the calls of one phase take from `least` to `most` seconds. */
+/** Lets the calls of one phase take from `min` to `max` seconds. */
 const slow =
-  (slowPhase: Phase, least: number, most = least): Setup["duration"] =>
-  (chance, phase) =>
-    phase === slowPhase ? chance.between(least * SECOND, most * SECOND) : MILLISECOND;
+  (slowPhase: Phase, min: number, max = min): Setup["duration"] =>
+  (rng, phase) =>
+    phase === slowPhase ? rng.between(min * SECOND, max * SECOND) : MILLISECOND;
 
 const TESTS: readonly Test[] = [
-  { name: "wc", title: "wc", application: WORD_COUNT, workers: 3, limit: 45, duration: usual },
-  { name: "indexer", title: "indexer", application: INDEXER, workers: 2, limit: 45, duration: usual },
+  { name: "wc", title: "wc", application: WORD_COUNT, workers: 3, limit: 45, duration: defaultDuration },
+  { name: "indexer", title: "indexer", application: INDEXER, workers: 2, limit: 45, duration: defaultDuration },
   {
     name: "map-parallelism",
     title: "map parallelism",
@@ -107,7 +106,7 @@ const TESTS: readonly Test[] = [
     application: WORD_COUNT,
     workers: 5,
     limit: 240,
-    duration: usual,
+    duration: defaultDuration,
     faults: worstMoments,
     watchesAfterwards: true,
     exactNames: true,
@@ -119,7 +118,7 @@ export const MAPREDUCE_TESTS: readonly { readonly name: string; readonly title: 
 );
 
 /** A job is stopped after this many file operations, messages and time-outs. An ordinary one has fewer than 20,000. */
-const MOST_STEPS = 1_000_000;
+const MAX_STEPS = 1_000_000;
 /** How long, and for how many steps, workers may go on after the coordinator's exit. It is longer than any stall. */
 const AFTERWARDS = { time: 30 * SECOND, steps: 20_000 };
 
@@ -130,49 +129,42 @@ export function runMapReduceTest(program: Program, name: string, seed: number): 
     throw new RangeError(`Lab 1 has no test “${name}”. Its tests are ${TESTS.map(({ name }) => name).join(", ")}.`);
   const job = new Job(program, test, seed);
   try {
-    const why = judge(job, test);
+    const why = check(job, test);
     const { trace, attempts } = job.history;
-    const seconds = job.agenda.now / SECOND;
-    return {
-      verdict: why === null ? "passed" : "failed",
-      why,
-      seconds,
-      trace,
-      attempts,
-    };
+    return { verdict: why === null ? "passed" : "failed", why, seconds: job.events.now / SECOND, trace, attempts };
   } finally {
     job.release();
   }
 }
 
 /** Runs the job, and returns why it fails the test; null if it passes. */
-function judge(job: Job, test: Test): string | null {
+function check(job: Job, test: Test): string | null {
   const limit = test.limit * SECOND;
   if (test.watchesExits) {
-    run(job, limit, MOST_STEPS, () => job.members.some(({ ending }) => ending !== null));
+    run(job, limit, MAX_STEPS, () => job.processes.some(({ ending }) => ending !== null));
     const why = cannotGoOn(job) ?? exitedEarly(job, test);
     if (why !== null) return why;
   }
-  run(job, limit, MOST_STEPS, () => job.coordinator.ending !== null);
+  run(job, limit, MAX_STEPS, () => job.coordinator.ending !== null);
   const why = cannotGoOn(job) ?? notEnded(job, test) ?? wrongEnd(job, test) ?? test.check?.(job) ?? null;
   if (why !== null || !test.watchesAfterwards) return why;
-  const { now, steps } = job.agenda;
+  const { now, steps } = job.events;
   run(job, now + AFTERWARDS.time, steps + AFTERWARDS.steps, () => job.workers.every(({ ending }) => ending !== null));
   const later = wrongOutput(job, test);
   return (
     later &&
-    `The output was right when the coordinator exited at ${inSeconds(now)}, but a worker changed it later. ${later}`
+    `The output was right when the coordinator exited at ${seconds(now)}, but a worker changed it later. ${later}`
   );
 }
 
 /** Runs the job until `isOver`, or until a time or a number of steps is reached, or until it cannot go on. */
 function run(job: Job, time: number, steps: number, isOver: () => boolean): void {
-  while (!isOver() && job.agenda.steps < steps && cannotGoOn(job) === null && job.agenda.step(time));
+  while (!isOver() && job.events.steps < steps && cannotGoOn(job) === null && job.events.step(time));
 }
 
 function cannotGoOn(job: Job): string | null {
   if (job.refusal !== null) return `Splitbrain cannot run this MapReduce: ${job.refusal}`;
-  const looping = job.doneAt === null ? job.members.find(({ ending }) => ending?.kind === "looped") : undefined;
+  const looping = job.doneAt === null ? job.processes.find(({ ending }) => ending?.kind === "looped") : undefined;
   if (looping === undefined) return null;
   return `${endOf(looping)} At home such a loop takes a whole core, and here it stops its process. If it waits for something, put a time.Sleep in it.`;
 }
@@ -181,26 +173,26 @@ const filesOf = (job: Job, test: Test) => outputFiles(job, test.exactNames ?? jo
 
 function wrongOutput(job: Job, test: Test): string | null {
   const files = filesOf(job, test);
-  const flaw = flawOf(job, files);
-  return flaw && `${flaw.sentence} ${whyWrong(job, flaw, files)}`.trimEnd();
+  const mismatch = firstMismatch(job, files);
+  return mismatch && `${mismatch.sentence} ${whyWrong(job, mismatch, files)}`.trimEnd();
 }
 
 function exitedEarly(job: Job, test: Test): string | null {
   const worker = job.workers.find(({ ending }) => ending !== null);
-  const flaw = worker && flawOf(job, filesOf(job, test));
-  if (!worker?.ending || !flaw) return null;
+  const mismatch = worker && firstMismatch(job, filesOf(job, test));
+  if (!worker?.ending || !mismatch) return null;
   // If all reduces are over, the worker is right to exit, and the output is simply wrong.
   const isBusy = job.history.attempts.some(({ ending }) => ending === "unfinished");
   if (worker.ending.kind !== "exited") return `${endOf(worker)} No process may exit before the output is complete.`;
   if (!isBusy) return `${endOf(worker)} The output must be complete then. ${wrongOutput(job, test)}`;
-  return `${worker.name} exited at ${inSeconds(worker.ending.at)}, before the output was complete. ${flaw.sentence} A worker that gets no task must wait until the whole job is done.`;
+  return `${worker.name} exited at ${seconds(worker.ending.at)}, before the output was complete. ${mismatch.sentence} A worker that gets no task must wait until the whole job is done.`;
 }
 
 function notEnded(job: Job, test: Test): string | null {
   if (job.coordinator.ending !== null) return null;
-  if (job.agenda.steps >= MOST_STEPS)
-    return `The job was stopped at ${inSeconds(job.agenda.now)}, after a million file operations, prints and messages. Put a time.Sleep in each loop that waits for something.`;
-  return `The job was not done after ${test.limit} s. ${whyUnfinished(job, flawOf(job, filesOf(job, test)) === null)}`.trimEnd();
+  if (job.events.steps >= MAX_STEPS)
+    return `The job was stopped at ${seconds(job.events.now)}, after a million file operations, prints and messages. Put a time.Sleep in each loop that waits for something.`;
+  return `The job was not done after ${test.limit} s. ${whyUnfinished(job, firstMismatch(job, filesOf(job, test)) === null)}`.trimEnd();
 }
 
 /** Judges the coordinator's exit, and the output at that moment. The course looks at the exit code since 2026. */
@@ -223,7 +215,7 @@ function mappedTwice(job: Job): string | null {
   for (const again of maps) {
     const first = maps.find(({ subjects }) => subjects[0] === again.subjects[0]);
     if (first && first !== again)
-      return `Map was called ${maps.length} times for ${job.inputs.size} files, although no worker failed and no call took more than 5 s: for ${first.subjects[0]} by ${first.worker} at ${inSeconds(first.from)}, and again by ${again.worker} at ${inSeconds(again.from)}.`;
+      return `Map was called ${maps.length} times for ${job.inputs.size} files, although no worker failed and no call took more than 5 s: for ${first.subjects[0]} by ${first.worker} at ${seconds(first.from)}, and again by ${again.worker} at ${seconds(again.from)}.`;
   }
   return null;
 }

@@ -2,7 +2,8 @@
 // from outside. It begins when a worker opens a file to read it, or calls map or reduce. It ends with the worker's next message after
 // such a call, which is taken to be its report.
 
-import { inSeconds, SECOND } from "./event-queue.js";
+import { seconds } from "@splitbrain/shared/format.js";
+import { SECOND } from "./event-queue.js";
 import type { Phase } from "./faults.js";
 import type { Call } from "./network.js";
 import type { Ending } from "./process.js";
@@ -37,10 +38,10 @@ interface Line {
 }
 
 /** The trace has at most this many lines of what one process prints, and this many in all. */
-const MOST_PRINTED = 2_000;
-const MOST_LINES = 50_000;
+const MAX_PRINTED_LINES = 2_000;
+const MAX_TRACE_LINES = 50_000;
 
-export class History {
+export class JobHistory {
   readonly reductions: Reduction[] = [];
   readonly #attempts: Attempt[] = [];
   /** The attempt that each worker is in. */
@@ -66,10 +67,10 @@ export class History {
   get trace(): string[] {
     const lines = this.#lines.filter(({ repeats }) => repeats >= 0);
     const trace = lines.map(({ at, who, text, repeats, lastAt }) => {
-      const more = repeats > 0 ? ` (${repeats + 1} times, until ${inSeconds(lastAt)})` : "";
+      const more = repeats > 0 ? ` (${repeats + 1} times, until ${seconds(lastAt)})` : "";
       return `${(at / SECOND).toFixed(4).padStart(9)}  ${who} ${text}${more}`;
     });
-    return this.#lines.length < MOST_LINES ? trace : [...trace, "The rest of the trace is left out."];
+    return this.#lines.length < MAX_TRACE_LINES ? trace : [...trace, "The rest of the trace is left out."];
   }
 
   current(worker: string): Attempt | undefined {
@@ -102,7 +103,7 @@ export class History {
     }
     const count = (this.#printed.get(who) ?? 0) + 1;
     this.#printed.set(who, count);
-    if (count <= MOST_PRINTED) this.#add(who, count < MOST_PRINTED ? text : "prints more, which is left out");
+    if (count <= MAX_PRINTED_LINES) this.#add(who, count < MAX_PRINTED_LINES ? text : "prints more, which is left out");
   }
 
   /** Adds a call to the trace when it is made, and its reply to the same line when that comes. */
@@ -117,7 +118,7 @@ export class History {
     }
     this.#callLines.delete(call);
     const { line, before } = made;
-    const late = this.#clock.now - call.at > SECOND / 10 ? ` at ${inSeconds(this.#clock.now)}` : "";
+    const late = this.#clock.now - call.at > SECOND / 10 ? ` at ${seconds(this.#clock.now)}` : "";
     line.text += ` and gets${late} ${call.reply}`;
     if (before?.text !== line.text) return;
     before.repeats++;
@@ -129,7 +130,7 @@ export class History {
 
   #add(who: string, text: string): Line {
     const line = { at: this.#clock.now, who, text, repeats: 0, lastAt: this.#clock.now };
-    if (this.#lines.length < MOST_LINES) this.#lines.push(line);
+    if (this.#lines.length < MAX_TRACE_LINES) this.#lines.push(line);
     return line;
   }
 }

@@ -1,12 +1,12 @@
 // Reading and writing the WebAssembly binary format: bytes, numbers of variable length (LEB128), names, sections.
 
 /** The bytes end too early or contradict themselves. */
-export class Damaged extends Error {}
+export class MalformedModule extends Error {}
 
 const text = new TextDecoder();
 
 export class Reader {
-  /** Reads `bytes` from the offset `at` up to, but not including, `end`. Reading past `end` throws `Damaged`. */
+  /** Reads `bytes` from the offset `at` up to, but not including, `end`. Reading past `end` throws `MalformedModule`. */
   constructor(
     readonly bytes: Uint8Array,
     public at = 0,
@@ -18,7 +18,7 @@ export class Reader {
   }
 
   byte(): number {
-    if (this.at >= this.end) throw new Damaged("the bytes end too early");
+    if (this.at >= this.end) throw new MalformedModule("the bytes end too early");
     return this.bytes[this.at++] ?? 0;
   }
 
@@ -30,7 +30,7 @@ export class Reader {
       value += (byte & 0x7f) * 2 ** shift;
       if (byte < 0x80) return value;
     }
-    throw new Damaged("a number is too long");
+    throw new MalformedModule("a number is too long");
   }
 
   /** Skips a LEB128 number of any length. */
@@ -46,7 +46,7 @@ export class Reader {
   }
 
   skip(length: number): void {
-    if (length > this.end - this.at) throw new Damaged("the bytes end too early");
+    if (length > this.end - this.at) throw new MalformedModule("the bytes end too early");
     this.at += length;
   }
 
@@ -68,9 +68,9 @@ export class Writer {
   #bytes: Uint8Array;
   length = 0;
 
-  /** `room` is the buffer's initial capacity in bytes. */
-  constructor(room = 64) {
-    this.#bytes = new Uint8Array(room);
+  /** `capacity` is the buffer's initial capacity in bytes. */
+  constructor(capacity = 64) {
+    this.#bytes = new Uint8Array(capacity);
   }
 
   byte(value: number): this {
@@ -133,7 +133,7 @@ export interface Section {
   readonly body: Uint8Array;
 }
 
-/** Splits a module into its sections, after the eight bytes of its header. Throws `Damaged` if a section is cut short. */
+/** Splits a module into its sections, after the eight bytes of its header. Throws `MalformedModule` if a section is cut short. */
 export function sectionsOf(bytes: Uint8Array): Section[] {
   const reader = new Reader(bytes, 8);
   const sections: Section[] = [];

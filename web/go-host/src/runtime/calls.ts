@@ -3,7 +3,7 @@
 
 import type { Machine } from "./machine.js";
 import type { Process } from "./process.js";
-import { GoFunction, HostError, HostFunction, memberOf, Thing, type Value } from "./values.js";
+import { GoFunction, HostError, HostFunction, JsObject, memberOf, type Value } from "./values.js";
 
 type Calls = Readonly<Record<string, (stack: number) => void>>;
 
@@ -85,7 +85,7 @@ export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab
   };
 
   // These follow Go's own `wasm_exec.js`. Each number added to `stack` is the offset of an argument or a result: a number or a reference
-  // takes 8 bytes, a string 16, and a slice 24. A `Thing` is our stand-in for a JavaScript object.
+  // takes 8 bytes, a string 16, and a slice 24. A `JsObject` is our stand-in for a JavaScript object.
   const gojs: Calls = {
     "runtime.wasmExit": (stack) => process().exit(memory().getInt32(stack + 8, true)),
     "runtime.wasmWrite": (stack) => {
@@ -102,19 +102,20 @@ export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab
     "runtime.scheduleTimeoutEvent": (stack) =>
       memory().setInt32(stack + 16, process().setTimer(readInteger(stack + 8)), true),
     "runtime.clearTimeoutEvent": (stack) => process().clearTimer(memory().getInt32(stack + 8, true)),
-    "runtime.getRandomData": (stack) => process().fillWithChance(readSlice(stack + 8)),
+    "runtime.getRandomData": (stack) => process().fillRandom(readSlice(stack + 8)),
 
     "syscall/js.finalizeRef": (stack) => process().references.drop(memory().getUint32(stack + 8, true)),
     "syscall/js.stringVal": (stack) => writeValue(stack + 24, readString(stack + 8)),
     "syscall/js.valueGet": (stack) => writeValue(stack + 32, memberOf(readValue(stack + 8), readString(stack + 16))),
     "syscall/js.valueSet": (stack) => {
-      const thing = readValue(stack + 8);
+      const object = readValue(stack + 8);
       // A fixed thing is shared by all programs, so no program may change it.
-      if (thing instanceof Thing && !thing.isFixed) thing.members.set(readString(stack + 16), readValue(stack + 32));
+      if (object instanceof JsObject && !object.isFixed)
+        object.members.set(readString(stack + 16), readValue(stack + 32));
     },
     "syscall/js.valueDelete": (stack) => {
-      const thing = readValue(stack + 8);
-      if (thing instanceof Thing && !thing.isFixed) thing.members.delete(readString(stack + 16));
+      const object = readValue(stack + 8);
+      if (object instanceof JsObject && !object.isFixed) object.members.delete(readString(stack + 16));
     },
     "syscall/js.valueIndex": (stack) => {
       const list = readValue(stack + 8);
@@ -155,13 +156,13 @@ export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab
     /** Passes on a record for the engine that the program has written at address `from`. */
     emit: (from: number, length: number) => process().emit(machine.bytes.subarray(from, from + length)),
     /**
-     * Moves the waiting event to address `into`, and returns its length; 0 if there is none. An event longer than `room` stays in the
+     * Moves the waiting event to address `into`, and returns its length; 0 if there is none. An event longer than `capacity` stays in the
      * inbox, so that the program can ask again with a larger buffer.
      */
-    recv: (into: number, room: number) => {
+    recv: (into: number, capacity: number) => {
       const event = process().inbox;
       if (event === null) return 0;
-      if (event.length <= room) {
+      if (event.length <= capacity) {
         machine.bytes.set(event, into);
         process().inbox = null;
       }

@@ -60,8 +60,8 @@ export function rewriteBody(code: Reader, functionIndex: number, additions: Addi
     const isScheduler = !nesting.hasJumps && indirectCall > target;
     const cost = branch - target + (isScheduler ? SCHEDULER_PASS_COST : LOOP_PASS_COST);
     // `nesting.block` is the number of the block to which the jump leads. With the function's number it names a position in the code.
-    const place = ((functionIndex & 0x7fff) << 16) | nesting.block;
-    insert(branch, spendInstructions(additions, cost, place), branch);
+    const position = ((functionIndex & 0x7fff) << 16) | nesting.block;
+    insert(branch, spendInstructions(additions, cost, position), branch);
   };
   while (!code.isAtEnd) {
     const start = code.at;
@@ -128,13 +128,13 @@ export function rewriteBody(code: Reader, functionIndex: number, additions: Addi
 }
 
 /**
- * Returns the instructions that subtract `amount` from the work left. If none is left, they trap, provided that `stops` accepts `place`:
+ * Returns the instructions that subtract `amount` from the work left. If none is left, they trap, provided that `stops` accepts `position`:
  * the function's number in the upper 16 bits, and the block's in the lower.
  */
-const spendInstructions = ({ work, stops }: Additions, amount: number, place: number): readonly number[] => [
+const spendInstructions = ({ work, stops }: Additions, amount: number, position: number): readonly number[] => [
   ...[OP.globalGet, ...work, OP.i64Const, ...signed(amount), OP.i64Sub, OP.globalSet, ...work],
   ...[OP.globalGet, ...work, OP.i64Const, 0, OP.i64LtS, OP.if, EMPTY],
-  ...[OP.i32Const, ...signed(place), OP.call, ...stops, OP.if, EMPTY, OP.unreachable, OP.end, OP.end],
+  ...[OP.i32Const, ...signed(position), OP.call, ...stops, OP.if, EMPTY, OP.unreachable, OP.end, OP.end],
 ];
 
 /** Encodes a number that is not negative as signed LEB128, the form of an instruction's constant. */

@@ -1,8 +1,8 @@
 // The JavaScript world that Go's standard library asks for: files, a process, a time zone. Everything is answered at once and in memory.
-// `Thing` is our stand-in for a JavaScript object. A parameter `values` holds the arguments that Go passes to a function.
+// `JsObject` is our stand-in for a JavaScript object. A parameter `values` holds the arguments that Go passes to a function.
 
 import { type Files, OPEN, resolve, type Status } from "./files.js";
-import { GoFunction, HostError, HostFunction, Thing, type Value } from "./values.js";
+import { GoFunction, HostError, HostFunction, JsObject, type Value } from "./values.js";
 
 /** What the functions of this world use of the process that calls them. */
 export interface Caller {
@@ -10,7 +10,7 @@ export interface Caller {
   /** Text for the standard output or the standard error. */
   print(bytes: Uint8Array): void;
   /** Fills `bytes` with random bytes from the process's seeded generator. */
-  fillWithChance(bytes: Uint8Array): void;
+  fillRandom(bytes: Uint8Array): void;
   /** Calls a function of the Go program with the arguments `values`, and returns its result. */
   callGo(called: GoFunction, values: readonly Value[]): Value;
 }
@@ -18,7 +18,7 @@ export interface Caller {
 type Call = (caller: Caller, values: readonly Value[]) => Value;
 
 /** Creates an object with these members that Go programs cannot change, so that all of them can share it. */
-const frozenObject = (members: Readonly<Record<string, Value>>): Thing => new Thing(members, true);
+const frozenObject = (members: Readonly<Record<string, Value>>): JsObject => new JsObject(members, true);
 /** Wraps `call` as a function that Go can call. */
 const hostFunction = (call: Call): HostFunction => new HostFunction(call);
 /** Creates a function for Go that always returns `value`. */
@@ -71,8 +71,8 @@ const DIRECTORY = 0o40_755;
 const FILE = 0o100_644;
 
 /** A file's status in the form of Node's `fs.Stats`. */
-const statusOf = ({ isDirectory, size }: Status): Thing =>
-  new Thing({
+const statusOf = ({ isDirectory, size }: Status): JsObject =>
+  new JsObject({
     isDirectory: returning(isDirectory),
     mode: isDirectory ? DIRECTORY : FILE,
     size,
@@ -151,8 +151,8 @@ const process = frozenObject({
 });
 
 /** Creates the global object that Go sees as `js.Global()`. Its time zone is always UTC. */
-export const surroundings = (): Thing =>
-  new Thing({
+export const globalObject = (): JsObject =>
+  new JsObject({
     fs,
     process,
     path: frozenObject({ resolve: hostFunction((_, [path]) => resolve(asString(path))) }),
@@ -165,13 +165,13 @@ export const surroundings = (): Thing =>
   });
 
 /** This and the next three are the constructors that Go calls as `new Object`, `new Array`, `new Uint8Array` and `new Date`. */
-const OBJECT = hostFunction(() => new Thing());
+const OBJECT = hostFunction(() => new JsObject());
 const ARRAY = hostFunction(() => []);
 const BYTES = hostFunction((_, [length]) => new Uint8Array(asNumber(length)));
 const DATE = hostFunction(() => frozenObject({ getTimezoneOffset: returning(0) }));
 const CRYPTO = frozenObject({
   getRandomValues: hostFunction((caller, [bytes]) => {
-    if (bytes instanceof Uint8Array) caller.fillWithChance(bytes);
+    if (bytes instanceof Uint8Array) caller.fillRandom(bytes);
     return bytes;
   }),
 });
@@ -183,5 +183,5 @@ const CONSOLE = frozenObject({
 });
 
 /** Creates the host object of Go's `syscall/js`. Go uses it to wrap its functions and to read the pending event. */
-export const goSide = (): Thing =>
-  new Thing({ _makeFuncWrapper: hostFunction((_, [id]) => new GoFunction(asNumber(id))), _pendingEvent: null });
+export const goObject = (): JsObject =>
+  new JsObject({ _makeFuncWrapper: hostFunction((_, [id]) => new GoFunction(asNumber(id))), _pendingEvent: null });

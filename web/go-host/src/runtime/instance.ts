@@ -10,7 +10,7 @@ import { Records } from "./records.js";
  * How many bytes of code a process may go through in loops during one call. Endless loops take about a second for that. The number is the same
  * everywhere, so that a process is stopped at the same place on a slow machine.
  */
-const MOST_WORK = 2_000_000_000;
+const MAX_CALL_WORK = 2_000_000_000;
 
 /** The one event that is for the host. It comes before the start, and says how the program is run: `GuestOptions` in the engine. */
 const OPTIONS_EVENT = 200;
@@ -40,14 +40,14 @@ export class Instance {
   #saved: Contents;
 
   /**
-   * Creates an instance that starts with its first event. All its random numbers come from `seed`. `program.birth` is the memory of the
+   * Creates an instance that starts with its first event. All its random numbers come from `seed`. `program.initialMemory` is the memory of the
    * program before it has run.
    */
   static boot(program: Program, seed: number): Instance {
     const machine = program.takeMachine();
-    machine.load(program.birth);
+    machine.load(program.initialMemory);
     const records = new Records();
-    return new Instance(program, records, Process.create(machine, seed, records), "new", program.birth);
+    return new Instance(program, records, Process.create(machine, seed, records), "new", program.initialMemory);
   }
 
   /** Creates an instance that continues from a snapshot made by `save`. */
@@ -85,7 +85,7 @@ export class Instance {
       return new Uint8Array();
     }
     process.now = at;
-    process.workLeft = MOST_WORK;
+    process.workLeft = MAX_CALL_WORK;
     try {
       this.#deliver(event);
       // `look` makes the program fetch any event in its inbox, and report the changes of its Raft state.

@@ -1,6 +1,6 @@
 // The WebAssembly instructions that the rewriter looks at, and the operands of all others, so that it can pass over them.
 
-import { Damaged, type Reader } from "./binary.js";
+import { MalformedModule, type Reader } from "./binary.js";
 
 export const OP = {
   unreachable: 0x00,
@@ -82,19 +82,19 @@ const OPERANDS: readonly (readonly [number, number, number])[] = [
   [0xfd, 0xfd, VECTOR],
 ];
 
-const operandFormOf = new Uint8Array(256).fill(UNKNOWN);
-for (const [from, to, operands] of OPERANDS) operandFormOf.fill(operands, from, to + 1);
+const operandFormatOf = new Uint8Array(256).fill(UNKNOWN);
+for (const [from, to, operands] of OPERANDS) operandFormatOf.fill(operands, from, to + 1);
 
-/** Skips the operands of the instruction `op`, which has just been read. Throws `Damaged` for an unknown instruction. */
+/** Skips the operands of the instruction `op`, which has just been read. Throws `MalformedModule` for an unknown instruction. */
 export function skipOperands(op: number, code: Reader): void {
-  const operands = operandFormOf[op] ?? UNKNOWN;
+  const operands = operandFormatOf[op] ?? UNKNOWN;
   if (operands < BYTES) for (let i = 0; i < operands; i++) code.skipNumber();
   else if (operands < VECTOR) code.skip(operands - BYTES);
   else if (operands === BRANCH_TABLE) for (let i = code.number(); i >= 0; i--) code.skipNumber();
   else if (operands === TYPE_LIST) for (let i = code.number(); i > 0; i--) code.skipNumber();
   else if (operands === BULK) skipBulk(code);
   else if (operands === VECTOR) skipVector(code);
-  else throw new Damaged(`the instruction 0x${op.toString(16)} is unknown`);
+  else throw new MalformedModule(`the instruction 0x${op.toString(16)} is unknown`);
 }
 
 /**
@@ -103,7 +103,7 @@ export function skipOperands(op: number, code: Reader): void {
  */
 function skipBulk(code: Reader): void {
   const op = code.number();
-  if (op > 17) throw new Damaged(`the instruction 0xfc ${op} is unknown`);
+  if (op > 17) throw new MalformedModule(`the instruction 0xfc ${op} is unknown`);
   // 0 to 7 are the saturating conversions.
   if (op < 8) return;
   code.skipNumber();

@@ -9,8 +9,8 @@ import type { Machine } from "./machine.js";
 /** The first bytes of the table: its version, and the sizes of an instruction and of an address. */
 const MAGIC = 0x0801_0000_ffff_fff1n;
 /** Go counts its functions from this place on, in the table and in the return addresses on its stacks. */
-const FIRST_PLACE = 0x1000 << 16;
-const MOST_FRAMES = 20;
+const FIRST_POSITION = 0x1000 << 16;
+const MAX_FRAMES = 20;
 
 /** Where the header has the number of functions and the start of each part. */
 const HEADER = { count: 8, names: 32, units: 40, files: 48, values: 56, functions: 64 };
@@ -19,7 +19,7 @@ const FUNCTION = { name: 4, frameSize: 16, file: 20, line: 24, unit: 32 };
 
 const folderOf = (file: string) => file.slice(0, file.lastIndexOf("/"));
 
-export class Lines {
+export class LineTable {
   /** The places of the user's own package. Go puts the functions of a package together. */
   readonly own: { readonly from: number; readonly to: number };
   readonly #bytes: Uint8Array;
@@ -28,11 +28,11 @@ export class Lines {
   readonly #records = new Map<number, number>();
 
   /** Reads the table from a machine in which the program has not started; null if it has none of a known form. */
-  static of({ bytes, view, size }: Machine): Lines | null {
+  static of({ bytes, view, size }: Machine): LineTable | null {
     for (let at = 0; at + 8 <= size; at += 8)
       if (bytes[at] === 0xf1 && view.getBigUint64(at, true) === MAGIC)
         try {
-          return new Lines(bytes.slice(at, size));
+          return new LineTable(bytes.slice(at, size));
         } catch {
           // Other data begins with the same bytes.
         }
@@ -48,7 +48,7 @@ export class Lines {
     const shift = this.#uint32At(table + 8 * (count - 1)) > 0xffff ? 16 : 0;
     // Each entry of the list has 8 bytes: the function, then the offset of its record.
     for (let at = table; at < table + 8 * count; at += 8)
-      this.#records.set((this.#uint32At(at) >>> shift) - (FIRST_PLACE >>> 16), table + this.#uint32At(at + 4));
+      this.#records.set((this.#uint32At(at) >>> shift) - (FIRST_POSITION >>> 16), table + this.#uint32At(at + 4));
     const files = [...this.#records].map(([number, record]) => ({ number, file: this.#fileAtBlock(record, 0) }));
     const ourTestFile = files.find(({ file }) => file.endsWith("/splitbrain_test.go"));
     const numbers = files
@@ -60,24 +60,24 @@ export class Lines {
 
   /**
    * Returns the stack trace of the goroutine that was stopped in a loop, in Go's own format. It starts at the place `stoppedAt`, and
-   * follows the return addresses on Go's stack for at most `mostFrames` frames.
+   * follows the return addresses on Go's stack for at most `maxFrames` frames.
    */
-  trace({ view, size, stoppedAt, stackPointer }: Machine, mostFrames = MOST_FRAMES): string {
+  trace({ view, size, stoppedAt, stackPointer }: Machine, maxFrames = MAX_FRAMES): string {
     const lines = ["goroutine 0 [running]:"];
-    let [place, frame] = [stoppedAt, stackPointer()];
+    let [position, frame] = [stoppedAt, stackPointer()];
     for (
-      let record = this.#records.get(place >>> 16);
-      record && lines.length <= mostFrames;
-      record = this.#records.get(place >>> 16)
+      let record = this.#records.get(position >>> 16);
+      record && lines.length <= maxFrames;
+      record = this.#records.get(position >>> 16)
     ) {
       const name = this.#stringAt(this.#uint32At(HEADER.names) + this.#uint32At(record + FUNCTION.name));
       // The goroutine began in a function that the compiler has made.
       if (/^runtime\.goexit$|\.gowrap\d+$/.test(name)) break;
-      lines.push(`${name}(...)\n\t${this.#fileAndLine(record, place & 0xffff)}`);
+      lines.push(`${name}(...)\n\t${this.#fileAndLine(record, position & 0xffff)}`);
       // The return address follows the frame, and is the block after the call.
-      frame += this.#valueAtBlock(record + FUNCTION.frameSize, place & 0xffff) + 8;
+      frame += this.#valueAtBlock(record + FUNCTION.frameSize, position & 0xffff) + 8;
       if (frame < 8 || frame > size) break;
-      place = view.getUint32(frame - 8, true) - FIRST_PLACE - 1;
+      position = view.getUint32(frame - 8, true) - FIRST_POSITION - 1;
     }
     return lines.join("\n");
   }

@@ -113,7 +113,7 @@ export class Machine {
   /** Sets the range of code positions in which an endless loop is stopped at once. `load` resets the range to all code. */
   stopWithin({ from, to }: { readonly from: number; readonly to: number }): void {
     this.#named.from.value = from;
-    this.#named.places.value = to - from;
+    this.#named.positions.value = to - from;
   }
 
   /** Where an endless loop was stopped: the function's number in the upper 16 bits, and the block's number in the lower. */

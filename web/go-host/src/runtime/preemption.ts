@@ -1,6 +1,6 @@
 // What lets the goroutines of a test take turns although they never all wait. Go's runtime for WebAssembly has no thread that interrupts a
 // goroutine, so the rewritten program does it: a “turn” is a fixed amount of work (see `code.ts`), and when one is used up, the running
-// goroutine is asked to give way. A process gets turns only from a `Pace`. Without them nothing in this file has any effect.
+// goroutine is asked to give way. A process gets turns only from a `WorkClock`. Without them nothing in this file has any effect.
 //
 // The functions here return WebAssembly code. A Go function takes the block to resume at, and returns 1 if its goroutine was suspended. Its
 // caller pushes an 8-byte return address on Go's stack, which the function removes when it returns.

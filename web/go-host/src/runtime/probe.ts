@@ -4,7 +4,7 @@ import type { ServiceForm } from "splitbrain/extras";
 import { refusalIn } from "../unsuitable.js";
 import type { Program } from "./program.js";
 import { HEADER } from "./records.js";
-import { NotAProgram } from "./refusal.js";
+import { UnsuitableProgram } from "./refusal.js";
 
 /** The event “start as the first of three servers, with an empty disk”. */
 const BOOT = Object.assign(new Uint8Array(HEADER), { 0: 1, 9: 3 });
@@ -21,7 +21,7 @@ export interface Probed {
   readonly service: ServiceForm | undefined;
 }
 
-/** Returns what the program says of itself at its start. Throws a `NotAProgram` if it cannot be a server. */
+/** Returns what the program says of itself at its start. Throws a `UnsuitableProgram` if it cannot be a server. */
 export function probe(program: Program): Probed {
   // The seed 1 is arbitrary. `feed` delivers the event at virtual time 0, and returns all that the program has written.
   const instance = program.boot(1);
@@ -29,6 +29,6 @@ export function probe(program: Program): Probed {
   instance.release();
   // Our file splitbrain_test.go, which is built into the program, writes a sentence if it cannot run this Raft.
   const refusal = refusalIn(output);
-  if (refusal) throw new NotAProgram(refusal);
+  if (refusal) throw new UnsuitableProgram(refusal);
   return { snapshots: !output.includes(NO_SNAPSHOTS), service: SERVICE.exec(output)?.[1] as ServiceForm | undefined };
 }

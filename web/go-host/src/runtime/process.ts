@@ -1,14 +1,14 @@
 // A running Go program: its machine, its clock, its random generator, and what it holds of the host. It runs only when it is called,
 // until all of its goroutines wait. Its clock and its random numbers depend only on the seed and the calls, so it can be repeated exactly.
-// A `Machine` is a WebAssembly instance with its memory. “Work” counts the bytes of code executed in loops. A `Thing` is our stand-in for a
+// A `Machine` is a WebAssembly instance with its memory. “Work” counts the bytes of code executed in loops. A `JsObject` is our stand-in for a
 // JavaScript object. A function is “handed out” when Go passes it to the host with `js.FuncOf`.
 
-import { type Caller, goSide, surroundings } from "./environment.js";
+import { type Caller, globalObject, goObject } from "./environment.js";
 import { Files } from "./files.js";
 import type { Contents, Machine } from "./machine.js";
 import { References } from "./references.js";
-import { type GoFunction, Thing, type Value } from "./values.js";
-import type { Pace } from "./work-clock.js";
+import { type GoFunction, JsObject, type Value } from "./values.js";
+import type { WorkClock } from "./work-clock.js";
 
 /** Nanoseconds that pass with each look at the clock. A loop that waits for a time would never end if the clock stood still. */
 const CLOCK_READ_NANOS = 1_000;
@@ -20,7 +20,7 @@ const MICROSECOND = 1_000;
 
 /** Where a program finds its arguments. Go keeps 8192 bytes free for them; half of that is for the texts, and half for their addresses. */
 const ARGUMENTS = 4096;
-const MOST_TEXT = 4096;
+const MAX_ARGUMENT_BYTES = 4096;
 
 /** What comes out of a program. The bytes are valid during the call only. */
 export interface Listener {
@@ -52,9 +52,9 @@ export interface SavedProcess {
 const GO = 6;
 
 /** The event for the first function that a program hands out. It has no arguments, and is the same one always, which saves references. */
-const LOOK = new Thing({ id: 1, this: null, args: new Thing({ length: 0 }, true) }, true);
+const LOOK = new JsObject({ id: 1, this: null, args: new JsObject({ length: 0 }, true) }, true);
 /** Go has no function 0. This number stands for a deadlock. */
-const DEADLOCK = new Thing({ id: 0 }, true);
+const DEADLOCK = new JsObject({ id: 0 }, true);
 
 export class Process implements Caller {
   readonly machine: Machine;
@@ -64,16 +64,16 @@ export class Process implements Caller {
   inbox: Uint8Array | null = null;
   readonly #state: State;
   /** Says how long work takes, and lets goroutines take turns. Without it the computer is infinitely fast. It is not saved. */
-  #pace: Pace | null = null;
+  #workClock: WorkClock | null = null;
   readonly #listener: Listener;
 
   /** Creates a process on a machine that holds the program's initial memory. */
-  static create(machine: Machine, seed: number, listener: Listener, pace: Pace | null = null): Process {
+  static create(machine: Machine, seed: number, listener: Listener, workClock: WorkClock | null = null): Process {
     const state = { now: 0, skew: 0, randomState: seed, timer: null, timers: 0, exitCode: null };
     // The places of these values are part of `syscall/js`.
-    const references = new References([Number.NaN, 0, null, true, false, surroundings(), goSide()]);
+    const references = new References([Number.NaN, 0, null, true, false, globalObject(), goObject()]);
     const process = new Process(machine, state, references, new Files(), listener);
-    process.#pace = pace;
+    process.#workClock = workClock;
     // Each process's date is ahead by a random part of a millisecond, so that processes do not all read the same date.
     process.#state.skew = process.#nextRandom() % MILLISECOND;
     return process;
@@ -149,7 +149,7 @@ export class Process implements Caller {
     const appendString = (text: string): number => {
       const from = at;
       const encoded = new TextEncoder().encode(`${text}\0`);
-      if (at + encoded.length > ARGUMENTS + MOST_TEXT) throw new RangeError("the arguments are too long");
+      if (at + encoded.length > ARGUMENTS + MAX_ARGUMENT_BYTES) throw new RangeError("the arguments are too long");
       bytes.set(encoded, at);
       at = (at + encoded.length + 7) & ~7;
       return from;
@@ -179,20 +179,20 @@ export class Process implements Caller {
    * Tells Go's runtime that no event will ever come. Call it if the process has no time-out. Go prints what its goroutines wait for, and
    * exits.
    */
-  tellDeadlock(): void {
+  reportDeadlock(): void {
     this.#sendEvent(DEADLOCK);
   }
 
   /** Calls a function that the program has handed out, and returns its result. */
   callGo({ id }: GoFunction, args: readonly Value[]): Value {
-    const event = new Thing({ id, this: null, args: [...args], result: undefined });
+    const event = new JsObject({ id, this: null, args: [...args], result: undefined });
     // The goroutines of a process with a pace may never all wait.
-    this.#sendEvent(event, this.#pace ? "answerCaller" : "resume");
+    this.#sendEvent(event, this.#workClock ? "answerCaller" : "resume");
     return event.members.get("result");
   }
 
   /** Hands an event to Go's runtime, and runs the program with the machine's method `run`. */
-  #sendEvent(event: Thing, run: "resume" | "answerCaller" = "resume"): void {
+  #sendEvent(event: JsObject, run: "resume" | "answerCaller" = "resume"): void {
     this.#goObject.members.set("_pendingEvent", event);
     this.machine[run]();
   }
@@ -206,7 +206,7 @@ export class Process implements Caller {
   readClock(): number {
     const state = this.#state;
     state.now += CLOCK_READ_NANOS;
-    if (this.#pace) state.now += this.#pace.timeOfWork(state.now);
+    if (this.#workClock) state.now += this.#workClock.timeOfWork(state.now);
     return state.now;
   }
 
@@ -235,7 +235,7 @@ export class Process implements Caller {
   }
 
   /** Fills the bytes with random numbers that follow from the seed. */
-  fillWithChance(bytes: Uint8Array): void {
+  fillRandom(bytes: Uint8Array): void {
     for (let i = 0; i < bytes.length; i += 4) {
       const drawn = this.#nextRandom();
       for (let j = 0; j < 4 && i + j < bytes.length; j++) bytes[i + j] = drawn >>> (8 * j);
@@ -253,8 +253,8 @@ export class Process implements Caller {
   }
 
   /** The object through which `syscall/js` receives its events. */
-  get #goObject(): Thing {
-    return this.references.at(GO) as Thing;
+  get #goObject(): JsObject {
+    return this.references.at(GO) as JsObject;
   }
 
   /** Returns the next 32 random bits (the generator “splitmix32”). Any seed is good, and similar seeds give unrelated numbers. */

@@ -4,13 +4,13 @@ import type { ServiceForm } from "splitbrain/extras";
 import { sectionsOf } from "./binary.js";
 import { nameSection } from "./crash.js";
 import { Instance, type Saved } from "./instance.js";
-import { Lines } from "./lines.js";
+import { LineTable } from "./lines.js";
 import { type Contents, Machine } from "./machine.js";
 import { probe } from "./probe.js";
-import { BUILD, cutShort, NotAProgram, refuseForeign, refuseOthers } from "./refusal.js";
+import { BUILD, damagedFile, refuseForeign, refuseOthers, UnsuitableProgram } from "./refusal.js";
 import { importsOf, type Rewritten, rewrite } from "./rewrite.js";
 
-export { NotAProgram };
+export { UnsuitableProgram };
 
 /** A function that every program with Go tests has. Its name is in the program even if it was built without debug information. */
 const RUNS_TESTS = "testing.(*M).Run";
@@ -24,7 +24,7 @@ const OF_A_SERVICE = ".splitbrainForm";
 const OF_MAPREDUCE = "splitbrainMapReduce";
 
 /** A machine with a larger memory is not kept for the next process, since a memory cannot shrink. */
-const MOST_KEPT = 64 * 1024 * 1024;
+const MAX_POOLED_BYTES = 64 * 1024 * 1024;
 
 export class Program {
   /** Whether it can be a server of the cluster, because it has our file in it. */
@@ -36,9 +36,9 @@ export class Program {
   /** Whether its tests start each server as a process of its own. Here there is only one process, so they cannot run. */
   readonly startsProcesses: boolean;
   /** What a new process finds in its memory. */
-  readonly birth: Contents;
+  readonly initialMemory: Contents;
   readonly names: Uint8Array | null;
-  readonly lines: Lines | null;
+  readonly lines: LineTable | null;
 
   /** Whether our file in it is the one for a key/value service. */
   readonly #hasClerk: boolean;
@@ -48,26 +48,26 @@ export class Program {
   /** Machines that no process uses. */
   readonly #idle: Machine[] = [];
 
-  /** Reads a file. If it is not a suitable program, throws a `NotAProgram`, whose message says what to do. */
+  /** Reads a file. If it is not a suitable program, throws a `UnsuitableProgram`, whose message says what to do. */
   static read(bytes: Uint8Array): Program {
     try {
       return new Program(bytes);
     } catch (error) {
-      if (error instanceof NotAProgram) throw error;
+      if (error instanceof UnsuitableProgram) throw error;
       if (error instanceof WebAssembly.LinkError)
-        throw new NotAProgram(
+        throw new UnsuitableProgram(
           "This program was built with a Go that is newer than this page, and needs functions that the page does not have yet. Build it with Go 1.27 or an older one, from 1.21 on.",
         );
       if (error instanceof RangeError)
-        throw new NotAProgram(
+        throw new UnsuitableProgram(
           "The browser has no memory left for this program. Close other tabs, and load this page again.",
         );
       // Any other error is reported as a damaged or incomplete file.
-      throw cutShort();
+      throw damagedFile();
     }
   }
 
-  /** Checks the file, rewrites it so that its work and memory can be limited, compiles it, and saves its initial memory as `birth`. */
+  /** Checks the file, rewrites it so that its work and memory can be limited, compiles it, and saves its initial memory as `initialMemory`. */
   private constructor(bytes: Uint8Array) {
     // `refuseOthers` throws for a file that is not WebAssembly, and `refuseForeign` for one that is not from Go 1.21+ with GOOS=js.
     refuseOthers(bytes);
@@ -81,7 +81,7 @@ export class Program {
     this.tests = contains(bytes, RUNS_TESTS, "*");
     this.startsProcesses = contains(bytes, STARTS_PROCESSES, "D");
     if (!modules.has("lab") && !this.tests)
-      throw new NotAProgram(
+      throw new UnsuitableProgram(
         `This Go program has neither the file “splitbrain_test.go” nor tests in it. Save that file in the directory of your Raft, and build there with ${BUILD}.`,
       );
     const { bytes: rewritten, ...exports } = rewrite(bytes);
@@ -89,12 +89,12 @@ export class Program {
     this.#exports = exports;
     this.names = nameSection(sections);
     const first = this.takeMachine();
-    this.birth = first.save();
-    this.lines = Lines.of(first);
+    this.initialMemory = first.save();
+    this.lines = LineTable.of(first);
     this.giveBack(first);
   }
 
-  /** The form of the key/value service that the program is; undefined for a Raft alone. Throws `NotAProgram` if it cannot be a server. */
+  /** The form of the key/value service that the program is; undefined for a Raft alone. Throws `UnsuitableProgram` if it cannot be a server. */
   get service(): ServiceForm | undefined {
     if (this.#hasClerk) this.#service ??= probe(this).service;
     return this.#service;
@@ -118,7 +118,7 @@ export class Program {
   /** Takes a machine from its process, and keeps it for the next one unless it has grown too large. */
   giveBack(machine: Machine): void {
     machine.user = null;
-    if (machine.bytes.length <= MOST_KEPT) this.#idle.push(machine);
+    if (machine.bytes.length <= MAX_POOLED_BYTES) this.#idle.push(machine);
   }
 }
 

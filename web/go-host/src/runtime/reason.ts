@@ -10,7 +10,7 @@ const FATAL = /^Fatal: .*/m;
 /** A call in the course's module or in a package with a lab's name: its function, and its file with the line. */
 const CALL_IN_LAB =
   /^(?:6\.\d+\/[\w/]+|\S*(?:raft|kv|shard)[\w/]*)\.(?:\(\*?\w+\)\.)?([\w.]+)\(.*\n\t(?:.*\/)?(\S+:\d+)/m;
-const LONGEST_REASON = 300;
+const MAX_REASON_LENGTH = 300;
 
 export const isTimedOut = (output: string): boolean => /^panic: test timed out/m.test(output);
 
@@ -31,7 +31,7 @@ export function reasonIn(output: string): string {
   const reason =
     /^skipped: (.*)$/.exec(output.slice(output.lastIndexOf("\n") + 1))?.[1] ?? crashIn(output) ?? messageIn(output);
   const line = reason.trim().replace(/\s+/g, " ");
-  return line.length > LONGEST_REASON ? `${line.slice(0, LONGEST_REASON)}…` : line;
+  return line.length > MAX_REASON_LENGTH ? `${line.slice(0, MAX_REASON_LENGTH)}…` : line;
 }
 
 /** Returns “, in function (file:line)” for the first call in a package of the labs that the traces have; empty if there is none. */

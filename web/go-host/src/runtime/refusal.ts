@@ -1,7 +1,7 @@
 // What a file is that is no program for us, and what to do about it.
 
 /** The file cannot be used. The message says in plain sentences what is wrong and what to do. */
-export class NotAProgram extends Error {}
+export class UnsuitableProgram extends Error {}
 
 /** Returns the command that builds a lab's folder as `program`, for a POSIX shell and for PowerShell. */
 export const buildCommands = (program: string): { posix: string; powerShell: string } => ({
@@ -36,16 +36,18 @@ const KINDS: readonly (readonly [readonly number[], string])[] = [
 const startsWith = (bytes: Uint8Array, start: readonly number[]): boolean =>
   start.every((byte, i) => bytes[i] === byte);
 
-/** Refuses files that are not WebAssembly: throws `NotAProgram`, with advice, unless `bytes` begin with the header of version 1. */
+/** Refuses files that are not WebAssembly: throws `UnsuitableProgram`, with advice, unless `bytes` begin with the header of version 1. */
 export function refuseOthers(bytes: Uint8Array): void {
-  if (bytes.length === 0) throw new NotAProgram(`This file is empty. ${BUILD_IT}.`);
+  if (bytes.length === 0) throw new UnsuitableProgram(`This file is empty. ${BUILD_IT}.`);
   if (startsWith(bytes, WASM)) {
     if (startsWith(bytes.subarray(4), [1, 0, 0, 0])) return;
-    if (bytes.length < 8) throw cutShort();
-    throw new NotAProgram(`This is a form of WebAssembly that Go does not make. ${BUILD_IT}.`);
+    if (bytes.length < 8) throw damagedFile();
+    throw new UnsuitableProgram(`This is a form of WebAssembly that Go does not make. ${BUILD_IT}.`);
   }
   const kind = KINDS.find(([start]) => startsWith(bytes, start));
-  throw new NotAProgram(`This file is ${kind?.[1] ?? describeText(bytes) ?? `no WebAssembly program. ${BUILD_IT}.`}`);
+  throw new UnsuitableProgram(
+    `This file is ${kind?.[1] ?? describeText(bytes) ?? `no WebAssembly program. ${BUILD_IT}.`}`,
+  );
 }
 
 /** Says what kind of text a file is and what to do instead, to follow “This file is”; undefined if it is no text. */
@@ -61,30 +63,30 @@ function describeText(bytes: Uint8Array): string | undefined {
 }
 
 /** Creates the error for a file that is damaged or incomplete. The caller throws it. */
-export const cutShort = (): NotAProgram =>
-  new NotAProgram("This file is damaged or incomplete. Build it again, or copy it again.");
+export const damagedFile = (): UnsuitableProgram =>
+  new UnsuitableProgram("This file is damaged or incomplete. Build it again, or copy it again.");
 
 /**
- * Throws `NotAProgram` unless `modules`, the names of the modules that a program imports from, are those of Go 1.21 or later for
+ * Throws `UnsuitableProgram` unless `modules`, the names of the modules that a program imports from, are those of Go 1.21 or later for
  * JavaScript.
  */
 export function refuseForeign(modules: ReadonlySet<string>): void {
   // Go's runtime imports from `gojs` since 1.21, and from `go` before. Our file splitbrain_test.go imports from `lab`.
   if (modules.has("go"))
-    throw new NotAProgram(
+    throw new UnsuitableProgram(
       `This program was built with a Go older than 1.21. Install a newer one from go.dev/dl, and build again with ${BUILD}.`,
     );
   if (modules.has("wasi_snapshot_preview1"))
-    throw new NotAProgram(
+    throw new UnsuitableProgram(
       `This program was built for WASI (GOOS=wasip1 or TinyGo), which has no timers as we need them. Build with Go itself: ${BUILD}.`,
     );
   if (!modules.has("gojs"))
-    throw new NotAProgram(`This WebAssembly program was not made by Go. Build your Go Raft with ${BUILD}.`);
+    throw new UnsuitableProgram(`This WebAssembly program was not made by Go. Build your Go Raft with ${BUILD}.`);
   const other = [...modules].find((module) => module !== "gojs" && module !== "lab");
   // A name that does not look like a module's name comes from a damaged file, and is not shown to the user.
-  if (other !== undefined && !/^[\w./-]{1,60}$/.test(other)) throw cutShort();
+  if (other !== undefined && !/^[\w./-]{1,60}$/.test(other)) throw damagedFile();
   if (other !== undefined)
-    throw new NotAProgram(
+    throw new UnsuitableProgram(
       `This program needs functions of “${other}”, which do not exist here. Remove the “//go:wasmimport ${other}” lines from the Go code, and build again.`,
     );
 }

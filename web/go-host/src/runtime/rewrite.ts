@@ -6,14 +6,14 @@
 //   new one. The program must not notice, since Go's behaviour depends on the size.
 // “Work” is the program's measure of executed code, by which an endless loop is stopped. A “place” is a code position where it can stop.
 
-import { Damaged, Reader, SECTION, type Section, sectionsOf, Writer } from "./binary.js";
+import { MalformedModule, Reader, SECTION, type Section, sectionsOf, Writer } from "./binary.js";
 import { type Additions, rewriteBody, signed } from "./code.js";
 import { functionNames, nameSection } from "./crash.js";
 import { EMPTY, I32, I64, OP, skipOperands } from "./instructions.js";
 import { detoursOf, GOROUTINE, get, nextTurn, set } from "./preemption.js";
 
 export const PAGE = 65_536;
-const MOST_PAGES = (256 * 1024 * 1024) / PAGE;
+const MAX_PAGES = (256 * 1024 * 1024) / PAGE;
 
 /** The work that a program gets beyond its limit, to come back to a loop of the user. */
 const EXTRA_WORK = 200_000_000;
@@ -23,13 +23,13 @@ const GLOBAL = 3;
 
 /**
  * The globals that are added to a program, with their types. `pages` is the size of the memory as the program sees it. The program is stopped at
- * once in `places` places from the place `from` on, and `at` says where it was stopped. `TurnGlobals` explains the others.
+ * once in `positions` places from the place `from` on, and `at` says where it was stopped. `TurnGlobals` explains the others.
  */
 const ADDED = {
   pages: I32,
   work: I64,
   from: I32,
-  places: I32,
+  positions: I32,
   at: I32,
   turns: I32,
   caller: I64,
@@ -75,14 +75,14 @@ export function importsOf(sections: readonly Section[]): Import[] {
 /** Returns the module with the changes listed at the top of this file, and the numbers of the globals that it exports. */
 export function rewrite(bytes: Uint8Array): Rewritten {
   const sections = sectionsOf(bytes);
-  /** Returns a new reader at the start of the section `id`. Throws `Damaged` unless there is exactly one such section. */
+  /** Returns a new reader at the start of the section `id`. Throws `MalformedModule` unless there is exactly one such section. */
   const body = (id: number): Reader => {
     const found = sections.filter((section) => section.id === id);
-    if (found.length !== 1 || found[0] === undefined) throw new Damaged(`there must be one section ${id}`);
+    if (found.length !== 1 || found[0] === undefined) throw new MalformedModule(`there must be one section ${id}`);
     return new Reader(found[0].body);
   };
   // Such a function would run while the file is read, before there is a limit.
-  if (sections.some(({ id }) => id === SECTION.start)) throw new Damaged("a Go program has no start function");
+  if (sections.some(({ id }) => id === SECTION.start)) throw new MalformedModule("a Go program has no start function");
   const firstFunction = importsOf(sections).length;
   const functionCount = firstFunction + body(SECTION.function).number();
   const typeCount = body(SECTION.type).number();
@@ -120,7 +120,7 @@ export function rewrite(bytes: Uint8Array): Rewritten {
     [SECTION.type, withItemsAppended(body(SECTION.type), 1, [0x60, 1, I32, 1, I32])],
     [SECTION.function, withItemsAppended(body(SECTION.function), added.length, typesOfAdded)],
     // One memory, which now has a maximum.
-    [SECTION.memory, new Writer().append([1, 1]).number(initialPages).number(MOST_PAGES).written],
+    [SECTION.memory, new Writer().append([1, 1]).number(initialPages).number(MAX_PAGES).written],
     [SECTION.global, withItemsAppended(body(SECTION.global), Object.keys(ADDED).length, declarations)],
     [SECTION.export, exportAll(body(SECTION.export), [...mutable, ...Object.values(globals)])],
     [SECTION.code, rewriteCode(body(SECTION.code), additions, added)],
@@ -157,12 +157,12 @@ function exportAll(section: Reader, globals: readonly number[]): Uint8Array {
   return withItemsAppended(section, globals.length, items.written);
 }
 
-/** Reads the initial size of the memory, in pages, from the memory section. Throws `Damaged` if Go would not have made that section. */
+/** Reads the initial size of the memory, in pages, from the memory section. Throws `MalformedModule` if Go would not have made that section. */
 function readInitialPages(section: Reader): number {
   const memories = section.number();
   const flags = section.byte();
   const pages = section.number();
-  if (memories !== 1 || flags > 1 || pages > MOST_PAGES) throw new Damaged("the memory is not as Go makes it");
+  if (memories !== 1 || flags > 1 || pages > MAX_PAGES) throw new MalformedModule("the memory is not as Go makes it");
   return pages;
 }
 
@@ -195,18 +195,18 @@ function rewriteCode(section: Reader, additions: Additions, more: readonly (read
 
 /**
  * Returns the body of a WebAssembly function that decides whether a program without work left stops at a code position. The parameters are
- * numbers of globals. A program with a turn left goes on. Otherwise the function stores the position in `at`, and returns true if it is among the `places` positions from `from` on, or
+ * numbers of globals. A program with a turn left goes on. Otherwise the function stores the position in `at`, and returns true if it is among the `positions` positions from `from` on, or
  * if `EXTRA_WORK` more work is used up too. That is because a user's endless loop spends most of its time in Go's own loops.
  */
 function stopsFunction(globals: Added): readonly number[] {
-  const { work, from, places, at } = globals;
+  const { work, from, positions, at } = globals;
   return [
     // No local variables.
     ...[0, ...nextTurn(globals)],
     // at = position
     ...[OP.localGet, 0, ...set(at)],
     // position - from < places, unsigned
-    ...[OP.localGet, 0, ...get(from), OP.i32Sub, ...get(places), OP.i32LtU],
+    ...[OP.localGet, 0, ...get(from), OP.i32Sub, ...get(positions), OP.i32LtU],
     // or work < -EXTRA_WORK
     ...[...get(work), OP.i64Const, 0, OP.i64Const, ...signed(EXTRA_WORK), OP.i64Sub, OP.i64LtS, OP.i32Or, OP.end],
   ];
@@ -218,17 +218,17 @@ function stopsFunction(globals: Added): readonly number[] {
  */
 function growFunction(pages: Uint8Array): readonly number[] {
   const [wanted, before] = [0, 1];
-  const most = [OP.i32Const, ...signed(MOST_PAGES)];
+  const max = [OP.i32Const, ...signed(MAX_PAGES)];
   // If the condition holds, returns -1 (0x7f in signed LEB128).
   const refuse = [OP.if, EMPTY, OP.i32Const, 0x7f, OP.return, OP.end];
   return [
     // One local variable, `before`. `wanted` is the parameter: the number of pages to add.
     ...[1, 1, I32],
     // More than the limit is refused before the addition, which could overflow.
-    ...[OP.localGet, wanted, ...most, OP.i32GtU, ...refuse],
+    ...[OP.localGet, wanted, ...max, OP.i32GtU, ...refuse],
     // before = pages; wanted += before; refuse if wanted > MOST_PAGES
     ...[OP.globalGet, ...pages, OP.localTee, before, OP.localGet, wanted, OP.i32Add, OP.localTee, wanted],
-    ...[...most, OP.i32GtU, ...refuse],
+    ...[...max, OP.i32GtU, ...refuse],
     // If wanted > memory.size, grow by the difference, and refuse if that fails.
     ...[OP.localGet, wanted, OP.memorySize, 0, OP.i32GtU, OP.if, EMPTY],
     ...[OP.localGet, wanted, OP.memorySize, 0, OP.i32Sub, OP.memoryGrow, 0, OP.i32Const, 0x7f, OP.i32Eq, ...refuse],

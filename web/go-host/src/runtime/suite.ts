@@ -1,14 +1,14 @@
 // Runs the tests in a student's program in virtual time: MIT's own tests, as they are. Each test gets a process of its own, so its result
 // depends on the seed only, and not on the tests before it. A test that crashes does not end the others.
 // A `Program` is the compiled test file, a machine is one WebAssembly instance of it, and a `Process` runs on a machine with a virtual
-// clock. A test that keeps the computer busy is slowed to save work (see `pace.ts`). If it then fails in a way that slowness can explain, it
+// clock. A test that keeps the computer busy is slowed to save work (see `workClock.ts`). If it then fails in a way that slowness can explain, it
 // runs again at full speed, and that run counts.
 
 import { crashOf } from "./crash.js";
 import { type Listener, Process } from "./process.js";
 import type { Program } from "./program.js";
 import { isOutOfMemory, isTimedOut, isUnchecked, isWrongAtAnySpeed, placeIn, reasonIn } from "./reason.js";
-import { Pace } from "./work-clock.js";
+import { WorkClock } from "./work-clock.js";
 
 export { reasonIn };
 
@@ -45,7 +45,7 @@ const NEEDS_FULL_SPEED = /Speed|^TestMem/;
 /** Tests of the single server's memory that make 100,000 clients. Each would take minutes, and no seed changes what it finds. */
 const TOO_LARGE = /^TestMem\w+ManyClients/;
 /** How many calls of an endless loop are shown. The student's own may be far below those of Go's encoder. */
-const MOST_FRAMES = 100;
+const MAX_FRAMES = 100;
 /** The virtual time after which a test has failed. The slowest of MIT's tests take about a minute. */
 const TIMEOUT = "5m";
 
@@ -67,7 +67,7 @@ export class Suite {
   #run: Run | null = null;
   #output: string[] = [];
   /** Why the current test failed on the slowed computer; null in its first run. */
-  #doubt: string | null = null;
+  #slowedFailure: string | null = null;
 
   constructor(program: Program, options: SuiteOptions) {
     this.#program = program;
@@ -96,7 +96,7 @@ export class Suite {
     this.#run?.release();
     this.#run = null;
     this.#output = [];
-    this.#doubt = null;
+    this.#slowedFailure = null;
   }
 
   /** Takes one step of the named test, starting it if needed, and records its result when it ends. */
@@ -112,7 +112,7 @@ export class Suite {
       seed,
       ["-test.v", "-test.timeout", TIMEOUT, "-test.run", `^${name}$`],
       environment,
-      this.#doubt === null && !NEEDS_FULL_SPEED.test(name),
+      this.#slowedFailure === null && !NEEDS_FULL_SPEED.test(name),
       (line) => this.#say(line, name),
     );
     if (this.#run.step()) this.#finish(name, this.#run);
@@ -123,7 +123,7 @@ export class Suite {
     const output = this.#output.join("\n");
     if (maySlownessExplain(run, output)) {
       this.stop();
-      this.#doubt = reasonIn(output);
+      this.#slowedFailure = reasonIn(output);
       this.#say("note: the test failed on a slowed computer, and runs again at full speed", name);
       return;
     }
@@ -145,8 +145,8 @@ export class Suite {
         ? "the test's check of linearizability ran out of time. All its other checks passed."
         : null;
     if (isOutOfMemory(output)) return OUT_OF_MEMORY;
-    if (!run.pace.isTooCostly) return null;
-    const slowed = this.#doubt === null ? "" : ` On a slowed computer it ended with: ${this.#doubt}`;
+    if (!run.workClock.isTooCostly) return null;
+    const slowed = this.#slowedFailure === null ? "" : ` On a slowed computer it ended with: ${this.#slowedFailure}`;
     return TOO_COSTLY + slowed;
   }
 
@@ -164,15 +164,15 @@ export class Suite {
 }
 
 /** Returns true if a run has failed, and might not have failed on a computer that was never slowed. */
-function maySlownessExplain({ exitCode, seconds, pace }: Run, output: string): boolean {
-  if (exitCode === 0 || pace.slowedAt === null || pace.isTooCostly || isWrongAtAnySpeed(output)) return false;
+function maySlownessExplain({ exitCode, seconds, workClock }: Run, output: string): boolean {
+  if (exitCode === 0 || workClock.slowedAt === null || workClock.isTooCostly || isWrongAtAnySpeed(output)) return false;
   // A test that has got nowhere in its last minute, at full speed, is stuck.
-  return !(isTimedOut(output) && seconds - pace.slowedAt / 1e9 > 60);
+  return !(isTimedOut(output) && seconds - workClock.slowedAt / 1e9 > 60);
 }
 
 /** One process of the test program, from its start to its exit. Its output is passed on line by line. */
 class Run implements Listener {
-  readonly pace: Pace;
+  readonly workClock: WorkClock;
   readonly #process: Process;
   readonly #program: Program;
   readonly #start: () => void;
@@ -183,7 +183,7 @@ class Run implements Listener {
   #hasStarted = false;
 
   /**
-   * Prepares a process on a machine that is reset to the state before any code ran (`program.birth`); the first `step` starts it.
+   * Prepares a process on a machine that is reset to the state before any code ran (`program.initialMemory`); the first `step` starts it.
    * `args` are its command-line arguments. With `maySlow` the computer is slowed while the process keeps it busy.
    */
   constructor(
@@ -195,10 +195,10 @@ class Run implements Listener {
     onLine: (line: string) => void,
   ) {
     const machine = program.takeMachine();
-    machine.load(program.birth);
+    machine.load(program.initialMemory);
     this.#program = program;
-    this.pace = new Pace(machine, maySlow);
-    this.#process = Process.create(machine, seed, this, this.pace);
+    this.workClock = new WorkClock(machine, maySlow);
+    this.#process = Process.create(machine, seed, this, this.workClock);
     this.#start = () => this.#process.start(["raft.test", ...args], environment);
     this.#onLine = onLine;
   }
@@ -230,8 +230,8 @@ class Run implements Listener {
   /** Returns the lines that say why and where the process has trapped. The pace makes it trap in an endless loop. */
   #describeTrap(error: unknown): string[] {
     const { isSpent, reason, functions } = crashOf(error, this.#process, this.#program.names);
-    if (isSpent && this.pace.isTooCostly) return [];
-    const trace = isSpent ? this.#program.lines?.trace(this.#process.machine, MOST_FRAMES) : undefined;
+    if (isSpent && this.workClock.isTooCostly) return [];
+    const trace = isSpent ? this.#program.lines?.trace(this.#process.machine, MAX_FRAMES) : undefined;
     if (trace) return [`stopped: a loop never waits${placeIn(trace)}`, ...trace.split("\n")];
     return [`stopped: ${reason}. It was in`, ...functions.map((name) => `    ${name}`)];
   }
@@ -242,7 +242,7 @@ class Run implements Listener {
     if (!this.#hasStarted) {
       this.#hasStarted = true;
       this.#start();
-    } else if (process.due === null) process.tellDeadlock();
+    } else if (process.due === null) process.reportDeadlock();
     else {
       process.now = process.due;
       process.wake();

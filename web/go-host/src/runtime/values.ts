@@ -4,7 +4,7 @@
 import type { Caller } from "./environment.js";
 
 /** Our stand-in for a JavaScript object: named members that a Go program can read and, unless it is fixed, set. */
-export class Thing {
+export class JsObject {
   readonly members: Map<string, Value>;
   /** A fixed thing is the same for all programs, so a program cannot change it. */
   readonly isFixed: boolean;
@@ -33,24 +33,24 @@ export type Value =
   | string
   | Uint8Array
   | Value[]
-  | Thing
+  | JsObject
   | HostFunction
   | GoFunction;
 
 /** An error that the Go program receives as an `error`. The code is one of POSIX, e.g. "ENOENT". */
 export class HostError extends Error {
-  readonly value: Thing;
+  readonly value: JsObject;
 
   /** Also builds `value`, the error object that is handed to Go. */
   constructor(code: string, message = code) {
     super(message);
-    this.value = new Thing({ code, message });
+    this.value = new JsObject({ code, message });
   }
 }
 
 /** Reads `value[name]` for a Go program: a member of an object, or the length of a text or a list. Anything else is undefined. */
 export function memberOf(value: Value, name: string): Value {
-  if (value instanceof Thing) return value.members.get(name);
+  if (value instanceof JsObject) return value.members.get(name);
   const hasLength = typeof value === "string" || value instanceof Uint8Array || Array.isArray(value);
   return hasLength && name === "length" ? value.length : undefined;
 }
@@ -65,7 +65,7 @@ export function copyValues(values: readonly Value[]): Value[] {
   const copy = (value: Value): Value => {
     if (typeof value !== "object" || value === null) return value;
     if (value instanceof HostFunction || value instanceof GoFunction) return value;
-    if (value instanceof Thing && value.isFixed) return value;
+    if (value instanceof JsObject && value.isFixed) return value;
     const known = copies.get(value);
     if (known !== undefined) return known;
     if (value instanceof Uint8Array) {
@@ -79,10 +79,10 @@ export function copyValues(values: readonly Value[]): Value[] {
       for (const item of value) list.push(copy(item));
       return list;
     }
-    const thing = new Thing();
-    copies.set(value, thing);
-    for (const [name, member] of value.members) thing.members.set(name, copy(member));
-    return thing;
+    const object = new JsObject();
+    copies.set(value, object);
+    for (const [name, member] of value.members) object.members.set(name, copy(member));
+    return object;
   };
   return values.map(copy);
 }

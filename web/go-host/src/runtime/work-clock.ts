@@ -14,44 +14,44 @@ const SECOND = 1_000_000_000;
 const FULL_SPEED = 0.1;
 /** The work that is allowed for each virtual second, enough for about 500 RPCs, and the most that can be saved up. */
 const ALLOWANCE = 800_000_000;
-const MOST_SAVED = ALLOWANCE / 2;
+const MAX_SAVED_WORK = ALLOWANCE / 2;
 /** After the computer has been slowed for the first of these times, the allowance grows by `ALLOWANCE` in each span of the second. */
 const GROWS_AFTER = 15 * SECOND;
 const GROWS_IN = 4 * SECOND;
 
 /** Go looks at the clock whenever a goroutine gives way. So many turns without a look are a loop that cannot be interrupted. */
-const MOST_TURNS = 25_000;
+const MAX_TURNS = 25_000;
 /** A goroutine that has not waited for this long is in an endless loop. The course's tests allow two minutes. */
-const LONGEST_LOOP = 125 * SECOND;
+const MAX_LOOP_NANOS = 125 * SECOND;
 /** The work after which a test is given up: one or two minutes of a real processor. */
-const MOST_WORK = 400_000_000_000;
+const MAX_TEST_WORK = 400_000_000_000;
 
-export class Pace {
+export class WorkClock {
   /** The virtual time in nanoseconds at which the computer was last slowed; null if it never was. */
   slowedAt: number | null = null;
   readonly #machine: Machine;
   readonly #maySlow: boolean;
   /** All work so far, and what is saved of the allowance. */
   #total = 0;
-  #saved = MOST_SAVED;
+  #saved = MAX_SAVED_WORK;
   /** The time and the machine's counters at the last look at the clock. */
-  #last = { now: 0, work: TURN, turns: MOST_TURNS };
+  #last = { now: 0, work: TURN, turns: MAX_TURNS };
   /** The nanoseconds by which the computer has been slowed, without those of a loop that never waits. */
   #slowedFor = 0;
   /** The last time at which no goroutine was known to run without waiting. */
-  #calmAt = 0;
+  #idleAt = 0;
 
   /** Gives the machine its first turns. With `maySlow` false, the computer always runs at full speed. */
   constructor(machine: Machine, maySlow: boolean) {
     this.#machine = machine;
     this.#maySlow = maySlow;
     machine.work = TURN;
-    machine.turns = MOST_TURNS;
+    machine.turns = MAX_TURNS;
   }
 
   /** Whether the test has done too much work to go on. It gets no more turns, and so traps. */
   get isTooCostly(): boolean {
-    return this.#total > MOST_WORK;
+    return this.#total > MAX_TEST_WORK;
   }
 
   /** Returns the nanoseconds that the work since the last look at the clock has taken, and renews the turns. `now` is the time without them. */
@@ -59,10 +59,10 @@ export class Pace {
     const { work, turns } = this.#machine;
     const done = (this.#last.turns - turns) * TURN + this.#last.work - work;
     this.#total += done;
-    if (!this.#machine.hasRunner) this.#calmAt = now;
-    else if (now - this.#calmAt > LONGEST_LOOP) this.#machine.stopRunner();
+    if (!this.#machine.hasRunner) this.#idleAt = now;
+    else if (now - this.#idleAt > MAX_LOOP_NANOS) this.#machine.stopRunner();
     const time = Math.floor(Math.max(done * FULL_SPEED, this.#timeToEarn(done, now)));
-    this.#last = { now, work, turns: this.isTooCostly ? 0 : MOST_TURNS };
+    this.#last = { now, work, turns: this.isTooCostly ? 0 : MAX_TURNS };
     if (turns !== this.#last.turns) this.#machine.turns = this.#last.turns;
     return time;
   }
@@ -71,12 +71,12 @@ export class Pace {
   #timeToEarn(done: number, now: number): number {
     if (!this.#maySlow) return 0;
     const perNanosecond = (ALLOWANCE / SECOND) * (1 + Math.max(0, this.#slowedFor - GROWS_AFTER) / GROWS_IN);
-    this.#saved = Math.min(MOST_SAVED, this.#saved + (now - this.#last.now) * perNanosecond) - done;
+    this.#saved = Math.min(MAX_SAVED_WORK, this.#saved + (now - this.#last.now) * perNanosecond) - done;
     if (this.#saved >= 0) return 0;
     const time = -this.#saved / perNanosecond;
     this.slowedAt = now;
     // A loop that never waits uses whole turns, and would use up any allowance.
-    const isLoop = now - this.#calmAt > SECOND && done > TURN / 2;
+    const isLoop = now - this.#idleAt > SECOND && done > TURN / 2;
     if (!isLoop) this.#slowedFor += time;
     return time;
   }

@@ -7,7 +7,7 @@ import { Worker } from "node:worker_threads";
 import { count } from "@splitbrain/shared/format.js";
 import { decodeTextFile, History, type HistoryModel, type HistoryReport, sizeLimits } from "splitbrain/extras";
 import type { Arguments } from "../../arguments.js";
-import { interruption, Misuse, type Outcome, oneFile, wholeNumber } from "../../command.js";
+import { interruption, type Outcome, oneFile, UsageError, wholeNumber } from "../../command.js";
 import { loadEngine } from "../../engine.js";
 import {
   joined,
@@ -27,7 +27,7 @@ import { printNote } from "../../io/terminal.js";
 import { isFolder } from "../../labs/repository.js";
 import { declarationOf, OF_HISTORIES, OF_LOGS } from "../table.js";
 import { checkLogs, hasFacts, type LogFile } from "./logs.js";
-import type { News, Refusal, Task } from "./worker.js";
+import type { Refusal, Task, WorkerMessage } from "./worker.js";
 
 const WORKER = new URL("./check-worker.js", import.meta.url);
 const EXIT_CODES = { yes: 0, no: 1, undecided: 2 };
@@ -45,9 +45,9 @@ export async function run({ values, given, operands }: Arguments<"check">): Prom
     given.find((name) => declarationOf("check").options[name]?.group === group),
   );
   if (forHistory && forLogs)
-    throw new Misuse(`--${forHistory} is for a history, and --${forLogs} is for logs: use one of them.`);
+    throw new UsageError(`--${forHistory} is for a history, and --${forLogs} is for logs: use one of them.`);
   if (forLogs && operands.length === 0)
-    throw new Misuse("Which logs? Name their files, as in “splitbrain check s1.log s2.log s3.log”.");
+    throw new UsageError("Which logs? Name their files, as in “splitbrain check s1.log s2.log s3.log”.");
   loadEngine();
   if (forLogs) {
     const otherwise = `--${forLogs} is for the logs of Raft servers, and no line of such a log was found.`;
@@ -57,7 +57,7 @@ export async function run({ values, given, operands }: Arguments<"check">): Prom
     const files = readLogs(operands);
     const otherwise = `One history at a time: “${operands.slice(1).join(" ")}” is too much.`;
     // Scripts give --json with a Jepsen log among the logs of its servers.
-    if (!values.json && files[0] && isHistory(files[0].bytes)) throw new Misuse(otherwise);
+    if (!values.json && files[0] && isHistory(files[0].bytes)) throw new UsageError(otherwise);
     return checkLogs(files, values, otherwise);
   }
 
@@ -75,7 +75,7 @@ export async function run({ values, given, operands }: Arguments<"check">): Prom
       : await checkHistory(name, bytes, values);
   if (!("refusal" in checked)) return checked;
   const refusal = `${name}: ${checked.refusal}`;
-  if (forHistory) throw new Misuse(refusal);
+  if (forHistory) throw new UsageError(refusal);
   return checkLogs([{ name, bytes: checked.bytes }], values, refusal);
 }
 
@@ -97,7 +97,7 @@ function readHistory(path: string, mayBeLog: boolean): Uint8Array<ArrayBuffer> {
     .map((client) => join(path, client, "operations.json"))
     .filter(existsSync);
   if (files.length === 0)
-    throw new Misuse(`${path} is a folder without */operations.json, as a report of etcd has: name a file.`);
+    throw new UsageError(`${path} is a folder without */operations.json, as a report of etcd has: name a file.`);
   const size = files.reduce((sum, file) => sum + sizeOf(file), 0);
   refuseOversized(path, size, maxHistory());
   return joined(files.map((file) => readBytes(file, maxHistory())));
@@ -132,7 +132,7 @@ function isHistory(bytes: Uint8Array): boolean {
 /** Checks a history, or returns why that cannot be done. */
 async function checkHistory(file: string, bytes: Uint8Array<ArrayBuffer>, values: Values): Promise<Outcome | Refusal> {
   const { model, initial, nil, key, memory, steps, porcupine } = values;
-  if (nil !== "absent" && nil !== "unknown") throw new Misuse(`--nil is absent or unknown, not “${nil}”.`);
+  if (nil !== "absent" && nil !== "unknown") throw new UsageError(`--nil is absent or unknown, not “${nil}”.`);
   const task: Task = {
     options: {
       model: model as HistoryModel | undefined,
@@ -175,8 +175,11 @@ const checkInWorker = (task: Task, progress: Progress): Promise<HistoryReport | 
     new Worker(WORKER, { workerData: task, transferList: [task.bytes.buffer], stderr: true })
       .on("error", reject)
       .on("exit", () => reject(new Error("the worker thread ended without a verdict")))
-      .on("message", (news: News) => {
-        if ("verdict" in news || "refusal" in news) resolve(news);
-        else progress.show(`${count(news.steps, "step")}, ${news.decided} of ${count(news.of, "key")} linearizable`);
+      .on("message", (message: WorkerMessage) => {
+        if ("verdict" in message || "refusal" in message) resolve(message);
+        else
+          progress.show(
+            `${count(message.steps, "step")}, ${message.decided} of ${count(message.of, "key")} linearizable`,
+          );
       });
   });

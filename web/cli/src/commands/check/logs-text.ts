@@ -5,8 +5,8 @@ import type { LogFinding, LogPlace, LogPlay, LogsReport, ServerLogs } from "spli
 
 const OUTCOMES = { holds: "holds", broken: "BROKEN", unknown: "cannot tell" };
 /** How many of each are printed. `--json` has all. */
-const MOST = { events: 40, parts: 20, findings: 5, sentences: 20 };
-const LONGEST_LINE = 300;
+const MAX_PRINTED = { events: 40, parts: 20, findings: 5, sentences: 20 };
+const MAX_LINE_LENGTH = 300;
 
 interface Event {
   readonly sentence: string;
@@ -18,11 +18,11 @@ const indented = (lines: readonly string[]): string[] => lines.map((line) => `  
 const section = (title: string, lines: readonly string[]): string[] =>
   lines.length > 0 ? ["", title, ...indented(lines)] : [];
 
-/** Returns the lines of the first `most` items, and a line that counts the others. */
-function some<T>(items: readonly T[], most: number, lines: (item: T, index: number) => string | string[]): string[] {
-  const others = items.length - most;
+/** Returns the lines of the first `max` items, and a line that counts the others. */
+function some<T>(items: readonly T[], max: number, lines: (item: T, index: number) => string | string[]): string[] {
+  const others = items.length - max;
   return [
-    ...items.slice(0, most).flatMap(lines),
+    ...items.slice(0, max).flatMap(lines),
     ...(others > 0 ? [`… and ${others.toLocaleString("en")} more, which --json has`] : []),
   ];
 }
@@ -32,7 +32,7 @@ export function reportLines(logs: ServerLogs, report: LogsReport, events: readon
   const { files, parts, part, servers, clocks, remarks, verdicts } = report;
   const partLines = some(
     parts,
-    MOST.parts,
+    MAX_PRINTED.parts,
     ({ name, facts, broken }, i) => `${i + 1}. ${name}: ${count(facts, "fact")}${broken ? ", BROKEN" : ""}`,
   );
   return [
@@ -45,7 +45,7 @@ export function reportLines(logs: ServerLogs, report: LogsReport, events: readon
     ...section("Clocks", clocks ? [clocks] : []),
     ...section(
       parts.length > 1 ? `What happened in ${parts[part]?.name}` : "What happened",
-      some(events, MOST.events, ({ sentence, place }) => `${where(report, place)}: ${sentence}`),
+      some(events, MAX_PRINTED.events, ({ sentence, place }) => `${where(report, place)}: ${sentence}`),
     ),
     ...section("Remarks", remarks),
     ...section(
@@ -54,7 +54,7 @@ export function reportLines(logs: ServerLogs, report: LogsReport, events: readon
         `${OUTCOMES[outcome]}: ${title} (${property})`,
         ...indented([
           ...besideFindings(sentence, findings),
-          ...some(findings, MOST.findings, (finding) => findingLines(logs, report, finding)),
+          ...some(findings, MAX_PRINTED.findings, (finding) => findingLines(logs, report, finding)),
         ]),
       ]),
     ),
@@ -71,7 +71,7 @@ function besideFindings(sentence: string, [first]: readonly LogFinding[]): strin
 function findingLines(logs: ServerLogs, report: LogsReport, finding: LogFinding): string[] {
   const { sentence, places, repeats, rule, story, advice } = finding;
   const quoted = (place: LogPlace) =>
-    `${where(report, place)}: ${cut(logs.lines(place.file, place.line, 1).join().trim(), LONGEST_LINE)}`;
+    `${where(report, place)}: ${cut(logs.lines(place.file, place.line, 1).join().trim(), MAX_LINE_LENGTH)}`;
   return [
     `- ${sentence}${repeats > 0 ? ` (and ${count(repeats, "more line")})` : ""}`,
     ...indented([
@@ -93,10 +93,10 @@ export const playLines = (report: LogsReport, { elections, stop, remarks }: LogP
   ]);
 
 /** Returns the lines of a lesson for the sentences whose meaning can be guessed. A guess that lacks a field is a comment. */
-export function lessonDraft(logs: ServerLogs): string[] {
+export function draftPatterns(logs: ServerLogs): string[] {
   const report = logs.report();
   const guessed = [...logs.sentences().entries()].filter(([, { guess }]) => guess.meaning !== null);
-  return guessed.slice(0, MOST.sentences).flatMap(([index, { count: times, place, pieces, guess }]) => {
+  return guessed.slice(0, MAX_PRINTED.sentences).flatMap(([index, { count: times, place, pieces, guess }]) => {
     const source = `# ${count(times, "line")} like ${where(report, place)}`;
     try {
       return [source, logs.lessonLine(index, guess.meaning ?? "", guess.fields)];

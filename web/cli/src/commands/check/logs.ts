@@ -4,13 +4,13 @@ import { setImmediate as yieldToSignals } from "node:timers/promises";
 import { count, errorText, sentence } from "@splitbrain/shared/format.js";
 import { isTrap } from "@splitbrain/shared/trap.js";
 import { type LogsReport, ServerLogs } from "splitbrain/extras";
-import { interruptible, Misuse, type Outcome, wholeNumber } from "../../command.js";
+import { interruptible, type Outcome, UsageError, wholeNumber } from "../../command.js";
 import { nameOf, readText } from "../../io/input.js";
 import { outputFile } from "../../io/output.js";
 import { Progress } from "../../io/progress.js";
 import { isStory, withChecksum } from "../../io/recognisers.js";
 import { escapeLine } from "../../io/terminal.js";
-import { lessonDraft, playLines, reportLines } from "./logs-text.js";
+import { draftPatterns, playLines, reportLines } from "./logs-text.js";
 
 const EXIT_CODES = { holds: 0, broken: 1, unknown: 2, unread: 3 };
 /** Between two looks at the signals, so many bytes are read. */
@@ -33,7 +33,7 @@ export async function checkLogs(files: readonly LogFile[], options: Options, oth
   const { lesson, part, story } = options;
   if (lesson !== undefined) {
     const text = readText(lesson);
-    orMisuse(
+    orUsageError(
       () => logs.teach(text),
       (why) => `${nameOf(lesson)}: ${why}`,
     );
@@ -42,14 +42,14 @@ export async function checkLogs(files: readonly LogFile[], options: Options, oth
   // A single file without options was meant as a history as likely as not.
   const mayBeHistory = files.length === 1 && (lesson ?? part ?? story) === undefined;
   for (const { name, bytes } of files)
-    orMisuse(
+    orUsageError(
       () => logs.add(name, bytes),
       (why) => (mayBeHistory ? otherwise : why),
     );
   return interruptible(async (signal) => {
     await readAll(logs, signal);
     return logs.report().files.some(({ facts }) => facts > 0)
-      ? judged(logs, options, writeStory)
+      ? checked(logs, options, writeStory)
       : unread(logs, options, otherwise);
   });
 }
@@ -63,11 +63,11 @@ export function hasFacts({ name, bytes }: LogFile): boolean {
 }
 
 /** Runs `work`, and turns its error into a usage error with the message that `explain` returns. */
-function orMisuse<T>(work: () => T, explain: (why: string) => string): T {
+function orUsageError<T>(work: () => T, explain: (why: string) => string): T {
   try {
     return work();
   } catch (error) {
-    throw isTrap(error) ? error : new Misuse(explain(errorText(error)));
+    throw isTrap(error) ? error : new UsageError(explain(errorText(error)));
   }
 }
 
@@ -85,11 +85,11 @@ async function readAll(logs: ServerLogs, signal: AbortSignal): Promise<void> {
 }
 
 /** The outcome for logs in which facts were found. */
-function judged(logs: ServerLogs, { part, story = "" }: Options, writeStory?: (text: string) => void): Outcome {
+function checked(logs: ServerLogs, { part, story = "" }: Options, writeStory?: (text: string) => void): Outcome {
   choosePart(logs, part);
   const report = logs.report();
   const outcome = overall(report);
-  const play = writeStory && orMisuse(() => logs.play(), sentence);
+  const play = writeStory && orUsageError(() => logs.play(), sentence);
   if (play) writeStory(withChecksum(play.story));
   const { file, line } = logs.facts();
   const events = report.story.map((beat) => ({
@@ -109,7 +109,7 @@ function choosePart(logs: ServerLogs, given: string | undefined): void {
   const broken = parts.findIndex(({ broken }) => broken);
   const chosen = given === undefined ? (broken < 0 ? part : broken) : wholeNumber("part", given) - 1;
   if (!parts[chosen])
-    throw new Misuse(`There is no part ${given}: these logs have ${count(parts.length, "part")}, from 1.`);
+    throw new UsageError(`There is no part ${given}: these logs have ${count(parts.length, "part")}, from 1.`);
   logs.choose(chosen);
 }
 
@@ -122,11 +122,11 @@ function overall({ verdicts }: LogsReport): "holds" | "broken" | "unknown" {
 
 /** The outcome for files without facts: the beginning of a lesson, if some of their sentences sound like Raft. */
 function unread(logs: ServerLogs, { lesson }: Options, otherwise: string): Outcome {
-  const draft = lessonDraft(logs);
+  const draft = draftPatterns(logs);
   const why = lesson === undefined ? otherwise : `No line of the logs fits an example in ${nameOf(lesson)}.`;
   const { files, remarks } = logs.report();
   if (draft.length === 0)
-    throw new Misuse(
+    throw new UsageError(
       files.length > 1 && lesson === undefined ? `${why} As logs, the files tell nothing of Raft.` : why,
       lesson === undefined ? [] : remarks,
     );

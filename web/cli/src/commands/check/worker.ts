@@ -22,10 +22,13 @@ export interface Refusal {
 }
 
 /** How far the search is, or its result. */
-export type News = { readonly steps: number; readonly decided: number; readonly of: number } | HistoryReport | Refusal;
+export type WorkerMessage =
+  | { readonly steps: number; readonly decided: number; readonly of: number }
+  | HistoryReport
+  | Refusal;
 
 /** Sends the progress or the result to the main thread. */
-const postToMain = (news: News) => parentPort?.postMessage(news);
+const postToMain = (message: WorkerMessage) => parentPort?.postMessage(message);
 const task: Task = workerData;
 
 /** Compiles the user's JavaScript model with the same interpreter as the page, so that both give the same verdict. */

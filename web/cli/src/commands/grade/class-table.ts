@@ -2,7 +2,7 @@
 
 import { count } from "@splitbrain/shared/format.js";
 import { escapeLine } from "../../io/terminal.js";
-import { earned, isJudged, rounded, type Sheet, totalOf } from "./marks.js";
+import { earned, hasVerdict, rounded, type Sheet, totalOf } from "./marks.js";
 import type { Skipped } from "./submissions.js";
 
 type Row = readonly (string | number)[];
@@ -29,11 +29,11 @@ export const TABLES: Readonly<Record<string, Table>> = {
 export const resultsJson = (sheets: readonly Sheet[], skipped: readonly Skipped[]) => ({
   submissions: sheets.map((sheet) => ({
     student: sheet.student,
-    points: sheet.items.every(isJudged) ? totalOf(sheet).score : null,
-    maxPoints: totalOf(sheet).most,
+    points: sheet.items.every(hasVerdict) ? totalOf(sheet).score : null,
+    maxPoints: totalOf(sheet).max,
     items: sheet.items.map((item) => ({
       name: item.name,
-      points: isJudged(item) ? earned(item) : null,
+      points: hasVerdict(item) ? earned(item) : null,
       maxPoints: rounded(item.points),
       tests: item.marks,
     })),
@@ -67,8 +67,8 @@ const pointRows = (sheets: readonly Sheet[]): Row[] => [
   ["student", ...(sheets[0]?.items ?? []).map(({ name }) => name), "total"],
   ...sheets.map((sheet) => [
     sheet.student,
-    ...sheet.items.map((item) => (isJudged(item) ? earned(item) : NOT_JUDGED)),
-    sheet.items.every(isJudged) ? totalOf(sheet).score : NOT_JUDGED,
+    ...sheet.items.map((item) => (hasVerdict(item) ? earned(item) : NOT_JUDGED)),
+    sheet.items.every(hasVerdict) ? totalOf(sheet).score : NOT_JUDGED,
   ]),
 ];
 

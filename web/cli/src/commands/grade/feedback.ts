@@ -3,10 +3,10 @@
 
 import { count, sentence } from "@splitbrain/shared/format.js";
 import { escapeLine } from "../../io/terminal.js";
-import { earned, isJudged, type Mark, type MarkedItem, rounded, type Sheet, totalOf } from "./marks.js";
+import { earned, hasVerdict, type Mark, type MarkedItem, rounded, type Sheet, totalOf } from "./marks.js";
 
 /** A longer reason is cut. A compiler's errors take a few lines. */
-const MOST_CHARACTERS = 2000;
+const MAX_REASON_LENGTH = 2000;
 const NOT_JUDGED = "NOT JUDGED in full, so these points are only a lower bound. Ask the staff.";
 
 const FORMATS: Readonly<Record<string, (sheet: Sheet) => string>> = {
@@ -50,7 +50,7 @@ const forGradescope = (sheet: Sheet) => ({
 const forClassroom = (sheet: Sheet) => ({
   version: 1,
   status: statusOf(sheet.items.flatMap(({ marks }) => marks)),
-  max_score: totalOf(sheet).most,
+  max_score: totalOf(sheet).max,
   tests: sheet.items.map((item) => ({
     name: item.name,
     status: statusOf(item.marks),
@@ -67,8 +67,8 @@ function statusOf(marks: readonly Mark[]): "pass" | "fail" | "error" {
 
 /** Returns the first sentence of the feedback: the total, and whether it is final. */
 function headline(sheet: Sheet): string {
-  const { score, most } = totalOf(sheet);
-  return `${score} of ${count(most, "point")}.${sheet.items.every(isJudged) ? "" : ` ${NOT_JUDGED}`}`;
+  const { score, max } = totalOf(sheet);
+  return `${score} of ${count(max, "point")}.${sheet.items.every(hasVerdict) ? "" : ` ${NOT_JUDGED}`}`;
 }
 
 /** Returns a sentence for each test of the item that did not pass, or one that says that all passed. */
@@ -85,7 +85,7 @@ function reasonForStudent(why: string): string {
   const lines = why.replaceAll(/\b(seed\W{1,3})\d+/gi, "$1…").split("\n");
   // People print these files on terminals too.
   const text = lines.map(escapeLine).join("\n");
-  if (text.length > MOST_CHARACTERS) return `${text.slice(0, MOST_CHARACTERS)} …`;
+  if (text.length > MAX_REASON_LENGTH) return `${text.slice(0, MAX_REASON_LENGTH)} …`;
   // Several lines are a compiler's output.
   return text.includes("\n") || /^\S+\.go:/.test(text) ? text : sentence(text);
 }

@@ -5,7 +5,7 @@ import { existsSync, realpathSync } from "node:fs";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import { count } from "@splitbrain/shared/format.js";
 import type { Arguments } from "../../arguments.js";
-import { interruptible, Misuse, type Outcome, oneFile, version } from "../../command.js";
+import { interruptible, type Outcome, oneFile, UsageError, version } from "../../command.js";
 import { loadEngine } from "../../engine.js";
 import { nameOf, readText } from "../../io/input.js";
 import { Progress } from "../../io/progress.js";
@@ -16,14 +16,14 @@ import { DEFAULT_LAB } from "../table.js";
 import { jobsOf, positiveInteger, seedsOf } from "../test/options.js";
 import { resultsJson, skippedLines } from "./class-table.js";
 import { basisOf, Gradebook, type Receipt, type Shard, shareOf } from "./gradebook.js";
-import { isJudged, type Sheet } from "./marks.js";
+import { hasVerdict, type Sheet } from "./marks.js";
 import { defaultRubric, parseRubric } from "./rubric.js";
-import { type Exam, examine, mayKeep } from "./submission-grader.js";
+import { type GradingOptions, gradeSubmission, maySave } from "./submission-grader.js";
 import { classIn, type Submission, staffTestsIn } from "./submissions.js";
 
-/** A grading in progress. `exam.jobs` is the number of workers for all submissions together. */
+/** A grading in progress. `options.jobs` is the number of workers for all submissions together. */
 interface Grading {
-  readonly exam: Exam;
+  readonly options: GradingOptions;
   readonly settings: Receipt["settings"];
   readonly gradebook: Gradebook;
   readonly shard: Shard | null;
@@ -33,17 +33,17 @@ interface Grading {
 export async function run({ values, operands }: Arguments<"grade">): Promise<Outcome> {
   const folder = oneFile(operands, "class", "grade submissions/");
   loadEngine();
-  const exam = examOf(values);
+  const options = gradingOptionsOf(values);
   const shard = values.shard === undefined ? null : shardOf(values.shard);
   const { submissions: all, skipped } = classIn(folder);
   if (contains(folder, values.out) || contains(values.out, folder))
-    throw new Misuse(`The results would mix with the submissions. Give --out a folder beside ${folder}.`);
-  const settings = await settingsOf(exam, all);
+    throw new UsageError(`The results would mix with the submissions. Give --out a folder beside ${folder}.`);
+  const settings = await settingsOf(options, all);
   const gradebook = new Gradebook(values.out);
 
   const share = shard ? shareOf(all, shard) : all;
   return interruptible(async (signal) => {
-    const sheets = await gradeAll(share, { exam, settings, gradebook, shard }, signal);
+    const sheets = await gradeAll(share, { options, settings, gradebook, shard }, signal);
     if (!shard && !signal.aborted) return gradebook.close(sheets, skipped);
     const done = `${sheets.length} of ${count(share.length, "submission")}`;
     const outcome = (line: string): Outcome => ({
@@ -59,10 +59,10 @@ export async function run({ values, operands }: Arguments<"grade">): Promise<Out
 }
 
 /** Checks the options that are the same for all submissions. */
-function examOf(values: Arguments<"grade">["values"]): Exam {
+function gradingOptionsOf(values: Arguments<"grade">["values"]): GradingOptions {
   const { rubric, lab, tests } = values;
   if (rubric !== undefined && lab !== undefined)
-    throw new Misuse("A rubric names its labs. Leave out --lab, or --rubric.");
+    throw new UsageError("A rubric names its labs. Leave out --lab, or --rubric.");
   const year = positiveInteger("year", values.year);
   return {
     rubric:
@@ -82,14 +82,14 @@ function examOf(values: Arguments<"grade">["values"]): Exam {
 function shardOf(given: string): Shard {
   const [, index, of] = (/^([1-9]\d{0,3})\/([1-9]\d{0,3})$/.exec(given) ?? []).map(Number);
   if (index === undefined || of === undefined || index > of)
-    throw new Misuse(`--shard is i/n with i from 1 to n, such as 2/3, not “${given}”.`);
+    throw new UsageError(`--shard is i/n with i from 1 to n, such as 2/3, not “${given}”.`);
   return { index, of };
 }
 
 /** Returns true if `path` is `folder` or lies in it. */
 function contains(folder: string, path: string): boolean {
-  const way = relative(realPathOf(resolve(folder)), realPathOf(resolve(path)));
-  return way.split(sep)[0] !== ".." && !isAbsolute(way);
+  const route = relative(realPathOf(resolve(folder)), realPathOf(resolve(path)));
+  return route.split(sep)[0] !== ".." && !isAbsolute(route);
 }
 
 /** Resolves the links in an absolute path, whose last parts need not exist. */
@@ -102,14 +102,14 @@ const realPathOf = (path: string): string =>
 
 /** Returns all that decides marks except the submissions. The limits do not: a submission that reaches one is not judged. */
 async function settingsOf(
-  { rubric, seeds, staffTests }: Exam,
+  { rubric, seeds, staffTests }: GradingOptions,
   all: readonly Submission[],
 ): Promise<Receipt["settings"]> {
-  const items = rubric.map(({ lab, choice, ...item }) => ({
+  const items = rubric.map(({ lab, selection, ...item }) => ({
     ...item,
-    ...choice,
+    ...selection,
     lab: lab.name,
-    run: choice.run.source,
+    run: selection.run.source,
   }));
   return {
     "versions of Splitbrain": version(),
@@ -126,31 +126,31 @@ async function gradeAll(
   grading: Grading,
   interrupted: AbortSignal,
 ): Promise<Sheet[]> {
-  const { exam, settings, gradebook, shard } = grading;
+  const { options, settings, gradebook, shard } = grading;
   const sheets = new Map<Submission, Sheet>();
   for (const submission of submissions) {
     const sheet = gradebook.sheetOf(submission.student, basisOf(settings, submission));
-    if (sheet?.items.every(isJudged)) sheets.set(submission, sheet);
+    if (sheet?.items.every(hasVerdict)) sheets.set(submission, sheet);
   }
   const waiting = submissions.filter((submission) => !sheets.has(submission));
   gradebook.begin(
     shard,
-    waiting.map(({ student }) => ({ student, mayWrite: (name) => mayKeep(exam, name) })),
+    waiting.map(({ student }) => ({ student, mayWrite: (name) => maySave(options, name) })),
   );
   const line = () => `${sheets.size} of ${count(submissions.length, "submission")}`;
   if (sheets.size > 0) await printNote([`Done before, and unchanged: ${line()}.`]);
   const progress = new Progress(line());
 
   // With fewer submissions than jobs, each gets several workers.
-  const atOnce = Math.min(exam.jobs, waiting.length);
-  const each = { ...exam, jobs: Math.floor(exam.jobs / atOnce) };
+  const atOnce = Math.min(options.jobs, waiting.length);
+  const each = { ...options, jobs: Math.floor(options.jobs / atOnce) };
   // After an error the other submissions are stopped, so that no compiler and no temporary folder outlives the command.
   const failed = new AbortController();
   const signal = AbortSignal.any([interrupted, failed.signal]);
   const gradeWaiting = async () => {
     for (let next = waiting.shift(); next && !signal.aborted; next = waiting.shift()) {
       const { student } = next;
-      const items = await examine(next, each, gradebook.clear(student), signal).catch((error: unknown) => {
+      const items = await gradeSubmission(next, each, gradebook.clear(student), signal).catch((error: unknown) => {
         if (!signal.aborted) throw error;
       });
       if (!items) return;

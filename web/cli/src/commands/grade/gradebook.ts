@@ -7,14 +7,14 @@
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { Misuse, type Outcome } from "../../command.js";
+import { type Outcome, UsageError } from "../../command.js";
 import { hashOf, OutputFolder } from "../../io/output.js";
 import { isGradingOutput } from "../../io/recognisers.js";
 import { isFolder, namesIn } from "../../labs/repository.js";
 import { LABS } from "../../labs/table.js";
 import { classLines, resultsJson, TABLES } from "./class-table.js";
 import { asJson, FEEDBACK_FILES, feedbackFiles } from "./feedback.js";
-import { isJudged, type Sheet } from "./marks.js";
+import { hasVerdict, type Sheet } from "./marks.js";
 import type { Skipped } from "./submissions.js";
 
 /** The `index`th of `of` shares of a class, counted from 1. */
@@ -24,7 +24,7 @@ export interface Shard {
 }
 
 /** A student, and the hash of their submission. */
-export interface Entrant {
+export interface SubmissionId {
   readonly student: string;
   readonly digest: string;
 }
@@ -34,7 +34,7 @@ export interface Receipt {
   /** All that decides marks except the submissions, such as the seeds. A key is the setting's name in messages. */
   readonly settings: Readonly<Record<string, string>>;
   /** The whole class, in the order of the table. */
-  readonly entrants: readonly Entrant[];
+  readonly entrants: readonly SubmissionId[];
   /** It is left out if nothing was skipped. */
   readonly skipped?: readonly Skipped[];
 }
@@ -53,7 +53,7 @@ export const shareOf = <One>(all: readonly One[], { index, of }: Shard): One[] =
   all.filter((_, i) => i % of === index - 1);
 
 /** Returns the hash of all that decides an entrant's marks. */
-export const basisOf = (settings: Receipt["settings"], { digest }: Entrant): string =>
+export const basisOf = (settings: Receipt["settings"], { digest }: SubmissionId): string =>
   hashOf(JSON.stringify([settings, digest]));
 
 export class Gradebook {
@@ -133,7 +133,7 @@ export class Gradebook {
     return {
       lines: [...classLines(sheets, skipped), `The results are in ${this.folder}.`],
       json: { out: this.folder, shard: null, ...resultsJson(sheets, skipped) },
-      exitCode: sheets.every(({ items }) => items.every(isJudged)) ? 0 : 1,
+      exitCode: sheets.every(({ items }) => items.every(hasVerdict)) ? 0 : 1,
     };
   }
 
@@ -143,7 +143,7 @@ export class Gradebook {
     this.#top.compact();
   }
 
-  /** Reads all receipts. Throws `Misuse` if one is damaged. */
+  /** Reads all receipts. Throws `UsageError` if one is damaged. */
   receipts(): Receipt[] {
     const names = existsSync(this.folder) ? namesIn(this.folder) : [];
     return names.filter((name) => RECEIPT.test(name)).map((name) => receiptIn(this.folder, name));
@@ -172,14 +172,14 @@ export class Gradebook {
       .filter((path) => !isFolder(path));
     const isOurs = (path: string) => basename(path) === SHEET || /-\d+\.(json|log|txt)$/.test(path);
     if (files.length > 0 && !files.some(isOurs) && !folders.some((folder) => folder.hasManifest()))
-      throw new Misuse(`${this.folder} has ${files[0]}, and is no folder of grades: give --out another one.`);
+      throw new UsageError(`${this.folder} has ${files[0]}, and is no folder of grades: give --out another one.`);
   }
 }
 
 /** Returns the name of the file of a shard's receipt. */
 const receiptName = ({ index, of }: Shard): string => `shard-${index}-of-${of}.json`;
 
-/** Reads the receipt `name` in a folder. Throws `Misuse` if it is damaged. */
+/** Reads the receipt `name` in a folder. Throws `UsageError` if it is damaged. */
 function receiptIn(folder: string, name: string): Receipt {
   try {
     const receipt: Receipt = JSON.parse(readFileSync(join(folder, name), "utf8"));
@@ -192,5 +192,5 @@ function receiptIn(folder: string, name: string): Receipt {
   } catch {
     // The sentence below is about every kind of damage.
   }
-  throw new Misuse(`${join(folder, name)} is damaged. Remove it, and grade that shard again.`);
+  throw new UsageError(`${join(folder, name)} is damaged. Remove it, and grade that shard again.`);
 }

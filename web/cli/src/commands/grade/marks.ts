@@ -40,10 +40,10 @@ export function earned({ points, marks }: MarkedItem): number {
 }
 
 /** Returns true if each test of the item has a verdict. Otherwise its points are only a lower bound. */
-export const isJudged = ({ marks }: MarkedItem): boolean => marks.every(({ verdict }) => verdict !== "not judged");
+export const hasVerdict = ({ marks }: MarkedItem): boolean => marks.every(({ verdict }) => verdict !== "not judged");
 
 /** Returns the points that a sheet has earned, and those that it could have. */
-export function totalOf({ items }: Sheet): { score: number; most: number } {
+export function totalOf({ items }: Sheet): { score: number; max: number } {
   const sum = (numbers: number[]) => rounded(numbers.reduce((total, number) => total + number, 0));
-  return { score: sum(items.map(earned)), most: sum(items.map(({ points }) => rounded(points))) };
+  return { score: sum(items.map(earned)), max: sum(items.map(({ points }) => rounded(points))) };
 }

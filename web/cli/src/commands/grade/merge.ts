@@ -4,13 +4,13 @@
 import { existsSync, realpathSync } from "node:fs";
 import { list } from "@splitbrain/shared/format.js";
 import type { Arguments } from "../../arguments.js";
-import { Misuse, type Outcome } from "../../command.js";
+import { type Outcome, UsageError } from "../../command.js";
 import { isFolder } from "../../labs/repository.js";
-import { basisOf, type Entrant, Gradebook, type Receipt, shareOf } from "./gradebook.js";
+import { basisOf, Gradebook, type Receipt, type SubmissionId, shareOf } from "./gradebook.js";
 import type { Sheet } from "./marks.js";
 
 /** A complete shard, and the gradebook that has it. */
-interface Found extends Receipt {
+interface FoundShard extends Receipt {
   readonly gradebook: Gradebook;
 }
 
@@ -18,11 +18,14 @@ interface Found extends Receipt {
 export function run({ values, operands }: Arguments<"merge">): Outcome {
   const shards = operands.flatMap(shardsIn);
   const [first] = shards;
-  if (!first) throw new Misuse("Which shards? Name their folders, as in “splitbrain merge shards/*”.");
+  if (!first) throw new UsageError("Which shards? Name their folders, as in “splitbrain merge shards/*”.");
   for (const other of shards) refuseUnlike(first, other);
   refuseMissingOrDoubled(shards, first.shard.of);
   const results = shards.flatMap((shard) =>
-    shareOf(shard.entrants, shard.shard).map((entrant) => ({ from: shard.gradebook, sheet: sheetIn(shard, entrant) })),
+    shareOf(shard.entrants, shard.shard).map((submission) => ({
+      from: shard.gradebook,
+      sheet: sheetIn(shard, submission),
+    })),
   );
 
   const merged = new Gradebook(values.out);
@@ -45,44 +48,48 @@ export function run({ values, operands }: Arguments<"merge">): Outcome {
   );
 }
 
-/** Returns the complete shards in a folder. Throws `Misuse` if there are none. */
-function shardsIn(folder: string): Found[] {
-  if (!isFolder(folder)) throw new Misuse(`${folder} ${existsSync(folder) ? "is no folder" : "does not exist"}.`);
+/** Returns the complete shards in a folder. Throws `UsageError` if there are none. */
+function shardsIn(folder: string): FoundShard[] {
+  if (!isFolder(folder)) throw new UsageError(`${folder} ${existsSync(folder) ? "is no folder" : "does not exist"}.`);
   const gradebook = new Gradebook(folder);
   const receipts = gradebook.receipts();
   if (receipts.length === 0)
-    throw new Misuse(`${folder} has no complete shard. If its “splitbrain grade --shard” was cut off, run that again.`);
+    throw new UsageError(
+      `${folder} has no complete shard. If its “splitbrain grade --shard” was cut off, run that again.`,
+    );
   return receipts.map((receipt) => ({ ...receipt, gradebook }));
 }
 
 /** Names a shard for a message: `shard 2/3 in shards/2`. */
-const nameOf = ({ shard, gradebook }: Found): string => `shard ${shard.index}/${shard.of} in ${gradebook.folder}`;
+const nameOf = ({ shard, gradebook }: FoundShard): string => `shard ${shard.index}/${shard.of} in ${gradebook.folder}`;
 
-/** Throws `Misuse` unless two shards are of the same grading. */
-function refuseUnlike(one: Found, other: Found): void {
+/** Throws `UsageError` unless two shards are of the same grading. */
+function refuseUnlike(one: FoundShard, other: FoundShard): void {
   const differences = [
     ...(one.shard.of === other.shard.of ? [] : ["numbers of shards"]),
     ...Object.keys(one.settings).filter((name) => one.settings[name] !== other.settings[name]),
     ...(JSON.stringify(one.entrants) === JSON.stringify(other.entrants) ? [] : ["submissions"]),
   ];
   if (differences.length > 0)
-    throw new Misuse(
+    throw new UsageError(
       `The ${nameOf(one)} and the ${nameOf(other)} have different ${list(differences)}. Grade one again like the other.`,
     );
 }
 
-/** Throws `Misuse` unless each of the shards 1 to `of` is there exactly once. */
-function refuseMissingOrDoubled(shards: readonly Found[], of: number): void {
+/** Throws `UsageError` unless each of the shards 1 to `of` is there exactly once. */
+function refuseMissingOrDoubled(shards: readonly FoundShard[], of: number): void {
   for (let index = 1; index <= of; index++) {
     const folders = shards.filter(({ shard }) => shard.index === index).map(({ gradebook }) => gradebook.folder);
-    if (folders.length === 0) throw new Misuse(`Shard ${index}/${of} is missing. Grade it, or name its folder too.`);
-    if (folders.length > 1) throw new Misuse(`Shard ${index}/${of} is in ${list(folders)}. Name only one of these.`);
+    if (folders.length === 0)
+      throw new UsageError(`Shard ${index}/${of} is missing. Grade it, or name its folder too.`);
+    if (folders.length > 1)
+      throw new UsageError(`Shard ${index}/${of} is in ${list(folders)}. Name only one of these.`);
   }
 }
 
-/** Reads an entrant's sheet from a shard. Throws `Misuse` if it is missing, or of another grading. */
-function sheetIn(found: Found, entrant: Entrant): Sheet {
-  const sheet = found.gradebook.sheetOf(entrant.student, basisOf(found.settings, entrant));
+/** Reads an entrant's sheet from a shard. Throws `UsageError` if it is missing, or of another grading. */
+function sheetIn(found: FoundShard, submission: SubmissionId): Sheet {
+  const sheet = found.gradebook.sheetOf(submission.student, basisOf(found.settings, submission));
   if (sheet) return sheet;
-  throw new Misuse(`The ${nameOf(found)} lacks the result of “${entrant.student}”. Grade that shard again.`);
+  throw new UsageError(`The ${nameOf(found)} lacks the result of “${submission.student}”. Grade that shard again.`);
 }

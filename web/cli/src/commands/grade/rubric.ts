@@ -2,16 +2,16 @@
 // among its tests, and a test gives its share if it fails with none of the seeds.
 
 import { errorText } from "@splitbrain/shared/format.js";
-import { Misuse } from "../../command.js";
+import { UsageError } from "../../command.js";
 import { LABS, type Lab, partsOf, yearsOf } from "../../labs/table.js";
-import { type Choice, choiceOf } from "../test/options.js";
+import { selectionOf, type TestSelection } from "../test/options.js";
 
-export interface Item {
+export interface RubricItem {
   /** The item's name in the results. */
   readonly name: string;
   readonly lab: Lab;
   readonly points: number;
-  readonly choice: Choice;
+  readonly selection: TestSelection;
 }
 
 /** The fields of an item in a rubric's file, with their types. */
@@ -26,7 +26,7 @@ const FIELDS: Readonly<Record<string, string>> = {
 };
 
 /** An item as it is written. `suite`, `run`, `own` and `adversary` choose tests as the options of `splitbrain test` do. */
-interface Written {
+interface RawItem {
   readonly name: string;
   readonly lab: string;
   readonly points: number;
@@ -40,10 +40,10 @@ const EXAMPLE = '[{ "name": "Election", "lab": "raft", "suite": "3A", "points": 
 const POINTS_OF_A_LAB = 100;
 
 /** Returns the rubric that gives each of these labs 100 points, shared equally among the parts for which we have tests. */
-export function defaultRubric(labNames: readonly string[], year: number): Item[] {
-  const written = [...new Set(labNames)].map(labNamed).flatMap((lab): Written[] => {
+export function defaultRubric(labNames: readonly string[], year: number): RubricItem[] {
+  const written = [...new Set(labNames)].map(labNamed).flatMap((lab): RawItem[] => {
     const number = lab.numbers[yearsOf(year)];
-    if (number === undefined) throw new Misuse(`The course of ${year} has no lab “${lab.name}”. Give its --year.`);
+    if (number === undefined) throw new UsageError(`The course of ${year} has no lab “${lab.name}”. Give its --year.`);
     const parts = partsOf(lab, year);
     if (parts.length === 0)
       return [{ name: `${lab.name} ${number}`, lab: lab.name, points: POINTS_OF_A_LAB, own: true }];
@@ -53,53 +53,57 @@ export function defaultRubric(labNames: readonly string[], year: number): Item[]
   return written.map((item) => itemOf(item, year));
 }
 
-/** Parses the JSON `text` of a rubric's file. Throws `Misuse` with the place of the first mistake. */
-export function parseRubric(text: string, file: string, year: number): Item[] {
+/** Parses the JSON `text` of a rubric's file. Throws `UsageError` with the place of the first mistake. */
+export function parseRubric(text: string, file: string, year: number): RubricItem[] {
   let place = file;
   try {
     const list: unknown = JSON.parse(text);
-    if (!Array.isArray(list) || list.length === 0) throw new Misuse(`A rubric is a list of items, such as ${EXAMPLE}.`);
+    if (!Array.isArray(list) || list.length === 0)
+      throw new UsageError(`A rubric is a list of items, such as ${EXAMPLE}.`);
     return list.map((value, i) => {
       place = `${file}, item ${i + 1}`;
       const item = checked(value);
       if (list.slice(0, i).some(({ name }) => name === item.name))
-        throw new Misuse(`The name “${item.name}” is taken.`);
+        throw new UsageError(`The name “${item.name}” is taken.`);
       return itemOf(item, year);
     });
   } catch (error) {
-    throw new Misuse(`${place}: ${errorText(error)}`);
+    throw new UsageError(`${place}: ${errorText(error)}`);
   }
 }
 
 /** Checks that a value from JSON has the fields of an item and no others. */
-function checked(value: unknown): Written {
+function checked(value: unknown): RawItem {
   const fields: Record<string, unknown> = typeof value === "object" ? { ...value } : {};
   for (const [name, given] of Object.entries(fields)) {
     if (!Object.hasOwn(FIELDS, name))
-      throw new Misuse(`There is no field “${name}”. The fields are ${Object.keys(FIELDS).join(", ")}.`);
-    if (typeof given !== FIELDS[name]) throw new Misuse(`“${name}” must be a ${FIELDS[name]}.`);
+      throw new UsageError(`There is no field “${name}”. The fields are ${Object.keys(FIELDS).join(", ")}.`);
+    if (typeof given !== FIELDS[name]) throw new UsageError(`“${name}” must be a ${FIELDS[name]}.`);
   }
   const missing = ["name", "lab", "points"].find((name) => fields[name] === undefined || fields[name] === "");
-  if (missing) throw new Misuse(`“${missing}” is missing. A rubric looks like ${EXAMPLE}.`);
-  const item = fields as unknown as Written;
-  if (!(item.points >= 0 && item.points <= 1_000_000)) throw new Misuse("“points” must be from 0 to 1000000.");
+  if (missing) throw new UsageError(`“${missing}” is missing. A rubric looks like ${EXAMPLE}.`);
+  const item = fields as unknown as RawItem;
+  if (!(item.points >= 0 && item.points <= 1_000_000)) throw new UsageError("“points” must be from 0 to 1000000.");
   return item;
 }
 
 /** Looks up the lab and the tests that a written item names. */
-function itemOf({ name, lab: labName, points, suite, run = "", own, adversary = true }: Written, year: number): Item {
+function itemOf(
+  { name, lab: labName, points, suite, run = "", own, adversary = true }: RawItem,
+  year: number,
+): RubricItem {
   const lab = labNamed(labName);
-  const choice = choiceOf({ own: own || lab.suites.length === 0, year, suite, run, adversary });
-  if (!choice.own && !choice.labs.some((chosen) => lab.suites.includes(chosen)))
-    throw new Misuse(`“${suite}” is no part of the lab ${lab.name} in ${year}.`);
+  const selection = selectionOf({ own: own || lab.suites.length === 0, year, suite, run, adversary });
+  if (!selection.own && !selection.labs.some((chosen) => lab.suites.includes(chosen)))
+    throw new UsageError(`“${suite}” is no part of the lab ${lab.name} in ${year}.`);
   // A program of another lab must not earn this item's points with the tests of its own lab.
-  const labs = choice.labs.filter((chosen) => lab.suites.includes(chosen));
-  return { name, lab, points, choice: { ...choice, labs } };
+  const labs = selection.labs.filter((chosen) => lab.suites.includes(chosen));
+  return { name, lab, points, selection: { ...selection, labs } };
 }
 
-/** Returns the lab with this name. Throws `Misuse` if there is none. */
+/** Returns the lab with this name. Throws `UsageError` if there is none. */
 function labNamed(name: string): Lab {
   const lab = LABS.find((known) => known.name === name);
   if (lab) return lab;
-  throw new Misuse(`There is no lab “${name}”. The labs are ${LABS.map((known) => known.name).join(", ")}.`);
+  throw new UsageError(`There is no lab “${name}”. The labs are ${LABS.map((known) => known.name).join(", ")}.`);
 }

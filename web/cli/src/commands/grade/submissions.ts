@@ -3,10 +3,10 @@
 
 import { readdirSync, realpathSync } from "node:fs";
 import { join } from "node:path";
-import { Misuse } from "../../command.js";
+import { UsageError } from "../../command.js";
 import { MAX_PROGRAM, readBytes } from "../../io/input.js";
-import { build, NotBuilt } from "../../labs/build.js";
-import { digestOf, goFilesIn, isFolder, type Place, placeOf, sourcesIn } from "../../labs/repository.js";
+import { BuildError, build } from "../../labs/build.js";
+import { digestOf, goFilesIn, isFolder, type LabLocation, locateLab, sourcesIn } from "../../labs/repository.js";
 import { LABS, type Lab } from "../../labs/table.js";
 import { skippedLines } from "./class-table.js";
 
@@ -38,10 +38,10 @@ export interface Target {
   readonly staffTests: string | undefined;
 }
 
-/** Lists the submissions and the other entries of a folder, sorted by name. Throws `Misuse` if there is no submission, or two of one name. */
+/** Lists the submissions and the other entries of a folder, sorted by name. Throws `UsageError` if there is no submission, or two of one name. */
 export function classIn(folder: string): { submissions: Submission[]; skipped: Skipped[] } {
   if (!isFolder(folder))
-    throw new Misuse(`${folder} is no folder. Name the one that has a subfolder for each student.`);
+    throw new UsageError(`${folder} is no folder. Name the one that has a subfolder for each student.`);
   const submissions: Submission[] = [];
   const skipped: Skipped[] = [];
   for (const name of readdirSync(folder).sort()) {
@@ -53,11 +53,11 @@ export function classIn(folder: string): { submissions: Submission[]; skipped: S
     else submissions.push({ student, path, isRepository, digest: digestIfReadable(path) });
   }
   if (submissions.length === 0)
-    throw new Misuse(`${folder} has no submissions: neither a subfolder nor a .wasm file.`, skippedLines(skipped));
+    throw new UsageError(`${folder} has no submissions: neither a subfolder nor a .wasm file.`, skippedLines(skipped));
   // Some file systems would put the results of “Ann” and “ann” into one folder.
   const names = submissions.map(({ student }) => student.toLowerCase());
   const twice = names.find((name, i) => names.indexOf(name) !== i);
-  if (twice !== undefined) throw new Misuse(`${folder} has two submissions of “${twice}”. Rename or remove one.`);
+  if (twice !== undefined) throw new UsageError(`${folder} has two submissions of “${twice}”. Rename or remove one.`);
   return { submissions, skipped };
 }
 
@@ -82,20 +82,20 @@ export function staffTestsIn(given: string): string {
   const folder = isFolder(join(given, "src")) ? join(given, "src") : given;
   const sources = isFolder(folder) ? sourcesIn(folder) : [];
   if (!sources.some((path) => path.includes("/")))
-    throw new Misuse(
+    throw new UsageError(
       `--tests names a folder with Go files at their places in a repository, such as ${given}/raft1/raft_test.go.`,
     );
   const work = LABS.flatMap((lab) => lab.folders.map((name) => `${name}/${lab.work}`)).find((path) =>
     sources.includes(path),
   );
   if (work !== undefined)
-    throw new Misuse(
+    throw new UsageError(
       `${join(folder, work)} would replace each student's own work. Keep only the tests' files in ${given}.`,
     );
   return realpathSync(folder);
 }
 
-/** Returns the program of a submission, built if it is a repository. Throws `NotBuilt`. */
+/** Returns the program of a submission, built if it is a repository. Throws `BuildError`. */
 export async function programOf(
   { path, isRepository }: Submission,
   { lab, own, year, staffTests }: Target,
@@ -103,17 +103,17 @@ export async function programOf(
 ): Promise<Uint8Array<ArrayBuffer>> {
   try {
     if (!isRepository && own && staffTests !== undefined)
-      throw new NotBuilt("This program is built already, so the staff's tests cannot be put into it.", false);
+      throw new BuildError("This program is built already, so the staff's tests cannot be put into it.", false);
     if (!isRepository) return readProgram(path);
     const repository = realpathSync(path);
-    const place = placeOf(lab, repository, year);
-    if (!place) throw new NotBuilt(`There are no Go files in src/${lab.folders.join(" or src/")}.`, false);
-    const replaced = staffTests === undefined ? {} : replacements(place, staffTests);
-    return await build({ folder: place.folder, repository, hostFiles: own ? {} : lab.hostFiles, replaced }, signal);
+    const location = locateLab(lab, repository, year);
+    if (!location) throw new BuildError(`There are no Go files in src/${lab.folders.join(" or src/")}.`, false);
+    const replaced = staffTests === undefined ? {} : replacements(location, staffTests);
+    return await build({ folder: location.folder, repository, hostFiles: own ? {} : lab.hostFiles, replaced }, signal);
   } catch (error) {
     const { syscall, code } = error as NodeJS.ErrnoException;
     // The system's own message has a path of this computer.
-    throw syscall ? new NotBuilt(`A file cannot be read or written (${code}).`, false) : error;
+    throw syscall ? new BuildError(`A file cannot be read or written (${code}).`, false) : error;
   }
 }
 
@@ -123,12 +123,12 @@ function readProgram(path: string): Uint8Array<ArrayBuffer> {
     return readBytes(path, MAX_PROGRAM);
   } catch (error) {
     // The results hold no path of this computer.
-    throw error instanceof Misuse ? new NotBuilt(error.message.replace(path, "The file"), false) : error;
+    throw error instanceof UsageError ? new BuildError(error.message.replace(path, "The file"), false) : error;
   }
 }
 
 /** Returns the overlay that removes the student's test files from the lab's folder, and puts each of the staff's files at its place. */
-function replacements({ root, folder }: Place, staffTests: string): Record<string, string> {
+function replacements({ root, folder }: LabLocation, staffTests: string): Record<string, string> {
   const theirs = goFilesIn(folder).filter((name) => name.endsWith("_test.go"));
   return Object.fromEntries([
     ...theirs.map((name) => [join(folder, name), ""]),

@@ -9,27 +9,27 @@ import type { GuestFile } from "@splitbrain/go-host/guest-file.js";
 import { FAILURES, failureLink } from "@splitbrain/shared/failure-link.js";
 import { errorText } from "@splitbrain/shared/format.js";
 import { serve } from "../../../../../tools/serve.mjs";
-import { Misuse } from "../../command.js";
+import { UsageError } from "../../command.js";
 
 const PAGE = fileURLToPath(new URL("../page", import.meta.url));
 /** The failures of so many builds stay. Each build takes about 10 MB. */
-const MOST_PROGRAMS = 5;
+const MAX_PROGRAMS = 5;
 
 type Server = Awaited<ReturnType<typeof serve>>;
 
-export class Gallery {
+export class FailureServer {
   /** The hashes of the programs that are served, the oldest first. */
   readonly #hashes: string[] = [];
 
   /** Starts the server at `port` of 127.0.0.1; 0 takes any free port. */
-  static async open(port: number): Promise<Gallery> {
+  static async open(port: number): Promise<FailureServer> {
     const folder = mkdtempSync(join(tmpdir(), "splitbrain-"));
     try {
       cpSync(PAGE, folder, { recursive: true });
       const server = await serve(folder, port).catch((error: unknown) => {
-        throw new Misuse(`The page cannot be served: ${errorText(error)}. --port 0 takes any free port.`);
+        throw new UsageError(`The page cannot be served: ${errorText(error)}. --port 0 takes any free port.`);
       });
-      return new Gallery(folder, server);
+      return new FailureServer(folder, server);
     } catch (error) {
       rmSync(folder, { recursive: true, force: true });
       throw error;
@@ -48,7 +48,7 @@ export class Gallery {
       mkdirSync(home, { recursive: true });
       writeFileSync(join(home, name), bytes);
       this.#hashes.push(hash);
-      for (const old of this.#hashes.splice(0, this.#hashes.length - MOST_PROGRAMS))
+      for (const old of this.#hashes.splice(0, this.#hashes.length - MAX_PROGRAMS))
         rmSync(join(this.folder, FAILURES, old), { recursive: true, force: true });
     }
     copyFileSync(file, join(home, basename(file)));

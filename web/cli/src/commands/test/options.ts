@@ -4,7 +4,7 @@
 import { availableParallelism } from "node:os";
 import { errorText } from "@splitbrain/shared/format.js";
 import type { Arguments } from "../../arguments.js";
-import { Misuse, oneFile } from "../../command.js";
+import { oneFile, UsageError } from "../../command.js";
 import { goFilesIn, isFolder, labIn } from "../../labs/repository.js";
 import { LABS, type Lab, partOf, RAFT, SUITES } from "../../labs/table.js";
 
@@ -14,7 +14,7 @@ export interface Seeds {
 }
 
 /** Which tests to run. */
-export interface Choice {
+export interface TestSelection {
   /** Whether to run the tests in the program instead of ours. */
   readonly own: boolean;
   readonly year: number;
@@ -27,7 +27,7 @@ export interface Choice {
   readonly adversary: boolean;
 }
 
-export interface Options extends Choice {
+export interface Options extends TestSelection {
   /** The student's program, or the folder of their lab. */
   readonly file: string;
   readonly isFolder: boolean;
@@ -49,18 +49,18 @@ export function optionsOf({ values, operands }: Arguments<"test">): Options {
   const isBuilt = isFolder(file);
   if (isBuilt && goFilesIn(file).length === 0) {
     const folders = LABS.flatMap((lab) => lab.folders).join(", ");
-    throw new Misuse(
+    throw new UsageError(
       `${file} has no Go files. Name the folder of one lab, such as src/raft. The labs are in ${folders}.`,
     );
   }
   if (values.watch && !isBuilt)
-    throw new Misuse("--watch needs the folder of a lab, as in “splitbrain test --watch src/raft”.");
-  if (values.watch && values.json) throw new Misuse("--watch prints for people. Leave out --json, or --watch.");
+    throw new UsageError("--watch needs the folder of a lab, as in “splitbrain test --watch src/raft”.");
+  if (values.watch && values.json) throw new UsageError("--watch prints for people. Leave out --json, or --watch.");
   const lab = isBuilt ? labIn(file) : undefined;
   const own = values.own || (isBuilt && !lab?.suites.length);
   const year = positiveInteger("year", values.year);
   return {
-    ...choiceOf({ own, year, suite: values.suite, run: values.run ?? "", adversary: !values["no-adversary"] }),
+    ...selectionOf({ own, year, suite: values.suite, run: values.run ?? "", adversary: !values["no-adversary"] }),
     file,
     isFolder: isBuilt,
     lab,
@@ -75,7 +75,7 @@ export function optionsOf({ values, operands }: Arguments<"test">): Options {
 
 /** Parses the value of `--option` as a whole number from 1 to 9,999,999. Throws a usage error otherwise. */
 export function positiveInteger(option: string, given: string): number {
-  if (!/^[1-9]\d{0,6}$/.test(given)) throw new Misuse(`--${option} is a whole number from 1 on, not “${given}”.`);
+  if (!/^[1-9]\d{0,6}$/.test(given)) throw new UsageError(`--${option} is a whole number from 1 on, not “${given}”.`);
   return Number(given);
 }
 
@@ -84,7 +84,9 @@ export function seedsOf(given: string): Seeds {
   const [, first, last] = /^(?:(\d{1,9})-)?(\d{1,9})$/.exec(given) ?? [];
   const seeds = { from: Number(first ?? 1), to: Number(last) };
   if (last === undefined || seeds.from > seeds.to)
-    throw new Misuse(`--seeds is a number of seeds, such as 500, or a range, such as 7-7 or 501-1000, not “${given}”.`);
+    throw new UsageError(
+      `--seeds is a number of seeds, such as 500, or a range, such as 7-7 or 501-1000, not “${given}”.`,
+    );
   return seeds;
 }
 
@@ -93,7 +95,7 @@ function pattern(given: string): RegExp {
   try {
     return new RegExp(given, "i");
   } catch (error) {
-    throw new Misuse(`--run is no regular expression: ${errorText(error)}.`);
+    throw new UsageError(`--run is no regular expression: ${errorText(error)}.`);
   }
 }
 
@@ -104,30 +106,34 @@ export const jobsOf = (given: string | undefined): number =>
 /** Parses the value of `--port`. */
 function portOf(given: string): number {
   if (!/^\d{1,5}$/.test(given) || Number(given) > 65535)
-    throw new Misuse(`--port is a number from 0 to 65535, not “${given}”.`);
+    throw new UsageError(`--port is a number from 0 to 65535, not “${given}”.`);
   return Number(given);
 }
 
 /** A choice of tests as the user writes it. `suite` lists parts with commas between them, and `run` is a regular expression. */
-type Wish = Pick<Choice, "own" | "year" | "adversary"> & { readonly suite: string | undefined; readonly run: string };
+type RawSelection = Pick<TestSelection, "own" | "year" | "adversary"> & {
+  readonly suite: string | undefined;
+  readonly run: string;
+};
 
-/** Checks a choice of tests. Throws `Misuse` for an unknown part or a wrong regular expression. */
-export function choiceOf({ own, year, adversary, suite, run }: Wish): Choice {
+/** Checks a choice of tests. Throws `UsageError` for an unknown part or a wrong regular expression. */
+export function selectionOf({ own, year, adversary, suite, run }: RawSelection): TestSelection {
   const parts = suite?.split(",").map((name) => name.trim().toUpperCase()) ?? null;
   // The tests in a program can be of any lab, also of one for which we have no suite.
   const wrong = own ? parts?.find((part) => !/^[1-5][A-D]?$/.test(part)) : undefined;
-  if (wrong !== undefined) throw new Misuse(`The course has no lab “${wrong}”. Its labs have names such as 3A and 4B.`);
+  if (wrong !== undefined)
+    throw new UsageError(`The course has no lab “${wrong}”. Its labs have names such as 3A and 4B.`);
   const labs = own || parts === null ? SUITES : parts.flatMap((part) => suitesOf(part, year));
   return { own, year, adversary, parts, labs, run: pattern(run) };
 }
 
 /**
  * Returns the suites of the part that had the name `part` in `year`. There are several if the course has changed the lab but not its name.
- * Raft's names 2A to 2D are accepted in every year. Throws `Misuse` for an unknown part.
+ * Raft's names 2A to 2D are accepted in every year. Throws `UsageError` for an unknown part.
  */
 function suitesOf(part: string, year: number): string[] {
   const suites = RAFT.suites.includes(part) ? [part] : SUITES.filter((suite) => partOf(suite, year) === part);
   if (suites.length > 0) return suites;
   const known = [...new Set(SUITES.map((suite) => partOf(suite, year)))].sort().join(", ");
-  throw new Misuse(`We have no tests for a lab “${part}” in the course of ${year}. Choose from ${known}.`);
+  throw new UsageError(`We have no tests for a lab “${part}” in the course of ${year}. Choose from ${known}.`);
 }

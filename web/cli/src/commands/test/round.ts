@@ -4,23 +4,23 @@ import { existsSync, realpathSync } from "node:fs";
 import { basename, join } from "node:path";
 import type { GuestFile } from "@splitbrain/go-host/guest-file.js";
 import { guestFile } from "@splitbrain/go-host/guest-file.js";
-import { NotAProgram } from "@splitbrain/go-host/runtime/refusal.js";
+import { UnsuitableProgram } from "@splitbrain/go-host/runtime/refusal.js";
 import { refusalIn } from "@splitbrain/go-host/unsuitable.js";
-import { Misuse } from "../../command.js";
+import { UsageError } from "../../command.js";
 import { MAX_PROGRAM, readBytes, STANDARD_INPUT } from "../../io/input.js";
 import { OutputFolder } from "../../io/output.js";
-import { line, Progress } from "../../io/progress.js";
+import { Progress, progressLine } from "../../io/progress.js";
 import { isTestOutput } from "../../io/recognisers.js";
 import { printNote } from "../../io/terminal.js";
-import { build, NotBuilt, type Recipe } from "../../labs/build.js";
-import { type Candidate, withCandidate } from "../../labs/candidate.js";
+import { BuildError, build, type Recipe } from "../../labs/build.js";
+import { type LoadedProgram, withLoadedProgram } from "../../labs/loaded-program.js";
 import type { Result } from "../../labs/run-test.js";
 import { Tally } from "../../labs/tally.js";
 import { chosenTests, type Run } from "../../labs/tests.js";
-import { performAll } from "../../labs/worker-pool.js";
+import { runAll } from "../../labs/worker-pool.js";
 import { failedFirst, LastFailures } from "./last-failures.js";
 import type { Options } from "./options.js";
-import { failureNamed, keep, plain } from "./save-failures.js";
+import { failureNamed, fileNameOf, saveFailure } from "./save-failures.js";
 
 export interface Round {
   readonly program: GuestFile;
@@ -33,22 +33,22 @@ export interface Round {
 export type Linker = (program: GuestFile, file: string) => string;
 
 /**
- * Performs a round. Throws `Misuse` if there is nothing to judge. When `signal` aborts, it returns the results so far, or
+ * Performs a round. Throws `UsageError` if there is nothing to judge. When `signal` aborts, it returns the results so far, or
  * throws the signal's reason if no run has begun.
  */
-export async function performRound(options: Options, signal: AbortSignal, link?: Linker): Promise<Round> {
+export async function runRound(options: Options, signal: AbortSignal, link?: Linker): Promise<Round> {
   const { isFolder, own, timeout, out } = options;
   const folder = outputOf(options);
   const program = isFolder ? await built(options, signal) : await read(options.file);
-  const tallies = await withCandidate(program, { own, timeout, signal }, (candidate) =>
-    performRuns(candidate, program, { ...options, folder }, link),
+  const tallies = await withLoadedProgram(program, { own, timeout, signal }, (loaded) =>
+    runTests(loaded, program, { ...options, folder }, link),
   ).catch((error: unknown) => {
-    throw error instanceof NotAProgram ? new Misuse(error.message) : error;
+    throw error instanceof UnsuitableProgram ? new UsageError(error.message) : error;
   });
   return { program, path: isFolder ? join(out, program.name) : program.name, tallies };
 }
 
-/** Returns the folder for the failures. Throws `Misuse` if the files whose names are known before the build cannot be written. */
+/** Returns the folder for the failures. Throws `UsageError` if the files whose names are known before the build cannot be written. */
 export function outputOf(options: Options): OutputFolder {
   const folder = new OutputFolder(options.out, isTestOutput);
   folder.check(options.isFolder ? [programName(options), lastFailuresName(options)] : []);
@@ -68,45 +68,47 @@ export function recipeOf({ file, lab, own }: Options): Recipe {
   return { folder, hostFiles: Object.fromEntries(hosts.filter(([name]) => !existsSync(join(folder, name)))) };
 }
 
-/** Builds the folder that the options name. Throws `Misuse` with Go's output if it does not compile. */
+/** Builds the folder that the options name. Throws `UsageError` with Go's output if it does not compile. */
 async function built(options: Options, signal: AbortSignal): Promise<GuestFile> {
   try {
     return await guestFile(programName(options), await build(recipeOf(options), signal));
   } catch (error) {
-    if (!(error instanceof NotBuilt)) throw error;
+    if (!(error instanceof BuildError)) throw error;
     const [first = "", ...more] = error.message.split(/\r?\n/);
-    throw new Misuse(first, more);
+    throw new UsageError(first, more);
   }
 }
 
 /** Performs the runs that the options select, keeps those that fail, and tells the first failure of each test at once. */
-async function performRuns(
-  { offer, crew }: Candidate,
+async function runTests(
+  { available, pool }: LoadedProgram,
   program: GuestFile,
   options: Options & { readonly folder: OutputFolder },
   link?: Linker,
 ): Promise<Tally[]> {
   const { seeds, folder, jobs, isFolder } = options;
-  if (offer.lacks) await printNote([offer.lacks.why]);
-  const tests = chosenTests(offer, options);
-  if (tests.length === 0) throw new Misuse("No test has such a name in these labs.");
-  const titles = tests.map(({ title }) => plain(title));
+  if (available.lacks) await printNote([available.lacks.why]);
+  const tests = chosenTests(available, options);
+  if (tests.length === 0) throw new UsageError("No test has such a name in these labs.");
+  const titles = tests.map(({ title }) => fileNameOf(title));
   folder.check(folder.names().filter((name) => titles.includes(failureNamed(name, seeds) ?? "")));
   const tallies = new Map(tests.map((test) => [test, new Tally(test)]));
   const last = new LastFailures(folder, isFolder ? lastFailuresName(options) : null);
   const total = tests.length * (seeds.to - seeds.from + 1);
-  const progress = new Progress(line(0, total, 0, 0));
+  const progress = new Progress(progressLine(0, total, 0, 0));
 
   const start = performance.now();
   let [done, failed, isProgramKept] = [0, 0, !isFolder];
   const onResult = (run: Run, result: Result) => {
     // If the program cannot run here at all, every other run would fail in the same way.
     const refusal = refusalIn(result.failure?.why ?? "");
-    if (refusal) throw new Misuse(refusal);
+    if (refusal) throw new UsageError(refusal);
     if (result.failure?.unfinished === "crash")
-      throw new Misuse(`The worker thread of “${run.test.title}” with seed ${run.seed} died: ${result.failure.why}`);
+      throw new UsageError(
+        `The worker thread of “${run.test.title}” with seed ${run.seed} died: ${result.failure.why}`,
+      );
     const isFailure = result.verdict === "failed";
-    const file = isFailure ? keep(run, result.failure, folder) : null;
+    const file = isFailure ? saveFailure(run, result.failure, folder) : null;
     const opensInPage = file?.endsWith(".json") === true;
     if (opensInPage && !isProgramKept) folder.write(program.name, program.bytes);
     isProgramKept ||= opensInPage;
@@ -119,7 +121,7 @@ async function performRuns(
       const heading = `${run.test.title} fails with seed ${run.seed}: ${result.failure?.why}`;
       void printNote([heading, ...places.map((place) => `  ${place}`)]);
     }
-    progress.show(line(++done, total, failed, performance.now() - start));
+    progress.show(progressLine(++done, total, failed, performance.now() - start));
   };
 
   const failedLastTime = last.among(tests, seeds);
@@ -127,8 +129,8 @@ async function performRuns(
   try {
     // The run that is most likely to fail has the computer to itself, while no other worker reads the program.
     const first = failedLastTime.length > 0 ? runs.next().value : undefined;
-    if (first) await performAll([first], { ...crew, size: 1 }, onResult);
-    await performAll(runs, { ...crew, size: Math.min(jobs, total) }, onResult);
+    if (first) await runAll([first], { ...pool, size: 1 }, onResult);
+    await runAll(runs, { ...pool, size: Math.min(jobs, total) }, onResult);
   } finally {
     progress.end();
   }

@@ -10,10 +10,10 @@ import type { Seeds } from "./options.js";
  * Writes a failed run's file (`failure.kept`: a run for the page, or the program's output) into `folder`, and any trace into a .log file
  * beside it. Returns the first file's path; null if there is nothing to save.
  */
-export function keep({ test, seed }: Run, failure: Failure | null, folder: OutputFolder): string | null {
+export function saveFailure({ test, seed }: Run, failure: Failure | null, folder: OutputFolder): string | null {
   if (failure?.kept == null) return null;
   const { ending, text } = failure.kept;
-  const name = `${plain(test.title)}-${seed}`;
+  const name = `${fileNameOf(test.title)}-${seed}`;
   const trace = ending === "json" ? (failureIn(text)?.trace ?? []) : [];
   const path = folder.write(`${name}.${ending}`, text);
   // For an editor, or for grep.
@@ -21,14 +21,14 @@ export function keep({ test, seed }: Run, failure: Failure | null, folder: Outpu
   return path;
 }
 
-/** If `keep` can give this name to a file for one of these seeds, returns the test's part of the name. */
+/** If `saveFailure` can give this name to a file for one of these seeds, returns the test's part of the name. */
 export function failureNamed(name: string, { from, to }: Seeds): string | undefined {
   const [, test, seed] = /^(.*)-(\d+)\.(?:json|log|txt)$/.exec(name) ?? [];
   return from <= Number(seed) && Number(seed) <= to ? test : undefined;
 }
 
 /** Turns a test's title into a file name: `Test (3B): RPC byte count` becomes `3B-RPC-byte-count`. */
-export const plain = (title: string): string =>
+export const fileNameOf = (title: string): string =>
   title
     .replace(/^Test /, "")
     .replaceAll(/['()]/g, "")

@@ -4,8 +4,8 @@ import { count } from "@splitbrain/shared/format.js";
 import type { Reported, Tally } from "../../labs/tally.js";
 
 /** So many failures of a test are told in full, and so many more seeds are named. */
-const MOST_IN_FULL = 3;
-const MOST_NAMED = 20;
+const MAX_DETAILED_FAILURES = 3;
+const MAX_LISTED_SEEDS = 20;
 
 /** The widths of the figures, and their digits after the point. */
 const COLUMNS = [
@@ -44,11 +44,11 @@ function linesOfTest(tally: Tally): string[] {
   const { test, runs, failures } = tally;
   const title = `${test.title} ...`;
   if (failures.length === 0) return [title, `  ... ${verdictLine(tally)}`];
-  const others = failures.slice(MOST_IN_FULL).map(({ seed }) => seed);
+  const others = failures.slice(MAX_DETAILED_FAILURES).map(({ seed }) => seed);
   return [
     title,
     `  ... FAILED${runs > 1 ? ` with ${failures.length} of ${runs} seeds` : ""}`,
-    ...failures.slice(0, MOST_IN_FULL).flatMap(failureLines),
+    ...failures.slice(0, MAX_DETAILED_FAILURES).flatMap(failureLines),
     ...(others.length > 0 ? [`      and with ${listSeeds(others)}`] : []),
   ];
 }
@@ -68,9 +68,9 @@ function verdictLine({ passed, skipped, whySkipped, unlucky, figures }: Tally): 
   return `Passed -- ${columns.join(" ")}${notes.map((note) => `, ${note}`).join("")}`;
 }
 
-/** Lists seeds as text, at most `MOST_NAMED` of them: `seed 7`, `seeds 7, 9`. */
+/** Lists seeds as text, at most `MAX_LISTED_SEEDS` of them: `seed 7`, `seeds 7, 9`. */
 const listSeeds = (seeds: readonly number[]): string =>
-  `seed${seeds.length > 1 ? "s" : ""} ${seeds.slice(0, MOST_NAMED).join(", ")}${seeds.length > MOST_NAMED ? ", …" : ""}`;
+  `seed${seeds.length > 1 ? "s" : ""} ${seeds.slice(0, MAX_LISTED_SEEDS).join(", ")}${seeds.length > MAX_LISTED_SEEDS ? ", …" : ""}`;
 
 /** Returns the lines for one failed run: its seed, time and reason, then the file in which it was saved. */
 const failureLines = ({ seed, at, why, file }: Reported): string[] => [

@@ -5,7 +5,7 @@ import { interruptible, type Outcome } from "../../command.js";
 import { loadEngine } from "../../engine.js";
 import { goVersion } from "../../labs/go.js";
 import { type Options, optionsOf } from "./options.js";
-import { performRound, type Round } from "./round.js";
+import { type Round, runRound } from "./round.js";
 import { summary } from "./summary.js";
 
 const PASSED = 0;
@@ -19,7 +19,7 @@ export async function run(args: Arguments<"test">): Promise<Outcome> {
   if (options.isFolder) await goVersion();
   if (options.watch) return (await import("./watch.js")).watch(options);
   return interruptible(async (signal) => {
-    const round = await performRound(options, signal);
+    const round = await runRound(options, signal);
     return {
       lines: summary(round.tallies, round.path, signal.aborted),
       json: asJson(round, options),

@@ -3,13 +3,13 @@
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { errorLines, interruptible, Misuse, type Outcome } from "../../command.js";
+import { errorLines, interruptible, type Outcome, UsageError } from "../../command.js";
 import { print } from "../../io/terminal.js";
 import { foldersOf } from "../../labs/build.js";
 import { goFilesIn } from "../../labs/repository.js";
-import { Gallery } from "./failure-server.js";
+import { FailureServer } from "./failure-server.js";
 import type { Options } from "./options.js";
-import { outputOf, performRound, recipeOf } from "./round.js";
+import { outputOf, recipeOf, runRound } from "./round.js";
 import { summary } from "./summary.js";
 
 /** The milliseconds between two looks at the files. Events of the file system are not used: shared and network folders send none. */
@@ -19,7 +19,7 @@ const PAUSE = 150;
 export const watch = (options: Options): Promise<Outcome> =>
   interruptible(async (interrupted) => {
     outputOf(options);
-    const gallery = await Gallery.open(options.port);
+    const server = await FailureServer.open(options.port);
     const recipe = recipeOf(options);
     let folders = [options.file];
     try {
@@ -31,21 +31,21 @@ export const watch = (options: Options): Promise<Outcome> =>
         });
         const outdated = new AbortController();
         const saved = nextSave(folders, interrupted).finally(() => outdated.abort());
-        await Promise.all([saved, judge(options, gallery, outdated.signal)]);
+        await Promise.all([saved, testOnce(options, server, outdated.signal)]);
       }
     } finally {
-      await gallery.close();
+      await server.close();
     }
     return { lines: [], exitCode: 0 };
   });
 
 /** Builds and judges the folder once, and prints the summary or the compiler's errors. It ends silently when `outdated` aborts. */
-async function judge(options: Options, gallery: Gallery, outdated: AbortSignal): Promise<void> {
+async function testOnce(options: Options, server: FailureServer, outdated: AbortSignal): Promise<void> {
   await print(["", `Building ${options.file} …`]);
-  const lines = await performRound(options, outdated, (program, file) => gallery.add(program, file)).then(
+  const lines = await runRound(options, outdated, (program, file) => server.add(program, file)).then(
     ({ tallies, path }) => summary(tallies, path, false),
     (error: unknown) => {
-      if (error instanceof Misuse) return errorLines(error);
+      if (error instanceof UsageError) return errorLines(error);
       if (outdated.aborted || isFileGone(error)) return ["A file is gone."];
       throw error;
     },

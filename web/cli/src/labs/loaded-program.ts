@@ -2,13 +2,13 @@
 
 import { Worker } from "node:worker_threads";
 import type { GuestFile } from "@splitbrain/go-host/guest-file.js";
-import { NotAProgram } from "@splitbrain/go-host/runtime/refusal.js";
-import type { Offer } from "./available-tests.js";
-import { ask, type Crew } from "./worker-pool.js";
+import { UnsuitableProgram } from "@splitbrain/go-host/runtime/refusal.js";
+import type { AvailableTests } from "./available-tests.js";
+import { ask, type WorkerPool } from "./worker-pool.js";
 
 const WORKER = new URL("./worker.js", import.meta.url);
 
-export interface Terms {
+export interface LoadOptions {
   /** Whether to run the tests in the program instead of ours. */
   readonly own: boolean;
   /** The real seconds that a worker may take for one answer. */
@@ -18,32 +18,32 @@ export interface Terms {
   readonly signal: AbortSignal;
 }
 
-export interface Candidate {
-  readonly offer: Offer;
+export interface LoadedProgram {
+  readonly available: AvailableTests;
   /** All that a crew for this program needs, except its size. */
-  readonly crew: Omit<Crew, "size">;
+  readonly pool: Omit<WorkerPool, "size">;
 }
 
 /**
- * Reads the program `file`, and passes it to `judge` as a candidate. Throws `NotAProgram` if it cannot be judged, and the signal's reason
- * if that aborts before `judge` begins.
+ * Reads the program `file`, and passes it to `use` as a candidate. Throws `UnsuitableProgram` if it cannot be judged, and the signal's reason
+ * if that aborts before `use` begins.
  */
-export async function withCandidate<Verdict>(
+export async function withLoadedProgram<Value>(
   file: GuestFile,
-  { own, timeout, memory, signal }: Terms,
-  judge: (candidate: Candidate) => Promise<Verdict>,
-): Promise<Verdict> {
+  { own, timeout, memory, signal }: LoadOptions,
+  use: (loaded: LoadedProgram) => Promise<Value>,
+): Promise<Value> {
   const resourceLimits = memory === undefined ? {} : { maxOldGenerationSizeMb: memory };
   // `ask` reports the error of a worker. One that comes while the worker is being ended must not end this process.
   const start = () => new Worker(WORKER, { workerData: file, resourceLimits }).on("error", () => {});
   const first = start();
   try {
-    const offer = await ask<Offer>(first, { own }, timeout, signal);
+    const available = await ask<AvailableTests>(first, { own }, timeout, signal);
     signal.throwIfAborted();
-    if ("unfinished" in offer) throw new NotAProgram(offer.why);
+    if ("unfinished" in available) throw new UnsuitableProgram(available.why);
     // Reading a program takes about a second, so the crew gets the worker that has done it.
     const ready = [first];
-    return await judge({ offer, crew: { timeout, signal, hire: () => ready.pop() ?? start() } });
+    return await use({ available, pool: { timeout, signal, startWorker: () => ready.pop() ?? start() } });
   } finally {
     await first.terminate();
   }

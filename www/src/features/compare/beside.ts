@@ -80,7 +80,7 @@ export class Beside extends Panel {
     this.#companion = new Companion(() =>
       this.connection.say(
         this.tale
-          ? "The story beside your run is only shown. Open it in the tab Stories to do something there."
+          ? "The story beside your run is only shown. Open it in the Stories tab to do something there."
           : "The other branch is only shown. Swap the two to do something there.",
       ),
     );
@@ -306,7 +306,7 @@ export class Beside extends Panel {
       <div class="row small bar">
         ${this.#drawChoice()}
         <button title="Go on with the other branch, and show this one beside it" @click=${this.#swap}>⇄ Swap</button>
-        <button title="Draw chance anew from this moment on" @click=${this.#branchWithNewSeed}>Another future from here</button>
+        <button title="Start a branch with new random numbers from this moment on" @click=${this.#branchWithNewSeed}>Reseed from here</button>
       </div>
       ${this.problem ? html`<p class="problem hold" role="alert">${this.problem}</p>` : nothing}
       <div class="both ${here.frame.protocol ? "protocol" : ""}">
@@ -415,14 +415,14 @@ export class Beside extends Panel {
     return html`<div class="empty">
       <p>There is only one run so far. Go back in time and do something else: the old run stays as a branch, and both are shown here.</p>
       <p class="row">
-        <button class="primary" @click=${this.#branchWithNewSeed}>Another future from here</button>
+        <button class="primary" @click=${this.#branchWithNewSeed}>Reseed from here</button>
         ${
           target
             ? html`<button @click=${() => void this.#actOnNewBranch({ do: "crash", node: target.id })}>What if ${target.name} crashed now?</button>`
             : nothing
         }
       </p>
-      <p>Or put another system beside this one, and let both go on by one clock.</p>
+      <p>Or put another system beside this one, and run both on one clock.</p>
       <p class="row">
         <button @click=${() => {
           this.chosen = TWO_PHASE_COMMIT;

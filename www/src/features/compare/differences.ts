@@ -42,7 +42,7 @@ export function differing(here: Frame, there: Frame): NodeId[] {
 /** Says in a few words how a run stands: who leads or, for a user's protocol, whether its claims hold. */
 export function summaryOf(frame: Frame): string {
   const { broken } = frame.verdict;
-  if (frame.protocol) return broken > 0 ? `${count(broken, "claim")} broken` : "no claim broken";
+  if (frame.protocol) return broken > 0 ? `${count(broken, "property", "properties")} violated` : "no violation";
   const leader = nodeOf(frame, frame.leader);
   return leader ? `${leader.name} leads in term ${leader.server?.term}` : "no leader";
 }
@@ -122,7 +122,7 @@ export function drawDifference({ here, there }: Difference, side: keyof Differen
     one
       ? html`<span class=${one.at > now ? "soft" : ""}><time>${seconds(one.at)}</time> ${one.at > now ? "(to come) " : ""}${one.text}</span>`
       : nothing;
-  if (!here.step && !there.step) return [line(act), html`<span class="soft">Nothing came of it.</span>`];
+  if (!here.step && !there.step) return [line(act), html`<span class="soft">It had no effect.</span>`];
   // Steps with the same text differ only in details that the text omits, such as the latency of their messages.
   if (here.step?.text === there.step?.text)
     return [line(act), html`<span class="soft">The same happens in both runs, at other times.</span>`];

@@ -166,7 +166,7 @@ export class TwoProtocols extends Panel {
     const { pair, leftOut, other } = this;
     const here = (this.problem ? null : pair?.here) ?? this.view;
     const there = this.problem ? null : (pair?.there ?? null);
-    const missing = `${other.title} has no such message or timer for ${count(leftOut, "act")}`;
+    const missing = `${other.title} has no such message or timer for ${count(leftOut, "action")}`;
     return html`<div class="row small bar">
         <p><b>Same faults, two protocols</b> <time>${seconds(here.now)}</time>
           ${leftOut > 0 ? html`<span class="hold" role="status">· ${missing}</span>` : nothing}</p>
@@ -186,7 +186,7 @@ export class TwoProtocols extends Panel {
         view
           ? html`<sb-stage fits .connection=${companion ?? this.connection} .view=${view} .playing=${this.connection.playing} .theme=${this.theme}
                 @click=${refuse} @keydown=${refuse} @sb-select=${refuse}></sb-stage>
-              <div><p class="spent">${describeCosts(view)}</p><ul aria-label="Claims">${view.checks.map(drawClaim)}</ul></div>`
+              <div><p class="spent">${describeCosts(view)}</p><ul aria-label="Properties">${view.checks.map(drawClaim)}</ul></div>`
           : html`<p class="soft" role="status" ?hidden=${this.problem !== null}>Running it under the same faults…</p>`
       }
     </section>`;
@@ -212,7 +212,7 @@ export class TwoProtocols extends Panel {
 /** Draws a claim with a sign: it is broken, it holds, or it has yet to come true. `claim.soNow` says whether it is true at this moment. */
 function drawClaim({ name, violation, claim }: Check) {
   if (violation)
-    return html`<li class="broken"><span aria-hidden="true">✕</span> ${name}: broken at ${seconds(violation.at)}</li>`;
+    return html`<li class="broken"><span aria-hidden="true">✕</span> ${name}: violated at ${seconds(violation.at)}</li>`;
   if (claim?.soNow === false)
     return html`<li><span class="soft" aria-hidden="true">…</span> ${name}<span class="soft">: not yet</span></li>`;
   if (claim?.soNow)
@@ -223,7 +223,7 @@ function drawClaim({ name, violation, claim }: Check) {
 /** Says how many requests a run has answered so far, how many messages it has sent, and the median wait for an answer. */
 function describeCosts(view: View): string {
   const { messages = 0, median = null } = view.frame.protocol ?? {};
-  const waited = median === null ? "" : `half of the answers within ${span(median)}`;
+  const waited = median === null ? "" : `median latency ${span(median)}`;
   // The client's `role` is a text such as `3 of 5 answered`.
   return [clientOf(view)?.role, count(messages, "message"), waited].filter(Boolean).join(" · ");
 }

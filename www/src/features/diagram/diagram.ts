@@ -97,13 +97,14 @@ export class Diagram extends LitElement {
 
   // ── Drawing ────────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** The nodes that get a lane. MapReduce nodes are left out while there is no job. */
+  /** MapReduce nodes get a lane only once a job is submitted. */
+  get #showsJobNodes(): boolean {
+    return this.view.frame.job !== null || isClaiming(this.view.frame);
+  }
+
   get #lanes() {
-    const { frame } = this.view;
-    // `isClaiming` is true if a job was submitted, but its coordinator still waits for the job's number.
-    const showsJobNodes = frame.job !== null || isClaiming(frame);
-    return frame.nodes
-      .filter(({ kind }) => showsJobNodes || !FOR_JOBS.includes(kind))
+    return this.view.frame.nodes
+      .filter(({ kind }) => this.#showsJobNodes || !FOR_JOBS.includes(kind))
       .map((node) => ({ node: node.id, name: shortName(node) }));
   }
 
@@ -182,7 +183,7 @@ export class Diagram extends LitElement {
     // The source has `counts` in place of events if the time window holds too many events.
     const { problem, progress, counts } = this.#source;
     const isNowInView = !this.timeWindow || (this.#now >= this.timeWindow.from && this.#now <= this.timeWindow.to);
-    const progressNote = html`<p class="going">Going through the run again: ${Math.floor(progress * 100)} %</p>`;
+    const progressNote = html`<p class="going">Replaying the run: ${Math.floor(progress * 100)} %</p>`;
     return html`
       <div class="tools small" role="toolbar" aria-label="Diagram">
         ${this.#gestures.zoomButtons("The whole run")}
@@ -197,7 +198,7 @@ export class Diagram extends LitElement {
           this.chosen && this.chosen.by !== "mouse"
             ? html`<span class="small">
                 <button title="To the event that caused this one (Shift and the arrow back)" @click=${() => this.#chooseCauseOrEffect(-1)}>Cause</button>
-                <button title="To the first event that came of it (Shift and the arrow forward)" @click=${() => this.#chooseCauseOrEffect(1)}>Effect</button>
+                <button title="To the first event that it caused (Shift and the arrow forward)" @click=${() => this.#chooseCauseOrEffect(1)}>Effect</button>
                 <button class="primary" title="Show this moment (Enter)" @click=${() => this.#goToChosen()}>Go there</button></span>`
             : nothing
         }
@@ -217,7 +218,7 @@ export class Diagram extends LitElement {
     if (this.view.frame.protocol)
       return html`<span class="soft legend">◇ started or asked · ▽ timer ran out · ▫ written to disk · ✕ lost or crashed</span>`;
     return html`<span class="soft legend">V asks for a vote · A sends entries · + yes · – no · ▽ timer ran out · ▫ written to disk · ✕ lost or crashed
-      · ┃ committed</span>`;
+      · ┃ committed${this.#showsJobNodes ? " · J coordinator · D storage" : ""}</span>`;
   }
 
   // ── Choosing ───────────────────────────────────────────────────────────────────────────────────────────────────

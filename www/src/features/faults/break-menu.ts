@@ -68,18 +68,18 @@ const PARTITION: Item = {
 
 const UNRELIABLE: readonly Item[] = [
   {
-    label: "Lose one message in five",
+    label: "Drop 20% of messages",
     hint: "On every link",
     actions: onEveryLink({ loss: 200 }),
   },
   {
-    label: "Deliver one message in five twice",
+    label: "Duplicate 20% of messages",
     hint: "On every link",
     actions: onEveryLink({ duplication: 200 }),
   },
   {
-    label: "Overtake one message in five",
-    hint: "It comes up to 2 s late, after newer ones",
+    label: "Reorder 20% of messages",
+    hint: "They arrive up to 2 s late, after newer ones",
     actions: onEveryLink({ reordering: 200 }),
   },
   {
@@ -401,7 +401,7 @@ export class BreakMenu extends Connected {
       ${(view.frame.protocol ? protocolGroups(view.frame) : GROUPS).map(({ name, items }) => group(name, items.map(drawFaultItem)))}
       ${group("Repair", [
         item("Heal all links", "Open every link (h)", () => this.#carryOut([{ do: "heal" }])),
-        item("Mend everything", "Opens all links, starts all nodes, resets disks and the network", () =>
+        item("Repair all", "Opens all links, starts all nodes, resets disks and the network", () =>
           this.#carryOut(mendEverything(view)),
         ),
         view.frame.protocol
@@ -410,7 +410,7 @@ export class BreakMenu extends Connected {
               this.#close();
               send(this, "sb-members", null);
             }),
-        item("Another future", "New random numbers from this moment on", async () =>
+        item("Reseed from here", "New random numbers from this moment on", async () =>
           this.#carryOut([{ do: "reseed", seed: await this.connection.freshSeed() }]),
         ),
       ])}

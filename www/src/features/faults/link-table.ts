@@ -53,7 +53,7 @@ export function linkTable(frame: Frame, config: Config, { a, b }: Pair, act: (ac
           (state) => act({ do: "link", from, to, state }),
         ),
       )}
-      ${row("takes", ([from, to]) => {
+      ${row("latency", ([from, to]) => {
         const { latency } = qualityOf(frame, config, from, to);
         // A latency is a pair, the shortest and the longest time. In `LATENCIES`, null is the choice “as configured”.
         const usual = String(latency) === String(config.latency);

@@ -66,11 +66,11 @@ class Histories extends Search {
       // A test of Raft has no operations. To call that linearizable would sound as if the test had passed.
       if (this.record && this.operations.length === 0) return;
       const maxSteps = this.#maxSteps;
-      this.report({ words: "Judging it", done: 0, of: maxSteps });
+      this.report({ words: "Checking it", done: 0, of: maxSteps });
       this.judged = await history.judge(maxSteps, (done, decided, keys) => {
         // `done` counts the steps of the search. `decided` of the history's `keys` have a verdict so far.
         const ofKeys = keys > 1 ? `, ${decided} of ${keys} keys decided` : "";
-        this.report({ words: `Judging it: ${count(done, "step")}${ofKeys}`, done, of: maxSteps });
+        this.report({ words: `Checking it: ${count(done, "step")}${ofKeys}`, done, of: maxSteps });
       });
     });
   }
@@ -82,7 +82,7 @@ class Histories extends Search {
       const maxSteps = this.#maxSteps;
       this.report({ words: "Writing the file" });
       return history.write(form, maxSteps, (done) =>
-        this.report({ words: "Judging it again, for the file", done, of: maxSteps }),
+        this.report({ words: "Checking it again, for the file", done, of: maxSteps }),
       );
     });
   }

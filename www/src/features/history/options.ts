@@ -36,14 +36,14 @@ export function optionsOf(
   const browse = (event: Event) => ((event.target as Element).nextElementSibling as HTMLElement).click();
   // They stay for the next file, so they must show while the list is closed.
   const activeOptions = [
-    initial && `at first ${cut(initial, 20)}`,
+    initial && `initial value ${cut(initial, 20)}`,
     nilIsUnknown && "nil is unknown",
     key && `key ${cut(key, 20)}`,
   ].filter(Boolean);
-  return html`<details><summary title="How the history is read and judged">Options${activeOptions.length > 0 ? `: ${activeOptions.join(", ")}` : ""}</summary>
+  return html`<details><summary title="How the history is read and checked">Options${activeOptions.length > 0 ? `: ${activeOptions.join(", ")}` : ""}</summary>
     <div class="options">
       <label for="initial">Initial value</label>
-      <input id="initial" type="text" placeholder="nil" title="What a register, or each key of a store, holds at first"
+      <input id="initial" type="text" placeholder="nil" title="What a register, or each key of a store, holds initially"
         .value=${initial} @change=${onTextChange("initial")} />
       <label for="nil">A read of nil</label>
       <select id="nil" title="What a read of nil says about the value" @change=${(event: Event) => change({ nilIsUnknown: textOf(event) === "unknown" })}>
@@ -55,7 +55,7 @@ export function optionsOf(
       <select id="memory" title="The limit for the states of the search" @change=${(event: Event) => change({ memory: Number(textOf(event)) })}>
         ${MEMORIES.map((one) => html`<option value=${one} .selected=${one === memory}>${one} MiB</option>`)}</select>
     </div>
-    <button title="Choose the folder of a robustness test: the operations.json of all its clients are judged together"
+    <button title="Choose the folder of a robustness test: the operations.json of all its clients are checked together"
       @click=${browse}>Open a report of etcd</button>
     <input type="file" webkitdirectory hidden aria-label="Folder of a report of etcd" @change=${onFolderChosen} /></details>`;
 }
@@ -72,7 +72,7 @@ export function remarksOn(
   /** Draws a link that checks the history again with the options in `change`. Only a file or pasted text has options. */
   const recheckButton = (label: string, change: HistoryOptions) =>
     source.kind === "text"
-      ? html`<button class="link" title="Judge the history again with this option"
+      ? html`<button class="link" title="Check the history again with this option"
         @click=${() => open({ ...source, options: { ...source.options, ...change } })}>${label}</button>`
       : nothing;
   const largerMemory = MEMORIES.find((one) => source.kind === "text" && one > (source.options.memory ?? USUAL_MEMORY));

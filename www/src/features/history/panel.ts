@@ -283,7 +283,7 @@ export class HistoryPanel extends Panel {
     const { isRunning, problem, source, judged, stopped, operations } = this.#histories;
     if (isRunning && !(this.#isEmbedded && operations.length > 0))
       return html`<section>${statusOf(this.#histories, {
-        label: "Judging the history",
+        label: "Checking the history",
         cancel: "Stop here; the operations stay",
         isAnnounced: true,
       })}</section>`;
@@ -294,8 +294,8 @@ export class HistoryPanel extends Panel {
       return html`<section><div class="empty"><p>No history yet. Send some operations under Key/value and look at them here,
         or begin with one of the two samples above: a linearizable history, and one with a stale read.</p></div></section>`;
     if (stopped)
-      return html`<section><p class="verdict">Stopped before there was an answer.</p>
-        <p><button title="Search again from the beginning" @click=${() => void this.#histories.judge()}>Judge it</button></p></section>`;
+      return html`<section><p class="verdict">Stopped before there was a verdict.</p>
+        <p><button title="Search again from the beginning" @click=${() => void this.#histories.judge()}>Check it</button></p></section>`;
     if (!judged) return nothing;
     const onKeys = judged.keys.length > 1 ? ` on ${judged.keys.length} keys` : "";
     // `shortage.stuck` means that the search has no memory to go on. EDN is not offered for the models that could not be read back from it.
@@ -305,7 +305,7 @@ export class HistoryPanel extends Panel {
       ${remarksOn(judged, source, (other) => void this.#histories.open(other))}
       ${
         judged.verdict === "undecided" && !judged.shortage?.stuck
-          ? html`<p><button class="primary" title="Search on" @click=${() => void this.#histories.goOn()}>Search ten times longer</button></p>`
+          ? html`<p><button class="primary" title="Raise the limit on search steps" @click=${() => void this.#histories.goOn()}>Search ten times longer</button></p>`
           : nothing
       }
       <div class="row" role="group" aria-label="Save it" ?hidden=${this.#isEmbedded}>${(Object.keys(FILES) as Form[])
@@ -337,7 +337,7 @@ export class HistoryPanel extends Panel {
   #drawRecheckButton() {
     const { source } = this.#histories;
     if (this.#isEmbedded || source?.kind !== "run" || source.step === this.view.frame.moment.step) return nothing;
-    return html`<button class="link" title="With the operations up to this moment" @click=${() => void this.#openRun()}>Judge this run up to now</button>`;
+    return html`<button class="link" title="With the operations up to this moment" @click=${() => void this.#openRun()}>Check this run up to now</button>`;
   }
 
   /** Downloads the history in the file format `form`. */
@@ -368,7 +368,7 @@ export class HistoryPanel extends Panel {
             ${keys.length > 1 ? this.#drawKeyChoice(keys) : nothing}
             ${
               failed
-                ? html`<button class="primary" title="To the operation that nothing explains"
+                ? html`<button class="primary" title="Go to the operation that no order explains"
                   @click=${() => this.#showFirstError(failed)}>Jump to the first error</button>`
                 : nothing
             }</div>`
@@ -442,7 +442,7 @@ export class HistoryPanel extends Panel {
         ? [operation.called, origin.calledStep]
         : [operation.returned, origin.returnedStep];
     return html`<p><button title="Go to this operation, to see its attempts, its log entry and its commit"
-      @click=${() => this.connection.goTo(at, step)}>Follow its way</button></p>`;
+      @click=${() => this.connection.goTo(at, step)}>Trace it</button></p>`;
   }
 
   /** Draws the drop-down list that chooses the key whose linearization order is drawn. */

@@ -37,8 +37,8 @@ export function headOf(record: TestRecord, tests: readonly LabTest[], operationC
     ${failed?.details ? html`<p class="said">${cut(failed.details, 400)}</p>` : nothing}
     ${
       operationCount === 0
-        ? html`<p class="soft said">This record has no operations of clients, so there is nothing to judge.${
-            record.times === "order" ? " It tells what happened in which order, but not when." : ""
+        ? html`<p class="soft said">This record has no operations of clients, so there is nothing to check.${
+            record.times === "order" ? " It has the order of the events, but not their times." : ""
           }</p>`
         : nothing
     }

@@ -20,7 +20,7 @@ import { optionsOf, optionsStyle } from "./options.js";
 type Choice = HistoryModel | "any" | "own";
 
 const MODELS: readonly { id: Choice; name: string }[] = [
-  { id: "any", name: "by its calls" },
+  { id: "any", name: "automatic" },
   { id: "register", name: "register" },
   { id: "kv", name: "key/value store" },
   { id: "queue", name: "queue" },
@@ -138,7 +138,7 @@ export class HistorySource extends Styled {
         ${optionsOf(this.options, this.#changeOptions, this.#onFilesChosen)}
         <details><summary>Paste one</summary>
           <textarea class="mono" id="pasted" aria-label="History as text" placeholder='{:process 0, :type :invoke, :f :write, :value 1}' spellcheck="false"></textarea>
-          <button title="Judge what is pasted" @click=${this.#openPasted}>Judge it</button></details>
+          <button title="Check the pasted history" @click=${this.#openPasted}>Check it</button></details>
         <p class="fine">Jepsen's events (EDN, JSON, CSV or its log), a line of JSON for each operation, etcd's <span class="mono">operations.json</span>,
           or the page <span class="mono">porcupine-*.html</span> that a failed test of MIT 6.5840 writes.
           Up to 512 MiB and 1,000,000 operations. Nothing leaves this tab.</p>
@@ -149,15 +149,15 @@ export class HistorySource extends Styled {
 
   /** Draws the text field for the user's own model in JavaScript, and the button that applies it. */
   #editor() {
-    return html`<textarea class="mono" aria-label="Your model in JavaScript" title="It runs in this tab, without a network or a clock"
+    return html`<textarea class="mono" aria-label="Your model in JavaScript" title="It runs in this tab, deterministic and sandboxed"
       rows="14" wrap="off" spellcheck="false" .value=${live(this.#ownModel.text)}
       @input=${(event: Event) => this.#ownModel.edit(textOf(event))}></textarea>
       <sb-draft-status .draft=${this.#ownModel} file="model.js"
         @restore=${(event: CustomEvent<string>) => this.#replaceModel(event.detail)}></sb-draft-status>
       ${this.note ? html`<p class="hold" role="alert">${this.note}</p>` : nothing}
       <div class="row">
-        <button title="Judge the open history by this model" ?disabled=${this.source?.kind !== "text"}
-          @click=${() => this.#changeOptions({})}>Judge by this model</button>
+        <button title="Check the open history against this model" ?disabled=${this.source?.kind !== "text"}
+          @click=${() => this.#changeOptions({})}>Check with this model</button>
         <button title="Put a JavaScript file into the editor. Your own model is set aside"
           @click=${() => this.renderRoot.querySelector<HTMLInputElement>("#model")?.click()}>Open a model…</button>
         <input id="model" type="file" accept=".js,.mjs,text/javascript" hidden aria-label="JavaScript file" @change=${this.#openModel} />
@@ -220,7 +220,7 @@ export class HistorySource extends Styled {
   #openPasted() {
     const text = this.pasted?.value ?? "";
     if (text.trim() === "") this.error = "Paste a history first: Jepsen's EDN, or a line of JSON for each operation.";
-    else this.#open("what was pasted", [text]);
+    else this.#open("pasted text", [text]);
   }
 
   /** Opens the files that the user chose in a file input. */

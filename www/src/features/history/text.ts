@@ -96,11 +96,11 @@ function describePosition(
     case "blamed":
       return html`<span class="broken">✕ No order explains this answer.</span>`;
     case "unplaced":
-      return html`<span class="broken">✕ It cannot be placed before the operation that nothing explains.</span>`;
+      return html`<span class="broken">✕ It cannot be placed before the operation that no order explains.</span>`;
     default:
       if (key?.verdict === "yes") return "Whether it took effect makes no difference to the other answers.";
       return key?.verdict === "no"
-        ? "It was called after the error, so it was not looked at."
+        ? "It was called after the error, so it was not checked."
         : "Its key is not decided.";
   }
 }

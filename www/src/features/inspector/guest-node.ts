@@ -88,7 +88,7 @@ export class InsideView extends Connected {
     return html`<details ?hidden=${this.down} @toggle=${(event: Event) => {
       this.open = (event.target as HTMLDetailsElement).open;
     }}>
-      <summary>Where it stands in your code</summary>
+      <summary>Stack traces in your code</summary>
       ${this.playing ? html`<p class="soft">Pause to see it.</p>` : this.inside ? this.#drawGoroutines(this.inside) : nothing}
     </details>`;
   }

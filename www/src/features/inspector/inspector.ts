@@ -88,7 +88,7 @@ export class Inspector extends Panel {
       return flight
         ? this.#flight(flight)
         : this.#drawWithHeading(
-            "That message is no longer on its way",
+            "That message is no longer in flight",
             html`<p class="soft">It has arrived or is lost. Step back to catch it again, or select something else.</p>`,
           );
     }
@@ -253,7 +253,7 @@ export class Inspector extends Panel {
     );
     return html`<div class="fields small" role="group" aria-label="Pace of ${name}">
         ${isAllowed("disk") && !hasNoDisk(node) ? html`<label>Disk write${disk}</label>` : nothing}
-        ${isAllowed("slow") ? html`<label>Thinks for${delay}</label>` : nothing}
+        ${isAllowed("slow") ? html`<label>Delay${delay}</label>` : nothing}
         ${isAllowed("drift") ? html`<label>Clock${clock}</label>` : nothing}
       </div>`;
   }
@@ -360,7 +360,7 @@ export class Inspector extends Panel {
         <dl>
           <dt>kind</dt><dd>${flight.kind}</dd>
           ${frame.protocol ? nothing : html`<dt>term</dt><dd>${flight.term ?? "–"}</dd>`}
-          <dt>says</dt><dd>${flight.text}</dd>
+          <dt>content</dt><dd>${flight.text}</dd>
           <dt>fate</dt><dd>${fate(flight, now)}</dd></dl>`,
     );
   }

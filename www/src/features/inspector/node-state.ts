@@ -178,7 +178,7 @@ export class Facts extends Panel {
 
   /** Draws a link to the path of a client's pending operation. `life` tells the client's restarts apart. */
   #operationLink(client: number, life: number, { number, text }: { number: number; text: string }) {
-    return html`<button class="link" title="Follow its way" @click=${() => send(this, "sb-follow", { client, life, number })}>#${number} ${text}</button>`;
+    return html`<button class="link" title="Trace it" @click=${() => send(this, "sb-follow", { client, life, number })}>#${number} ${text}</button>`;
   }
 
   /** Draws a client's rows: session, pending operation, known leader and locks. Draws nothing for other nodes. */

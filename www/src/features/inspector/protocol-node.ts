@@ -75,7 +75,7 @@ export class ProtocolNode extends Panel {
         <select name="node">${nodes.map(({ id, name }) => html`<option value=${id}>${name}</option>`)}</select></label>
       <label class="field" title="The name that the protocol has given to ask(…)">Request
         <select name="what">${asks.map(({ name }) => html`<option value=${name}>${name}</option>`)}</select></label>
-      <label class="field value" title="Written as in JavaScript, with a text in quotes. It may be empty">Value
+      <label class="field value" title="Written as in JavaScript, with strings in quotes. It may be empty">Value
         <input name="value" placeholder='"red", 5 or {key: "x"}' autocomplete="off" autocapitalize="off" spellcheck="false" /></label>
       <button title="The client sends this request now (Enter)">Ask</button>
     </form>`;
@@ -103,7 +103,7 @@ export class ProtocolNode extends Panel {
     const noMemory = isDown ? `Nothing: ${name} has crashed.` : "Nothing: the protocol has no memory(…).";
     return html`${shown?.role ? html`<p>${shown.role}</p>` : nothing}
       ${this.#fields("On disk", isDown ? "it starts again with this" : "a crash keeps this", fields(true), "Nothing: the protocol has no disk(…).")}
-      ${this.#fields("In memory", isDown ? "" : "a crash takes this", memory, noMemory)}`;
+      ${this.#fields("In memory", isDown ? "" : "a crash loses this", memory, noMemory)}`;
   }
 
   /** Draws the client's latest requests with their answers. */

@@ -32,7 +32,7 @@ const SHARES: readonly { field: keyof Mix; name: string; title: string; only?: S
   {
     field: "locks",
     name: "Locks",
-    title: "In place of how many operations a client takes the lock “lock”, or gives it back",
+    title: "The share of operations that take or release the lock “lock”",
     only: "versions",
   },
 ];

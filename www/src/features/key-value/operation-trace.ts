@@ -30,7 +30,7 @@ export function drawWay(way: Way, connection: Connection, view: View): TemplateR
   const name = (node: number) => nameIn(view.frame, node);
   // The nodes and the log entries that the operation has touched. A phase without stops shows the text `part.empty` instead.
   const wayHighlight = highlightOf(way);
-  return html`<dl class="way small" aria-label="The way of ${way.text}">${partsOf(way, name).map(
+  return html`<dl class="way small" aria-label="Trace of ${way.text}">${partsOf(way, name).map(
     (part) =>
       html`<dt>${part.name}</dt><dd>${
         part.stops.length === 0

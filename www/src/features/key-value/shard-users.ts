@@ -6,7 +6,7 @@ import type { Action, Frame, Node } from "splitbrain";
 /** Draws a form for each user. `act` does an action to the cluster. */
 export function drawShardUsers(frame: Frame, act: (action: Action) => void) {
   const users = frame.nodes.filter(({ kind }) => kind === "user");
-  return html`<section><p class="soft">A put names the version that it replaces: 0 for a new key. A get tells the version.</p></section>
+  return html`<section><p class="soft">A put names the version that it replaces: 0 for a new key. A get returns the version.</p></section>
     ${users.map((user) => drawUser(user, act))}`;
 }
 

@@ -21,7 +21,7 @@ export interface GoLab {
   readonly next: string;
 }
 
-const SEATS = "Click “Look for trouble”, and a run that breaks it opens at the step where it broke.";
+const SEATS = "Click “Look for bugs”. If a run violates a property, it opens at that step.";
 
 export const RAFT_LAB: GoLab = {
   label: "Raft",
@@ -29,7 +29,7 @@ export const RAFT_LAB: GoLab = {
   source: "raft.go",
   program: "raft.wasm",
   ourFile: "shim",
-  next: `Your program takes the seats of the servers. ${SEATS}`,
+  next: `Your program runs as the servers. ${SEATS}`,
 };
 
 const LABS: readonly GoLab[] = [
@@ -39,7 +39,7 @@ const LABS: readonly GoLab[] = [
     source: "mr/worker.go",
     program: "mr.wasm",
     ourFile: "shim-mr",
-    next: "Click “Look for trouble”. Your workers crash and stall, and the output must still be that of a sequential run.",
+    next: "Click “Look for bugs”. Your workers crash and stall, and the output must still be that of a sequential run.",
   },
   {
     label: "Key/value server, since 2025",
@@ -47,7 +47,7 @@ const LABS: readonly GoLab[] = [
     source: "kvsrv1/server.go",
     program: "kvsrv.wasm",
     ourFile: "shim-kvsrv",
-    next: `Your program takes the seats of the server and its clients. ${SEATS}`,
+    next: `Your program runs as the server and its clients. ${SEATS}`,
   },
   RAFT_LAB,
   {
@@ -56,7 +56,7 @@ const LABS: readonly GoLab[] = [
     source: "server.go",
     program: "kvraft.wasm",
     ourFile: "shim-kvraft",
-    next: `Your program takes the seats of the servers and their clients. ${SEATS}`,
+    next: `Your program runs as the servers and their clients. ${SEATS}`,
   },
   {
     label: "Shards, or any other, until 2025",
@@ -73,7 +73,7 @@ export function drawInstructions(lab: GoLab, choose: (lab: GoLab) => void, fileC
   const { posix, powerShell } = buildCommands(lab.program);
   return html`<section>
     <h2>Test your own ${lab.noun}</h2>
-    <p>It finds the crash, the split or the lost message that breaks what you wrote for the course's labs, in Go. Nothing leaves this computer.</p>
+    <p>Splitbrain finds the crash, partition or lost message that breaks your Go solution to the course's labs. Nothing leaves this computer.</p>
     <label class="row" title="The lab that you want to test (arrow keys, or its first letter)">Your lab <select
       @change=${(event: Event) => choose(LABS[Number(textOf(event))] ?? lab)}>${LABS.map(
         (one, i) => html`<option value=${i} ?selected=${one === lab}>${one.label}</option>`,
@@ -86,7 +86,7 @@ export function drawInstructions(lab: GoLab, choose: (lab: GoLab) => void, fileC
       <li>${lab.next}</li>
     </ol>
     <p class="soft"><a href="learn/your-raft.html" target="_blank">What it finds, what it cannot, and help</a></p>
-    <p class="soft">In another language, or with only what it printed: <a href="#logs" title="Draw and judge the logs of your own servers (v)">read its logs</a>.</p>
+    <p class="soft">In another language, or with only what it printed: <a href="#logs" title="Draw and check the logs of your own servers (v)">read its logs</a>.</p>
   </section>`;
 }
 

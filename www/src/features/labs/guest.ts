@@ -49,7 +49,7 @@ const HELP: Readonly<Record<string, string>> = {
 
 /** Says in a sentence or two how a program runs here. */
 function whatItRunsAs({ serves, service, jobs }: Abilities): string {
-  const question = "Is it right? Each seed tries it under other faults.";
+  const question = "Each seed tests it under different faults.";
   if (jobs)
     return `Your coordinator and workers run as processes with a shared folder, apart from the cluster on the stage. ${question}`;
   if (service)
@@ -222,7 +222,7 @@ export class GuestView extends LitElement {
 
   /** Draws the instructions for building and opening a program, while none is open. */
   #drawInstructions() {
-    const example = html`<button title="A small Raft of ours in Go. It forgets something when it crashes"
+    const example = html`<button title="A small example Raft in Go. It forgets something when it crashes"
       ?disabled=${this.reading} @click=${this.#tryExample}>Try one of ours, which has a bug</button>`;
     const hasExample = this.exampleUrl && this.lab === RAFT_LAB;
     const choose = (lab: GoLab) => {
@@ -294,7 +294,7 @@ export class GuestView extends LitElement {
   readonly #tryExample = () =>
     this.#loadProgram("raft.wasm", async () => {
       const response = await fetch(this.exampleUrl ?? "");
-      if (!response.ok) throw new Error("The example could not be fetched. Check the connection and try again.");
+      if (!response.ok) throw new Error("Could not download the example. Check the connection and try again.");
       return new Uint8Array(await response.arrayBuffer());
     });
 
@@ -357,7 +357,7 @@ export class GuestView extends LitElement {
             serves || jobs
               ? html`<button class="primary" ?disabled=${isRunning}
                 title="Crashes and other faults at the worst moments: each seed is another run"
-                @click=${() => this.#runOnSeeds(trouble)}>Look for trouble</button>
+                @click=${() => this.#runOnSeeds(trouble)}>Look for bugs</button>
                 <button ?disabled=${isRunning} title="The course's tests of this lab, in virtual time"
                   @click=${() => this.#runOnSeeds(course)}>Run the course's tests</button>`
               : nothing
@@ -381,7 +381,7 @@ export class GuestView extends LitElement {
         </div>
         ${lacksSnapshots ? html`<p class="soft">${WITHOUT_SNAPSHOTS}</p>` : nothing}
         ${startsProcesses ? html`<p class="soft">The tests in your folder cannot run here: since 2026 they start each server as a process.</p>` : nothing}
-        ${statusOf(guestTests, { label: "Judging", bar: "Runs done" })}
+        ${statusOf(guestTests, { label: "Testing", bar: "Runs done" })}
         ${this.#results(tests)}
       </section>
       <section>
@@ -389,7 +389,7 @@ export class GuestView extends LitElement {
           ${serves ? this.#serversChoice(service?.form === "single") : nothing}
           <button title="Forget this program; the run stays as it is" @click=${this.#close}>Close it</button>
         </div>
-        ${this.#fileChoice("Built it anew? Choose it, or drop it here")}
+        ${this.#fileChoice("Rebuilt it? Choose it, or drop it here")}
       </section>`;
   }
 
@@ -432,7 +432,7 @@ export class GuestView extends LitElement {
       ${
         findings.length === 0 && !guestTests.isRunning && !guestTests.problem
           ? html`<p role="status"><strong>No failure in ${count(runs, "run")}.</strong>
-            That is a good sign, and no proof: more seeds find rarer mistakes.</p>`
+            That is a good sign, but not a proof: more seeds find rarer bugs.</p>`
           : nothing
       }
       ${findings.slice(0, 3).map((finding) => this.#drawFailure(finding, title(finding.task.name)))}
@@ -463,7 +463,7 @@ export class GuestView extends LitElement {
       <p class="soft">${title}, seed ${task.seed}. ${
         script
           ? html`<button class="link" title="Open the run, and play the moments before the failure"
-            @click=${() => void this.#replay(finding)}>See how it came to that</button>`
+            @click=${() => void this.#replay(finding)}>Replay the failure</button>`
           : nothing
       }</p>
       ${

@@ -183,7 +183,7 @@ export class MitPanel extends Panel {
     const { tests, isRunning, problem, outcomes } = mit;
     if (problem)
       return html`<section><div class="empty"><p role="alert">${problem}</p>
-        <p><button title="Fetch the tests again" @click=${this.#retryFetch}>Try again</button></p></div></section>`;
+        <p><button title="Download the tests again" @click=${this.#retryFetch}>Try again</button></p></div></section>`;
     if (tests.length === 0) return html`<section><p class="soft" role="status">Fetching the tests…</p></section>`;
     // Another panel may lead to a test of other years.
     const wanted = tests.find((test) => test.name === (mit.wanted ?? this.markedTest));
@@ -206,7 +206,7 @@ export class MitPanel extends Panel {
             html`<button title=${PARTS[suite] ?? ""} aria-label="Lab ${lab}, ${PARTS[suite]}" @click=${() => this.#goTo(suite)}>${lab}</button>`,
         )}</nav>
         <p class="soft">${count(shown.length, "test")} with the names that the course prints.
-          They run in virtual time, and the page checks all properties after every step. The handout's figures stand below ours.</p>
+          They run in virtual time, and the page checks all properties after every step. The handout's figures are shown below ours.</p>
         <div class="row">
           <label class="row">Seed <input type="number" min="0" max=${Number.MAX_SAFE_INTEGER} step="1" required
             aria-label="Seed of the tests" .value=${String(mit.seed)} ?disabled=${isRunning}
@@ -280,7 +280,7 @@ export class MitPanel extends Panel {
     const figure = (read: (one: Figures) => string | null) => {
       const handoutFigure = test.handout && read(test.handout);
       return html`<td class="number">${figures ? read(figures) : html`<span>–</span>`}${
-        handoutFigure === null ? nothing : html`<span title="The handout's">${handoutFigure}</span>`
+        handoutFigure === null ? nothing : html`<span title="The handout's figure">${handoutFigure}</span>`
       }</td>`;
     };
     return html`<tr aria-current=${test.name === (mit.wanted ?? this.markedTest) ? "true" : nothing}>
@@ -367,7 +367,7 @@ function drawFailureReason({ report: { verdict } }: LabOutcome) {
   if (verdict.kind === "passed") return nothing;
   return html`<span class="why ${verdict.kind}">${sentence(verdict.failure.why)}${
     verdict.kind === "unlucky"
-      ? " A correct Raft may fail so too: another election during an agreement that may not be retried."
+      ? " A correct Raft can fail this way too: another election during an agreement that may not be retried."
       : ""
   }</span>`;
 }

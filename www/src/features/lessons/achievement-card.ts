@@ -53,12 +53,12 @@ export class FeatCard extends Panel {
     if (!last) return html``;
     // `managed` has the step that achieved the feat, and what happened in it. `sentence` describes the feat, and `section` cites the paper.
     const { step, text } = last.managed;
-    return html`<div class="card good" role="region" aria-label="Managed">
+    return html`<div class="card good" role="region" aria-label="Achievement">
       <span class="mark" aria-hidden="true">★</span>
       <p><b>${last.sentence}</b> ${text}
-        <button class="link" title="Walk up the causes" @click=${() => send(this, "sb-why", step)}>Why?</button>
+        <button class="link" title="Show the chain of causes" @click=${() => send(this, "sb-why", step)}>Why?</button>
         <span class="soft">· ${last.section} ·</span>
-        <button class="link" title="What else you can bring about" @click=${() => send(this, "sb-tab", "stories")}>More ideas</button></p>
-      <button class="icon" aria-label="Dismiss what you managed" title="Dismiss" @click=${() => this.connection.tellFeatsAfter(step)}>✕</button></div>`;
+        <button class="link" title="Show the other achievements" @click=${() => send(this, "sb-tab", "stories")}>More ideas</button></p>
+      <button class="icon" aria-label="Dismiss the achievement" title="Dismiss" @click=${() => this.connection.tellFeatsAfter(step)}>✕</button></div>`;
   }
 }

@@ -37,20 +37,20 @@ const ACTS: ReadonlyMap<string, Kind> = new Map([
     crash: "crash a node",
     restart: "restart a node",
     pause: "pause a node",
-    resume: "let a paused node go on",
-    fire: "let a timer run out",
-    postpone: "put a timer off",
+    resume: "resume a node",
+    fire: "fire a timer",
+    postpone: "postpone a timer",
     isolate: "isolate a node",
     slow: "slow a node down",
     drift: "change the speed of a clock",
     disk: "change the speed of a disk",
-    stall: "stop a disk",
-    unstall: "let a stopped disk go on",
+    stall: "stall a disk",
+    unstall: "resume a stalled disk",
     wipe: "wipe a disk",
     ask: "ask a node for something",
     start: "give a server a command",
     snapshot: "take a snapshot",
-    transfer: "hand the leadership over",
+    transfer: "transfer the leadership",
     join: "let a group join",
     leave: "let a group leave",
   }),
@@ -59,7 +59,7 @@ const ACTS: ReadonlyMap<string, Kind> = new Map([
     lie: "make a disk lie",
     flush: "make the disks honest again",
     network: "change the whole network",
-    reseed: "let chance begin anew",
+    reseed: "reseed the run",
   }),
   ...actsAt("link", {
     cut: "cut a link",
@@ -68,8 +68,8 @@ const ACTS: ReadonlyMap<string, Kind> = new Map([
   ...actsAt("message", {
     hold: "hold messages back",
     drop: "drop a message",
-    duplicate: "copy a message",
-    corrupt: "damage a message",
+    duplicate: "duplicate a message",
+    corrupt: "corrupt a message",
     deliver: "deliver a message now",
     release: "release a message",
     delay: "delay a message",
@@ -82,11 +82,11 @@ const ACTS: ReadonlyMap<string, Kind> = new Map([
     put: "put a key",
     get: "get a key",
     append: "append to a key",
-    cas: "swap the value of a key",
+    cas: "compare and set a key",
     delete: "delete a key",
     "put-at": "put a key at a version",
     lock: "take a lock",
-    unlock: "give a lock back",
+    unlock: "release a lock",
     load: "start a steady load",
     quiet: "end a steady load",
   }),
@@ -161,7 +161,7 @@ export class Allowed {
       const uses = (usesByItem.get(item) ?? 0) + 1;
       usesByItem.set(item, uses);
       if (this.left(word) < uses)
-        return `In this task you may ${name} ${times(this.most(word))}, and no more. Let time go on, or start again.`;
+        return `In this task you may ${name} ${times(this.most(word))}, and no more. Press Play, or start again.`;
     }
     return null;
   }
@@ -169,7 +169,7 @@ export class Allowed {
   /** Returns a sentence that lists the acts that the visitor may still do. */
   may(): string {
     const possible = this.#allowance.filter(({ what }) => this.left(what) > 0);
-    if (possible.length === 0) return "You have done all that you may: let time go on, or start again.";
+    if (possible.length === 0) return "You have used all allowed actions. Press Play, or start again.";
     return `You may ${list(possible.map(({ what }) => kindOf(what).name))}.`;
   }
 }

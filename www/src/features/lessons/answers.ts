@@ -16,7 +16,7 @@ export const ANSWERS: readonly Asked[] = [
   {
     question: "A leader crashes, and only a minority has its last entry. Can the entry survive?",
     answer:
-      "Yes, but it may be lost as well, for it was not committed. It survives if a server that has it is elected before another leader has overwritten it.",
+      "Yes, but it may be lost as well, because it was not committed. It survives if a server that has it is elected before another leader has overwritten it.",
     story: "raft/rejoin",
   },
   {
@@ -51,14 +51,14 @@ export const ANSWERS: readonly Asked[] = [
   {
     question: "A disk loses its last write. What can break?",
     answer:
-      "A server that forgets its vote can vote twice, and then a term has two leaders: election safety breaks. " +
-      "A server that forgets entries can make a committed one disappear: leader completeness breaks.",
+      "A server that forgets its vote can vote twice, and then a term has two leaders: election safety is violated. " +
+      "A server that forgets entries can make a committed one disappear: leader completeness is violated.",
     story: "raft/persistence-rule-off",
   },
   {
     question: "A snapshot reaches a follower whose log is longer. What is kept?",
     answer:
-      "The entries after the snapshot are kept if the follower has the snapshot's last entry, with the same term. Else the snapshot replaces its whole log.",
+      "The entries after the snapshot are kept if the follower has the snapshot's last entry, with the same term. Otherwise the snapshot replaces its whole log.",
     story: "raft/snapshot-to-laggard",
   },
   {
@@ -80,7 +80,7 @@ export const ANSWERS: readonly Asked[] = [
   },
   {
     question: "The coordinator of a two-phase commit crashes. What do the others do?",
-    answer: "They wait. Whoever has voted yes may neither commit nor abort before it knows the decision.",
+    answer: "They wait. A participant that has voted yes may neither commit nor abort before it knows the decision.",
     story: "two-phase-commit/blocked",
   },
 ];

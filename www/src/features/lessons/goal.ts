@@ -94,7 +94,7 @@ export class Goal extends Connected {
         ${state === "failed" || story.shown ? this.#againButton(story.shown ? "Try it yourself" : "Try again", "primary") : nothing}
         ${
           isAttempting && judged?.spent && !this.connection.playing
-            ? html`<button class="primary" title="Let time go on (Space)" @click=${() => this.connection.play()}>See what happens</button>`
+            ? html`<button class="primary" title="Play the run (Space)" @click=${() => this.connection.play()}>See what happens</button>`
             : nothing
         }
         ${
@@ -119,10 +119,8 @@ export class Goal extends Connected {
   #drawStatus() {
     const { goal, judged } = this;
     if (judged?.due)
-      return html`<p class="state soft">It must stay so for ${span(judged.due - judged.at)} more. ${
-        this.connection.playing
-          ? "You only need to wait, so time runs faster."
-          : "You only need to wait: let time go on."
+      return html`<p class="state soft">This state must last for ${span(judged.due - judged.at)} more. ${
+        this.connection.playing ? "You only need to wait, so time runs faster." : "You only need to wait: press Play."
       }</p>`;
     const places = new Set(goal.allowance.filter(({ most }) => most !== 0).map(({ what }) => kindOf(what).at));
     // `frame.protocol` is set if the nodes run a user's own protocol instead of Raft.
@@ -138,7 +136,7 @@ export class Goal extends Connected {
   #drawAllowedActs() {
     const { allowance } = this.goal;
     const forbidden = allowance.filter(({ most }) => most === 0).map(({ what }) => what);
-    return html`<ul class="row soft allowed" aria-label="Allowed acts"><li>You may</li>${allowance.map(
+    return html`<ul class="row soft allowed" aria-label="Allowed actions"><li>You may</li>${allowance.map(
       ({ what, most }, i) => {
         if (most === 0) return nothing;
         // `judged.done` counts the uses of each item of the allowance, in the same order.
@@ -161,7 +159,7 @@ export class Goal extends Connected {
       case "heal":
         return link("Open all links (h)", () => void this.connection.act({ do: "heal" }));
       case "partition":
-        return link("Choose who is on which side (p)", () => send(this, "sb-partition", null));
+        return link("Choose the sides of the partition (p)", () => send(this, "sb-partition", null));
       case "members":
         return link("Choose who votes (m)", () => send(this, "sb-members", null));
       case "kv":
@@ -178,17 +176,15 @@ export class Goal extends Connected {
     const { par } = this.goal;
     const comparison =
       spent < par
-        ? `That is fewer than the ${par} of our solution!`
+        ? `fewer than the ${par} of our solution!`
         : spent === par
-          ? "Our solution needs no fewer."
-          : `It can be done with ${par}.`;
+          ? "optimal."
+          : `it can be done with ${par}.`;
     return html`<div class="card good" role="group" aria-label="Task">
       <h3><span class="mark">★</span> Well done. The task is solved.</h3>
-      <p role="status">You needed ${count(spent, "act")}${
-        this.goal.allowance.some(({ most }) => most === null)
-          ? ", not counting what you may do as often as you like"
-          : ""
-      }. ${comparison}</p>
+      <p role="status">Solved in ${count(spent, "action")}${
+        this.goal.allowance.some(({ most }) => most === null) ? " (unlimited actions do not count)" : ""
+      }: ${comparison}</p>
       <div class="row">
         ${isLaboratory() ? html`<button title="A link that opens this run" @click=${() => send(this, "sb-share", null)}>Share your solution</button>` : nothing}
         ${spent > par ? this.#againButton("Try with fewer") : nothing}

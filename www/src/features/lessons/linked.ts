@@ -65,7 +65,7 @@ async function customStory(reference: string): Promise<FileText | null> {
 async function findBuiltIn(reference: string): Promise<Listed> {
   const listed = (await listing()).stories.find(({ name }) => name === reference);
   if (!listed)
-    throw new Error(`There is no story “${reference.slice(0, 80)}” here. The tab Stories lists all of them.`);
+    throw new Error(`There is no story “${reference.slice(0, 80)}” here. The Stories tab lists all of them.`);
   return listed;
 }
 
@@ -89,7 +89,7 @@ export async function authorsFile(address: string, what: "story" | "protocol"): 
   // A file that its author has changed is fetched anew when the page is loaded again.
   const response = await fetch(url, { mode: "same-origin", cache: "no-cache" }).catch(() => null);
   if (!response)
-    throw new Error(`The ${what} “${name}” could not be fetched. Check the connection, and reload the page.`);
+    throw new Error(`Could not download the ${what} “${name}”. Check the connection, and reload the page.`);
   if (!response.ok)
     throw new Error(`There is no file “${name}” here: the site answered ${response.status} for ${url.pathname}.`);
   const limit = LIMITS[what];

@@ -256,7 +256,7 @@ export class Narrator extends Panel {
             >Show Raft beside it</button></p>`
           : nothing
       }
-      ${isEnd && story.take ? html`<p class="take"><b>To take along</b>${story.take}</p>` : nothing}
+      ${isEnd && story.take ? html`<p class="take"><b>Takeaway</b>${story.take}</p>` : nothing}
       ${isEnd || !isTask ? html`<footer class="row">${isTask ? nothing : this.#beatButtons(story, sceneIndex)} ${isEnd ? this.#nextButtons(story) : nothing}</footer>` : nothing}
     </div>`;
   }
@@ -266,7 +266,7 @@ export class Narrator extends Panel {
     return html`<div role="region" aria-label="Quiz">
       ${asked ? html`<sb-question .story=${story} .question=${asked} .picked=${story.picked}></sb-question>` : nothing}
       ${answered ? html`<sb-answer .connection=${this.connection} .given=${answered}></sb-answer>` : nothing}
-      ${answered?.isKnown ? html`<footer class="row"><button class="primary" title="Let time go on" @click=${this.#playOn}>Play on</button></footer>` : nothing}</div>`;
+      ${answered?.isKnown ? html`<footer class="row"><button class="primary" title="Continue the run" @click=${this.#playOn}>Play on</button></footer>` : nothing}</div>`;
   }
 
   /** Opens the list of lessons, and closes the inspector, which would hide the list. */
@@ -396,7 +396,8 @@ export interface Try {
 export function nextTry(frame: Frame): Try | null {
   const down = frame.nodes.filter((node) => node.status === "down");
   const busy = frame.nodes.find((node) => node.worker && node.status === "up" && node.worker.task !== null);
-  if (busy && !isOver(frame.job)) return { text: `Crash ${busy.name}, which is at work`, actions: [crash(busy.id)] };
+  if (busy && !isOver(frame.job))
+    return { text: `Crash ${busy.name}, which is running a task`, actions: [crash(busy.id)] };
   const whatToWatch = frame.protocol ? "what the nodes do" : "who follows whom";
   // `frame.links` lists only the links that are not open.
   if (frame.links.length > 0) return { text: `Heal the network and see ${whatToWatch}`, actions: [{ do: "heal" }] };

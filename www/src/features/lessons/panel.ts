@@ -188,7 +188,7 @@ export class Stories extends Panel {
   override render() {
     if (this.problem)
       return html`<section><div class="empty"><p>${this.problem}</p>
-        <p><button title="Fetch the stories again" @click=${() => void this.#load()}>Try again</button></p></div></section>`;
+        <p><button title="Download the stories again" @click=${() => void this.#load()}>Try again</button></p></div></section>`;
     if (!this.listing) return html`<section><p class="soft" role="status">Fetching the course…</p></section>`;
     const all = lessons(this.listing);
     return html`${this.#chapters(all, this.listing)} ${this.#drawAchievements()} ${this.#quiz()}
@@ -237,7 +237,7 @@ export class Stories extends Panel {
     const kind = isChallenge(story) ? "Challenge: " : "";
     const content = html`<span class="mark good">${mark}${done.has(story.name) ? html`<span class="hidden-text">done</span>` : nothing}</span><span>${kind}${story.title}</span>
       <span class="aside">${
-        this.opening === story.name ? "opening…" : acts ? `solved in ${count(acts, "act")}` : `${minutes(story)} min`
+        this.opening === story.name ? "opening…" : acts ? `solved in ${count(acts, "action")}` : `${minutes(story)} min`
       }</span>`;
     return this.#listItem(story, story.claim, isOpen, content);
   }
@@ -261,8 +261,8 @@ export class Stories extends Panel {
     // `managed()` has the names of the feats that were reached in this or an earlier visit.
     const missing = feats.filter(({ name }) => !managed().has(name));
     return html`<section aria-label="Free play"><details>
-      <summary>Free play<span>${feats.length - missing.length} of ${feats.length} things managed</span></summary>
-      <p class="soft">${missing.length > 0 ? "Can you bring this about? Do it in a run of your own, with every rule on." : "You have managed all of it."}</p>
+      <summary>Free play<span>${feats.length - missing.length} of ${feats.length} achievements</span></summary>
+      <p class="soft">${missing.length > 0 ? "Make each of these happen in your own run, with every rule on." : "You have every achievement."}</p>
       <ul class="list ideas" aria-label="Ideas for free play">${missing.map(
         ({ name, section, hint }) =>
           html`<li><b>${inWords(name)}</b> <span class="aside">${section}</span><div class="claim">${hint}</div></li>`,

@@ -74,10 +74,10 @@ function whoLeads(view: View, ahead: Ahead, leader: NodeId | null): Question {
   const winner = nextElection?.node ?? (isLeaderUp ? leader : null);
   const servers = view.frame.nodes.filter((node) => node.kind === "server" && node.status === "up");
   const whyWinner = nextElection
-    ? "It asked for votes first among those that a majority votes for."
-    : "Its heartbeats still reach a majority, so nobody else is elected.";
+    ? "Of the servers that can win a majority, it asked for votes first."
+    : "Its heartbeats still reach a majority, so no other server is elected.";
   const whyLoser = nextElection
-    ? "Chance sets the timers: another server asked for votes first, or has entries that this one lacks."
+    ? "Election timeouts are random: another server asked for votes first, or has entries that this one lacks."
     : "As long as the leader's heartbeats arrive, no other timer runs out.";
   return buildQuestion(view, "Who will lead next?", nextElection ?? endOfFuture(ahead), [
     ...servers.map(({ id, name }) => ({
@@ -86,7 +86,7 @@ function whoLeads(view: View, ahead: Ahead, leader: NodeId | null): Question {
       why: id === winner ? whyWinner : winner === null ? "It cannot get the votes of a majority." : whyLoser,
     })),
     {
-      text: "No server: nobody can win an election",
+      text: "No server: none can win an election",
       right: winner === null,
       why:
         winner === null

@@ -68,10 +68,10 @@ export class OwnStory extends Panel {
     if (ownStory.text || ownStory.draft.asides.length > 0) void this.#fetchEditor();
     return html`<section aria-label="Your own story">
       <h2>Your own story</h2>
-      <p class="soft">A story says how a cluster begins and what is done to it. Make one of the run on the stage, and put your words to it.</p>
+      <p class="soft">A story says how a cluster begins and what is done to it. Create one from the current run, and add your narration.</p>
       <div class="row">
         <button
-          title="Writes the cluster and all that was done to it, up to this moment"
+          title="Writes the cluster and all actions up to this moment as a story"
           ?disabled=${busy}
           @click=${() => void ownStory.write(this.connection)}
         >Make this run a story</button>
@@ -80,7 +80,7 @@ export class OwnStory extends Panel {
           @click=${() => this.renderRoot.querySelector<HTMLInputElement>("input[type=file]")?.click()}
         >Open a file…</button>
         <button
-          title="Begins a story like those of the museum: what was seen, the run that shows it, and what mends it"
+          title="Begins a story like those of the museum: the symptom, a run that shows it, and the fix"
           ?disabled=${busy}
           @click=${() => void ownStory.beginReport()}
         >Template for a bug report</button>
@@ -102,7 +102,7 @@ export class OwnStory extends Panel {
       <div class="row">
         <button
           class="primary"
-          title="Opens it as a run, with your words (Ctrl Enter)"
+          title="Opens it as a run, with your narration (Ctrl Enter)"
           aria-busy=${busy}
           ?disabled=${busy}
           @click=${() => void ownStory.run(this.connection)}
@@ -112,8 +112,8 @@ export class OwnStory extends Panel {
         <button title="A link that opens the page with this story" ?disabled=${busy} @click=${() => void this.#copy("link")}>Copy link</button>
         <button title="Lines of HTML that show the story in a page of yours" ?disabled=${busy} @click=${() => void this.#copy("snippet")}>Copy snippet</button>
       </div>
-      <p class="fine">A line that begins with <code>&gt;</code> is told to the reader. The editor proposes how a line can go on.</p>
-      ${this.forms ? html`<details><summary>All that can be written</summary>${this.forms.map((chapter) => this.#chapter(chapter))}</details>` : nothing}`;
+      <p class="fine">A line that begins with <code>&gt;</code> is shown to the reader. The editor suggests completions.</p>
+      ${this.forms ? html`<details><summary>Language reference</summary>${this.forms.map((chapter) => this.#chapter(chapter))}</details>` : nothing}`;
   }
 
   /** Draws one chapter of the story language's reference: examples and their meanings. */

@@ -230,14 +230,14 @@ export class JobForm extends LitElement {
       <sb-draft-status .draft=${this.#fields.program} file="program.js"
         @restore=${(event: CustomEvent<string>) => this.#replaceProgram(event.detail)}></sb-draft-status>
       <p class="fine">Define <code>map(key, value, emit)</code> and <code>reduce(key, values)</code>;
-        <code>combine</code>, <code>partition(key, n)</code> and <code>count(name)</code> if you like. Keys are texts.
-        Values are texts, numbers, true, false, lists or plain objects, and <code>reduce</code> gets them as they were emitted.
+        <code>combine</code>, <code>partition(key, n)</code> and <code>count(name)</code> if you like. Keys are strings.
+        Values are strings, numbers, booleans, arrays or plain objects, and <code>reduce</code> gets them as they were emitted.
         <kbd class="shown">Ctrl Enter</kbd> (<kbd class="shown">⌘ Enter</kbd>) runs it. Tab indents: press Escape, then Tab, to leave the editor.</p>
       ${problem ? html`<p class="hold problem" role=${this.failedCheck ? "alert" : nothing}>${positionText(problem)}${problem.message}</p>` : nothing}
       ${
         problem && this.failedCheck?.job
           ? html`<p class="fine">The program was tried on “${sampleInput(this.failedCheck.job).name}” alone, before the job begins.
-            <button type="button" title="It may be right about the whole text" @click=${this.#runAnyway}>Run it all the same</button></p>`
+            <button type="button" title="The program may work on the whole input" @click=${this.#runAnyway}>Run it anyway</button></p>`
           : nothing
       }`;
   }

@@ -56,8 +56,9 @@ export const LEGEND: readonly (readonly [sign: string, words: string])[] = [
   ["F", "failed"],
   ["✕", "crashed"],
   ["∅", "output lost"],
-  ["↻", "given out again"],
+  ["↻", "reassigned"],
   ["B", "backup"],
+  ["J", "coordinator crashed"],
 ];
 
 /** The symbol for how an attempt ended, such as ✓. */

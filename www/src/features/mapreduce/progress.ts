@@ -24,7 +24,7 @@ const LEGEND = [
   ["reduce", "idle reduce"],
   ["running", "running"],
   ["done", "done"],
-  ["again", "given out again"],
+  ["again", "reassigned"],
   ["running backup", "with a backup"],
   ["failed", "failed"],
 ];
@@ -38,7 +38,7 @@ export function progressView(view: View, job: Job, actions: JobActions): Templat
   return html`<section>
     <h2>${application(job.app).label}, submitted at ${seconds(job.submittedAt)}${durationText(view, job)}</h2>
     ${drawLoadingBar(job)}${drawPhaseBar("map", job.maps)}${drawPhaseBar("reduce", job.reduces)}
-    <div class="tiles" role="img" aria-label="Tasks: ${finished}, ${job.reissued} re-issued, ${job.backups} backups, ${job.lost} lost">
+    <div class="tiles" role="img" aria-label="Tasks: ${finished}, ${job.reissued} reassigned, ${job.backups} backups, ${job.lost} lost">
       ${[...job.maps, ...job.reduces].map(
         (task, i) =>
           html`<i class="${tileClasses(task)}${i < job.maps.length ? "" : " reduce"}" title="${task.input}: ${taskInWords(task, name)}"></i>`,

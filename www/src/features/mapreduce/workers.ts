@@ -27,7 +27,7 @@ export function workersView(view: View, connection: Connection): TemplateResult 
       <th scope="col"><span class="hidden-text">Crash or restart</span></th>
     </tr></thead>
     <tbody>${nodes.map(
-      (node) => html`<tr><th scope="row" title=${node.name}><b>${shortName(node)}</b></th>
+      (node) => html`<tr><th scope="row" title=${node.name} aria-label=${node.name}><b>${shortName(node)}</b></th>
       <td>${node.status === "down" ? html`<span class="hold">crashed</span>` : node.kind === "coordinator" ? coordinatorState(node) : workerState(node)}</td>
       <td>${node.kind === "worker" ? doneBy(view.frame.job, node.id) : ""}</td>
       <td>${node.kind === "worker" && node.status !== "down" ? speedChoice(node, connection) : nothing}</td>
@@ -45,7 +45,7 @@ function workerState(node: Node) {
   const doing = node.worker?.doing ?? "";
   if (!task) return html`<span class="soft">${doing || "no task"}</span>`;
   // `nth` gives the attempt's number from 1, without the offset that a coordinator adds when it takes over.
-  return html`${task.phase} ${task.number}${nth(task.attempt) > 1 ? ", again" : ""}${doing ? html`<div class="fine">${doing}</div>` : nothing}`;
+  return html`${task.phase} ${task.number}${nth(task.attempt) > 1 ? ", retry" : ""}${doing ? html`<div class="fine">${doing}</div>` : nothing}`;
 }
 
 /** Draws the drop-down list that sets how fast a worker computes. */

@@ -82,8 +82,8 @@ export class Rules extends Panel {
         <div class="row"><p class=${off > 0 ? "hold" : "soft"} role="status">
           ${
             off > 0
-              ? `${off} off: this run is not the real protocol. The page says so to everybody who opens it.`
-              : "All on. Switch one off, and let the page find a run that breaks without it."
+              ? `${off} off: this run is not the real protocol. A shared link shows this warning too.`
+              : "All on. Switch one off, and let the page find a counterexample."
           }</p>
           ${off > 0 ? html`<button title="Back to the real protocol" @click=${this.#switchAllOn}>Switch all on</button>` : nothing}</div>
         <sb-hunt brief .connection=${this.connection} .view=${this.view}></sb-hunt>
@@ -137,9 +137,9 @@ export class Rules extends Panel {
       rule.on
         ? nothing
         : html`<div class="small find"><button
-            title="Looks for the crashes, splits and late messages that break a property now"
+            title="Searches for crashes, partitions and late messages that violate a property without this rule"
             @click=${this.#searchForFailingRun}
-          >Find a run that breaks without it</button></div>`
+          >Find a counterexample without it</button></div>`
     }`;
   }
 

@@ -24,7 +24,7 @@ export class ConsentDialog extends Dialog {
     }
   `;
 
-  protected readonly heading = "This run holds code";
+  protected readonly heading = "This run contains code";
   @property({ attribute: false }) run!: NonNullable<Connection["foreign"]>;
   /** Whether the user can agree. This comes late, so that a click on something that was here before does not count as consent. */
   @state() private ready = false;
@@ -51,8 +51,8 @@ export class ConsentDialog extends Dialog {
     // The nodes of a protocol are its code, so such a run does not exist without it.
     const isProtocol = Boolean(protocolIn(json));
     const held = programs.length === 1 ? "a program" : count(programs.length, "program");
-    return html`<p>This run holds ${held} for ${isProtocol ? "its nodes" : "MapReduce"} that its author wrote.
-      Programs run in a sandbox, without network, clock or access to this page. Read it first: nothing has been run yet.</p>
+    return html`<p>This run contains ${held} for ${isProtocol ? "its nodes" : "MapReduce"} that its author wrote.
+      Programs are deterministic and sandboxed: they cannot reach the network or this page. Read it first: nothing has been run yet.</p>
       ${programs.map((program, i) =>
         this.#drawProgram(
           program.code,

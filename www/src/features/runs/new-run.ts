@@ -49,8 +49,8 @@ const GROUPS: readonly [Group, ...Group[]] = [
     latency: { label: "Network, one hop, ms", unit: MS },
     diskLatency: { label: "Disk write, ms", unit: MS },
     loss: { label: "Messages lost, in 1000", max: 1000 },
-    duplication: { label: "Messages doubled, in 1000", max: 1000 },
-    reordering: { label: "Messages overtaken, in 1000", max: 1000 },
+    duplication: { label: "Messages duplicated, in 1000", max: 1000 },
+    reordering: { label: "Messages reordered, in 1000", max: 1000 },
   },
   {
     heartbeat: { label: "Heartbeat every, ms", min: 1, max: 10_000, unit: MS },
@@ -58,7 +58,7 @@ const GROUPS: readonly [Group, ...Group[]] = [
     preVote: {
       label: "Pre-votes",
       title:
-        "A server asks whether it would be elected before it raises its term, so one that comes back disturbs nobody",
+        "A server asks whether it would be elected before it raises its term, so a server that rejoins does not disrupt the leader",
       choices: ON_OFF,
     },
     checkQuorum: {
@@ -76,7 +76,7 @@ const GROUPS: readonly [Group, ...Group[]] = [
     reads: {
       label: "Reads",
       title:
-        "By way of the log; after a majority has confirmed the leader; without asking while a lease lasts; or at once from any server, which can be stale",
+        "Through the log; after a majority has confirmed the leader; without asking while a lease lasts; or at once from any server, which can be stale",
       choices: {
         log: "through the log",
         "read-index": "ReadIndex",
@@ -85,8 +85,9 @@ const GROUPS: readonly [Group, ...Group[]] = [
       },
     },
     leaseLook: {
-      label: "Look at the lease every, ms",
-      title: "With reads under a lease: how often a leader looks whether its lease has ended; empty for at every read",
+      label: "Check the lease every, ms",
+      title:
+        "With reads under a lease: how often a leader checks whether its lease has expired; empty to check at every read",
       min: 1,
       unit: MS,
       empty: "read",
@@ -99,7 +100,7 @@ const GROUPS: readonly [Group, ...Group[]] = [
       empty: "all",
     },
     maxRaftState: {
-      label: "Snapshot near, bytes",
+      label: "Snapshot threshold, bytes",
       title: "A server whose log grows near this size takes a snapshot; empty for never (§7)",
       min: 256,
       max: 4e9,

@@ -66,13 +66,13 @@ export class Share extends Dialog {
     const off = this.view?.frame.rulesOff ?? [];
     const names = off.map((rule) => inWords(rule).toLowerCase()).join(", ");
     return html`
-      <p>The link holds the run up to ${seconds(this.view?.now ?? 0)}: the cluster, its seed and everything that was done to it until then.
-        It opens paused there, and shows everybody the same.
+      <p>The link holds the run up to ${seconds(this.view?.now ?? 0)}: the cluster, its seed and all actions until then.
+        It opens paused there, and replays identically for every reader.
         ${this.view?.config.protocol ? "It holds the version of the program that runs on the stage, which its reader sees before it runs." : nothing}</p>
       ${
         off.length > 0
           ? html`<p class="hold">This run has ${off.length === 1 ? "a rule" : "rules"} switched off: ${names}.
-              The page shows this to everybody who opens it.</p>`
+              The link shows this warning too.</p>`
           : nothing
       }
       ${this.problem ? html`<p class="hold" role="alert">${this.problem}</p>` : this.#drawLink()}
@@ -83,9 +83,9 @@ export class Share extends Dialog {
         <button @click=${this.#chooseFile}>Open a file…</button>
         <input type="file" accept="application/json,.json" hidden aria-label="Run file" @change=${this.#openFile} />
       </div>
-      <p>You can also put words to this run: <button
+      <p>You can also add narration to this run: <button
         class="link"
-        title="Writes all that was done as a text, in the tab Stories"
+        title="Writes all actions as a story, in the Stories tab"
         @click=${this.#makeStory}
       >Make this a story</button></p>
       <p class="soft" role="status">${

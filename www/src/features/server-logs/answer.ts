@@ -11,9 +11,9 @@ import { firstBreach, reading } from "./reading.js";
 
 /** How each outcome is shown, in the order of the list. */
 export const OUTCOMES = {
-  broken: { sign: "✕", words: "broken", style: "broken" },
+  broken: { sign: "✕", words: "violated", style: "broken" },
   holds: { sign: "✓", words: "holds", style: "good" },
-  unknown: { sign: "?", words: "cannot tell", style: "soft" },
+  unknown: { sign: "?", words: "no verdict", style: "soft" },
 } as const;
 
 /** The findings of a property that are shown without a click. */
@@ -37,24 +37,24 @@ export function drawHeadline({ report }: Drawn) {
   const sum = (field: "lines" | "facts") => report.files.reduce((all, file) => all + file[field], 0);
   return html`<div class="say">
     <h1>${breach ? html`<span class="broken" aria-hidden="true">✕ </span>${breach.sentence}` : calmAnswer(report)}</h1>
-    <p>${place ? html`Broken at ${lineLink(place, breach?.part)}. ` : nothing}${
+    <p>${place ? html`Violated at ${lineLink(place, breach?.part)}. ` : nothing}${
       isUnderstood(report)
         ? `${count(report.servers.length, "server")}. ${sum("facts").toLocaleString("en")} of ${count(sum("lines"), "line")} are understood.`
-        : "Say what two or three of their sentences mean, and they are drawn and judged."
+        : "Add patterns for two or three kinds of line to draw and check these logs."
     } ${report.parts.length > 1 ? partChoice(report) : nothing}</p>
   </div>`;
 }
 
 /** Returns the headline of logs in which nothing is broken. */
 function calmAnswer(report: LogsReport): string {
-  if (!isUnderstood(report)) return "These logs are in words that are new here.";
+  if (!isUnderstood(report)) return "These logs have an unknown format.";
   const { verdicts } = report;
   if (verdicts.some(({ findings }) => findings.length > 0))
     return "Some lines look wrong, but these logs do not prove it.";
   const holding = verdicts.filter(({ outcome }) => outcome === "holds").length;
-  if (holding === 0) return "These logs tell too little for a verdict.";
-  const rest = holding < verdicts.length ? `, ${verdicts.length - holding} cannot be judged` : "";
-  return `Nothing is found broken: ${count(holding, "property holds", "properties hold")}${rest}.`;
+  if (holding === 0) return "These logs have too little information for a verdict.";
+  const rest = holding < verdicts.length ? `, ${verdicts.length - holding} without a verdict` : "";
+  return `No violation found: ${count(holding, "property holds", "properties hold")}${rest}.`;
 }
 
 const partChoice = ({ parts, part }: LogsReport) =>
@@ -121,7 +121,7 @@ function drawFinding(
     ${
       story
         ? html`<button class="link" title="Opens a short story in the cluster. Your logs stay"
-      @click=${() => openStory(story)}>See this mistake in a story</button>`
+      @click=${() => openStory(story)}>See this bug in a story</button>`
         : nothing
     }
   </div>`;

@@ -14,7 +14,7 @@ export interface LogFile {
 
 /** The most bytes of all logs together, when they are unpacked. */
 export const LARGEST = 400_000_000;
-const TOO_LARGE = `logs of more than ${bytes(LARGEST)} together do not fit into a tab. Cut out the hours that matter`;
+const TOO_LARGE = `logs of more than ${bytes(LARGEST)} together do not fit into a tab. Keep only the hours that matter`;
 
 /** Whether a file is a lesson, and no log: its name ends with `lesson` or `lesson.txt`. */
 export const isLesson = ({ name }: File): boolean => /\blesson(\.txt)?$/i.test(name);
@@ -58,7 +58,7 @@ export type Example = (typeof EXAMPLES)[number]["name"];
 export async function exampleFiles(example: Example): Promise<LogFile[]> {
   const url = await address(`logs-${example}`);
   const response = url ? await fetch(url).catch(() => null) : null;
-  if (!response?.ok) throw new Error("The example could not be fetched. Check the connection and try again.");
+  if (!response?.ok) throw new Error("Could not download the example. Check the connection and try again.");
   const texts = (await response.json()) as { name: string; text: string }[];
   return texts.map(({ name, text }) => ({ name, content: new Blob([text]), isExample: true }));
 }

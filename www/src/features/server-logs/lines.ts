@@ -275,7 +275,7 @@ export class LogLines extends ReadingElement {
     const place = this.#placeAt(row);
     const fact = this.drawn.factAt(place);
     const cross = this.#breaking.has(keyOf(place))
-      ? html`<b role="img" aria-label="breaks a property:">✕</b>`
+      ? html`<b role="img" aria-label="violates a property:">✕</b>`
       : nothing;
     return html`<div role="option" id="row-${row}" aria-selected=${isChosen} aria-posinset=${row + 1} aria-setsize=${this.#length}
       class=${fact === null ? "" : `tells h${hue(this.drawn.facts.term[fact] ?? null)}`} @click=${() => this.#choose(row)}

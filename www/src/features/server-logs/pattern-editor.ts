@@ -82,23 +82,23 @@ export class Teaching extends ReadingElement {
       this.search = textOf(event);
     };
     return html`<section>
-        <h2 class="title">These are the sentences in your log</h2>
+        <h2 class="title">Kinds of line in your log</h2>
         ${
           drawn && isUnderstood(drawn.report)
             ? this.#drawVerdicts()
             : html`<p class="soft">Find those that say who <b>leads</b>, who <b>votes</b> and who <b>stands</b> for election.
                 Check the guess, and confirm it. Skip all others.</p>
-              <p class="fine">A history of operations, such as Jepsen's, is no log: open it in the cluster's panel History.</p>`
+              <p class="fine">A history of operations, such as Jepsen's, is not a log: open it in the cluster's History panel.</p>`
         }
         <div class="row small">
-          <input type="search" aria-label="Search the sentences" placeholder="Search, for example “vote”" title="Shows only sentences with this text"
+          <input type="search" aria-label="Search the kinds of line" placeholder="Search, for example “vote”" title="Shows only lines with this text"
             @input=${setSearch} />
-          <button title="Takes back the last change of the lesson (u)" ?disabled=${!reading.lesson.canUndo} @click=${() => void reading.undo()}>Undo</button>
+          <button title="Undoes the last change to the patterns (u)" ?disabled=${!reading.lesson.canUndo} @click=${() => void reading.undo()}>Undo</button>
         </div>
         ${this.#drawLesson()} ${known.length > 0 ? this.#drawKnown(known) : nothing}
       </section>
       ${drawn && reading.lesson.size > 0 ? drawRemarks(drawn.report) : nothing}
-      ${teachable ? this.#drawUnknown(unknown) : html`<section><p role="status">Looking for the sentences…</p></section>`}`;
+      ${teachable ? this.#drawUnknown(unknown) : html`<section><p role="status">Grouping the lines…</p></section>`}`;
   }
 
   /** Draws the verdicts in a few words, so that they are seen to grow. */
@@ -113,7 +113,7 @@ export class Teaching extends ReadingElement {
 
   #drawUnknown(sentences: readonly LogSentence[]) {
     if (sentences.length === 0)
-      return html`<section><p class="empty">${this.search ? "No other sentence has this text." : "Every sentence is understood."}</p></section>`;
+      return html`<section><p class="empty">${this.search ? "No other line has this text." : "Every kind of line is understood."}</p></section>`;
     const rest = sentences.length - this.shown;
     const showMore = () => {
       this.shown += PAGE;
@@ -128,8 +128,8 @@ export class Teaching extends ReadingElement {
     )}
       ${
         rest > 0
-          ? html`<section><button title="Shows the next sentences"
-        @click=${showMore}>More of the other ${count(rest, "sentence")}</button></section>`
+          ? html`<section><button title="Shows more kinds of line"
+        @click=${showMore}>Show more (${count(rest, "kind")} left)</button></section>`
           : nothing
       }`;
   }
@@ -144,7 +144,7 @@ export class Teaching extends ReadingElement {
   #drawKnown(sentences: readonly LogSentence[]) {
     const title = (meaning: string | null) =>
       reading.teachable?.meanings.find(({ name }) => name === meaning)?.title ?? meaning;
-    return html`<details><summary>${count(sentences.length, "sentence is", "sentences are")} understood</summary><ul class="known">${sentences.map(
+    return html`<details><summary>${count(sentences.length, "kind of line is", "kinds of line are")} understood</summary><ul class="known">${sentences.map(
       (sentence) =>
         html`<li><span class="mono">${cut(wordsOf(sentence), 160)}</span><br />
           <span class="fine">${title(sentence.meaning)}, ${count(sentence.count, "line")}</span></li>`,
@@ -159,17 +159,17 @@ export class Teaching extends ReadingElement {
       this.requestUpdate();
     };
     return html`<details ?open=${this.#beginsOpen}>
-      <summary>Your lesson${size > 0 ? ` has ${count(size, "line")}: edit, save or send it` : " is still empty"}</summary>
-      <textarea class="mono" rows="5" wrap="off" spellcheck="false" aria-label="Lesson" placeholder="leads: S{who=1} won term {term=4}"
+      <summary>Your log patterns${size > 0 ? ` (${size}): edit, save or share` : ": none yet"}</summary>
+      <textarea class="mono" rows="5" wrap="off" spellcheck="false" aria-label="Log patterns" placeholder="leads: S{who=1} won term {term=4}"
         .value=${live(draft.text)} @input=${edit}></textarea>
       <div class="row small">
         <button class="primary" title="Reads the logs with this text" ?disabled=${!isEdited} @click=${() => void reading.teach(draft.text)}>Use this text</button>
         <button title="A file that can be dropped on this page" ?disabled=${draft.text === ""} @click=${() => download("logs.lesson", [draft.text])}>Save as file</button>
-        <button title="A link that opens this page with the lesson" ?disabled=${size === 0} @click=${this.#copyLink}>Copy link</button>
+        <button title="A link that opens this page with these patterns" ?disabled=${size === 0} @click=${this.#copyLink}>Copy link</button>
         <span role="status">${this.copied}</span>
       </div>
-      <p class="fine">${draft.isSaved ? "This browser keeps it for your next logs." : ""}
-        It quotes one line of each sentence that you taught, and nothing else of the logs.</p>
+      <p class="fine">${draft.isSaved ? "This browser keeps the patterns for your next logs." : ""}
+        Each pattern quotes one line of your logs. Nothing else from the logs is included.</p>
     </details>
     ${drawDraftStatus()}`;
   }
@@ -178,7 +178,7 @@ export class Teaching extends ReadingElement {
     try {
       this.copied = await copyOrShow(
         `${location.href.replace(/#.*$/, "")}${LOGS}=${await encode(reading.lesson.text)}`,
-        "Link to this lesson",
+        "Link to these patterns",
       );
     } catch (error) {
       this.copied = errorText(error).replace("run", "lesson");

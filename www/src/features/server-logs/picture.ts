@@ -192,7 +192,7 @@ export class LogsPicture extends ReadingElement {
     const isSilent = this.pointed === null && chosen !== null && drawn.factAt(chosen.place) === null;
     const silence = isSilent ? `Nothing is read from ${reading.nameOf(chosen.place)} here.` : "";
     if (this.#toldFact === null || !told)
-      return html`<span class="soft">${silence || "Click in the picture to see the line, or a line to see its place. Drag to move, scroll to zoom."}</span>`;
+      return html`<span class="soft">${silence || "Click an event to see its line, or a line to see its event. Drag to move, scroll to zoom."}</span>`;
     return html`${isSilent ? html`<span class="soft">${silence} Nearest to it: </span>` : nothing}${told.text}
       <span class="mono soft">${reading.nameOf(drawn.placeOf(told.fact))}${drawn.facts.hasClock ? ` · ${drawn.axis.clock(told.fact, "date")}` : ""}</span>`;
   }

@@ -76,7 +76,7 @@ class Reading extends Search {
       const own = this.files.filter(({ isExample }) => !isExample);
       const all = [...own];
       const lessons = code
-        ? [await decode(code).catch((error: unknown) => this.#refuse("The lesson in the link", error))]
+        ? [await decode(code).catch((error: unknown) => this.#refuse("The pattern file in the link", error))]
         : [];
       const notes: string[] = [];
       for (const file of files)
@@ -96,8 +96,8 @@ class Reading extends Search {
       if (all.length > own.length) [this.files, this.older] = [all, own];
       await this.#read(this.lesson.with(lessons.join("\n")));
       if (lessons.some(Boolean) && this.refusals.length === 0) {
-        const state = this.lesson.draft.isSaved ? "is kept" : "is used, but this browser did not save it";
-        notes.unshift(`The lesson ${state}. It has ${count(this.lesson.size, "line")} now.`);
+        const state = this.lesson.draft.isSaved ? "are saved" : "are in use, but this browser did not save them";
+        notes.unshift(`The log patterns ${state}. You now have ${count(this.lesson.size, "pattern")}.`);
       }
       this.note = notes.join(" ").trim() || null;
       this.redraw();
@@ -135,7 +135,7 @@ class Reading extends Search {
     const line = await this.#ask((logs) => logs.lessonLine(index, meaning, [...fields]));
     const factsBefore = this.#linesUnderstood;
     if (line === null || !(await this.teach(this.lesson.with(line)))) return;
-    const note = `Learned. ${count(Math.max(0, this.#linesUnderstood - factsBefore), "more line is", "more lines are")} understood.`;
+    const note = `Pattern added. ${count(Math.max(0, this.#linesUnderstood - factsBefore), "more line is", "more lines are")} understood.`;
     this.note = note;
     this.redraw();
     // The note covers lines, and the headline has the same number.
@@ -233,7 +233,7 @@ class Reading extends Search {
       await logs.teach(text);
       this.lesson.set(text);
     } catch (error) {
-      this.#refuse("This lesson", error);
+      this.#refuse("This pattern file", error);
       await logs.teach(this.lesson.text).catch(() => logs.teach(""));
     }
   }

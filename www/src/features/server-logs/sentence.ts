@@ -144,11 +144,11 @@ export class Sentence extends Styled {
       <div class="line">${this.#drawLine()}</div>
       ${open === null ? nothing : this.#drawChoices(open)}
       <div class="row">
-        <label>This says <select title="What such a line tells" @change=${(event: Event) => this.#setMeaning(textOf(event))}>
+        <label>This says <select title="What this kind of line means" @change=${(event: Event) => this.#setMeaning(textOf(event))}>
           <option value="">choose a meaning…</option>
           ${this.meanings.map(({ name, title }) => html`<option value=${name} .selected=${name === meaning?.name}>${title}</option>`)}
         </select></label>
-        ${meaning ? html`<button class="primary" title="Reads all such lines this way" ?disabled=${missing} @click=${teach}>That is right</button>` : nothing}
+        ${meaning ? html`<button class="primary" title="Adds a pattern for this kind of line" ?disabled=${missing} @click=${teach}>Add pattern</button>` : nothing}
       </div>
       ${this.#drawHint()}`;
   }

@@ -15,7 +15,7 @@ export function addText(text: string): void {
 /** Draws a button that opens the browser's choice of files. */
 export function fileChoice(label: string, style = "") {
   const open = ({ currentTarget }: Event) => ((currentTarget as Element).nextElementSibling as HTMLElement).click();
-  return html`<button class=${style} title="Logs as text or packed as .gz, and lessons. They can also be dropped anywhere (o)" @click=${open}>${label}</button>
+  return html`<button class=${style} title="Logs as text or packed as .gz, and log pattern files. They can also be dropped anywhere (o)" @click=${open}>${label}</button>
     <input type="file" multiple hidden aria-label="Log files" @change=${(event: Event) => void reading.add(chosenFiles(event))} />`;
 }
 
@@ -35,18 +35,18 @@ function pasteField() {
 /** Draws what is shown while there are no logs. */
 export const drawWelcome = () => html`<div class="welcome">
   <h1>Drop your logs, and see what your servers did.</h1>
-  <p>One picture, judged by the rules of Raft. Nothing leaves this computer.</p>
+  <p>One diagram, checked against Raft's properties. Nothing leaves this computer.</p>
   <div class="drop">
     <p>Drop the files of all servers anywhere on this page</p>
     ${fileChoice("Choose files…", "primary")}
-    <p class="fine">etcd, TiKV, Consul, Nomad, Vault, Zeebe, CCF and students' dslogs are known. Any other form is taught by pointing at two or three lines.
-      ${reading.lesson.size > 0 ? `Your lesson of ${count(reading.lesson.size, "line")} is used too.` : ""}</p>
+    <p class="fine">etcd, TiKV, Consul, Nomad, Vault, Zeebe, CCF and students' dslogs are supported. For any other log format, mark two or three example lines.
+      ${reading.lesson.size > 0 ? `Your ${count(reading.lesson.size, "log pattern is", "log patterns are")} used too.` : ""}</p>
   </div>
   ${drawDraftStatus()} ${pasteField()}
   <h2>Try an example</h2>
   <div class="examples">${EXAMPLES.map(
     ({ name, title, about }) =>
-      html`<button title="Fetches these logs of ours"
+      html`<button title="Downloads these example logs"
         @click=${() => void reading.tryExample(name)}><b>${title}</b> <span class="soft">${about}</span></button>`,
   )}</div>
 </div>`;
@@ -67,7 +67,7 @@ export function drawFiles() {
   };
   return html`<section>
     <ul class="files small" aria-label="Files">${files.map(row)}</ul>
-    ${files.length > 1 ? html`<p><button title="Begin anew. The lesson stays" @click=${() => void reading.setFiles([])}>Remove all</button></p>` : nothing}
+    ${files.length > 1 ? html`<p><button title="Removes all files, and keeps your log patterns" @click=${() => void reading.setFiles([])}>Remove all</button></p>` : nothing}
     ${pasteField()}
   </section>`;
 }

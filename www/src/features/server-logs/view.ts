@@ -23,7 +23,7 @@ import "./lines.js";
 import "./picture.js";
 import "./pattern-editor.js";
 
-const TABS = ["Verdicts", "What happened", "Teach", "Files"] as const;
+const TABS = ["Verdicts", "What happened", "Patterns", "Files"] as const;
 type Tab = (typeof TABS)[number];
 
 /** Starts the engine, so that it is there when files come. */
@@ -76,7 +76,7 @@ export class ServerLogsView extends ReadingElement {
     if (files.length === 0) this.tab = "Verdicts";
     if (!drawn || isRunning || files === this.#files) return;
     this.#files = files;
-    if (!isUnderstood(drawn.report)) this.tab = "Teach";
+    if (!isUnderstood(drawn.report)) this.tab = "Patterns";
     else if (this.tab !== "Files") this.tab = "Verdicts";
   }
 
@@ -98,7 +98,7 @@ export class ServerLogsView extends ReadingElement {
         ${files.length > 0 ? fileChoice("Add files…") : nothing}
         ${
           drawn?.length
-            ? html`<button class="primary" title="Our Raft plays the elections of these logs, as far as it would do the same (p)" aria-busy=${this.opensStory}
+            ? html`<button class="primary" title="Replays the elections of these logs on the built-in Raft, as far as it behaves the same (p)" aria-busy=${this.opensStory}
                 @click=${this.#play}>${this.opensStory ? "Opening…" : "Play this here"}</button>`
             : nothing
         }
@@ -112,7 +112,7 @@ export class ServerLogsView extends ReadingElement {
       ${
         drawn.length > 0
           ? html`<sb-logs-picture .drawn=${drawn} .theme=${this.theme}></sb-logs-picture>`
-          : html`<p class="empty">The picture grows here with each sentence that you teach.</p>`
+          : html`<p class="empty">The diagram appears here as you add patterns.</p>`
       }
       <sb-log-lines .drawn=${drawn}></sb-log-lines>`;
   }
@@ -155,7 +155,7 @@ export class ServerLogsView extends ReadingElement {
   }
 
   #drawPanel(drawn: Drawn) {
-    if (this.tab === "Teach") return html`<sb-log-teaching></sb-log-teaching>`;
+    if (this.tab === "Patterns") return html`<sb-log-teaching></sb-log-teaching>`;
     if (this.tab === "Files") return drawFiles();
     if (this.tab === "What happened") return drawStory(drawn);
     const leads = {
@@ -178,7 +178,7 @@ export class ServerLogsView extends ReadingElement {
     return html`<div class="message ${errors.length > 0 ? "error" : ""}" role=${errors.length > 0 ? "alert" : "status"}>
       <div>${[...errors, ...(note ? [note] : [])].map((text) => html`<p>${text}</p>`)}${
         older.length > 0
-          ? html`<p>The new logs are judged with the ${count(older.length, "earlier file")}, as one run of one cluster.
+          ? html`<p>The new logs are checked with the ${count(older.length, "earlier file")}, as one run of one cluster.
               <button class="link" title="Removes the earlier files" @click=${onlyNew}>Read only the new ones</button></p>`
           : nothing
       }</div>
@@ -255,8 +255,8 @@ export class ServerLogsView extends ReadingElement {
 
 const playedToTheEnd = ({ elections }: LogPlay) =>
   elections === 0
-    ? "These logs tell no election that could be played."
-    : `Our Raft plays the ${count(elections, "election")} of this story as your logs tell.`;
+    ? "These logs contain no election that can be replayed."
+    : `The built-in Raft replays the ${count(elections, "election")} in your logs as this story.`;
 
 /** Draws what came of playing the logs. */
 function drawPlayed(play: LogPlay) {

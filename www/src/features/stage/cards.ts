@@ -92,7 +92,7 @@ function taskInWords(node: Node): string {
   const given = node.worker?.task;
   if (!given) return "idle";
   // `nth` gives the attempt's number from 1, without the offset that a new coordinator adds.
-  return `${given.phase} ${given.number}${nth(given.attempt) > 1 ? ", again" : ""}`;
+  return `${given.phase} ${given.number}${nth(given.attempt) > 1 ? ", retry" : ""}`;
 }
 
 /** Returns `crashed` or `paused` for a node that does not run; empty for one that does. */

@@ -45,7 +45,7 @@ function drawConfiguration(name: string, configuration: ShardConfiguration | nul
     return drawTile(box, `h${hue(owner)} served`, String(owner), `Shard ${shard} belongs to group ${owner}`);
   });
   return svg`<text class="soft" x=${n(row.x)} y=${y} font-size="12">${label}</text>
-    ${owners ?? svg`<text class="soft" x=${n(row.x + labelWidth)} y=${y} font-size="12">no change is open</text>`}`;
+    ${owners ?? svg`<text class="soft" x=${n(row.x + labelWidth)} y=${y} font-size="12">no reconfiguration in progress</text>`}`;
 }
 
 /** Draws a group's box with its title, its button and its shards: filled if served, dashed if frozen, and empty if the group lacks them. */

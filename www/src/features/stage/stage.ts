@@ -440,7 +440,7 @@ export class Stage extends LitElement {
     const flight = at && !this.stroke ? this.#messagePainter.at(context, at) : undefined;
     if (!at || !flight) return nothing;
     const route = `${nameIn(context.frame, flight.from)} → ${nameIn(context.frame, flight.to)}`;
-    const hint = `${fate(flight, context.now)} · drag it along its way or off it, or click it`;
+    const hint = `${fate(flight, context.now)} · drag it along its path or off it, or click it`;
     return html`<div class="tip" aria-hidden="true"><b>${route}</b> ${flight.text}<span>${hint}</span></div>`;
   }
 

@@ -74,7 +74,7 @@ function pullMessage(context: Context, stroke: Stroke, id: number): Meaning {
   const flight = frame.flights.find((one) => one.id === id);
   const from = flight && layout.at.get(flight.from);
   const to = flight && layout.at.get(flight.to);
-  if (!flight || !from || !to) return { actions: [], told: "That message is no longer on its way" };
+  if (!flight || !from || !to) return { actions: [], told: "That message is no longer in flight" };
   // The pixels between each node's centre and the end of the message's path.
   const insets = [layout.inset.get(flight.from) ?? 0, layout.inset.get(flight.to) ?? 0] as const;
   const name = (node: NodeId) => nameIn(frame, node);

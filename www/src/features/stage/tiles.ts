@@ -66,7 +66,7 @@ const troubleSuffix = (job: Job) =>
 
 /** A shorter summary for a narrow stage. */
 function shortSummary(job: Job): string {
-  const trouble = job.phase === "failed" ? " · failed" : job.reissued > 0 ? ` · ${job.reissued} again` : "";
+  const trouble = job.phase === "failed" ? " · failed" : job.reissued > 0 ? ` · ${job.reissued} reassigned` : "";
   return `${application(job.app).label} · ${tasksDone(job, "/")}${trouble}`;
 }
 

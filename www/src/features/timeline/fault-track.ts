@@ -394,11 +394,11 @@ export class FaultTrack extends LitElement {
       await this.connection.seek(moment);
       if (droppedActs > 0)
         this.connection.say(
-          `What you did to ${count(droppedActs, "message")} after ${seconds(from)} is left out: other messages are on their way now. ` +
+          `What you did to ${count(droppedActs, "message")} after ${seconds(from)} is left out: other messages are in flight now. ` +
             "The run as it was is still among the branches.",
         );
       // The page announces this sentence to screen readers.
-      send(this, "sb-told", `${description}. The run goes another way from ${seconds(from)}, as a new branch`);
+      send(this, "sb-told", `${description}. The run diverges from ${seconds(from)}, as a new branch`);
     } catch {
       // A notice has shown the error.
     }

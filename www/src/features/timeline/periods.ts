@@ -75,7 +75,7 @@ export function periods(acts: readonly Recorded[], cluster: Cluster): Period[] {
       last.begun.push(index);
       for (const part of breaks) last.parts.add(part);
       Object.assign(last, {
-        text: `${count(last.parts.size, "way")} ${act.state === "cut" ? "cut" : "held"}`,
+        text: `${count(last.parts.size, "direction")} ${act.state === "cut" ? "cut" : "held"}`,
         mend: { do: "heal" },
       });
       return;
@@ -203,7 +203,7 @@ function settingOf(act: Extract<Action, { do: "slow" | "drift" | "disk" }>, conf
   return { what: "'s disk slow", value: act.latency, usual: { latency: config.diskLatency } };
 }
 
-const MEASURES = { latency: "slow", loss: "lossy", duplication: "doubling", reordering: "out of order" } as const;
+const MEASURES = { latency: "slow", loss: "lossy", duplication: "duplicating", reordering: "out of order" } as const;
 
 /** Returns the effect of a change of link quality. A value that differs from the run's configuration counts as a fault. */
 function qualityEffect(act: Extract<Action, { do: "quality" }>, config: Config, name: Cluster["name"]): Effect {

@@ -263,10 +263,11 @@ export class Timeline extends LitElement {
     // Rare kinds get buttons only once such an event exists. A user's protocol has no elections and no commits.
     const isRare = view.frame.protocol ? goal !== "fault" : goal === "violation" || goal === "feat";
     if (!previous && !next && isRare) return nothing;
+    const name = goal === "feat" ? "achievement" : goal;
     /** Draws the button that goes to `mark`. It is disabled if there is none. */
     const button = (label: string, sign: string, mark: typeof next) =>
       html`<button ?disabled=${!mark} aria-label=${label} title=${label} @click=${() => mark && this.connection.goTo(mark.at, mark.step)}>${sign}</button>`;
-    return html`<span class="jump">${button(`Previous ${goal}`, "◂", previous)} ${goal} ${button(`Next ${goal}`, "▸", next)}</span>`;
+    return html`<span class="jump">${button(`Previous ${name}`, "◂", previous)} ${name} ${button(`Next ${name}`, "▸", next)}</span>`;
   }
 
   /** Moves the run to the slider's time, but not beyond the furthest time that was simulated. */

@@ -35,6 +35,6 @@ jobs:
         with: { pattern: shard-*, path: shards }
       - run: splitbrain merge shards/* --out grades
       - uses: actions/upload-artifact@v7
-        # Exit code 1 says that a submission is not judged. The results are there all the same.
+        # Exit code 1 says that a submission has no verdict. The results are written anyway.
         if: ${{ !cancelled() }}
         with: { name: grades, path: grades }

@@ -10,7 +10,7 @@ spec:
   parallelism: 4
   template:
     spec:
-      # A pod that starts again goes on where the last one was cut off.
+      # A restarted pod resumes where the last one stopped.
       restartPolicy: OnFailure
       automountServiceAccountToken: false
       containers:

@@ -1,4 +1,4 @@
-// The words of a protocol that is written in JavaScript. The page's editor completes and explains from this text.
+// The API of protocols that are written in JavaScript. The page's editor reads this file for completion and help.
 
 /** The name of a node, such as `"N1"`. */
 type NodeName = string;
@@ -23,24 +23,24 @@ interface Asked {
   by: NodeName | null;
   /** The milliseconds until the answer came; null until then. */
   waited: number | null;
-  /** Its place in the order of all requests and answers. `a.ended < b.began` means that a was answered before b was asked. */
+  /** Its position in the order of all requests and answers. `a.ended < b.began` means that a was answered before b was asked. */
   began: number;
-  /** The place of its answer in that order; Infinity until it has come. */
+  /** The position of its answer in that order; Infinity until it has come. */
   ended: number;
 }
 
 /** State that survives a crash. What a handler changes here is on the disk before any of its messages leaves. */
 declare function disk<State extends object>(initial: State): State;
-/** State that a crash takes: the node starts again with these values. */
+/** State that is lost in a crash: the node restarts with these values. */
 declare function memory<State extends object>(initial: State): State;
 
-/** What a node does first, and again after every crash. */
+/** Sets the handler that runs when a node starts, and again after every crash. */
 declare function start(act: () => void): void;
-/** What a node does with a message of this name. */
+/** Sets the handler for messages of this name. */
 declare function on(name: string, act: (body: any, from: NodeName) => void): void;
-/** What a node does when this timer runs out. `after` starts the timer. */
+/** Sets the handler that runs when this timer expires. `after` starts the timer. */
 declare function timer(name: string, act: () => void): void;
-/** What a node does with a request of the client. Without an answer within a second, the client asks the next node. */
+/** Sets the handler for the client's requests of this name. Without an answer within a second, the client asks the next node. */
 declare function ask(name: string, act: (value: any, request: RequestName) => void): void;
 /** Plans a request: after so many milliseconds the client asks this node. Write it outside of all handlers. A search may move it, or leave it out. */
 declare function client(at: number, node: NodeName, name: string, value?: unknown): void;
@@ -56,7 +56,7 @@ declare const me: NodeName;
 /** The names of all other nodes. */
 declare const others: readonly NodeName[];
 
-/** Sends a message to a node, or to each of a list. It may be lost, late or copied, even one that a node sends to itself. */
+/** Sends a message to a node, or to each node of an array. It may be lost, delayed or duplicated, even one that a node sends to itself. */
 declare function send(to: NodeName | readonly NodeName[], name: string, body?: unknown): void;
 /** Sends a message to the node whose message is being handled. */
 declare function reply(name: string, body?: unknown): void;
@@ -70,16 +70,16 @@ declare function stop(timer: string): void;
 declare function random(below: number): number;
 /** The milliseconds on this node's clock, which may drift. */
 declare function now(): number;
-/** Says why, beside the step. In a claim it says why the claim is broken. `console.log` does the same. */
+/** Shows a note beside the step. In a property, it explains the violation. `console.log` does the same. */
 declare function note(...parts: unknown[]): void;
-/** A copy of a list or an object, with all that is in it. Two fields of a state must not hold the same one. */
+/** A deep copy of an array or an object. Two fields of a state must not hold the same one. */
 declare function structuredClone<Value>(value: Value): Value;
 
-/** A claim that must be true after every step. */
+/** Declares an invariant: it must be true after every step. */
 declare function always(claim: string, holds: () => boolean): void;
-/** A claim that must be true ten seconds after the last fault and the last request. */
+/** Declares a liveness property: it must be true ten seconds after the last fault and the last request. */
 declare function eventually(claim: string, holds: () => boolean): void;
-/** In a claim: a list of what an expression is at each node. A node that is down is seen as it would start again. */
+/** In a property: the value of an expression at each node. A node that is down has the state with which it would restart. */
 declare function everywhere<Seen>(look: () => Seen): Seen[];
-/** In a claim: all requests of the client so far, with their answers. */
+/** In a property: all requests of the client so far, with their answers. */
 declare const asked: Asked[];

@@ -186,7 +186,7 @@ Exit codes: 0 all are judged or the shard is done, 1 a submission is not judged,
     usage: "<history> [options]\n       splitbrain check <log>... [options]",
     description: `Checks whether a history is linearizable: Jepsen's events (EDN, JSON, CSV or its log), a line of JSON for each operation, etcd's operations.json or the folder of its report, or the page porcupine-*.html that a failed test of MIT 6.5840 writes.
 
-Given the logs of Raft servers, it tells what happened, and whether terms, votes and leaders saveFailure the rules of Raft. It knows etcd, TiKV and raft-rs, hashicorp/raft (Consul, Nomad, Vault), Zeebe, traces of etcd/raft and CCF, and dslogs. For any other format it prints a guess at a log pattern.`,
+Given the logs of Raft servers, it tells what happened, and whether terms, votes and leaders keep the rules of Raft. It knows etcd, TiKV and raft-rs, hashicorp/raft (Consul, Nomad, Vault), Zeebe, traces of etcd/raft and CCF, and dslogs. For any other format it prints a guess at a log pattern.`,
     options: {
       model: {
         value: "file",

@@ -14,7 +14,7 @@ export class EventQueue {
   /** Plans `action` for a time. Things with the same time happen in the order in which they were planned. */
   at(time: number, action: () => void): void {
     const at = Math.max(time, this.now);
-    const index = this.#planned.length;
+    let index = this.#planned.length;
     while ((this.#planned[index - 1]?.at ?? Number.POSITIVE_INFINITY) <= at) index--;
     this.#planned.splice(index, 0, { at, action });
   }

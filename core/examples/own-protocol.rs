@@ -127,7 +127,7 @@ fn search<const SAVES_FIRST: bool>() -> Option<Finding<Counters<SAVES_FIRST>>> {
 fn main() {
     match search::<false>() {
         Some(finding) => println!("{finding}"),
-        None => println!("no run breaks the property"),
+        None => println!("no run violates the property"),
     }
 }
 

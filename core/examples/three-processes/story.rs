@@ -106,7 +106,7 @@ impl Story {
         self.kill_leader()?;
         self.kill_follower_during_writes()?;
         self.send_garbage()?;
-        println!("Strangers have sent noise, a frame of 4 GB and messages that are none; nobody minded.");
+        println!("The servers ignored noise, a frame of 4 GB and malformed messages.");
         self.put("after-the-noise", 50)?;
         self.kill_all()
     }

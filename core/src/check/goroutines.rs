@@ -85,7 +85,7 @@ pub fn ending(text: &str) -> String {
         read(trace).first().map(|goroutine| format!(", in {}", goroutine.whereabouts())).unwrap_or_default();
     if text.starts_with(SPENT) {
         return format!(
-            "a loop never waits{place}. At home it keeps a core busy, and here it stops the clock. Let it sleep, or wait for a channel."
+            "a loop never waits{place}. Natively it keeps a core busy, and here it stops the clock. Let it sleep, or wait for a channel."
         );
     }
     // `log.Fatal` prints its reason last. Names of functions have no space.

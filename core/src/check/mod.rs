@@ -116,15 +116,15 @@ properties! {
     RemovedOnConflict "removed-on-conflict" Always "Raft §5.3, Figure 2"
         "A follower removes entries only from the first that conflicts with what its leader sent.";
     CommitsOwnTerm "commits-own-term" Always "Raft §5.4.2, Figure 8"
-        "A leader commits by counting copies only of entries of its own term.";
+        "A leader commits an entry by counting its replicas only if the entry is of its own term.";
     DurableMajority "durable-majority" Always "Raft §5.3"
         "What counts as committed is on the disks of a majority.";
     TrueProgress "true-progress" Always "Raft §5.3, Figure 2"
-        "What a leader takes for replicated on a follower is on that follower's disk.";
+        "Every entry that a leader counts as replicated on a follower is on that follower's disk.";
     RestartsFromDisk "restarts-from-disk" Always "Raft Figure 2"
-        "A server restarts with what it saved last, or with the write that the crash cut short, whole.";
+        "A server restarts with the state that it saved last, or with the whole write that the crash interrupted.";
     TrueSnapshots "true-snapshots" Always "Raft §7, Figure 13"
-        "A snapshot is the state after exactly its last index, of what has been applied.";
+        "A snapshot holds exactly the state at its last index, and covers only applied entries.";
     SameState "same-state" Always "Raft §2"
         "Servers that have applied the same number of entries hold the same state.";
     ExactlyOnce "exactly-once" Always "Raft §8"
@@ -138,7 +138,7 @@ properties! {
     OutputEqualsSequential "output-equals-sequential" Always "MapReduce §3.3"
         "The output of a finished job is that of a sequential run of the same program.";
     CountersEqualSequential "counters-equal-sequential" Always "MapReduce §4.9"
-        "What the tasks of a finished job have counted adds up to what a sequential run counts.";
+        "The counters of a finished job equal those of a sequential run.";
     NoTaskForgotten "no-task-forgotten" Always "MapReduce §3.3"
         "If the coordinators' state is replicated, a completed task still counts after another coordinator has taken over.";
     SameDecision "same-decision" Always "Bernstein et al. §7.3, AC1"
@@ -154,7 +154,7 @@ properties! {
     JobInTime "job-in-time" InTheCalm "MapReduce §3.3"
         "Once faults have stopped every submitted job soon finishes.";
     LeaderStays "leader-stays" InTheCalm "Raft dissertation §9.6"
-        "After the faults no server stands against a leader that all follow or, with pre-votes or if a story asks, that a majority hears.";
+        "After the faults, no server starts an election while all follow one leader. With pre-votes, or if a story asks for it, a majority that hears the leader is enough.";
     PacedRetries "paced-retries" InSweeps "Raft §5.5"
         "Nodes wait before they try again, so that a simulated second takes a limited number of steps.";
     KeepsRunning "keeps-running" Always "Raft §5.1"
@@ -164,7 +164,7 @@ properties! {
     HandOverInTime "hand-over-in-time" InSweeps "Raft dissertation §3.10"
         "A leader that hands over soon steps down or takes commands again, also while faults last.";
     Claim "claim" Always "the protocol itself"
-        "What the author of a protocol claims of it is true.";
+        "Every property that the protocol declares holds.";
     OneGroupServes "one-group-serves" Always "6.5840 Lab 5A"
         "At most one group serves a shard at a time.";
     OneChangeWins "one-change-wins" Always "6.5840 Lab 5C"
@@ -254,15 +254,15 @@ impl Violation {
     }
 }
 
-/// Writes `the property “election safety” broke in step 812 at 3.401 s: S1 was elected ...`.
+/// Writes `the property “election safety” was violated in step 812 at 3.401 s: S1 was elected ...`.
 impl fmt::Display for Violation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let StepTime { step, at } = self.moment;
         if let Some(claim) = self.claim {
-            return write!(f, "the claim “{claim}” broke in step {step} at {at}: {}", self.why);
+            return write!(f, "the property “{claim}” was violated in step {step} at {at}: {}", self.why);
         }
         let property = self.property.name().replace('-', " ");
-        write!(f, "the property “{property}” broke in step {step} at {at}: {}", self.why)
+        write!(f, "the property “{property}” was violated in step {step} at {at}: {}", self.why)
     }
 }
 

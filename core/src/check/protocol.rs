@@ -232,7 +232,7 @@ impl ProtocolChecker {
         let fields =
             fields.take(LISTED).map(|(field, about)| format!("{} is {}", about.name, self.values(field)));
         let parts: Vec<String> = fields.chain(self.requests().filter(|_| read & ASKED != 0)).collect();
-        if parts.is_empty() { "the claim returned false".into() } else { parts.join("; ") }
+        if parts.is_empty() { "the property returned false".into() } else { parts.join("; ") }
     }
 
     /// Describes the values of the field with this index, each with the nodes that have it: `"red" at N1 and N2, "blue" at N3`.

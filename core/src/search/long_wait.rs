@@ -62,7 +62,7 @@ impl LongWait {
             return Err(format!("a wait of {limit} cannot be searched for: use 1 ms to 60 s"));
         }
         if start.config().protocol.is_some() {
-            return Err("this searches the key/value service: for a protocol, claim how long `asked` may have `waited`".into());
+            return Err("this searches the key/value service: for a protocol, declare a property that limits `waited` in `asked`".into());
         }
         let mut start = start.play();
         let client = start.watch.roster().clients().find(|&client| start.world.status(client) == Status::Up);

@@ -172,7 +172,7 @@ kinds! {
         "A second copy of a chosen message arrived."
         |inject| inject.flight(|_| (FlightAction::Duplicate, None));
     CorruptOne "corrupt-one" in (200, 3)
-        "A damaged message arrived and was not taken in."
+        "A damaged message arrived and was discarded."
         |inject| inject.flight(|_| (FlightAction::Corrupt, None));
     DeliverOne "deliver-one" in (200, 3)
         "A message arrived before its time."

@@ -67,7 +67,7 @@ impl ReferenceStore {
             (server.store.version(key), self.versions.get(key.as_str()).copied().unwrap_or_default());
         if own != plain.map(String::as_str) || versions.0 != versions.1 {
             return Some(format!(
-                "after {:?} a replica holds {own:?} at version {}, but a plain store {plain:?} at version {}.",
+                "after {:?} a replica holds {own:?} at version {}, but the reference store {plain:?} at version {}.",
                 command.op, versions.0, versions.1
             ));
         }
@@ -75,7 +75,7 @@ impl ReferenceStore {
         let stored = server.sessions.get(&command.session).filter(|last| last.number == command.number)?;
         (stored.reply != *reply).then(|| {
             format!(
-                "a replica answered {:?} with {:?}, but a plain store {reply:?}.",
+                "a replica answered {:?} with {:?}, but the reference store {reply:?}.",
                 command.op, stored.reply
             )
         })

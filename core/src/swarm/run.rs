@@ -82,7 +82,7 @@ impl Run {
     pub fn new(plan: Plan) -> Run {
         let (watch, world) = match Watch::open(&plan.config) {
             Ok(opened) => opened,
-            Err(why) => panic!("seed {} draws a cluster that cannot be: {why}", plan.seed),
+            Err(why) => panic!("seed {} draws an invalid cluster: {why}", plan.seed),
         };
         let observers = Observers {
             effects: Effects::new(&plan),

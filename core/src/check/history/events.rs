@@ -290,7 +290,7 @@ fn is_drain(reading: &Reading<'_>, f: &str) -> bool {
 
 /// Returns the error for a `:drain` without an answer.
 fn unanswered_drain_error() -> ParseError {
-    ("a :drain that tells its values".into(), "one without an answer: judge the history before it".into())
+    ("a :drain that lists its values".into(), "one without an answer: check the history before it".into())
 }
 
 /// Replaces the empty string by nil, for a store in which a missing key reads as the empty string. Returns false for an

@@ -84,7 +84,7 @@ impl File {
         let mut file = read(&text, options).map_err(|why| why.to_string())?;
         file.notes.extend(note);
         if file.record.is_some() && options.model == Some(Model::Own) {
-            return Err("a page of Porcupine is judged by the model of its test, not by your own".into());
+            return Err("a Porcupine page is checked with the model of its test, not with your own".into());
         }
         let operations = &file.history.operations;
         let lacks_keys = !operations.is_empty() && operations.iter().all(|one| one.key.is_none());
@@ -116,10 +116,10 @@ impl File {
             Some(Record { history: Err(unclear), .. }) => Some(unclear.to_string()),
             _ if self.has_events => None,
             Some(_) => Some(
-                "this record of a test has no operations of clients, so there is nothing to judge".into(),
+                "this record of a test has no operations of clients, so there is nothing to check".into(),
             ),
             None => {
-                Some(format!("the history is empty, so there is nothing to judge. These are read: {FORMATS}"))
+                Some(format!("the history is empty, so there is nothing to check. Supported formats: {FORMATS}"))
             }
         }
     }

@@ -93,7 +93,7 @@ fn what_a_verdict_rests_on_is_said_and_can_be_changed() {
         (tables.as_str(), "add --nil unknown", Options { nil_is_unknown: true, ..usual() }),
         (
             &tables,
-            "Passed over: `table`. If such a field says which object",
+            "Ignored: `table`. If such a field says which object",
             Options { key: Some("table".into()), ..usual() },
         ),
         (
@@ -113,7 +113,7 @@ fn what_a_verdict_rests_on_is_said_and_can_be_changed() {
 fn what_cannot_be_judged_is_named() {
     for (text, why) in [
         ("", "the history is empty"),
-        ("0 :invoke :enqueue 1\n1 :invoke :drain", "a :drain that tells its values"),
+        ("0 :invoke :enqueue 1\n1 :invoke :drain", "a :drain that lists its values"),
         ("[] ; nothing", "the history is empty"),
         ("{:valid? true}", "Jepsen's results.edn"),
         ("JEPSEN\0\0", "Jepsen's test.jepsen"),

@@ -135,7 +135,7 @@ pub(super) fn client(
                 && reading.notes.len() < 100 =>
         {
             reading.note(&format!(
-                "Passed over: the events of {}. Only a process with a number is a client.",
+                "Ignored: the events of {}. Only a process with a number is a client.",
                 shown(word)
             ));
             Ok(None)

@@ -258,7 +258,7 @@ impl<'a> Reading<'a> {
             let names: Vec<String> = fields.by_ref().take(MAX_NAMES).map(|(name, _)| shown(name)).collect();
             let more = if fields.next().is_some() { " and more" } else { "" };
             if !names.is_empty() {
-                self.notes.insert(format!("Passed over: {}{more}. {why}", names.join(", ")));
+                self.notes.insert(format!("Ignored: {}{more}. {why}", names.join(", ")));
             }
         }
     }

@@ -77,7 +77,7 @@ impl core::fmt::Display for Unclear {
             if *count == 1 { "One description is".into() } else { format!("{count} descriptions are") };
         write!(
             f,
-            "Not judged. {which} not understood, and the verdict could depend on it. The first is `{first}`. These forms are understood: {}",
+            "No verdict. {which} not understood, and the verdict could depend on it. The first is `{first}`. Supported formats: {}",
             operation_text::FORMATS
         )
     }

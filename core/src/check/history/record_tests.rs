@@ -153,7 +153,7 @@ fn a_history_is_not_judged_without_an_operation_that_is_not_understood() {
         let record = read(&text).unwrap();
         let unclear = record.history.unwrap_err();
         assert_eq!((record.bars.len(), unclear.count, unclear.first.as_str()), (2, 1, first));
-        assert!(unclear.to_string().starts_with("Not judged. One description is not understood"));
+        assert!(unclear.to_string().starts_with("No verdict. One description is not understood"));
     }
 }
 

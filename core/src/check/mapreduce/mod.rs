@@ -282,7 +282,7 @@ impl Checker {
                     names.into_iter().find(|name| job.counters.get(name) != counters.get(name));
                 let name = first_difference.unwrap_or_default();
                 let (is, should) = (job.counters.get(name), counters.get(name));
-                format!("{id} has counted {is} of {name} and a sequential run counts {should}")
+                format!("the counter {name} of {id} is {is}, but a sequential run counts {should}")
             });
         }
         let equal =
@@ -293,7 +293,7 @@ impl Checker {
                 let first_difference = lines.iter().zip(expected).find(|(is, should)| *is != should);
                 let detail = first_difference.map_or(String::new(), |(is, should)| {
                     format!(
-                        "; in the order of the alphabet they first part at `{is}`, where it has `{should}`"
+                        "; the first difference in sorted order: expected `{should}`, got `{is}`"
                     )
                 });
                 format!(

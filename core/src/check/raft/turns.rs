@@ -345,7 +345,7 @@ impl<C: Command> TurnChecker<'_, '_, C> {
             // 0").
             if progress.iter().any(|(_, progress)| progress.match_index > 0) {
                 self.broken(Property::TrueProgress, || {
-                    "was elected, and takes for replicated what nobody acknowledged to it".into()
+                    "was elected, and counts entries as replicated that no follower acknowledged to it".into()
                 });
             }
             return;
@@ -370,7 +370,7 @@ impl<C: Command> TurnChecker<'_, '_, C> {
         if disk.current_term <= after.current_term && !holds {
             self.broken(Property::TrueProgress, || {
                 format!(
-                    "takes {} to hold its entries up to {new_match}, but they are not on that disk",
+                    "assumes that {} holds its entries up to {new_match}, but they are not on that disk",
                     Server(follower)
                 )
             });

@@ -312,7 +312,7 @@ impl Checker {
         } else if !self.may_read(clerk, &returned.reply) {
             verdicts.broken(Property::FreshReads, &[clerk], || {
                 format!(
-                    "{} returned {}, but from its call to its answer it was never that; at the end it was {}.",
+                    "{} returned {}, but the key never had that value between the call and the answer; at the end it was {}.",
                     pending.op.describe(shorten),
                     describe_reply(&returned.reply),
                     quoted(self.model.store().get(pending.op.key()))
@@ -375,7 +375,7 @@ impl Checker {
             _ => String::new(),
         };
         format!(
-            "up to index {index} the store of {} is not what comes of executing each command once{cause}.",
+            "up to index {index} the store of {} differs from the result of executing each command once{cause}.",
             Server(server)
         )
     }

@@ -8,12 +8,12 @@ crate::base::notes::notes! {
     AlreadyWaiting "Nothing to do: the command is in the log, and its client will be answered when it is applied.";
     RequestOutlived "Ignored: the client has gone on to a later command, so it has its answer (§8).";
     SkippedDuplicate "Skipped: this command has been executed already, under the same number (§8).";
-    TurnedAwayAtIndex "The client is sent elsewhere: another command was applied where its own had been put.";
-    TurnedAwayFromTerm "The client is sent elsewhere: this server no longer leads the term in which it took the command.";
-    TurnedAwayBySnapshot "The client is sent elsewhere: its command's place in the log went into a snapshot unseen.";
+    TurnedAwayAtIndex "The client is redirected: another command was applied at the index of its own.";
+    TurnedAwayFromTerm "The client is redirected: this server no longer leads the term in which it took the command.";
+    TurnedAwayBySnapshot "The client is redirected: a snapshot replaced its command's index before this server applied it.";
     SnapshotUnreadable "The state stays as it is: these bytes are not a snapshot of it.";
-    NotForServer "Ignored: a server asks nobody, so this cannot be an answer to it.";
-    ReplyOfOtherLife "Ignored: the answer is meant for another life of this clerk.";
+    NotForServer "Ignored: a server sends no requests, so it expects no answers.";
+    ReplyOfOtherLife "Ignored: the answer is meant for another session of this clerk.";
     ReplyOutlived "Ignored: the operation has returned already.";
     RedirectOutlived "Ignored: this clerk is no longer waiting for that server.";
     ReplyFromStranger "Ignored: the answer comes from a node that is not one of the servers.";

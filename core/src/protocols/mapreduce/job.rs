@@ -314,14 +314,14 @@ impl fmt::Display for JobError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             JobError::Inputs(0) => f.write_str("the job has no inputs: give it at least one"),
-            JobError::Inputs(n) => write!(f, "the job has {n} inputs; {} is the most", Job::MAX_INPUTS),
+            JobError::Inputs(n) => write!(f, "the job has {n} inputs; the limit is {}", Job::MAX_INPUTS),
             JobError::ReduceTasks(0) => f.write_str("the job has no reduce tasks: give it at least one"),
             JobError::ReduceTasks(n) => {
-                write!(f, "the job has {n} reduce tasks; {} is the most", Job::MAX_REDUCE_TASKS)
+                write!(f, "the job has {n} reduce tasks; the limit is {}", Job::MAX_REDUCE_TASKS)
             }
             JobError::Files(n) => write!(
                 f,
-                "the job would have {n} intermediate files; {} is the most: give it fewer inputs or reduce tasks",
+                "the job would have {n} intermediate files; the limit is {}: give it fewer inputs or reduce tasks",
                 Job::MAX_FILES
             ),
             JobError::Name(_) => write!(
@@ -331,8 +331,7 @@ impl fmt::Display for JobError {
             ),
             JobError::Recipe(bytes) => write!(
                 f,
-                "the job's program and the names of its inputs take {bytes} bytes; {} is the most that replicated coordinators \
-                 keep: shorten them, or have a plain coordinator",
+                "the job's program and the names of its inputs take {bytes} bytes; replicated coordinators store at most {}: shorten them, or use a plain coordinator",
                 Job::MAX_RECIPE
             ),
             JobError::MissingText(name) => write!(f, "the text of input `{name}` is not here: add it"),

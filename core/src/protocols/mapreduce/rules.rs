@@ -22,7 +22,7 @@ crate::base::rules::rules! {
     AskAgain "ask-again" Liveness "lab 1"
         "A worker that is told there is nothing to do right now asks again later.";
     CountersOnce "counters-once" Safety "MapReduce §4.9"
-        "What a task has counted is added up once, whichever of its attempts is reported and however often.";
+        "A task's counters are added up once, whichever of its attempts is reported and however often.";
     RerunLostMaps "rerun-lost-maps" Liveness "MapReduce §3.3"
         "A completed map whose output is lost with its worker's disk runs again.";
     SkipBadRecords "skip-bad-records" Liveness "MapReduce §4.6"
@@ -30,5 +30,5 @@ crate::base::rules::rules! {
     BackupTasks "backup-tasks" Cost "MapReduce §3.6"
         "When no task is left to hand out, an idle worker makes another attempt at one that takes long.";
     KeptBeforeCounted "kept-before-counted" Safety "MapReduce §3.3"
-        "Where coordinators share their state, a task counts as completed, and its worker is told so, only when that is kept.";
+        "Where coordinators share their state, a task counts as completed, and its worker is told so, only when that state is stored.";
 }

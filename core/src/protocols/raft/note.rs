@@ -13,7 +13,7 @@ crate::base::notes::notes! {
     EntriesRefusedTooShort "Refused: the log ends before the entry that should come just before these (§5.3).";
     EntriesRefusedConflict "Refused: the entry just before these has another term here (§5.3).";
     EntriesAlreadyHeld "Nothing to do: the log already holds these entries (§5.3).";
-    EntriesFromSecondLeader "Ignored: two leaders in one term cannot be (§5.2).";
+    EntriesFromSecondLeader "Ignored: a term cannot have two leaders (§5.2).";
     AppendReplyOfOtherTerm "Ignored: the reply belongs to an earlier term (§5.1).";
     AppendReplyAfterLeading "Ignored: this server no longer leads the term in which it asked (§5.1).";
     AppendReplyFromStranger "Ignored: the reply comes from a server that was not sent anything.";
@@ -30,9 +30,9 @@ crate::base::notes::notes! {
     SnapshotReplyFromStranger "Ignored: the reply comes from a server that was not sent a snapshot.";
     SnapshotReplySettled "Ignored: the answered chunk has been overtaken; another is on its way (§7).";
     ProposalWithoutLeading "Refused: only the leader takes commands (§5.1).";
-    ProposalWhileHandingOver "Refused: this leader is making way for another (dissertation §3.10).";
+    ProposalWhileHandingOver "Refused: this leader is transferring leadership (dissertation §3.10).";
     ReadWithoutLeading "Refused: only the leader knows what is committed (§8).";
-    VoteRefusedLeaderHeard "No vote, and no news: this server hears a leader that counts on it (§6).";
+    VoteRefusedLeaderHeard "No vote, and no new term: this server hears a leader that relies on it (§6).";
     StandsNotYet "No election yet: this server hears a leader that counts on it (dissertation §6.4.1).";
     PreVoteRefusedStaleTerm "It would not vote: the asking server's term is over (§5.1).";
     PreVoteRefusedLeaderHeard "It would not vote: it hears a leader (dissertation §9.6).";
@@ -51,6 +51,6 @@ crate::base::notes::notes! {
     ChangeWaitsForCommit "Waits: a leader that has committed nothing in its term may not know of another change (dissertation §4.1).";
     StandsNotOutside "No election: this server is no member of the cluster (§6).";
     RemovedFromCluster "Steps down: the cluster goes on without this server, and that is committed (§6).";
-    MembershipIsFixed "Ignored: who takes part cannot be changed from outside (§6).";
+    MembershipIsFixed "Ignored: the members cannot be changed from outside (§6).";
     PreVoteReplyOfOtherTerm "Ignored: the answer comes from another term, and this server does not look at such answers.";
 }

@@ -10,9 +10,9 @@ crate::base::rules::rules! {
     OneVoteATerm "one-vote-a-term" Safety "§5.2"
         "A server votes for at most one candidate in a term.";
     NewTermNewVote "new-term-new-vote" Liveness "§5.1"
-        "With a new term comes a new vote: whom a server voted for before does not bind it.";
+        "A server may vote again in each new term, whatever its vote in an earlier term was.";
     TermPersisted "term-persisted" Safety "Figure 2"
-        "A server saves its term before it speaks of it, so a crash cannot take it back to an earlier one.";
+        "A server saves its term before it sends it, so a crash cannot take it back to an earlier one.";
     VotePersisted "vote-persisted" Safety "Figure 2"
         "A server saves its vote before it sends it. Otherwise it could vote twice in a term, before and after a crash.";
     MajorityToWin "majority-to-win" Safety "§5.2"
@@ -42,11 +42,11 @@ crate::base::rules::rules! {
     EntriesPersisted "entries-persisted" Safety "Figure 2"
         "A server saves new entries before it acknowledges them.";
     MatchFromRequest "match-from-request" Safety "Figure 2"
-        "A leader takes for replicated what the acknowledged request carried, not what its log holds by now.";
+        "A leader counts as replicated only the entries of the acknowledged request, not its whole current log.";
     ProgressResetAtElection "progress-reset-at-election" Safety "Figure 2"
-        "What a leader knew of its followers in an earlier term counts for nothing in a new one.";
+        "A new leader resets what it knew about its followers' logs in an earlier term.";
     Retry "retry" Liveness "§5.3"
-        "A leader sends what was not acknowledged again and again until it is.";
+        "A leader resends entries until they are acknowledged.";
     CommitOnlyVerified "commit-only-verified" Safety "Figure 2"
         "A follower commits no further than the last entry that the request itself verified.";
     MajorityToCommit "majority-to-commit" Safety "§5.3"
@@ -68,9 +68,9 @@ crate::base::rules::rules! {
     PreVoteNeedsSilence "pre-vote-needs-silence" Liveness "dissertation §9.6"
         "A server that hears a leader refuses pre-votes.";
     ReadsConfirmed "reads-confirmed" Safety "§8"
-        "A leader lets a read pass only when a majority has answered it since the read arrived, or under a lease.";
+        "A leader serves a read only when a majority has answered it since the read arrived, or under a lease.";
     ReadAfterOwnCommit "read-after-own-commit" Safety "§8"
-        "A leader lets no read pass before it has committed an entry of its own term.";
+        "A leader serves no read before it has committed an entry of its own term.";
     LeaseRefusesVotes "lease-refuses-votes" Safety "dissertation §6.4.1"
         "Where leaders hold leases, a server that hears a leader elects no other.";
     LeaseFromSendTime "lease-from-send-time" Safety "dissertation §6.4.1"
@@ -84,13 +84,13 @@ crate::base::rules::rules! {
     ChangeAfterOwnCommit "change-after-own-commit" Safety "dissertation §4.1"
         "A leader changes the members only after it has committed an entry of its own term.";
     MembersInSnapshot "members-in-snapshot" Safety "§7"
-        "A snapshot keeps who the members were, because it replaces the entries that say so.";
+        "A snapshot stores the members, because it replaces the entries that name them.";
     NewcomersCatchUp "newcomers-catch-up" Liveness "§6"
         "A new server first receives the log, and votes only after that.";
     RemovedDisturbNobody "removed-disturb-nobody" Liveness "§6"
         "A server that hears from a leader ignores vote requests from servers that may have been removed.";
     FastBackup "fast-backup" Cost "§5.3"
-        "A refusal says where the follower's log parts, so that each conflicting term costs one request, not each entry.";
+        "A refusal says where the follower's log diverges, so that each conflicting term costs one request, not each entry.";
     JointChangeEnds "joint-change-ends" Liveness "§6"
         "When the entry with the old and the new members is committed, a leader adds one with the new members alone.";
     HandOverEnds "hand-over-ends" Liveness "dissertation §3.10"
@@ -102,11 +102,11 @@ crate::base::rules::rules! {
     ReadNeedsOwnRound "read-needs-own-round" Safety "§8"
         "Replies to a round of heartbeats that began before a read arrived do not count for that read.";
     PreVoteAcrossTerms "pre-vote-across-terms" Liveness "dissertation §9.6"
-        "The answer to a pre-vote is heard whatever its term, and teaches the newer term to a server that is behind.";
+        "The answer to a pre-vote is heard whatever its term, so a server that is behind learns the newer term.";
     MembersAfterSnapshot "members-after-snapshot" Safety "§7"
         "After a snapshot the members are the snapshot's until the next change, also if the discarded log had a change.";
     BatchesMoveOn "batches-move-on" Liveness "§5.3"
         "A follower says how far the logs agree, also if a message brought nothing new, so that the next message begins there.";
     LeaseLastsToNextLook "lease-lasts-to-next-look" Safety "dissertation §6.4.1"
-        "A leader that looks at its lease only now and then trusts it only if it lasts until the next look.";
+        "A leader that checks its lease periodically trusts it only if it lasts until the next check.";
 }

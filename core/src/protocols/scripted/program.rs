@@ -309,7 +309,7 @@ impl Program {
             _ => (None, "show(…)".into()),
         };
         let message = format!(
-            "two runs part in {what}: it did different things with the same state, so a function remembers something between calls; \
+            "two runs diverge in {what}: it did different things with the same state, so a function remembers something between calls; \
              keep that in memory({{…}}) or disk({{…}})"
         );
         ProtocolError::new(line, message)

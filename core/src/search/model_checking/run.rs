@@ -101,7 +101,7 @@ impl Search {
         replay(&mut run, &events)?;
         let violation = run.subject().verdicts().named(violation.name()).cloned();
         let violation = violation.ok_or(
-            "the run that the search found breaks nothing when it is repeated: it may depend on a clock",
+            "the counterexample violates no property when it is replayed: it may depend on a clock",
         )?;
         Ok(Some(Counterexample { violation, events, script: run.saved_run() }))
     }
@@ -110,8 +110,7 @@ impl Search {
 /// Returns an error for a configuration that the search cannot judge, such as one in which servers depend on their clocks.
 fn check_config(config: &Config) -> Result<(), String> {
     if config.pre_vote || config.reads == Reads::Lease {
-        return Err("with pre-votes or leases, what servers do depends on their clocks, and every order of events has none: set \
-                    up a cluster without them"
+        return Err("with pre-votes or leases, servers depend on their clocks, and model checking has no clocks: set up a cluster without them"
             .into());
     }
     // `program` is a user's own Raft, which the servers run instead of ours.

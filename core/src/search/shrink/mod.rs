@@ -66,7 +66,7 @@ impl<S: Searchable> Shrink<S> {
     /// If the property holds in that run.
     pub fn of(saved: &SavedRun<S>, name: &str) -> Result<Shrink<S>, String> {
         // The error for a run in which there is nothing to shrink.
-        let holds = || alloc::format!("`{name}` holds in this run: choose a property that is broken");
+        let holds = || alloc::format!("`{name}` holds in this run: choose a property that is violated");
         // `attempt` runs the script's acts until the property breaks, and gives none if it never does.
         let best = Case::read(saved)?.attempt(name, None).ok_or_else(holds)?;
         let name = best.subject().verdicts().named(name).ok_or_else(holds)?.name();
@@ -194,8 +194,8 @@ impl Shrink {
             rules => alloc::format!(" without {rules}"),
         };
         let title = match self.violation().claim {
-            Some(claim) => alloc::format!("The claim “{claim}” is broken"),
-            None => alloc::format!("{} is broken{without}", self.name),
+            Some(claim) => alloc::format!("The property “{claim}” is violated"),
+            None => alloc::format!("{} is violated{without}", self.name),
         };
         write_named_test(&self.saved_run(), &title, &self.story()?, self.name)
     }

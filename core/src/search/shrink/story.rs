@@ -44,7 +44,7 @@ pub(super) fn story(saved_run: &SavedRun<Watch>, name: &str, end: &Watch) -> Res
         let is_last = step.number == saved_run.saved.step;
         let broken = verdicts.violations().iter().filter(|broken| broken.moment.step == step.number);
         broken.filter(|broken| !is_last || broken.name() == name).for_each(|broken| match broken.claim {
-            Some(claim) => say(&format!("That breaks the claim “{claim}”: {}.", broken.why)),
+            Some(claim) => say(&format!("That violates the property “{claim}”: {}.", broken.why)),
             None => say(&broken.why),
         });
     }

@@ -363,7 +363,7 @@ impl<S: Subject> Timeline<S> {
         }
         if self.live.done >= saved_run::MAX_ACTS {
             return Err(alloc::format!(
-                "this run has {} acts already, and no run has more",
+                "this run already has {} actions, which is the limit",
                 saved_run::MAX_ACTS
             ));
         }
@@ -374,7 +374,7 @@ impl<S: Subject> Timeline<S> {
         let first = self.live.done.checked_sub(MAX_AT_ONCE).and_then(|index| track.acts.get(index));
         if first.is_some_and(|first| now.at.since(first.at) < AT_ONCE) {
             return Err(alloc::format!(
-                "{MAX_AT_ONCE} things have been done at this moment: let some time pass"
+                "{MAX_AT_ONCE} actions have been done at this moment: let some time pass"
             ));
         }
         if now.step < track.about.end.step || self.live.done < track.acts.len() {

@@ -151,7 +151,7 @@ impl<S: Subject> SavedRun<S> {
             failure,
         };
         let text = serde_json::to_string(&written)
-            .map_err(|error| SavedRunError(format!("this run cannot be written down: {error}")))?;
+            .map_err(|error| SavedRunError(format!("this run cannot be saved: {error}")))?;
         check_size(&text)?;
         Ok(text)
     }
@@ -173,14 +173,14 @@ impl<S: Subject> SavedRun<S> {
         let read: Written<S> = json::read(text).map_err(malformed)?;
         if read.acts.len() > MAX_ACTS {
             let many = read.acts.len();
-            return Err(SavedRunError(format!("this run has {many} acts; at most {MAX_ACTS} are run")));
+            return Err(SavedRunError(format!("this run has {many} actions; the limit is {MAX_ACTS}")));
         }
         if let Some(crowd) =
             read.acts.windows(MAX_AT_ONCE + 1).find(|acts| acts[MAX_AT_ONCE].at.since(acts[0].at) < AT_ONCE)
         {
             let at = crowd[0].at;
             return Err(SavedRunError(format!(
-                "more than {MAX_AT_ONCE} acts of this run are within {AT_ONCE} from {at} on: spread them over some time"
+                "more than {MAX_AT_ONCE} actions of this run are within {AT_ONCE} from {at} on: spread them over some time"
             )));
         }
         let (mut at, mut after) = (Time::ZERO, 0);
@@ -188,14 +188,14 @@ impl<S: Subject> SavedRun<S> {
             if act.at < at {
                 let (this, before) = (act.at, at);
                 return Err(SavedRunError(format!(
-                    "act {} is at {this}, before the one ahead of it at {before}: acts must be in order of time",
+                    "action {} is at {this}, before the previous one at {before}: actions must be in order of time",
                     index + 1
                 )));
             }
             if act.after < after {
                 let (number, this) = (index + 1, act.after);
                 return Err(SavedRunError(format!(
-                    "act {number} is after step {this}, but the one ahead of it is after step {after}: `after` must not decrease"
+                    "action {number} is after step {this}, but the previous one is after step {after}: `after` must not decrease"
                 )));
             }
             (at, after) = (act.at, act.after);

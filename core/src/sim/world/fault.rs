@@ -260,7 +260,7 @@ faults! {
         needs(_world) Ok(()),
         is(world) world.gates_are(&|_, _| Some(Gate::Open)),
         does(world) world.set_gates(|_, _| Some(Gate::Open)),
-        describe(_name) "Every link was opened";
+        describe(_name) "The network healed";
     /// Something happens to one message in flight.
     Flight "flight" { flight: FlightId, fate: FlightAction }
         needs(world) {
@@ -311,12 +311,12 @@ faults! {
     Flush "flush"
         needs(_world) Ok(()),
         does(world) world.nodes.iter_mut().for_each(|node| node.disk.flush()),
-        describe(_name) "Every disk wrote down what was in its cache";
+        describe(_name) "Every disk flushed its cache";
     /// From now on chance is drawn from another seed, at most 2^53 - 1.
     Reseed "reseed" { seed: u64 }
         needs(_world) if *seed < 1 << 53 { Ok(()) } else { Err(ActionError::BadSeed(*seed)) },
         does(world) world.rng = KeyedRng::new(*seed),
-        describe(_name) format!("Chance has a new seed, {seed}: from here another future unfolds");
+        describe(_name) format!("The run was reseeded with {seed}: random draws differ from here on");
 }
 
 /// What can happen to one message.

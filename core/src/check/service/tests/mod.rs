@@ -279,7 +279,7 @@ fn a_read_that_returns_what_was_overwritten_before_its_call_breaks_fresh_reads()
     let violation = run.breaks(Property::FreshReads, &[C2]);
     assert_eq!(
         violation.why,
-        "get x returned \"old\", but from its call to its answer it was never that; at the end it was \"new\"."
+        "get x returned \"old\", but the key never had that value between the call and the answer; at the end it was \"new\"."
     );
 }
 

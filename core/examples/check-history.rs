@@ -127,7 +127,7 @@ fn check(args: &Args) -> Result<(String, u8), String> {
     let bytes = read_history(&args.file).map_err(|why| format!("{shown}: {why}"))?;
     let file = File::read(&bytes, &args.options).map_err(|why| format!("{shown}: {why}"))?;
     drop(bytes);
-    // The judge searches for a linearization. `within` limits its memory in bytes, and `advance` runs at most so many steps.
+    // The checker searches for a linearization. `within` limits its memory in bytes, and `advance` runs at most so many steps.
     let mut checker = file.checker().within(args.memory.saturating_mul(1 << 20));
     checker.advance(args.steps);
     if let Some(out) = &args.porcupine {

@@ -1,6 +1,6 @@
-//! A node of one's own with a planted mistake, and the search that finds it: `cargo run --example own-protocol`.
+//! A node of one's own with a planted bug, and the search that finds it: `cargo run --example own-protocol`.
 //!
-//! The nodes keep a counter that only grows. Each counts its own increments, and tells the others. The mistake: a node says "done"
+//! The nodes keep a counter that only grows. Each counts its own increments, and tells the others. The bug: a node says "done"
 //! before it writes, so a crash can take back an increment that a client was promised.
 
 use serde::{Deserialize, Serialize};
@@ -33,7 +33,7 @@ impl Message for Counts {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Increment;
 
-/// With `SAVES_FIRST` the mistake is mended.
+/// With `SAVES_FIRST` the bug is fixed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Counter<const SAVES_FIRST: bool> {
     me: usize,
@@ -101,7 +101,6 @@ impl<const SAVES_FIRST: bool> System for Counters<SAVES_FIRST> {
     /// Runs after each step. Counts the "done" outputs that nodes handed to clients, and reports a violation
     /// if a running node counts fewer of its own increments than it has confirmed.
     fn check(&mut self, world: &World<Self::Node>, verdicts: &mut Verdicts) {
-        // A deed is an effect that the step carried out. `Handed` is an output, and the only output of a counter is "done".
         for event in &world.last_step().deeds {
             if let WorldEvent::Handed { node, .. } = event {
                 self.0[node.index()] += 1;

@@ -1,11 +1,9 @@
 //! The interface between a protocol and the world that runs it.
 //!
 //! A node is a value with a pure function: it takes one [`Input`] and answers with any number of [`Effect`]s. Such a pair
-//! is the unit that a user steps through, a test asserts and a checker judges. A node reads no clock and draws no random
+//! is the unit that a user steps through, a test asserts and a checker checks. A node reads no clock and draws no random
 //! numbers. It names a range for a timer, and the world draws the delay; it sends a message, and the world decides what
 //! becomes of it.
-//!
-//! A node's *host* is the code that uses it: the host makes requests and receives outputs.
 
 use crate::base::time::{Span, Time};
 use crate::base::tree::Tree;
@@ -105,7 +103,7 @@ pub enum Input<N: Node> {
         /// The request.
         request: N::Request,
         /// A random key that the world draws for this call alone. The node expands it with [`crate::base::rng`] if the
-        /// request needs chance.
+        /// request needs randomness.
         key: u64,
     },
     /// The configuration changed while the node was running.

@@ -47,7 +47,6 @@ pub(crate) struct Host {
     was_leader: bool,
 }
 
-/// The channel for the answer to a client.
 type ReplyChannel = Sender<Vec<u8>>;
 
 /// The host takes a snapshot when Raft's state reaches this many bytes.
@@ -164,7 +163,6 @@ impl Host {
                 Effect::Output(output) => self.handle_output(output)?,
                 Effect::SetTimer { which, within } => {
                     self.draws += 1;
-                    // `within` is the shortest and the longest delay, in microseconds. Draw one from that range.
                     let delay = self.rng.key(self.draws).within(within);
                     self.timers.insert(which, Instant::now() + Duration::from_micros(delay.0));
                 }

@@ -46,7 +46,6 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use std::{env, process, thread};
 
-/// The number of servers.
 pub(crate) const SERVERS: u16 = 3;
 
 /// An error that ends the program, with a message for the user.

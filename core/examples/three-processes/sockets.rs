@@ -24,7 +24,6 @@ pub(crate) enum Event {
     Client(Vec<u8>, Sender<Vec<u8>>),
 }
 
-/// The maximum length of a frame in bytes.
 const MAX_FRAME_BYTES: u32 = 16 << 20;
 
 pub(crate) fn write_frame(stream: &mut TcpStream, body: &[u8]) -> io::Result<()> {

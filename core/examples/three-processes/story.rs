@@ -41,7 +41,6 @@ pub(crate) fn demonstrate() -> Result<(), Failure> {
 struct Story {
     servers: Vec<Server>,
     client: Client,
-    /// All writes that were acknowledged.
     acknowledged: BTreeMap<String, String>,
 }
 
@@ -125,7 +124,6 @@ impl Story {
         self.put("two-of-three", 200)?;
         self.restart(leader)?;
         self.check_agreement()?;
-        // `installed` counts the snapshots that the server has received since its restart.
         if self.client.status(leader)?.installed == 0 {
             return Err(
                 format!("S{} was not sent a snapshot, though its entries are gone", leader + 1).into()
@@ -223,7 +221,6 @@ impl Story {
     fn check_agreement(&self) -> Result<(), Failure> {
         let all = poll_until("three servers that have applied the same", || {
             let known = self.statuses().into_iter().collect::<Option<Vec<_>>>()?;
-            // `chain` is the hash of all log entries up to the index `applied`.
             let first = (known[0].1.applied, known[0].1.chain);
             known.iter().all(|(_, status)| (status.applied, status.chain) == first).then_some(known)
         })?;
@@ -236,7 +233,6 @@ impl Story {
                 return Err(format!("S{} has another store than S1, after the same commands", id + 1).into());
             }
         }
-        // `base` is the last index that a server's snapshot replaces.
         let bases: Vec<String> = all.iter().map(|(_, status)| status.base.to_string()).collect();
         println!(
             "All three have applied {} commands, with the same history; their snapshots reach to {}.",

@@ -1,4 +1,4 @@
-//! What the notes of every protocol share. A note is the reason for a decision that leaves no other trace, such as a refused vote.
+//! The macro that declares a protocol's notes: the reasons for decisions that leave no other trace, such as a refused vote.
 
 /// Declares a protocol's notes: `Variant "sentence for people";` for each. `+ Variant(type);` before them adds the notes of a
 /// protocol that this one contains.

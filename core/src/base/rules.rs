@@ -24,7 +24,7 @@ pub enum Promise {
 /// What is known of a rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct About {
-    /// Its name in kebab-case, as users type it and scripts contain it.
+    /// Its name in kebab-case, as users type it and saved runs contain it.
     pub name: &'static str,
     /// The kind of promise that it keeps.
     pub promise: Promise,
@@ -119,7 +119,6 @@ impl<R: Rule> Rules<R> {
         R::ALL.iter().copied().filter(move |&rule| !self.has(rule))
     }
 
-    /// Returns the names of the rules that are off.
     pub(crate) fn names_off(self) -> impl Iterator<Item = &'static str> {
         self.off().map(R::name)
     }

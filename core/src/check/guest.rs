@@ -1,4 +1,4 @@
-//! Checks of servers that run a user's program: what must hold of any Raft, judged only by what shows outside.
+//! Checks of servers that run a user's program: what must hold of any Raft, checked only by what shows outside.
 //!
 //! Such a server says whether it leads, and in which term. It sends messages, whose votes and terms can be read. And it delivers
 //! commands. How it gets there is its own affair: nothing is asked of its log, its timers or its indexes.
@@ -16,7 +16,7 @@ use alloc::vec::Vec;
 
 pub use crate::compat::check::guest::*;
 
-/// The properties that are judged when the servers run a user's program: those of this module and those of the service. The others
+/// The properties that are checked when the servers run a user's program: those of this module and those of the service. The others
 /// are about what happens inside a server of ours.
 pub const CHECKED: [Property; 11] = [
     Property::ElectionSafety,
@@ -32,7 +32,7 @@ pub const CHECKED: [Property; 11] = [
     Property::FreshReads,
 ];
 
-/// The properties that are judged step by step when the program is a whole key/value service. What its Raft delivers is then not visible.
+/// The properties that are checked step by step when the program is a whole key/value service. What its Raft delivers is then not visible.
 pub const CHECKED_IN_A_SERVICE: [Property; 5] = [
     Property::ElectionSafety,
     Property::RoleChanges,
@@ -87,7 +87,7 @@ impl<C: Command> Checker<C> {
     ) {
         let Some(after) = after else { return };
         let term = after.current_term;
-        // The term that the server must not fall below. A server that has not started yet shows term 0, which is not judged.
+        // The term that the server must not fall below. A server that has not started yet shows term 0, which is not checked.
         // Once it has started, it must be at least in the highest term of its earlier messages.
         let was = match before {
             Some(before) if before.current_term > Term(0) => before.current_term,

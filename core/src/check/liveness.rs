@@ -1,11 +1,9 @@
 //! Checks of progress: after faults have stopped, a leader is elected, every operation is answered, every follower
 //! catches up and every job finishes, each within a time limit.
 //!
-//! Safety properties are judged all the time. These checks start when a majority of the servers and every other node are
+//! Safety properties are checked all the time. These checks start when a majority of the servers and every other node are
 //! up, their links are open and their disks work, and apply as long as that stays so. Before that moment no protocol can
 //! promise progress (§5.6: "broadcastTime ≪ electionTimeout ≪ MTBF").
-//!
-//! A *clerk* is a client of the key/value service, and a *job* is a MapReduce job. `Verdicts` collects the violations.
 
 use super::{Property, Verdicts};
 use crate::base::time::{Span, Time};

@@ -1,7 +1,7 @@
 //! Checkers: they watch a running cluster from outside and report every property that does not hold.
 //!
 //! A checker is an independent observer, written from the papers. It sees the views of nodes before and after a step, the
-//! messages that leave the nodes, and what is then on their disks. It never calls protocol logic, so it can judge any
+//! messages that leave the nodes, and what is then on their disks. It never calls protocol logic, so it can check any
 //! implementation. It stores what it has seen in persistent values: the cost of a step does not grow with the length of
 //! the run, and a checkpoint can copy a checker cheaply.
 //!
@@ -9,9 +9,7 @@
 //! rest, and [`guest`] what shows of them in a user's program; [`service`] the key/value service; [`mapreduce`] jobs and
 //! their files; [`liveness`] what must happen once faults have stopped; and [`stability`] that a stable leader is then not
 //! replaced; [`protocol`] what a user's protocol says of itself. Each reports to [`Verdicts`], which keeps the first violation of every [`Property`]. [`linearizable`] and
-//! [`history`] judge histories of any system.
-//!
-//! A *sweep* runs many random scenarios, one for each seed. A *claim* is a property that a user states for a protocol of their own.
+//! [`history`] check histories of any system.
 
 pub mod raft;
 pub mod guest;
@@ -48,7 +46,7 @@ macro_rules! properties {
             /// All properties, in reading order.
             pub const ALL: &'static [Property] = &[$(Property::$property),+];
 
-            /// Returns its name, as in scripts, links and reports.
+            /// Returns its name, as in saved runs, links and reports.
             pub const fn name(self) -> &'static str {
                 match self { $(Property::$property => $name),+ }
             }
@@ -63,7 +61,7 @@ macro_rules! properties {
                 match self { $(Property::$property => $citation),+ }
             }
 
-            /// Returns when the property is judged: after every step, only after the faults have stopped, or only in sweeps.
+            /// Returns when the property is checked: after every step, only after the faults have stopped, or only in sweeps.
             pub const fn when(self) -> When {
                 match self { $(Property::$property => When::$when),+ }
             }
@@ -71,7 +69,7 @@ macro_rules! properties {
     };
 }
 
-/// When a property is judged.
+/// When a property is checked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum When {
     /// After every step.
@@ -172,8 +170,8 @@ properties! {
 }
 
 impl Property {
-    /// Returns true if only sweeps judge the property, and runs that ask for it. These are the properties of progress, and also `leader-stability` and
-    /// `paced-retries`, which forbid needless elections and retries.
+    /// Returns true if only sweeps check the property, and runs that ask for it. These are the properties of progress, and also
+    /// `leader-stability` and `paced-retries`, which forbid needless elections and retries.
     pub fn is_liveness(self) -> bool {
         self.when() != When::Always
     }
@@ -231,7 +229,7 @@ pub struct StepTime {
 pub struct Violation {
     /// The property.
     pub property: Property,
-    /// The words of the claim, if the property is [`Property::Claim`].
+    /// The name that the user gave it, if the property is [`Property::Claim`].
     #[serde(skip_serializing_if = "Option::is_none")]
     pub claim: Option<&'static str>,
     /// The step in which the violation was detected.
@@ -243,12 +241,12 @@ pub struct Violation {
 }
 
 impl Violation {
-    /// Returns the words of the claim, or else the name of the property.
+    /// Returns the name of a user's property, or else the name of the property.
     pub fn name(&self) -> &'static str {
         self.claim.unwrap_or(self.property.name())
     }
 
-    /// Returns what should have held: the words of the claim, or else the sentence of the property.
+    /// Returns what should have held: the name of a user's property, or else the sentence of the property.
     pub fn sentence(&self) -> &'static str {
         self.claim.unwrap_or(self.property.sentence())
     }
@@ -274,7 +272,6 @@ impl fmt::Display for Violation {
 #[serde(transparent)]
 pub struct Verdicts {
     found: Vec<Rc<Violation>>,
-    /// The step that is being judged.
     #[serde(skip)]
     now: StepTime,
 }
@@ -285,12 +282,12 @@ impl Verdicts {
         Verdicts { found: Vec::new(), now: StepTime { step: 0, at: Time::ZERO } }
     }
 
-    /// Sets the step that is being judged. Violations that are recorded from now on get its number and time.
+    /// Sets the step that is being checked. Violations that are recorded from now on get its number and time.
     pub fn begin_step(&mut self, step: StepTime) {
         self.now = step;
     }
 
-    /// Returns the step that is being judged.
+    /// Returns the step that is being checked.
     pub fn now(&self) -> StepTime {
         self.now
     }
@@ -305,7 +302,7 @@ impl Verdicts {
         self.found.iter().map(|violation| &**violation).find(|violation| violation.property == property)
     }
 
-    /// Returns the first violation of the property or the claim with this name, if there is one.
+    /// Returns the first violation of the property with this name, if there is one.
     pub fn named(&self, name: &str) -> Option<&Violation> {
         self.found.iter().map(|violation| &**violation).find(|violation| violation.name() == name)
     }
@@ -324,7 +321,7 @@ impl Verdicts {
         }
     }
 
-    /// Records that a claim is broken, which is a property that a user has named. `why` is called only the first time.
+    /// Records a violation of a property that a user has named. `why` is called only the first time.
     pub fn claim_broken(&mut self, claim: &'static str, nodes: &[NodeId], why: impl FnOnce() -> String) {
         if self.named(claim).is_none() {
             let (property, claim, nodes) = (Property::Claim, Some(claim), nodes.to_vec());

@@ -1,9 +1,7 @@
-//! Judges the claims of a protocol that a user has written: `always` after every step, and `eventually` when the faults are over.
+//! Checks the properties of a user's protocol: invariants (`always`) after every step, and liveness (`eventually`) after the faults.
 //!
-//! A claim is a function of the fields that it reads. So it is judged again only when one of them has changed.
-//!
-//! The *client* sends the user's requests to the nodes, and claims read its requests and answers as the list `asked`. In a set of fields,
-//! bit `n` stands for field `n` of the nodes' state, and the bit `ASKED` for that list. A *mistake* is an error in the user's code.
+//! A property is a function of the fields that it reads, so it is checked again only when one of them has changed. In a set of fields, bit
+//! `n` stands for field `n` of the nodes' state, and the bit `ASKED` for the client's list of requests and answers.
 
 use super::Verdicts;
 use crate::base::time::{Span, Time};
@@ -16,19 +14,19 @@ use alloc::rc::Rc;
 use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;
 
-/// An `eventually` claim is judged when there has been no fault and no new request for this long.
+/// An `eventually` property is checked when there has been no fault and no new request for this long.
 pub const RECOVERY_TIME: Span = Span::secs(10);
 
-/// The claim that every protocol makes without saying so.
+/// The property that every protocol makes without saying so.
 pub const NO_NODE_FAILS: &str = "no node fails";
 
-/// The most fields, and the most requests, that the sentence about a broken claim lists.
+/// The most fields, and the most requests, that the sentence about a broken property lists.
 const LISTED: usize = 4;
 
 /// The length at which that sentence cuts a value off, in bytes.
 const VALUE: usize = 60;
 
-/// The checker of a protocol's claims.
+/// The checker of a protocol's properties.
 #[derive(Clone, Debug)]
 pub struct ProtocolChecker {
     program: Program,
@@ -37,13 +35,13 @@ pub struct ProtocolChecker {
     client: client::View,
     /// The list `asked`, written from `client`.
     asked: Rc<str>,
-    /// For each claim, the set of fields that it read when it was last judged.
+    /// For each property, the set of fields that it read when it was last checked.
     reads: Vec<u64>,
     /// The set of fields that have changed since then.
     changed: u64,
-    /// The time of the last fault or request; none if the `eventually` claims have been judged since.
+    /// The time of the last fault or request; none if the `eventually` properties have been checked since.
     disturbed: Option<Time>,
-    /// The first mistake with which a node has crashed.
+    /// The first error with which a node has crashed.
     failure: Option<Rc<ProtocolError>>,
     /// The number of messages that nodes have sent to other nodes.
     messages: u64,
@@ -57,7 +55,7 @@ impl ProtocolChecker {
             states: (0..program.nodes()).map(|_| program.initial().clone()).collect(),
             client: client::View::default(),
             asked: "[]".into(),
-            // All bits are set, so that every `always` claim is judged the first time.
+            // All bits are set, so that every `always` property is checked the first time.
             reads: program.properties().iter().map(|_| u64::MAX).collect(),
             changed: u64::MAX,
             disturbed: Some(Time::ZERO),
@@ -66,7 +64,7 @@ impl ProtocolChecker {
         }
     }
 
-    /// Returns the user's protocol, whose claims are judged.
+    /// Returns the user's protocol, whose properties are checked.
     pub fn program(&self) -> &Program {
         &self.program
     }
@@ -81,7 +79,7 @@ impl ProtocolChecker {
         node::View { program: self.program.clone(), id, state: self.states[id.index()].clone() }
     }
 
-    /// Returns the first mistake with which a node has crashed.
+    /// Returns the first error with which a node has crashed.
     pub fn failure(&self) -> Option<&ProtocolError> {
         self.failure.as_deref()
     }
@@ -96,8 +94,8 @@ impl ProtocolChecker {
         &self.client
     }
 
-    /// Returns the fields that the claim with this name read when it was last judged: bit `n` stands for field `n`.
-    /// All bits are set before its first judgement, and none for an unknown name.
+    /// Returns the fields that the property with this name read when it was last checked: bit `n` stands for field `n`.
+    /// All bits are set before its first check, and none for an unknown name.
     pub fn read_by(&self, claim: &str) -> u64 {
         self.program
             .claims()
@@ -107,24 +105,24 @@ impl ProtocolChecker {
             .map_or(0, |(_, &read)| read)
     }
 
-    /// Returns true if the `eventually` claims have been judged, and no fault or request has come since.
+    /// Returns true if the `eventually` properties have been checked, and no fault or request has come since.
     pub fn is_settled(&self) -> bool {
         self.disturbed.is_none()
     }
 
-    /// Returns true if it is time to judge the `eventually` claims: the client plans no more requests, and `RECOVERY_TIME` has passed since the last
-    /// fault or request. The caller must also check that no fault lasts.
+    /// Returns true if it is time to check the `eventually` properties: the client plans no more requests, and `RECOVERY_TIME` has passed
+    /// since the last fault or request. The caller must also check that no fault lasts.
     pub fn is_due(&self, now: Time) -> bool {
         self.client.planned == 0 && self.disturbed.is_some_and(|since| now.since(since) >= RECOVERY_TIME)
     }
 
-    /// Records a node's new state and which fields have changed, so that the claims that read them are judged again.
+    /// Records a node's new state and which fields have changed, so that the properties that read them are checked again.
     pub fn saw_node(&mut self, node: NodeId, state: &State) {
         self.changed |= self.states[node.index()].difference(state);
         self.states[node.index()] = state.clone();
     }
 
-    /// Records the client's new state. A new request restarts the wait for the `eventually` claims.
+    /// Records the client's new state. A new request restarts the wait for the `eventually` properties.
     pub fn saw_client(&mut self, view: &client::View, now: Time) {
         if view.requests > self.client.requests {
             self.saw_fault(now);
@@ -138,23 +136,23 @@ impl ProtocolChecker {
         self.messages += count;
     }
 
-    /// Records a fault or another act on the cluster, which restarts the wait for the `eventually` claims.
+    /// Records a fault or another act on the cluster, which restarts the wait for the `eventually` properties.
     pub fn saw_fault(&mut self, now: Time) {
         self.disturbed = Some(now);
     }
 
-    /// Records and reports that a node has crashed by a mistake of its own.
+    /// Records and reports that a node has crashed by an error of its own.
     pub fn saw_failure(&mut self, node: NodeId, error: &ProtocolError, verdicts: &mut Verdicts) {
         self.failure.get_or_insert_with(|| Rc::new(error.clone()));
         ProtocolChecker::report_failure(node, &error.to_string(), verdicts);
     }
 
-    /// Reports that a node has crashed by a mistake of its own. `why` is the mistake as a text.
+    /// Reports that a node has crashed by an error of its own. `why` is the error as a text.
     pub fn report_failure(node: NodeId, why: &str, verdicts: &mut Verdicts) {
         verdicts.claim_broken(NO_NODE_FAILS, &[node], || format!("{} crashed: {why}", name(node.index())));
     }
 
-    /// Judges the `always` claims that hold so far and have read a field that has changed.
+    /// Checks the `always` properties that hold so far and have read a field that has changed.
     pub fn check_invariants(&mut self, verdicts: &mut Verdicts) {
         let changed = core::mem::take(&mut self.changed);
         if changed != 0 {
@@ -166,57 +164,56 @@ impl ProtocolChecker {
         }
     }
 
-    /// Judges the `eventually` claims. They are not due again until after the next fault or request.
+    /// Checks the `eventually` properties. They are not due again until after the next fault or request.
     pub fn check_liveness(&mut self, verdicts: &mut Verdicts) {
         self.disturbed = None;
         self.check(self.properties(false).collect(), verdicts);
     }
 
-    /// Returns true if the claim with this index is true now, also an `eventually` claim that is not due. False if the claim throws.
+    /// Returns true if the property with this index is true now, also an `eventually` property that is not due. False if the property
+    /// throws.
     pub fn is_true(&self, claim: u8) -> bool {
         self.program
             .check(&[claim], &self.states, &self.asked)
             .is_ok_and(|results| results.iter().all(|one| one.holds))
     }
 
-    /// Runs the claims on the current state, and returns the first error in their code; none if there is none, even if a claim is false.
-    /// `eventually` claims are run only if `is_settled`.
+    /// Runs the properties on the current state, and returns the first error in their code; none if there is none, even if a property is
+    /// false. `eventually` properties are run only if `is_settled`.
     pub fn error(&self) -> Option<ProtocolError> {
         let claims: Vec<u8> =
             self.properties(true).chain(self.properties(false).filter(|_| self.is_settled())).collect();
         match self.program.check(&claims, &self.states, &self.asked) {
-            // `said` is an error if the claim's code has a mistake.
             Ok(results) => results.into_iter().find_map(|verdict| verdict.said?.err()),
             Err(error) => Some(error),
         }
     }
 
-    /// Returns the indexes of the `always` claims, or those of the `eventually` claims if `always` is false.
+    /// Returns the indexes of the `always` properties, or those of the `eventually` properties if `always` is false.
     fn properties(&self, always: bool) -> impl Iterator<Item = u8> {
         let all = (0..=u8::MAX).zip(&self.program.outline().claims);
         all.filter(move |(_, claim)| claim.is_always == always).map(|(index, _)| index)
     }
 
-    /// Judges the claims with these indexes that are not broken yet. Reports those that fail, and records which fields each has read.
+    /// Checks the properties with these indexes that are not broken yet. Reports those that fail, and records which fields each has read.
     fn check(&mut self, mut due: Vec<u8>, verdicts: &mut Verdicts) {
         let names = self.program.properties();
-        // `named` finds an earlier violation of the claim.
         due.retain(|&claim| verdicts.named(names[usize::from(claim)]).is_none());
         if due.is_empty() {
             return;
         }
         let check = |claims: &[u8]| self.program.check(claims, &self.states, &self.asked);
-        // The verdict for a claim that could not be run to its end: it counts as broken.
+        // The verdict for a property that could not be run to its end: it counts as broken.
         let failed =
             |error: ProtocolError| [Verdict { holds: false, read: 0, said: Some(Err(error)) }].into();
-        // If one claim exceeds a limit of the interpreter, the call fails for all claims. Then each is judged alone, so that the
+        // If one property exceeds a limit of the interpreter, the call fails for all properties. Then each is checked alone, so that the
         // others are not blamed.
         let one_by_one = |_| due.iter().flat_map(|&claim| check(&[claim]).unwrap_or_else(failed)).collect();
         let results: Vec<Verdict> = check(&due).unwrap_or_else(one_by_one);
         for (claim, Verdict { holds, read, said }) in due.into_iter().map(usize::from).zip(results) {
             self.reads[claim] = read;
             if !holds {
-                // `said` is the claim's own explanation, or the mistake in its code. Without either, describe the fields that it read.
+                // `said` is the property's own explanation, or the error in its code. Without either, describe the fields that it read.
                 verdicts.claim_broken(names[claim], &[], || match said {
                     Some(said) => said.unwrap_or_else(|error| error.to_string()),
                     None => self.describe(read),
@@ -277,7 +274,6 @@ fn listed(names: &[String]) -> String {
     }
 }
 
-/// Returns the name of the node with this index.
 fn name(node: usize) -> String {
     format!("N{}", node + 1)
 }

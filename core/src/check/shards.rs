@@ -3,11 +3,9 @@
 //! Each group has its own checker of Raft. A group's *front* is the state of its shards after the most commands that any of its replicas
 //! has applied. No two fronts may serve the same shard.
 //!
-//! Gets and puts are judged only by what users were told, so it does not matter which group answered. Versions put the writes of a key in
+//! Gets and puts are checked only by what users were told, so it does not matter which group answered. Versions put the writes of a key in
 //! order, so no search is needed: each version has one value, it comes from a put that was not refused, and no operation finds an older
 //! version than one that some user knew when the operation began.
-//!
-//! A *view* is a node's state as an observer sees it; `before` and `after` are its views around one step, none while it is down.
 
 use super::{Property, Server, Verdicts, raft};
 use crate::base::fingerprint::fingerprint;

@@ -7,7 +7,7 @@
 //! With pre-votes less is enough: no server stands for election while a majority hears from the leader.
 //! A server that was cut off and returns may depose a leader that has served all other servers in the meantime. With
 //! pre-votes that must not happen (dissertation §9.6): every majority that could elect a new leader contains a server
-//! that hears from the current one. The checker follows all the time which servers hear from the leader, but judges a
+//! that hears from the current one. The checker follows all the time which servers hear from the leader, but checks a
 //! candidate only after faults have stopped.
 //!
 //! A vote that a server gave before it heard from the leader may arrive late. So the check applies only if a majority has
@@ -128,7 +128,7 @@ impl PreVoteStability {
     }
 }
 
-/// Follows whether all servers have the same leader, and judges any later term after that.
+/// Follows whether all servers have the same leader, and checks any later term after that.
 #[derive(Clone, Debug)]
 pub struct LeaderStability {
     /// Each server that can be reached, with its term and the leader that it follows.

@@ -1,10 +1,7 @@
-//! An adversary for any kind of node. It knows no protocol, so it strikes right after a node has changed its state or saved it.
+//! An adversary for any kind of node. It knows no protocol, so it injects faults right after a node has changed its state or saved it.
 //!
-//! Each seed uses only some kinds of fault, at its own rate (Groce et al., "Swarm Testing", 2012): a run with all kinds at once seldom
-//! gets far enough to show a mistake. Every fault is a recorded act, so a run that is found can be replayed and made small.
-//!
-//! An *act* is a fault or a request from outside. A *strike* is one use of a tactic. A cluster's *patience* is about how long a node waits
-//! before it gives up on another. `Rng::happens(n)` is true `n` times in a thousand.
+//! Each seed uses only some kinds of fault, at its own rate (Groce et al., "Swarm Testing", 2012): a run with all kinds at once seldom gets
+//! far enough to show a bug. Every fault is recorded, so a counterexample can be replayed and shrunk.
 
 use super::random::FaultCategory;
 use super::searchable::Searchable;
@@ -29,7 +26,6 @@ pub struct Attack<S: Searchable> {
     /// The cluster.
     pub world: World<S::Node>,
     acts: Vec<Recorded<S::Act>>,
-    /// The number of violations before the attack.
     violations_before: usize,
     /// The step at which the run is given up.
     step_limit: u64,
@@ -65,15 +61,13 @@ tactics! {
     SlowDisk Disks 1;
 }
 
-/// The adversary of one run.
 struct Adversary {
     rng: Rng,
     tactics: Vec<(Tactic, u32)>,
-    /// The nodes that may fail.
     targets: Vec<NodeId>,
     /// The lengths of faults.
     spans: Spans,
-    /// The number of strikes that it may still make.
+    /// The number of faults that it may still inject.
     faults_left: u32,
     /// The faults that end earlier ones, each with its time.
     repairs: Vec<(Time, Fault)>,
@@ -83,7 +77,6 @@ impl<S: Searchable> Attack<S> {
     /// Begins a run at time zero. Fails if the configuration is not valid.
     pub fn open(config: &S::Config) -> Result<Attack<S>, String> {
         let (subject, world) = S::open(config)?;
-        // `for_search` turns off the records that only the page needs.
         Ok(Attack::from(config.clone(), subject.for_search(), world, Vec::new()))
     }
 
@@ -104,12 +97,12 @@ impl<S: Searchable> Attack<S> {
         self.subject.verdicts().violations().get(self.violations_before).map(|violation| &**violation)
     }
 
-    /// Returns true if the run was given up, because it has taken 100,000 steps. What would have followed is not judged.
+    /// Returns true if the run was given up, because it has taken 100,000 steps. What would have followed is not checked.
     pub fn is_given_up(&self) -> bool {
         self.world.steps() >= self.step_limit
     }
 
-    /// Returns the run in the form in which it is saved and replayed, ending at this moment.
+    /// Returns the saved run that ends at this moment.
     pub fn saved_run(&self) -> SavedRun<S> {
         SavedRun::of(self.config.clone(), self.acts.clone(), &self.subject, &self.world)
     }
@@ -120,7 +113,7 @@ impl<S: Searchable> Attack<S> {
         let (end, patience) = (self.world.now() + lasts, S::patience(&self.config));
         let targets = self.world.ids().filter(|&node| self.subject.may_fail(node)).collect();
         let mut adversary = Adversary::new(seed, categories, targets, patience);
-        // Of 1,000 steps that change or save a node's state, this many are followed by a strike; of other steps a tenth as many.
+        // Of 1,000 steps that change or save a node's state, this many are followed by a fault; of other steps a tenth as many.
         let faults_per_mille = adversary.rng.pick(&[15, 40, 100, 250]).unwrap_or(0);
         // Strikes also come at random times, as requests do. These are the longest pauses between two of them.
         let fault_gap = Span(patience.0 * u64::from(adversary.rng.between(1, 12)) / 4);
@@ -166,9 +159,9 @@ impl<S: Searchable> Attack<S> {
         while !self.is_over() && !self.subject.is_settled() && self.step(end) {}
     }
 
-    /// Does and records an act, if it is possible and the run is not over.
+    /// Does and records an action, if it is possible and the run is not over.
     pub fn act(&mut self, act: S::Act) {
-        // `translate` turns the act into the world's actions. The act is done only if all of them are allowed.
+        // `translate` turns the `Act` into the world's actions. It is done only if all of them are allowed.
         let Ok(actions) = self.subject.translate(&act, &self.world) else { return };
         if self.is_over() || actions.iter().any(|action| self.world.allows(action).is_err()) {
             return;
@@ -209,10 +202,10 @@ impl Adversary {
         let mut rng = Rng::new(seed, 0);
         let allowed = TACTICS.iter().filter(|(_, category, _)| categories.contains(category));
         let allowed: Vec<(Tactic, u32)> = allowed.map(|&(tactic, _, weight)| (tactic, weight)).collect();
-        // One tactic is always in use, with the weight 4. Each allowed tactic also joins with a chance of 40%.
+        // One tactic is always in use, with the weight 4. Each allowed tactic also joins with a probability of 40%.
         let guaranteed = rng.weighted(&allowed).map(|tactic| (tactic, 4));
         let tactics = allowed.into_iter().filter(|_| rng.happens(400)).chain(guaranteed).collect();
-        // Returns this many thousandths of the patience.
+        // Returns this many thousandths of the time-out.
         let part = |thousandths: u64| Span(patience.0 * thousandths / 1_000);
         let spans = Spans {
             short: (part(1), part(40)),
@@ -223,7 +216,7 @@ impl Adversary {
         Adversary { rng, tactics, targets, spans, faults_left, repairs: Vec::new() }
     }
 
-    /// Draws the faults of one tactic, and plans their end. The list is empty if the tactic has no target or all strikes are used.
+    /// Draws the faults of one tactic, and plans their end. The list is empty if the tactic has no target or no fault is left.
     /// `actor` is the node of the step just taken, which is the most likely target.
     fn inject<N: Node>(&mut self, world: &World<N>, actor: Option<NodeId>) -> Vec<Fault> {
         let (faults, repairs) = self.draw(world, actor).unwrap_or_default();
@@ -234,7 +227,7 @@ impl Adversary {
         faults
     }
 
-    /// Draws faults of one tactic, and the faults that end them; none if all strikes are used or the tactic cannot be applied now.
+    /// Draws faults of one tactic, and the faults that end them; none if no fault is left or the tactic cannot be applied now.
     fn draw<N: Node>(&mut self, world: &World<N>, actor: Option<NodeId>) -> Option<(Vec<Fault>, Vec<Fault>)> {
         let rng = &mut self.rng;
         let tactic = rng.weighted(&self.tactics).filter(|_| self.faults_left > 0)?;

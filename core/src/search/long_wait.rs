@@ -3,8 +3,6 @@
 //! In each run a client reads a key while single servers crash, pause or are cut off. The client itself is left alone, since one fault
 //! would then always be enough. Of two runs the one with fewer faults is shorter, and then the one with fewer steps. The runs are drawn
 //! at random, so a shorter one may exist.
-//!
-//! A `Play` is a copy of the run to which faults can be done, and a *script* is a run in the form in which it is saved.
 
 use super::random::StartState;
 use crate::base::time::{Span, Time};
@@ -68,7 +66,7 @@ impl LongWait {
         let client = start.watch.roster().clients().find(|&client| start.world.status(client) == Status::Up);
         let client = client.ok_or("no client is running: restart one, or begin a new run with a client")?;
         let mut wait = Wait { client, number: None, is_over: false };
-        // `wait` sees the steps of this act, and takes the number of the client's pending operation from them.
+        // `wait` sees the steps of this action, and takes the number of the client's pending operation from them.
         start.act(Act::Get { client, key: "x".into() }, None, &mut wait);
         if wait.number.is_none() {
             return Err("the clients of this run take no operations".into());

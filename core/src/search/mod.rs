@@ -1,13 +1,12 @@
-//! Looks through many futures of a run, from one of its moments, and makes what it finds small.
+//! Searches from a given state for a violation, and shrinks the counterexample.
 //!
-//! [`random`] draws some of them at random, with faults that strike at the worst moments, and [`odds`] says how often something
-//! happens in them. [`guided`] looks for a run that breaks a property, and goes on from what led furthest. [`model_checking`] goes through every
-//! order of events, up to a depth. [`shrink`] turns a run that breaks a property into the smallest one that does.
+//! [`random`] continues a run under random faults, and [`odds`] estimates how often something happens in such runs. [`guided`] extends the
+//! runs that led furthest. [`model_checking`] explores every order of events, up to a depth. [`shrink`] minimises a counterexample.
 //!
 //! The adversary of [`random`] and [`guided`] knows Raft. [`attack`] is one for any [`searchable`] cluster: [`own`] uses it for nodes that
 //! a user has written in Rust, and [`protocol`] for those in JavaScript. [`story`] tries the protocol of a story.
 //!
-//! This room has no threads and no clock: its callers give it cores, show how far it is, and stop it.
+//! This module has no threads and no clock: its callers schedule it, show its progress, and stop it.
 
 pub mod searchable;
 pub mod attack;

@@ -1,13 +1,13 @@
-//! Estimates the probability of an outcome from a sample of *futures*, which are random continuations of a run.
+//! Estimates the probability of an outcome from a sample of random runs.
 
 use serde::Serialize;
 
-/// A share of all futures, estimated from some of them. All numbers are in thousandths.
+/// A share of all random runs, estimated from some of them. All numbers are in thousandths.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Share {
-    /// The share among the futures that were run.
+    /// The share among the random runs that were run.
     pub seen: u32,
-    /// The share among all futures is at least this, in 95 of 100 searches.
+    /// The share among all random runs is at least this, in 95 of 100 searches.
     pub least: u32,
     /// And at most this.
     pub most: u32,

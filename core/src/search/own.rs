@@ -1,8 +1,6 @@
-//! Searches for a run in which nodes of your own break a property of your own, and makes that run small.
+//! Searches for a run in which nodes of your own violate a property of your own, and shrinks that counterexample.
 //!
 //! Implement [`System`] beside your [`Node`], and call [`find`]. `examples/own-protocol.rs` is a whole program.
-//!
-//! An *act* is a fault or a request from outside. `Verdicts` collects the violations that a checker reports.
 
 use super::attack::Attack;
 use super::random::FaultCategory;
@@ -21,7 +19,6 @@ use core::fmt::{self, Debug};
 use core::ops::Range;
 use serde::{Deserialize, Serialize};
 
-/// The requests of a system's nodes.
 type Request<S> = <<S as System>::Node as Node>::Request;
 
 /// A cluster of your own nodes with the checker of its properties. The value is what the checker remembers.
@@ -80,13 +77,13 @@ impl<R> From<Fault> for Act<R> {
 pub struct Finding<S: System> {
     /// The violation with which the run ends.
     pub violation: Violation,
-    /// A sentence for each act, with its time.
+    /// A sentence for each action, with its time.
     pub acts: Vec<String>,
     /// The run. A [`Timeline`] replays and rewinds it, and [`SavedRun::to_json`] saves it.
     pub script: SavedRun<Checked<S>>,
 }
 
-/// Writes the acts and the violation, one in each line.
+/// Writes the actions and the violation, one in each line.
 impl<S: System> fmt::Display for Finding<S> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.acts.iter().try_for_each(|act| writeln!(f, "{act}"))?;
@@ -111,7 +108,6 @@ pub fn find<S: System>(seeds: Range<u64>, lasts: Span) -> Option<Finding<S>> {
     let script = shrink.saved_run();
     let mut run = Timeline::from_saved_run(script.clone()).expect(REPEATS);
     let mut acts = Vec::new();
-    // `script.saved` is the time and the step at which the script ends, which is the violation.
     while run.now().step < script.saved.step && run.step(script.saved.at) {
         acts.extend(describe_act(run.world().last_step()));
     }
@@ -171,7 +167,7 @@ impl<S: System> Searchable for Checked<S> {
         &self.verdicts
     }
 
-    /// Returns the fault in an act, so that a search can change its target; none for a request.
+    /// Returns the fault in an action, so that a search can change its target; none for a request.
     fn fault(act: &mut Self::Act) -> Option<&mut Fault> {
         if let Act::Fault(fault) = act { Some(fault) } else { None }
     }
@@ -186,7 +182,7 @@ impl<S: System> Searchable for Checked<S> {
         S::PATIENCE
     }
 
-    /// Lets the system draw a request, and wraps it as an act; none if the system makes no request now.
+    /// Lets the system draw a request, and wraps it as an action; none if the system makes no request now.
     fn request(&self, world: &World<S::Node>, rng: &mut Rng) -> Option<Self::Act> {
         S::request(world, rng).map(|(node, request)| Act::Call(node, request))
     }

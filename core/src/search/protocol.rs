@@ -1,8 +1,5 @@
-//! Runs a user's protocol under random faults, and checks in a *trial* of a few short runs that it has no mistake and hides no state.
-//!
-//! A protocol is a JavaScript program, and its *claims* must hold `always`, or `eventually` after the faults. Its *plan* lists the client's
-//! requests. It *hides state* if a function remembers something outside the declared fields, so that runs do not replay.
-//! `Attack::inject` runs a cluster under faults, and `Attack::recover` ends them and runs on until the claims are judged.
+//! Runs a user's protocol under random faults. A trial of a few short runs checks that it has no error, and that no function keeps state
+//! outside the declared fields, because such runs would not replay.
 
 use super::attack::Attack;
 use super::random::FaultCategory;
@@ -20,7 +17,8 @@ const TRIAL_RUNS: u64 = 3;
 /// A trial run lasts at most this long, because it is repeated at each pause in typing.
 const TRIAL_LASTS: Span = Span::secs(4);
 
-/// The trial without faults goes on until its `eventually` claims are judged, if it has had fewer steps than this and its plan is short.
+/// The trial without faults goes on until its `eventually` properties are checked, if it has had fewer steps than this and its plan is
+/// short.
 const FEW_STEPS: u64 = 1_000;
 
 /// Faults go on for at most this long after the last planned request.
@@ -38,7 +36,7 @@ pub(super) fn lasts(run: &Attack<Watch>, seed: u64) -> Span {
 }
 
 /// Runs a protocol from its beginning under the faults of a seed, and then without faults until all planned requests are made and
-/// the `eventually` claims are judged. A violation or the limit on steps ends the run sooner.
+/// the `eventually` properties are checked. A violation or the limit on steps ends the run sooner.
 pub fn run(config: &Config, seed: u64) -> Result<Attack<Watch>, String> {
     let mut run = Attack::open(&Config { seed, ..config.clone() })?;
     run.inject(seed, lasts(&run, seed), &FaultCategory::ALL);
@@ -46,8 +44,8 @@ pub fn run(config: &Config, seed: u64) -> Result<Attack<Watch>, String> {
     Ok(run)
 }
 
-/// Loads the protocol of a cluster and tries it in a few short runs. Returns the first mistake of a handler or a claim in them;
-/// none if there is no mistake, or if the cluster has no protocol.
+/// Loads the protocol of a cluster and tries it in a few short runs. Returns the first error of a handler or a property in them;
+/// none if there is no error, or if the cluster has no protocol.
 ///
 /// # Errors
 /// If the protocol cannot run at all: it does not load, or it keeps state where the engine cannot see it.
@@ -63,9 +61,9 @@ pub fn trial(config: &Config) -> Result<Option<ProtocolError>, ProtocolError> {
             if is_fault_free && run.world.steps() < FEW_STEPS && lasts(&run, seed) <= TRIAL_LASTS {
                 run.recover(config.latency);
             }
-            // Returns the mistake that a claim has made, such as an exception. Only the run without faults counts for that.
+            // Returns the error that a property has made, such as an exception. Only the run without faults counts for that.
             let property_error = || run.subject.claims().filter(|_| is_fault_free)?.error();
-            // A handler's mistake crashes its node and ends the run, so `failure` looks for it in the last step.
+            // A handler's error crashes its node and ends the run, so `failure` looks for it in the last step.
             failure(run.world.last_step()).cloned().or_else(property_error)
         })
     })
@@ -74,11 +72,11 @@ pub fn trial(config: &Config) -> Result<Option<ProtocolError>, ProtocolError> {
 /// Replays a run that a search has found, to check that its protocol hides no state there. Otherwise the finding could not be repeated.
 ///
 /// # Errors
-/// If it does. The mistake names the handler.
+/// If it does. The error names the handler.
 pub fn confirm(saved_run: &SavedRun<Watch>) -> Result<(), ProtocolError> {
     let Some(program) = saved_run.config.loaded()? else { return Ok(()) };
     let mut run = Timeline::from_saved_run(saved_run.clone()).map_err(|why| ProtocolError::new(None, why))?;
-    // Replays to the script's end. `remembers_nothing` repeats each call of the protocol, and fails if an answer differs.
+    // Replays to the saved run's end. `remembers_nothing` repeats each call of the protocol, and fails if an answer differs.
     let end = Target { at: saved_run.saved.at, step: Some(saved_run.saved.step) };
     program.remembers_nothing(|| run.seek(end, &mut || true)).map(drop)
 }

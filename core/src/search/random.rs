@@ -1,8 +1,4 @@
-//! Runs *futures*: continuations of a run from one moment, with random faults that a seed determines.
-//!
-//! A *script* is a run in the form in which it is saved. A `Play` is a run that the fault injector drives by a `Plan`, and a `Watch` holds
-//! the checkers. A violation *matters outside the servers* if it breaks a guarantee of Raft or to clients, not just an inner rule. An
-//! *act* is a fault or a request from outside, and a client's *load* is the stream of operations that it sends.
+//! Random search: continues a run from a start state many times, each time under random faults that a seed determines.
 
 use super::attack::Attack;
 use crate::base::time::{Span, Time};
@@ -27,7 +23,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 
-/// Returns the fault profiles for this cluster; a future's seed picks one of them. The first two find most bugs.
+/// Returns the fault profiles for this cluster; a random run's seed picks one of them. The first two find most bugs.
 fn fault_profiles(config: &Config) -> Vec<&'static Profile> {
     // A profile is a mix of faults and client load. Each optional feature of the cluster adds the profiles that aim at that feature.
     let mut fault_profiles = alloc::vec![&profile::RAFT, &profile::SERVICE, &profile::RIVALS];
@@ -50,7 +46,7 @@ fn fault_profiles(config: &Config) -> Vec<&'static Profile> {
     fault_profiles
 }
 
-/// What may go wrong in a future.
+/// What may go wrong in a random run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum FaultCategory {
@@ -67,7 +63,7 @@ pub enum FaultCategory {
 }
 
 impl FaultCategory {
-    /// All kinds of trouble.
+    /// All categories.
     pub const ALL: [FaultCategory; 5] = [
         FaultCategory::Crashes,
         FaultCategory::Partitions,
@@ -101,19 +97,19 @@ fn category(kind: Kind) -> Option<FaultCategory> {
     })
 }
 
-/// What the futures of one search have in common.
+/// What the random runs of one search have in common.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Options {
     /// How long each lasts.
     pub lasts: Span,
-    /// What may go wrong. If this is empty, the futures differ only by chance.
+    /// What may go wrong. If this is empty, the random runs differ only in their random draws.
     pub troubles: Vec<FaultCategory>,
     /// Whether every client sends one operation after another. Otherwise clients go on as they do now.
     pub busy: bool,
 }
 
-/// How a future ended.
+/// How a random run ended.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct RandomRun {
     /// Its seed.
@@ -124,29 +120,29 @@ pub struct RandomRun {
     pub answers: u32,
     /// The longest time that a client waited, or still waits, for an answer.
     pub waited: Span,
-    /// The first violation that matters outside the servers, with which the future ends; else the first one.
+    /// The first violation that matters outside the servers, with which the random run ends; else the first one.
     pub broken: Option<Violation>,
     /// What a user's protocol has spent; none for other clusters.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub costs: Option<Costs>,
 }
 
-/// What a user's protocol has spent in a future.
+/// What a user's protocol has spent in a random run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Costs {
     /// The number of requests.
     pub requests: u32,
-    /// The number of messages between the nodes while the future lasted, without the calm after it.
+    /// The number of messages between the nodes while the random run lasted, without the recovery phase after it.
     pub messages: u64,
     /// The time within which half of the requests were answered.
     pub median: Span,
     /// The number of steps.
     pub steps: u64,
-    /// True if the future had too many steps and was given up, so that not all its claims were judged.
+    /// True if the random run had too many steps and was given up, so that not all its properties were checked.
     pub given_up: bool,
 }
 
-/// A moment of a run, from which futures begin.
+/// A moment of a run, from which random runs begin.
 #[derive(Clone, Debug)]
 pub struct StartState {
     config: Config,
@@ -156,10 +152,10 @@ pub struct StartState {
 }
 
 impl StartState {
-    /// Replays a script up to the moment at which it was saved, and returns that moment as the start of futures.
+    /// Replays a saved run up to the moment at which it was saved, and returns that moment as the start of random runs.
     ///
     /// # Errors
-    /// If the script's cluster is not valid.
+    /// If the saved run's cluster is not valid.
     pub fn of(saved: SavedRun<Watch>) -> Result<StartState, String> {
         let SavedPosition { at, step } = saved.saved;
         let mut timeline = Timeline::from_saved_run(saved)?;
@@ -168,19 +164,18 @@ impl StartState {
         Ok(StartState::at(&timeline))
     }
 
-    /// Copies the current moment of a run as the start of futures.
+    /// Copies the current moment of a run as the start of random runs.
     pub fn at(timeline: &Timeline<Watch>) -> StartState {
         StartState {
             config: timeline.config().clone(),
-            // `only_checks` turns off the records that only the page needs.
             watch: timeline.subject().clone().only_checks(),
             world: timeline.world().clone(),
-            // Only the acts up to this moment, not those that a rewound run still has ahead.
+            // Only the actions up to this moment, not those that a rewound run still has ahead.
             acts: timeline.done().to_vec(),
         }
     }
 
-    /// Returns this moment with checkers that also judge these properties of progress. The scripts of its futures ask for them too.
+    /// Returns this moment with checkers that also check these properties of progress. The saved runs of its random runs ask for them too.
     pub(super) fn checking(&self, properties: &[Property]) -> StartState {
         let mut config = self.config.clone();
         let more = properties.iter().filter(|&&property| !self.watch.asks_for(property));
@@ -193,7 +188,6 @@ impl StartState {
         }
     }
 
-    /// Returns the rules that are off at this moment.
     pub(super) fn rules_off(&self) -> Vec<AnyRule> {
         AllRules::of(&self.world).off().collect()
     }
@@ -213,7 +207,7 @@ impl StartState {
         self.run(options, seed).0
     }
 
-    /// Runs the future of a seed, and returns it as a script that opens where the future ended.
+    /// Runs the random run of a seed, and returns it as a saved run that opens where the random run ended.
     pub fn saved_run(&self, options: &Options, seed: u64) -> SavedRun<Watch> {
         self.run(options, seed).1
     }
@@ -234,7 +228,7 @@ impl StartState {
         play
     }
 
-    /// Runs the future of a seed until its time is up or a property breaks that matters outside the servers.
+    /// Runs the random run of a seed until its time is up or a property breaks that matters outside the servers.
     /// Returns its summary and the run.
     pub(super) fn run(&self, options: &Options, seed: u64) -> (RandomRun, SavedRun<Watch>) {
         if self.config.protocol.is_some() {
@@ -254,7 +248,7 @@ impl StartState {
         self.run_plan(options, Plan { end: self.world.now() + options.lasts, ..plan })
     }
 
-    /// Runs a future under the faults and the load of `plan`.
+    /// Runs a random run under the faults and the load of `plan`.
     fn run_plan(&self, options: &Options, plan: Plan) -> (RandomRun, SavedRun<Watch>) {
         let (seed, violations_before) = (plan.seed, self.watch.verdicts().violations().len());
         let quality = self.link_fault(&plan.config, options);
@@ -262,7 +256,7 @@ impl StartState {
         let plan = Plan { config: self.config.clone(), ..plan };
         let mut play = Play::new(plan, self.watch.clone(), self.world.clone(), self.acts.clone());
         let mut waits = Waits::from(&self.world);
-        // The new seed gives each future its own latencies and time-outs. `None` says that the act is not one of the plan's faults.
+        // The new seed gives each random run its own latencies and time-outs. `None` says that the action is not one of the plan's faults.
         play.act(Fault::Reseed { seed }.into(), None, &mut waits);
         if let Some(quality) = quality {
             play.act(quality.into(), None, &mut waits);
@@ -285,7 +279,7 @@ impl StartState {
     }
 
     /// Returns the fault that raises the loss, duplication and reordering on all links to at least the rates in `drawn`, the configuration
-    /// of a future's plan. Returns none if these rates are 0, or if `options` allows no faults of messages.
+    /// of a random run's plan. Returns none if these rates are 0, or if `options` allows no faults of messages.
     fn link_fault(&self, drawn: &Config, options: &Options) -> Option<Fault> {
         let has_faulty_links = options.troubles.contains(&FaultCategory::Messages)
             && drawn.loss + drawn.duplication + drawn.reordering > 0;
@@ -299,8 +293,8 @@ impl StartState {
         })
     }
 
-    /// Runs the future of a seed for a user's JavaScript protocol, and returns its summary and the run. With `recover`, the faults are then
-    /// ended, and the run goes on until the protocol's `eventually` claims are judged.
+    /// Runs the random run of a seed for a user's JavaScript protocol, and returns its summary and the run. With `recover`, the faults are
+    /// then ended, and the run goes on until the protocol's `eventually` properties are checked.
     pub(super) fn run_protocol(
         &self,
         options: &Options,
@@ -308,7 +302,7 @@ impl StartState {
         recover: bool,
     ) -> (RandomRun, SavedRun<Watch>) {
         let mut run = self.attack();
-        // The new seed gives each future its own latencies and time-outs. `inject` then runs the cluster under random faults.
+        // The new seed gives each random run its own latencies and time-outs. `inject` then runs the cluster under random faults.
         run.act(Fault::Reseed { seed }.into());
         run.inject(seed, options.lasts, &options.troubles);
         // Returns the number of messages between the protocol's nodes so far.
@@ -331,10 +325,10 @@ impl StartState {
         (RandomRun { seed, leader: None, answers, waited, broken, costs }, run.saved_run())
     }
 
-    /// Returns how long each request in the future `run` of a user's protocol has waited, in ascending order, and how many of them were
-    /// answered. Requests that were answered before the future began are left out.
+    /// Returns how long each request in the random run `run` of a user's protocol has waited, in ascending order, and how many of them were
+    /// answered. Requests that were answered before the random run began are left out.
     fn request_waits(&self, run: &Attack<Watch>) -> (Vec<Span>, u32) {
-        // The checker of the protocol's claims keeps the client's list of all requests and answers.
+        // The checker of the protocol's properties keeps the client's list of all requests and answers.
         let asked = run.subject.claims().into_iter().flat_map(|claims| claims.client().asked.iter());
         let waits = asked.map(|(_, asked)| (asked.at, asked.answer.as_ref().map(|answer| answer.waited)));
         let waits: Vec<_> = waits
@@ -352,7 +346,7 @@ impl StartState {
         Attack::from(self.config.clone(), self.watch.clone(), self.world.clone(), self.acts.clone())
     }
 
-    /// Draws the faults and the client load of a future, with their times scaled to this cluster's latencies.
+    /// Draws the faults and the client load of a random run, with their times scaled to this cluster's latencies.
     fn plan(&self, options: &Options, seed: u64) -> Plan {
         let fault_profiles = fault_profiles(&self.config);
         let fault_profile = fault_profiles[(seed % fault_profiles.len() as u64) as usize];
@@ -407,7 +401,6 @@ impl Observer for Waits {
     /// Records whether a client's operation began or ended in the last step, and how long the client waited.
     fn see(&mut self, world: &World<Member>, _: &Watch) {
         let step = world.last_step();
-        // `change` holds the views of the step's node before and after it, and is none if the view stayed the same.
         let Some(change) = &step.change else { return };
         let (_, Some(View::Client(after))) = change.views() else { return };
         let number = after.pending.as_ref().map(|pending| pending.number);

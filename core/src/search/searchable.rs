@@ -1,6 +1,4 @@
 //! What the adversary and the shrinker need to know of a cluster, so that they work for any kind of node.
-//!
-//! The *adversary* injects random faults, and the *shrinker* makes a failing run small. An *act* is a fault or a request from outside.
 
 use crate::base::time::Span;
 use crate::check::Verdicts;
@@ -13,12 +11,12 @@ use crate::sim::{Fault, World};
 use crate::swarm::rng::Rng;
 use core::fmt::Debug;
 
-/// A cluster with its checkers, in which runs can be searched and made small. [`own`](super::own) implements it for your own nodes.
+/// A cluster with its checkers, in which runs can be searched and shrunk. [`own`](super::own) implements it for your own nodes.
 pub trait Searchable: Subject<Config: Debug + Eq, Act: Debug + Eq + From<Fault>> + Debug {
     /// Returns the violations found so far.
     fn verdicts(&self) -> &Verdicts;
 
-    /// Returns the fault in an act, so that the shrinker can read or change its target; none for another act, such as a request.
+    /// Returns the fault in an action, so that the shrinker can read or change its target; none for another action, such as a request.
     fn fault(act: &mut Self::Act) -> Option<&mut Fault>;
 
     /// Returns the seed in a configuration, so that the shrinker can try other seeds.
@@ -88,7 +86,7 @@ impl Searchable for Watch {
         self.roster().kind(node) == other.roster().kind(other_node)
     }
 
-    /// Returns true if the claims of a user's protocol need no more steps to be judged. Always true for other clusters.
+    /// Returns true if the properties of a user's protocol need no more steps to be checked. Always true for other clusters.
     fn is_settled(&self) -> bool {
         self.claims().is_none_or(ProtocolChecker::is_settled)
     }

@@ -1,6 +1,4 @@
 //! The trial of a story's protocol, which finds hidden state before the story runs.
-//!
-//! A *story* is a scenario file, and its *protocol* is the JavaScript program that its nodes run. The *trial* is a few short runs.
 
 use super::protocol::trial;
 use crate::cluster::Config;
@@ -16,6 +14,6 @@ pub fn trial_of_story(story: &Scenario) -> Result<(), ScenarioError> {
     let Some(source) = story.source.as_ref().filter(|source| !source.is_ours()) else { return Ok(()) };
     // The trial needs the protocol's planned requests, even if the story turns them off with `quiet`.
     let protocol = Some(Protocol { quiet: false, ..source.protocol.clone() });
-    // A mistake in a handler is dropped here: only a protocol that cannot run is an error. `blame` finds its line in the story.
+    // An error in a handler is dropped here: only a protocol that cannot run is an error. `blame` finds its line in the story.
     trial(&Config { protocol, ..story.config.clone() }).map(drop).map_err(|error| source.blame(&error))
 }

@@ -1,6 +1,4 @@
 //! A simulated disk: a few named files, and a queue of writes that are not durable yet.
-//!
-//! A write is a *batch* of file operations. A *put* is the operation that replaces a file's whole content.
 
 use crate::base::rng::KeyedRng;
 use crate::base::time::{Span, Time};

@@ -57,7 +57,6 @@ impl EventQueue {
         self.tickets
     }
 
-    /// Adds an event and returns its ticket.
     pub(super) fn add(&mut self, at: Time, what: EventKind) -> u64 {
         let ticket = self.ticket();
         self.put(Event { at, ticket, what });

@@ -2,10 +2,6 @@
 //!
 //! The delay and the loss of a message are drawn when it is sent, so that the page can draw its whole flight. Whether the
 //! link is cut is checked again when the message arrives.
-//!
-//! A *flight* is a message on its way, and its *slot* is its index in the network's list. A link's *gate* is open, cut, or holds messages.
-//! A message's *lot* is the key from which its random delay, loss and duplication are drawn.
-//! A message's *class* groups related kinds, such as all vote requests. `rng` is the run's source of random numbers.
 
 use crate::base::rng::{KeyedRng, Ratio};
 use crate::base::time::{Span, Time};
@@ -115,7 +111,7 @@ pub struct Flight<N: Node> {
     pub(super) lot: u64,
     /// The number of latencies drawn for it after it left.
     pub(super) draws: u32,
-    /// The ticket of its event on the agenda.
+    /// The ticket of its event in the event queue.
     pub(super) ticket: u64,
 }
 
@@ -159,9 +155,7 @@ struct Link {
 
 /// The random draws for one message.
 pub(super) struct Draw {
-    /// Its latency.
     pub(super) latency: Span,
-    /// True if it is lost.
     pub(super) lost: bool,
     /// The latency of a second copy, if there is one.
     pub(super) copy: Option<Span>,
@@ -205,7 +199,6 @@ impl<N: Node> Network<N> {
         }
     }
 
-    /// Returns the index in `links` of the link from `from` to `to`.
     fn link(&self, from: NodeId, to: NodeId) -> usize {
         from.index() * self.nodes + to.index()
     }

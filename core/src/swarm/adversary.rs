@@ -1,10 +1,4 @@
 //! The adversary: it causes faults and ends them. It also gives the cluster its load and its jobs.
-//!
-//! An *act* is something done to the cluster. A client's *load* is the stream of operations that it sends.
-//! The *agenda* is the adversary's list of what it will do, by time.
-//!
-//! A *strike* is one fault. A *moment* is a kind of event, such as an election, after which a fault is likely to find a bug. The *calm* is
-//! the time after all faults. `Rng::happens(n)` is true `n` times in a thousand, and `plan.gap` is the mean pause between two faults.
 
 use super::injector::Injector;
 use super::kind::Kind;
@@ -34,19 +28,19 @@ const RETRY_PAUSE: Span = Span(700);
 pub struct Adversary {
     rng: Rng,
     schedule: BTreeMap<(Time, u64), Planned>,
-    /// The number of entries ever put on the agenda. It orders the entries of the same time.
+    /// The number of entries ever put in the event queue. It orders the entries of the same time.
     scheduled_count: u64,
     /// The moment for which the next fault waits, and until when.
     awaited_trigger: Option<(Trigger, Time)>,
     jobs_submitted: u32,
-    /// True while the submission of a job is on the agenda.
+    /// True while the submission of a job is in the event queue.
     is_submitting: bool,
     is_recovering: bool,
 }
 
 #[derive(Clone, Debug)]
 enum Planned {
-    /// An act of a fault, or of the clients' load.
+    /// An action of a fault, or of the clients' load.
     Do(Act, Option<Kind>),
     /// The pause between two faults is over.
     PauseOver,
@@ -61,8 +55,8 @@ enum Planned {
 }
 
 impl Adversary {
-    /// Creates the adversary for a plan that begins at `now`. Schedules its first fault, its first transaction and the calm, if the plan
-    /// has them.
+    /// Creates the adversary for a plan that begins at `now`. Schedules its first fault, its first transaction and the recovery phase, if
+    /// the plan has them.
     pub fn new(plan: &Plan, now: Time) -> Adversary {
         let mut adversary = Adversary {
             rng: Rng::new(plan.seed, purpose::ADVERSARY),
@@ -129,8 +123,8 @@ impl Adversary {
         }
     }
 
-    /// Takes the next act that is due off the agenda, and returns it with its kind of fault, if it belongs to a fault.
-    /// On the way it plans the faults that are due, and ends all faults if it is time. Returns none if no act is due now.
+    /// Takes the next action that is due off the event queue, and returns it with its kind of fault, if it belongs to a fault.
+    /// On the way it plans the faults that are due, and ends all faults if it is time. Returns none if no action is due now.
     pub fn next(&mut self, plan: &Plan, world: &World<Member>) -> Option<(Act, Option<Kind>)> {
         let now = world.now();
         if self.awaited_trigger.is_some_and(|(_, until)| until <= now) {
@@ -154,7 +148,7 @@ impl Adversary {
         None
     }
 
-    /// Puts `planned` on the agenda for the time `at`, after all that is already planned for that time.
+    /// Puts `planned` in the event queue for the time `at`, after all that is already planned for that time.
     fn schedule(&mut self, at: Time, planned: Planned) {
         self.scheduled_count += 1;
         self.schedule.insert((at, self.scheduled_count), planned);
@@ -246,7 +240,7 @@ impl Adversary {
         }
     }
 
-    /// Puts the acts of one fault on the agenda, preferably aimed at `actor`. A fault that needs a write in progress and
+    /// Puts the actions of one fault in the event queue, preferably aimed at `actor`. A fault that needs a write in progress and
     /// finds none is tried again later; `retries` counts these tries.
     fn inject(
         &mut self,
@@ -278,12 +272,12 @@ impl Adversary {
         }
     }
 
-    /// Ends all faults: drops those that are planned, and plans acts that restart nodes and restore links, disks and clocks. Only the
+    /// Ends all faults: drops those that are planned, and plans actions that restart nodes and restore links, disks and clocks. Only the
     /// servers that the plan keeps away stay down or cut off. Also plans one put by a random client.
     fn end_all_faults(&mut self, plan: &Plan, world: &World<Member>) {
         self.is_recovering = true;
         self.awaited_trigger = None;
-        // An act without a kind of fault, such as a load or a job, stays planned.
+        // An action without a kind of fault, such as a load or a job, stays planned.
         self.schedule.retain(|_, planned| matches!(planned, Planned::Do(_, None) | Planned::Transaction));
         let config = &plan.config;
         let mut acts: Vec<Act> = vec![Fault::Heal.into(), perfect_links(config.latency).into()];

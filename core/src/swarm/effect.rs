@@ -1,8 +1,5 @@
 //! Counts the faults that changed an outcome. A fault without consequences is not counted, such as dropping a message
 //! that was lost anyway, or a partition during which no message crossed it.
-//!
-//! An *act* is something done to the cluster; a fault consists of acts. A *flight* is a message on its way. A step's *deeds* are
-//! its results, such as a message that departs or writes that a crash loses.
 
 use super::kind::Kind;
 use super::plan::Plan;
@@ -68,7 +65,6 @@ pub struct Effects {
     late: BTreeSet<FlightId>,
     /// Postponed timers, each with the step that set it and the time when it would have run out.
     postponed: BTreeMap<(NodeId, Timer), (u64, Time)>,
-    /// The drift of each clock.
     drift: Vec<i32>,
     /// Map tasks whose output was on an emptied disk: job, task and attempt.
     wiped: BTreeSet<(JobId, u32, u32)>,
@@ -108,7 +104,7 @@ impl Effects {
     }
 
     /// Counts a fault if its effect is already certain, or records what to watch for in later steps. Call it just before `act` is done.
-    /// `kind` is the kind of fault that the act belongs to.
+    /// `kind` is the kind of fault that the action belongs to.
     pub fn before(&mut self, act: &Act, kind: Kind, world: &World<Member>) {
         let Act::Fault(fault) = act else { return };
         match fault {
@@ -358,7 +354,7 @@ impl Effects {
             Fate::Cut => self.counts.count(self.cut_by[self.link_index(from, to)]),
             Fate::Held => self.counts.count(Kind::HoldLink),
             Fate::Copy(_) => {
-                // True if a fault has copied this one message, false if the link has duplicated it by chance.
+                // True if a fault has copied this one message, false if the link has duplicated it at random.
                 let by_hand =
                     matches!(world.last_step().cause, Cause::Action(Action::Fault(Fault::Flight { .. })));
                 let kind = if by_hand { Kind::DuplicateOne } else { Kind::Duplication };

@@ -1,12 +1,5 @@
-//! One fault of one kind: the acts that cause it, and those that end it.
-//!
-//! An *act* is something done to the cluster, such as a crash. A function that returns `Acts` only plans the fault that it
-//! describes: the caller does the acts. It returns no acts if there is nothing now to which the fault could be done.
-//!
-//! The *last interesting event* is the one that the fault has waited for, such as a vote or an election. Its node is `actor`.
-//!
-//! `rng` draws the random numbers. Probabilities are in thousandths: `rng.happens(700)` is true in 70% of the calls. A range of times
-//! in the configuration, such as `latency`, is a pair of the shortest and the longest time.
+//! Plans one fault of one kind: the actions that cause it, and those that end it. The caller does them. A function returns no actions if
+//! the fault has no target now. Probabilities are in thousandths.
 
 use super::kind::Kind;
 use super::plan::Plan;
@@ -23,7 +16,7 @@ use crate::sim::{Fault, FlightAction, FlightId, Gate, Status, World};
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// Acts, each with the time from now until it is done.
+/// Actions, each with the time from now until it is done.
 pub(super) type Acts = Vec<(Span, Act)>;
 
 /// What is known when a fault is chosen.
@@ -99,7 +92,7 @@ impl Injector<'_> {
         has_long_work || matches!(self.world.view(node), Some(View::Worker(view)) if view.speed < 100)
     }
 
-    /// Returns acts that crash all servers at nearly the same time, and restart each after a random time.
+    /// Returns actions that crash all servers at nearly the same time, and restart each after a random time.
     pub(super) fn crash_all_servers(&mut self) -> Acts {
         let servers = self.nodes_of(Some(NodeKind::Server));
         // The crashes are spread over the longest duration of a short fault.
@@ -153,7 +146,8 @@ impl Injector<'_> {
         (Span(shortest.0 * times / 2), Span(longest.0 * times))
     }
 
-    /// Picks a running node and one of its timers. The act fires the timer now if `kind` is `FireTimer`, or else postpones it by up to 1 s.
+    /// Picks a running node and one of its timers. The action fires the timer now if `kind` is `FireTimer`, or else postpones it by up to 1
+    /// s.
     pub(super) fn timer(&mut self, kind: Kind) -> Acts {
         let Some(node) = self.target(None) else { return Acts::new() };
         let armed: Vec<_> = self.world.timers(node).map(|(timer, _)| timer).collect();

@@ -1,9 +1,7 @@
 //! The kinds of fault that random testing injects. Wiping a server's disk is not among them, because Raft does not survive it.
 //!
-//! Each has its name, its chance in [`super::profile::SWARM`], the sentence that says when it counts, and the acts it is made of. Most
-//! are counted in [`super::effect`], because that takes a memory of earlier steps; the others say after `when` which steps count.
-//!
-//! An *act* is one thing done to the cluster, such as a crash or the restart after it. A `Injector` picks the targets of one fault at random.
+//! Each has its name, its probability in [`super::profile::SWARM`], the sentence that says when it counts, and its actions. Most are
+//! counted in [`super::effect`], because that takes a memory of earlier steps; the others say after `when` which steps count.
 
 use super::injector::{Acts, Injector};
 use super::members::{MemberChange, changed};
@@ -50,8 +48,8 @@ macro_rules! kinds {
                 match self { $(Kind::$kind => $counts),+ }
             }
 
-            /// Plans one fault of this kind, and returns its acts with their delays; no acts if there is nothing now to which it could be
-            /// done.
+            /// Plans one fault of this kind, and returns its actions with their delays; no actions if there is nothing now to which it
+            /// could be done.
             pub(super) fn acts(self, inject: &mut Injector<'_>) -> Acts {
                 match self { $(Kind::$kind => { let $inject = inject; $acts })+ }
             }

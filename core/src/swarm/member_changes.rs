@@ -34,7 +34,6 @@ impl Changes {
         }
         self.term = view.current_term;
         let members = view.log.members();
-        // `next` is the new set of voters during joint consensus.
         let is_open = members.is_some_and(|members| members.next.is_some() || !members.contain(leader))
             || view.log.members_at(view.commit_index) != members;
         let since = self.unfinished.map_or(now.max(self.recovery_from), |(since, _)| since);

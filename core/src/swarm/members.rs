@@ -1,6 +1,4 @@
 //! Draws random changes of a cluster's members, and detects when a change is complete.
-//!
-//! A `Injector` is the context in which one fault is planned. Its result, `Acts`, lists what to do to the cluster, each with a delay.
 
 use super::injector::{Acts, Injector};
 use crate::base::time::Span;
@@ -15,19 +13,16 @@ use crate::sim::{Step, World};
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// A way to change the members.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum MemberChange {
-    /// One server is added.
     Add,
-    /// One server is removed.
     Remove,
     /// Any others take their place, by joint consensus.
     Replace,
 }
 
 impl Injector<'_> {
-    /// Returns an act that asks a random leader to add, remove or replace members, as `change` says; no act if that does not fit now.
+    /// Returns an action that asks a random leader to add, remove or replace members, as `change` says; no action if that does not fit now.
     pub(super) fn members(&mut self, change: MemberChange) -> Acts {
         let leaders = self.leaders();
         let Some(node) = self.rng.pick(&leaders) else { return Acts::new() };
@@ -67,7 +62,6 @@ pub(super) fn changed(step: &Step<Member>, world: &World<Member>) -> Option<Memb
     if !matches!(before.role, Role::Leader { .. }) || old == &**new {
         return None;
     }
-    // `next` is the new set of voters during joint consensus.
     match (&old.next, &new.next) {
         (_, Some(_)) => None,
         (Some(_), None) => Some(MemberChange::Replace),

@@ -6,11 +6,9 @@
 //! after a vote, an election or a write. So an [`Adversary`](adversary::Adversary) watches each step and causes faults
 //! soon after the interesting ones.
 //!
-//! In reading order: a [`kind`] is a kind of fault; a [`profile`] says how likely each is; a [`plan`] is drawn from a
-//! profile and a seed; the [`adversary`] carries it out, one [`act`](crate::cluster::Act) after the other; a [`run`]
-//! combines all of this with every checker, and with two that only a sweep needs: a limit on steps, and a second key/value
-//! store; [`tally`] and [`effect`] count what happened. [`mutation`] defines how a test
-//! shows that a rule is needed.
+//! In reading order: a [`kind`] is a kind of fault; a [`profile`] says how likely each is; a [`plan`] is drawn from a profile and a seed;
+//! the [`adversary`] carries it out; a [`run`] combines all of this with every checker, and with two that only a sweep needs: a limit on
+//! steps, and a reference key/value store; [`tally`] and [`effect`] count what happened. [`mutation`] shows that a rule is needed.
 //!
 //! This module needs no threads, files or clock, so the same runs are made in a browser and compared by [`fingerprint`].
 

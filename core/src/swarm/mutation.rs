@@ -1,8 +1,8 @@
-//! The proof that a rule is needed: something important fails if the rule is off, and only then.
+//! Mutation tests, which show that a rule is needed: something important fails if the rule is off, and only then.
 //!
 //! A safety rule is needed if, without it, a property is violated that is a *consequence* of the rule. A check that only
 //! repeats the rule does not count: if votes are not saved, it proves nothing that a checker reports unsaved votes. A
-//! liveness rule is needed if a time limit is missed in the calm after the faults; a cost rule, if a budget is exceeded.
+//! liveness rule is needed if a time limit is missed in the recovery phase after the faults; a cost rule, if a budget is exceeded.
 //! In each case the same seeds must pass with the rule on.
 
 use super::plan::Plan;
@@ -68,7 +68,7 @@ impl Budget {
     }
 }
 
-/// The proof for one rule: the kind of runs, and what counts as evidence.
+/// The mutation test of one rule: the kind of runs, and what counts as evidence.
 #[derive(Clone, Copy, Debug)]
 pub struct MutationTest {
     /// The rule.
@@ -147,7 +147,7 @@ impl MutationTest {
             }
             _ => &[],
         };
-        // Most of such a run is the calm, so it need not be long.
+        // Most of such a run is the recovery phase, so it need not be long.
         let seconds = if rule == AnyRule::Raft(raft::Rule::PreVoteNeedsSilence) { 6 } else { 20 };
         MutationTest { rule, profile, seconds, restated_by }
     }
@@ -155,7 +155,6 @@ impl MutationTest {
     /// Returns true if a violation of `property` is evidence that the rule is needed. Never for a cost rule, whose evidence is its budget.
     pub fn counts(&self, property: Property) -> bool {
         match self.rule.about().promise {
-            // A consequence is a property that matters outside the servers: those of Figure 3, and what clients and jobs get.
             Promise::Safety => property.is_consequence() && !self.restated_by.contains(&property),
             Promise::Liveness => property.is_liveness(),
             Promise::Cost => false,
@@ -165,7 +164,6 @@ impl MutationTest {
     /// Creates the run of a seed with the rule off.
     pub fn run(&self, seed: u64) -> Run {
         let mut plan = Plan::draw(seed, self.profile, self.seconds);
-        // `without` lists the names of the rules that are switched off.
         plan.config.without = vec![self.rule.name().into()];
         Run::new(plan)
     }

@@ -1,7 +1,4 @@
 //! The plan of a run, drawn from a seed: the cluster, its load, and the kinds and the rate of faults.
-//!
-//! The *calm* is the last part of a run, after all faults have stopped. A client's *load* is the stream of operations that it sends. A
-//! `Profile` holds the probabilities and ranges to draw from. `Rng::happens(n)` is true `n` times in a thousand.
 
 use super::kind::Kind;
 use super::profile::Profile;
@@ -25,7 +22,7 @@ pub(super) mod purpose {
     pub(in crate::swarm) const ADVERSARY: u64 = 2;
     /// How jobs run. This has its own source, so seeds without MapReduce did not change when it was added.
     pub(in crate::swarm) const WORKERS: u64 = 3;
-    /// Which servers stay away in the calm. This has its own source, so the other seeds did not change when it was added.
+    /// Which servers stay away in the recovery phase. This has its own source, so the other seeds did not change when it was added.
     pub(in crate::swarm) const ABSENT: u64 = 4;
     /// Whether and how the members change. This has its own source, so seeds in which they do not are as they were before.
     pub(in crate::swarm) const MEMBERS: u64 = 5;
@@ -46,7 +43,8 @@ pub struct Plan {
     pub end: Time,
     /// When faults stop, if they do.
     pub calm_from: Option<Time>,
-    /// The servers that stay away in the calm, always a minority. Where the members change, these are spare servers that never come up.
+    /// The servers that stay away in the recovery phase, always a minority. Where the members change, these are spare servers that never
+    /// come up.
     pub absent: Vec<NodeId>,
     /// True if the absent servers are cut off, false if they are down.
     pub cut_off: bool,
@@ -89,7 +87,7 @@ impl Plan {
         let member_rng = &mut Rng::new(seed, purpose::MEMBERS);
         // True if the members change in this run. The cluster then gets spare servers that can be added.
         let changes = member_rng.happens(profile.changes);
-        // The faults of workers and the changes of members have their own dice, so they do not shift the draws of the others.
+        // The faults of workers and the changes of members have their own `Rng`, so they do not shift the draws of the others.
         let mut kinds = draw_kinds(rng, profile, |kind| !kind.is_of_workers() && !kind.is_of_members());
         kinds.extend(draw_kinds(worker_rng, profile, Kind::is_of_workers));
         kinds.extend(draw_kinds(member_rng, profile, |kind| changes && kind.is_of_members()));
@@ -134,7 +132,7 @@ impl Plan {
             let shortest = shortest.max(round * 5);
             config.election_timeout = (Span(shortest), Span(shortest * 2));
         }
-        // If there is a calm, it begins after 30% to 50% of the run.
+        // If there is a recovery phase, it begins after 30% to 50% of the run.
         let faulty_thousandths = u64::from(rng.between(300, 500));
         let (absent, cut_off) = if calm { draw_absent(seed, profile, &config) } else { (Vec::new(), false) };
         Plan {
@@ -172,7 +170,7 @@ impl Plan {
         ranges.into_iter().for_each(|(least, max)| [least, max].into_iter().for_each(stretch));
         self.loads.iter_mut().for_each(|(think, _)| stretch(think));
         stretch(&mut self.gap);
-        // Where progress is judged, messages and writes are about as fast as in MIT's tests, for which the program's time-outs are made.
+        // Where progress is checked, messages and writes are about as fast as in MIT's tests, for which the program's time-outs are made.
         if self.calm_from.is_some() {
             for ((least, max), limit) in
                 [(&mut config.latency, Span::millis(25)), (&mut config.disk_latency, Span(200))]
@@ -250,7 +248,6 @@ fn draw_settings(config: &mut Config, rng: &mut Rng, profile: &Profile, kinds: &
     let hundredths = profile.lease_look.map(|(least, max)| u64::from(rng.between(least, max)));
     config.lease_look = hundredths.map(|hundredths| Span(config.election_timeout.0.0 * hundredths / 100));
     config.service = profile.service;
-    // `others` has the number of nodes of each further kind, by the kind's name.
     config.others.extend((profile.participants > 0).then(|| ("participant".into(), profile.participants)));
     if profile.groups > 0 {
         config.others = Config::sharded(profile.groups, 2, core::mem::take(&mut config.clients)).others;
@@ -269,9 +266,9 @@ fn draw_load(rng: &mut Rng, lock_rng: &mut Rng, profile: &Profile) -> (Span, Mix
     (think, Mix { keys, hot, writes, cas, deletes, locks, versions })
 }
 
-/// Draws the servers that stay away in the calm. The flag is true if they are cut off, and false if they are down.
+/// Draws the servers that stay away in the recovery phase. The flag is true if they are cut off, and false if they are down.
 /// No server stays away if the election time-outs differ little. With a minority missing, a candidate needs the votes of all the others,
-/// and split votes could then prevent an election during the whole calm.
+/// and split votes could then prevent an election during the whole recovery phase.
 fn draw_absent(seed: u64, profile: &Profile, config: &Config) -> (Vec<NodeId>, bool) {
     let rng = &mut Rng::new(seed, purpose::ABSENT);
     let mut servers: Vec<NodeId> = config.roster().servers().collect();

@@ -1,7 +1,4 @@
-//! Runs a cluster together with its adversary. In each *turn* the cluster takes a step, or the adversary does an act.
-//!
-//! The *adversary* causes faults. An *act* is something that it does to the cluster. The `Plan` says which faults it may
-//! cause, how often, and when the run ends.
+//! Runs a cluster together with its adversary. In each turn the cluster takes a step, or the adversary does an action.
 
 use super::adversary::Adversary;
 use super::kind::Kind;
@@ -15,9 +12,9 @@ use alloc::vec::Vec;
 
 pub use crate::compat::swarm::play::*;
 
-/// Sees every step of a run, to count or to judge. It cannot change the run.
+/// Sees every step of a run, to count or to check. It cannot change the run.
 pub trait Observer {
-    /// Is called with each act that belongs to a fault, and the kind of that fault, just before the act is done.
+    /// Is called with each action that belongs to a fault, and the kind of that fault, just before the action is done.
     fn before(&mut self, _act: &Act, _kind: Kind, _world: &World<Member>) {}
     /// Is called after each step, when the checkers in `watch` have seen it.
     fn see(&mut self, world: &World<Member>, watch: &Watch);
@@ -68,7 +65,7 @@ impl Play {
         }
     }
 
-    /// Advances the run by one turn: takes the world's next step, or does the adversary's next act if that comes first. Returns which
+    /// Advances the run by one turn: takes the world's next step, or does the adversary's next action if that comes first. Returns which
     /// happened. `observer` observes the steps.
     pub fn turn(&mut self, observer: &mut impl Observer) -> Turn {
         let until = self.adversary.due().min(self.plan.end);
@@ -86,10 +83,10 @@ impl Play {
         }
     }
 
-    /// Does and records an act; does nothing if it is not possible now. `kind` is the kind of fault that it belongs to, or none if it is no
-    /// fault, such as a client's load. `observer` observes its steps.
+    /// Does and records an action; does nothing if it is not possible now. `kind` is the kind of fault that it belongs to, or none if it is
+    /// no fault, such as a client's load. `observer` observes its steps.
     pub fn act(&mut self, act: Act, kind: Option<Kind>, observer: &mut impl Observer) {
-        // An act consists of actions on the world, each of which is one step. It is done only if all of them are possible.
+        // An `Act` consists of `Action`s on the world, each of which is one step. It is done only if all of them are possible.
         let Ok(actions) = self.watch.translate(&act, &self.world) else { return };
         if actions.iter().any(|action| self.world.allows(action).is_err()) {
             return;
@@ -105,12 +102,12 @@ impl Play {
         }
     }
 
-    /// Returns everything that was done to the cluster as a script, from which the run can be replayed up to this moment.
+    /// Returns everything that was done to the cluster as a saved run, from which the run can be replayed up to this moment.
     pub fn saved_run(&self) -> SavedRun<Watch> {
         SavedRun::of(self.plan.config.clone(), self.acts.clone(), &self.watch, &self.world)
     }
 
-    /// Shows the step just taken to the checkers, then to the onlooker, then to the adversary.
+    /// Shows the step just taken to the checkers, then to the observer, then to the adversary.
     fn observe_step(&mut self, observer: &mut impl Observer) {
         // The list would collect notes about notable steps for the page. They are not needed here.
         self.watch.observe(&self.world, &mut Vec::new());

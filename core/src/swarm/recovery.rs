@@ -1,6 +1,4 @@
-//! The checks of the calm, that is, of the time after all faults, when progress must happen within time limits.
-//!
-//! A node's *view* is its visible state, and `Verdicts` collects the violations. The `Plan` holds a run's configuration and its faults.
+//! The checks of the recovery phase: after all faults have stopped, progress must happen within time limits.
 
 use super::kind::Kind;
 use super::member_changes::Changes;
@@ -72,7 +70,7 @@ impl Recovery {
         let since = progress::after_effects_end(&plan.config, world);
         let quorum = Quorum::of(world, plan.config.roster());
         let members = quorum.members().all();
-        // True for a server that the plan does not keep down or cut off in the calm.
+        // True for a server that the plan does not keep down or cut off in the recovery phase.
         let is_reachable = |server: &NodeId| !plan.absent.contains(server);
         let mut calm = Recovery {
             liveness: Liveness::new(since, bounds(plan)),
@@ -120,7 +118,7 @@ impl Recovery {
     }
 
     /// Records the members in a leader's log, and stops expecting progress of removed servers. `members` is none if they never changed.
-    /// A change that began before the calm can end in it.
+    /// A change that began before the recovery phase can end in it.
     fn update_members(&mut self, members: Option<&Rc<Members>>) {
         if self.members.as_ref() != members {
             self.members = members.cloned();
@@ -170,8 +168,8 @@ impl Recovery {
     }
 }
 
-/// The checker of stable leaders. It follows from the beginning of a run which servers hear from the leader, and judges
-/// candidates only in the calm.
+/// The checker of stable leaders. It follows from the beginning of a run which servers hear from the leader, and checks
+/// candidates only in the recovery phase.
 #[derive(Clone, Debug)]
 pub struct StableLeader {
     /// Records which servers hear from the leader, and reports a server that stands for election although a majority does.

@@ -1,5 +1,5 @@
-//! A second key/value store, as plain as possible. The checker of the service executes commands with the same code as the
-//! replicas, so it cannot see a mistake in that code. This store shares nothing with it.
+//! A reference key/value store, as plain as possible. The checker of the service executes commands with the same code as the replicas, so
+//! it cannot see a bug in that code. This store shares nothing with it.
 
 use crate::check::{Property, Verdicts};
 use crate::cluster::Member;

@@ -1,8 +1,4 @@
 //! One run: it carries out a plan, with every checker and counter.
-//!
-//! The *plan* has the cluster and the faults that a seed has drawn, and the *adversary* causes these faults. A *script* is the record from
-//! which a run can be replayed. An *act* is one thing that the adversary does, such as a crash. The *calm* is the time after the last
-//! fault.
 
 use super::effect::{Counts, Effects};
 use super::kind::Kind;
@@ -36,7 +32,7 @@ struct Observers {
     /// Counts the faults that changed an outcome.
     effects: Effects,
     counter: Counter,
-    /// Checks that the cluster makes progress in the calm; none until the calm begins.
+    /// Checks that the cluster makes progress in the recovery phase; none until the recovery phase begins.
     recovery: Option<Recovery>,
     stable_leader: Option<StableLeader>,
     /// Checks the key/value service against a second, simple store.
@@ -109,7 +105,7 @@ impl Run {
         self.outcome()
     }
 
-    /// Runs until the plan's end, or until any property is violated. Returns the outcome and the run as a script, which opens
+    /// Runs until the plan's end, or until any property is violated. Returns the outcome and the run as a saved run, which opens
     /// where it ended.
     pub fn trial(self) -> (Outcome, SavedRun<Watch>) {
         self.trial_until(|_| true)
@@ -122,7 +118,7 @@ impl Run {
         (self.outcome(), saved)
     }
 
-    /// Runs until the plan's end and returns the run as a script that can be replayed and opened in the page.
+    /// Runs until the plan's end and returns the run as a saved run that can be replayed and opened in the page.
     pub fn saved_run(mut self) -> SavedRun<Watch> {
         while self.advance() {}
         self.play.saved_run()
@@ -175,7 +171,7 @@ impl Run {
         }
     }
 
-    /// Takes one step of the world or does one act of the adversary, and starts the checks of progress once all faults are over.
+    /// Takes one step of the world or does one action of the adversary, and starts the checks of progress once all faults are over.
     /// Returns false at the end of the run, or if it takes so many steps per second that it might never end.
     fn advance(&mut self) -> bool {
         let Run { play, observers } = self;
@@ -187,7 +183,7 @@ impl Run {
             return true;
         }
         let Play { plan, world, adversary, .. } = play;
-        // The adversary must also have done the acts that end the faults, which are due at once.
+        // The adversary must also have done the actions that end the faults, which are due at once.
         let faults_are_over = adversary.is_recovering() && adversary.due() > world.now();
         if faults_are_over && observers.recovery.is_none() && plan.calm_from.is_some() {
             observers.recovery = Some(Recovery::new(plan, world));
@@ -203,7 +199,7 @@ impl Run {
 }
 
 impl Observer for Observers {
-    /// Shows a fault's act, before it is done, to the counter of faults that have an effect.
+    /// Shows a fault's action, before it is done, to the counter of faults that have an effect.
     fn before(&mut self, act: &Act, kind: Kind, world: &World<Member>) {
         self.effects.before(act, kind, world);
     }

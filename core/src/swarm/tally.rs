@@ -1,6 +1,4 @@
 //! Counts of what the cluster did in a run. A swarm in which little happens would prove nothing.
-//!
-//! A *view* is a node's visible state; `before` and `after` are its views around one step. A *clerk* is a client of the key/value service.
 
 use crate::base::time::{Span, Time};
 use crate::cluster::member::View;
@@ -252,7 +250,6 @@ impl Counter {
     /// Counts a client's answers and retries between two views. Also updates the cost `rounds`: how often the operation was sent to all
     /// servers, divided by the number of pauses that fit into its time. The cost is high if the client retries without pausing.
     fn count_client_events(&mut self, now: Time, before: &kv::ClerkView, after: &kv::ClerkView) {
-        // `history.count()` is the number of this client's operations that have returned.
         self.tally.answers += after.history.count().saturating_sub(before.history.count());
         if let (Some(before), Some(after)) = (&before.pending, &after.pending)
             && before.number == after.number

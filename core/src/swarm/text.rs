@@ -1,4 +1,4 @@
-//! Random MapReduce jobs and their input texts. Probabilities are in thousandths: `rng.happens(400)` is true in 40% of the calls.
+//! Random MapReduce jobs and their input texts. Probabilities are in thousandths.
 
 use super::rng::Rng;
 use crate::protocols::mapreduce::{Input, Job, Program, Records, Spec};

@@ -1,4 +1,4 @@
-//! Moments right after which a fault is likely to find a mistake.
+//! Fault triggers: the events right after which a fault is likely to find a bug.
 
 use crate::cluster::member::{Member, View};
 use crate::node::NodeId;

@@ -21,11 +21,9 @@ pub(crate) enum Hello {
 pub(crate) enum Ask {
     /// Replicate this command.
     Put(Put),
-    /// Report the server's status.
     Status,
 }
 
-/// The answer to a client's request.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Answer {
     /// The command is committed at this index, and will never be lost.
@@ -37,7 +35,6 @@ pub(crate) enum Answer {
     Status(Status),
 }
 
-/// The status of a server.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Status {
     pub(crate) leads: bool,
@@ -62,7 +59,6 @@ pub(crate) fn decode<T: DeserializeOwned>(bytes: &[u8]) -> serde_json::Result<T>
     serde_json::from_slice(bytes)
 }
 
-/// Encodes a message to a peer.
 pub(crate) fn encode_message(mut message: Message<Put>) -> Vec<u8> {
     // `entries` is the sender's log from its beginning. Drop the entries up to `prev_log_index`, so that only the new ones are sent.
     if let Message::AppendEntries { prev_log_index, entries, .. } = &mut message {

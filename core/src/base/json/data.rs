@@ -1,4 +1,4 @@
-//! Reads a type from plain data. An error names the place of the mistake, such as `acts[3].act.node`.
+//! Reads a type from plain data. An error names the place of the error, such as `acts[3].act.node`.
 //!
 //! Libraries that add the place wrap every reader of every type, and this took a tenth of the engine's code. Here each list and each
 //! object adds its own step to an error that comes out of it. Functions are cold and never inlined, because each type that is read gets
@@ -17,7 +17,7 @@ use serde::de::{
 use serde::forward_to_deserialize_any;
 use serde_json::{Value, map};
 
-/// Why a text could not be read, and where the mistake is.
+/// Why a text could not be read, and where the error is.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Error {
     /// The place in the data; empty if it is the whole.

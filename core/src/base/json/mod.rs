@@ -1,7 +1,7 @@
-//! Reading of JSON that comes from outside: scripts, links, histories, and arguments from the page.
+//! Reading of JSON that comes from outside: saved runs, links, histories, and arguments from the page.
 //!
 //! `serde_json` makes plain data of a text, and `data` reads a type from that. An error names its place, such as `acts[3].act.node`,
-//! because a person has to find the mistake in a long text.
+//! because a person has to find the error in a long text.
 
 pub(super) mod data;
 

@@ -1,7 +1,7 @@
 //! The times of a record: those of its operations, and estimates for notes, of which a page may keep only the rank.
 //!
-//! A *record* is what a *page*, the HTML file that Porcupine writes, tells about a test. A *note* is an annotation on that page.
-//! Each operation and note has a `Start` and an `End`. On newer pages these are *ranks*: 0 for the earliest moment, 100 for the next.
+//! Each operation and annotation on a Porcupine page has a `Start` and an `End`. On newer pages these are ranks: 0 for the earliest time,
+//! 100 for the next.
 
 use super::record::Times;
 use alloc::vec::Vec;

@@ -1,7 +1,4 @@
 //! The files `operations.json` of etcd's robustness tests. A report has one for each client; they are read joined.
-//!
-//! A `Reading` collects the operations and warnings of one file. A `Datum` is a parsed JSON value. A `ParseError`
-//! is an error, which `datum.is_not(expected)` creates: what was expected, and what was found.
 
 use super::Malformed;
 use super::datum::{Datum, ParseError};

@@ -1,7 +1,4 @@
 //! Turns the events of clients, each a call or its end, into operations.
-//!
-//! A *process* is a client, and `f` is the name of a call, as in Jepsen. A `Reading` collects the operations of one file. Its `model` is
-//! the kind of object that the history is about, such as a queue. A `ParseError` is an error: what was expected, and what was found.
 
 use super::arguments::Arguments;
 use super::datum::{Datum, ParseError, shown};
@@ -288,7 +285,6 @@ fn is_drain(reading: &Reading<'_>, f: &str) -> bool {
     f == "drain" && reading.model == Model::Queue
 }
 
-/// Returns the error for a `:drain` without an answer.
 fn unanswered_drain_error() -> ParseError {
     ("a :drain that lists its values".into(), "one without an answer: check the history before it".into())
 }

@@ -1,7 +1,4 @@
-//! A file of any known form, read with the user's options.
-//!
-//! A *model* is the kind of object that a history is about, such as a queue. A *page of Porcupine* is the HTML file in which that checker
-//! draws the history of a test; a `Record` is what such a page contains.
+//! A history file of any known format, read with the user's options.
 
 use super::models::MODELS;
 use super::reading::{FORMATS, Reading};
@@ -27,7 +24,7 @@ pub struct Options {
     pub key: Option<String>,
 }
 
-/// A history that was read from a file, with all that is needed to judge it and to tell the verdict.
+/// A history that was read from a file, with all that is needed to check it and to tell the verdict.
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct File {
@@ -61,10 +58,10 @@ impl File {
         }
     }
 
-    /// Parses the bytes of a file like `open`, but fails also if the history is empty or not understood, so that it cannot be judged.
+    /// Parses the bytes of a file like `open`, but fails also if the history is empty or not understood, so that it cannot be checked.
     ///
     /// # Errors
-    /// Why there is no history to judge.
+    /// Why there is no history to check.
     pub fn read(bytes: &[u8], options: &Options) -> Result<File, String> {
         let file = File::open(bytes, options)?;
         file.obstacle().map_or(Ok(file), Err)
@@ -110,7 +107,7 @@ impl File {
         Ok(file)
     }
 
-    /// Returns why there can be no verdict: the file is empty, or has operations that are not understood. None if it can be judged.
+    /// Returns why there can be no verdict: the file is empty, or has operations that are not understood. None if it can be checked.
     pub fn obstacle(&self) -> Option<String> {
         match &self.record {
             Some(Record { history: Err(unclear), .. }) => Some(unclear.to_string()),
@@ -124,7 +121,7 @@ impl File {
         }
     }
 
-    /// Creates the judge that decides whether this history is linearizable, with the file's built-in model and initial value.
+    /// Creates the checker that decides whether this history is linearizable, with the file's built-in model and initial value.
     pub fn checker(&self) -> Checker<'_> {
         let operations = &self.history.operations;
         if self.is_of_values() {

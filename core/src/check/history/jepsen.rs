@@ -1,4 +1,4 @@
-//! Jepsen's forms: events in EDN or JSON, as a list of maps or one map after the other; a table of them; and the lines of its log.
+//! Jepsen's formats: events in EDN or JSON, as a list of maps or one map after the other; a table of them; and the lines of its log.
 //!
 //! ```text
 //! {:process 0, :type :invoke, :f :write, :value 1}
@@ -24,10 +24,6 @@
 //! Events happen in the order in which they stand; `:index`, where it is given, must go up with it. If the events have a `:time` and
 //! stand client by client, they are ordered by it. Other contradictions between the two are errors. Values are numbers, strings,
 //! keywords, symbols, `true`, `false` and `nil`. A number and the string of its digits are taken for the same.
-//!
-//! A `Reading` collects the operations and warnings (*notes*) of one file. A `Datum` is a parsed EDN or JSON
-//! value. A `ParseError` is an error, which `datum.is_not(expected)` creates: what was expected, and what was
-//! found.
 
 use super::datum::{Datum, ParseError, quoted, shown};
 use super::events::{Event, Events};

@@ -11,7 +11,6 @@ use super::syntax::Reader;
 
 const TYPES: [&str; 4] = ["invoke", "ok", "fail", "info"];
 
-/// What a line is.
 enum Line<'a> {
     /// `value` is the rest of the line after the name of the call.
     Event {

@@ -7,10 +7,6 @@
 //! ```
 //!
 //! The lines may also be the items of an array. Times are numbers in any unit. `returned` is null if the client never learned the outcome.
-//!
-//! A `Reading` collects the operations and warnings (*notes*) of one file. A `Datum` is a parsed JSON value.
-//! A `ParseError` is an error, which `datum.is_not(expected)` creates: what was expected, and what was found.
-//! `Own` stands for a user's own model.
 
 use super::datum::{Datum, ParseError};
 use super::reading::Reading;
@@ -139,7 +135,7 @@ fn parse_call(model: Model, datum: &Datum<'_>) -> Result<Call, ParseError> {
         split_variant(datum).ok_or_else(|| datum.is_not("a call such as \"read\" or {\"write\": 1}"))?;
     match (name, model, argument.pair()) {
         ("etcd", Model::Etcd, _) => etcd::call(argument),
-        // The form in which `write` saves a call of a user's model: `{"own": [name, argument as a JSON text]}`.
+        // The format in which `write` saves a call of a user's model: `{"own": [name, argument as a JSON text]}`.
         ("own", Model::Own, Some([Datum::Text(name), Datum::Text(json)])) => {
             Ok(Call::Own((&**name).into(), (&**json).into()))
         }

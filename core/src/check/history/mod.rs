@@ -1,7 +1,7 @@
 //! Reading and writing of history files, which record what the clients of any system saw.
 //!
 //! Two formats are read: Jepsen's, in EDN or as its log ([`jepsen`]), and this project's own, a line of JSON for each operation
-//! ([`lines`]). Both are written as well, and a judged history can be written as the data that Porcupine's page draws
+//! ([`lines`]). Both are written as well, and a checked history can be written as the data that Porcupine's page draws
 //! ([`porcupine`]). The pages that MIT's tests write with Porcupine are read too ([`record`]), and so are the
 //! reports of etcd's tests. [`File`] takes the bytes of any of them, and tells what it assumed or passed over.
 

@@ -1,6 +1,4 @@
 //! The models by the names that users type, and the names of their calls.
-//!
-//! A *model* is the kind of object that a history is about, such as a register or a queue.
 
 use super::datum::{Datum, ParseError};
 use crate::check::linearizable::{Call, Model};

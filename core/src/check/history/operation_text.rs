@@ -15,7 +15,7 @@
 
 use crate::check::linearizable::{Call, Reply, Value};
 
-/// The forms that are understood, for an error.
+/// The formats that are understood, for an error.
 pub(super) const FORMATS: &str = "get('k') -> ('v', '1', 'OK'), put('k', 'v', '0') -> ('OK'), get('k') -> 'v', \
      put('k', 'v') and append('k', 'v')";
 
@@ -72,7 +72,7 @@ fn get(text: &str) -> Option<ParsedOperation> {
     Some(ParsedOperation { key, call: Call::Read, reply })
 }
 
-/// Parses what follows `put(` in a put with a version: `'x', 'a', '0') -> ('OK')`. Returns none for any other form.
+/// Parses what follows `put(` in a put with a version: `'x', 'a', '0') -> ('OK')`. Returns none for any other format.
 fn put_at_version(text: &str) -> Option<ParsedOperation> {
     let (arguments, error) = text.rsplit_once(") -> ")?;
     let reply = match unquoted(error.trim_matches(['(', ')'])) {
@@ -89,7 +89,7 @@ fn put_at_version(text: &str) -> Option<ParsedOperation> {
 
 /// Parses `'x', 'a'` into the key and the value, or `'a'` into no key and the value. None if the text is ambiguous or not quoted.
 fn key_and_value(text: &str) -> Option<(Value, &str)> {
-    // An arrow means an answer in an unknown form, which must not become a part of the value.
+    // An arrow means an answer in an unknown format, which must not become a part of the value.
     let inside = text.strip_prefix('\'')?.strip_suffix('\'').filter(|inside| !inside.contains("') -> "))?;
     if !inside.contains("', '") {
         return Some((None, inside));

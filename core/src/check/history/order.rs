@@ -19,7 +19,6 @@ use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::vec::Vec;
 
-/// The times of a file's events.
 #[derive(Default)]
 pub(super) struct Times {
     /// The time and the byte offset of each event, by its number. It ends with the last event that has a time.

@@ -1,11 +1,8 @@
-//! Writes a judged history as the data that Porcupine's page draws. Put it where Porcupine's `visualization/index.html`
+//! Writes a checked history as the data that Porcupine's page draws. Put it where Porcupine's `visualization/index.html`
 //! has its data.
 //!
 //! Since version 1.0.2 that page expects ranks times 100 as `Start` and `End`, and the times as texts beside them. It has a row
 //! for each number up to the highest client's, so clients are numbered by rank too.
-//!
-//! Porcupine is a linearizability checker for Go. A *bar* is one operation in its drawing, and a *partition* is the history of one key. An
-//! *order* lists operations, by their indexes in the history, as they could have taken effect.
 
 use super::describe::Shown;
 use crate::check::linearizable::{Checker, Operation, Part, Value, Verdict};

@@ -1,9 +1,4 @@
 //! One attempt to parse a history file for one model: the settings, the operations so far, and the fields that were ignored.
-//!
-//! A *record* is one top-level map of the EDN or JSON text. A *model* is the kind of object that the history is about, such as a queue.
-//!
-//! A *note* is a warning that is shown with the verdict. A *key* says which of several objects a call is about. A `ParseError` is an error
-//! without a place: what was expected, and what was found.
 
 use super::datum::{Datum, ParseError, shown};
 use super::malformed::line_and_column;
@@ -15,7 +10,7 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// The forms that are read, for an error.
+/// The formats that are read, for an error.
 pub(super) const FORMATS: &str = "Jepsen's events (EDN, JSON, CSV or its log), a line of JSON for each operation, etcd's operations.json, or a page of Porcupine";
 
 /// Files that people take for histories: a field of their first record, and what they are.
@@ -278,7 +273,6 @@ impl<'a> Reading<'a> {
     }
 }
 
-/// Returns true if the operation is a read that was answered with nil.
 pub(super) fn reads_nil(operation: &Operation) -> bool {
     operation.call == Call::Read && operation.reply() == Some(&Reply::Value(None))
 }

@@ -27,7 +27,7 @@ pub struct Record {
     pub clients: Vec<i64>,
     /// What the clients did, in the order of the calls.
     pub bars: Vec<Bar>,
-    /// The same as operations that can be judged, or why that is not possible.
+    /// The same as operations that can be checked, or why that is not possible.
     pub history: Result<(Model, Vec<Operation>), Unclear>,
     /// Faults, checks and notes, in the order of their beginnings.
     pub notes: Vec<Note>,

@@ -1,7 +1,4 @@
 //! The verdict on a file, as a text for a terminal.
-//!
-//! An order of operations that explains their answers is a *linearization*. If there is none, the judge *blames* one operation, whose
-//! answer it cannot explain. A *place* is the index of an operation in the history, and a *part* is the history of one key.
 
 use super::File;
 use super::malformed::short;
@@ -53,7 +50,7 @@ impl Display for Shortage {
 }
 
 impl File {
-    /// Returns the verdict of a judge of this history, as lines of text.
+    /// Returns the verdict of a checker of this history, as lines of text.
     pub fn report(&self, checker: &Checker<'_>) -> String {
         let (operations, keys, steps) =
             (self.history.operations.len(), checker.parts().len(), checker.steps());

@@ -1,6 +1,6 @@
 //! The reader of EDN and JSON, one record at a time.
 //!
-//! It is not a library's, because a judge needs each number's own digits: 64-bit values and times in nanoseconds do not survive
+//! It is not a library's, because a checker needs each number's own digits: 64-bit values and times in nanoseconds do not survive
 //! floating point. It also takes comments, trailing commas, Python's literals and the fences of Markdown.
 //!
 //! EDN is Clojure's notation for data, in which Jepsen writes histories. A parameter `depth` counts the brackets around a value, so that

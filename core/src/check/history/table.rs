@@ -22,7 +22,6 @@ pub(super) struct Table<'a> {
     rows: &'a str,
 }
 
-/// One cell of a row.
 #[derive(Default)]
 struct Cell {
     /// What stands between its quotes, or else between its separators.

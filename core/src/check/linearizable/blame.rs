@@ -1,9 +1,6 @@
 //! Finds the operation to blame, for checks that only tell whether the history up to some time is linearizable.
 //!
 //! An order for the answers up to one time also serves for each earlier time. So bisection finds the first time without one.
-//!
-//! A *place* is an index into `history`. `indexes` selects the operations that are judged together.
-//! An *order* is a linearization: a sequence of the operations that respects their times and explains their answers.
 
 use super::operation::Operation;
 use super::search::Failure;

@@ -1,7 +1,4 @@
-//! The judge of a whole history: it searches all keys in turn.
-//!
-//! A *place* is an index into `history`. `indexes` selects the operations that are judged together.
-//! An *order* is a sequence of places: the operations as they are executed, one at a time.
+//! The checker of a whole history: it searches all keys in turn.
 
 use super::collection::Collection;
 use super::model::{Cell, Lock, Model, Object};
@@ -48,7 +45,7 @@ pub struct Shortage {
     pub is_stuck: bool,
 }
 
-/// A judge of one history, which can be stopped and continued.
+/// A checker of one history, which can be stopped and continued.
 pub struct Checker<'a> {
     history: &'a [Operation],
     initial: Box<dyn Replay + 'a>,
@@ -76,8 +73,8 @@ impl Advance for Found {
     }
 }
 
-/// Judges whether `history` is linearizable for this kind of object, in at most `budget` steps. A step tries one operation as the next.
-/// Returns the judge, whose verdict may still be undecided.
+/// Checks whether `history` is linearizable for this kind of object, in at most `budget` steps. A step tries one operation as the next.
+/// Returns the checker, whose verdict may still be undecided.
 pub fn check(history: &[Operation], model: Model, budget: u64) -> Checker<'_> {
     let mut checker = Checker::new(history, model);
     checker.advance(budget);
@@ -85,7 +82,7 @@ pub fn check(history: &[Operation], model: Model, budget: u64) -> Checker<'_> {
 }
 
 impl<'a> Checker<'a> {
-    /// Creates a judge of `history` by a built-in model; `advance` runs it. With `Model::Own` it never advances: use `with` for that.
+    /// Creates a checker of `history` by a built-in model; `advance` runs it. With `Model::Own` it never advances: use `with` for that.
     pub fn new(history: &'a [Operation], model: Model) -> Checker<'a> {
         // A fast check for a lock or a collection; none if this key needs the general search.
         let direct = |indexes: &[u32]| direct::check(history, indexes, model);
@@ -98,13 +95,13 @@ impl<'a> Checker<'a> {
             Model::Etcd => Checker::with_checks(history, etcd::Store::default(), |indexes| {
                 Some(Box::new(etcd::Check::new(history, indexes)))
             }),
-            // The user's model is not available here. `Cell::Unseen` is only a placeholder, because a stuck judge takes no step.
+            // The user's model is not available here. `Cell::Unseen` is only a placeholder, because a stuck check takes no step.
             Model::Own => Checker { is_stuck: true, ..Checker::with_checks(history, Cell::Unseen, |_| None) },
             _ => Checker::with_checks(history, Collection::new(model), direct),
         }
     }
 
-    /// Creates a judge for a register or a key/value store in which every key holds this value at first.
+    /// Creates a checker for a register or a key/value store in which every key holds this value at first.
     pub fn starting_at(history: &'a [Operation], initial: &Value) -> Checker<'a> {
         Checker::with_checks(history, Cell::Holds(initial.clone()), |indexes| {
             // `traceable` decides without a search if each read shows which writes built its value. Otherwise it returns none.
@@ -112,12 +109,12 @@ impl<'a> Checker<'a> {
         })
     }
 
-    /// Creates a judge that searches by a user's own model. Each key has an object of its own.
+    /// Creates a checker that searches by a user's own model. Each key has an object of its own.
     pub fn with<S: Specification>(history: &'a [Operation], specification: &'a S) -> Checker<'a> {
         Checker::with_checks(history, Own::new(specification), |_| None)
     }
 
-    /// Creates a judge with one check for each key. `fast_check` gets the places of a key's operations,
+    /// Creates a checker with one check for each key. `fast_check` gets the places of a key's operations,
     /// sorted by call, and may return a faster check. If it returns none, the key is searched, starting from
     /// the state `initial`.
     fn with_checks<S: Object + 'a>(
@@ -191,7 +188,7 @@ impl<'a> Checker<'a> {
         self.is_over()
     }
 
-    /// Frees every search's cache of tried states. Marks the judge as stuck if 7/8 of the memory limit or more is still in use.
+    /// Frees every search's cache of tried states. Marks the checker as stuck if 7/8 of the memory limit or more is still in use.
     fn drop_caches(&mut self) {
         self.checks.iter_mut().for_each(|(_, check)| check.forget());
         let remaining = self.checks.iter().map(|(_, check)| check.bytes()).sum();
@@ -267,7 +264,6 @@ fn in_order_of_calls(
     indexes
 }
 
-/// Groups the operations by key.
 fn group_by_key(history: &[Operation]) -> Vec<Part> {
     let mut keys: BTreeMap<&Value, Vec<u32>> = BTreeMap::new();
     for (index, operation) in (0..).zip(history) {

@@ -1,6 +1,4 @@
 //! The models of queues, stacks, priority queues and sets.
-//!
-//! A *model* is a kind of object. The linearizability search executes operations on these states, to see if their answers are possible.
 
 use super::model::{Cell, Model, Object};
 use super::operation::{Call, Operation, Reply, Value};
@@ -97,7 +95,6 @@ impl Object for Collection {
         hash.value()
     }
 
-    /// Returns all values in the collection.
     fn held(&self) -> Vec<Value> {
         self.held.iter().cloned().collect()
     }

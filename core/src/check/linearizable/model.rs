@@ -1,6 +1,4 @@
-//! The models by which histories are judged: what an object does with a call if it handles one at a time.
-//!
-//! A search puts the operations into a sequence, one by one. The *remaining* operations are those that are not in it yet.
+//! The models by which histories are checked: what an object does with a call if it handles one at a time.
 
 use super::operation::{Call, Operation, Reply, Value};
 use super::questions::Questions;
@@ -35,7 +33,6 @@ pub enum Model {
     Own,
 }
 
-/// The state of an object.
 pub(super) trait Object: Clone + Eq {
     /// The number of passes in which the search tries the operations that may come next.
     const PASSES: usize = 1;
@@ -74,7 +71,6 @@ pub(super) trait Object: Clone + Eq {
         false
     }
 
-    /// Returns a hash of the contents.
     fn hash(&self) -> u64;
 
     /// Returns the contents: the one value of a register, or the values of a collection in the order in which it gives them out.
@@ -109,7 +105,6 @@ impl Model {
 /// A register, or the value of a key in a store.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Cell {
-    /// It holds this value.
     Holds(Value),
     /// It holds a value that no remaining operation reads or compares with, and that is not the beginning of such a
     /// value. Operations that overlap can be executed in many orders, and most of these lead here, so the search has far
@@ -157,7 +152,6 @@ impl Object for Cell {
     /// Replaces the value by `Unseen` if no remaining operation reads or compares a text that begins with it.
     fn seen_by(self, questions: &Questions) -> Self {
         match &self {
-            // `are_left` is true if a remaining operation asks for a text with this beginning.
             Cell::Holds(Some(held)) if !held.is_empty() && !questions.are_left(held) => Cell::Unseen,
             _ => self,
         }
@@ -187,7 +181,6 @@ impl Object for Cell {
 }
 
 impl Cell {
-    /// Returns true if the cell holds exactly this value.
     fn holds(&self, value: &Value) -> bool {
         matches!(self, Cell::Holds(held) if held == value)
     }

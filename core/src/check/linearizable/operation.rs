@@ -130,7 +130,6 @@ impl Operation {
         }
     }
 
-    /// Returns true if the answer came at this time or before.
     pub(super) fn is_answered_by(&self, time: u64) -> bool {
         self.returned.is_some() && self.returned_at() <= time
     }

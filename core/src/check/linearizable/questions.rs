@@ -2,8 +2,6 @@
 //!
 //! If no remaining operation asks for a text that begins with the current value, then no operation will see that value,
 //! not even after appends. The search need not tell such values apart.
-//!
-//! An operation *asks for* the text that it reads or compares with. It *remains* until the search executes it.
 
 use super::operation::{Call, Operation, Reply};
 use crate::protocols::kv::text::Text;

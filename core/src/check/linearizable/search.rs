@@ -1,11 +1,7 @@
 //! The search for an order of the operations on one key that explains all answers.
 //!
-//! A *place* is an index into `history`. `indexes` selects the operations that are judged together.
-//! An `op` is an index into the search's own list `ops`. To *place* or *execute* an operation is to append it to the order that
-//! is being built; the others *remain*. An operation *fits* a state if its answer is possible in that state.
-//!
-//! A *frame* is a state to which the search can go back, with its *candidates*: the operations that may come next. The `memo` has the
-//! states that were tried. `questions` knows which values the remaining operations still read or compare with.
+//! `indexes` selects the operations of `history` that are checked together, and an `op` is an index into the search's own list `ops`. The
+//! search places an operation by appending it to the order that it builds.
 
 use super::memo::Memo;
 use super::model::Object;
@@ -28,7 +24,6 @@ pub struct Failure {
     pub unplaced: Vec<u32>,
 }
 
-/// The number of partial orders that are kept.
 const MAX_PARTIAL_ORDERS: usize = 8;
 
 /// A search that can be stopped and continued.
@@ -43,7 +38,6 @@ pub(super) struct Search<'a, S> {
     previous: Vec<u32>,
     /// The executed operations in order, each with the highest operation executed before it.
     trail: Vec<(u32, u32)>,
-    /// A bitmap of the executed operations.
     executed_bits: Vec<u64>,
     /// A sum of hashes of the executed operations.
     hash: u64,
@@ -97,7 +91,6 @@ pub(super) enum Found {
     Order(Vec<u32>),
     /// The operations are not linearizable.
     None(Failure),
-    /// The search is not finished.
     NotYet,
 }
 
@@ -265,7 +258,6 @@ impl<S: Object> Search<'_, S> {
         if state.only_looked(operation) {
             return after().is_some_and(|after| after == *state);
         }
-        // `only_read` is true if the history has no compare-and-set.
         let is_value_irrelevant = state.is_unseen() && self.questions.only_read();
         // True if `op` is a write or a delete whose result no remaining operation can observe.
         let writes_unobserved_value = || {

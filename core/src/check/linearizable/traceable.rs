@@ -14,8 +14,7 @@
 //! - So it is enough to check this one order: if the times contradict it, they contradict every order.
 //! - The answer to blame is the first one for which there is no order. The answers before it still have one.
 //!
-//! A *place* is an index into `history`. `indexes` selects the operations that are judged together.
-//! An `op` is an index into `Traceable::ops`. Answers are numbered from 0 in the order of their times. An *order* is a linearization.
+//! An `op` is an index into `Traceable::ops`. Answers are numbered from 0 in the order of their times.
 
 use super::operation::{Call, Operation, Reply, Value};
 use super::search::{Failure, Found};
@@ -46,7 +45,6 @@ pub(super) fn check(history: &[Operation], indexes: &[u32], initial: &Value) -> 
     Some(traceable.check())
 }
 
-/// A traceable history of one key.
 struct Traceable<'a> {
     /// The operations in the order of their calls.
     ops: Vec<&'a Operation>,
@@ -132,7 +130,6 @@ impl<'a> Traceable<'a> {
             }
             let Some((op, after)) = texts.split_first(rest)? else { return Some(None) };
             let is_new = self.first_seen[op as usize] == NEVER;
-            // `replaces` is true for a write, and false for an append.
             let is_write = self.ops[op as usize].call.replaces();
             match is_write {
                 // A write can only be the first part of a text.

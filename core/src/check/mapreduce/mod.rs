@@ -1,13 +1,10 @@
-//! The checker of MapReduce. It judges jobs by the views of the nodes, their messages, and the names of the files that
+//! The checker of MapReduce. It checks jobs by the views of the nodes, their messages, and the names of the files that
 //! are written.
 //!
 //! When a task counts as completed, its output exists and never changes again (Task Committed Once). The output of a
 //! finished job, and everything that its tasks have counted, is equal to that of a [`sequential`] run of the same program
 //! (Output Equals Sequential, Counters Equal Sequential). A job fails if and only if its program fails in a sequential
 //! run.
-//!
-//! A *view* is a node's state as an observer sees it. The *store* is the shared file system. A *takeover* is a coordinator's start on a job
-//! that it did not have in its previous step. Checks report violations to `verdicts`, and name `node` as the one involved.
 
 pub mod sequential;
 
@@ -31,7 +28,6 @@ use core::cell::RefCell;
 /// to clone at any time.
 #[derive(Clone, Debug, Default)]
 pub struct Checker {
-    /// The last known view of every job.
     jobs: Tree<JobId, JobView>,
     /// The last known files.
     store: Option<StoreView>,
@@ -235,7 +231,7 @@ impl Checker {
         }
     }
 
-    /// Judges a failed job: it must fail in a sequential run too. User programs are not judged, because an interpreter
+    /// Checks a failed job: it must fail in a sequential run too. User programs are not checked, because an interpreter
     /// may also stop them for other reasons, such as their running time.
     fn check_failure(&self, node: NodeId, id: JobId, verdicts: &mut Verdicts) {
         // The job as it was submitted: a coordinator that has taken over does not have the input texts.
@@ -320,7 +316,6 @@ fn completed_in_step(heard: Option<&Message>, job: &JobView) -> Vec<TaskId> {
     tasks
 }
 
-/// Returns the tasks of a job that count as completed.
 fn completed(job: &JobView) -> impl Iterator<Item = TaskId> {
     [Phase::Map, Phase::Reduce].into_iter().flat_map(|phase| {
         let tasks = job.tasks(phase).iter().filter(|(_, task)| task.is_completed());

@@ -1,7 +1,5 @@
 //! A sequential run of a job, without MapReduce's tasks, partitions and files (§4.7). The checker compares a job's output
 //! with it.
-//!
-//! A job's program is built in, or is a user's script, which the `Engine` runs. A *record* is one key and value of an input.
 
 use crate::protocols::mapreduce::program::{Program, Sink};
 use crate::protocols::mapreduce::script::{Answer, Call, Failure, FailureKind};

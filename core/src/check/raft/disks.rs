@@ -3,10 +3,6 @@
 //!
 //! A disk does one write after the other. A crash loses the writes that had not begun, and the write in progress is done
 //! completely or not at all. So a restart finds the state of the last completed write or of the one after it.
-//!
-//! `past` is the longest log that any server has applied. It supplies the hashes of entries that a snapshot has replaced.
-//!
-//! A *view* is a server's state in memory, and `Durable` is its state on disk. A *chain* is the hash of all entries up to an index.
 
 use super::super::{Property, Server, Verdicts};
 use super::{Durable, is_majority, logs};
@@ -57,7 +53,6 @@ impl Summary {
     }
 }
 
-/// The writes to one disk.
 #[derive(Clone, Debug, Default)]
 struct Disk {
     /// The state in the last completed write.

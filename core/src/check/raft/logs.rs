@@ -4,9 +4,6 @@
 //! In all functions `past` is the longest log that any server has applied. It has the hashes of the entries that a server
 //! has replaced by a snapshot, because a snapshot contains only applied entries. `terms` has, for each term, the one log
 //! that contains all entries of the term.
-//!
-//! A *chain* is the hash of all entries up to an index, and a *link* is an entry with its index and its chain. A *view* is a server's
-//! state. Checks report violations to `verdicts`.
 
 use super::super::{Property, Server, Verdicts};
 use super::terms::Terms;

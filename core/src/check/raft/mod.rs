@@ -12,14 +12,12 @@
 //! - every vote that a server has sent, and the highest term in its messages (`promises`);
 //! - every write to a disk, so that it can tell what a server may find there after a restart (`disks`).
 //!
-//! If it also knows what caused a step, it judges whether the server may do what it did (`turns`).
+//! If it also knows what caused a step, it checks whether the server may do what it did (`turns`).
 //!
 //! A crash may lose a vote or an entry that was never sent, and that is no violation: a vote counts once its message has
 //! left the server.
 //!
 //! `past` is the longest log that any server has applied. It supplies the hashes of entries that a snapshot has replaced.
-//!
-//! A *view* is a server's state as an observer sees it; `before` and `after` are its views around one step. Checks report to `verdicts`.
 
 mod committed;
 mod logs;
@@ -60,7 +58,6 @@ pub struct Durable<'a, C> {
 /// Returns true if `servers` are a majority of the voting members. During a change of members, they must be a majority of both the old and
 /// the new voters.
 fn is_majority(members: &Members, servers: &[NodeId]) -> bool {
-    // `next` has the new voters while a joint change lasts.
     let groups = [Some(&members.voters), members.next.as_ref()];
     groups.into_iter().flatten().all(|voters| {
         let agreeing = voters.iter().filter(|&voter| servers.contains(voter)).count();
@@ -76,7 +73,6 @@ pub struct Checker<C: Command> {
     applied: Log<C>,
     promises: Promises,
     written: Written,
-    /// Whether leaders hold leases.
     leases: bool,
 }
 
@@ -127,7 +123,7 @@ impl<C: Command> Checker<C> {
         }
         let is_elected = leads(after) && !led_before;
         if is_elected || log_changed {
-            // A new leader's log is judged first, like a follower's: a leader's log decides only about entries of its own term.
+            // A new leader's log is checked first, like a follower's: a leader's log decides only about entries of its own term.
             let log_before = before.map(|before| &before.log);
             logs::check(&mut self.terms, &self.applied, server, log_before, after, verdicts);
         }
@@ -192,7 +188,7 @@ impl<C: Command> Checker<C> {
         &self.applied
     }
 
-    /// Returns a hash of what the checker remembers of leaders and of committed and applied logs. Two checkers with the same hash judge
+    /// Returns a hash of what the checker remembers of leaders and of committed and applied logs. Two checkers with the same hash check
     /// later calls of [`Checker::observe`] alike, apart from the term after a restart, which is compared with the server's messages.
     pub fn memory(&self) -> u64 {
         let mut memory = Fingerprint::default();
@@ -351,7 +347,6 @@ fn extended_log<'a, C: Command + 'a>(
     extended
 }
 
-/// Returns true if the server is a leader in this view.
 fn leads<C: Command>(view: &View<C>) -> bool {
     matches!(view.role, Role::Leader { .. })
 }

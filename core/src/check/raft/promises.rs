@@ -1,10 +1,5 @@
 //! Checks of the messages that servers send: their votes, their terms, and whether these were on disk before the message
 //! left.
-//!
-//! `past` is the longest log that any server has applied. It supplies the hashes of entries that a snapshot has replaced.
-//!
-//! A *promise* is what a message commits its sender to: a term, a vote, or entries that it holds. `durable` is the state on the sender's
-//! disk. `terms` has the log of each term's leader.
 
 use super::super::{Property, Server, Verdicts};
 use super::logs;
@@ -162,9 +157,9 @@ impl Promises {
     }
 }
 
-/// Judges an acknowledgement. It promises that the follower's log is equal to the leader's up to an index, and that a
+/// Checks an acknowledgement. It promises that the follower's log is equal to the leader's up to an index, and that a
 /// crash will not change that (§5.3). If the follower's disk is already in a later term, its entries may have been
-/// replaced since, and nothing can be judged.
+/// replaced since, and nothing can be checked.
 #[expect(clippy::too_many_arguments, reason = "they are what there is to know of one departure")]
 fn check_acknowledgement<C: Command>(
     follower: NodeId,
@@ -181,7 +176,6 @@ fn check_acknowledgement<C: Command>(
     }
     let empty = Log::new();
     let leader_log = terms.of(term).map_or(&empty, |record| &record.log);
-    // `chain_at` is the hash of a log's entries up to the index; none if the log ends before it.
     match (logs::chain_at(past, durable.log, index), logs::chain_at(past, leader_log, index)) {
         (_, None) => verdicts.broken(Property::TrueAcknowledgements, &[follower, leader], || {
             format!(

@@ -1,6 +1,4 @@
 //! The leader of every term, and the one log on which all entries of the term must be.
-//!
-//! `past` is the longest log that any server has applied. It supplies the hashes of entries that a snapshot has replaced.
 
 use super::logs;
 use crate::base::tree::Tree;
@@ -10,10 +8,8 @@ use crate::protocols::raft::view::View;
 use core::mem;
 use core::ops::Bound;
 
-/// The record of one term.
 #[derive(Clone, Debug)]
 pub(super) struct Record<C> {
-    /// The term.
     pub(super) term: Term,
     /// The leader of the term, once it is known.
     pub(super) leader: Option<NodeId>,
@@ -47,7 +43,6 @@ impl<C: Command> Terms<C> {
         if term == self.latest.term { Some(&self.latest) } else { self.earlier.get(&term) }
     }
 
-    /// Returns all records.
     pub(super) fn all(&self) -> impl Iterator<Item = &Record<C>> {
         self.earlier.iter().map(|(_, record)| record).chain([&self.latest])
     }

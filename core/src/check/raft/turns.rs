@@ -1,9 +1,6 @@
 //! Checks of one turn, that is, of what a server does in answer to one input: how its role changes (Figure 4), why its
 //! election timer restarts, whether it may give a vote, remove entries or commit, and that old messages change nothing
 //! (§5.1).
-//!
-//! A *view* is a server's state; `before` and `after` are its views around the turn. `promises` has the votes that servers have sent, and
-//! `members` the servers of the cluster as this server knew them before the turn.
 
 use super::super::{Property, Server, Verdicts};
 use super::promises::Promises;
@@ -89,7 +86,6 @@ impl<C: Command> TurnChecker<'_, '_, C> {
         self.verdicts.broken(property, &[server], || format!("{} {}.", Server(server), why()));
     }
 
-    /// Returns the term of the message that arrived, if the cause is a message.
     fn message_term(&self) -> Option<Term> {
         if let Cause::Heard(_, message) = self.turn.cause { Some(message.term()) } else { None }
     }
@@ -127,7 +123,6 @@ impl<C: Command> TurnChecker<'_, '_, C> {
                 has_message_term && (new_term > old_term || self.hears_leader())
             }
             (Role::Candidate { .. }, Role::Leader { .. }) => {
-                // `elect` is true if a majority of the members has sent votes for this server in this term.
                 new_term == old_term && promises.elect(server, new_term, members)
             }
             (Role::Leader { .. }, Role::Leader { .. }) => new_term == old_term,
@@ -364,7 +359,6 @@ impl<C: Command> TurnChecker<'_, '_, C> {
             return;
         }
         let disk = disks.of(follower);
-        // `chain_at` is the hash of all entries up to an index.
         let holds = logs::chain_at(self.past, disk.log, new_match)
             == logs::chain_at(self.past, &after.log, new_match);
         if disk.current_term <= after.current_term && !holds {

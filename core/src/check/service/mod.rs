@@ -12,9 +12,6 @@
 //! command is first applied: after its call, and before its return, because the answer is known only then. A read takes
 //! effect at a moment when its value was there. Each answer is checked at once, at a cost that does not grow with the
 //! run.
-//!
-//! A *clerk* is a client. A log's `chain_at` is the hash of all its entries up to an index. A *fingerprint* is a hash. A *view* is a
-//! node's state as an observer sees it. Checks report violations to `verdicts`.
 
 mod model;
 mod reads;
@@ -116,7 +113,7 @@ impl Checker {
         };
         self.compare_replicas(server, after, seen, verdicts);
         // A replica that has applied other commands violates State Machine Safety, which another checker reports. Its
-        // store is not judged here.
+        // store is not checked here.
         // A user's own Raft program has a separate log of the entries that it has `delivered` to the service.
         let own_log = after.raft.delivered.as_ref().unwrap_or(&after.raft.log);
         let same_commands = own_log.chain_at(index) == applied.chain_at(index);
@@ -164,7 +161,7 @@ impl Checker {
     }
 
     /// Returns a hash of all that later checks depend on, besides the commands that servers have applied. Two checkers with the same hash
-    /// and the same commands will judge alike.
+    /// and the same commands will check alike.
     pub fn memory(&self) -> u64 {
         let mut memory = Fingerprint::default();
         self.seen
@@ -216,7 +213,7 @@ impl Checker {
         }
     }
 
-    /// Judges a new snapshot: it must contain what the model held at exactly its index, and the sessions that replicas
+    /// Checks a new snapshot: it must contain what the model held at exactly its index, and the sessions that replicas
     /// held there.
     fn check_snapshot(
         &mut self,

@@ -84,7 +84,6 @@ impl Model {
         self.renamed.iter()
     }
 
-    /// Returns true if this command was executed.
     pub(super) fn has_executed(&self, session: Session, number: u64) -> bool {
         self.executed.get(&session).is_some_and(|executed| number <= executed.number)
     }

@@ -14,7 +14,6 @@ pub(super) struct Reads(Tree<NodeId, Read>);
 /// The length, the hash and the version of a value; none if there is no value.
 type Digest = Option<(u64, u64, u64)>;
 
-/// A pending read.
 #[derive(Clone, Debug)]
 struct Read {
     key: Text,

@@ -1,8 +1,5 @@
 //! Generates random operations for a client. Each operation is computed from one random key, so a run can be repeated
 //! exactly.
-//!
-//! A *load* is such a stream of operations. `Load::key` is its random seed, not a key of the store, and `Load::begun` counts its operations
-//! so far. `KeyedRng::key(n)` derives a separate random draw from a seed.
 
 use super::history::History;
 use super::session::Session;

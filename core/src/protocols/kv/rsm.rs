@@ -3,9 +3,6 @@
 //! A leader gives it a client's command. It puts the command into Raft's log, and each replica executes it when it is
 //! committed. Only then, and only if the log kept it at its place, the client gets the result. Raft's messages, writes and
 //! timers become effects of the server. Raft's outputs do not leave the server, because they are used here at once.
-//!
-//! To *redirect* (in notes, to *turn away*) a client is to answer `NotLeader`, so that it asks another
-//! server. `rules` says which rules of the protocol are on; users switch rules off to see what breaks.
 
 use super::guest::AnyRaft;
 use super::message::{Message, Outcome};
@@ -62,7 +59,6 @@ impl Rsm {
         self.executor.max_raft_state = max_raft_state;
     }
 
-    /// Returns the rules that are switched on.
     pub(super) fn rules(&self) -> Rules {
         self.executor.rules
     }

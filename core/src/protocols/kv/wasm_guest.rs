@@ -1,6 +1,4 @@
 //! Implements the traits of [`super::guest`] for a guest that is compiled to WebAssembly.
-//!
-//! A *guest* is a user's own Raft program, which runs in place of our Raft.
 
 use super::guest::{Guest, Program};
 use super::session::Command;

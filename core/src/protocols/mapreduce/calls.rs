@@ -1,8 +1,5 @@
 //! The requests of one node that have not been answered yet. A few are sent at a time, and each is sent again until its answer
 //! arrives.
-//!
-//! A `Question` is the content of a request, and a `Call` is its identifier, which the answer repeats. A request is *waiting* until it is
-//! first sent, and then *open* until it is answered.
 
 use super::config::{Config, Timer};
 use super::job::{JobId, TaskId};

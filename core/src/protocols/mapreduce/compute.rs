@@ -1,8 +1,5 @@
 //! The computation of one task: a map turns a text into intermediate files, a reduce turns intermediate files into output.
 //! Messages, timers and disks are left to the worker.
-//!
-//! A *record* is the input of one call of map, or a key with its values for reduce. The *recipe* has the job's program, which is built in
-//! or is a user's `code`; the `Engine` runs such code.
 
 use super::counters::Counters;
 use super::engine::Engine;

@@ -1,6 +1,4 @@
 //! A MapReduce job, the tasks that it is divided into, and the names of its files.
-//!
-//! A *script* is a run that is saved as JSON. An input's *text* is its contents; a script may give only the hash of a text.
 
 use super::engine::Engine;
 pub use super::program::Phase;
@@ -47,7 +45,7 @@ pub enum Records {
     Lines,
 }
 
-/// The contents of a job, as a script writes them.
+/// The contents of a job, as a saved run writes them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Spec {
@@ -69,7 +67,7 @@ pub struct Spec {
     pub inputs: Rc<[Input]>,
 }
 
-/// An input of a job. A script may give only the hash of the text; the reader of the script then has to add the text.
+/// An input of a job. A saved run may give only the hash of the text; the reader of the saved run then has to add the text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Input {
     /// The input's name, which is also given to the map function.
@@ -95,7 +93,7 @@ pub enum JobError {
     /// The job without its texts takes this many bytes, more than the [`Job::MAX_RECIPE`] that replicated coordinators can
     /// store.
     Recipe(u64),
-    /// The script gives only the hash of this input, and its text was not added.
+    /// The saved run gives only the hash of this input, and its text was not added.
     MissingText(Rc<str>),
     /// The user's program is invalid.
     Program(Failure),
@@ -234,7 +232,7 @@ impl From<Spec> for Job {
     }
 }
 
-/// Returns true for a default value, which scripts leave out.
+/// Returns true for a default value, which saved runs leave out.
 fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
@@ -260,7 +258,7 @@ impl Debug for Job {
     }
 }
 
-/// A binary format, which is used for fingerprints, gets only the hash. A text format, such as a script, gets the whole
+/// A binary format, which is used for fingerprints, gets only the hash. A text format, such as a saved run, gets the whole
 /// contents.
 impl Serialize for Job {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {

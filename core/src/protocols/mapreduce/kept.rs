@@ -60,7 +60,6 @@ pub enum Kept {
     TooLong,
 }
 
-/// The key of the shared state.
 pub(super) const STATE: &str = "mapreduce/state";
 
 /// Returns the key under which a job is stored without its texts. The texts are in the shared file system.

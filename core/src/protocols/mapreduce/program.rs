@@ -101,7 +101,7 @@ impl Program {
         Program::Crash,
     ];
 
-    /// Returns the program's name in scripts, for example `word-count`.
+    /// Returns the program's name in saved runs, for example `word-count`.
     pub fn name(&self) -> &'static str {
         match self {
             Program::WordCount => "word-count",
@@ -124,7 +124,7 @@ impl Program {
         if let Program::Script { code } = self { Some(code) } else { None }
     }
 
-    /// Runs a built-in map function on a record, and emits its pairs to `out`; a user's script emits nothing here. Fails if the record has
+    /// Runs a built-in map function on a record, and emits its pairs to `out`; a user's code emits nothing here. Fails if the record has
     /// a replacement character, the sign of invalid UTF-8.
     pub(crate) fn map(&self, key: &str, value: &str, out: &mut dyn Sink) -> Result<(), Complaint> {
         if value.contains(char::REPLACEMENT_CHARACTER) {

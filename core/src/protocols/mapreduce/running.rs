@@ -1,8 +1,7 @@
 //! A running job with its coordinator's table of tasks (§3.2): which tasks are idle, in progress or completed, and when
 //! attempts reach their time-out.
 //!
-//! An *attempt*, also called a `Run`, is one worker's try at a task, and has a number. A *backup* is a second attempt at the same time. The
-//! *timer* is the coordinator's one timer for time-outs; this module only records whether it is armed.
+//! The coordinator has one timer for all time-outs; this module only records whether it is armed.
 
 use super::config::{Config, Disks};
 use super::counters::Counters;
@@ -25,7 +24,6 @@ pub(super) struct Running {
     pub(super) view: JobView,
     /// The idle tasks, maps first.
     idle: Tree<TaskId, ()>,
-    /// The tasks in progress.
     in_progress: Tree<TaskId, ()>,
     /// The time-out, task and number of each attempt, earliest first. An attempt that has already ended is skipped when its turn comes.
     deadlines: VecDeque<(Time, TaskId, u32)>,
@@ -215,7 +213,6 @@ impl Running {
         let Some((_, id, attempt)) = self.deadlines.pop_front() else { return false };
         if let Some(run) = self.run(id, attempt) {
             self.overdue.insert((id, attempt), run.worker);
-            // `reissued` counts the time-outs that made a task idle again.
             self.view.reissued += u32::from(self.end_run(id, attempt));
             return true;
         }

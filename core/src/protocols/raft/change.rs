@@ -8,9 +8,6 @@
 //! (dissertation §4.1).
 //!
 //! New servers have empty logs. They first receive the log and do not vote, so that commands need not wait for them (dissertation §4.2.1).
-//!
-//! `leadership.change` has the members that a leader was asked for and has not put into its log yet. `members.next` has the new voters during
-//! joint consensus. `hard` is the persistent state, and `keeps(rule)` is true unless a user has switched that rule off.
 
 use super::host::Output;
 use super::log::{Command, Content, Entry};
@@ -58,7 +55,6 @@ impl<C: Command> Raft<C> {
 
     /// Returns true if the latest members are committed and no joint change is left to finish.
     pub(super) fn has_settled(&self) -> bool {
-        // `members_at` gives the members as of an index, and `members` those of the latest membership entry.
         let log = &self.hard.log;
         log.members_at(self.commit_index) == log.members() && self.members.next.is_none()
     }

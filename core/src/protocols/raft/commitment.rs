@@ -1,8 +1,5 @@
 //! Commitment: when an entry is committed (§5.3), which entries a leader may commit (§5.4.2), and how committed entries
 //! are handed to the host.
-//!
-//! The *host* is the code that uses this Raft. `hard` is the persistent state, and `keeps(rule)` is true unless a user has switched that
-//! rule off.
 
 use super::host::Output;
 use super::log::{Command, Content, Index};

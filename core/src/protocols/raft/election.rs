@@ -1,8 +1,6 @@
 //! Leader election (§5.2), with the rule that only a server with an up-to-date log can win (§5.4.1).
 //!
-//! `hard` is the persistent state, and `keeps(rule)` is true unless a user has switched that rule off. A *pre-vote* (`canvass`) asks the
-//! others whether they would vote, without a new term. A server that `is_alone` in its cluster sends its vote to itself as a message, so
-//! that the vote counts only when it is on disk.
+//! A server that is alone in its cluster sends its vote to itself as a message, so that the vote counts only when it is on disk.
 
 use super::host::Timer;
 use super::log::{Command, Index, Term};
@@ -31,7 +29,6 @@ impl<C: Command> Raft<C> {
         if let Role::Leader { .. } = self.role {
             return out.note(Note::TimerOutOfPlace);
         }
-        // `is_outside` is true if this server is no member according to the latest membership entry, and that entry is committed.
         if self.is_outside() {
             // Clients must not be sent to a leader of the past.
             self.leader = None;

@@ -79,7 +79,6 @@ pub(super) fn if_changed<S: Serializer>(
     }
 }
 
-/// Returns true if `server` is in the sorted list `voters`.
 fn votes(voters: &[NodeId], server: NodeId) -> bool {
     voters.binary_search(&server).is_ok()
 }

@@ -1,7 +1,5 @@
 //! The Raft server: its state (Figure 2), and the dispatch of each input to the rule that answers it. The rules
 //! themselves are in the neighbouring modules, such as `election` and `replication`.
-//!
-//! The *host* is the program that runs the server and its state machine. A *guest* is a user's own Raft program.
 
 use super::host::{Config, File, HardState, Output, Request, Timer};
 use super::log::{Command, Index, Term};

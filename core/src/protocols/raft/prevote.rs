@@ -4,8 +4,6 @@
 //! it comes back, its higher term would depose a leader that works well for all other servers. A pre-vote prevents
 //! this. It costs one more round of messages and changes no server's term or vote. The other servers agree only if they
 //! hear no leader themselves.
-//!
-//! The field `canvassed` holds the servers that were asked in the running pre-vote, with their answers; none if no pre-vote runs.
 
 use super::log::{Command, Index, Term};
 use super::message::Message;
@@ -21,7 +19,6 @@ impl<C: Command> Raft<C> {
     /// one.
     pub(super) fn canvass(&mut self, out: &mut impl Outbox<Self>) {
         self.leader = None;
-        // `votes_asked` lists every member as not answered yet, and this server's own vote as granted.
         self.canvassed = Some(Rc::new(self.votes_asked()));
         self.reset_election_timer(out);
         let term = self.hard.current_term;

@@ -11,8 +11,6 @@
 //! The leader must also know which entries are committed. A new leader does not know this until it has committed an
 //! entry of its own term (§5.4.2). This Raft adds no empty entry for that purpose: reads wait for the first command, or
 //! the host sends the first read through the log as a command ([`Raft::can_read`]).
-//!
-//! The leader's *standing* is its evidence that it still leads. `turn_to_all` sends a new round, and `keeps` says if a rule is on.
 
 use super::host::{Output, Timer};
 use super::log::{Command, Index};
@@ -263,7 +261,6 @@ impl<C: Command> Raft<C> {
         };
         let checked = core::mem::replace(&mut self.leadership.checked, self.round);
         let answered = self.leadership.answered.iter().filter(|(_, round, _)| *round > checked);
-        // `agree` is true if these followers and this server are a majority.
         if self.agree(answered.map(|&(peer, ..)| peer)) {
             return self.set_quorum_timer(out);
         }

@@ -11,7 +11,6 @@
 //! the consistency check, and the leader then sends the missing entries.
 //!
 //! A parameter `position` is the index of a follower in the leader's `progress` list.
-//! A *round* is one numbered heartbeat to all followers. `keeps` says if a rule of Raft is on; users switch rules off to see what breaks.
 
 use super::host::{Output, Timer};
 use super::log::{Command, Entry, Index, Log, Term};

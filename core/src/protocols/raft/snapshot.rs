@@ -6,7 +6,6 @@
 //! chunk only after the answer to the one before.
 //!
 //! A parameter `position` is the index of a follower in the leader's `progress` list.
-//! The *host* is the program that runs the server and its state machine. A *chain hash* is a hash of all log entries up to an index.
 
 use super::host::Output;
 use super::log::{Command, Index, Log, MAX_INDEX, Term};

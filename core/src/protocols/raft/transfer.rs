@@ -4,8 +4,7 @@
 //! an election at once. If the server has not taken over within an election time-out, the leader accepts commands
 //! again.
 //!
-//! A parameter `index` is the index of a follower in the leader's `progress` list.
-//! `leadership.transfer` is the chosen server; none if no transfer is under way.
+//! A parameter `position` is the index of a follower in the leader's `progress` list.
 
 use super::host::{Output, Timer};
 use super::log::{Command, Term};

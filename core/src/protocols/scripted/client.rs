@@ -1,7 +1,4 @@
-//! The client of a protocol. It makes requests, asks the next node when no answer comes, and remembers everything for the claims.
-//!
-//! A *protocol* is a user's JavaScript program that the nodes run, and its *claims* are the conditions that it says must hold. Its *plan*
-//! lists the requests that the client makes by itself, each with a time.
+//! The client of a protocol. It makes requests, asks the next node when no answer comes, and remembers everything for the properties.
 
 use super::data::{Data, Name};
 use super::message::{Message, Note};
@@ -21,7 +18,7 @@ pub use crate::compat::protocols::scripted_client::*;
 /// The time after which a request without an answer goes to the next node.
 pub const RETRY_TIMEOUT: Span = Span::secs(1);
 
-/// After this many requests a run takes no more from outside. Claims read all requests, so their number must not grow with the run.
+/// After this many requests a run takes no more from outside. Properties read all requests, so their number must not grow with the run.
 pub const MAX_REQUESTS: u16 = 1_000;
 
 /// The configuration of the client.
@@ -41,7 +38,7 @@ pub enum Timer {
     NextRequest,
     /// The request that has waited longest goes to the next node.
     Retry,
-    /// Runs out every second. A cluster that has fallen silent then still has steps at which `eventually` is judged.
+    /// Runs out every second. A cluster that has fallen silent then still has steps at which `eventually` is checked.
     Tick,
 }
 
@@ -119,7 +116,7 @@ impl PartialEq for View {
 }
 
 impl View {
-    /// Returns all requests with their answers as the text of a JavaScript array. Claims read it under the name `asked`.
+    /// Returns all requests with their answers as the text of a JavaScript array. Properties read it under the name `asked`.
     pub fn list(&self) -> Rc<str> {
         let mut text = String::from("[");
         for (number, Asked { request: Request { node, name, value }, began, answer, .. }) in self.asked.iter()
@@ -145,7 +142,7 @@ impl View {
         (text + "]").into()
     }
 
-    /// Returns the sequence number of the next request or answer, from 1. Claims use these numbers to tell what came first.
+    /// Returns the sequence number of the next request or answer, from 1. Properties use these numbers to tell what came first.
     fn next_sequence_number(&self) -> u32 {
         u32::from(self.requests + self.answers) + 1
     }
@@ -227,7 +224,6 @@ impl Client {
         }
     }
 
-    /// Makes the next planned request.
     fn make_planned_request(&mut self, at: Time, out: &mut impl Outbox<Client>) {
         let plan = &self.program.outline().plan;
         let Some(next) = plan.get(plan.len() - usize::from(self.view.planned)).cloned() else { return };
@@ -238,7 +234,7 @@ impl Client {
         self.schedule_planned_request(next.at, out);
     }
 
-    /// Gives a new request its number, records it for the claims, and sends it to its first node.
+    /// Gives a new request its number, records it for the properties, and sends it to its first node.
     fn make_request(&mut self, at: Time, request: Request, out: &mut impl Outbox<Client>) {
         let (view, node) = (&mut self.view, request.node);
         let began = view.next_sequence_number();

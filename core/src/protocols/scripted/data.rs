@@ -1,6 +1,4 @@
 //! The values of a protocol: plain data as text, the state of a node, and the names that a protocol gives to things.
-//!
-//! A *protocol* is a user's JavaScript program that the nodes run in an interpreter.
 
 use crate::base::fingerprint::fingerprint;
 use crate::node::Content;

@@ -1,6 +1,6 @@
 //! The contract between the engine and an interpreter of JavaScript. Values cross it as texts: see [`Data`](super::Data).
 //!
-//! Handlers, fields and claims are named by their places in the lists of the [`Outline`].
+//! Handlers, fields and properties are named by their indexes in the lists of the [`Outline`].
 
 use alloc::rc::Rc;
 use alloc::string::String;
@@ -18,7 +18,7 @@ pub const ASKED: u64 = 1 << MAX_FIELDS;
 
 /// Runs protocols. The same task must always give the same answer.
 pub trait Interpreter {
-    /// Does `task` with the protocol whose JavaScript text is `code`, in a cluster of `nodes` nodes. Fails if the protocol has a mistake or
+    /// Does `task` with the protocol whose JavaScript text is `code`, in a cluster of `nodes` nodes. Fails if the protocol has an error or
     /// exceeds a limit.
     fn run(&self, code: &str, nodes: u16, task: &Task) -> Result<Answer, ProtocolError>;
 }
@@ -30,9 +30,9 @@ pub enum Task {
     Load,
     /// Call a handler, and answer with its [`Reaction`].
     Handle(Call),
-    /// Judge these claims, and answer with a [`Verdict`] for each.
+    /// Check these properties, and answer with a [`Verdict`] for each.
     Judge {
-        /// The claims.
+        /// The properties.
         claims: Vec<u8>,
         /// The fields of the first node, then those of the second, and so on.
         states: Vec<Rc<str>>,
@@ -81,7 +81,7 @@ pub enum Answer {
     Loaded(Outline),
     /// What the handler did.
     Handled(Reaction),
-    /// The verdicts, in the order of the claims that were asked for.
+    /// The verdicts, in the order of the properties that were asked for.
     Judged(Vec<Verdict>),
     /// The node's label, and the number that colours it.
     Shown(String, u32),
@@ -96,7 +96,7 @@ pub struct Outline {
     pub fields: Vec<Field>,
     /// The handlers.
     pub handlers: Vec<Handler>,
-    /// The claims.
+    /// The properties.
     pub claims: Vec<DeclaredProperty>,
     /// The requests that the client makes by itself, earliest first.
     pub plan: Vec<Planned>,
@@ -168,7 +168,7 @@ pub struct Planned {
 pub struct Reaction {
     /// The fields that it changed, with their new values.
     pub changed: Vec<(u8, Rc<str>)>,
-    /// Its deeds, in order.
+    /// Its effects, in order.
     pub deeds: Vec<HandlerEffect>,
     /// The key for the next random number.
     pub dice: u64,
@@ -190,18 +190,18 @@ pub enum HandlerEffect {
     Note(Rc<str>),
 }
 
-/// The judgement of one claim.
+/// The verdict on one property.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Verdict {
-    /// True if the claim holds.
+    /// True if the property holds.
     pub holds: bool,
-    /// The set of fields that the claim read. Its verdict stays the same until one of them changes.
+    /// The set of fields that the property read. Its verdict stays the same until one of them changes.
     pub read: u64,
-    /// The claim's last note, or its mistake. A claim with a mistake does not hold.
+    /// The property's last note, or its error. A property with an error does not hold.
     pub said: Option<Result<String, ProtocolError>>,
 }
 
-/// A mistake in a protocol, or a limit that it passed.
+/// An error in a protocol, or a limit that it passed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ProtocolError {
     /// The line, from 1; none if no line is to blame.
@@ -213,7 +213,7 @@ pub struct ProtocolError {
 }
 
 impl ProtocolError {
-    /// Creates a mistake that does not depend on the machine's memory or stack. `line` is none if no line is to blame.
+    /// Creates an error that does not depend on the machine's memory or stack. `line` is none if no line is to blame.
     pub fn new(line: Option<u32>, message: impl Into<String>) -> ProtocolError {
         ProtocolError { line, message: message.into(), is_portable: true }
     }

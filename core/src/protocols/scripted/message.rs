@@ -51,7 +51,6 @@ impl node::Message for Message {
     }
 }
 
-/// Serializes a kind of message as its name.
 fn by_name<S: Serializer>(kind: &&'static Kind, serializer: S) -> Result<S::Ok, S::Error> {
     serializer.serialize_str(kind.name)
 }

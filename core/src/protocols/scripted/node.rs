@@ -1,8 +1,4 @@
 //! A node that runs a protocol: it gives each input to a handler, and turns what the handler did into effects.
-//!
-//! A *protocol* is a user's JavaScript program. A *handler* is its function for one kind of event, identified by its index. A handler
-//! returns a `Reaction`: the fields that it changed, and its *deeds*, which are its calls to send a message, set a timer and so on. `dice`
-//! is the state of the node's random number generator.
 
 use super::data::{Data, Name, State};
 use super::interpreter::{Call, Event, HandlerEffect, ProtocolError, Reaction};
@@ -30,7 +26,7 @@ pub struct Config {
     pub seed: u64,
 }
 
-/// What the page and the claims see of a node.
+/// What the page and the properties see of a node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct View {
     /// The protocol.
@@ -98,7 +94,7 @@ impl Node for Scripted {
     }
 
     /// Calls the protocol's handler for this input, if it has one, and carries out what the handler did. If the handler fails or sends too
-    /// many messages, the node reports the mistake and crashes.
+    /// many messages, the node reports the error and crashes.
     fn handle(&mut self, at: Time, input: Input<Scripted>, out: &mut impl Outbox<Scripted>) {
         // `from` is the sender of a message or the number of a request, and otherwise unused. `Own` is a message between the nodes.
         let (event, name, value, from) = match &input {
@@ -142,7 +138,7 @@ impl Node for Scripted {
 }
 
 impl Scripted {
-    /// Counts the messages of a handler's reaction. Returns the reaction, or a mistake if the node has sent too many in this second.
+    /// Counts the messages of a handler's reaction. Returns the reaction, or an error if the node has sent too many in this second.
     fn count_messages(
         &mut self,
         at: Time,

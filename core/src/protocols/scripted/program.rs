@@ -1,8 +1,4 @@
 //! A protocol as a run stores it, and the program that it becomes when an interpreter has loaded it.
-//!
-//! A *protocol* is a user's JavaScript text. Its *handlers* are its functions for events, and its *claims* are the conditions that must
-//! hold; both are identified by their indexes. `asked` is the list of the client's requests with their answers. A `Kind` is the
-//! simulator's description of a type of message: a name, a letter, and a *class*, which is a small number.
 
 use super::data::{Data, Name, State};
 use super::interpreter::{Answer, Call, Event, Interpreter, Outline, ProtocolError, Reaction, Task, Verdict};
@@ -23,7 +19,6 @@ pub use crate::compat::protocols::scripted_program::*;
 /// The most nodes that run a protocol.
 pub const MAX_NODES: u16 = 25;
 
-/// The longest text of a protocol, in bytes.
 const MAX_PROTOCOL_BYTES: usize = 64 << 10;
 
 /// The number of programs that a runtime keeps loaded.
@@ -80,7 +75,7 @@ pub struct Runtime(Option<Rc<Load>>);
 
 impl Runtime {
     /// Creates a runtime that loads protocols with `interpreter`, and caches the last few programs. It never frees the names of messages,
-    /// timers and claims, and keeps each only once.
+    /// timers and properties, and keeps each only once.
     pub fn new(interpreter: Rc<dyn Interpreter>) -> Runtime {
         IS_USED.store(true, Ordering::Relaxed);
         let (loaded, kinds) = (RefCell::new(Vec::<Program>::new()), RefCell::new(Vec::new()));
@@ -99,7 +94,7 @@ impl Runtime {
         })))
     }
 
-    /// Loads a protocol, or returns its first mistake. Also fails if this runtime has no interpreter.
+    /// Loads a protocol, or returns its first error. Also fails if this runtime has no interpreter.
     pub fn load(&self, protocol: &Protocol) -> Result<Program, ProtocolError> {
         let refused =
             || ProtocolError::new(None, "the nodes of this run are a program, which was not allowed to run");
@@ -133,7 +128,6 @@ pub struct Program(Rc<Loaded>);
 impl core::panic::UnwindSafe for Program {}
 impl core::panic::RefUnwindSafe for Program {}
 
-/// The interpreter's result for a task.
 type Outcome = Result<Answer, ProtocolError>;
 
 struct Loaded {
@@ -150,7 +144,7 @@ struct Loaded {
 }
 
 impl Program {
-    /// Loads a protocol, or returns its first mistake. `kinds` has the names of all programs so far, and gets the new names of this one.
+    /// Loads a protocol, or returns its first error. `kinds` has the names of all programs so far, and gets the new names of this one.
     fn load(
         interpreter: Rc<dyn Interpreter>,
         &Protocol { nodes, script: Code { ref code }, .. }: &Protocol,
@@ -178,7 +172,7 @@ impl Program {
             nodes,
             initial: State(outline.fields.iter().map(|field| Data::new(field.initial.clone())).collect()),
             kinds: outline.handlers.iter().map(|handler| intern_kind(kinds, &handler.name)).collect(),
-            // A claim is no message. It is interned only to get a static name.
+            // A property is no message. It is interned only to get a static name.
             claims: outline.claims.iter().map(|claim| intern_kind(kinds, &claim.name).name).collect(),
             outline,
             recorded_calls: RefCell::default(),
@@ -215,7 +209,7 @@ impl Program {
         )
     }
 
-    /// Returns the name of each claim, in the order of the claims' indexes.
+    /// Returns the name of each property, in the order of the properties' indexes.
     pub fn properties(&self) -> &[&'static str] {
         &self.0.claims
     }
@@ -246,7 +240,7 @@ impl Program {
         }
     }
 
-    /// Judges the claims with these indexes by the states of all nodes and the list `asked`. A claim that throws gets a verdict too;
+    /// Checks the properties with these indexes by the states of all nodes and the list `asked`. A property that throws gets a verdict too;
     /// one that passes a limit makes the whole call fail.
     pub fn check(
         &self,
@@ -271,7 +265,7 @@ impl Program {
         if let Answer::Read(text) = self.run(task)? { Ok(Data::new(text)) } else { Err(mismatched_answer()) }
     }
 
-    /// Does `work`, and checks that the handlers and claims that it calls remember nothing from one call to the next.
+    /// Does `work`, and checks that the handlers and properties that it calls remember nothing from one call to the next.
     ///
     /// The interpreter cannot see the variables that a closure has captured. So all calls are repeated, the last one first, and each must
     /// give the same answer.
@@ -346,7 +340,6 @@ impl Serialize for Program {
     }
 }
 
-/// Returns the texts of a state's fields.
 pub(super) fn texts(state: &State) -> impl Iterator<Item = Rc<str>> {
     state.0.iter().map(|value| value.text().clone())
 }
@@ -364,7 +357,7 @@ fn intern_kind(kinds: &mut Vec<&'static Kind>, name: &str) -> &'static Kind {
     })
 }
 
-/// Returns the mistake of an interpreter whose answer does not fit its task.
+/// Returns the error of an interpreter whose answer does not fit its task.
 fn mismatched_answer() -> ProtocolError {
     ProtocolError::new(
         None,

@@ -253,13 +253,11 @@ impl Controller {
         self.courier.ask_store(at, op, out);
     }
 
-    /// Returns true if a rule is on.
     fn has(&self, rule: Rule) -> bool {
         self.courier.config.rules.has(rule)
     }
 }
 
-/// Returns the key under which a configuration is saved.
 fn key_of(saving: Saving) -> &'static str {
     match saving {
         Saving::Next => NEXT,

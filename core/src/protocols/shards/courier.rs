@@ -1,7 +1,6 @@
 //! The courier: the part of a user or a controller that sends requests, and repeats them until they are answered.
 //!
 //! It reaches the store of configurations through a client of the key/value service (`Clerk`), and looks for the leader of a group itself.
-//! Its *owner* is the node that contains it. A *call* is one order to one group, which may take several requests.
 
 use super::configuration::{Configuration, GROUP_SIZE, Group, SHARDS};
 use super::message::{Answer, Command, Message, Order, Outcome, Talk};

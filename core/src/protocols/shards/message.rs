@@ -51,7 +51,6 @@ pub struct Command {
 }
 
 impl raft::Command for Command {
-    /// Returns the encoded size in bytes.
     fn size(&self) -> u64 {
         // The session, the request's number, the kind of order, and a version or the number of a configuration.
         const HEADER: u64 = 10 + 8 + 1 + 8;

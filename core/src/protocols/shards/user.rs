@@ -1,7 +1,7 @@
 //! A user: a client of the sharded service. It executes one get or put at a time, in the group that serves the key's shard.
 //!
 //! It takes the same requests and gives the same outputs as a client of the [key/value service](crate::protocols::kv::clerk), but has no
-//! locks. A *load* is a stream of random operations that it generates itself.
+//! locks.
 
 use super::configuration::{CURRENT, Configuration, shard_of};
 use super::courier::{Config, Courier, Heard, Owner, Timer, stored};

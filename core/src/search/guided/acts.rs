@@ -1,7 +1,4 @@
-//! Draws the random acts with which the search extends a run. An *act* is a fault or a request that a user could also make by hand.
-//!
-//! A `Play` is the run that is being extended, and a client's *load* is a stream of operations.
-//! `Rng::happens(n)` is true `n` times in a thousand.
+//! Draws the random actions with which the guided search extends a run.
 
 use crate::base::time::Span;
 use crate::cluster::Member;
@@ -15,8 +12,8 @@ use crate::swarm::rng::Rng;
 use alloc::string::ToString as _;
 use alloc::vec::Vec;
 
-/// Draws a random act. Returns none if the caller should let the adversary (`Play::inject`) choose a fault instead: by chance, or because
-/// the drawn act has no target. `actor` is the node of the last event, and `number` makes a written value unique.
+/// Draws a random action. Returns none if the caller should let the adversary (`Play::inject`) choose a fault instead: at random, or
+/// because the drawn action has no target. `actor` is the node of the last event, and `number` makes a written value unique.
 pub(super) fn draw(play: &Play, rng: &mut Rng, actor: Option<NodeId>, number: u32) -> Option<Act> {
     let (config, world) = (&play.plan.config, &play.world);
     let roster = config.roster();
@@ -28,7 +25,7 @@ pub(super) fn draw(play: &Play, rng: &mut Rng, actor: Option<NodeId>, number: u3
     if config.spares > 0 && rng.happens(150) {
         return draw_member_change(play, rng);
     }
-    // The width of each range is the weight of that kind of act.
+    // The width of each range is the weight of that kind of action.
     Some(match rng.below(34) {
         0..=6 if config.service == Service::Versions => {
             draw_versioned_request(client(rng)?, Span(config.latency.1.0 * 4), rng, number)
@@ -74,7 +71,7 @@ pub(super) fn draw(play: &Play, rng: &mut Rng, actor: Option<NodeId>, number: u3
     })
 }
 
-/// Draws a client's act for the service with versions: a get, a put of `number`, a lock, an unlock, or a load with pauses of `every`.
+/// Draws a client's action for the service with versions: a get, a put of `number`, a lock, an unlock, or a load with pauses of `every`.
 fn draw_versioned_request(client: NodeId, every: Span, rng: &mut Rng, number: u32) -> Act {
     let key = Text::from("x");
     match rng.below(8) {

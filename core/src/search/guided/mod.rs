@@ -1,17 +1,11 @@
-//! Looks for a run that breaks a property, by building runs up act by act.
+//! Guided search: looks for a counterexample by extending runs one action at a time.
 //!
-//! Random futures seldom come to a situation that takes many steps in a row, such as the one in Figure 8 of the Raft paper. This search
-//! remembers how far it has come (Ecoffet et al., "First return, then explore", 2021): it keeps one run for every *situation* that it
-//! has met, the one with the fewest acts, and goes on from those that it has tried the least. Two moments are the same situation if the
-//! servers differ from each other in the same way: who leads, who is behind, whose entries conflict.
+//! Random runs seldom reach a situation that takes many steps in a row, such as the one in Figure 8 of the Raft paper. This search
+//! remembers how far it has come (Ecoffet et al., "First return, then explore", 2021): for every `situation` that it has met, it keeps the
+//! run with the fewest actions, and it continues those that it has tried the least.
 //!
-//! Some mistakes hide in details that a situation leaves out. If the rule against one of them is off, the search has a `focus` on those details.
-//!
-//! The situations of a user's protocol are not known, so there the search tries one random future after another.
-//!
-//! An *act* is a fault or a request from outside, and a *future* is a continuation of the run under random faults. A violation *matters
-//! outside the servers* if it breaks a guarantee of Raft or to clients; the other properties are inner *promises*. A `Play` is a
-//! run that can be copied and continued, and a *script* is a run in the form in which it is saved.
+//! Some bugs hide in details that a situation leaves out. If the rule against one of them is off, the search has a `focus` on those
+//! details. The situations of a user's protocol are not known, so there the search tries one random run after another.
 
 mod acts;
 mod focus;
@@ -35,14 +29,14 @@ use alloc::rc::Rc;
 use alloc::vec::Vec;
 use focus::Focus;
 
-/// After so many runs of its own the search tries a random future, which takes about as long as all of them. A few mistakes need many
+/// After so many runs of its own the search tries a random run, which takes about as long as all of them. A few bugs need many
 /// operations and faults at once, and show there first.
 const BETWEEN_RANDOM_RUNS: u32 = 300;
 
-/// The same for the futures that aim at a rule which is off.
+/// The same for the random runs that aim at a rule which is off.
 const BETWEEN_AIMED_RUNS: u32 = 10;
 
-/// No run gets more acts than this.
+/// No run gets more actions than this.
 const MAX_ACTS: usize = 20;
 
 /// With so many situations it starts over: another beginning finds more than another thousand situations, and each takes memory.
@@ -54,11 +48,11 @@ pub struct GuidedSearch {
     start: StartState,
     /// What the rules that are off make the search look at; empty if all rules are on.
     focus: Vec<Focus>,
-    /// The profiles of the futures that aim at the rules that are off; empty if all rules are on.
+    /// The profiles of the random runs that aim at the rules that are off; empty if all rules are on.
     profiles: Vec<&'static Profile>,
     seed: u64,
     rng: Rng,
-    /// The number of acts that were done before the hunt.
+    /// The number of actions that were done before the search.
     acts_before: usize,
     /// How many properties were broken then.
     violations_before: usize,
@@ -127,17 +121,17 @@ impl GuidedSearch {
     }
 
     /// Returns the best violation so far; none if no run has broken a property. A violation that matters outside the servers is better than
-    /// one of an internal promise. Otherwise the one with fewer acts is better.
+    /// one of an internal promise. Otherwise the one with fewer actions is better.
     pub fn found(&self) -> Option<&Violation> {
         self.found.as_ref().map(|(violation, _)| &**violation)
     }
 
-    /// Returns the run of the best violation, as a script that ends with the step that breaks the property; none if nothing was found.
+    /// Returns the run of the best violation, as a saved run that ends with the step that breaks the property; none if nothing was found.
     pub fn saved_run(&self) -> Option<SavedRun<Watch>> {
         self.found.as_ref().map(|(_, saved)| saved.clone())
     }
 
-    /// Tries one more run: a kept run with one more act or, now and then, a random future. Returns false when the search is over, because a
+    /// Tries one more run: a kept run with one more action or, now and then, a random run. Returns false when the search is over, because a
     /// property that matters outside the servers is broken.
     pub fn advance(&mut self) -> bool {
         if self.is_over {
@@ -156,7 +150,7 @@ impl GuidedSearch {
         !self.is_over
     }
 
-    /// Extends a copy of a kept run by one random act. Then lets it run for a random time, and records any violation.
+    /// Extends a copy of a kept run by one random action. Then lets it run for a random time, and records any violation.
     fn try_act(&mut self) {
         if self.kept.len() >= MAX_SITUATIONS {
             // The search starts over with only the first run, which is the starting moment.
@@ -171,7 +165,7 @@ impl GuidedSearch {
         if play.acts.len() - self.acts_before >= MAX_ACTS {
             return;
         }
-        // If `draw` gives no act, `inject` lets the fault injector choose a fault, preferably at the node of the last event.
+        // If `draw` gives no action, `inject` lets the fault injector choose a fault, preferably at the node of the last event.
         let aimed = focus::draw(&self.focus, &play, &mut self.rng);
         match aimed.or_else(|| acts::draw(&play, &mut self.rng, actor, self.tried)) {
             Some(act) => play.act(act, None, &mut NoObserver),
@@ -199,8 +193,8 @@ impl GuidedSearch {
         self.keep_if_better(Kept { play, actor, tried: 0 });
     }
 
-    /// Keeps a run if its situation is new, or if it reaches a known situation with fewer acts. The number of violations counts as a part
-    /// of the situation.
+    /// Keeps a run if its situation is new, or if it reaches a known situation with fewer actions. The number of violations counts as a
+    /// part of the situation.
     fn keep_if_better(&mut self, kept: Kept) {
         let violations = kept.play.watch.verdicts().violations().len();
         let situation =
@@ -221,7 +215,7 @@ impl GuidedSearch {
     /// Runs the cluster from the search's starting moment under random faults, for 40 election time-outs, and records a violation if any.
     fn try_random_run(&mut self) {
         let options = self.options();
-        // The seed's low 24 bits number the future.
+        // The seed's low 24 bits number the random run.
         let (summary, saved) =
             self.start.run(&options, self.seed << 24 | u64::from(self.tried / BETWEEN_RANDOM_RUNS));
         if let Some(broken) = summary.broken {
@@ -239,7 +233,7 @@ impl GuidedSearch {
         }
     }
 
-    /// Returns the terms of a future: every category of fault is allowed, and all clients send operations.
+    /// Returns the options of a random run: every category of fault is allowed, and all clients send operations.
     fn options(&self) -> Options {
         // Slow clusters need more time for the same events.
         Options {
@@ -250,7 +244,7 @@ impl GuidedSearch {
     }
 
     /// Runs a user's protocol under random faults, and records a violation if any. Only every third run then goes on without faults to
-    /// judge the `eventually` claims, because that phase takes most of a run's steps.
+    /// check the `eventually` properties, because that phase takes most of a run's steps.
     fn try_protocol(&mut self) {
         // 29 bits of the search's seed and 24 bits for the number of the run fit into the 53 bits of a JavaScript number.
         let seed = (self.seed % (1 << 29)) << 24 | u64::from(self.tried);
@@ -268,7 +262,7 @@ impl GuidedSearch {
         }
     }
 
-    /// Stores a run that breaks a property in `found`, if it has fewer acts than the best so far. A violation that matters outside the
+    /// Stores a run that breaks a property in `found`, if it has fewer actions than the best so far. A violation that matters outside the
     /// servers is always stored, and ends the search.
     fn record_violation(&mut self, broken: Rc<Violation>, saved: SavedRun<Watch>) {
         self.is_over = matters(broken.property);
@@ -289,13 +283,13 @@ impl GuidedSearch {
         candidates.min_by_key(|&index| self.kept[index].tried).unwrap_or(0)
     }
 
-    /// Draws the longest time to run after an act, and whether to stop earlier at an interesting event, such as an election.
+    /// Draws the longest time to run after an action, and whether to stop earlier at an interesting event, such as an election.
     fn draw_run_time(&mut self, config: &Config) -> (Span, bool) {
         // The longest time of a message plus a write, and the longest election time-out.
         let (message, election) = (config.latency.1 + config.disk_latency.1, config.election_timeout.1);
         let longest = Span(election.0 * 4);
         if self.focus.contains(&Focus::Progress) && self.rng.happens(100) {
-            // The faults that the last act began must end, and then the longest time limit must pass.
+            // The faults that the last action began must end, and then the longest time limit must pass.
             return (longest + longest + limits(config).1, false);
         }
         match self.rng.below(4) {
@@ -307,7 +301,7 @@ impl GuidedSearch {
     }
 }
 
-/// The search reads the checkers of each run itself, so it needs no onlooker.
+/// The search reads the checkers of each run itself, so it needs no observer.
 struct NoObserver;
 
 impl Observer for NoObserver {

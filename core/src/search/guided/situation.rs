@@ -1,4 +1,4 @@
-//! The situation of a cluster: how its servers differ from each other.
+//! The situation of a cluster: how its servers differ from each other, such as who leads, who is behind and whose entries conflict.
 
 use super::focus::Focus;
 use crate::base::fingerprint::Fingerprint;

@@ -1,10 +1,8 @@
-//! Every order of events from one moment on, up to a depth.
+//! Bounded model checking: explores every order of events from a given state, up to a depth.
 //!
-//! From a moment of a cluster many things can happen next: any message in flight can arrive or be lost, any running timer
-//! can run out, and any node can crash. The search tries all of them, and then everything that can happen after each, up to a
-//! number of events in a row. States that are equal are visited once. Time, step numbers and random draws are no part of a
-//! state, because the search takes every order that they could lead to. Each event is judged by checkers. The search goes
-//! by the number of events, so the first violation that it finds has the shortest way to it.
+//! Any message in flight can arrive or be lost, any running timer can run out, and any node can crash. The search tries all of these,
+//! breadth first, and checks each event, so the first counterexample is a shortest one. Equal states are visited once. Time, step numbers
+//! and random draws are no part of a state, because the search takes every order that they could lead to.
 //!
 //! A state is a few numbers: one for each node, one for each message in flight and one for the memory of the checkers
 //! (`past`). Nodes are functions, so what a node does with an event is computed once (`turns`). All else is looking up
@@ -12,9 +10,6 @@
 //!
 //! Two states are taken for equal if their 64-bit hashes are equal. Among ten million states, that is wrong with a
 //! probability of about one in four hundred thousand.
-//!
-//! In the code, `node_state` and `message` are such numbers, and a `Code` is an event in one word. A *turn* is one node's handling of one
-//! event. `Spent` counts the timers, losses and crashes on the way to a state, because `Limits` bounds them.
 
 mod event;
 mod past;

@@ -1,6 +1,4 @@
-//! Repeats an order of events in a real run, as acts.
-//!
-//! An *act* is a recorded fault or request. The functions here return an error if the run refuses one of their acts.
+//! Replays a sequence of events in a real run, as actions. The functions here fail if the run refuses one of them.
 
 use super::event::Event;
 use crate::base::time::{Span, Time};
@@ -49,7 +47,7 @@ pub(super) fn replay(run: &mut Timeline<Watch>, events: &[Event<Member>]) -> Res
     Ok(())
 }
 
-/// Returns the act that makes `event` happen in this run; none if the event's message is not in flight.
+/// Returns the action that makes `event` happen in this run; none if the event's message is not in flight.
 fn act_for_event(run: &Timeline<Watch>, event: &Event<Member>) -> Option<Act> {
     // Finds the oldest undamaged message in flight with this sender, receiver and body.
     let flight = |from: &NodeId, to: &NodeId, body| -> Option<FlightId> {

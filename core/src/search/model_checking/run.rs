@@ -1,7 +1,4 @@
-//! Searches all orders of events (deliveries, losses, timers, crashes) from one moment of a run, with the run's own checkers.
-//!
-//! A *user's protocol* is a JavaScript program that the nodes run, and its *claims* are the conditions that it says must hold. The
-//! `Caller` is its client. A node's *view* is its visible state, and `Verdicts` is the list of violations found so far.
+//! Model checking of the playground's cluster from one moment of a run, with the run's own checkers.
 
 use super::event::{Event, Limits};
 use super::past::Checker;
@@ -107,13 +104,12 @@ impl Search {
     }
 }
 
-/// Returns an error for a configuration that the search cannot judge, such as one in which servers depend on their clocks.
+/// Returns an error for a configuration that the search cannot check, such as one in which servers depend on their clocks.
 fn check_config(config: &Config) -> Result<(), String> {
     if config.pre_vote || config.reads == Reads::Lease {
         return Err("with pre-votes or leases, servers depend on their clocks, and model checking has no clocks: set up a cluster without them"
             .into());
     }
-    // `program` is a user's own Raft, which the servers run instead of ours.
     if config.program.is_some() {
         return Err(
             "this searches clusters of our own servers only: a program can hide a part of its state".into()
@@ -122,17 +118,16 @@ fn check_config(config: &Config) -> Result<(), String> {
     Ok(())
 }
 
-/// The checkers of a search.
 #[derive(Clone)]
 enum Checkers {
     /// Those of our protocols.
     Ours(Box<Safety>),
-    /// The `always` claims of a user's protocol, and the violations before the search.
+    /// The `always` properties of a user's protocol, and the violations before the search.
     ProtocolChecker(ProtocolChecker, Verdicts),
 }
 
 impl Checkers {
-    /// Copies the checkers that the search needs from the run: the claims if it runs a user's protocol, else our safety checkers.
+    /// Copies the checkers that the search needs from the run: the properties if it runs a user's protocol, else our safety checkers.
     fn from_run(run: &Timeline<Watch>) -> Checkers {
         match run.subject().claims() {
             Some(claims) => Checkers::ProtocolChecker(claims.clone(), run.subject().verdicts().clone()),
@@ -159,7 +154,7 @@ impl Checker<Member> for Checkers {
         // fields.
         match change.views() {
             (_, Some(View::Scripted(view))) => claims.saw_node(change.node, &view.state),
-            // The time matters only to `eventually` claims, which this search does not judge.
+            // The time matters only to `eventually` properties, which this search does not check.
             (_, Some(View::Caller(view))) => claims.saw_client(view, Time::ZERO),
             // In this search writes are durable at once.
             (Some(View::Scripted(view)), None) => {
@@ -213,7 +208,6 @@ impl Safety {
     fn observe(&mut self, change: &Change<Member>) -> Option<Violation> {
         let mut verdicts = Verdicts::new();
         self.checks.observe(change, &mut verdicts);
-        // `views` gives the node's views before and after the change if the node is of this kind. A `Clerk` is a client of the service.
         if let Some((before, after)) = views::<kv::Server>(change) {
             let rafts = (before.map(|view| &view.raft), after.map(|view| &view.raft));
             self.raft.observe(change.node, rafts.0, rafts.1, &mut verdicts);

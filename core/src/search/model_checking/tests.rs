@@ -165,7 +165,7 @@ fn a_rule_that_is_off_breaks_a_property_in_the_search_and_in_the_run() {
             "{rule}: {}",
             path.violation
         );
-        // The script alone gives the same run.
+        // The saved run alone gives the same run.
         let saved = Target { at: path.script.saved.at, step: Some(path.script.saved.step) };
         let mut run = Timeline::from_saved_run(path.script).expect("it is a run");
         run.seek(saved, &mut || true);

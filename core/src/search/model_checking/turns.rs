@@ -16,7 +16,7 @@ use alloc::collections::BTreeMap;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 
-/// A node at one moment, without its clock and without what chance has drawn for it.
+/// A node at one moment, without its clock and without its random draws.
 #[derive(Clone, Debug, PartialEq)]
 struct NodeState<N: Node> {
     /// None while it is down.
@@ -85,11 +85,9 @@ impl Code {
     pub(super) const fn alarm(node: usize, timer: u32) -> Code {
         Code(Code::ALARM << Code::KIND_SHIFT | (node as u32) << Code::TIMER_BITS | timer)
     }
-    /// Encodes the event that `node` crashes.
     pub(super) const fn crash(node: usize) -> Code {
         Code(Code::CRASH << Code::KIND_SHIFT | node as u32)
     }
-    /// Encodes the event that `node` restarts.
     pub(super) const fn restart(node: usize) -> Code {
         Code(Code::RESTART << Code::KIND_SHIFT | node as u32)
     }
@@ -158,13 +156,11 @@ impl<N: Node> Turns<N> {
         self.messages.get(message).to.index()
     }
 
-    /// Returns true if a node in the state `node_state` is running.
     #[inline]
     pub(super) fn is_up(&self, node_state: u32) -> bool {
         self.node_states.get(node_state).node.is_some()
     }
 
-    /// Returns the number of timers that run in the node state `node_state`.
     pub(super) fn timer_count(&self, node_state: u32) -> usize {
         self.node_states.get(node_state).timers.len()
     }
@@ -201,7 +197,6 @@ impl<N: Node> Turns<N> {
         }
     }
 
-    /// Returns the turn to which `turn_number` gave this number.
     #[inline]
     pub(super) fn get(&self, number: u32) -> Turn {
         self.turns[number as usize]

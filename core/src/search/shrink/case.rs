@@ -1,7 +1,4 @@
-//! One candidate: a cluster with the acts that are done to it, and the attempt to break the property with it.
-//!
-//! An *act* is a fault or a request from outside, and a *script* is a saved run. `watch` holds the checkers, and a cluster's *patience* is
-//! about how long a node waits before it gives up on another.
+//! One candidate of the shrinker: a cluster with its actions, and the attempt to violate the property with it.
 
 use crate::base::time::Time;
 use crate::node::{Message as _, NodeId};
@@ -13,7 +10,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::mem::discriminant;
 
-/// A cluster and the acts that are done to it. Unlike a script it uses no step numbers, so it stays valid when acts are left out.
+/// A cluster and the actions that are done to it. Unlike a saved run it uses no step numbers, so it stays valid when actions are left out.
 #[derive(Clone, Debug)]
 pub(super) struct Case<S: Searchable> {
     pub(super) config: S::Config,
@@ -28,14 +25,14 @@ impl<S: Searchable> PartialEq for Case<S> {
     }
 }
 
-/// An act and its moment.
+/// An action and its moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Planned<A> {
     pub(super) at: Time,
-    /// How many of the steps at the same time come before the act; `u32::MAX` for all of them.
+    /// How many of the steps at the same time come before the action; `u32::MAX` for all of them.
     pub(super) steps_before: u32,
     pub(super) act: A,
-    /// The message in flight that the act targets. The id alone is not enough, because ids change when earlier acts are left out.
+    /// The message in flight that the action targets. The id alone is not enough, because ids change when earlier actions are left out.
     pub(super) flight: Option<FlightTarget>,
 }
 
@@ -50,11 +47,11 @@ pub(super) struct FlightTarget {
 /// A run that breaks the property.
 #[derive(Clone, Debug)]
 pub(super) struct Broken<S: Searchable> {
-    /// Its cluster and its acts, without those that were not possible.
+    /// Its cluster and its actions, without those that were not possible.
     pub(super) case: Case<S>,
-    /// The same acts as they were recorded.
+    /// The same actions as they were recorded.
     recorded: Vec<Recorded<S::Act>>,
-    /// The run before its first act, and after each.
+    /// The run before its first action, and after each.
     checkpoints: Vec<Rc<Live<S>>>,
     live: Rc<Live<S>>,
 }
@@ -64,7 +61,7 @@ pub(super) struct Broken<S: Searchable> {
 struct Live<S: Searchable> {
     world: World<S::Node>,
     watch: S,
-    /// The time of the latest step that was not an act.
+    /// The time of the latest step that was not an action.
     latest_step_at: Time,
     /// The number of such steps at that time.
     steps_at_latest: u32,
@@ -89,11 +86,11 @@ impl<S: Searchable> Live<S> {
         true
     }
 
-    /// Takes one step that is due before the act `next` (none if no act is left) and not after the time `deadline`, and returns true. If
-    /// there is no such step, moves time to the earlier of both and returns false.
+    /// Takes one step that is due before the action `next` (none if no action is left) and not after the time `deadline`, and returns true.
+    /// If there is no such step, moves time to the earlier of both and returns false.
     fn step_before(&mut self, next: Option<&Planned<S::Act>>, deadline: Time) -> bool {
         let until = next.map_or(deadline, |next| next.at.min(deadline));
-        // Of the steps at the act's own time, only the first `steps_before` may be taken.
+        // Of the steps at the action's own time, only the first `steps_before` may be taken.
         let may_step = next.is_none_or(|next| self.steps_taken_at(next.at) < next.steps_before);
         // Once those are taken, only steps before `until` are allowed.
         let limit = if may_step { Some(until) } else { until.0.checked_sub(1).map(Time) };
@@ -104,7 +101,7 @@ impl<S: Searchable> Live<S> {
         stepped
     }
 
-    /// Does a planned act now, and returns it as a script records it; none if it is not possible.
+    /// Does a planned action now, and returns it as a saved run records it; none if it is not possible.
     fn perform(&mut self, planned: &Planned<S::Act>) -> Option<Recorded<S::Act>> {
         let mut act = planned.act.clone();
         if let (Some(target), Some(Fault::Flight { flight, fate })) = (planned.flight, S::fault(&mut act)) {
@@ -114,9 +111,9 @@ impl<S: Searchable> Live<S> {
         self.act(&act).then_some(Recorded { at, after, act })
     }
 
-    /// Does an act. Returns false if that is not possible.
+    /// Does an action. Returns false if that is not possible.
     fn act(&mut self, act: &S::Act) -> bool {
-        // `translate` turns the act into the world's actions. The act is done only if all of them are allowed.
+        // `translate` turns the `Act` into the world's actions. It is done only if all of them are allowed.
         let Ok(actions) = self.watch.translate(act, &self.world) else { return false };
         if actions.iter().any(|action| self.world.allows(action).is_err()) {
             return false;
@@ -129,14 +126,14 @@ impl<S: Searchable> Live<S> {
         true
     }
 
-    /// Returns true if this run has violated the property or claim with this name so far.
+    /// Returns true if this run has violated the property or property with this name so far.
     fn breaks(&self, name: &str) -> bool {
         let verdicts = self.watch.verdicts();
         !verdicts.all_hold() && verdicts.named(name).is_some()
     }
 
     /// Returns true if the last steps of two runs are alike: at the same kind of node, and set off by the same kind of event, which is
-    /// a message, a timer, a completed write, a start or an act. Two runs that end so break a property at the same cause.
+    /// a message, a timer, a completed write, a start or an action. Two runs that end so break a property at the same cause.
     fn ends_like(&self, other: &Live<S>) -> bool {
         let (ours, theirs) = (self.world.last_step(), other.world.last_step());
         discriminant(&ours.cause) == discriminant(&theirs.cause)
@@ -146,7 +143,7 @@ impl<S: Searchable> Live<S> {
             }
     }
 
-    /// Returns how many steps, not counting acts, the run has taken at exactly `time`; 0 unless that is the time of the latest one.
+    /// Returns how many steps, not counting actions, the run has taken at exactly `time`; 0 unless that is the time of the latest one.
     fn steps_taken_at(&self, time: Time) -> u32 {
         if self.latest_step_at == time { self.steps_at_latest } else { 0 }
     }
@@ -170,12 +167,11 @@ impl<S: Searchable> Live<S> {
 }
 
 impl<S: Searchable> Case<S> {
-    /// Converts a script into a case. Replays it once, to learn where each act falls among the steps and which message it targets. Fails if
-    /// the configuration is not valid.
+    /// Converts a saved run into a case. Replays it once, to learn where each action falls among the steps and which message it targets.
+    /// Fails if the configuration is not valid.
     pub(super) fn read(saved: &SavedRun<S>) -> Result<Case<S>, String> {
         let mut live = Live::<S>::open(&saved.config)?;
         let mut acts = Vec::new();
-        // `after` is the number of steps that the run had taken before the act.
         for Recorded { at, after, act } in &saved.acts {
             while live.world.steps() < *after && live.step(*at) {}
             let has_more_steps_now = live.world.clone().step_until(*at).is_some();
@@ -187,14 +183,14 @@ impl<S: Searchable> Case<S> {
         Ok(Case { config: saved.config.clone(), acts, end: saved.saved.at })
     }
 
-    /// Does all acts, and returns the run as a script that is saved at `end`, with the number of acts that were not possible.
+    /// Does all actions, and returns the run as a saved run that is saved at `end`, with the number of actions that were not possible.
     pub(super) fn play(&self) -> Result<(SavedRun<S>, u32), String> {
         let mut live = Live::<S>::open(&self.config)?;
-        // A run that was rewound has acts after the moment at which it was saved. They stay in the script.
+        // A run that was rewound has actions after the moment at which it was saved. They stay in the saved run.
         let (before, after) = self.acts.split_at(self.acts.partition_point(|planned| planned.at <= self.end));
-        // Runs through these acts, and returns the records of those that were possible.
+        // Runs through these actions, and returns the records of those that were possible.
         let perform_all = |live: &mut Live<S>, acts: &[Planned<S::Act>]| -> Vec<_> {
-            // Runs up to the moment of one act, and does it.
+            // Runs up to the moment of one action, and does it.
             let perform = |planned| {
                 while live.step_before(Some(planned), planned.at) {}
                 live.perform(planned)
@@ -220,7 +216,7 @@ impl<S: Searchable> Case<S> {
         let best_ending = best.map(|best| &best.live);
         // Checkpoints can be reused only if both runs have the same configuration, which includes the seed.
         let best = best.filter(|best| best.case.config == self.config);
-        // Counts the acts at the beginning that this case shares with an earlier run.
+        // Counts the actions at the beginning that this case shares with an earlier run.
         let count_shared_acts = |best: &Broken<S>| {
             best.case.acts.iter().zip(&self.acts).take_while(|(ours, theirs)| ours == theirs).count()
         };
@@ -264,7 +260,7 @@ impl<S: Searchable> Broken<S> {
         &self.live.watch
     }
 
-    /// The run as a script, which ends with the step that breaks the property.
+    /// The run as a saved run, which ends with the step that breaks the property.
     pub(super) fn saved_run(&self) -> SavedRun<S> {
         SavedRun::of(self.case.config.clone(), self.recorded.clone(), &self.live.watch, &self.live.world)
     }

@@ -1,10 +1,6 @@
-//! The ways to make a run smaller that only the playground's cluster has: fewer nodes, plainer settings, fewer planned requests.
+//! The edits that only the playground's cluster has: fewer nodes, plainer settings, fewer planned requests.
 //!
-//! An *edit* takes the best run so far and a number `position`, and returns a candidate. The shrinker calls it with 0, 1, 2 and so on until it
-//! returns none, so an edit with a single candidate gives none unless `position` is 0. An *act* is a fault or a request from outside.
-//!
-//! A *protocol* is a user's JavaScript program, and a *claim* is a property that it declares. It can plan requests, which its client makes
-//! unless the protocol is `quiet`.
+//! The shrinker calls an edit with 0, 1, 2 and so on until it returns none, so an edit with a single candidate answers only to 0.
 
 use super::case::{Broken, Case, Planned};
 use super::edits::{Edit, halve_pause};
@@ -17,9 +13,9 @@ use crate::search::attack::Attack;
 use crate::sim::Fault;
 use alloc::vec::Vec;
 
-/// Returns the edits for a cluster in which the property or claim `name` breaks, in the order in which they are tried.
+/// Returns the edits for a cluster in which the property or property `name` breaks, in the order in which they are tried.
 pub(super) fn edits(config: &Config, name: &str) -> Vec<Edit<Watch>> {
-    // The edits to try before and after those that leave out acts. `config.protocol` is none for a cluster of Raft or MapReduce.
+    // The edits to try before and after those that leave out actions. `config.protocol` is none for a cluster of Raft or MapReduce.
     let (first, last): (&[Edit<Watch>], &[Edit<Watch>]) = match config.protocol {
         Some(_) if needs_requests(config, name) => (&[Edit::new(seed_as_setting)], &[Edit::new(halve_pause)]),
         Some(_) => (&[Edit::new(requests_as_acts), Edit::new(seed_as_setting)], &[Edit::new(halve_pause)]),
@@ -32,12 +28,12 @@ pub(super) fn edits(config: &Config, name: &str) -> Vec<Edit<Watch>> {
     [first, &Edit::fewer_acts(), last].concat()
 }
 
-/// Returns true if a claim breaks in a run without faults and without requests. Such a claim counts on the planned requests, and a run
-/// without them would break it for a reason that says nothing about the protocol.
+/// Returns true if a property breaks in a run without faults and without requests. Such a property counts on the planned requests, and a
+/// run without them would break it for a reason that says nothing about the protocol.
 fn needs_requests(config: &Config, claim: &str) -> bool {
     let protocol = config.protocol.clone().map(|protocol| Protocol { quiet: true, ..protocol });
     Attack::<Watch>::open(&Config { protocol, ..config.clone() }).is_ok_and(|mut run| {
-        // Runs for a second with no kind of fault allowed. `recover` then runs on until all claims are judged.
+        // Runs for a second with no kind of fault allowed. `recover` then runs on until all properties are checked.
         run.inject(0, Span::secs(1), &[]);
         run.recover(config.latency);
         run.subject.verdicts().named(claim).is_some()
@@ -51,7 +47,7 @@ fn reset_setting(best: &Broken<Watch>, position: usize) -> Option<Case<Watch>> {
     Some(case)
 }
 
-/// Keeps only the last `2 << position` acts, which then begin soon after the first election; none if there are no more than that.
+/// Keeps only the last `2 << position` actions, which then begin soon after the first election; none if there are no more than that.
 fn keep_last_acts(best: &Broken<Watch>, position: usize) -> Option<Case<Watch>> {
     let kept = 2_usize << position;
     (kept < best.case.acts.len()).then(|| best.case.with_last_acts(kept))
@@ -70,7 +66,7 @@ fn fewer_servers(Broken { case, .. }: &Broken<Watch>, position: usize) -> Option
     Some(case.without(node, Config { servers: case.config.servers - 1, ..case.config.clone() }))
 }
 
-/// Lets messages, writes and time-outs take the usual time, and scales the times of the acts as the election time-out changes.
+/// Lets messages, writes and time-outs take the usual time, and scales the times of the actions as the election time-out changes.
 /// None if the times are the usual ones already, or `position` is not 0.
 fn reset_timing(Broken { case, .. }: &Broken<Watch>, position: usize) -> Option<Case<Watch>> {
     let Config { latency, disk_latency, heartbeat, election_timeout, .. } = Config::default();
@@ -83,17 +79,17 @@ fn reset_timing(Broken { case, .. }: &Broken<Watch>, position: usize) -> Option<
     (position == 0 && is_new).then(|| Case { acts: acts.collect(), config, end: rescale(case.end) })
 }
 
-/// Replaces the requests that a user's protocol plans by acts, so that they can be left out one by one; none if that was done already.
+/// Replaces the requests that a user's protocol plans by actions, so that they can be left out one by one; none if that was done already.
 fn requests_as_acts(best: &Broken<Watch>, position: usize) -> Option<Case<Watch>> {
     let mut case = best.case.clone();
     case.config.protocol.as_mut().filter(|protocol| position == 0 && !protocol.quiet)?.quiet = true;
-    // The client's list `asked` has every request, planned or made by an act, so the old acts would be duplicates.
+    // The client's list `asked` has every request, planned or made by an action, so the old actions would be duplicates.
     case.acts.retain(|planned| !matches!(planned.act, Act::Request { .. } | Act::Ask { .. }));
     for (_, asked) in best.subject().claims()?.client().asked.iter() {
         let request = &asked.request;
         let act =
             Act::Request { node: request.node, what: request.name.0.into(), value: (*request.value).into() };
-        // The request goes before the other acts of its time, but after the requests that were already inserted for that time.
+        // The request goes before the other actions of its time, but after the requests that were already inserted for that time.
         let earlier = case.acts.partition_point(|planned| planned.at < asked.at);
         let index = earlier
             + case.acts[earlier..]
@@ -105,7 +101,7 @@ fn requests_as_acts(best: &Broken<Watch>, position: usize) -> Option<Case<Watch>
     Some(case)
 }
 
-/// Saves one act: moves the seed of a `Reseed` act at time zero into the configuration; none if the run does not begin with one.
+/// Saves one action: moves the seed of a `Reseed` action at time zero into the configuration; none if the run does not begin with one.
 fn seed_as_setting(best: &Broken<Watch>, position: usize) -> Option<Case<Watch>> {
     let mut case = best.case.clone();
     let first = case.acts.first().filter(|first| position == 0 && first.at == Time::ZERO)?;
@@ -149,13 +145,13 @@ impl Case<Watch> {
             if let Some(target) = &mut planned.flight {
                 (target.from, target.to) = (new_id(target.from)?, new_id(target.to)?);
             }
-            // `renumber` is false for an act that makes no sense without the removed node.
+            // `renumber` is false for an action that makes no sense without the removed node.
             renumber(&mut planned.act, &new_id).then_some(planned)
         });
         Case { acts: acts.collect(), config, end: self.end }
     }
 
-    /// Returns a copy with only the last `kept` acts, and those earlier ones that start a client's load. The kept acts move back in
+    /// Returns a copy with only the last `kept` actions, and those earlier ones that start a client's load. The kept actions move back in
     /// time, so that they begin right after the first election.
     fn with_last_acts(&self, kept: usize) -> Self {
         let (before, last_acts) = self.acts.split_at(self.acts.len() - kept);

@@ -1,7 +1,4 @@
-//! The ways to make a run of any cluster smaller. Each has places at which it can be applied, and leaves the run as it is where it has
-//! nothing to do.
-//!
-//! An *act* is a fault or a request from outside. `best` is the smallest failing run so far, and a `Case` is a candidate to replace it.
+//! The edits that shrink a run of any cluster. Each is applied at an index, and leaves the run as it is where it has nothing to do.
 
 use super::case::{Broken, Case};
 use crate::base::time::{Span, Time};
@@ -10,7 +7,7 @@ use crate::search::searchable::Searchable;
 /// One way to make a run smaller.
 #[derive(Clone, Debug)]
 pub(super) struct Edit<S: Searchable> {
-    /// Returns a run with this edit made at a place, such as the index of the act to remove; none if there are no more places.
+    /// Returns a run with this edit made at a place, such as the index of the action to remove; none if there are no more places.
     pub(super) apply: fn(&Broken<S>, usize) -> Option<Case<S>>,
     /// The number of seeds that it is tried with besides the usual ones.
     pub(super) more_seeds: u64,
@@ -22,7 +19,7 @@ impl<S: Searchable> Edit<S> {
         Edit { apply, more_seeds: 0 }
     }
 
-    /// Returns the edits that leave acts out: half of them first, then smaller parts, then one by one.
+    /// Returns the edits that leave actions out: half of them first, then smaller parts, then one by one.
     pub(super) fn fewer_acts() -> [Edit<S>; 6] {
         [
             remove_part::<S, 2>,
@@ -36,20 +33,20 @@ impl<S: Searchable> Edit<S> {
     }
 }
 
-/// Leaves out the part with the index `index` of `PARTS` equal parts of the acts; none past the end, or if parts have under two acts.
+/// Leaves out the part with the index `index` of `PARTS` equal parts of the actions; none past the end, or if parts have under two actions.
 fn remove_part<S: Searchable, const PARTS: usize>(best: &Broken<S>, index: usize) -> Option<Case<S>> {
     let count = best.case.acts.len();
     let size = count / PARTS;
     (size > 1 && index * size < count).then(|| without_acts(&best.case, index * size, size))
 }
 
-/// Leaves out the act with the index `index`; none if there is no such act.
+/// Leaves out the action with the index `index`; none if there is no such action.
 fn remove_act<S: Searchable>(best: &Broken<S>, index: usize) -> Option<Case<S>> {
     (index < best.case.acts.len()).then(|| without_acts(&best.case, index, 1))
 }
 
-/// Halves the pause before the act with the index `index`, if it is longer than 20 ms. All later acts move with that act. Returns none if
-/// there is no such act.
+/// Halves the pause before the action with the index `index`, if it is longer than 20 ms. All later actions move with that action. Returns
+/// none if there is no such action.
 pub(super) fn halve_pause<S: Searchable>(best: &Broken<S>, index: usize) -> Option<Case<S>> {
     let mut case = best.case.clone();
     let at = case.acts.get(index)?.at;
@@ -60,7 +57,7 @@ pub(super) fn halve_pause<S: Searchable>(best: &Broken<S>, index: usize) -> Opti
     Some(case)
 }
 
-/// Returns a copy of `case` without the `count` acts that begin at the index `from`.
+/// Returns a copy of `case` without the `count` actions that begin at the index `from`.
 fn without_acts<S: Searchable>(case: &Case<S>, from: usize, count: usize) -> Case<S> {
     let mut case = case.clone();
     case.acts.drain(from..(from + count).min(case.acts.len()));

@@ -1,12 +1,8 @@
-//! Makes a run that breaks a property as small as it can: with fewer acts, a smaller cluster, plainer settings and less time.
+//! Shrinks a counterexample: to fewer actions, a smaller cluster, plainer settings and less time.
 //!
-//! Every candidate is the best run so far with one thing left out or made plainer. It replaces that run if it breaks the same property
-//! at the same cause. Acts are left out in halves first, then in smaller parts, then one by one (Zeller and Hildebrandt, "Simplifying
-//! and Isolating Failure-Inducing Input", 2002). What a run does after a change also depends on chance, so a candidate that fails
-//! is tried again with other seeds.
-//!
-//! An *act* is a fault or a request from outside, and a *script* is a saved run. An *edit* is one way to make a run smaller, and a *place*
-//! says where it is applied, such as the index of an act. A *claim* is a property that a user's protocol declares.
+//! Every candidate is the best run so far with one thing left out or made plainer. It replaces that run if it violates the same property at
+//! the same cause. Actions are left out in halves first, then in smaller parts, then one by one (Zeller and Hildebrandt, "Simplifying and
+//! Isolating Failure-Inducing Input", 2002). A change also shifts random draws, so a candidate that fails is tried with other seeds.
 
 mod case;
 mod edits;
@@ -32,8 +28,8 @@ const SEEDS: &[u64] = &[0, 3, 12, 40];
 /// The same for a protocol in JavaScript, whose steps take about ten times as long.
 const FEWER_SEEDS: &[u64] = &[0, 2, 6];
 
-/// Repeats a script's acts, at the same times, in the cluster `config`, and returns the new script. An act on a message is done
-/// to the message of the same kind on the same link. The number tells how many acts are left out, because they are not possible there.
+/// Repeats a saved run's actions, at the same times, in the cluster `config`, and returns the new saved run. An act on a message is done
+/// to the message of the same kind on the same link. The number tells how many actions are left out, because they are not possible there.
 ///
 /// # Errors
 /// If one of the two configurations is not valid.
@@ -44,7 +40,7 @@ pub fn rerun<S: Searchable>(saved: &SavedRun<S>, config: S::Config) -> Result<(S
 /// The state of the search for the smallest run, between two candidates.
 #[derive(Clone, Debug)]
 pub struct Shrink<S: Searchable = Watch> {
-    /// The name of the property or the claim.
+    /// The name of the property.
     name: &'static str,
     best: Broken<S>,
     edits: Vec<Edit<S>>,
@@ -60,14 +56,14 @@ pub struct Shrink<S: Searchable = Watch> {
 }
 
 impl<S: Searchable> Shrink<S> {
-    /// Begins to shrink a run of any cluster, which must break the property or the claim with this name before its end.
+    /// Begins to shrink a run of any cluster, which must break the property with this name before its end.
     ///
     /// # Errors
     /// If the property holds in that run.
     pub fn of(saved: &SavedRun<S>, name: &str) -> Result<Shrink<S>, String> {
         // The error for a run in which there is nothing to shrink.
         let holds = || alloc::format!("`{name}` holds in this run: choose a property that is violated");
-        // `attempt` runs the script's acts until the property breaks, and gives none if it never does.
+        // `attempt` runs the saved run's actions until the property breaks, and gives none if it never does.
         let best = Case::read(saved)?.attempt(name, None).ok_or_else(holds)?;
         let name = best.subject().verdicts().named(name).ok_or_else(holds)?.name();
         let edits = Edit::fewer_acts().into_iter().chain([Edit::new(edits::halve_pause)]).collect();
@@ -141,7 +137,7 @@ impl<S: Searchable> Shrink<S> {
         self.best.subject().verdicts().named(self.name).expect("the best run breaks the property")
     }
 
-    /// The number of acts in the smallest run so far.
+    /// The number of actions in the smallest run so far.
     pub fn acts(&self) -> usize {
         self.best.case.acts.len()
     }
@@ -166,7 +162,7 @@ impl Shrink {
         Shrink::named(saved, property.name())
     }
 
-    /// The same as [`Shrink::new`], for the property or the claim with this name.
+    /// The same as [`Shrink::new`], for the property with this name.
     ///
     /// # Errors
     /// If it holds in that run.
@@ -178,17 +174,16 @@ impl Shrink {
     /// Describes the smallest run so far in sentences. The last sentences say why the property is broken.
     ///
     /// # Errors
-    /// If the run cannot be replayed, which would be a mistake of the engine.
+    /// If the run cannot be replayed, which would be an error of the engine.
     pub fn story(&self) -> Result<Vec<Said>, String> {
         story::story(&self.saved_run(), self.name, self.best.subject())
     }
 
-    /// Writes the smallest run so far as the text of a scenario file: a test that fails if the property or the claim holds.
+    /// Writes the smallest run so far as the text of a scenario file: a test that fails if the property holds.
     ///
     /// # Errors
     /// If the language of scenarios cannot express the run.
     pub fn test(&self) -> Result<String, String> {
-        // `config.without` lists the names of the protocol's rules that are switched off in this run.
         let without = match self.best.case.config.without.join(" and ") {
             rules if rules.is_empty() => rules,
             rules => alloc::format!(" without {rules}"),

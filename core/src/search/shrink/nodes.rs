@@ -1,4 +1,4 @@
-//! Renumbers the nodes in an act, which is a fault or a request, after the shrinker has removed a node from the cluster.
+//! Renumbers the nodes in an action after the shrinker has removed a node from the cluster.
 
 use crate::base::tagged::Tagged as _;
 use crate::cluster::Act;
@@ -6,10 +6,10 @@ use crate::node::NodeId;
 use alloc::vec::Vec;
 use core::any::Any;
 
-/// Replaces each node id in `act` by the id that `new_id` returns, which is none for a removed node. Returns false if the act makes no
+/// Replaces each node id in `act` by the id that `new_id` returns, which is none for a removed node. Returns false if the action makes no
 /// sense without that node, and must be dropped.
 pub(super) fn renumber(act: &mut Act, new_id: &dyn Fn(NodeId) -> Option<NodeId>) -> bool {
-    // `fields` gives every field of the act's variant, whatever its type.
+    // `fields` gives every field of the action's variant, whatever its type.
     act.fields().into_iter().all(|field| renumber_field(field, new_id))
 }
 

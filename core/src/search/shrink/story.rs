@@ -1,6 +1,4 @@
-//! A short run in words: what was done, who was elected, what was committed and lost, and what broke in the end.
-//!
-//! A *claim* is a property that a user's JavaScript protocol declares. The `Caller` is the client of such a protocol.
+//! Describes a counterexample: what was done, who was elected, what was committed and lost, and which property was violated.
 
 use crate::cluster::member::words::upper;
 use crate::cluster::member::{Timer, View};
@@ -16,8 +14,8 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Replays a script, and describes its important steps in sentences. Of the last step's violations, only the one called `name` is
-/// described. `end` has the checkers at the end of the script.
+/// Replays a saved run, and describes its important steps in sentences. Of the last step's violations, only the one called `name` is
+/// described. `end` has the checkers at the end of the saved run.
 pub(super) fn story(saved_run: &SavedRun<Watch>, name: &str, end: &Watch) -> Result<Vec<Said>, String> {
     let mut run = Timeline::<Watch>::from_saved_run(saved_run.clone())?;
     let mut sentences: Vec<Said> = Vec::new();
@@ -25,7 +23,6 @@ pub(super) fn story(saved_run: &SavedRun<Watch>, name: &str, end: &Watch) -> Res
     let mut last_commit_term = 0;
     let (mut previous_step, mut retries) = (0, 0);
     let fields_read = end.claims().map_or(0, |claims| claims.read_by(name));
-    // `saved_run.saved` is the time and the step at which the script ends.
     while run.now().step < saved_run.saved.step && run.step(saved_run.saved.at) {
         let step = run.world().last_step();
         let verdicts = run.subject().verdicts();
@@ -51,8 +48,8 @@ pub(super) fn story(saved_run: &SavedRun<Watch>, name: &str, end: &Watch) -> Res
     Ok(sentences)
 }
 
-/// Returns true if a step of a user's protocol makes a new request, or changes something that the broken claim reads. `fields_read` has one
-/// bit for each field that the claim reads, and the bit `ASKED` for the list of requests.
+/// Returns true if a step of a user's protocol makes a new request, or changes something that the broken property reads. `fields_read` has
+/// one bit for each field that the property reads, and the bit `ASKED` for the list of requests.
 fn matters_to_property(step: &Step<Member>, fields_read: u64) -> bool {
     match step.change.as_ref().map(|change| change.views()) {
         Some((Some(View::Scripted(before)), Some(View::Scripted(after)))) => {

@@ -278,7 +278,7 @@ impl Vary for Order {
     }
 }
 
-/// Returns a step for every cause and every action. Each step has one of every effect and deed.
+/// Returns a step for every cause and every action. Each step has one of every effect and world event.
 fn steps() -> Vec<Step<Puppet>> {
     let faults = Fault::samples().into_iter().map(Action::Fault);
     let actions = Action::samples().into_iter().chain(faults).map(Cause::Action);

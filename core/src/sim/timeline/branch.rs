@@ -1,7 +1,4 @@
-//! A branch of a run: one sequence of acts, and the place where it left its parent branch.
-//!
-//! An *act* is something that a user does to the cluster, and a *script* is a saved run. A *checkpoint* is a copy of the run at one step,
-//! and a *mark* is a note about a notable step. `expected` holds fingerprints of steps that a replay must give again.
+//! A branch of a run: one sequence of actions, and the position at which it left its parent branch.
 
 use super::live::Live;
 use super::{SavedPosition, SavedRun, Subject, Target, Timeline, Track};
@@ -46,7 +43,7 @@ impl RunPosition {
 }
 
 impl<S: Subject> Timeline<S> {
-    /// Starts a new branch at `now` and makes it the current one. It inherits the acts, checkpoints and marks up to that moment.
+    /// Starts a new branch at `now` and makes it the current one. It inherits the actions, checkpoints and marks up to that moment.
     pub(super) fn fork(&mut self, now: RunPosition) {
         let parent = &self.branches[self.current];
         let branch = self.branches.len() as u32;
@@ -57,7 +54,6 @@ impl<S: Subject> Timeline<S> {
                 forked_at: Some(now),
                 end: RunPosition { branch, ..now },
             },
-            // `live.done` is the number of acts that have been done up to now.
             acts: parent.acts[..self.live.done].to_vec(),
             checkpoints: parent.checkpoints.up_to(now.step),
             marks: parent.marks[..kept].to_vec(),
@@ -82,7 +78,7 @@ impl<S: Subject> Timeline<S> {
     }
 
     /// Adds `saved` to this run as a new current branch, and goes to the moment at which it begins to differ from the old one:
-    /// the caller can seek from there. Fails if the script has another configuration than this run.
+    /// the caller can seek from there. Fails if the saved run has another configuration than this run.
     pub fn branch(&mut self, saved: SavedRun<S>) -> Result<(), String>
     where
         S::Config: PartialEq,
@@ -93,7 +89,7 @@ impl<S: Subject> Timeline<S> {
         }
         let acts = &self.branches[self.current].acts;
         let same = acts.iter().zip(&saved.acts).take_while(|(ours, theirs)| ours == theirs).count();
-        // The fork is at the earliest of these: the first differing act of either run, this branch's end, and the script's end.
+        // The fork is at the earliest of these: the first differing action of either run, this branch's end, and the saved run's end.
         let end = SavedPosition { at: self.end().at, step: self.end().step };
         let next = [acts.get(same), saved.acts.get(same)].into_iter().flatten();
         let places = next.map(|act| SavedPosition { at: act.at, step: act.after }).chain([end, saved.saved]);
@@ -106,14 +102,15 @@ impl<S: Subject> Timeline<S> {
         Ok(())
     }
 
-    /// Replaces the acts that are still to come by those of `saved`, and returns true. Returns false, and changes nothing, if the script's
-    /// run differs from this run up to this moment, or ends before it.
+    /// Replaces the actions that are still to come by those of `saved`, and returns true. Returns false, and changes nothing, if the saved
+    /// run's run differs from this run up to this moment, or ends before it.
     pub fn go_on_as(&mut self, saved: &SavedRun<S>) -> bool
     where
         S::Config: PartialEq,
         S::Act: PartialEq,
     {
-        // `done` is the number of acts so far. The script must begin with the same acts, and its next act must not be in the past.
+        // `done` is the number of actions so far. The saved run must begin with the same actions, and its next action must not be in the
+        // past.
         let (now, done) = (self.now(), self.live.done);
         let acts = &mut self.branches[self.current].acts;
         let same = saved.config == self.config

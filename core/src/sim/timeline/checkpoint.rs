@@ -11,7 +11,6 @@ const KEPT: usize = 128;
 /// The distance of the even set's checkpoints at the beginning, in steps.
 const FIRST_SPACING: u64 = 4096;
 
-/// The number of recent checkpoints.
 const RECENT: usize = 4;
 
 /// The distance of recent checkpoints among new steps. After each checkpoint the run copies all that it shares with it, so close ones slow

@@ -1,6 +1,4 @@
-//! The current state of a timeline: the world, its checkers, and the number of acts that have been done.
-//!
-//! An *act* is something that a user does to the cluster. It consists of *actions* on the world, each of which is one step.
+//! The current state of a timeline: the world, its checkers, and the number of actions that have been done.
 
 use super::{Recorded, Subject};
 use crate::base::time::Time;
@@ -15,12 +13,12 @@ pub type Seen<'a, S> = &'a mut dyn FnMut(&World<<S as Subject>::Node>);
 pub(super) struct Live<S: Subject> {
     pub(super) world: World<S::Node>,
     pub(super) subject: S,
-    /// The number of acts of the branch that have been done.
+    /// The number of actions of the branch that have been done.
     pub(super) done: usize,
 }
 
 impl<S: Subject> Live<S> {
-    /// Does the next act if it is due, or takes the next step of the world, up to `limit`. Returns false if there is
+    /// Does the next action if it is due, or takes the next step of the world, up to `limit`. Returns false if there is
     /// neither.
     /// The checkers add notable events to `marks`, and `seen` is called with the world after each step.
     pub(super) fn advance(
@@ -31,7 +29,7 @@ impl<S: Subject> Live<S> {
         seen: Seen<'_, S>,
     ) -> bool {
         let next = acts.get(self.done);
-        // An act follows the step after which it was recorded, also if several steps have the same time.
+        // An action follows the step after which it was recorded, also if several steps have the same time.
         if next.is_none_or(|next| next.after > self.world.steps()) {
             let until = next.map_or(limit, |next| next.at.min(limit));
             if self.world.step_until(until).is_some() {
@@ -46,8 +44,8 @@ impl<S: Subject> Live<S> {
         };
         self.done += 1;
         self.world.wait_until(recorded.at);
-        // A new act was checked by `Timeline::act`. It is translated again here, so that it takes the same way as in a replay.
-        // An act that is not possible does nothing. A script from elsewhere may contain such acts.
+        // A new action was checked by `Timeline::act`. It is translated again here, so that it takes the same way as in a replay.
+        // An action that is not possible does nothing. A saved run from elsewhere may contain such actions.
         for action in self.subject.translate(&recorded.act, &self.world).unwrap_or_default() {
             if self.world.act(action).is_ok() {
                 seen(&self.world);
@@ -57,8 +55,8 @@ impl<S: Subject> Live<S> {
         true
     }
 
-    /// Predicts the world's step count after the next `advance`: one more for an ordinary step, or one more for each action of a due act. A
-    /// seek uses it to stop before it would pass its target step.
+    /// Predicts the world's step count after the next `advance`: one more for an ordinary step, or one more for each action of a due
+    /// action. A seek uses it to stop before it would pass its target step.
     pub(super) fn next_step_end(&self, acts: &[Recorded<S::Act>]) -> u64 {
         let steps = self.world.steps();
         let act = acts.get(self.done).filter(|next| next.after <= steps);

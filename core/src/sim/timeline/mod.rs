@@ -1,12 +1,9 @@
 //! A run that can be replayed: it can go back in time, and continue differently from there.
 //!
-//! A run is defined by its configuration, its seed and its list of acts; everything else follows from running it. A
+//! A run is defined by its configuration, its seed and its list of actions; everything else follows from running it. A
 //! timeline keeps checkpoints of the world and its checkers. To go to another moment it replays from the nearest
-//! checkpoint, and checks that the replay gives the same steps again. An act in the past starts a new branch; the old
+//! checkpoint, and checks that the replay gives the same steps again. An action in the past starts a new branch; the old
 //! branch is kept.
-//!
-//! An *act* is something that a user does to the cluster. A *mark* is a note about a notable step, such as an election.
-//! The *trace* is the list of the most recent steps. A *script* is a run in the form in which it is saved.
 
 mod checkpoint;
 mod branch;
@@ -41,13 +38,13 @@ const WINDOW: usize = 512;
 /// The number of steps between two calls of `keep_going`.
 const STRIDE: usize = 32;
 
-/// The kind of cluster that a timeline runs, with its acts and its checkers.
+/// The kind of cluster that a timeline runs, with its actions and its checkers.
 pub trait Subject: Clone {
     /// Its nodes.
     type Node: Node;
     /// Everything that a run needs to begin, including the seed.
     type Config: Clone + Serialize + DeserializeOwned;
-    /// An act: something that a user does to the cluster.
+    /// An action: something that a user does to the cluster.
     type Act: Clone + Serialize + DeserializeOwned;
     /// A note about a step that is kept for the whole run, such as an election.
     type Mark: Clone;
@@ -56,18 +53,18 @@ pub trait Subject: Clone {
     fn open(config: &Self::Config) -> Result<(Self, World<Self::Node>), String>;
     /// Runs the checkers on the step that `world` has just taken, and appends to `marks` if the step is notable.
     fn observe(&mut self, world: &World<Self::Node>, marks: &mut Vec<Self::Mark>);
-    /// Translates an act to actions on the world, or returns why the act is not possible.
+    /// Translates an action to actions on the world, or returns why the action is not possible.
     fn translate(
         &self,
         act: &Self::Act,
         world: &World<Self::Node>,
     ) -> Result<Vec<Action<Self::Node>>, String>;
-    /// Returns a node's name, for the message that says why an act is not possible.
+    /// Returns a node's name, for the message that says why an action is not possible.
     fn name(&self, node: NodeId) -> String {
         alloc::format!("node {}", node.0)
     }
-    /// Returns true if the steps so far are the same on every platform. Otherwise a script of the run is saved without a fingerprint, the
-    /// hash of all steps with which a replay is checked.
+    /// Returns true if the steps so far are the same on every platform. Otherwise a saved run of the run is saved without a fingerprint,
+    /// the hash of all steps with which a replay is checked.
     fn is_portable(&self) -> bool {
         true
     }
@@ -89,7 +86,7 @@ pub struct Timeline<S: Subject> {
     saved: Option<Saved>,
 }
 
-/// A branch with its acts, checkpoints and marks.
+/// A branch with its actions, checkpoints and marks.
 #[derive(Clone)]
 struct Track<S: Subject> {
     about: Branch,
@@ -99,14 +96,14 @@ struct Track<S: Subject> {
     marks: Vec<(u64, S::Mark)>,
 }
 
-/// The moment at which a script was saved, and the run's fingerprint at that moment.
+/// The moment at which a saved run was saved, and the run's fingerprint at that moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Saved {
     /// Its time.
     pub at: Time,
     /// The number of its last step.
     pub step: u64,
-    /// The fingerprint up to that step; none if the script has none.
+    /// The fingerprint up to that step; none if the saved run has none.
     pub fingerprint: Option<u64>,
 }
 
@@ -144,7 +141,7 @@ impl<S: Subject> Timeline<S> {
         Self::with_acts(config, Vec::new(), None)
     }
 
-    /// Creates a run from a script. It stands at its beginning: seek to [`Timeline::saved`] for the moment at which it
+    /// Creates a run from a saved run. It stands at its beginning: seek to [`Timeline::saved`] for the moment at which it
     /// was saved.
     pub fn from_saved_run(saved_run: SavedRun<S>) -> Result<Self, String> {
         let saved =
@@ -152,7 +149,7 @@ impl<S: Subject> Timeline<S> {
         Self::with_acts(saved_run.config, saved_run.acts, Some(saved))
     }
 
-    /// Creates a run at time zero that will do `acts`. `saved` is the moment at which its script was saved, if it comes from one.
+    /// Creates a run at time zero that will do `acts`. `saved` is the moment at which its saved run was saved, if it comes from one.
     fn with_acts(
         config: S::Config,
         acts: Vec<Recorded<S::Act>>,
@@ -198,7 +195,7 @@ impl<S: Subject> Timeline<S> {
         RunPosition { at: self.live.world.now(), step: self.live.world.steps(), branch: self.current as u32 }
     }
 
-    /// Returns the acts up to this moment.
+    /// Returns the actions up to this moment.
     pub fn done(&self) -> &[Recorded<S::Act>] {
         &self.branches[self.current].acts[..self.live.done]
     }
@@ -218,7 +215,7 @@ impl<S: Subject> Timeline<S> {
         self.branches[self.current].marks.iter().map(|(_, mark)| mark)
     }
 
-    /// Looks ahead: returns the marks of the steps that will follow up to `limit`, if nobody acts before, and the time up to
+    /// Looks ahead: returns the marks of the steps that will follow up to `limit`, if nobody actions before, and the time up to
     /// which they are known. The steps are taken on a copy for as long as `keep_going` returns true.
     pub fn ahead(&self, limit: Time, keep_going: &mut dyn FnMut() -> bool) -> (Time, Vec<S::Mark>) {
         let mut live = self.live.clone();
@@ -232,7 +229,7 @@ impl<S: Subject> Timeline<S> {
         (live.world.now(), marks)
     }
 
-    /// Returns the moment at which the run's script was saved; none if the run was not opened from a script.
+    /// Returns the moment at which the run's saved run was saved; none if the run was not opened from a saved run.
     pub fn saved(&self) -> Option<Saved> {
         self.saved
     }
@@ -253,12 +250,12 @@ impl<S: Subject> Timeline<S> {
         trace.iter().map(|step| &**step)
     }
 
-    /// Does the next act or takes the next step up to `limit`. Returns false if there is none; the time is then `limit`.
+    /// Does the next action or takes the next step up to `limit`. Returns false if there is none; the time is then `limit`.
     pub fn step(&mut self, limit: Time) -> bool {
         self.step_seen(limit, &mut |_| {})
     }
 
-    /// Like [`Timeline::step`], but calls `seen` with the world after each step, since an act can be several steps.
+    /// Like [`Timeline::step`], but calls `seen` with the world after each step, since an action can be several steps.
     /// Both also check a replay against the recorded run, and record the trace, marks and checkpoints.
     pub fn step_seen(&mut self, limit: Time, seen: Seen<'_, S>) -> bool {
         let (before, done) = (self.live.world.steps(), self.live.done);
@@ -278,7 +275,7 @@ impl<S: Subject> Timeline<S> {
         let track = &mut self.branches[self.current];
         // Both sets of checkpoints share one copy.
         let copy = LazyCell::new(|| Rc::new(self.live.clone()));
-        // A script from elsewhere may say that an act followed a later step than it did here. The acts of a script must be in
+        // A saved run from elsewhere may say that an action followed a later step than it did here. The actions of a saved run must be in
         // order, so none may follow a step that has not been taken yet.
         if let Some(act) = track.acts.get_mut(done).filter(|_| self.live.done > done) {
             act.after = act.after.min(before);
@@ -308,7 +305,7 @@ impl<S: Subject> Timeline<S> {
         self.approach(target);
         let mut taken = 0;
         loop {
-            // Stops before the target step would be passed. An act can take several steps, and is never done in part.
+            // Stops before the target step would be passed. An action can take several steps, and is never done in part.
             if target
                 .step
                 .is_some_and(|step| self.live.next_step_end(&self.branches[self.current].acts) > step)
@@ -330,7 +327,7 @@ impl<S: Subject> Timeline<S> {
         }
     }
 
-    /// Ends a seek by moving time to `at`, but not beyond the next act or step, which would otherwise happen late.
+    /// Ends a seek by moving time to `at`, but not beyond the next action or step, which would otherwise happen late.
     fn stand_at(&mut self, at: Time) {
         let track = &mut self.branches[self.current];
         let next_act = track.acts.get(self.live.done).map(|next| next.at);
@@ -352,8 +349,8 @@ impl<S: Subject> Timeline<S> {
         self.seek(Target { at, step: Some(step) }, &mut || true);
     }
 
-    /// Does an act at this moment and records it. If this moment is in the past, the act starts a branch, which becomes the current one.
-    /// Fails, and changes nothing, if the act is not possible now, or if the run has too many acts in all or at this moment.
+    /// Does an action at this moment and records it. If this moment is in the past, the action starts a branch, which becomes the current
+    /// one. Fails, and changes nothing, if the action is not possible now, or if the run has too many actions in all or at this moment.
     pub fn act(&mut self, act: impl Into<S::Act>) -> Result<(), String> {
         let act = act.into();
         for action in self.live.subject.translate(&act, &self.live.world)? {
@@ -369,8 +366,8 @@ impl<S: Subject> Timeline<S> {
         }
         let now = self.now();
         let track = &self.branches[self.current];
-        // A script with more acts at once is refused, and every run must be shareable as a script.
-        // So the act is refused if the last `MAX_AT_ONCE` acts all lie within the span `AT_ONCE` before now.
+        // A saved run with more actions at once is refused, and every run must be shareable as a saved run.
+        // So the action is refused if the last `MAX_AT_ONCE` actions all lie within the span `AT_ONCE` before now.
         let first = self.live.done.checked_sub(MAX_AT_ONCE).and_then(|index| track.acts.get(index));
         if first.is_some_and(|first| now.at.since(first.at) < AT_ONCE) {
             return Err(alloc::format!(
@@ -388,7 +385,7 @@ impl<S: Subject> Timeline<S> {
         Ok(())
     }
 
-    /// Returns the current branch as a script, saved at this moment.
+    /// Returns the current branch as a saved run, saved at this moment.
     pub fn saved_run(&self) -> SavedRun<S> {
         let acts = self.branches[self.current].acts.clone();
         SavedRun::of(self.config.clone(), acts, &self.live.subject, &self.live.world)
@@ -419,7 +416,7 @@ impl<S: Subject> Timeline<S> {
     }
 
     /// Compares the step just taken with what is known of it: the fingerprints of an earlier trace, of a checkpoint and of the saved
-    /// script. Records the first difference in `mismatch`.
+    /// saved run. Records the first difference in `mismatch`.
     fn verify(&mut self) {
         let (at, number) = (self.live.world.now(), self.live.world.steps());
         while self.expected.front().is_some_and(|&(step, _)| step < number) {
@@ -432,7 +429,7 @@ impl<S: Subject> Timeline<S> {
         let checkpoint = self.branches[self.current].checkpoints.at(number);
         let same_run =
             checkpoint.is_none_or(|known| known.world.fingerprint() == self.live.world.fingerprint());
-        // The saved script describes only branch 0, the branch that was opened from it.
+        // The saved saved run describes only branch 0, the branch that was opened from it.
         let saved = self.saved.filter(|saved| saved.step == number && self.current == 0);
         let same_end = saved
             .and_then(|saved| saved.fingerprint)

@@ -1,6 +1,4 @@
 //! Steps of the past, found again by a replay from a checkpoint on a copy of the run.
-//!
-//! A *checkpoint* is a stored copy of the run at one step. A *branch* is one of the run's alternative histories.
 
 use super::live::Live;
 use super::{Seen, Subject, Timeline};
@@ -29,7 +27,8 @@ impl<S: Subject> Timeline<S> {
     /// Replays the steps numbered `first` to `last` on a copy of the run, and calls `seen` with each.
     pub(super) fn replay(&self, first: u64, last: u64, mut seen: impl FnMut(&Rc<Step<S::Node>>)) {
         let track = &self.branches[self.current];
-        // `live` is the world with its checkers. `advance` takes one step or does one act, and `about.end` is the branch's furthest moment.
+        // `live` is the world with its checkers. `advance` takes one step or does one action, and `about.end` is the branch's furthest
+        // moment.
         let mut live = Live::clone(track.checkpoints.before(first - 1));
         let mut stepped = true;
         while stepped && live.world.steps() < last {

@@ -1,6 +1,4 @@
-//! A run as versioned JSON: its configuration with the seed, its acts, and the moment at which it was saved.
-//!
-//! An *act* is something that a user does to the cluster. A *fingerprint* is a hash of all steps, with which a replay is checked.
+//! A saved run, as versioned JSON: its configuration with the seed, its actions, and the position at which it was saved.
 
 use super::{Subject, Timeline};
 use crate::base::bytes::Hash;
@@ -16,38 +14,38 @@ use serde::{Deserialize, Serialize};
 /// The version of the format. Only this version is written and read.
 pub const FORMAT: u32 = 2;
 
-/// The size limit of a script. Longer ones are not parsed.
+/// The size limit of a saved run. Longer ones are not parsed.
 const MAX_BYTES: usize = 32 << 20;
 
-/// The limit for the number of acts in a script.
+/// The limit for the number of actions in a saved run.
 pub(super) const MAX_ACTS: usize = 100_000;
 
-/// The limit for acts within [`AT_ONCE`]. The page could show nothing while a larger number is replayed.
+/// The limit for actions within [`AT_ONCE`]. The page could show nothing while a larger number is replayed.
 pub(super) const MAX_AT_ONCE: usize = 2_000;
 
-/// Acts this close to each other count as done at once.
+/// Actions this close to each other count as done at once.
 pub(super) const AT_ONCE: Span = Span::millis(1);
 
 /// The latest possible time of a run: one day.
 pub const MAX_TIME: Time = Time(24 * 3_600 * 1_000_000);
 
-/// A run in the form in which it is saved and shared.
+/// A run as it is saved and shared.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SavedRun<S: Subject> {
     /// The version of the engine that wrote it.
     pub engine: String,
     /// The configuration of the run.
     pub config: S::Config,
-    /// Its acts, in order.
+    /// Its actions, in order.
     pub acts: Vec<Recorded<S::Act>>,
     /// The moment it was saved at.
     pub saved: SavedPosition,
-    /// The fingerprint of its steps up to that moment, if the script has one.
+    /// The fingerprint of its steps up to that moment, if the saved run has one.
     pub fingerprint: Option<u64>,
 }
 
 impl<S: Subject> SavedRun<S> {
-    /// Creates the script of a run, saved at the current moment of `world`. It has a fingerprint only if `subject`, the run's checkers,
+    /// Creates the saved run of a run, saved at the current moment of `world`. It has a fingerprint only if `subject`, the run's checkers,
     /// says that the steps are the same on every platform.
     pub fn of(
         config: S::Config,
@@ -65,7 +63,7 @@ impl<S: Subject> SavedRun<S> {
     }
 }
 
-/// A moment of the single branch that a script contains.
+/// A moment of the single branch that a saved run contains.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SavedPosition {
     /// The virtual time in microseconds.
@@ -74,18 +72,18 @@ pub struct SavedPosition {
     pub step: u64,
 }
 
-/// An act with its place in the run.
+/// An action with its place in the run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Recorded<A> {
     /// When it was done.
     pub at: Time,
-    /// The number of the step that it followed, so that a replay keeps the order of an act and steps at the same time.
+    /// The number of the step that it followed, so that a replay keeps the order of an action and steps at the same time.
     pub after: u64,
-    /// The act.
+    /// The action.
     pub act: A,
 }
 
-/// Why a text could not be read as a script.
+/// Why a text could not be read as a saved run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SavedRunError(pub String);
 
@@ -97,7 +95,7 @@ impl fmt::Display for SavedRunError {
 
 impl core::error::Error for SavedRunError {}
 
-/// A script as it is written.
+/// A saved run as it is written.
 #[derive(Serialize, Deserialize)]
 #[serde(bound = "", deny_unknown_fields)]
 struct Written<S: Subject> {
@@ -108,7 +106,7 @@ struct Written<S: Subject> {
     config: S::Config,
     #[serde(default = "Vec::new")]
     acts: Vec<Recorded<S::Act>>,
-    /// If it is missing, the run is opened after its last act.
+    /// If it is missing, the run is opened after its last action.
     saved: Option<SavedPosition>,
     fingerprint: Option<Hash>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -129,17 +127,17 @@ struct Version {
 }
 
 impl<S: Subject> SavedRun<S> {
-    /// Writes the script as JSON.
+    /// Writes the saved run as JSON.
     pub fn to_json(&self) -> Result<String, SavedRunError> {
         self.write(None)
     }
 
-    /// Writes the script of a run in which a test failed, with the reason and the lines that help to find its cause.
+    /// Writes the saved run of a run in which a test failed, with the reason and the lines that help to find its cause.
     pub fn to_json_failed(&self, why: &str, trace: &[String]) -> Result<String, SavedRunError> {
         self.write(Some(Failure { why: why.into(), trace: trace.into() }))
     }
 
-    /// Serialises the script as JSON, with a test's failure if there is one. Fails if the text would be too long to open again.
+    /// Serialises the saved run as JSON, with a test's failure if there is one. Fails if the text would be too long to open again.
     fn write(&self, failure: Option<Failure>) -> Result<String, SavedRunError> {
         let written = Written::<S> {
             splitbrain: FORMAT,
@@ -156,7 +154,7 @@ impl<S: Subject> SavedRun<S> {
         Ok(text)
     }
 
-    /// Reads a script. An invalid one is refused with the place and the reason.
+    /// Reads a saved run. An invalid one is refused with the place and the reason.
     pub fn from_json(text: &str) -> Result<Self, SavedRunError> {
         check_size(text)?;
         let malformed = |error: json::Error| SavedRunError(format!("this is not a Splitbrain run: {error}"));
@@ -219,7 +217,7 @@ impl<S: Subject> SavedRun<S> {
 }
 
 impl<S: Subject> Timeline<S> {
-    /// Returns any branch as a script, saved at its furthest moment; none if there is no such branch. The run stays where it is.
+    /// Returns any branch as a saved run, saved at its furthest moment; none if there is no such branch. The run stays where it is.
     pub fn saved_run_of(&self, branch: u32) -> Option<SavedRun<S>> {
         let track = self.branches.get(branch as usize)?;
         let saved = SavedPosition { at: track.about.end.at, step: track.about.end.step };
@@ -242,7 +240,7 @@ fn wrong_format(format: u32) -> String {
     }
 }
 
-/// Refuses a script that is too long. This is also checked before a script is saved, since it could not be opened again.
+/// Refuses a saved run that is too long. This is also checked before a saved run is saved, since it could not be opened again.
 fn check_size(text: &str) -> Result<(), SavedRunError> {
     if text.len() <= MAX_BYTES {
         return Ok(());

@@ -1,9 +1,4 @@
 //! Gives one input to a node, and carries out the node's effects in order.
-//!
-//! A *flight* is a message on its way, and its *slot* is its index in the network's list. A link's *gate* is open, cut, or holds messages.
-//! A message's *lot* is the key from which its random delay, loss and duplication are drawn.
-//! A node's own *slot* is a different thing: its entry in `nodes`, with its disk and its timers. The *agenda* is the queue of future
-//! events, and a *ticket* orders events at the same time. `open` gives write access to the current step.
 
 use super::slot::{Armed, Leaving, TimerSlot, Waiting};
 use super::{World, open, purpose};
@@ -119,7 +114,7 @@ impl<N: Node> World<N> {
         let flight = self.network.new_id();
         let gate = self.network.gate(from, to);
         let arrives_at = self.now + draw.latency;
-        // A node's message to itself is never lost or duplicated by chance.
+        // A node's message to itself is never lost or duplicated at random.
         let fate = match gate {
             Gate::Cut => Fate::Cut,
             Gate::Hold => Fate::Held,
@@ -204,8 +199,8 @@ impl<N: Node> World<N> {
         self.arm(id, index, due);
     }
 
-    /// Makes the node's timer with the index `index` run out at `due`. If the agenda already has an event for this timer by then, no new
-    /// one is added, so timers that are often restarted do not fill the agenda.
+    /// Makes the node's timer with the index `index` run out at `due`. If the event queue already has an event for this timer by then, no
+    /// new one is added, so timers that are often restarted do not fill the event queue.
     pub(super) fn arm(&mut self, id: NodeId, index: usize, due: Time) {
         let ticket = self.queue.ticket();
         let timer = &mut self.nodes[id.index()].timers[index];

@@ -1,8 +1,4 @@
 //! Carries out actions that have passed the check in `allows`.
-//!
-//! A *flight* is a message on its way, and its *slot* is its index in the network's list. A link's *gate* is open, cut, or holds messages.
-//! A node's own *slot* is a different thing: its entry in `nodes`. The *agenda* is the queue of future events, and a *ticket* identifies an
-//! event on it. `open` gives write access to the current step.
 
 use super::fault::FlightAction;
 use super::slot::{Clock, TimerSlot};
@@ -76,7 +72,7 @@ impl<N: Node> World<N> {
         self.unpark(node);
     }
 
-    /// Puts the events that came while a node was paused back on the agenda, in the order in which they came.
+    /// Puts the events that came while a node was paused back in the event queue, in the order in which they came.
     pub(super) fn unpark(&mut self, node: NodeId) {
         for event in core::mem::take(&mut self.nodes[node.index()].parked) {
             match event.what {

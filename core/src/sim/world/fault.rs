@@ -1,7 +1,7 @@
 //! Faults: everything that can go wrong in a world, and the way back from it, each in one place.
 //!
-//! The table says what a fault is, what must be the case before it can be done, what it does to the world, and how it is told. Acts,
-//! scenarios, the sweep and the page take their faults from here.
+//! The table says what a fault is, what must hold before it can be done, what it does to the world, and how it is described. Scenarios, the
+//! sweep and the page take their faults from here.
 
 use super::{Status, World};
 use crate::base::rng::{KeyedRng, Ratio};
@@ -312,7 +312,7 @@ faults! {
         needs(_world) Ok(()),
         does(world) world.nodes.iter_mut().for_each(|node| node.disk.flush()),
         describe(_name) "Every disk flushed its cache";
-    /// From now on chance is drawn from another seed, at most 2^53 - 1.
+    /// From now on random numbers are drawn from another seed, at most 2^53 - 1.
     Reseed "reseed" { seed: u64 }
         needs(_world) if *seed < 1 << 53 { Ok(()) } else { Err(ActionError::BadSeed(*seed)) },
         does(world) world.rng = KeyedRng::new(*seed),

@@ -1,9 +1,7 @@
 //! Events that are due: a message arrives, a timer runs out, a write completes, a node starts or gets its configuration.
 //!
-//! A *flight* is a message on its way, and its *slot* is its index in the network's list. A link's *gate* is open, cut, or holds messages.
-//!
-//! A *step* is an event that the run records. An event's *ticket* is its unique number; a flight or a timer that is moved gets a new one,
-//! which makes its old event void. Events of a paused node are *parked* until the node resumes.
+//! A flight or a timer that is moved gets a new ticket, which makes its old event void. Events of a paused node are parked until it
+//! resumes.
 
 use super::World;
 use crate::base::time::{Span, Time};

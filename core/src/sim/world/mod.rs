@@ -1,7 +1,5 @@
 //! The world as one value. It takes the earliest event, gives it to a node, and carries out the effects that the node
 //! asks for.
-//!
-//! A *step* is the record of one event or action with all that it caused. A node's *view* is the state that checkers and the page see.
 
 mod slot;
 mod happen;

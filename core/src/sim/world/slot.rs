@@ -48,7 +48,7 @@ pub(super) struct TimerSlot<T> {
     /// The key for its random delays. It is derived from the timer itself, not from its place in this list.
     pub(super) key: u64,
     pub(super) armed: Option<Armed>,
-    /// The event for this timer on the agenda. It may be earlier than the timer: an election timer is set again and
+    /// The event for this timer in the event queue. It may be earlier than the timer: an election timer is set again and
     /// again, each time for later, so one event is kept and is moved only when it comes up.
     pub(super) event: Option<Event>,
     pub(super) sets: u64,

@@ -44,7 +44,7 @@ pub const HASTY_CHANGES: Profile = Profile {
     ..MEMBERS
 };
 
-/// Changes of the members and hand-overs to servers that may be away, and then a calm in which each must end.
+/// Changes of the members and hand-overs to servers that may be away, and then a recovery phase in which each must end.
 pub const ENDINGS: Profile = Profile {
     name: "endings",
     calm: 1_000,

@@ -1,4 +1,4 @@
-//! Profiles for the mistakes that bug reports of real systems tell of. `docs/museum.md` has the reports.
+//! Profiles for bugs that were reported in real systems. `docs/museum.md` has the reports.
 
 use super::{Kind, LATE_ANSWERS, MEMBERS, Profile, SERVERS, SERVICE, Trigger, VOTES};
 
@@ -39,7 +39,7 @@ pub const SLOW_DISKS: Profile = Profile {
     ..SERVERS
 };
 
-/// Servers with pre-votes that miss elections, and then a calm in which a minority stays away.
+/// Servers with pre-votes that miss elections, and then a recovery phase in which a minority stays away.
 pub const STRANDED: Profile = Profile {
     name: "stranded",
     extras: 1_000,
@@ -64,7 +64,8 @@ pub const OLD_MEMBERS: Profile = Profile {
     ..MEMBERS
 };
 
-/// Like [`SERVICE`], with room for only a few entries in a message. Clients are slow, so that a follower can catch up in the calm.
+/// Like [`SERVICE`], with room for only a few entries in a message. Clients are slow, so that a follower can catch up in the recovery
+/// phase.
 pub const BATCHES: Profile = Profile {
     name: "batches",
     entries_per_message: Some((1, 4)),

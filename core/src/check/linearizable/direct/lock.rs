@@ -2,9 +2,6 @@
 //!
 //! The lock changes only when an answer forces it to. All acquires have the same effect, and so have all releases. So the one
 //! that is used is the one whose answer comes first.
-//!
-//! A *place* is an index into `history`. `indexes` selects the operations that are judged together.
-//! An *order* is a linearization: a sequence of the operations that respects their times and explains their answers.
 
 use super::NoOrder;
 use crate::check::linearizable::{Call, Operation, Reply};

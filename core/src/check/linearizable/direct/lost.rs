@@ -4,9 +4,7 @@
 //! other choice is better. In a stack or a priority queue each value gets a deadline that every order must keep. There the
 //! choice is only a good guess: if it fails although all deadlines are kept, the history may have to be searched.
 //!
-//! An *item* is a value with the operations that add and take it. A *point* is the rank of a time; `end` is the point after all others.
-//! A `Span` has the `first` and the `last` point at which an operation can take effect. An *order* is a linearization.
-//! A lost item's *deadline* is the last point at which it can be taken. The items of a priority queue must be sorted by priority.
+//! A lost item's deadline is the last point at which it can be taken. The items of a priority queue must be sorted by priority.
 
 use super::values::{Free, Item, Span, sorted};
 use crate::check::linearizable::Model;

@@ -7,9 +7,6 @@
 //! Each check explains the answers up to a given time, and may use or leave out the operations that are under way then. To name
 //! the first answer that no order explains, it runs log n times.
 //!
-//! A *place* is an index into `history`. `indexes` selects the operations that are judged together.
-//! An *order* is a linearization: a sequence of the operations that respects their times and explains their answers.
-//!
 //! A check reports `Found::Order` for a linearization, `Found::None` if there is none, and `Found::NotYet` if
 //! it is undecided.
 

@@ -1,9 +1,5 @@
 //! The orders of a queue and of a priority queue.
 //!
-//! An *order* is a linearization: a sequence of the operations that respects their times and explains their answers.
-//! An *item* is a value with the operations that add and take it. A *point* is the rank of a time; `end` is the point after all others.
-//! A `Step` says at which point an item is added or taken.
-//!
 //! An item's `add` and `take` each have the `first` and the `last` point at which they can take effect: those
 //! of the call and of the answer.
 

@@ -1,8 +1,5 @@
 //! The orders of a set: value by value, or, if it is read whole and only grows, read by read.
 //!
-//! A *place* is an index into `history`. `indexes` selects the operations that are judged together.
-//! An *order* is a linearization: a sequence of the operations that respects their times and explains their answers.
-//!
 //! A search reports `Found::Order` for a linearization, `Found::None` if there is none, and `Found::NotYet`
 //! if it is undecided.
 

@@ -4,9 +4,7 @@
 //! be pushed at the beginning of this stretch and popped at its end. Any such value will do. Without it, the stretch falls into
 //! smaller ones, which are ordered in the same way, from left to right.
 //!
-//! An *order* is a linearization: a sequence of the operations that respects their times and explains their answers.
-//! An *item* is a value with the operations that add and take it. A *point* is the rank of a time; `end` is the point after all others.
-//! A value is *surely inside* after the answer to its push and before the call of its pop. An *edge* is either end of that time.
+//! The module `values` explains items, points and “surely inside”. An edge is either end of the time in which a value is surely inside.
 
 use super::values::{Item, Step, sorted};
 use alloc::vec;
@@ -62,7 +60,6 @@ pub(super) fn order(items: &[Item]) -> Option<Vec<Step>> {
     Some(steps)
 }
 
-/// A summary of neighbouring edges.
 #[derive(Clone, Copy)]
 struct Summary {
     /// The change in the number of values inside, over all these edges.

@@ -5,9 +5,6 @@
 //!
 //! The answer “empty” needs a point at which no value is surely inside. Any such point will do: each value can lie wholly
 //! before it or wholly after it, and a part of the values has an order if all of them have one.
-//!
-//! A *place* is an index into `history`. `indexes` selects the operations that are judged together.
-//! An *order* is a linearization: a sequence of the operations that respects their times and explains their answers.
 
 use super::{NoOrder, lost, queues, stack};
 use crate::check::linearizable::collection::priority;

@@ -1,10 +1,7 @@
 //! What the answers of a history tell about each revision, whatever the order of the operations.
 //!
 //! The search checks these facts when it makes a revision. So it drops a wrong guess about a request without an answer at once,
-//! and judges reads of past revisions without keeping the past in its states.
-//!
-//! A *revision* is etcd's counter of changes: each request that changes keys raises it by one. A key's `mod_revision` is the revision that
-//! last wrote it. The *search* tries orders of the operations to find one that explains all answers.
+//! and checks reads of past revisions without keeping the past in its states.
 
 use super::messages::{Content, Kind, Outcome, Range, Request, Response, list};
 use super::store::{Store, revision_of};

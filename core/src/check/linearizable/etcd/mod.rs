@@ -1,14 +1,8 @@
 //! The model of etcd, for the files `operations.json` of its robustness tests.
 //!
-//! All keys share one revision, so they cannot be judged one by one. But each answer names its revision, which leaves the search
+//! All keys share one revision, so they cannot be checked one by one. But each answer names its revision, which leaves the search
 //! hardly a choice. Only requests without an answer can be in many places, and what other answers tell about each revision
 //! (`facts`) rules out most of them.
-//!
-//! A *place* is an index into `history`. `indexes` selects the operations that are judged together.
-//! An *order* is a linearization: a sequence of the operations that respects their times and explains their answers.
-//!
-//! A *revision* is etcd's counter of changes. A search reports `Found::Order` for a linearization,
-//! `Found::None` if there is none, and `Found::NotYet` if it is undecided.
 
 mod messages;
 mod store;

@@ -1,7 +1,4 @@
 //! The state of etcd, and what each request does to it.
-//!
-//! A *revision* is etcd's counter of changes: each request that changes keys raises it by one. `Facts` is what the answers of the whole
-//! history tell about each revision. The linearizability search executes operations on this state, to see if their answers are possible.
 
 use super::facts::Facts;
 use super::messages::{Condition, Kind, Outcome, Pair, Put, Range, Request, Response, Txn, list};

@@ -1,4 +1,4 @@
-//! Compares the judge with a simple one that tries every order, on more than a hundred thousand random histories.
+//! Compares the checker with a simple one that tries every order, on more than a hundred thousand random histories.
 
 use super::*;
 use crate::base::rng::KeyedRng;
@@ -108,7 +108,7 @@ fn known_before(operation: &Operation, moment: u64) -> Operation {
     if operation.returned_at() < moment { operation.clone() } else { unknown(operation.clone()) }
 }
 
-/// Asserts that the judge gives the same verdict on each history as trying every order, and that it blames the first
+/// Asserts that the checker gives the same verdict on each history as trying every order, and that it blames the first
 /// answer that cannot be explained.
 pub(super) fn agrees<S: Object>(
     initial: &S,

@@ -1,4 +1,4 @@
-//! Tests with histories that are written by hand or drawn at random, and a simple judge to compare with.
+//! Tests with histories that are written by hand or drawn at random, and a simple checker to compare with.
 
 mod brute_force;
 mod direct;

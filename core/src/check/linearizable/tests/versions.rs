@@ -1,4 +1,4 @@
-//! Tests of the store with versions: stories with `ErrMaybe`, and a comparison with a judge that tries every order and, for
+//! Tests of the store with versions: stories with `ErrMaybe`, and a comparison with a checker that tries every order and, for
 //! each put that may have been done, both outcomes.
 
 use super::brute_force::agrees;

@@ -1,10 +1,7 @@
 //! The client of the key/value service, called `Clerk` in the code. It takes operations from its host, executes one at
 //! a time, and repeats each request until a server answers it (§8).
 //!
-//! The *host* is the code that uses this client. A *load* is a stream of random operations that the client generates itself.
-//!
-//! A *session* is one life of the client, from a start to a crash; its operations are numbered. A *lock* is a key whose value names the
-//! session that holds it; the client takes and releases it with gets and puts.
+//! A lock is a key whose value names the session that holds it; the client takes and releases it with gets and puts.
 
 mod guest;
 
@@ -60,7 +57,6 @@ pub struct Clerk {
 enum Work {
     /// Execute this operation.
     Do(Op),
-    /// Take this lock.
     Lock(Text),
     /// Give this lock back.
     Unlock(Text),

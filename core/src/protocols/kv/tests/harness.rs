@@ -1,4 +1,4 @@
-//! A test bench for a single node. The test plays its network, disk, clock and host.
+//! A test harness for a single node. The test plays its network, disk, clock and host.
 
 use crate::base::time::{Span, Time};
 use crate::node::{Effect, FileOp, Files, Input, Node, NodeId};

@@ -6,12 +6,7 @@
 //! [`Journal`], with the number of accepted jobs, so that no job number and no folder is used twice. The
 //! `replica` module describes coordinators that survive a crash.
 //!
-//! A coordinator's *seat* is its role among its replicas: alone, on standby, taking over, or in charge.
-//!
-//! The *store* here is the shared file system, and a *split* is one input of a job as a file in it. A job is
-//! *claimed* when a coordinator asks for a number for it. The *host* is the code that submits jobs and
-//! receives outputs. To *propose* an event is to have it recorded by the replicas, if there are any;
-//! `apply_event` then applies it.
+//! The store here is the shared file system. An event is proposed to the replicas, if there are any, before `apply_event` applies it.
 
 mod replica;
 mod reports;
@@ -259,7 +254,6 @@ impl Coordinator {
         }
     }
 
-    /// Writes the journal to disk.
     fn save_journal(&self, out: &mut impl Outbox<Coordinator>) {
         out.write([FileOp::Put(JournalFile, self.journal)].into());
     }

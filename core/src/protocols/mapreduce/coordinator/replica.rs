@@ -8,12 +8,8 @@
 //! Workers stay correct even if two coordinators believe they are in charge: an attempt's files are private until they are
 //! renamed, and attempts of different epochs have different numbers.
 //!
-//! A coordinator's *seat* is its role among its replicas: alone, on standby, taking over, or in charge.
-//!
-//! The *store* here is the replicated key/value store: `Keep` is a request to it, and `Kept` its answer. An *event* is a change of the job,
-//! such as a completed task, and it *counts* once `apply_event` has applied it. The *epoch* grows by one with
-//! each take-over. `Event::Claimed` is a submitted job that needs its number. `config.alive.1` is the range
-//! of time for which a coordinator waits for `Alive` before it takes over.
+//! The store here is the replicated key/value store. An event counts once `apply_event` has applied it. The epoch grows with each
+//! take-over.
 
 use super::Coordinator;
 use crate::base::json;
@@ -462,7 +458,6 @@ fn restore_job(job: Job, recorded: &SharedJob, attempt_base: u32, rules: Rules) 
     running.view.loaded = running.view.job.map_tasks();
     running.view.lost = recorded.lost.iter().fold(0, |sum: u32, &(_, times)| sum.saturating_add(times));
     running.view.counters = Rc::new(recorded.counters.clone());
-    // `over_at` is the time at which the job ended, if it has.
     if let Some(at) = recorded.over_at {
         running.end(at, recorded.failure.clone());
     }

@@ -1,8 +1,5 @@
 //! How a coordinator handles reports from workers (§3.3): the first completion of a task counts, a failed task is tried again
 //! or fails the job, and a map runs again if its output was lost.
-//!
-//! An *attempt* is one worker's run of a task, and has a number. To *propose* an event is to have it recorded in the replicated store, if
-//! there is one; only then does it count.
 
 use super::Coordinator;
 use crate::base::time::Time;
@@ -209,7 +206,6 @@ impl Coordinator {
         // Replicated coordinators use the end time in the shared state, so that all of them show the same time.
         let shared_end = self.replica.shared.job.as_ref().and_then(|job| job.over_at);
         job.end(shared_end.unwrap_or(at), failure);
-        // `disarm` returns true if the timer for the time-outs of attempts was set.
         if job.disarm() {
             out.cancel_timer(Timer::Overdue);
         }

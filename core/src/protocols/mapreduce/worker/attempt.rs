@@ -1,9 +1,5 @@
 //! How a worker runs one attempt at a task (§3.1): it reads the input, computes, writes the output, renames the files and
 //! reports.
-//!
-//! The *store* is the shared file system, and files travel in numbered *chunks*. `calls` sends each request again until it is answered.
-//! `Assignment::sources` names the worker that has each map's output, and is empty if the store has it. `out.note` records why the worker
-//! made a decision, for display only.
 
 use super::disk::forward_disk_effect;
 use super::{State, Worker};
@@ -24,7 +20,6 @@ use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// One attempt at a task.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Attempt {
     pub(super) assignment: Assignment,
@@ -49,7 +44,6 @@ pub(super) struct Reading {
     chunks: Tree<(u32, u32), Bytes>,
     /// Their size in bytes.
     bytes: u64,
-    /// The number of chunks that have arrived.
     received_chunks: u32,
     /// The number of chunks that are known to exist. A file counts as one chunk until its first chunk has arrived.
     known_chunks: u32,
@@ -62,7 +56,6 @@ pub(super) struct Reading {
 pub(super) struct Writing {
     /// The contents of the files.
     computed: Computed,
-    /// The number of files that are complete.
     complete: u32,
     /// True if the files are written directly under their final names.
     in_place: bool,

@@ -3,9 +3,6 @@
 //!
 //! A worker that crashes forgets its attempt. Its disk holds its incarnation, so that it ignores answers to requests from
 //! before the crash, and, if the configuration says so, the output of its map tasks.
-//!
-//! An *attempt* is this worker's run of one task. The *incarnation* is a number that grows with each boot. The *store* is the shared
-//! file system. `out.note` records why the worker made a decision, for display only.
 
 mod attempt;
 mod disk;

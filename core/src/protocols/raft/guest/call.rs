@@ -1,8 +1,4 @@
 //! The messages between guests: calls of each other's methods, and the replies. Their contents are the programs' own.
-//!
-//! A *guest* is a user's own Raft program, which runs in place of our Raft.
-//!
-//! *Gob* is Go's encoding of values, in which the guests write their arguments and replies.
 
 use super::gob::{self, Field};
 use crate::base::bytes::Bytes;

@@ -9,7 +9,6 @@ use alloc::vec::Vec;
 /// The name of a field of the struct, and its value as a short text. Fields with the value zero are not sent.
 pub(super) type Field = (String, String);
 
-/// A type that the message describes.
 enum Type {
     Struct(Vec<(String, i64)>),
     List(i64),

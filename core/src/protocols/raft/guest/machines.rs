@@ -6,9 +6,6 @@
 //! events since that copy.
 //!
 //! `chain` is the hash of a process's program, seed and events so far. It identifies a state of the process in the caches.
-//!
-//! A `Process` is plain data: a seed and the *events* (inputs) so far, in `past`. An `Instance` is the running code in that state. An
-//! *answer* is the list of *records* (outputs) that the program writes for one event.
 
 use super::process::{Event, Process};
 use super::record::{Record, decode};
@@ -113,7 +110,6 @@ impl Program {
         if self.rewinds {
             cache.add_answer(event.chain, &answer);
             let before = process.past.last().map_or(Time::ZERO, |last| last.at);
-            // `is_the_end` is true for the record with which a process exits, breaks or is stopped.
             let is_alive = !answer.iter().any(Record::is_the_end);
             let is_copy_due = before.0 / SAVE_EVERY.0 != event.at.0 / SAVE_EVERY.0;
             if is_alive && is_copy_due {
@@ -171,7 +167,6 @@ impl Cache {
         self.running.push((chain, instance));
     }
 
-    /// Returns the copy of a process's memory, if there is one.
     fn find_copy(&self, chain: u64) -> Option<Rc<dyn Saved>> {
         self.saved.iter().find(|(cached, _)| *cached == chain).map(|(_, saved)| saved.clone())
     }

@@ -10,9 +10,6 @@
 //! whether it is a candidate, and which servers vote for it. Its log, its vote and its indexes are read from its memory by the names
 //! of its fields, and are missing in the [`View`] if those names are not recognised.
 //!
-//! A record has an operation `op`, three numbers `a`, `b` and `c`, and `data`. The operations are named `event::…` if they go to the guest,
-//! and `report::…` if they come from it. An *answer* is the list of records that the guest writes for one event.
-//!
 //! [`Raft`]: super::Raft
 
 mod call;
@@ -92,7 +89,6 @@ pub struct WasmGuest<C: Command> {
     saved: Saved,
     /// The calls that the guest has not answered yet, each with its handle and its caller.
     unanswered_calls: Vec<(i64, NodeId, Rc<Call>)>,
-    /// The handle of the last incoming call.
     last_handle: i64,
     /// The indexes that it gave to commands, with their terms, as long as they are not applied.
     started: Vec<(Index, Term)>,

@@ -26,7 +26,6 @@ pub(super) struct Process {
 /// An input that a process received.
 #[derive(Clone)]
 pub(super) struct Event {
-    /// The time at which it happened.
     pub(super) at: Time,
     /// The event; no bytes if a timer of the program was due.
     pub(super) bytes: Bytes,

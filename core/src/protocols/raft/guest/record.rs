@@ -1,8 +1,6 @@
 //! The binary format in which the engine and a guest communicate: records of one operation, three numbers and data.
 //!
 //! The file `splitbrain_test.go`, which is built into the program, has the other side of this.
-//!
-//! A *guest* is a user's own Raft program, which runs in place of our Raft.
 
 use crate::base::bytes::Bytes;
 use alloc::vec::Vec;
@@ -18,7 +16,6 @@ pub(super) struct Record {
 }
 
 impl Record {
-    /// Returns true if this record ends the process.
     pub(super) fn is_the_end(&self) -> bool {
         matches!(self.op, report::EXIT | report::SPENT | report::BROKEN)
     }

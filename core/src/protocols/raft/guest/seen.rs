@@ -1,9 +1,4 @@
 //! Builds a guest's view from its answers to `GetState`, from its messages, and from the fields of its memory.
-//!
-//! A *guest* is a user's own Raft program, which runs in place of our Raft.
-//! The *view* is its Raft state as the checkers and the page see it. `boot_id` identifies the current boot of the server.
-//!
-//! The guest reports what it does in *records*. A record has an operation (`report::…`), the numbers `a` and `b`, and `data`.
 
 use super::WasmGuest;
 use super::call::{Call, Sort};

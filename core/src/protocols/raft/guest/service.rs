@@ -1,7 +1,6 @@
 //! A guest that is a whole key/value service: a server runs the user's server with its Raft inside, and a client runs the user's `Clerk`.
 //!
-//! The server's Raft delivers its commands to the user's own code, so the engine sees no deliveries. Such a service is judged by what its
-//! clients are told. A *record* is what the guest writes about one thing that it did: an operation code, three numbers and data.
+//! The server's Raft delivers its commands to the user's own code, so the engine sees no deliveries. Only the clients' answers are checked.
 
 use super::record::{Record, encode, event, report};
 use super::{GuestOptions, WasmGuest};
@@ -37,11 +36,9 @@ pub(crate) struct Asked<'a> {
 pub(crate) enum Returned {
     /// `OK`, with the value and the version that a get has read.
     Ok(String, u64),
-    /// `ErrNoKey`.
     NoKey,
     /// `ErrVersion`.
     OtherVersion,
-    /// `ErrMaybe`.
     Maybe,
 }
 

@@ -51,7 +51,6 @@ pub trait Command: Clone + Debug + Eq + Serialize + DeserializeOwned + 'static {
 
 /// A number is encoded in eight bytes.
 impl Command for u64 {
-    /// Returns the encoded size in bytes.
     fn size(&self) -> u64 {
         8
     }

@@ -114,8 +114,8 @@ fn read_history(path: &Path) -> io::Result<Vec<u8>> {
     }
     let mut bytes = Vec::new();
     for file in files {
-        // Read one byte more than the size limit `LONGEST`, so that `File::read` notices a file that is too long.
-        let bytes_left = history::LONGEST + 1 - bytes.len();
+        // Read one byte more than the size limit `MAX_FILE_BYTES`, so that `File::read` notices a file that is too long.
+        let bytes_left = history::MAX_FILE_BYTES + 1 - bytes.len();
         std::fs::File::open(file)?.take(bytes_left as u64).read_to_end(&mut bytes)?;
     }
     Ok(bytes)

@@ -131,7 +131,7 @@ fn main() {
 }
 
 #[test]
-fn the_mistake_is_found_and_its_run_is_small() {
+fn the_bug_is_found_and_its_run_is_shrunk() {
     let finding = search::<false>().unwrap();
     let acts = finding.acts.join("\n");
     // A fourth act may hold the write back, so that the crash comes before it.
@@ -144,6 +144,6 @@ fn the_mistake_is_found_and_its_run_is_small() {
 }
 
 #[test]
-fn without_the_mistake_nothing_is_found() {
+fn without_the_bug_nothing_is_found() {
     assert!(search::<true>().is_none());
 }

@@ -1,7 +1,7 @@
 //! The interface between a protocol and the world that runs it.
 //!
 //! A node is a value with a pure function: it takes one [`Input`] and answers with any number of [`Effect`]s. Such a pair
-//! is the unit that a user steps through, a test asserts and a checker checks. A node reads no clock and draws no random
+//! is the unit that a user steps through, a test asserts and a checker sees. A node reads no clock and draws no random
 //! numbers. It names a range for a timer, and the world draws the delay; it sends a message, and the world decides what
 //! becomes of it.
 

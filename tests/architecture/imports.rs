@@ -33,7 +33,7 @@ const SEEN_FROM_OUTSIDE: &[&str] = &[
     "scripted::interpreter",
     "scripted::node",
     "scripted::Data",
-    "scripted::Mistake",
+    "scripted::ProtocolError",
     "scripted::Program",
     "scripted::State",
     "shards::configuration",

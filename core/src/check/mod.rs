@@ -229,7 +229,7 @@ pub struct StepTime {
 pub struct Violation {
     /// The property.
     pub property: Property,
-    /// The name that the user gave it, if the property is [`Property::Claim`].
+    /// The user's name for the property, if the property is [`Property::Claim`].
     #[serde(skip_serializing_if = "Option::is_none")]
     pub claim: Option<&'static str>,
     /// The step in which the violation was detected.
@@ -241,12 +241,12 @@ pub struct Violation {
 }
 
 impl Violation {
-    /// Returns the name of a user's property, or else the name of the property.
+    /// Returns the user's name for the property, or else the built-in one.
     pub fn name(&self) -> &'static str {
         self.claim.unwrap_or(self.property.name())
     }
 
-    /// Returns what should have held: the name of a user's property, or else the sentence of the property.
+    /// Returns what should have held: the user's name for the property, or else the built-in sentence.
     pub fn sentence(&self) -> &'static str {
         self.claim.unwrap_or(self.property.sentence())
     }

@@ -96,12 +96,12 @@ impl ProtocolChecker {
 
     /// Returns the fields that the property with this name read when it was last checked: bit `n` stands for field `n`.
     /// All bits are set before its first check, and none for an unknown name.
-    pub fn read_by(&self, claim: &str) -> u64 {
+    pub fn read_by(&self, property: &str) -> u64 {
         self.program
             .claims()
             .iter()
             .zip(&self.reads)
-            .find(|(name, _)| **name == claim)
+            .find(|(name, _)| **name == property)
             .map_or(0, |(_, &read)| read)
     }
 
@@ -158,7 +158,7 @@ impl ProtocolChecker {
         if changed != 0 {
             let due: Vec<u8> = self
                 .properties(true)
-                .filter(|&claim| self.reads[usize::from(claim)] & changed != 0)
+                .filter(|&property| self.reads[usize::from(property)] & changed != 0)
                 .collect();
             self.check(due, verdicts);
         }
@@ -170,11 +170,10 @@ impl ProtocolChecker {
         self.check(self.properties(false).collect(), verdicts);
     }
 
-    /// Returns true if the property with this index is true now, also an `eventually` property that is not due. False if the property
-    /// throws.
-    pub fn is_true(&self, claim: u8) -> bool {
+    /// Returns true if the property with this index is true now, even if it is not due. False if it throws.
+    pub fn is_true(&self, property: u8) -> bool {
         self.program
-            .check(&[claim], &self.states, &self.asked)
+            .check(&[property], &self.states, &self.asked)
             .is_ok_and(|results| results.iter().all(|one| one.holds))
     }
 
@@ -192,13 +191,13 @@ impl ProtocolChecker {
     /// Returns the indexes of the `always` properties, or those of the `eventually` properties if `always` is false.
     fn properties(&self, always: bool) -> impl Iterator<Item = u8> {
         let all = (0..=u8::MAX).zip(&self.program.outline().claims);
-        all.filter(move |(_, claim)| claim.is_always == always).map(|(index, _)| index)
+        all.filter(move |(_, property)| property.is_always == always).map(|(index, _)| index)
     }
 
     /// Checks the properties with these indexes that are not broken yet. Reports those that fail, and records which fields each has read.
     fn check(&mut self, mut due: Vec<u8>, verdicts: &mut Verdicts) {
         let names = self.program.properties();
-        due.retain(|&claim| verdicts.named(names[usize::from(claim)]).is_none());
+        due.retain(|&property| verdicts.named(names[usize::from(property)]).is_none());
         if due.is_empty() {
             return;
         }
@@ -208,13 +207,14 @@ impl ProtocolChecker {
             |error: ProtocolError| [Verdict { holds: false, read: 0, said: Some(Err(error)) }].into();
         // If one property exceeds a limit of the interpreter, the call fails for all properties. Then each is checked alone, so that the
         // others are not blamed.
-        let one_by_one = |_| due.iter().flat_map(|&claim| check(&[claim]).unwrap_or_else(failed)).collect();
+        let one_by_one =
+            |_| due.iter().flat_map(|&property| check(&[property]).unwrap_or_else(failed)).collect();
         let results: Vec<Verdict> = check(&due).unwrap_or_else(one_by_one);
-        for (claim, Verdict { holds, read, said }) in due.into_iter().map(usize::from).zip(results) {
-            self.reads[claim] = read;
+        for (property, Verdict { holds, read, said }) in due.into_iter().map(usize::from).zip(results) {
+            self.reads[property] = read;
             if !holds {
                 // `said` is the property's own explanation, or the error in its code. Without either, describe the fields that it read.
-                verdicts.claim_broken(names[claim], &[], || match said {
+                verdicts.claim_broken(names[property], &[], || match said {
                     Some(said) => said.unwrap_or_else(|error| error.to_string()),
                     None => self.describe(read),
                 });

@@ -17,8 +17,7 @@ const TRIAL_RUNS: u64 = 3;
 /// A trial run lasts at most this long, because it is repeated at each pause in typing.
 const TRIAL_LASTS: Span = Span::secs(4);
 
-/// The trial without faults goes on until its `eventually` properties are checked, if it has had fewer steps than this and its plan is
-/// short.
+/// The trial without faults goes on until liveness is checked, if it has had fewer steps than this and its plan is short.
 const FEW_STEPS: u64 = 1_000;
 
 /// Faults go on for at most this long after the last planned request.

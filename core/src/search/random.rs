@@ -152,7 +152,7 @@ pub struct StartState {
 }
 
 impl StartState {
-    /// Replays a saved run up to the moment at which it was saved, and returns that moment as the start of random runs.
+    /// Replays a saved run up to the moment at which it was saved, and returns that state.
     ///
     /// # Errors
     /// If the saved run's cluster is not valid.
@@ -175,7 +175,7 @@ impl StartState {
         }
     }
 
-    /// Returns this moment with checkers that also check these properties of progress. The saved runs of its random runs ask for them too.
+    /// Returns this moment with checkers that also check these properties of progress. Runs that are saved from it ask for them too.
     pub(super) fn checking(&self, properties: &[Property]) -> StartState {
         let mut config = self.config.clone();
         let more = properties.iter().filter(|&&property| !self.watch.asks_for(property));
@@ -207,7 +207,7 @@ impl StartState {
         self.run(options, seed).0
     }
 
-    /// Runs the random run of a seed, and returns it as a saved run that opens where the random run ended.
+    /// Returns the random run of a seed as a saved run that opens at its end.
     pub fn saved_run(&self, options: &Options, seed: u64) -> SavedRun<Watch> {
         self.run(options, seed).1
     }
@@ -228,7 +228,7 @@ impl StartState {
         play
     }
 
-    /// Runs the random run of a seed until its time is up or a property breaks that matters outside the servers.
+    /// Does the random run of a seed until its time is up or a property breaks that matters outside the servers.
     /// Returns its summary and the run.
     pub(super) fn run(&self, options: &Options, seed: u64) -> (RandomRun, SavedRun<Watch>) {
         if self.config.protocol.is_some() {
@@ -248,7 +248,7 @@ impl StartState {
         self.run_plan(options, Plan { end: self.world.now() + options.lasts, ..plan })
     }
 
-    /// Runs a random run under the faults and the load of `plan`.
+    /// Continues the run under the faults and the load of `plan`.
     fn run_plan(&self, options: &Options, plan: Plan) -> (RandomRun, SavedRun<Watch>) {
         let (seed, violations_before) = (plan.seed, self.watch.verdicts().violations().len());
         let quality = self.link_fault(&plan.config, options);
@@ -293,7 +293,7 @@ impl StartState {
         })
     }
 
-    /// Runs the random run of a seed for a user's JavaScript protocol, and returns its summary and the run. With `recover`, the faults are
+    /// Does the random run of a seed for a user's JavaScript protocol, and returns its summary and the run. With `recover`, the faults are
     /// then ended, and the run goes on until the protocol's `eventually` properties are checked.
     pub(super) fn run_protocol(
         &self,

@@ -2,8 +2,8 @@
 
 use super::protocol::trial;
 use crate::cluster::Config;
-use crate::cluster::scenario::{Scenario, ScenarioError};
 use crate::protocols::scripted::Protocol;
+use crate::scenario::{Scenario, ScenarioError};
 
 /// Checks with the [`trial`] that the protocol of a story hides no state from the engine. Built-in protocols are not tried.
 ///

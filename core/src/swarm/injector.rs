@@ -8,10 +8,10 @@ use crate::base::time::Span;
 use crate::cluster::act::Act;
 use crate::cluster::member::View;
 use crate::cluster::roster::leaders;
-use crate::cluster::scenario::Change;
 use crate::cluster::{Kind as NodeKind, Member};
 use crate::node::{Content as _, FileOp, NodeId};
 use crate::protocols::kv::server::Reads;
+use crate::scenario::Change;
 use crate::sim::{Fault, FlightAction, FlightId, Gate, Status, World};
 use alloc::vec;
 use alloc::vec::Vec;
@@ -146,8 +146,7 @@ impl Injector<'_> {
         (Span(shortest.0 * times / 2), Span(longest.0 * times))
     }
 
-    /// Picks a running node and one of its timers. The action fires the timer now if `kind` is `FireTimer`, or else postpones it by up to 1
-    /// s.
+    /// Picks a timer of a running node. Fires it now if `kind` is `FireTimer`, or else postpones it by up to 1 s.
     pub(super) fn timer(&mut self, kind: Kind) -> Acts {
         let Some(node) = self.target(None) else { return Acts::new() };
         let armed: Vec<_> = self.world.timers(node).map(|(timer, _)| timer).collect();

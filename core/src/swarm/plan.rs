@@ -43,8 +43,7 @@ pub struct Plan {
     pub end: Time,
     /// When faults stop, if they do.
     pub calm_from: Option<Time>,
-    /// The servers that stay away in the recovery phase, always a minority. Where the members change, these are spare servers that never
-    /// come up.
+    /// The servers that stay away after the faults, always a minority. Where the members change, these are spares that never come up.
     pub absent: Vec<NodeId>,
     /// True if the absent servers are cut off, false if they are down.
     pub cut_off: bool,

@@ -168,7 +168,7 @@ impl Recovery {
     }
 }
 
-/// The checker of stable leaders. It follows from the beginning of a run which servers hear from the leader, and checks
+/// Checks that a leader is stable. It follows from the beginning of a run which servers hear from the leader, and checks
 /// candidates only in the recovery phase.
 #[derive(Clone, Debug)]
 pub struct StableLeader {

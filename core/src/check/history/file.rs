@@ -115,9 +115,9 @@ impl File {
             Some(_) => Some(
                 "this record of a test has no operations of clients, so there is nothing to check".into(),
             ),
-            None => {
-                Some(format!("the history is empty, so there is nothing to check. Supported formats: {FORMATS}"))
-            }
+            None => Some(format!(
+                "the history is empty, so there is nothing to check. Supported formats: {FORMATS}"
+            )),
         }
     }
 

@@ -114,7 +114,7 @@ impl<'a> Checker<'a> {
         Checker::with_checks(history, Own::new(specification), |_| None)
     }
 
-    /// Creates a checker with one check for each key. `fast_check` gets the places of a key's operations,
+    /// Creates a checker with one check for each key. `fast_check` gets the indexes of a key's operations,
     /// sorted by call, and may return a faster check. If it returns none, the key is searched, starting from
     /// the state `initial`.
     fn with_checks<S: Object + 'a>(

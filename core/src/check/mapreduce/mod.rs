@@ -1,4 +1,4 @@
-//! The checker of MapReduce. It checks jobs by the views of the nodes, their messages, and the names of the files that
+//! Checks MapReduce jobs by the views of the nodes, their messages, and the names of the files that
 //! are written.
 //!
 //! When a task counts as completed, its output exists and never changes again (Task Committed Once). The output of a
@@ -288,9 +288,7 @@ impl Checker {
             verdicts.broken(Property::OutputEqualsSequential, &[node], || {
                 let first_difference = lines.iter().zip(expected).find(|(is, should)| *is != should);
                 let detail = first_difference.map_or(String::new(), |(is, should)| {
-                    format!(
-                        "; the first difference in sorted order: expected `{should}`, got `{is}`"
-                    )
+                    format!("; the first difference in sorted order: expected `{should}`, got `{is}`")
                 });
                 format!(
                     "the output of {id} has {} lines and a sequential run's has {}{detail}",

@@ -67,7 +67,7 @@ pub struct Spec {
     pub inputs: Rc<[Input]>,
 }
 
-/// An input of a job. A saved run may give only the hash of the text; the reader of the saved run then has to add the text.
+/// An input of a job. A saved run may give only the hash of the text; its reader then has to add the text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Input {
     /// The input's name, which is also given to the map function.

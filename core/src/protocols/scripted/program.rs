@@ -173,7 +173,7 @@ impl Program {
             initial: State(outline.fields.iter().map(|field| Data::new(field.initial.clone())).collect()),
             kinds: outline.handlers.iter().map(|handler| intern_kind(kinds, &handler.name)).collect(),
             // A property is no message. It is interned only to get a static name.
-            claims: outline.claims.iter().map(|claim| intern_kind(kinds, &claim.name).name).collect(),
+            claims: outline.claims.iter().map(|property| intern_kind(kinds, &property.name).name).collect(),
             outline,
             recorded_calls: RefCell::default(),
         })))
@@ -298,7 +298,7 @@ impl Program {
                 (Some(handler.line), what)
             }
             Task::Judge { claims: judged, .. } => {
-                (judged.first().map(|&claim| claims[usize::from(claim)].line), "a claim".into())
+                (judged.first().map(|&property| claims[usize::from(property)].line), "a claim".into())
             }
             _ => (None, "show(…)".into()),
         };

@@ -7,7 +7,7 @@
 //! Some bugs hide in details that a situation leaves out. If the rule against one of them is off, the search has a `focus` on those
 //! details. The situations of a user's protocol are not known, so there the search tries one random run after another.
 
-mod acts;
+mod actions;
 mod focus;
 mod situation;
 
@@ -167,7 +167,7 @@ impl GuidedSearch {
         }
         // If `draw` gives no action, `inject` lets the fault injector choose a fault, preferably at the node of the last event.
         let aimed = focus::draw(&self.focus, &play, &mut self.rng);
-        match aimed.or_else(|| acts::draw(&play, &mut self.rng, actor, self.tried)) {
+        match aimed.or_else(|| actions::draw(&play, &mut self.rng, actor, self.tried)) {
             Some(act) => play.act(act, None, &mut NoObserver),
             None => play.inject(u64::from(self.tried), actor),
         }

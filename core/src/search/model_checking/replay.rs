@@ -39,9 +39,7 @@ pub(super) fn replay(run: &mut Timeline<Watch>, events: &[Event<Member>]) -> Res
     for event in events {
         let pause = run.now().at + PAUSE;
         advance_without_timers(run, pause)?;
-        run.act(
-            act_for_event(run, event).ok_or("a message of the counterexample is not in flight")?,
-        )?;
+        run.act(act_for_event(run, event).ok_or("a message of the counterexample is not in flight")?)?;
         finish_writes(run)?;
     }
     Ok(())

@@ -8,7 +8,7 @@ use crate::base::fingerprint::{Fingerprint, fingerprint};
 use crate::base::time::Time;
 use crate::check::protocol::ProtocolChecker;
 use crate::check::{Property, Verdicts, Violation, raft, service};
-use crate::cluster::member::{Judges, View};
+use crate::cluster::member::{KindCheckers, View};
 use crate::cluster::watch::views;
 use crate::cluster::{Config, Kind, Member, Watch};
 use crate::node::NodeId;
@@ -97,9 +97,8 @@ impl Search {
         let mut run = self.run.clone();
         replay(&mut run, &events)?;
         let violation = run.subject().verdicts().named(violation.name()).cloned();
-        let violation = violation.ok_or(
-            "the counterexample violates no property when it is replayed: it may depend on a clock",
-        )?;
+        let violation = violation
+            .ok_or("the counterexample violates no property when it is replayed: it may depend on a clock")?;
         Ok(Some(Counterexample { violation, events, script: run.saved_run() }))
     }
 }
@@ -188,7 +187,7 @@ struct Safety {
     /// None if a tester executes the commands.
     service: Option<service::Checker>,
     /// The checkers of other protocols, such as two-phase commit.
-    checks: Judges,
+    checks: KindCheckers,
     /// The properties that the run had broken before the search.
     broken: Rc<[Property]>,
 }

@@ -126,7 +126,7 @@ impl<S: Searchable> Live<S> {
         true
     }
 
-    /// Returns true if this run has violated the property or property with this name so far.
+    /// Returns true if this run has violated the property with this name so far.
     fn breaks(&self, name: &str) -> bool {
         let verdicts = self.watch.verdicts();
         !verdicts.all_hold() && verdicts.named(name).is_some()
@@ -183,7 +183,7 @@ impl<S: Searchable> Case<S> {
         Ok(Case { config: saved.config.clone(), acts, end: saved.saved.at })
     }
 
-    /// Does all actions, and returns the run as a saved run that is saved at `end`, with the number of actions that were not possible.
+    /// Does all actions, and returns the run saved at `end`, with the number of actions that were not possible.
     pub(super) fn play(&self) -> Result<(SavedRun<S>, u32), String> {
         let mut live = Live::<S>::open(&self.config)?;
         // A run that was rewound has actions after the moment at which it was saved. They stay in the saved run.

@@ -13,7 +13,7 @@ use crate::search::attack::Attack;
 use crate::sim::Fault;
 use alloc::vec::Vec;
 
-/// Returns the edits for a cluster in which the property or property `name` breaks, in the order in which they are tried.
+/// Returns the edits for a cluster in which the property `name` breaks, in the order in which they are tried.
 pub(super) fn edits(config: &Config, name: &str) -> Vec<Edit<Watch>> {
     // The edits to try before and after those that leave out actions. `config.protocol` is none for a cluster of Raft or MapReduce.
     let (first, last): (&[Edit<Watch>], &[Edit<Watch>]) = match config.protocol {

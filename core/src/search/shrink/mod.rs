@@ -15,7 +15,7 @@ mod tests;
 use super::searchable::Searchable;
 use crate::check::{Property, Violation};
 use crate::cluster::Watch;
-use crate::cluster::scenario::{Said, write_named_test};
+use crate::scenario::{Narration, write_named_test};
 use crate::sim::timeline::SavedRun;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -28,7 +28,7 @@ const SEEDS: &[u64] = &[0, 3, 12, 40];
 /// The same for a protocol in JavaScript, whose steps take about ten times as long.
 const FEWER_SEEDS: &[u64] = &[0, 2, 6];
 
-/// Repeats a saved run's actions, at the same times, in the cluster `config`, and returns the new saved run. An act on a message is done
+/// Repeats a saved run's actions, at the same times, in the cluster `config`, and returns the new saved run. An action on a message is done
 /// to the message of the same kind on the same link. The number tells how many actions are left out, because they are not possible there.
 ///
 /// # Errors
@@ -175,7 +175,7 @@ impl Shrink {
     ///
     /// # Errors
     /// If the run cannot be replayed, which would be an error of the engine.
-    pub fn story(&self) -> Result<Vec<Said>, String> {
+    pub fn story(&self) -> Result<Vec<Narration>, String> {
         story::story(&self.saved_run(), self.name, self.best.subject())
     }
 

@@ -1,13 +1,13 @@
 //! Describes a counterexample: what was done, who was elected, what was committed and lost, and which property was violated.
 
-use crate::cluster::member::words::upper;
+use crate::cluster::member::phrases::upper;
 use crate::cluster::member::{Timer, View};
-use crate::cluster::scenario::Said;
-use crate::cluster::tell::tell;
 use crate::cluster::{Member, Watch};
+use crate::describe::describe_step;
 use crate::protocols::raft::Role;
 use crate::protocols::scripted::client;
 use crate::protocols::scripted::interpreter::ASKED;
+use crate::scenario::Narration;
 use crate::sim::timeline::{SavedRun, Timeline};
 use crate::sim::{Cause, Step};
 use alloc::format;
@@ -16,9 +16,9 @@ use alloc::vec::Vec;
 
 /// Replays a saved run, and describes its important steps in sentences. Of the last step's violations, only the one called `name` is
 /// described. `end` has the checkers at the end of the saved run.
-pub(super) fn story(saved_run: &SavedRun<Watch>, name: &str, end: &Watch) -> Result<Vec<Said>, String> {
+pub(super) fn story(saved_run: &SavedRun<Watch>, name: &str, end: &Watch) -> Result<Vec<Narration>, String> {
     let mut run = Timeline::<Watch>::from_saved_run(saved_run.clone())?;
-    let mut sentences: Vec<Said> = Vec::new();
+    let mut sentences: Vec<Narration> = Vec::new();
     // Only the first commit of each term is described: it shows that the leader works, and busy clients cause many more.
     let mut last_commit_term = 0;
     let (mut previous_step, mut retries) = (0, 0);
@@ -31,12 +31,12 @@ pub(super) fn story(saved_run: &SavedRun<Watch>, name: &str, end: &Watch) -> Res
         }
         previous_step = step.number;
         // Adds a sentence for this step, with a capital first letter.
-        let mut say = |text: &str| sentences.push(Said { step: step.number, text: upper(text) });
+        let mut say = |text: &str| sentences.push(Narration { step: step.number, text: upper(text) });
         if matters_to_raft(step, &mut last_commit_term)
             || matters_to_property(step, fields_read)
             || is_early_retry(step, &mut retries)
         {
-            say(&tell(step, run.subject().roster()).text);
+            say(&describe_step(step, run.subject().roster()).text);
         }
         let is_last = step.number == saved_run.saved.step;
         let broken = verdicts.violations().iter().filter(|broken| broken.moment.step == step.number);

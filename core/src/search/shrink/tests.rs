@@ -3,7 +3,7 @@
 use super::Shrink;
 use crate::check::Property;
 use crate::cluster::rules::AnyRule;
-use crate::cluster::scenario::Scenario;
+use crate::scenario::Scenario;
 use crate::swarm::mutation::MutationTest;
 use alloc::string::String;
 use alloc::vec::Vec;

@@ -11,6 +11,7 @@ mod rng;
 mod worlds;
 mod refusals;
 mod fingerprints;
+mod timeline;
 
 use super::{
     Action, Cause, Fate, Fault, FlightId, Gate, Quality, Replies, Settings, Step, World, WorldEvent,

@@ -5,7 +5,7 @@ use super::{SavedPosition, SavedRun, Subject, Target, Timeline, Track};
 use crate::base::time::Time;
 use alloc::string::String;
 
-/// A place in a run.
+/// A position in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RunPosition {
     /// The virtual time.
@@ -92,8 +92,9 @@ impl<S: Subject> Timeline<S> {
         // The fork is at the earliest of these: the first differing action of either run, this branch's end, and the saved run's end.
         let end = SavedPosition { at: self.end().at, step: self.end().step };
         let next = [acts.get(same), saved.acts.get(same)].into_iter().flatten();
-        let places = next.map(|act| SavedPosition { at: act.at, step: act.after }).chain([end, saved.saved]);
-        let Some(index) = places.min_by_key(|index| (index.at, index.step)) else { return Ok(()) };
+        let positions =
+            next.map(|act| SavedPosition { at: act.at, step: act.after }).chain([end, saved.saved]);
+        let Some(index) = positions.min_by_key(|index| (index.at, index.step)) else { return Ok(()) };
         self.seek(Target { at: index.at, step: Some(index.step) }, &mut || true);
         self.fork(self.now());
         let done = self.live.done;
@@ -109,8 +110,7 @@ impl<S: Subject> Timeline<S> {
         S::Config: PartialEq,
         S::Act: PartialEq,
     {
-        // `done` is the number of actions so far. The saved run must begin with the same actions, and its next action must not be in the
-        // past.
+        // The saved run must begin with the same actions, and its next action must not be in the past.
         let (now, done) = (self.now(), self.live.done);
         let acts = &mut self.branches[self.current].acts;
         let same = saved.config == self.config

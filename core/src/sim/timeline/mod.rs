@@ -53,7 +53,7 @@ pub trait Subject: Clone {
     fn open(config: &Self::Config) -> Result<(Self, World<Self::Node>), String>;
     /// Runs the checkers on the step that `world` has just taken, and appends to `marks` if the step is notable.
     fn observe(&mut self, world: &World<Self::Node>, marks: &mut Vec<Self::Mark>);
-    /// Translates an action to actions on the world, or returns why the action is not possible.
+    /// Translates a recorded action into the world's [`Action`]s, or returns why it is not possible.
     fn translate(
         &self,
         act: &Self::Act,
@@ -63,7 +63,7 @@ pub trait Subject: Clone {
     fn name(&self, node: NodeId) -> String {
         alloc::format!("node {}", node.0)
     }
-    /// Returns true if the steps so far are the same on every platform. Otherwise a saved run of the run is saved without a fingerprint,
+    /// Returns true if the steps so far are the same on every platform. Otherwise the run is saved without a fingerprint,
     /// the hash of all steps with which a replay is checked.
     fn is_portable(&self) -> bool {
         true
@@ -96,7 +96,7 @@ struct Track<S: Subject> {
     marks: Vec<(u64, S::Mark)>,
 }
 
-/// The moment at which a saved run was saved, and the run's fingerprint at that moment.
+/// The position at which a run was saved, and the run's fingerprint at that moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Saved {
     /// Its time.
@@ -149,7 +149,7 @@ impl<S: Subject> Timeline<S> {
         Self::with_acts(saved_run.config, saved_run.acts, Some(saved))
     }
 
-    /// Creates a run at time zero that will do `acts`. `saved` is the moment at which its saved run was saved, if it comes from one.
+    /// Creates a run at time zero that will do `acts`. `saved` is the position at which it was saved, if it was.
     fn with_acts(
         config: S::Config,
         acts: Vec<Recorded<S::Act>>,
@@ -200,6 +200,13 @@ impl<S: Subject> Timeline<S> {
         &self.branches[self.current].acts[..self.live.done]
     }
 
+    /// Returns the latest action of this branch that began before the step with this number, which was taken at time `at`.
+    pub fn action_before(&self, step: u64, at: Time) -> Option<&S::Act> {
+        let acts = &self.branches[self.current].acts;
+        let begun = acts.partition_point(|recorded| recorded.after < step && recorded.at <= at);
+        acts[..begun].last().map(|recorded| &recorded.act)
+    }
+
     /// Returns the furthest moment that this branch has reached.
     pub fn end(&self) -> RunPosition {
         self.branches[self.current].about.end
@@ -229,7 +236,7 @@ impl<S: Subject> Timeline<S> {
         (live.world.now(), marks)
     }
 
-    /// Returns the moment at which the run's saved run was saved; none if the run was not opened from a saved run.
+    /// Returns the position at which the run was saved; none if it was not opened from a saved run.
     pub fn saved(&self) -> Option<Saved> {
         self.saved
     }
@@ -366,7 +373,7 @@ impl<S: Subject> Timeline<S> {
         }
         let now = self.now();
         let track = &self.branches[self.current];
-        // A saved run with more actions at once is refused, and every run must be shareable as a saved run.
+        // A saved run with more actions at once is refused, and every run must be shareable.
         // So the action is refused if the last `MAX_AT_ONCE` actions all lie within the span `AT_ONCE` before now.
         let first = self.live.done.checked_sub(MAX_AT_ONCE).and_then(|index| track.acts.get(index));
         if first.is_some_and(|first| now.at.since(first.at) < AT_ONCE) {
@@ -385,7 +392,7 @@ impl<S: Subject> Timeline<S> {
         Ok(())
     }
 
-    /// Returns the current branch as a saved run, saved at this moment.
+    /// Returns the current branch, saved at this moment.
     pub fn saved_run(&self) -> SavedRun<S> {
         let acts = self.branches[self.current].acts.clone();
         SavedRun::of(self.config.clone(), acts, &self.live.subject, &self.live.world)
@@ -429,7 +436,7 @@ impl<S: Subject> Timeline<S> {
         let checkpoint = self.branches[self.current].checkpoints.at(number);
         let same_run =
             checkpoint.is_none_or(|known| known.world.fingerprint() == self.live.world.fingerprint());
-        // The saved saved run describes only branch 0, the branch that was opened from it.
+        // The saved run describes only branch 0, the branch that was opened from it.
         let saved = self.saved.filter(|saved| saved.step == number && self.current == 0);
         let same_end = saved
             .and_then(|saved| saved.fingerprint)

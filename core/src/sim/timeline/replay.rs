@@ -27,8 +27,7 @@ impl<S: Subject> Timeline<S> {
     /// Replays the steps numbered `first` to `last` on a copy of the run, and calls `seen` with each.
     pub(super) fn replay(&self, first: u64, last: u64, mut seen: impl FnMut(&Rc<Step<S::Node>>)) {
         let track = &self.branches[self.current];
-        // `live` is the world with its checkers. `advance` takes one step or does one action, and `about.end` is the branch's furthest
-        // moment.
+        // `advance` takes one step or does one action.
         let mut live = Live::clone(track.checkpoints.before(first - 1));
         let mut stepped = true;
         while stepped && live.world.steps() < last {

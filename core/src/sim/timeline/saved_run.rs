@@ -45,7 +45,7 @@ pub struct SavedRun<S: Subject> {
 }
 
 impl<S: Subject> SavedRun<S> {
-    /// Creates the saved run of a run, saved at the current moment of `world`. It has a fingerprint only if `subject`, the run's checkers,
+    /// Saves a run at the current moment of `world`. It has a fingerprint only if `subject`, the run's checkers,
     /// says that the steps are the same on every platform.
     pub fn of(
         config: S::Config,
@@ -217,7 +217,7 @@ impl<S: Subject> SavedRun<S> {
 }
 
 impl<S: Subject> Timeline<S> {
-    /// Returns any branch as a saved run, saved at its furthest moment; none if there is no such branch. The run stays where it is.
+    /// Returns any branch, saved at its furthest moment; none if there is no such branch. The run stays where it is.
     pub fn saved_run_of(&self, branch: u32) -> Option<SavedRun<S>> {
         let track = self.branches.get(branch as usize)?;
         let saved = SavedPosition { at: track.about.end.at, step: track.about.end.step };
@@ -240,7 +240,7 @@ fn wrong_format(format: u32) -> String {
     }
 }
 
-/// Refuses a saved run that is too long. This is also checked before a saved run is saved, since it could not be opened again.
+/// Refuses a saved run that is too long. This is also checked before a run is saved, since it could not be opened again.
 fn check_size(text: &str) -> Result<(), SavedRunError> {
     if text.len() <= MAX_BYTES {
         return Ok(());

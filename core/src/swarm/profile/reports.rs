@@ -64,8 +64,7 @@ pub const OLD_MEMBERS: Profile = Profile {
     ..MEMBERS
 };
 
-/// Like [`SERVICE`], with room for only a few entries in a message. Clients are slow, so that a follower can catch up in the recovery
-/// phase.
+/// Like [`SERVICE`], with room for only a few entries in a message. Clients are slow, so that a follower can catch up.
 pub const BATCHES: Profile = Profile {
     name: "batches",
     entries_per_message: Some((1, 4)),

@@ -10,10 +10,13 @@ import { Records } from "./records.js";
  * How many bytes of code a process may go through in loops during one call. Endless loops take about a second for that. The number is the same
  * everywhere, so that a process is stopped at the same place on a slow machine.
  */
-const MAX_CALL_WORK = 2_000_000_000;
+export const MAX_CALL_WORK = 2_000_000_000;
 
 /** The one event that is for the host. It comes before the start, and says how the program is run: `GuestOptions` in the engine. */
 const OPTIONS_EVENT = 200;
+
+/** The panic with which splitbrain_test.go refuses a lab. Programs of earlier releases print it, so it is part of the wire format. */
+const REFUSAL = /Splitbrain cannot run this (?:Raft|service): .*/;
 
 /**
  * The environment variables of a process; null in an older run without the event `OPTIONS_EVENT`, which must replay unchanged.
@@ -102,7 +105,10 @@ export class Instance {
     }
     // `due` is the time of the process's next time-out. The record asks the engine to wake the process then.
     if (process.due !== null) this.#records.add("timer", process.due);
-    return this.#records.take();
+    const records = this.#records.take();
+    if (process.exitCode !== null)
+      this.#program.refusal ??= REFUSAL.exec(new TextDecoder().decode(records))?.[0] ?? null;
+    return records;
   }
 
   /** Takes a snapshot of the waiting process, from which `restore` makes a new instance. */

@@ -39,6 +39,8 @@ export class Program {
   readonly initialMemory: Contents;
   readonly names: Uint8Array | null;
   readonly lines: LineTable | null;
+  /** Why our Go file has refused to run the user's code, since the last `takeRefusal`. The processes of the program set it. */
+  refusal: string | null = null;
 
   /** Whether our file in it is the one for a key/value service. */
   readonly #hasClerk: boolean;
@@ -108,6 +110,13 @@ export class Program {
   /** Creates a server process that continues from a snapshot. */
   restore(saved: Saved): Instance {
     return Instance.restore(this, saved);
+  }
+
+  /** Returns and clears `refusal`. Call it after each run: a refused run has no verdict, although the engine reports a failure. */
+  takeRefusal(): string | null {
+    const { refusal } = this;
+    this.refusal = null;
+    return refusal;
   }
 
   /** Takes an idle machine, or makes a new one. Its memory may still hold an earlier process. */

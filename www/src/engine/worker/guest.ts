@@ -38,6 +38,9 @@ export async function guestAbilities(): Promise<Abilities> {
   return { serves, tests, startsProcesses, lacksSnapshots };
 }
 
+/** Returns why our Go file has refused to run the guest in the last run; null if it has not. */
+export const takeGuestRefusal = async (): Promise<string | null> => (await readProgram()).takeRefusal();
+
 /** Runs the Go test named `test` that is compiled into the guest, in virtual time. Returns its result. */
 export async function runGuestTest(test: string, seed: number) {
   const { Suite } = await import("@splitbrain/go-host/runtime/suite.js");

@@ -74,7 +74,7 @@ test("a line that begins at a message but crosses the ring separates servers, an
   const stroke = (x: number, y: number) => {
     const from = { x: 44, y: -25 };
     const to = { x, y };
-    return meaning(context, { from, to, path: [from, to], line: false, flight: 7 }).told;
+    return meaning(context, { from, to, path: [from, to], line: false, flight: 7 }).description;
   };
   expect(stroke(-80, -45)).toBe("Partition: S2 and S3 apart from S1");
   expect(stroke(0, 10)).toMatch(/is lost$/);

@@ -1,7 +1,7 @@
 // The scene “Two futures”: this run and another branch of it at the same moment, their first difference, and their logs entry by entry.
 // A story can stand there in place of the branch. Then each has its headline above it.
 //
-// A *branch* is one course of a run; acting in the past begins a new one. A *story* is a prepared run with paragraphs of text, and a *tale*
+// A *branch* is one course of a run; acting in the past begins a new one. A *story* is a prepared run with paragraphs of text, and a *comparedStory*
 // is a story that is open. The *companion* is a second engine that holds the other run. `here` is this run's view, and `there` the other's.
 
 import { cut, errorText, seconds, sentence } from "@splitbrain/shared/format.js";
@@ -23,7 +23,14 @@ import type { Theme } from "../../ui/style/palette.js";
 import { Companion } from "./companion.js";
 import { commonStep, differing, drawDifference, otherOf, startOf, summaryOf } from "./differences.js";
 import { drawLogs, logsStyle } from "./logs.js";
-import { beatBeside, openTale, saidBeside, type Tale, TWO_PHASE_COMMIT, usualBeside } from "./story.js";
+import {
+  beatBeside,
+  type ComparedStory,
+  defaultStoryBeside,
+  narrationAt,
+  openComparedStory,
+  TWO_PHASE_COMMIT,
+} from "./story.js";
 import { besideStyle } from "./style.js";
 
 /** The space on both sides of the scene, in pixels. */
@@ -49,7 +56,7 @@ export class Beside extends Panel {
   @state() private chosen: string | null = null;
   @state() private stories: readonly Listed[] = [];
   /** The story on the other side, once it is open. */
-  @state() private tale: Tale | null = null;
+  @state() private comparedStory: ComparedStory | null = null;
   /** What is drawn. Both sides change together, so that their clocks always agree. */
   @state() private pair: Pair | null = null;
   /** Null if the runs are equal; undefined until that is known. */
@@ -79,7 +86,7 @@ export class Beside extends Panel {
     super.connectedCallback();
     this.#companion = new Companion(() =>
       this.connection.say(
-        this.tale
+        this.comparedStory
           ? "The story beside your run is only shown. Open it in the Stories tab to do something there."
           : "The other branch is only shown. Swap the two to do something there.",
       ),
@@ -104,7 +111,7 @@ export class Beside extends Panel {
   /** The story that is chosen for the other side. */
   get #story(): Listed | undefined {
     // Without a choice, a run of two-phase commit gets Raft's election beside it, and any other run gets no story.
-    const name = this.chosen ?? usualBeside(this.view);
+    const name = this.chosen ?? defaultStoryBeside(this.view);
     return this.stories.find((story) => story.name === name);
   }
 
@@ -155,21 +162,21 @@ export class Beside extends Panel {
   }
 
   /** Pauses this run, and opens a story in the second engine, `companion`. */
-  #openStory(companion: Companion, story: Listed): Promise<Tale> {
+  #openStory(companion: Companion, story: Listed): Promise<ComparedStory> {
     this.connection.pause();
-    return openTale(companion, story, this.view.now);
+    return openComparedStory(companion, story, this.view.now);
   }
 
   /** Opens the other side's run by calling `open`. `name` identifies that run. The result is dropped if a newer call was made. */
-  async #openOtherSide(name: string, open: (companion: Companion) => Promise<Tale | null>) {
+  async #openOtherSide(name: string, open: (companion: Companion) => Promise<ComparedStory | null>) {
     const otherRun = { name, isOpen: false };
     this.#otherRun = otherRun;
     this.problem = null;
-    if (this.tale || this.#story) this.pair = null;
+    if (this.comparedStory || this.#story) this.pair = null;
     try {
-      const tale = this.#companion && (await open(this.#companion));
+      const comparedStory = this.#companion && (await open(this.#companion));
       if (otherRun !== this.#otherRun) return;
-      this.tale = tale;
+      this.comparedStory = comparedStory;
       otherRun.isOpen = true;
       void this.#syncOtherSide();
     } catch (error) {
@@ -186,23 +193,23 @@ export class Beside extends Panel {
     this.#isSyncing = true;
     try {
       while (this.#otherRun.isOpen && !this.#swapping && !this.#isPairCurrent) {
-        const [companion, here, otherRun, other, tale] = [
+        const [companion, here, otherRun, other, comparedStory] = [
           this.#companion,
           this.view,
           this.#otherRun,
           this.#otherBranch,
-          this.tale,
+          this.comparedStory,
         ];
-        if (!companion || !(tale || other)) break;
+        if (!companion || !(comparedStory || other)) break;
         // `logsFrom` is the first log index in view. Both branches need the same one, so that their entries can be compared.
-        companion.logsFrom = tale ? "latest" : this.connection.logsFrom;
+        companion.logsFrom = comparedStory ? "latest" : this.connection.logsFrom;
         // The last step that both branches share; -1 beside a story.
         const common = other ? commonStep(here.branches, this.#current, other.id) : -1;
         // `follow` works for a limited real time, and returns false if it has not arrived yet. Before the step `common` it matches the two
         // runs by step, and after it by time.
-        const isThere = await companion.follow(here, common, tale?.ahead);
+        const isThere = await companion.follow(here, common, comparedStory?.ahead);
         if (isThere && companion.view && otherRun === this.#otherRun)
-          this.#setPair(here, companion.view, tale?.ahead ?? 0);
+          this.#setPair(here, companion.view, comparedStory?.ahead ?? 0);
       }
     } catch (error) {
       if (this.#companion) this.problem = sentence(errorText(error));
@@ -213,13 +220,13 @@ export class Beside extends Panel {
 
   /** Whether the pair that is drawn is up to date: it has this run's current view and the current offset between the clocks. */
   get #isPairCurrent(): boolean {
-    return this.view === this.pair?.here && this.pair.ahead === (this.tale?.ahead ?? 0);
+    return this.view === this.pair?.here && this.pair.ahead === (this.comparedStory?.ahead ?? 0);
   }
 
   /** Sets the two views that are drawn. The clock of `there` is `ahead` microseconds ahead of the clock of `here`. */
   #setPair(here: View, there: View, ahead: number) {
     // Nodes of different systems are not compared.
-    const nodes = this.tale ? [] : differing(here.frame, there.frame);
+    const nodes = this.comparedStory ? [] : differing(here.frame, there.frame);
     this.pair = { here, there, ahead, highlight: { nodes, entries: [] } };
   }
 
@@ -281,11 +288,11 @@ export class Beside extends Panel {
 
   /** Shifts the story's clock, so that its next (1) or previous (-1) paragraph is beside the moment that this run shows. */
   #moveStoryParagraph(by: 1 | -1) {
-    const { tale, view } = this;
-    const to = tale && beatBeside(tale, view.now, by);
+    const { comparedStory, view } = this;
+    const to = comparedStory && beatBeside(comparedStory, view.now, by);
     if (!to) return;
     this.connection.pause();
-    this.tale = { ...tale, ahead: to.at - view.now };
+    this.comparedStory = { ...comparedStory, ahead: to.at - view.now };
   }
 
   // ── Drawing ────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -332,14 +339,14 @@ export class Beside extends Panel {
 
   /** Draws this run beside a story, each below its headline. */
   #drawWithStory({ title }: Listed) {
-    const { pair, tale } = this;
+    const { pair, comparedStory } = this;
     const [here, there] = [pair?.here ?? this.view, pair?.there ?? null];
     // Draws the button that moves the story to its next (1) or previous (-1) paragraph, which the page calls a beat.
     const beat = (by: 1 | -1, name: string, sign: string) =>
       html`<button
         aria-label=${name}
         title="${name} beside this moment"
-        ?disabled=${!tale || !beatBeside(tale, here.now, by)}
+        ?disabled=${!comparedStory || !beatBeside(comparedStory, here.now, by)}
         @click=${() => this.#moveStoryParagraph(by)}
       >${sign}</button>`;
     return html`
@@ -352,8 +359,8 @@ export class Beside extends Panel {
           title,
           there,
           this.#companion,
-          there && tale
-            ? html`<b>${headline(there).text}</b><span class="soft">${saidBeside(tale, here.now)}</span>`
+          there && comparedStory
+            ? html`<b>${headline(there).text}</b><span class="soft">${narrationAt(comparedStory, here.now)}</span>`
             : nothing,
         )}
       </div>`;

@@ -13,11 +13,11 @@ const WORDS = { same: "", differs: "differs", missing: "missing", saved: "in a s
 /** The width of the names before the entries, and the least width of an entry, in pixels. */
 const NAMES_WIDTH = 66;
 const MIN_ENTRY_WIDTH = 46;
-const MOST_ENTRIES = 12;
+const MAX_ENTRIES = 12;
 
 /** Draws a table, at most `width` pixels wide, that compares the log entries of this run (`here`) and the other (`there`). */
 export function drawLogs(here: View, there: View, width: number) {
-  const columns = Math.max(3, Math.min(MOST_ENTRIES, Math.floor((width - NAMES_WIDTH) / MIN_ENTRY_WIDTH)));
+  const columns = Math.max(3, Math.min(MAX_ENTRIES, Math.floor((width - NAMES_WIDTH) / MIN_ENTRY_WIDTH)));
   const columnWidth = (width - NAMES_WIDTH) / columns;
   // A cell has 6 pixels of padding, and a character is 6.4 pixels wide.
   const maxChars = Math.floor((columnWidth - 6) / 6.4);

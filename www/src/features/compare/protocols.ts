@@ -186,7 +186,7 @@ export class TwoProtocols extends Panel {
         view
           ? html`<sb-stage fits .connection=${companion ?? this.connection} .view=${view} .playing=${this.connection.playing} .theme=${this.theme}
                 @click=${refuse} @keydown=${refuse} @sb-select=${refuse}></sb-stage>
-              <div><p class="spent">${describeCosts(view)}</p><ul aria-label="Properties">${view.checks.map(drawClaim)}</ul></div>`
+              <div><p class="spent">${describeCosts(view)}</p><ul aria-label="Properties">${view.checks.map(drawProperty)}</ul></div>`
           : html`<p class="soft" role="status" ?hidden=${this.problem !== null}>Running it under the same faults…</p>`
       }
     </section>`;
@@ -210,7 +210,7 @@ export class TwoProtocols extends Panel {
 }
 
 /** Draws a claim with a sign: it is broken, it holds, or it has yet to come true. `claim.soNow` says whether it is true at this moment. */
-function drawClaim({ name, violation, claim }: Check) {
+function drawProperty({ name, violation, claim }: Check) {
   if (violation)
     return html`<li class="broken"><span aria-hidden="true">✕</span> ${name}: violated at ${seconds(violation.at)}</li>`;
   if (claim?.soNow === false)

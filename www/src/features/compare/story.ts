@@ -1,6 +1,6 @@
 // A story beside the run: two-phase commit beside Raft, for example. Both go on by one clock, and each begins at a moment of its own.
 // A story is a scripted run with a narration. A scene, or beat, is the text that it shows at one moment. `Listed` is a story's entry in the
-// list of stories, and a `Tale` is a story that is open in the second engine (`Companion`).
+// list of stories, and a `ComparedStory` is a story that is open in the second engine (`Companion`).
 
 import { protocolIn } from "@splitbrain/shared/saved-run.js";
 import type { Listed } from "../../engine/stories.js";
@@ -14,17 +14,17 @@ const RAFT = "raft/election";
 export const TWO_PHASE_COMMIT = "two-phase-commit/blocked";
 
 /** Returns the name of the default story to compare with: Raft's election for a run of two-phase commit, else null. */
-export const usualBeside = ({ frame }: View): string | null =>
+export const defaultStoryBeside = ({ frame }: View): string | null =>
   frame.nodes.some(({ kind }) => kind === "participant") ? RAFT : null;
 
-export interface Tale {
+export interface ComparedStory {
   readonly scenes: readonly Scene[];
   /** What is added to the time of this run to get that of the story. */
   readonly ahead: number;
 }
 
 /** Opens a story in the second engine. Its first scene after a fault is aligned with this run's time `now` (microseconds). */
-export async function openTale(companion: Companion, listed: Listed, now: number): Promise<Tale> {
+export async function openComparedStory(companion: Companion, listed: Listed, now: number): Promise<ComparedStory> {
   const story = await runStory(listed);
   // "run" lets the story's protocol run without asking the user. It has run already, in `runStory`.
   await companion.openScript(story.script, protocolIn(story.script) ? "run" : null);
@@ -36,11 +36,11 @@ export async function openTale(companion: Companion, listed: Listed, now: number
 }
 
 /** Returns the story's next (1) or previous (-1) scene, seen from this run's time `now` in microseconds. */
-export function beatBeside({ scenes, ahead }: Tale, now: number, by: 1 | -1): Place | undefined {
+export function beatBeside({ scenes, ahead }: ComparedStory, now: number, by: 1 | -1): Place | undefined {
   const at = now + ahead;
   return by > 0 ? scenes.find((scene) => scene.at > at) : scenes.findLast((scene) => scene.at < at);
 }
 
 /** Returns the text of the story's latest scene at this run's time `now` (microseconds); empty before its first scene. */
-export const saidBeside = ({ scenes, ahead }: Tale, now: number): string =>
+export const narrationAt = ({ scenes, ahead }: ComparedStory, now: number): string =>
   scenes.findLast((scene) => scene.at <= now + ahead)?.paragraphs.join(" ") ?? "";

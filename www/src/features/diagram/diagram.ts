@@ -15,7 +15,7 @@ import { controls } from "../../ui/style/controls.js";
 import type { Theme } from "../../ui/style/palette.js";
 import { arrowKeys, type Move } from "./arrow-keys.js";
 import { drawDiagram } from "./draw.js";
-import { type Form, formChoice, save } from "./export.js";
+import { type ExportFormat, formatChoice, save } from "./export.js";
 import { eventAt } from "./messages.js";
 import { followed, LIMITS, laneAt, NARROW, type Picture, revealed, type Scale, timeAt } from "./picture.js";
 import { endOf, Source } from "./source.js";
@@ -188,7 +188,7 @@ export class Diagram extends LitElement {
       <div class="tools small" role="toolbar" aria-label="Diagram">
         ${this.#gestures.zoomButtons("The whole run")}
         <button title="Back to the moment that the page shows (n)" ?disabled=${isNowInView} @click=${() => this.#scrollToNow()}>Now</button>
-        ${formChoice(this.#export)}
+        ${formatChoice(this.#export)}
         ${this.timeWindow ? html`<span class="soft length">${span(this.timeWindow.to - this.timeWindow.from)} in view</span>` : nothing}
       </div>
       ${this.#gestures.surface("Space-time diagram", "how", progress < 1 && !problem ? progressNote : nothing)}
@@ -245,7 +245,7 @@ export class Diagram extends LitElement {
     if (wasChosen) return;
     this.description = null;
     if (by !== "mouse" && this.timeWindow) this.timeWindow = revealed(this.timeWindow, at);
-    void this.#source.tell(step, to).then((told) => {
+    void this.#source.describe(step, to).then((told) => {
       if (isChosen()) this.description = told && { ...told, at };
     });
   }
@@ -335,7 +335,7 @@ export class Diagram extends LitElement {
   }
 
   /** Downloads what is in view, in the format that the user chose in the list “Save as”. */
-  readonly #export = (form: Form) => {
-    save(form, this.#picture).catch((error: unknown) => this.connection.tellError(error));
+  readonly #export = (format: ExportFormat) => {
+    save(format, this.#picture).catch((error: unknown) => this.connection.tellError(error));
   };
 }

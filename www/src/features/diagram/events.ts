@@ -7,13 +7,13 @@ import { bisect } from "../../model/bisect.js";
 export type What = DiagramWords["whats"][number] | "line";
 
 /** The names of the numbers in the columns `what` and `kind`. */
-interface Words {
+interface ColumnNames {
   readonly whats: readonly What[];
   readonly kinds: DiagramWords["kinds"];
 }
 
 /** The way of a message from lane to lane. */
-export interface Way {
+export interface MessagePath {
   readonly from: number;
   readonly to: number;
   readonly sent: number;
@@ -35,7 +35,7 @@ export interface Event {
   readonly what: What;
   /** Where it happened; null if it concerns several nodes. */
   readonly node: number | null;
-  readonly way: Way | null;
+  readonly way: MessagePath | null;
   /** What happened, if `what` does not say it. */
   readonly text?: string;
 }
@@ -48,7 +48,7 @@ export class Events {
   /** `columns` has an array for each field of the events, in order of time. `words` names the numbers in `what` and `kind`. */
   constructor(
     readonly columns: DiagramEvents,
-    readonly words: Words,
+    readonly words: ColumnNames,
   ) {}
 
   get length(): number {
@@ -136,14 +136,14 @@ export class Events {
   }
 
   /**
-   * Returns the rows of the direct and indirect effects of the event in row `place`, in order of time, at most `MOST_EFFECTS`. Effects of a
+   * Returns the rows of the direct and indirect effects of the event in row `place`, in order of time, at most `MAX_EFFECTS`. Effects of a
    * timer that ran out are not followed, because the timer would also have run out without this event.
    */
   effects(place: number): number[] {
     if (this.isAstray(place)) return [];
     const steps = new Set([this.event(place).step]);
     const found: number[] = [];
-    for (let next = place + 1; next < this.length && found.length < MOST_EFFECTS; next++) {
+    for (let next = place + 1; next < this.length && found.length < MAX_EFFECTS; next++) {
       if (!steps.has(this.columns.cause[next] ?? -1)) continue;
       found.push(next);
       if (!this.isAstray(next) && this.what(next) !== "alarm") steps.add(this.columns.step[next] ?? -1);
@@ -185,4 +185,4 @@ export class Events {
 }
 
 /** More effects than this are not looked for. */
-const MOST_EFFECTS = 400;
+const MAX_EFFECTS = 400;

@@ -9,14 +9,14 @@ import { type Excerpt, mermaid, shiviz, trace } from "./formats.js";
 import { SvgInk } from "./ink.js";
 import type { Picture } from "./picture.js";
 
-const FORMS = [
+const FORMATS = [
   { id: "svg", name: "SVG picture" },
   { id: "png", name: "PNG picture" },
   { id: "mermaid", name: "Mermaid sequence" },
   { id: "shiviz", name: "ShiViz log" },
   { id: "trace", name: "Perfetto trace" },
 ] as const;
-export type Form = (typeof FORMS)[number]["id"];
+export type ExportFormat = (typeof FORMATS)[number]["id"];
 
 const TEXT_FORMATS = {
   mermaid: { write: mermaid, ending: "mmd", type: "text/plain" },
@@ -25,27 +25,27 @@ const TEXT_FORMATS = {
 } as const;
 
 /** Draws the list “Save as”, which calls `choose` with a file format. */
-export function formChoice(choose: (form: Form) => void) {
+export function formatChoice(choose: (format: ExportFormat) => void) {
   const onChange = (event: InputEvent) => {
     const select = event.target as HTMLSelectElement;
-    const form = select.value as Form;
+    const format = select.value as ExportFormat;
     select.value = "";
-    choose(form);
+    choose(format);
   };
   return html`<select aria-label="Save what is in view" title="Save what is in view" @change=${onChange}>
     <option value="">Save as…</option>
-    ${FORMS.map(({ id, name }) => html`<option value=${id}>${name}</option>`)}
+    ${FORMATS.map(({ id, name }) => html`<option value=${id}>${name}</option>`)}
   </select>`;
 }
 
-/** Downloads the part of the diagram that is in view, in the file format `form`. `edit` changes what a text file is made of. */
-export async function save(form: Form, shown: Picture, edit = (excerpt: Excerpt) => excerpt): Promise<void> {
+/** Downloads the part of the diagram that is in view, in the file format `format`. `edit` changes what a text file is made of. */
+export async function save(format: ExportFormat, shown: Picture, edit = (excerpt: Excerpt) => excerpt): Promise<void> {
   // A file does not highlight the selected event (`lit`).
   const picture = { ...shown, lit: null };
-  if (form === "svg") download("splitbrain.svg", [svg(picture)], "image/svg+xml");
-  else if (form === "png") await savePng(picture);
+  if (format === "svg") download("splitbrain.svg", [svg(picture)], "image/svg+xml");
+  else if (format === "png") await savePng(picture);
   else {
-    const { write, ending, type } = TEXT_FORMATS[form];
+    const { write, ending, type } = TEXT_FORMATS[format];
     download(`splitbrain.${ending}`, [write(edit(eventsInView(picture)))], type);
   }
 }

@@ -11,7 +11,7 @@ export interface Excerpt {
 }
 
 /** Mermaid refuses a text with more than 50,000 characters. */
-const LONGEST = 50_000;
+const MAX_MERMAID_LENGTH = 50_000;
 
 /**
  * Formats the events as a Mermaid sequence diagram (https://mermaid.js.org/syntax/sequenceDiagram.html). Throws if it is too long for
@@ -34,7 +34,8 @@ export function mermaid({ events, nodes }: Excerpt): string {
     }
   }
   const text = `${lines.join("\n")}\n`;
-  if (text.length > LONGEST) throw new Error("Mermaid draws about a thousand events at most. Zoom in first.");
+  if (text.length > MAX_MERMAID_LENGTH)
+    throw new Error("Mermaid draws about a thousand events at most. Zoom in first.");
   return text;
 }
 

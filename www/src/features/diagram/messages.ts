@@ -16,11 +16,11 @@ import { drawCircle, drawLines, type Line, type Pixel, tracePolygon } from "./sh
 /** How long the way of a message seems to be whose link is cut, in microseconds. */
 const CUT_LINK_LATENCY = 12_000;
 /** A message that arrives later than this after the stretch in view was sent after it, unless it was held. */
-const LONGEST_WAY = 3e6;
+const MAX_LATENCY = 3e6;
 /** Letters are drawn if there are no more messages than this in view. */
 const MAX_LABELS = 260;
 /** The most characters of a message's name. */
-const LONGEST_NAME = 18;
+const MAX_NAME_LENGTH = 18;
 /** The places that a name tries, as parts of its arrow. */
 const NAME_PARTS = [0.5, 0.3, 0.7, 0.18, 0.82, 0.4, 0.6];
 
@@ -46,7 +46,7 @@ export function drawMessages(ink: Ink, picture: Picture, events: Events, kinds: 
   let count = 0;
   // A message that was lost is listed when it was sent, which can be a little before the stretch in view.
   for (let i = events.firstAt(scale.from - CUT_LINK_LATENCY); i < events.length; i++) {
-    if ((at[i] as number) > scale.to + LONGEST_WAY) break;
+    if ((at[i] as number) > scale.to + MAX_LATENCY) break;
     const messageKind = kind[i] as number;
     if (messageKind === NO_MESSAGE || kinds?.[messageKind] === 0 || (sent[i] as number) > scale.to) continue;
     const event = events.event(i);
@@ -91,16 +91,17 @@ function drawLetters(ink: Ink, picture: Picture, labelled: readonly { arrow: Arr
   }
 }
 
-type Places = ReadonlyMap<number, number>;
+type LanePixels = ReadonlyMap<number, number>;
 
 /** Maps each node to the position of its lane, in pixels across the time axis. */
-const lanePixels = ({ lanes, scale }: Picture): Places => new Map(lanes.map(({ node }, i) => [node, across(scale, i)]));
+const lanePixels = ({ lanes, scale }: Picture): LanePixels =>
+  new Map(lanes.map(({ node }, i) => [node, across(scale, i)]));
 
 /**
  * Returns a message's arrow in pixels, cut short if the message is lost or in flight. Returns null if the event is not a message between
  * two different lanes.
  */
-function arrowOf({ scale, now }: Pick<Picture, "scale" | "now">, places: Places, event: Event): Arrow | null {
+function arrowOf({ scale, now }: Pick<Picture, "scale" | "now">, places: LanePixels, event: Event): Arrow | null {
   const { way, what, at } = event;
   if (!way || way.from === way.to) return null;
   const [start, end] = [places.get(way.from), places.get(way.to)];
@@ -200,7 +201,7 @@ function drawNames(ink: Ink, { theme, scale }: Picture, all: readonly { arrow: A
   for (const { arrow, event } of all) {
     const { from, to } = arrow;
     if (!event.way || Math.hypot(to[0] - from[0], to[1] - from[1]) < 24) continue;
-    const name = cut(event.way.name, LONGEST_NAME);
+    const name = cut(event.way.name, MAX_NAME_LENGTH);
     const halfWidth = ink.measureText(name).width / 2 + 1;
     // The name of a message that has not arrived stays left of its arrow's end, because the future is drawn pale.
     const right = arrow.arrives || scale.down ? scale.width : to[0];
@@ -257,7 +258,7 @@ export function drawPoints(ink: Ink, picture: Picture, events: Events): void {
 }
 
 /** Returns an event's x and y in pixels: the end of its arrow if it is a message that did not arrive, else its point on its lane. */
-function positionOf(picture: Pick<Picture, "scale" | "now">, places: Places, event: Event): Pixel {
+function positionOf(picture: Pick<Picture, "scale" | "now">, places: LanePixels, event: Event): Pixel {
   const { scale } = picture;
   if (event.what === "lose" || event.what === "fly") {
     const arrow = arrowOf(picture, places, event);

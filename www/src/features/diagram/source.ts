@@ -11,9 +11,9 @@ import { Events } from "./events.js";
 
 /** The events around the stretch in view are fetched too: at least so much time before and after it. */
 const MARGIN = 60_000;
-/** The engine rests for this many times as long as its last answer took, but not longer than `LONGEST_REST` milliseconds. */
+/** The engine rests for this many times as long as its last answer took, but not longer than `MAX_REST_MS` milliseconds. */
 const REST = 3;
-const LONGEST_REST = 500;
+const MAX_REST_MS = 500;
 
 export class Source {
   /** The events around the stretch in view; null if there are too many, or none yet. */
@@ -45,7 +45,7 @@ export class Source {
   }
 
   /** Fetches the description of a step or, with `to`, of the undelivered message that the step sent to that node. */
-  tell(step: number, to: number | null): Promise<DiagramTold | null> {
+  describe(step: number, to: number | null): Promise<DiagramTold | null> {
     return this.#worker.tell(step, to);
   }
 
@@ -67,7 +67,7 @@ export class Source {
         this.#wanted = null;
         const began = performance.now();
         if (await this.#fetchWindow(connection, view, stretch)) this.#changed();
-        await new Promise((done) => setTimeout(done, Math.min(LONGEST_REST, REST * (performance.now() - began))));
+        await new Promise((done) => setTimeout(done, Math.min(MAX_REST_MS, REST * (performance.now() - began))));
       }
     } catch (error) {
       // The engine is given up when the diagram is no longer shown.

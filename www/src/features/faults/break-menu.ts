@@ -231,7 +231,7 @@ function protocolGroups({ nodes }: Frame): Group[] {
 }
 
 /** Undoes all faults: opens the links, starts the nodes, and resets disks, clocks and the network to the configuration. */
-function mendEverything(view: View): Action[] {
+function repairAll(view: View): Action[] {
   const { frame, config } = view;
   return [
     { do: "heal" },
@@ -261,11 +261,11 @@ function mendEverything(view: View): Action[] {
 }
 
 /** How many steps are taken to wait for a write. */
-const MOST_STEPS = 600;
+const MAX_WAIT_STEPS = 600;
 
 /**
  * Steps until a node that `isWanted` accepts has a write under way, and crashes it, so that the write is lost. Shows a notice if that does
- * not happen within `MOST_STEPS`.
+ * not happen within `MAX_WAIT_STEPS`.
  */
 export async function crashInWrite(connection: Connection, isWanted: (node: Node) => boolean): Promise<void> {
   const crashed = await connection.actWhen(
@@ -274,10 +274,10 @@ export async function crashInWrite(connection: Connection, isWanted: (node: Node
       const node = frame.nodes.find((one) => isWanted(one) && one.writes.length > 0);
       return node ? [{ do: "crash", node: node.id }] : null;
     },
-    MOST_STEPS,
+    MAX_WAIT_STEPS,
   );
   const advice = connection.view?.frame.protocol ? "Make a request" : "Put a key or run a job";
-  if (!crashed) connection.say(`Nothing was written in the next ${MOST_STEPS} steps. ${advice}, and try again.`);
+  if (!crashed) connection.say(`Nothing was written in the next ${MAX_WAIT_STEPS} steps. ${advice}, and try again.`);
 }
 
 @customElement("sb-break-menu")
@@ -402,7 +402,7 @@ export class BreakMenu extends Connected {
       ${group("Repair", [
         item("Heal all links", "Open every link (h)", () => this.#carryOut([{ do: "heal" }])),
         item("Repair all", "Opens all links, starts all nodes, resets disks and the network", () =>
-          this.#carryOut(mendEverything(view)),
+          this.#carryOut(repairAll(view)),
         ),
         view.frame.protocol
           ? nothing

@@ -157,9 +157,9 @@ function drawCross(ink: CanvasRenderingContext2D, x: number, y: number, theme: T
 }
 
 /** The line of the order ends after this many distinct points. */
-const MOST_POINTS = 4000;
+const MAX_POINTS = 4000;
 /** With more points than this, the line is drawn without dots. */
-const MOST_DOTS = 600;
+const MAX_DOTS = 600;
 
 /** Returns the index of the first of the ascending `times` that is at least `from`; their number if there is none. */
 function firstIndexFrom(times: readonly number[], from: number): number {
@@ -192,12 +192,12 @@ function drawOrder(ink: CanvasRenderingContext2D, picture: Picture): void {
     ink.lineTo(x, y);
     const before = dots.at(-1);
     if (!before || Math.abs(before[0] - x) > 1 || before[1] !== y) dots.push([x, y]);
-    if (at > picture.to || dots.length > MOST_POINTS) break;
+    if (at > picture.to || dots.length > MAX_POINTS) break;
   }
   ink.globalAlpha = 0.65;
   ink.stroke();
   ink.globalAlpha = 1;
-  if (dots.length > MOST_DOTS) return;
+  if (dots.length > MAX_DOTS) return;
   for (const [x, y] of dots) {
     ink.beginPath();
     ink.arc(x, y, 3, 0, 2 * Math.PI);

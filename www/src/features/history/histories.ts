@@ -13,7 +13,7 @@ import type { Extras, Remote } from "../../engine/worker/contract.js";
 /** The steps of a search before the user is asked whether to continue. */
 const FIRST_STEPS = 5_000_000;
 
-export type Form = "edn" | "lines" | "porcupine";
+export type HistoryFormat = "edn" | "lines" | "porcupine";
 
 export type Source =
   /** A run up to the moment at which its script was saved. `programs`: whether its programs may run. */
@@ -49,17 +49,17 @@ class Histories extends Search {
     this.source = source;
     if (!isLater) Object.assign(this, { operations: [], record: null, tests: [], judged: null });
     this.#maxSteps = FIRST_STEPS;
-    return this.judge();
+    return this.check();
   }
 
   /** Checks the history again from the beginning, with ten times the limit on search steps. */
   goOn(): Promise<void> {
     this.#maxSteps *= 10;
-    return this.judge();
+    return this.check();
   }
 
   /** Searches for a linearization of the history from the beginning, and stores the verdict in `judged`. */
-  judge(): Promise<void> {
+  check(): Promise<void> {
     this.stopped = false;
     return this.work(async ([extras]) => {
       const history = await this.#loadHistory(extras);
@@ -75,13 +75,13 @@ class Histories extends Search {
     });
   }
 
-  /** Returns the history as the text of a file in the format `form`; undefined after an error or a cancellation. */
-  write(form: Form): Promise<string | undefined> {
+  /** Returns the history as the text of a file in the format `format`; undefined after an error or a cancellation. */
+  write(format: HistoryFormat): Promise<string | undefined> {
     return this.work(async ([extras]) => {
       const history = await this.#loadHistory(extras);
       const maxSteps = this.#maxSteps;
       this.report({ words: "Writing the file" });
-      return history.write(form, maxSteps, (done) =>
+      return history.write(format, maxSteps, (done) =>
         this.report({ words: "Checking it again, for the file", done, of: maxSteps }),
       );
     });

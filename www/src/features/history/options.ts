@@ -9,7 +9,7 @@ import type { Source } from "./histories.js";
 
 /** The limits of memory that are offered, in MiB. */
 const MEMORIES = [256, 1024, 3072];
-const USUAL_MEMORY = 1024;
+const DEFAULT_MEMORY_MIB = 1024;
 
 export const optionsStyle = css`
   .options {
@@ -28,7 +28,7 @@ export function optionsOf(
   change: (change: HistoryOptions) => void,
   onFolderChosen: (event: Event) => void,
 ) {
-  const { initial = "", key = "", nilIsUnknown = false, memory = USUAL_MEMORY } = options;
+  const { initial = "", key = "", nilIsUnknown = false, memory = DEFAULT_MEMORY_MIB } = options;
   /** Returns the handler of the text field for the option `name`. An empty field unsets the option. */
   const onTextChange = (name: "initial" | "key") => (event: Event) =>
     change({ [name]: textOf(event).trim() || undefined });
@@ -75,7 +75,9 @@ export function remarksOn(
       ? html`<button class="link" title="Check the history again with this option"
         @click=${() => open({ ...source, options: { ...source.options, ...change } })}>${label}</button>`
       : nothing;
-  const largerMemory = MEMORIES.find((one) => source.kind === "text" && one > (source.options.memory ?? USUAL_MEMORY));
+  const largerMemory = MEMORIES.find(
+    (one) => source.kind === "text" && one > (source.options.memory ?? DEFAULT_MEMORY_MIB),
+  );
   // A doubt suggests either another initial value (`doubt.initial`), or else that a read of nil means “unknown”.
   const doubtButton = doubt?.initial
     ? recheckButton(`Begin with ${cut(doubt.initial, 20)}`, { initial: doubt.initial })

@@ -15,7 +15,7 @@ import { nameIn } from "../../model/view.js";
 import { download, send, textOf } from "../../ui/dom/dom.js";
 import { statusOf } from "../../ui/search-panel.js";
 import type { Theme } from "../../ui/style/palette.js";
-import { type Form, historiesOf, type Source } from "./histories.js";
+import { type HistoryFormat, historiesOf, type Source } from "./histories.js";
 import "./chart.js";
 import "./source.js";
 import { Panel } from "../../ui/panel.js";
@@ -34,7 +34,7 @@ const PROCESSES_PER_RESTART = 65_536;
 /** The notes of a history that is not the record of a test. */
 const NO_NOTES: readonly TestNote[] = [];
 
-const FILES: Readonly<Record<Form, { name: string; file: string; title: string }>> = {
+const FILES: Readonly<Record<HistoryFormat, { name: string; file: string; title: string }>> = {
   porcupine: {
     name: "Porcupine",
     file: "history.json",
@@ -125,7 +125,7 @@ export class HistoryPanel extends Panel {
   #drawn: { operations: unknown; judged: unknown; standings: Standings } | null = null;
 
   /** The operation that is highlighted on the stage. */
-  #highlightedWay: Way | undefined;
+  #highlightedTrace: Way | undefined;
 
   /** Finds out whether the panel is embedded in an author's page. */
   override connectedCallback() {
@@ -144,9 +144,9 @@ export class HistoryPanel extends Panel {
   /** Keeps an embedded panel's verdict up to date with the run, and highlights the selected operation's way on the stage. */
   protected override updated() {
     if (this.#isEmbedded) void this.#recheckIfChanged();
-    const way = this.#chosenWay;
-    if (way === this.#highlightedWay) return;
-    this.#highlightedWay = way;
+    const way = this.#chosenTrace;
+    if (way === this.#highlightedTrace) return;
+    this.#highlightedTrace = way;
     send(this, "sb-highlight", way ? highlightOf(way) : null);
   }
 
@@ -295,7 +295,7 @@ export class HistoryPanel extends Panel {
         or begin with one of the two samples above: a linearizable history, and one with a stale read.</p></div></section>`;
     if (stopped)
       return html`<section><p class="verdict">Stopped before there was a verdict.</p>
-        <p><button title="Search again from the beginning" @click=${() => void this.#histories.judge()}>Check it</button></p></section>`;
+        <p><button title="Search again from the beginning" @click=${() => void this.#histories.check()}>Check it</button></p></section>`;
     if (!judged) return nothing;
     const onKeys = judged.keys.length > 1 ? ` on ${judged.keys.length} keys` : "";
     // `shortage.stuck` means that the search has no memory to go on. EDN is not offered for the models that could not be read back from it.
@@ -308,11 +308,13 @@ export class HistoryPanel extends Panel {
           ? html`<p><button class="primary" title="Raise the limit on search steps" @click=${() => void this.#histories.goOn()}>Search ten times longer</button></p>`
           : nothing
       }
-      <div class="row" role="group" aria-label="Save it" ?hidden=${this.#isEmbedded}>${(Object.keys(FILES) as Form[])
-        .filter((form) => form !== "edn" || !["versions", "etcd", "own"].includes(judged.model))
+      <div class="row" role="group" aria-label="Save it" ?hidden=${this.#isEmbedded}>${(
+        Object.keys(FILES) as HistoryFormat[]
+      )
+        .filter((format) => format !== "edn" || !["versions", "etcd", "own"].includes(judged.model))
         .map(
-          (form) =>
-            html`<button title=${FILES[form].title} @click=${() => void this.#save(form)}>${FILES[form].name}</button>`,
+          (format) =>
+            html`<button title=${FILES[format].title} @click=${() => void this.#save(format)}>${FILES[format].name}</button>`,
         )}</div></section>`;
   }
 
@@ -340,10 +342,10 @@ export class HistoryPanel extends Panel {
     return html`<button class="link" title="With the operations up to this moment" @click=${() => void this.#openRun()}>Check this run up to now</button>`;
   }
 
-  /** Downloads the history in the file format `form`. */
-  async #save(form: Form) {
-    const text = await this.#histories.write(form);
-    if (text !== undefined) download(FILES[form].file, [text]);
+  /** Downloads the history in the file format `format`. */
+  async #save(format: HistoryFormat) {
+    const text = await this.#histories.write(format);
+    if (text !== undefined) download(FILES[format].file, [text]);
   }
 
   // ── The chart ──────────────────────────────────────────────────────────────────────────────────────────────────
@@ -396,7 +398,7 @@ export class HistoryPanel extends Panel {
                     length: this.#isTimed ? span : null,
                     go: (at, step) => this.connection.goTo(at, step),
                   })
-            }${this.#drawChosenWay()}</section>`
+            }${this.#drawChosenTrace()}</section>`
       }
       ${
         notes.length > 0
@@ -424,18 +426,18 @@ export class HistoryPanel extends Panel {
    * The selected operation's path through the cluster; undefined if it has not begun at the moment shown, or is not among the last
    * `FOLLOWED`.
    */
-  get #chosenWay(): Way | undefined {
+  get #chosenTrace(): Way | undefined {
     // `origin` identifies the operation in the simulated run. An operation from a file has none.
     const origin = this.#histories.operations[this.chosen ?? -1]?.origin;
     return origin ? this.view.operations.find((one) => isOperation(one, origin)) : undefined;
   }
 
   /** Draws the selected operation's path through the cluster, or a button that goes to a moment at which the path is known. */
-  #drawChosenWay() {
+  #drawChosenTrace() {
     const operation = this.#histories.operations[this.chosen ?? -1];
     const origin = operation?.origin;
     if (!origin || !this.#isFromRun) return nothing;
-    const way = this.#chosenWay;
+    const way = this.#chosenTrace;
     if (way) return drawWay(way, this.connection, this.view);
     const [at, step] =
       operation.returned === null || origin.returnedStep === null

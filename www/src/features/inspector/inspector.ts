@@ -1,5 +1,5 @@
 // The inspector: what can be done to the selected node or message, and below that its state.
-// A flight is a message on its way. A deed is what one button does: a name and its actions. A task is a lesson's exercise, which allows
+// A flight is a message on its way. A button is what one button does: a name and its actions. A task is a lesson's exercise, which allows
 // only some kinds of action. A protocol is a program that the user wrote for the nodes, in place of Raft.
 // `Allowed` is a task's limits: `has` and `some` test for kinds of action, `refusal` says why an action is forbidden now, and `may` says
 // in a sentence what is allowed.
@@ -118,7 +118,7 @@ export class Inspector extends Panel {
   }
 
   /** Draws the button for an action. If the action is impossible or the lesson forbids it, the button is disabled and says why. */
-  #deedButton({ name, title, key, actions, why }: Deed) {
+  #actionButton({ name, title, key, actions, why }: Deed) {
     const disabledReason = why ?? this.#allowed?.refusal(actions) ?? null;
     /** Applies the button's actions. During a task in a narrow window, also closes the inspector. */
     const act = () => {
@@ -134,19 +134,19 @@ export class Inspector extends Panel {
     >${name}${key ? html` <kbd aria-hidden="true">${key}</kbd>` : nothing}</button>`;
   }
 
-  /** Draws a row with the button of each deed. `targetName` names the node or message. The buttons of a task are larger. */
-  #deedRow(targetName: string, deeds: readonly Deed[], look: "small" | "task" = "small") {
-    return html`<div class="row ${look}" role="group" aria-label="Do to ${targetName}">${deeds.map((deed) => this.#deedButton(deed))}</div>`;
+  /** Draws a row with the button of each button. `targetName` names the node or message. The buttons of a task are larger. */
+  #actionRow(targetName: string, buttons: readonly Deed[], look: "small" | "task" = "small") {
+    return html`<div class="row ${look}" role="group" aria-label="Do to ${targetName}">${buttons.map((button) => this.#actionButton(button))}</div>`;
   }
 
-  /** Draws the buttons among `deeds` that the lesson's task allows, or why there are none. `targetName` names the node or message. */
-  #drawAllowedButtons(targetName: string, deeds: readonly Deed[], allowed: Allowed) {
-    const allowedDeeds = deeds.filter(({ actions }) => allowed.has(actions));
+  /** Draws the buttons among `buttons` that the lesson's task allows, or why there are none. `targetName` names the node or message. */
+  #drawAllowedButtons(targetName: string, buttons: readonly Deed[], allowed: Allowed) {
+    const allowedButtons = buttons.filter(({ actions }) => allowed.has(actions));
     // The requests to a protocol's nodes have a form, and no button here.
     const hasRequestForm = this.view.frame.protocol && this.selected && "node" in this.selected && allowed.some("ask");
-    const hasNothingToDo = allowedDeeds.length === 0 && !hasRequestForm;
-    const reason = allowedDeeds.map(({ why, actions }) => why ?? allowed.refusal(actions)).find(Boolean);
-    return html`${allowedDeeds.length > 0 ? this.#deedRow(targetName, allowedDeeds, "task") : nothing}
+    const hasNothingToDo = allowedButtons.length === 0 && !hasRequestForm;
+    const reason = allowedButtons.map(({ why, actions }) => why ?? allowed.refusal(actions)).find(Boolean);
+    return html`${allowedButtons.length > 0 ? this.#actionRow(targetName, allowedButtons, "task") : nothing}
       ${reason || hasNothingToDo ? html`<p class="soft">${reason ?? `In this task nothing can be done to ${targetName}. ${allowed.may()}`}</p>` : nothing}`;
   }
 
@@ -205,7 +205,7 @@ export class Inspector extends Panel {
 
   /** Draws all action buttons for a node, when no lesson's task limits them. */
   #freePlayButtons(node: Node) {
-    return html`${this.#deedRow(node.name, deedsTo(this.view.frame, node))}
+    return html`${this.#actionRow(node.name, deedsTo(this.view.frame, node))}
       <details><summary>More to do to ${node.name}</summary>${this.#drawMoreActions(node)}</details>`;
   }
 
@@ -213,7 +213,7 @@ export class Inspector extends Panel {
   #drawMoreActions(node: Node) {
     const { id, name, kind } = node;
     return html`<div class="row small" role="group" aria-label="More to do to ${name}">
-        ${moreDeedsTo(node).map((deed) => this.#deedButton(deed))}
+        ${moreDeedsTo(node).map((button) => this.#actionButton(button))}
         ${
           hasNoDisk(node)
             ? nothing
@@ -352,11 +352,11 @@ export class Inspector extends Panel {
   /** Draws the inspector of a message in flight: its actions, its content, and when it arrives. */
   #flight(flight: Flight) {
     const { frame, now } = this.view;
-    const deeds = deedsToFlight(frame, now, flight);
+    const buttons = deedsToFlight(frame, now, flight);
     const allowed = this.#allowed;
     return this.#drawWithHeading(
       `Message from ${nameIn(frame, flight.from)} to ${nameIn(frame, flight.to)}`,
-      html`${allowed ? this.#drawAllowedButtons("this message", deeds, allowed) : this.#deedRow("this message", deeds)}
+      html`${allowed ? this.#drawAllowedButtons("this message", buttons, allowed) : this.#actionRow("this message", buttons)}
         <dl>
           <dt>kind</dt><dd>${flight.kind}</dd>
           ${frame.protocol ? nothing : html`<dt>term</dt><dd>${flight.term ?? "–"}</dd>`}

@@ -29,7 +29,7 @@ export const wayStyle = css`
 export function drawWay(way: Way, connection: Connection, view: View): TemplateResult {
   const name = (node: number) => nameIn(view.frame, node);
   // The nodes and the log entries that the operation has touched. A phase without stops shows the text `part.empty` instead.
-  const wayHighlight = highlightOf(way);
+  const traceHighlight = highlightOf(way);
   return html`<dl class="way small" aria-label="Trace of ${way.text}">${partsOf(way, name).map(
     (part) =>
       html`<dt>${part.name}</dt><dd>${
@@ -38,16 +38,16 @@ export function drawWay(way: Way, connection: Connection, view: View): TemplateR
           : part.stops.map((stop) => {
               const stopHighlight = {
                 nodes: [stop.node],
-                entries: wayHighlight.entries.filter((one) => one.node === stop.node),
+                entries: traceHighlight.entries.filter((one) => one.node === stop.node),
               };
               const sinceCall = stop.at - way.called.at;
               /** Highlights only this stop's node and its log entries. */
               const highlightStop = (event: Event) => send(event.currentTarget, "sb-highlight", stopHighlight);
               /** Goes back to highlighting the whole path. */
-              const highlightWay = (event: Event) => send(event.currentTarget, "sb-highlight", wayHighlight);
+              const highlightTrace = (event: Event) => send(event.currentTarget, "sb-highlight", traceHighlight);
               return html`<button class=${stop.step === view.frame.moment.step ? "now" : ""} title="${stop.said}, at ${seconds(stop.at)}: go there"
-              @click=${() => connection.goTo(stop.at, stop.step)} @pointerenter=${highlightStop} @pointerleave=${highlightWay}
-                @focus=${highlightStop} @blur=${highlightWay}>${name(stop.node)}${
+              @click=${() => connection.goTo(stop.at, stop.step)} @pointerenter=${highlightStop} @pointerleave=${highlightTrace}
+                @focus=${highlightStop} @blur=${highlightTrace}>${name(stop.node)}${
                   stop.note === "" ? nothing : html`<span class="mono">${stop.note}</span>`
                 }<span class="soft">${part.name === "called" ? seconds(stop.at) : sinceCall === 0 ? "at once" : `+${span(sinceCall)}`}</span></button>`;
             })

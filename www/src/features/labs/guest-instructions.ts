@@ -21,7 +21,7 @@ export interface GoLab {
   readonly next: string;
 }
 
-const SEATS = "Click “Look for bugs”. If a run violates a property, it opens at that step.";
+const NEXT_STEP = "Click “Look for bugs”. If a run violates a property, it opens at that step.";
 
 export const RAFT_LAB: GoLab = {
   label: "Raft",
@@ -29,7 +29,7 @@ export const RAFT_LAB: GoLab = {
   source: "raft.go",
   program: "raft.wasm",
   ourFile: "shim",
-  next: `Your program runs as the servers. ${SEATS}`,
+  next: `Your program runs as the servers. ${NEXT_STEP}`,
 };
 
 const LABS: readonly GoLab[] = [
@@ -47,7 +47,7 @@ const LABS: readonly GoLab[] = [
     source: "kvsrv1/server.go",
     program: "kvsrv.wasm",
     ourFile: "shim-kvsrv",
-    next: `Your program runs as the server and its clients. ${SEATS}`,
+    next: `Your program runs as the server and its clients. ${NEXT_STEP}`,
   },
   RAFT_LAB,
   {
@@ -56,7 +56,7 @@ const LABS: readonly GoLab[] = [
     source: "server.go",
     program: "kvraft.wasm",
     ourFile: "shim-kvraft",
-    next: `Your program runs as the servers and their clients. ${SEATS}`,
+    next: `Your program runs as the servers and their clients. ${NEXT_STEP}`,
   },
   {
     label: "Shards, or any other, until 2025",

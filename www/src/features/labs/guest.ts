@@ -29,7 +29,7 @@ import { type Finding, guestTests, restoreGuest, storeGuest, type Task } from ".
 import "./printout.js";
 
 /** The runs under faults, with their name among the results. */
-const TROUBLE = { kind: "trial", name: "Faults at the worst moments" } as const;
+const FAULT_TRIAL = { kind: "trial", name: "Faults at the worst moments" } as const;
 /** How much of a run is played before its failure, in microseconds. */
 const REPLAY_LEAD = 300_000;
 
@@ -59,10 +59,10 @@ function whatItRunsAs({ serves, service, jobs }: Abilities): string {
 }
 
 /** Divides the tests of MapReduce, by their titles, into the one under the worst faults and those of the course. */
-function tasksOfJobs(titles: readonly string[]): [trouble: Omit<Task, "seed">[], course: Omit<Task, "seed">[]] {
+function tasksOfJobs(titles: readonly string[]): [trials: Omit<Task, "seed">[], course: Omit<Task, "seed">[]] {
   const tasks = titles.map((name) => ({ kind: "job", name }) as const);
-  const isTrouble = ({ name }: { name: string }) => name.toLowerCase() === TROUBLE.name.toLowerCase();
-  return [tasks.filter(isTrouble), tasks.filter((task) => !isTrouble(task))];
+  const isFaultTrial = ({ name }: { name: string }) => name.toLowerCase() === FAULT_TRIAL.name.toLowerCase();
+  return [tasks.filter(isFaultTrial), tasks.filter((task) => !isFaultTrial(task))];
 }
 
 /** Returns true if the file is a saved run, and not a compiled program. */
@@ -346,9 +346,9 @@ export class GuestView extends LitElement {
     const { serves, service, jobs, startsProcesses, lacksSnapshots, tests: ownTests } = guest.can;
     const tests =
       service?.tests ?? mit.tests.filter(({ suite }) => (lacksSnapshots ? /^2[A-C]$/ : /^2[A-D]$/).test(suite));
-    const [trouble, course] = jobs
+    const [trials, course] = jobs
       ? tasksOfJobs(jobs)
-      : [[TROUBLE], tests.map(({ name }) => ({ kind: "test", name }) as const)];
+      : [[FAULT_TRIAL], tests.map(({ name }) => ({ kind: "test", name }) as const)];
     return html`<section>
         <h2>${name} <span class="soft">${bytes(size)}</span></h2>
         <p>${whatItRunsAs(guest.can)}</p>
@@ -357,7 +357,7 @@ export class GuestView extends LitElement {
             serves || jobs
               ? html`<button class="primary" ?disabled=${isRunning}
                 title="Crashes and other faults at the worst moments: each seed is another run"
-                @click=${() => this.#runOnSeeds(trouble)}>Look for bugs</button>
+                @click=${() => this.#runOnSeeds(trials)}>Look for bugs</button>
                 <button ?disabled=${isRunning} title="The course's tests of this lab, in virtual time"
                   @click=${() => this.#runOnSeeds(course)}>Run the course's tests</button>`
               : nothing

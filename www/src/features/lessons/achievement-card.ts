@@ -5,11 +5,11 @@ import { css, html } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import { send } from "../../ui/dom/dom.js";
 import { Panel } from "../../ui/panel.js";
-import { type Done, remember } from "./achievements.js";
+import { type Achieved, remember } from "./achievements.js";
 import { cardStyle } from "./style.js";
 
 @customElement("sb-feat")
-export class FeatCard extends Panel {
+export class AchievementCard extends Panel {
   static override styles = [
     cardStyle,
     css`
@@ -34,7 +34,7 @@ export class FeatCard extends Panel {
   ];
 
   /** What was managed and is not dismissed, the last one first. */
-  @property({ attribute: false }) done: readonly Done[] = [];
+  @property({ attribute: false }) done: readonly Achieved[] = [];
   /** The name of the feat that was announced last. */
   #announcedName = "";
 

@@ -32,10 +32,10 @@ export function parse(text: string | null): ReadonlySet<string> {
   }
 }
 
-export type Done = Feat & { readonly managed: Managed };
+export type Achieved = Feat & { readonly managed: Managed };
 
 /** Returns the feats that were achieved later than the simulation step with the number `step`, the last one first. */
-export const doneAfter = (feats: readonly Feat[], step: number): Done[] =>
+export const doneAfter = (feats: readonly Feat[], step: number): Achieved[] =>
   feats
-    .filter((feat): feat is Done => feat.managed !== null && feat.managed.step > step)
+    .filter((feat): feat is Achieved => feat.managed !== null && feat.managed.step > step)
     .sort((a, b) => b.managed.step - a.managed.step);

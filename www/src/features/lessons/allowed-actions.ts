@@ -8,7 +8,7 @@ import type { Goal } from "splitbrain/extras";
 import { wordOf } from "../../model/action-buttons.js";
 
 /** What an act is done to, or with which part of the page. */
-export type Place =
+export type ActionTarget =
   | "node"
   | "link"
   | "message"
@@ -23,16 +23,16 @@ export type Place =
 interface Kind {
   /** What it is called after “you may”. */
   readonly name: string;
-  readonly at: Place;
+  readonly at: ActionTarget;
 }
 
-/** Builds entries of `ACTS` for acts that are done at the same part of the page. `names` maps each keyword to its description. */
-const actsAt = (at: Place, names: Record<string, string>) =>
+/** Builds entries of `ACTIONS` for acts that are done at the same part of the page. `names` maps each keyword to its description. */
+const actionsAt = (at: ActionTarget, names: Record<string, string>) =>
   Object.entries(names).map(([word, name]): [string, Kind] => [word, { name, at }]);
 
 /** Every act by its word in an allowance. */
-const ACTS: ReadonlyMap<string, Kind> = new Map([
-  ...actsAt("node", {
+const ACTIONS: ReadonlyMap<string, Kind> = new Map([
+  ...actionsAt("node", {
     anything: "do anything else",
     crash: "crash a node",
     restart: "restart a node",
@@ -54,18 +54,18 @@ const ACTS: ReadonlyMap<string, Kind> = new Map([
     join: "let a group join",
     leave: "let a group leave",
   }),
-  ...actsAt("menu", {
+  ...actionsAt("menu", {
     links: "change the quality of links",
     lie: "make a disk lie",
     flush: "make the disks honest again",
     network: "change the whole network",
     reseed: "reseed the run",
   }),
-  ...actsAt("link", {
+  ...actionsAt("link", {
     cut: "cut a link",
     open: "open a link",
   }),
-  ...actsAt("message", {
+  ...actionsAt("message", {
     hold: "hold messages back",
     drop: "drop a message",
     duplicate: "duplicate a message",
@@ -75,10 +75,10 @@ const ACTS: ReadonlyMap<string, Kind> = new Map([
     delay: "delay a message",
     hurry: "hurry a message",
   }),
-  ...actsAt("heal", { heal: "heal the network" }),
-  ...actsAt("partition", { partition: "partition the network" }),
-  ...actsAt("members", { members: "change the members" }),
-  ...actsAt("kv", {
+  ...actionsAt("heal", { heal: "heal the network" }),
+  ...actionsAt("partition", { partition: "partition the network" }),
+  ...actionsAt("members", { members: "change the members" }),
+  ...actionsAt("kv", {
     put: "put a key",
     get: "get a key",
     append: "append to a key",
@@ -90,12 +90,12 @@ const ACTS: ReadonlyMap<string, Kind> = new Map([
     load: "start a steady load",
     quiet: "end a steady load",
   }),
-  ...actsAt("rules", { rule: "switch a rule" }),
-  ...actsAt("mapreduce", { speed: "change the speed of a worker", submit: "submit a job" }),
+  ...actionsAt("rules", { rule: "switch a rule" }),
+  ...actionsAt("mapreduce", { speed: "change the speed of a worker", submit: "submit a job" }),
 ]);
 
 /** Returns the description of the act with the keyword `word`, such as `crash`, and where on the page it is done. */
-export const kindOf = (word: string): Kind => ACTS.get(word) ?? { name: inWords(word).toLowerCase(), at: "node" };
+export const kindOf = (word: string): Kind => ACTIONS.get(word) ?? { name: inWords(word).toLowerCase(), at: "node" };
 
 /** Returns true if `action` repeats the link action `previous` in the opposite direction. Such a pair counts as one act. */
 const isOtherDirection = (previous: Action | undefined, action: Action): boolean =>
@@ -151,9 +151,9 @@ export class Allowed {
     let previous: Action | undefined;
     for (const action of actions) {
       // Cutting or opening a link in both directions is two actions, but uses up only one act.
-      const isSameActReversed = isOtherDirection(previous, action);
-      previous = isSameActReversed ? undefined : action;
-      if (isSameActReversed) continue;
+      const isSameActionReversed = isOtherDirection(previous, action);
+      previous = isSameActionReversed ? undefined : action;
+      if (isSameActionReversed) continue;
       const word = wordOf(action);
       const { name } = kindOf(word);
       if (this.most(word) === 0) return `This task does not let you ${name}. ${this.may()}`;

@@ -1,13 +1,13 @@
 // Questions that students ask, each with its answer in a sentence or two and a story that shows it.
 
-export interface Asked {
+export interface FaqEntry {
   readonly question: string;
   readonly answer: string;
   /** The name of the story. */
   readonly story: string;
 }
 
-export const ANSWERS: readonly Asked[] = [
+export const ANSWERS: readonly FaqEntry[] = [
   {
     question: "Can two servers lead at the same time?",
     answer: "Yes, but each in a term of its own. The older leader reaches no majority, so it commits nothing.",

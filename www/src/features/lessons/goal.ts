@@ -10,7 +10,7 @@ import { customElement, property } from "lit/decorators.js";
 import type { Judged, Goal as Task } from "splitbrain/extras";
 import { send } from "../../ui/dom/dom.js";
 import { Connected } from "../../ui/panel.js";
-import { kindOf, type Place } from "./allowed-actions.js";
+import { type ActionTarget, kindOf } from "./allowed-actions.js";
 import type { OpenStory } from "./open-story.js";
 import { isLaboratory } from "./progress.js";
 import { cardStyle } from "./style.js";
@@ -19,7 +19,7 @@ import { cardStyle } from "./style.js";
 const MAX_DOTS = 6;
 
 /** What to click for an act that is done to a link or a message on the stage. */
-const ON_STAGE: Partial<Record<Place, string>> = {
+const ON_STAGE: Partial<Record<ActionTarget, string>> = {
   link: "a link",
   message: "a message on its way",
 };
@@ -79,7 +79,7 @@ export class Goal extends Connected {
           ? html`<p class="state" role="status">This run solves it:</p><ol aria-label="Solution">${goal.deeds.map((deed) => html`<li>${deed}</li>`)}</ol>`
           : state === "failed"
             ? html`<p class="state" role="alert"><span class="mark">✗</span> ${judged?.why}</p>`
-            : html`${this.#drawAllowedActs()} ${this.#drawStatus()}`
+            : html`${this.#drawAllowedActions()} ${this.#drawStatus()}`
       }
       ${this.hints > 0 && !story.shown ? html`<ol aria-label="Hints">${goal.hints.slice(0, this.hints).map((hint) => html`<li>${hint}</li>`)}</ol>` : nothing}
       ${this.#drawButtons(state)}</div>`;
@@ -133,7 +133,7 @@ export class Goal extends Connected {
   }
 
   /** Draws the list of allowed acts, each with how many uses are left, and then the forbidden ones. */
-  #drawAllowedActs() {
+  #drawAllowedActions() {
     const { allowance } = this.goal;
     const forbidden = allowance.filter(({ most }) => most === 0).map(({ what }) => what);
     return html`<ul class="row soft allowed" aria-label="Allowed actions"><li>You may</li>${allowance.map(
@@ -142,7 +142,7 @@ export class Goal extends Connected {
         // `judged.done` counts the uses of each item of the allowance, in the same order.
         const spent = this.judged?.done[i] ?? 0;
         const left = most === null ? "as often as you like" : `${most - spent} of ${most} left`;
-        return html`<li title=${left}>${this.#drawActName(what)}
+        return html`<li title=${left}>${this.#drawActionName(what)}
         ${most !== null && most <= MAX_DOTS ? Array.from({ length: most }, (_, n) => html`<i class=${n < spent ? "spent" : ""}></i>`) : nothing}
         <span class=${most === null || most > MAX_DOTS ? "" : "hidden-text"}>${left}</span></li>`;
       },
@@ -150,7 +150,7 @@ export class Goal extends Connected {
   }
 
   /** Draws the name of the allowed action `what`. If the action has a dialog, a panel or a shortcut, the name is a link to it. */
-  #drawActName(what: string): TemplateResult | string {
+  #drawActionName(what: string): TemplateResult | string {
     const { name, at } = kindOf(what);
     /** Draws the act's name as a link that has the tooltip `title` and calls `go`. */
     const link = (title: string, go: () => void) =>

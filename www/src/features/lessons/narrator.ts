@@ -162,7 +162,7 @@ export class Narrator extends Panel {
     const { story } = this.connection;
     this.#scrollToNewContent();
     if (!story) return;
-    void story.judge();
+    void story.checkTask();
     const { listed, lesson } = story.context;
     if (listed && lesson && story.isOver(this.view) && !progress().done.has(listed.name)) {
       // Null means that no task was solved, so there is no number of acts to save as a score.
@@ -334,7 +334,7 @@ export class Narrator extends Panel {
   /** Draws the buttons at the end of a story: the next lesson, and a suggested experiment. */
   #nextButtons(story: OpenStory) {
     const { next } = story.context;
-    const idea = nextTry(this.view.frame);
+    const idea = nextExperiment(this.view.frame);
     return html`${
       next
         ? html`<button
@@ -386,14 +386,14 @@ export class Narrator extends Panel {
   };
 }
 
-export interface Try {
+export interface Experiment {
   /** What to try, as an instruction. */
   readonly text: string;
   readonly actions: Action[];
 }
 
 /** Suggests an experiment for the cluster's current state, such as crashing the leader; null if no node suits one. */
-export function nextTry(frame: Frame): Try | null {
+export function nextExperiment(frame: Frame): Experiment | null {
   const down = frame.nodes.filter((node) => node.status === "down");
   const busy = frame.nodes.find((node) => node.worker && node.status === "up" && node.worker.task !== null);
   if (busy && !isOver(frame.job))

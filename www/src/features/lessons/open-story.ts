@@ -21,17 +21,17 @@ import type { Tab } from "../../model/parts.js";
 import type { View } from "../../model/view.js";
 import { Allowed } from "./allowed-actions.js";
 import type { Lesson } from "./contents.js";
-import { judge } from "./program.js";
+import { checkTask } from "./program.js";
 import { finish } from "./progress.js";
 
 /** Playing to a moment speeds up over time. With this head start, in real milliseconds, it is fast from the beginning. */
 const HEAD_START_MS = 12_000;
 
 /** The pause between two verdicts while the run plays, in milliseconds. */
-const JUDGE_EVERY_MS = 200;
+const CHECK_EVERY_MS = 200;
 
 /** Where a story stands among the others. */
-export interface Context {
+export interface StoryContext {
   /** Its entry in the list of stories; null for a quiz, which is in no list. */
   readonly listed: Listed | null;
   /** Its place among the lessons; null if it is in no chapter. */
@@ -65,7 +65,7 @@ export class OpenStory {
   readonly end: Place;
   /** The panel that the story is about, which opens with it. */
   readonly panel: Tab | null;
-  readonly context: Context;
+  readonly context: StoryContext;
   /** The branch of the story. */
   branch = 0;
   /** The number of hints that the user has asked for. */
@@ -86,14 +86,14 @@ export class OpenStory {
   readonly #answers = new Map<Question, number | null>();
   /** The beginning of the scene in which the user changed the run; null if it was not changed. */
   #divergedAt: Place | null = null;
-  #judging = false;
+  #isChecking = false;
   #isFastForwarding = false;
 
   constructor(
     connection: Connection,
     story: Pick<Story, "title" | "paper" | "panel" | "beats" | "questions" | "take" | "goal" | "end" | "script"> &
       Partial<Pick<Story, "report">>,
-    context: Context = { listed: null, lesson: null, next: null },
+    context: StoryContext = { listed: null, lesson: null, next: null },
   ) {
     this.#connection = connection;
     this.#script = story.script;
@@ -338,12 +338,12 @@ export class OpenStory {
    * Judges whether the user's run has solved the task, and stores the verdict in `judged`. Repeats that until the run stands still. Pauses
    * when the task is solved or has failed, and saves a solved task in the progress.
    */
-  async judge(): Promise<void> {
+  async checkTask(): Promise<void> {
     const { listed } = this.context;
-    if (!this.goal || !listed || this.shown || this.#judging) return;
-    this.#judging = true;
+    if (!this.goal || !listed || this.shown || this.#isChecking) return;
+    this.#isChecking = true;
     try {
-      let judgedMoment = "";
+      let checkedMoment = "";
       for (;;) {
         const { view, story } = this.#connection;
         const { at, step, branch } = view?.frame.moment ?? { at: 0, step: 0, branch: 0 };
@@ -351,27 +351,27 @@ export class OpenStory {
         if (
           !view ||
           story !== this ||
-          currentMoment === judgedMoment ||
+          currentMoment === checkedMoment ||
           !this.isTask(view) ||
           this.judged?.state === "solved"
         )
           break;
-        judgedMoment = currentMoment;
+        checkedMoment = currentMoment;
         const stateBefore = this.judged?.state ?? "open";
-        const actsBefore = this.judged?.spent ?? 0;
-        this.judged = await judge(listed, await this.#connection.script());
+        const actionsBefore = this.judged?.spent ?? 0;
+        this.judged = await checkTask(listed, await this.#connection.script());
         if (this.judged.state !== stateBefore && this.judged.state !== "open") this.#connection.pause();
         this.#fastForward(this.judged.due);
         if (this.judged.state === "solved") finish(listed.name, this.judged.spent);
         // A refresh updates the remaining acts in the inspector, and reports a solved task to an embedding page.
-        if (this.judged.state !== stateBefore || this.judged.spent !== actsBefore) void this.#connection.refresh();
+        if (this.judged.state !== stateBefore || this.judged.spent !== actionsBefore) void this.#connection.refresh();
         this.changed();
-        if (this.#connection.playing) await new Promise((done) => setTimeout(done, JUDGE_EVERY_MS));
+        if (this.#connection.playing) await new Promise((done) => setTimeout(done, CHECK_EVERY_MS));
       }
     } catch {
       // A notice shows why the run could not be saved or judged. The next change tries again.
     } finally {
-      this.#judging = false;
+      this.#isChecking = false;
     }
   }
 }

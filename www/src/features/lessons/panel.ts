@@ -1,6 +1,6 @@
 // The stories panel: the lessons by chapter and how far the visitor has come, then all other stories.
 // A story is a scripted run with narration, and a lesson is a story of the course. A challenge is a lesson with a goal, scored by the
-// number of the visitor's actions (“acts”). Free play is any run outside a story.
+// number of the visitor's actions (“actions”). Free play is any run outside a story.
 
 import { count, errorText, inWords } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
@@ -231,13 +231,17 @@ export class Stories extends Panel {
   /** Draws the button that opens a lesson, with its state and its duration or best score. */
   #lesson(story: Listed, isOpen: boolean) {
     const { done } = progress();
-    // `done` has each finished story, with the fewest acts that solved its task; null if no task was solved.
-    const acts = done.get(story.name);
+    // `done` has each finished story, with the fewest actions that solved its task; null if no task was solved.
+    const actions = done.get(story.name);
     const mark = isOpen ? "▸" : !done.has(story.name) ? "" : isChallenge(story) ? "★" : "✓";
     const kind = isChallenge(story) ? "Challenge: " : "";
     const content = html`<span class="mark good">${mark}${done.has(story.name) ? html`<span class="hidden-text">done</span>` : nothing}</span><span>${kind}${story.title}</span>
       <span class="aside">${
-        this.opening === story.name ? "opening…" : acts ? `solved in ${count(acts, "action")}` : `${minutes(story)} min`
+        this.opening === story.name
+          ? "opening…"
+          : actions
+            ? `solved in ${count(actions, "action")}`
+            : `${minutes(story)} min`
       }</span>`;
     return this.#listItem(story, story.claim, isOpen, content);
   }

@@ -19,7 +19,7 @@ export async function run(listed: Listed): Promise<Story> {
 }
 
 /** Judges whether the user's run, saved as `script`, has solved or failed the task of the story `listed`, or is still open. */
-export async function judge(listed: Listed, script: string): Promise<Judged> {
+export async function checkTask(listed: Listed, script: string): Promise<Judged> {
   return extras.judge(listed.text, script, ...(await prepareProtocolArguments(listed)));
 }
 

@@ -5,7 +5,7 @@ import { store, stored } from "../../ui/dom/storage.js";
 import { LESSONS_KEY } from "../../ui/visitor.js";
 
 export interface Progress {
-  /** The finished stories by name. For a story with a goal, the fewest acts with which it was solved. */
+  /** The finished stories by name. For a story with a goal, the fewest actions with which it was solved. */
   readonly done: ReadonlyMap<string, number | null>;
   /** The story that was opened last. */
   readonly last: string | null;
@@ -32,11 +32,11 @@ export function saveProgress(change: Partial<Progress>): void {
   if (isLaboratory()) store(LESSONS_KEY, JSON.stringify({ ...cached, done: [...cached.done] }));
 }
 
-/** Saves that a story is finished. `acts` is the number of acts that solved its task, or null; the lowest number is kept. */
-export function finish(name: string, acts: number | null): void {
+/** Saves that a story is finished. `actions` is the number of actions that solved its task, or null; the lowest number is kept. */
+export function finish(name: string, actions: number | null): void {
   const done = new Map(progress().done);
   const before = done.get(name);
-  done.set(name, acts === null ? (before ?? null) : Math.min(acts, before ?? acts));
+  done.set(name, actions === null ? (before ?? null) : Math.min(actions, before ?? actions));
   saveProgress({ done });
 }
 
@@ -50,7 +50,7 @@ export function parse(text: string | null): Progress {
   }
   if (typeof parsed !== "object" || parsed === null) return NONE;
   const { done, last, quiz } = parsed as Record<keyof Progress, unknown>;
-  /** Returns true for a valid entry of `done`: a story's name with a number of acts or null. */
+  /** Returns true for a valid entry of `done`: a story's name with a number of actions or null. */
   const isEntry = (entry: unknown): entry is [string, number | null] =>
     Array.isArray(entry) && typeof entry[0] === "string" && (entry[1] === null || Number.isFinite(entry[1]));
   return {

@@ -79,7 +79,7 @@ function whoLeads(view: View, ahead: Ahead, leader: NodeId | null): Question {
   const whyLoser = nextElection
     ? "Election timeouts are random: another server asked for votes first, or has entries that this one lacks."
     : "As long as the leader's heartbeats arrive, no other timer runs out.";
-  return buildQuestion(view, "Who will lead next?", nextElection ?? endOfFuture(ahead), [
+  return buildQuestion(view, "Who will lead next?", nextElection ?? endOfLookAhead(ahead), [
     ...servers.map(({ id, name }) => ({
       text: id === leader ? `${name}: it goes on` : name,
       right: id === winner,
@@ -102,7 +102,7 @@ function canCommit(view: View, ahead: Ahead, client: string): Question {
   return buildQuestion(
     view,
     `${client} writes a key now. Can the cluster still commit it?`,
-    commit ?? endOfFuture(ahead),
+    commit ?? endOfLookAhead(ahead),
     [
       {
         text: "Yes: a majority can still agree",
@@ -123,7 +123,7 @@ function canCommit(view: View, ahead: Ahead, client: string): Question {
 }
 
 /** The last moment of the simulated future. A question is answered there if no event answers it earlier. */
-const endOfFuture = ({ until }: Ahead): Place => ({ at: until, step: 0 });
+const endOfLookAhead = ({ until }: Ahead): Place => ({ at: until, step: 0 });
 
 /** Builds a question that is asked at the moment shown. `answer` is the later moment at which the run reveals the answer. */
 function buildQuestion(view: View, text: string, answer: Place, choices: Question["choices"]): Question {

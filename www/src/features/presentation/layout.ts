@@ -28,12 +28,12 @@ const CLIENT = { width: 136, height: 52, gap: 12 };
 const SMALL_CLIENT = 104;
 const BESIDE_LOGS = 480;
 /** Windows narrower than this have room for neither, and show the page's own layout. */
-const NARROWEST = 560;
+const MIN_WIDTH = 560;
 
 /** Places the nodes in `width` × `height` pixels: the MapReduce job if that is the subject, else the servers and clients. */
 export function layout(width: number, height: number, shape: Shape): Layout {
   // A height of 0 lets the page's layout take the height that it needs. Workers are shown only while a job runs (`working`).
-  if (width < NARROWEST) return pageLayout(width, 0, { ...shape, workers: shape.working ? shape.workers : 0 });
+  if (width < MIN_WIDTH) return pageLayout(width, 0, { ...shape, workers: shape.working ? shape.workers : 0 });
   const isAboutJob = shape.workers > 0 && (shape.clients === 0 || shape.working);
   const size = isAboutJob ? JOB : CLUSTER;
   const zoom = Math.min(width / size.width, height / size.height);

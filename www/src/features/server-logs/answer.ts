@@ -7,7 +7,7 @@ import type { LogFinding, LogsReport, LogVerdict } from "splitbrain/extras";
 import { textOf } from "../../ui/dom/dom.js";
 import type { Drawn } from "./drawn.js";
 import { lineLink, showPicture } from "./element.js";
-import { firstBreach, reading } from "./reading.js";
+import { firstViolation, reading } from "./reading.js";
 
 /** How each outcome is shown, in the order of the list. */
 export const OUTCOMES = {
@@ -20,7 +20,7 @@ export const OUTCOMES = {
 const FIRST_FINDINGS = 2;
 
 /** What a finding can lead to. */
-export interface Leads {
+export interface FindingLinks {
   readonly rules: readonly Rule[];
   openStory(name: string): void;
 }
@@ -32,12 +32,12 @@ export const isUnderstood = ({ files }: LogsReport): boolean => files.some(({ fa
 
 /** Draws the answer in a sentence, how much it rests on, and the choice of the part. */
 export function drawHeadline({ report }: Drawn) {
-  const breach = firstBreach(report, report.part) ?? firstBreach(report);
-  const place = breach?.places.at(-1);
+  const violation = firstViolation(report, report.part) ?? firstViolation(report);
+  const place = violation?.places.at(-1);
   const sum = (field: "lines" | "facts") => report.files.reduce((all, file) => all + file[field], 0);
   return html`<div class="say">
-    <h1>${breach ? html`<span class="broken" aria-hidden="true">✕ </span>${breach.sentence}` : calmAnswer(report)}</h1>
-    <p>${place ? html`Violated at ${lineLink(place, breach?.part)}. ` : nothing}${
+    <h1>${violation ? html`<span class="broken" aria-hidden="true">✕ </span>${violation.sentence}` : headlineWithoutViolation(report)}</h1>
+    <p>${place ? html`Violated at ${lineLink(place, violation?.part)}. ` : nothing}${
       isUnderstood(report)
         ? `${count(report.servers.length, "server")}. ${sum("facts").toLocaleString("en")} of ${count(sum("lines"), "line")} are understood.`
         : "Add patterns for two or three kinds of line to draw and check these logs."
@@ -46,7 +46,7 @@ export function drawHeadline({ report }: Drawn) {
 }
 
 /** Returns the headline of logs in which nothing is broken. */
-function calmAnswer(report: LogsReport): string {
+function headlineWithoutViolation(report: LogsReport): string {
   if (!isUnderstood(report)) return "These logs have an unknown format.";
   const { verdicts } = report;
   if (verdicts.some(({ findings }) => findings.length > 0))
@@ -67,14 +67,14 @@ const partChoice = ({ parts, part }: LogsReport) =>
   </select></label>`;
 
 /** Draws the verdicts, the broken ones first, and all that could change them. */
-export function drawVerdicts({ report }: Drawn, leads: Leads) {
+export function drawVerdicts({ report }: Drawn, links: FindingLinks) {
   const sorted = Object.keys(OUTCOMES).flatMap((wanted) => report.verdicts.filter(({ outcome }) => outcome === wanted));
   const earliest = ({ outcome, findings }: LogVerdict) =>
     outcome === "broken" ? (findings[0]?.fact ?? 0) : Number.MAX_SAFE_INTEGER;
   sorted.sort((a, b) => earliest(a) - earliest(b));
-  const verdicts = html`<ul class="verdicts" aria-label="Verdicts">${sorted.map((verdict) => drawVerdict(verdict, leads))}</ul>`;
+  const verdicts = html`<ul class="verdicts" aria-label="Verdicts">${sorted.map((verdict) => drawVerdict(verdict, links))}</ul>`;
   // If nothing is found broken, a remark may say why: a line of the pattern fits nothing, for example.
-  return html`${firstBreach(report) ? [verdicts, drawRemarks(report)] : [drawRemarks(report), verdicts]}
+  return html`${firstViolation(report) ? [verdicts, drawRemarks(report)] : [drawRemarks(report), verdicts]}
     ${report.clocks ? html`<section aria-label="Clocks"><h2>Clocks</h2><p>${report.clocks}</p></section>` : nothing}`;
 }
 
@@ -84,9 +84,9 @@ export const drawRemarks = ({ remarks }: LogsReport) =>
     ? html`<section class="remarks" aria-label="Remarks"><h2>Remarks</h2>${remarks.map((text) => html`<p>${withCode(text)}</p>`)}</section>`
     : nothing;
 
-function drawVerdict({ outcome, title, sentence, findings }: LogVerdict, leads: Leads) {
+function drawVerdict({ outcome, title, sentence, findings }: LogVerdict, links: FindingLinks) {
   const { sign, words, style } = OUTCOMES[outcome];
-  const drawn = findings.map((finding) => drawFinding(finding, sentence, leads));
+  const drawn = findings.map((finding) => drawFinding(finding, sentence, links));
   const more = drawn.slice(FIRST_FINDINGS);
   return html`<li class=${outcome}>
     <h2><i class=${style} aria-hidden="true">${sign}</i><span>${title}</span> <b class=${style}>${words}</b></h2>
@@ -99,7 +99,7 @@ function drawVerdict({ outcome, title, sentence, findings }: LogVerdict, leads: 
 function drawFinding(
   { sentence, places, part, repeats, rule, story, advice }: LogFinding,
   said: string,
-  { rules, openStory }: Leads,
+  { rules, openStory }: FindingLinks,
 ) {
   const known = rules.find(({ name }) => name === rule);
   const { parts = [] } = reading.drawn?.report ?? {};

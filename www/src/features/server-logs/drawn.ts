@@ -132,10 +132,10 @@ function eventsOf(facts: LogFacts, places: Float64Array): Events {
 
 /** Returns the marks in order of time: changes of role and term, votes, starts, commits, and the lines that break a property. */
 function marksOf(facts: LogFacts, places: Float64Array, report: LogsReport): Sign[] {
-  const breaches = new Map<number, string>();
+  const violations = new Map<number, string>();
   for (const { outcome, title, findings } of report.verdicts)
     for (const { part, fact } of findings)
-      if (outcome === "broken" && part === report.part && !breaches.has(fact)) breaches.set(fact, `✕ ${title}`);
+      if (outcome === "broken" && part === report.part && !violations.has(fact)) violations.set(fact, `✕ ${title}`);
   const votesFor = shortNames(report.servers, 8).map((name) => `votes ${name}`);
   const roles = report.servers.map((): Sign["role"] => null);
   const terms = report.servers.map((): Sign["term"] => null);
@@ -161,7 +161,7 @@ function marksOf(facts: LogFacts, places: Float64Array, report: LogsReport): Sig
       mark(fact, "remark", votesFor[facts.other[fact] as number] ?? "votes");
     if (kind === "starts" || kind === "stops") mark(fact, "remark", kind);
     if (kind === "commits") mark(fact, "commit");
-    if (breaches.has(fact)) mark(fact, "violation", breaches.get(fact));
+    if (violations.has(fact)) mark(fact, "violation", violations.get(fact));
   }
   return marks;
 }

@@ -16,7 +16,7 @@ export class ReadingElement extends Styled {
 
 /** Draws what is to say about the draft of the log pattern. */
 export const drawDraftStatus = () =>
-  html`<sb-draft-status .draft=${reading.lesson.draft} file="logs.lesson"
+  html`<sb-draft-status .draft=${reading.patterns.draft} file="logs.lesson"
     @restore=${(event: CustomEvent<string>) => void reading.restore(event.detail)}></sb-draft-status>`;
 
 /** Draws a line's file and number as a link that chooses the line, in the part `part` if that is given. */

@@ -17,9 +17,9 @@ import { type Chosen, reading } from "./reading.js";
 /** The height of a row in pixels. */
 const ROW = 20;
 /** Browsers limit the height of an element. The list of a longer file scrolls by more than a row for each `ROW` pixels. */
-const TALLEST = 8_000_000;
+const MAX_LIST_HEIGHT = 8_000_000;
 /** The most characters of a line that are shown. */
-const LONGEST = 4_000;
+const MAX_LINE_LENGTH = 4_000;
 /** In place of a file's index: the lines of all files that tell a fact. */
 const MERGED = -1;
 
@@ -197,7 +197,7 @@ export class LogLines extends ReadingElement {
     const { list } = this;
     const widest = Math.max(...this.#rows.map((row) => this.#label(this.#placeAt(row)).length), 3);
     list.style.setProperty("--place", `${widest + 2}ch`);
-    (list.firstElementChild as HTMLElement).style.height = `${Math.min(TALLEST, (this.#length + 1) * ROW)}px`;
+    (list.firstElementChild as HTMLElement).style.height = `${Math.min(MAX_LIST_HEIGHT, (this.#length + 1) * ROW)}px`;
     if (this.#topAt(list.scrollTop) !== this.top)
       list.scrollTop = (this.top / this.#lastTop) * (list.scrollHeight - list.clientHeight);
     this.#seen.scrollTop = list.scrollTop;
@@ -240,7 +240,7 @@ export class LogLines extends ReadingElement {
         : await reading.lines(this.#placeAt(from), places.length);
     if (asked !== this.#seen.asked || drawn !== this.drawn) return;
     this.texts = new Map(
-      lines.map((line, i) => [keyOf(places[i] as LogPlace), cut(line.replaceAll(COLOURS, ""), LONGEST)]),
+      lines.map((line, i) => [keyOf(places[i] as LogPlace), cut(line.replaceAll(COLOURS, ""), MAX_LINE_LENGTH)]),
     );
   }
 

@@ -13,7 +13,7 @@ import { download, textOf } from "../../ui/dom/dom.js";
 import { drawRemarks, isUnderstood, OUTCOMES } from "./answer.js";
 import { drawDraftStatus, ReadingElement } from "./element.js";
 import { reading } from "./reading.js";
-import type { Sentence, Taught } from "./sentence.js";
+import type { PatternChoice, Sentence } from "./sentence.js";
 import "./sentence.js";
 
 /** The number of sentences that are shown at first, and added by a click. */
@@ -22,7 +22,7 @@ const PAGE = 20;
 const wordsOf = ({ pieces }: LogSentence) => pieces.map(({ text }) => text).join("");
 
 @customElement("sb-log-teaching")
-export class Teaching extends ReadingElement {
+export class PatternEditor extends ReadingElement {
   static override styles = css`
     section {
       padding-block: 12px;
@@ -64,19 +64,19 @@ export class Teaching extends ReadingElement {
   /** Whether the first sentence takes the focus, which the one that was just taught had. */
   #passesFocus = false;
   /** A text that was typed and is not used yet would otherwise seem lost. */
-  readonly #beginsOpen = reading.lesson.isEdited;
+  readonly #beginsOpen = reading.patterns.isEdited;
 
   protected override updated() {
-    void reading.askSentences();
-    if (!this.#passesFocus || reading.teachable?.of !== reading.drawn) return;
+    void reading.fetchLineKinds();
+    if (!this.#passesFocus || reading.lineKinds?.of !== reading.drawn) return;
     this.#passesFocus = false;
     if (!this.shadowRoot?.activeElement) this.renderRoot.querySelector<Sentence>("sb-log-sentence")?.focus();
   }
 
   override render() {
-    const { teachable, drawn } = reading;
+    const { lineKinds, drawn } = reading;
     const wanted = this.search.trim().toLowerCase();
-    const found = (teachable?.sentences ?? []).filter((sentence) => wordsOf(sentence).toLowerCase().includes(wanted));
+    const found = (lineKinds?.sentences ?? []).filter((sentence) => wordsOf(sentence).toLowerCase().includes(wanted));
     const [known, unknown] = [found.filter(({ meaning }) => meaning), found.filter(({ meaning }) => !meaning)];
     const setSearch = (event: Event) => {
       this.search = textOf(event);
@@ -93,12 +93,12 @@ export class Teaching extends ReadingElement {
         <div class="row small">
           <input type="search" aria-label="Search the kinds of line" placeholder="Search, for example “vote”" title="Shows only lines with this text"
             @input=${setSearch} />
-          <button title="Undoes the last change to the patterns (u)" ?disabled=${!reading.lesson.canUndo} @click=${() => void reading.undo()}>Undo</button>
+          <button title="Undoes the last change to the patterns (u)" ?disabled=${!reading.patterns.canUndo} @click=${() => void reading.undo()}>Undo</button>
         </div>
-        ${this.#drawLesson()} ${known.length > 0 ? this.#drawKnown(known) : nothing}
+        ${this.#drawPatterns()} ${known.length > 0 ? this.#drawKnown(known) : nothing}
       </section>
-      ${drawn && reading.lesson.size > 0 ? drawRemarks(drawn.report) : nothing}
-      ${teachable ? this.#drawUnknown(unknown) : html`<section><p role="status">Grouping the lines…</p></section>`}`;
+      ${drawn && reading.patterns.size > 0 ? drawRemarks(drawn.report) : nothing}
+      ${lineKinds ? this.#drawUnknown(unknown) : html`<section><p role="status">Grouping the lines…</p></section>`}`;
   }
 
   /** Draws the verdicts in a few words, so that they are seen to grow. */
@@ -123,8 +123,8 @@ export class Teaching extends ReadingElement {
       (sentence) => `${sentence.place.file} ${sentence.place.line} ${wordsOf(sentence)}`,
       (
         sentence,
-      ) => html`<sb-log-sentence role="group" aria-label=${cut(wordsOf(sentence), 120)} .sentence=${sentence} .meanings=${reading.teachable?.meanings}
-        @teach=${(event: CustomEvent<Taught>) => void this.#teach(sentence, event.detail)}></sb-log-sentence>`,
+      ) => html`<sb-log-sentence role="group" aria-label=${cut(wordsOf(sentence), 120)} .sentence=${sentence} .meanings=${reading.lineKinds?.meanings}
+        @teach=${(event: CustomEvent<PatternChoice>) => void this.#teach(sentence, event.detail)}></sb-log-sentence>`,
     )}
       ${
         rest > 0
@@ -134,16 +134,16 @@ export class Teaching extends ReadingElement {
       }`;
   }
 
-  async #teach(sentence: LogSentence, { meaning, fields }: Taught) {
-    const { teachable } = reading;
-    if (teachable?.of !== reading.drawn || reading.isRunning) return;
-    await reading.teachSentence(teachable.sentences.indexOf(sentence), meaning, fields);
+  async #teach(sentence: LogSentence, { meaning, fields }: PatternChoice) {
+    const { lineKinds } = reading;
+    if (lineKinds?.of !== reading.drawn || reading.isRunning) return;
+    await reading.addPattern(lineKinds.sentences.indexOf(sentence), meaning, fields);
     this.#passesFocus = true;
   }
 
   #drawKnown(sentences: readonly LogSentence[]) {
     const title = (meaning: string | null) =>
-      reading.teachable?.meanings.find(({ name }) => name === meaning)?.title ?? meaning;
+      reading.lineKinds?.meanings.find(({ name }) => name === meaning)?.title ?? meaning;
     return html`<details><summary>${count(sentences.length, "kind of line is", "kinds of line are")} understood</summary><ul class="known">${sentences.map(
       (sentence) =>
         html`<li><span class="mono">${cut(wordsOf(sentence), 160)}</span><br />
@@ -152,10 +152,10 @@ export class Teaching extends ReadingElement {
   }
 
   /** Draws the lesson as a text that can be edited, saved and sent. */
-  #drawLesson() {
-    const { draft, isEdited, size } = reading.lesson;
+  #drawPatterns() {
+    const { draft, isEdited, size } = reading.patterns;
     const edit = (event: Event) => {
-      reading.lesson.edit(textOf(event));
+      reading.patterns.edit(textOf(event));
       this.requestUpdate();
     };
     return html`<details ?open=${this.#beginsOpen}>
@@ -163,7 +163,7 @@ export class Teaching extends ReadingElement {
       <textarea class="mono" rows="5" wrap="off" spellcheck="false" aria-label="Log patterns" placeholder="leads: S{who=1} won term {term=4}"
         .value=${live(draft.text)} @input=${edit}></textarea>
       <div class="row small">
-        <button class="primary" title="Reads the logs with this text" ?disabled=${!isEdited} @click=${() => void reading.teach(draft.text)}>Use this text</button>
+        <button class="primary" title="Reads the logs with this text" ?disabled=${!isEdited} @click=${() => void reading.usePatterns(draft.text)}>Use this text</button>
         <button title="A file that can be dropped on this page" ?disabled=${draft.text === ""} @click=${() => download("logs.lesson", [draft.text])}>Save as file</button>
         <button title="A link that opens this page with these patterns" ?disabled=${size === 0} @click=${this.#copyLink}>Copy link</button>
         <span role="status">${this.copied}</span>
@@ -177,7 +177,7 @@ export class Teaching extends ReadingElement {
   readonly #copyLink = async () => {
     try {
       this.copied = await copyOrShow(
-        `${location.href.replace(/#.*$/, "")}${LOGS}=${await encode(reading.lesson.text)}`,
+        `${location.href.replace(/#.*$/, "")}${LOGS}=${await encode(reading.patterns.text)}`,
         "Link to these patterns",
       );
     } catch (error) {

@@ -12,7 +12,7 @@ interface Texts {
   readonly used: string;
 }
 
-export class Lesson {
+export class LogPatterns {
   readonly draft: Draft = draftAt(KEY, (entry) => textsIn(entry).typed);
   /** The text that the logs are read with. */
   text = textsIn(this.draft.entry ?? "").used;

@@ -11,7 +11,7 @@ import { Resized } from "../../ui/dom/resized.js";
 import type { Theme } from "../../ui/style/palette.js";
 import { arrowKeys, type Move } from "../diagram/arrow-keys.js";
 import { drawDiagram } from "../diagram/draw.js";
-import { type Form, formChoice, save } from "../diagram/export.js";
+import { type ExportFormat, formatChoice, save } from "../diagram/export.js";
 import { eventAt } from "../diagram/messages.js";
 import { laneAt, length, NARROW, type Picture, type Scale, timeAt } from "../diagram/picture.js";
 import { diagramStyle } from "../diagram/style.js";
@@ -115,20 +115,20 @@ export class LogsPicture extends ReadingElement {
   protected override updated() {
     const ink = this.canvas && this.size.width > 0 && blank(this.canvas, this.size.width, this.size.height);
     if (ink) drawDiagram(ink, this.#picture);
-    void this.#askWords();
+    void this.#fetchDescription();
   }
 
   /** The fact that the sentence below the picture tells. */
-  get #toldFact(): number | null {
+  get #describedFact(): number | null {
     return this.pointed ?? reading.chosen?.fact ?? null;
   }
 
-  async #askWords() {
-    const [fact, drawn] = [this.#toldFact, this.drawn];
+  async #fetchDescription() {
+    const [fact, drawn] = [this.#describedFact, this.drawn];
     if (fact === null || fact === this.#seen.asked || reading.isRunning) return;
     this.#seen.asked = fact;
-    const text = await reading.tell(fact);
-    if (text !== null && fact === this.#toldFact && drawn === this.drawn) this.told = { fact, text };
+    const text = await reading.describe(fact);
+    if (text !== null && fact === this.#describedFact && drawn === this.drawn) this.told = { fact, text };
   }
 
   // ── Drawing ────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -168,7 +168,7 @@ export class LogsPicture extends ReadingElement {
 
   override render() {
     return html`<div class="tools small" role="toolbar" aria-label="Diagram">
-        ${this.#gestures.zoomButtons("The whole of the logs")} ${formChoice(this.#export)}
+        ${this.#gestures.zoomButtons("The whole of the logs")} ${formatChoice(this.#export)}
         <span class="legend">${this.#share}colour and number: term · ○ stands · ● leads · V: vote request · ┃ commit ·
           dashed: down or silent · shaded: idle time, squeezed</span>
       </div>
@@ -191,7 +191,7 @@ export class LogsPicture extends ReadingElement {
     const { chosen } = reading;
     const isSilent = this.pointed === null && chosen !== null && drawn.factAt(chosen.place) === null;
     const silence = isSilent ? `Nothing is read from ${reading.nameOf(chosen.place)} here.` : "";
-    if (this.#toldFact === null || !told)
+    if (this.#describedFact === null || !told)
       return html`<span class="soft">${silence || "Click an event to see its line, or a line to see its event. Drag to move, scroll to zoom."}</span>`;
     return html`${isSilent ? html`<span class="soft">${silence} Nearest to it: </span>` : nothing}${told.text}
       <span class="mono soft">${reading.nameOf(drawn.placeOf(told.fact))}${drawn.facts.hasClock ? ` · ${drawn.axis.clock(told.fact, "date")}` : ""}</span>`;
@@ -245,15 +245,15 @@ export class LogsPicture extends ReadingElement {
     this.timeWindow = { from, to };
   }
 
-  /** Shows the first breach with the lines that lead to it. Without one it shows everything if that can be read, or else the last election. */
+  /** Shows the first violation with the lines that lead to it. Without one it shows everything if that can be read, or else the last election. */
   #openWindow(): void {
     const { axis, marks, report } = this.drawn;
     this.#fit();
-    const breach = firstFinding(report);
+    const violation = firstFinding(report);
     if (this.#pixelsPerStep >= PIXELS.roomy / 2) return;
-    if (breach) {
-      const places = breach.places.map((place) => axis.places[this.drawn.factAt(place) ?? breach.fact] ?? 0);
-      this.#showAround(axis.places[breach.fact] ?? 0, Math.min(...places));
+    if (violation) {
+      const places = violation.places.map((place) => axis.places[this.drawn.factAt(place) ?? violation.fact] ?? 0);
+      this.#showAround(axis.places[violation.fact] ?? 0, Math.min(...places));
     } else if (this.#pixelsPerStep < PIXELS.least) {
       const place = marks.findLast(({ kind }) => kind === "leader")?.at ?? 0;
       this.#showAround(place);
@@ -301,8 +301,8 @@ export class LogsPicture extends ReadingElement {
     return true;
   }
 
-  readonly #export = (form: Form) => {
-    save(form, this.#picture, (excerpt) => this.drawn.forExport(excerpt)).catch((error: unknown) => {
+  readonly #export = (format: ExportFormat) => {
+    save(format, this.#picture, (excerpt) => this.drawn.forExport(excerpt)).catch((error: unknown) => {
       reading.problem = errorText(error);
       reading.redraw();
     });

@@ -10,8 +10,8 @@ import type { Extras, Remote } from "../../engine/worker/contract.js";
 import { LIMITS } from "../../ui/files/limits.js";
 import { readText } from "../../ui/files/read.js";
 import { Drawn } from "./drawn.js";
-import { type Example, exampleFiles, freeName, isLesson, LARGEST, type LogFile, logIn } from "./files.js";
-import { Lesson } from "./patterns.js";
+import { type Example, exampleFiles, freeName, isPatternFile, type LogFile, logIn, MAX_LOG_BYTES } from "./files.js";
+import { LogPatterns } from "./patterns.js";
 
 /** How long the note about a sentence that was taught is shown, in milliseconds. */
 const NOTE_MS = 4_000;
@@ -28,7 +28,7 @@ export interface Chosen {
 
 class Reading extends Search {
   files: readonly LogFile[] = [];
-  readonly lesson = new Lesson();
+  readonly patterns = new LogPatterns();
   /** What was read; null without files, and until they are read. */
   drawn: Drawn | null = null;
   chosen: Chosen | null = null;
@@ -39,7 +39,7 @@ class Reading extends Search {
   /** The files that were there when the last ones were added. */
   older: readonly LogFile[] = [];
   /** What can be taught, once it was asked for. The indexes of the sentences mean something only while `of` is `drawn`. */
-  teachable: {
+  lineKinds: {
     readonly of: Drawn;
     readonly sentences: readonly LogSentence[];
     readonly meanings: readonly LogMeaning[];
@@ -49,7 +49,7 @@ class Reading extends Search {
   /** The engine's object, with the worker that it lives in and the files that it has. */
   #engine: { readonly extras: Extras; readonly logs: Remote<ServerLogs>; readonly files: readonly LogFile[] } | null =
     null;
-  /** The reading for which `teachable` was asked. */
+  /** The reading for which `lineKinds` was asked. */
   #askedFor: Drawn | null = null;
   /** Ends when all that the user has brought so far is unpacked and read. */
   #arrivals: Promise<unknown> = Promise.resolve();
@@ -67,7 +67,7 @@ class Reading extends Search {
     });
   }
 
-  /** Adds logs and lessons, after those that came before. `code` is the lesson of a link, or empty. Our examples make way for logs. */
+  /** Adds logs and patternTexts, after those that came before. `code` is the lesson of a link, or empty. Our examples make way for logs. */
   add(files: readonly File[], code = ""): Promise<unknown> {
     this.#arrivals = this.#arrivals.then(async () => {
       this.#forgetMessages();
@@ -75,17 +75,17 @@ class Reading extends Search {
       this.report({ words: "Opening the files…" });
       const own = this.files.filter(({ isExample }) => !isExample);
       const all = [...own];
-      const lessons = code
+      const patternTexts = code
         ? [await decode(code).catch((error: unknown) => this.#refuse("The pattern file in the link", error))]
         : [];
       const notes: string[] = [];
       for (const file of files)
         try {
-          if (isLesson(file)) {
+          if (isPatternFile(file)) {
             const { text, note } = await readText(file, LIMITS.pattern);
-            lessons.push(text);
+            patternTexts.push(text);
             notes.push(note);
-          } else all.push({ ...(await logIn(file, LARGEST - sizeOf(all))), name: freeName(file.name, all) });
+          } else all.push({ ...(await logIn(file, MAX_LOG_BYTES - sizeOf(all))), name: freeName(file.name, all) });
         } catch (error) {
           this.#refuse(file.name, error);
         }
@@ -94,10 +94,10 @@ class Reading extends Search {
       // Work that seems to be under way would cost the engine its worker.
       this.progress = null;
       if (all.length > own.length) [this.files, this.older] = [all, own];
-      await this.#read(this.lesson.with(lessons.join("\n")));
-      if (lessons.some(Boolean) && this.refusals.length === 0) {
-        const state = this.lesson.draft.isSaved ? "are saved" : "are in use, but this browser did not save them";
-        notes.unshift(`The log patterns ${state}. You now have ${count(this.lesson.size, "pattern")}.`);
+      await this.#read(this.patterns.with(patternTexts.join("\n")));
+      if (patternTexts.some(Boolean) && this.refusals.length === 0) {
+        const state = this.patterns.draft.isSaved ? "are saved" : "are in use, but this browser did not save them";
+        notes.unshift(`The log patterns ${state}. You now have ${count(this.patterns.size, "pattern")}.`);
       }
       this.note = notes.join(" ").trim() || null;
       this.redraw();
@@ -120,21 +120,21 @@ class Reading extends Search {
   async setFiles(files: readonly LogFile[]): Promise<void> {
     this.#forgetMessages();
     this.files = files;
-    await this.#read(this.lesson.text);
+    await this.#read(this.patterns.text);
   }
 
   /** Reads the logs with this lesson, and keeps it. Returns false if the engine refuses it; the lesson then stays as it was. */
-  async teach(text: string): Promise<boolean> {
+  async usePatterns(text: string): Promise<boolean> {
     this.#forgetMessages();
     await this.#read(text);
-    return this.lesson.text === text;
+    return this.patterns.text === text;
   }
 
   /** Adds to the lesson what the sentence with this index means. `fields` says what each of its slots is. */
-  async teachSentence(index: number, meaning: string, fields: readonly (string | null)[]): Promise<void> {
+  async addPattern(index: number, meaning: string, fields: readonly (string | null)[]): Promise<void> {
     const line = await this.#ask((logs) => logs.lessonLine(index, meaning, [...fields]));
     const factsBefore = this.#linesUnderstood;
-    if (line === null || !(await this.teach(this.lesson.with(line)))) return;
+    if (line === null || !(await this.usePatterns(this.patterns.with(line)))) return;
     const note = `Pattern added. ${count(Math.max(0, this.#linesUnderstood - factsBefore), "more line is", "more lines are")} understood.`;
     this.note = note;
     this.redraw();
@@ -148,14 +148,14 @@ class Reading extends Search {
 
   /** Puts another version of the lesson into its editor, and reads the logs with it unless the engine refuses it. */
   async restore(text: string): Promise<void> {
-    this.lesson.replace(text);
-    await this.teach(text);
+    this.patterns.replace(text);
+    await this.usePatterns(text);
   }
 
   async undo(): Promise<void> {
     if (this.isRunning) return;
-    this.lesson.undo();
-    await this.teach(this.lesson.text);
+    this.patterns.undo();
+    await this.usePatterns(this.patterns.text);
   }
 
   /** Stops reading. The files stay, so that they can be read again. */
@@ -195,10 +195,10 @@ class Reading extends Search {
   // ── Reading ────────────────────────────────────────────────────────────────────────────────────────────────────
 
   /** Reads all files with a lesson, and shows the part that the engine chooses: the first broken one. */
-  async #read(lesson: string): Promise<void> {
+  async #read(patterns: string): Promise<void> {
     const isDone = await this.work(async ([extras]) => {
       const logs = await this.#open(extras);
-      await this.#setLesson(logs, lesson);
+      await this.#setPatterns(logs, patterns);
       if (this.files.length === 0) return this.#show(null);
       const words = `Reading ${bytes(sizeOf(this.files))}…`;
       for (let done = 0; done < 1; done = await logs.advance(SLICE)) this.report({ words, done, of: 1 });
@@ -228,13 +228,13 @@ class Reading extends Search {
   }
 
   /** Gives the engine a lesson, and keeps it. If the engine refuses it, it gets the one that was kept, or else none. */
-  async #setLesson(logs: Remote<ServerLogs>, text: string): Promise<void> {
+  async #setPatterns(logs: Remote<ServerLogs>, text: string): Promise<void> {
     try {
       await logs.teach(text);
-      this.lesson.set(text);
+      this.patterns.set(text);
     } catch (error) {
       this.#refuse("This pattern file", error);
-      await logs.teach(this.lesson.text).catch(() => logs.teach(""));
+      await logs.teach(this.patterns.text).catch(() => logs.teach(""));
     }
   }
 
@@ -248,9 +248,9 @@ class Reading extends Search {
   /** Shows what was read, at its first finding if it has one. */
   #show(drawn: Drawn | null): true {
     this.drawn = drawn;
-    if (!drawn) this.teachable = null;
-    const breach = drawn && firstFinding(drawn.report);
-    this.chosen = drawn && breach ? { place: drawn.placeOf(breach.fact), fact: breach.fact } : null;
+    if (!drawn) this.lineKinds = null;
+    const violation = drawn && firstFinding(drawn.report);
+    this.chosen = drawn && violation ? { place: drawn.placeOf(violation.fact), fact: violation.fact } : null;
     this.redraw();
     return true;
   }
@@ -291,7 +291,7 @@ class Reading extends Search {
   }
 
   /** Returns a fact in words; null while the logs are read. */
-  async tell(fact: number): Promise<string | null> {
+  async describe(fact: number): Promise<string | null> {
     return this.isRunning ? null : this.#ask((logs) => logs.tell(fact));
   }
 
@@ -300,8 +300,8 @@ class Reading extends Search {
     return this.#ask((logs) => logs.play());
   }
 
-  /** Fetches `teachable` for the present reading, unless it was asked for. */
-  async askSentences(): Promise<void> {
+  /** Fetches `lineKinds` for the present reading, unless it was asked for. */
+  async fetchLineKinds(): Promise<void> {
     const { drawn } = this;
     if (!drawn || this.isRunning || this.#askedFor === drawn) return;
     this.#askedFor = drawn;
@@ -310,7 +310,7 @@ class Reading extends Search {
       meanings: await logs.meanings(),
     }));
     if (this.drawn !== drawn || !found) return;
-    this.teachable = { ...found, of: drawn };
+    this.lineKinds = { ...found, of: drawn };
     this.redraw();
   }
 
@@ -332,16 +332,16 @@ class Reading extends Search {
 const sizeOf = (files: readonly LogFile[]) => files.reduce((sum, { content }) => sum + content.size, 0);
 
 /** Returns the earliest finding that breaks a property, in `part` if that is given. Later ones often only follow from it. */
-export function firstBreach({ verdicts }: Drawn["report"], part?: number): LogFinding | undefined {
+export function firstViolation({ verdicts }: Drawn["report"], part?: number): LogFinding | undefined {
   return verdicts
     .flatMap(({ outcome, findings }) => (outcome === "broken" ? findings : []))
     .filter((finding) => part === undefined || finding.part === part)
     .sort((a, b) => a.part - b.part || a.fact - b.fact)[0];
 }
 
-/** Returns the finding that the chosen part opens on: its first breach, or else what looks like one. */
+/** Returns the finding that the chosen part opens on: its first violation, or else what looks like one. */
 export const firstFinding = (report: Drawn["report"]): LogFinding | undefined =>
-  firstBreach(report, report.part) ??
+  firstViolation(report, report.part) ??
   report.verdicts.flatMap(({ findings }) => findings).find(({ part }) => part === report.part);
 
 export const reading = new Reading();

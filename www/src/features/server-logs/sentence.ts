@@ -10,13 +10,13 @@ import { Styled } from "../../ui/panel.js";
 import { lineLink } from "./element.js";
 
 /** What the user has said of a sentence. `fields` has the field of each slot. */
-export interface Taught {
+export interface PatternChoice {
   readonly meaning: string;
   readonly fields: readonly (string | null)[];
 }
 
 /** The most characters between two slots that are shown. */
-const LONGEST_PIECE = 160;
+const MAX_PIECE_LENGTH = 160;
 
 @customElement("sb-log-sentence")
 export class Sentence extends Styled {
@@ -139,7 +139,8 @@ export class Sentence extends Styled {
     const { sentence, meaning, fields, open } = this;
     const missing = this.#missing;
     const teach = () =>
-      meaning && this.dispatchEvent(new CustomEvent<Taught>("teach", { detail: { meaning: meaning.name, fields } }));
+      meaning &&
+      this.dispatchEvent(new CustomEvent<PatternChoice>("teach", { detail: { meaning: meaning.name, fields } }));
     return html`<p class="fine">${count(sentence.count, "line")} like ${lineLink(sentence.place)}</p>
       <div class="line">${this.#drawLine()}</div>
       ${open === null ? nothing : this.#drawChoices(open)}
@@ -168,7 +169,7 @@ export class Sentence extends Styled {
   #drawLine() {
     let slots = 0;
     return this.sentence.pieces.map(({ text, slot: isSlot }) => {
-      if (!isSlot || !this.meaning?.fields.length) return cut(text, LONGEST_PIECE);
+      if (!isSlot || !this.meaning?.fields.length) return cut(text, MAX_PIECE_LENGTH);
       const slot = slots++;
       const field = this.meaning.fields.find(({ name }) => name === this.fields[slot]);
 

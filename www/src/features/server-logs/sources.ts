@@ -40,7 +40,7 @@ export const drawWelcome = () => html`<div class="welcome">
     <p>Drop the files of all servers anywhere on this page</p>
     ${fileChoice("Choose files…", "primary")}
     <p class="fine">etcd, TiKV, Consul, Nomad, Vault, Zeebe, CCF and students' dslogs are supported. For any other log format, mark two or three example lines.
-      ${reading.lesson.size > 0 ? `Your ${count(reading.lesson.size, "log pattern is", "log patterns are")} used too.` : ""}</p>
+      ${reading.patterns.size > 0 ? `Your ${count(reading.patterns.size, "log pattern is", "log patterns are")} used too.` : ""}</p>
   </div>
   ${drawDraftStatus()} ${pasteField()}
   <h2>Try an example</h2>

@@ -8,7 +8,7 @@ import { type Axis, length, type Scale } from "../diagram/picture.js";
 /** The distance between the places of two facts with the same time. */
 export const STEP = 1_000;
 /** The distance between two facts that are just not far enough apart for a squeezed gap. */
-const WIDEST = 3 * STEP;
+const MAX_DISTANCE = 3 * STEP;
 /** The distance between two facts with a squeezed gap between them. The gap takes all of it but a `STEP`. */
 const SQUEEZED = 4 * STEP;
 /** A pause is idle if it is this many times as long as the usual one, and longer than `BUSY` microseconds. */
@@ -34,13 +34,13 @@ export class Squeezed implements Axis {
 
   constructor(readonly times: Times) {
     const { at, hasClock } = times;
-    const idle = Math.max(BUSY, IDLE_FACTOR * usualPause(at));
+    const idle = Math.max(BUSY, IDLE_FACTOR * typicalPause(at));
     this.places = new Float64Array(at.length);
     let place = 0;
     for (let fact = 1; fact < at.length; fact++) {
       const pause = hasClock ? (at[fact] as number) - (at[fact - 1] as number) : 0;
       if (pause > idle) this.#afterGaps.push(fact);
-      place += pause > idle ? SQUEEZED : STEP + Math.round(((WIDEST - STEP) * pause) / idle);
+      place += pause > idle ? SQUEEZED : STEP + Math.round(((MAX_DISTANCE - STEP) * pause) / idle);
       this.places[fact] = place;
     }
   }
@@ -111,7 +111,7 @@ export class Squeezed implements Axis {
 }
 
 /** Returns the pause between facts that a quarter of the pauses with a length do not exceed; 0 if there is none. */
-function usualPause(at: ArrayLike<number>): number {
+function typicalPause(at: ArrayLike<number>): number {
   const pauses: number[] = [];
   for (let fact = 1; fact < at.length; fact++) {
     const pause = (at[fact] as number) - (at[fact - 1] as number);

@@ -158,11 +158,11 @@ export class ServerLogsView extends ReadingElement {
     if (this.tab === "Patterns") return html`<sb-log-teaching></sb-log-teaching>`;
     if (this.tab === "Files") return drawFiles();
     if (this.tab === "What happened") return drawStory(drawn);
-    const leads = {
+    const links = {
       rules: this.connection.view?.rules ?? [],
       openStory: (name: string) => void this.#openOurStory(name),
     };
-    return html`${this.played?.of === drawn ? drawPlayed(this.played.play) : nothing} ${drawVerdicts(drawn, leads)}`;
+    return html`${this.played?.of === drawn ? drawPlayed(this.played.play) : nothing} ${drawVerdicts(drawn, links)}`;
   }
 
   /** Draws the progress with its button “Cancel”, and what is said of the last things that the user brought. */
@@ -236,7 +236,7 @@ export class ServerLogsView extends ReadingElement {
     v: this.#close,
     o: () => this.renderRoot.querySelector<HTMLElement>("input[type=file]")?.click(),
     p: () => reading.drawn?.length && void this.#play(),
-    u: () => reading.lesson.canUndo && void reading.undo(),
+    u: () => reading.patterns.canUndo && void reading.undo(),
     Escape: () => (reading.isRunning ? reading.cancel() : reading.dismiss()),
     ...Object.fromEntries(TABS.map((tab, i) => [i + 1, () => this.#show(tab)])),
   });

@@ -15,8 +15,8 @@ export function labelFor(layout: Layout, node: Node) {
   const { x, y, from, to } = labelOf(layout, node.id);
   const isSmall = layout.nodeR < ROOMY;
   const size = isSmall || layout.width < 420 ? 11.5 : 13;
-  // `shown.role` is the text that the protocol gives with `show`. A larger node shows its trouble inside its circle.
-  const text = fitted([isSmall && troubleOf(node), node.shown?.role].filter(Boolean).join(" · "), to - from, size);
+  // `shown.role` is the text that the protocol gives with `show`. A larger node shows its fault inside its circle.
+  const text = fitted([isSmall && faultOf(node), node.shown?.role].filter(Boolean).join(" · "), to - from, size);
   const width = widthOf(text, size);
   // A long label moves away from the edge of the stage.
   const middle = Math.min(Math.max(x, from + width / 2), to - width / 2);
@@ -24,7 +24,7 @@ export function labelFor(layout: Layout, node: Node) {
 }
 
 /** Returns why a node does not work, in a word or two such as `crashed`; empty if it works. */
-export const troubleOf = ({ status, stalled }: Node): string =>
+export const faultOf = ({ status, stalled }: Node): string =>
   status === "down" ? "crashed" : status === "paused" ? "paused" : stalled ? "disk stalled" : "";
 
 /** Returns the width of a text at the font size `size`, both in pixels. */

@@ -5,7 +5,7 @@ import { distance, type Point } from "../../model/geometry/geometry.js";
 import type { Placed } from "../../model/partition.js";
 
 /** A shorter stroke is no lasso, in pixels. */
-const SHORTEST = 120;
+const MIN_LASSO_LENGTH = 120;
 /** The ends of a lasso are at most this far apart, as a part of its length. */
 const OPEN = 0.22;
 
@@ -14,7 +14,7 @@ export function isLasso(path: readonly Point[]): boolean {
   const [first, last] = [path[0], path.at(-1)];
   if (!first || !last) return false;
   const length = path.slice(1).reduce((sum, point, i) => sum + distance(path[i] as Point, point), 0);
-  return length >= SHORTEST && distance(first, last) < length * OPEN;
+  return length >= MIN_LASSO_LENGTH && distance(first, last) < length * OPEN;
 }
 
 /** Returns the ids of the servers inside the closed `path`, and the ids of those outside it. */

@@ -19,7 +19,7 @@ import { labelFor } from "./label.js";
 
 const TEXT = `12px ${FONT}`;
 /** The most characters in a pill. */
-const LONGEST = 22;
+const MAX_LABEL_LENGTH = 22;
 const DOT = 8;
 /** A mouse this near to the edge of a pill takes it, in pixels. */
 const REACH = 5;
@@ -63,7 +63,7 @@ function pillsOf(context: Context): Pill[] {
   const wanted = context.frame.flights.flatMap((flight) => {
     const spot = flight.from === flight.to ? spotOnSelfLoop(context, flight) : place(context, flight);
     if (!spot) return [];
-    const text = cut(flight.label ?? flight.kind, LONGEST);
+    const text = cut(flight.label ?? flight.kind, MAX_LABEL_LENGTH);
     // A pill that flies to the right steps down first if its place is taken, and one that flies to the left steps up.
     const first = Math.sin(spot.heading) >= 0 ? (1 as const) : (-1 as const);
     return {

@@ -8,7 +8,7 @@ import type { Box } from "../../model/geometry/layout.js";
 import { protocolLayout } from "../../model/geometry/protocol.js";
 import { hue } from "../../ui/style/palette.js";
 import { type Context, drawCardBox, drawText, type Look, nodeButton } from "./context.js";
-import { fitted, labelFor, ROOMY, troubleOf, widthOf } from "./label.js";
+import { faultOf, fitted, labelFor, ROOMY, widthOf } from "./label.js";
 import { drawPills, pillAt } from "./pills.js";
 
 /** The size of the drawing in a presentation. It is enlarged to fill its room. */
@@ -41,17 +41,17 @@ function drawNode(context: Context, node: Node): SVGTemplateResult {
   const { nodeR: r, timerR } = layout;
   const at = layout.at.get(node.id) as Point;
   const { role = "", number = 0 } = node.shown ?? {};
-  const trouble = troubleOf(node);
+  const fault = faultOf(node);
   const [timer] = node.timers;
   // The word below the name, if it fits: why the node does not work, or else the name of its first timer.
   const caption =
     r < ROOMY
       ? ""
-      : fitted(trouble, r * 1.8, CAPTION_SIZE) ||
+      : fitted(fault, r * 1.8, CAPTION_SIZE) ||
         (timer && widthOf(timer.name, CAPTION_SIZE) < r * 1.7 ? timer.name : "");
   const size = Math.max(7, Math.min(20, r * (r < 18 ? 0.8 : 0.55)));
   const timers = list(node.timers.map(({ name }) => `“${name}”`));
-  const title = [node.name, trouble, role, timers && `timer ${timers}`].filter(Boolean).join(", ");
+  const title = [node.name, fault, role, timers && `timer ${timers}`].filter(Boolean).join(", ");
   const drawing = svg`
     <circle class="halo" cx=${n(at.x)} cy=${n(at.y)} r=${n(timerR + 5)} />
     ${node.timers.slice(0, 2).map((one, i) => drawTimer(context, one, at, i))}
@@ -83,7 +83,7 @@ function drawTimer(
 function drawClient(context: Context, node: Node): SVGTemplateResult {
   const box = context.layout.cards.get(node.id) as Box;
   // For the client, the engine puts that number into `role`, as “2 of 3 answered”, and lists its requests in `fields`.
-  const statusText = troubleOf(node) || (node.shown?.fields.length ? node.shown.role : "no request yet");
+  const statusText = faultOf(node) || (node.shown?.fields.length ? node.shown.role : "no request yet");
   const drawing = svg`${drawCardBox(box, 10)}
     ${drawText("bold", box.x + 10, box.y + 18, 12.5, node.name)}
     ${drawText("soft", box.x + 10, box.y + 34, 11.5, fitted(statusText, box.width - 16, 11.5))}`;

@@ -10,7 +10,7 @@ import { PADDING, SHARDS, type ShardsLayout, shardsLayout } from "../../model/ge
 import { consume } from "../../ui/dom/focus.js";
 import { hue } from "../../ui/style/palette.js";
 import { type Context, nodeButton } from "./context.js";
-import { fitted, troubleOf } from "./label.js";
+import { faultOf, fitted } from "./label.js";
 
 /** Places the nodes of the sharded service in `frame` on a stage of this size. A `height` of 0 is as high as needed. */
 export function layoutOfShards(width: number, height: number, { nodes, shards }: Frame): ShardsLayout {
@@ -95,29 +95,29 @@ const drawRectangle = ({ x, y, width, height }: Box, classes: string, corner: nu
 export function drawShardNode(context: Context, node: Node): SVGTemplateResult {
   const { links, nodes } = context.frame;
   const isCutOff = links.filter(({ from, state }) => from === node.id && state === "cut").length === nodes.length - 1;
-  const trouble = troubleOf(node) || (isCutOff ? "cut off" : "");
+  const fault = faultOf(node) || (isCutOff ? "cut off" : "");
   const role = node.shown?.role ?? node.server?.role ?? "";
   const box = context.layout.cards.get(node.id);
-  return box ? drawAgent(context, node, box, trouble, role) : drawRaftNode(context, node, trouble, role);
+  return box ? drawAgent(context, node, box, fault, role) : drawRaftNode(context, node, fault, role);
 }
 
-/** Draws the card of a controller or a user. `trouble` says why it cannot work, if so, and `activity` what it does. */
-function drawAgent(context: Context, node: Node, box: Box, trouble: string, activity: string): SVGTemplateResult {
+/** Draws the card of a controller or a user. `fault` says why it cannot work, if so, and `activity` what it does. */
+function drawAgent(context: Context, node: Node, box: Box, fault: string, activity: string): SVGTemplateResult {
   const drawing = svg`${drawRectangle(box, "card", 10)}
     <text class="bold" x=${n(box.x + 11)} y=${n(box.y + 19)} font-size="13">${node.name}
-      <tspan class=${trouble ? "trouble" : "soft"} font-weight="400" font-size="12">${trouble || node.kind}</tspan></text>
+      <tspan class=${fault ? "trouble" : "soft"} font-weight="400" font-size="12">${fault || node.kind}</tspan></text>
     <text class=${activity === "idle" ? "soft" : ""} x=${n(box.x + 11)} y=${n(box.y + 36)} font-size="12">${fitted(activity, box.width - 20, 12)}</text>`;
   return nodeButton(
     context,
     node,
     "client",
-    [node.name, node.kind, trouble, activity].filter(Boolean).join(", "),
+    [node.name, node.kind, fault, activity].filter(Boolean).join(", "),
     drawing,
   );
 }
 
 /** Draws a server of the store, or a replica in the colour of its group. Only a leader is filled. */
-function drawRaftNode(context: Context, node: Node, trouble: string, role: string): SVGTemplateResult {
+function drawRaftNode(context: Context, node: Node, fault: string, role: string): SVGTemplateResult {
   const { x, y } = context.layout.at.get(node.id) as Point;
   const r = context.layout.nodeR;
   const group = context.frame.shards?.groups.find(({ replicas }) => replicas.includes(node.id))?.group ?? null;
@@ -125,7 +125,7 @@ function drawRaftNode(context: Context, node: Node, trouble: string, role: strin
   const drawing = svg`<circle class="halo" cx=${n(x)} cy=${n(y)} r=${n(r + 5)} />
     <circle class="body" cx=${n(x)} cy=${n(y)} r=${n(r)} />
     <text class="name" x=${n(x)} y=${n(hasRoom ? y : y + 4)} font-size=${hasRoom ? 14 : 11.5}>${node.name}</text>
-    ${hasRoom ? svg`<text class="role" x=${n(x)} y=${n(y + 12)} font-size="9.5">${trouble || role}</text>` : nothing}`;
-  const title = [node.name, trouble, role].filter(Boolean).join(", ");
+    ${hasRoom ? svg`<text class="role" x=${n(x)} y=${n(y + 12)} font-size="9.5">${fault || role}</text>` : nothing}`;
+  const title = [node.name, fault, role].filter(Boolean).join(", ");
   return nodeButton(context, node, `server sharded h${hue(group)} ${role}`, title, drawing);
 }

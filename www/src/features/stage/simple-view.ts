@@ -17,8 +17,8 @@ import { roleOf, serverButton, stateOf } from "./server.js";
 const MARGIN = 16;
 const TIMER_GAP = 9;
 /** The radius of a server: as large as the ring allows, between these two. */
-const LARGEST = 68;
-const SMALLEST = 20;
+const MAX_RADIUS = 68;
+const MIN_RADIUS = 20;
 /** The height of the term above the topmost server. */
 const LABEL = 20;
 /** The room for the term beside a server. */
@@ -46,8 +46,8 @@ function layout(room: number, height: number, shape: Shape): Layout {
       (ringHeight - LABEL - MARGIN - 2 * (size + TIMER_GAP)) / (1 + depthBelowCentre),
       room / 2 - size - TIMER_GAP - beside,
     );
-  let nodeR = Math.min(LARGEST, ringHeight / 8);
-  while (nodeR > SMALLEST && radiusFor(nodeR) * Math.sin(Math.PI / onRing) < nodeR + TIMER_GAP + 12) nodeR--;
+  let nodeR = Math.min(MAX_RADIUS, ringHeight / 8);
+  while (nodeR > MIN_RADIUS && radiusFor(nodeR) * Math.sin(Math.PI / onRing) < nodeR + TIMER_GAP + 12) nodeR--;
   const timerR = nodeR + TIMER_GAP;
   const r = radiusFor(nodeR);
   const used = LABEL + 2 * timerR + r * (1 + depthBelowCentre);
@@ -150,4 +150,4 @@ const isActive = ({ client }: Node): boolean =>
   // `next` is the number of the client's next operation, from 1.
   !!client && (client.next > 1 || client.pending !== null || !!client.load || client.locks.length > 0);
 
-export const CALM: Look = { layout, server: drawServer, client: drawActiveClient };
+export const SIMPLE_VIEW: Look = { layout, server: drawServer, client: drawActiveClient };

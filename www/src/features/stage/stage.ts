@@ -26,19 +26,19 @@ import { FINGER, fate, MARKS } from "./flights.js";
 import { drawLinks } from "./links.js";
 import type * as Others from "./other.js";
 import { drawServer } from "./server.js";
-import { CALM } from "./simple-view.js";
+import { SIMPLE_VIEW } from "./simple-view.js";
 import type * as Strokes from "./strokes.js";
 import { stageStyle } from "./style.js";
 import type * as Tiles from "./tiles.js";
 
 /** A shorter stroke counts as a click, in pixels. One that drags something may be shorter. */
-const SHORTEST_STROKE = 40;
-const SHORTEST_DRAG = 10;
+const MIN_STROKE_LENGTH = 40;
+const MIN_DRAG_LENGTH = 10;
 const ARROWS = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 } as const;
 
 /** Returns true if the pointer stayed so near its start that the gesture is a click, and not a drag. */
 const isClick = ({ from, path, line, flight }: Stroke): boolean =>
-  path.every((at) => distance(from, at) < (line || flight !== null ? SHORTEST_DRAG : SHORTEST_STROKE));
+  path.every((at) => distance(from, at) < (line || flight !== null ? MIN_DRAG_LENGTH : MIN_STROKE_LENGTH));
 
 interface Stroke extends Strokes.Stroke {
   /** Whether the run goes on after the stroke. It stands still meanwhile, so that a message does not arrive before the click is over. */
@@ -100,7 +100,7 @@ export class Stage extends LitElement {
   get #look(): Look {
     if (this.others && this.view?.frame.protocol)
       return this.look ? this.others.PRESENTED_PROTOCOL : this.others.PROTOCOL;
-    return this.look ?? (this.small ? CALM : PAGE);
+    return this.look ?? (this.small ? SIMPLE_VIEW : PAGE);
   }
 
   /** The functions that draw the messages and find the one under a pointer: those of the look, or else the usual ones. */
@@ -197,7 +197,7 @@ export class Stage extends LitElement {
     const { stroke } = this;
     // How far the line of a partition is dragged, if the stroke began on it.
     const moved = stroke?.line ? { x: stroke.to.x - stroke.from.x, y: stroke.to.y - stroke.from.y } : null;
-    // The preview of the stroke: `drawn` is its SVG path, and `told` says what it would do.
+    // The preview of the stroke: `drawn` is its SVG path, and `description` says what it would do.
     const meaning = stroke && !isClick(stroke) ? this.#strokes?.meaning(context, stroke) : null;
     return html`
       ${this.#drawHealBanner()}
@@ -230,7 +230,7 @@ export class Stage extends LitElement {
           ${meaning?.drawn ? svg`<path class="drawing" d=${meaning.drawn} />` : nothing}
         </svg>
         <canvas aria-hidden="true"></canvas>
-        ${meaning ? html`<div class="tip" aria-hidden="true">${meaning.told}</div>` : this.#drawTooltip(context)}
+        ${meaning ? html`<div class="tip" aria-hidden="true">${meaning.description}</div>` : this.#drawTooltip(context)}
       </div>
       ${this.#linkMenu()}
     `;
@@ -417,8 +417,8 @@ export class Stage extends LitElement {
     else if (meaning.actions.length > 0) {
       void this.connection.act(...meaning.actions);
       // The page announces this sentence to screen readers.
-      send(this, "sb-told", meaning.told);
-    } else if (stroke.flight === null) this.connection.say(`${meaning.told}.`);
+      send(this, "sb-told", meaning.description);
+    } else if (stroke.flight === null) this.connection.say(`${meaning.description}.`);
     if (stroke.resumes) this.connection.toggle();
   }
 

@@ -23,17 +23,17 @@ export interface Stroke extends Line {
   readonly flight: number | null;
 }
 
-export interface Meaning {
+export interface StrokeEffect {
   /** Nothing happens if there are none. */
   readonly actions: readonly Action[];
   /** A sentence without its full stop. */
-  readonly told: string;
+  readonly description: string;
   /** The line to draw meanwhile, as an SVG path. */
   readonly drawn?: string;
 }
 
 /** Interprets a drag gesture: returns the actions that move a message or change the partition, and their description. */
-export function meaning(context: Context, stroke: Stroke): Meaning {
+export function meaning(context: Context, stroke: Stroke): StrokeEffect {
   // The kind `node` is a node of a user's protocol.
   const servers = context.frame.nodes
     .filter((node) => (node.kind === "server" || node.kind === "node") && context.layout.at.has(node.id))
@@ -47,10 +47,10 @@ export function meaning(context: Context, stroke: Stroke): Meaning {
   const drawn = `M${points.map(({ x, y }) => `${n(x)} ${n(y)}`).join("L")}${lasso ? "Z" : ""}`;
   if (sides?.every((ids) => ids.length > 0)) return { ...partition(context, sides), drawn };
   const noun = context.frame.protocol ? "node" : "server";
-  const told = lasso
+  const description = lasso
     ? `Draw the loop around some of the ${noun}s to separate them from the others`
     : `That line leaves every ${noun} on one side. Draw it between ${noun}s, or around some, to separate them`;
-  return { actions: [], told, drawn };
+  return { actions: [], description, drawn };
 }
 
 /**
@@ -69,12 +69,12 @@ function isPartitionLine(
 }
 
 /** Interprets a drag of the message `id`: it arrives sooner or later, is held, or is lost. */
-function pullMessage(context: Context, stroke: Stroke, id: number): Meaning {
+function pullMessage(context: Context, stroke: Stroke, id: number): StrokeEffect {
   const { frame, now, layout } = context;
   const flight = frame.flights.find((one) => one.id === id);
   const from = flight && layout.at.get(flight.from);
   const to = flight && layout.at.get(flight.to);
-  if (!flight || !from || !to) return { actions: [], told: "That message is no longer in flight" };
+  if (!flight || !from || !to) return { actions: [], description: "That message is no longer in flight" };
   // The pixels between each node's centre and the end of the message's path.
   const insets = [layout.inset.get(flight.from) ?? 0, layout.inset.get(flight.to) ?? 0] as const;
   const name = (node: NodeId) => nameIn(frame, node);
@@ -82,30 +82,30 @@ function pullMessage(context: Context, stroke: Stroke, id: number): Meaning {
   const isOnReceiver = distance(stroke.to, to) < insets[1];
   // A message of a node to itself has no line along which it could be moved.
   if (flight.from === flight.to && !isOnReceiver)
-    return { actions: [{ do: "flight", flight: id, fate: "drop" }], told: `${message} is lost` };
+    return { actions: [{ do: "flight", flight: id, fate: "drop" }], description: `${message} is lost` };
   // A user's protocol draws messages as wide labels, which can be grabbed far from their path. So the drag is shifted to begin on the path.
   const spot = frame.protocol && !isOnReceiver ? spotOf(flight, now, from, to, insets)?.at : undefined;
   const drag = spot
     ? { from: spot, to: { x: spot.x + stroke.to.x - stroke.from.x, y: spot.y + stroke.to.y - stroke.from.y } }
     : stroke;
   const { actions, words } = pull(flight, now, { from, to, insets }, drag, name(flight.to));
-  return { actions, told: `${message} ${words}` };
+  return { actions, description: `${message} ${words}` };
 }
 
 /** Interprets a drag of the partition's line: it separates other servers or, if all are on one side of it, heals the network. */
-function movePartition(context: Context, { from, to }: Stroke, servers: readonly Placed[]): Meaning {
+function movePartition(context: Context, { from, to }: Stroke, servers: readonly Placed[]): StrokeEffect {
   const old = currentPartitionLine(context);
   /** Moves a point by as much as the pointer was dragged. */
   const shift = (at: Point): Point => ({ x: at.x + to.x - from.x, y: at.y + to.y - from.y });
   const sides = old && split(shift(old.from), shift(old.to), servers);
   if (sides) return partition(context, sides);
-  return { actions: [{ do: "heal" }], told: "The partition is removed: every link is open" };
+  return { actions: [{ do: "heal" }], description: "The partition is removed: every link is open" };
 }
 
 /** Returns the action that separates two groups of servers, with its description. */
-function partition(context: Context, groups: [NodeId[], NodeId[]]): Meaning {
+function partition(context: Context, groups: [NodeId[], NodeId[]]): StrokeEffect {
   const names = groups.map((ids) => list(ids.map((id) => nameIn(context.frame, id))));
-  return { actions: [{ do: "partition", groups }], told: `Partition: ${names.join(" apart from ")}` };
+  return { actions: [{ do: "partition", groups }], description: `Partition: ${names.join(" apart from ")}` };
 }
 
 /**

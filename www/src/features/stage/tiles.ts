@@ -58,7 +58,7 @@ function drawStateSymbol(state: string, x: number, y: number, size: number): SVG
 }
 
 /** The end of a job's summary that reports its failure and repeated tasks: ` · failed · 2 re-issued`. */
-const troubleSuffix = (job: Job) =>
+const faultSuffix = (job: Job) =>
   [job.phase === "failed" ? "failed" : "", ...repetitions(job)]
     .filter(Boolean)
     .map((one) => ` · ${one}`)
@@ -66,8 +66,8 @@ const troubleSuffix = (job: Job) =>
 
 /** A shorter summary for a narrow stage. */
 function shortSummary(job: Job): string {
-  const trouble = job.phase === "failed" ? " · failed" : job.reissued > 0 ? ` · ${job.reissued} reassigned` : "";
-  return `${application(job.app).label} · ${tasksDone(job, "/")}${trouble}`;
+  const fault = job.phase === "failed" ? " · failed" : job.reissued > 0 ? ` · ${job.reissued} reassigned` : "";
+  return `${application(job.app).label} · ${tasksDone(job, "/")}${fault}`;
 }
 
 /** Formats the finished tasks, as in `map 3 of 8 · reduce 0 of 2`. `separator` is the text between the two numbers. */
@@ -76,4 +76,4 @@ const tasksDone = ({ maps, reduces }: Job, separator: string) =>
 
 /** Returns the line above the tiles: the job's application, its finished tasks, and any failure or repeated tasks. */
 const summary = (job: Job) =>
-  `MapReduce · ${application(job.app).label} · ${tasksDone(job, " of ")}${troubleSuffix(job)}`;
+  `MapReduce · ${application(job.app).label} · ${tasksDone(job, " of ")}${faultSuffix(job)}`;

@@ -2,7 +2,7 @@
 // there, as a new branch.
 //
 // A `Period` is one fault from `at` to `until` (null while it lasts). It is read from the *acts* (actions) in the run's *script* (its
-// saved JSON): `begun` and `ended` are the indexes of the acts that began and ended it, and `mend` is the act that would end it. A
+// saved JSON): `begun` and `ended` are the indexes of the acts that began and ended it, and `repair` is the act that would end it. A
 // *draft* is the preview of a moved bar.
 
 import { count, seconds, span } from "@splitbrain/shared/format.js";
@@ -15,7 +15,7 @@ import { FONT } from "../../ui/dom/canvas.js";
 import { send } from "../../ui/dom/dom.js";
 import { textWidth } from "../../ui/dom/measure.js";
 import { controls } from "../../ui/style/controls.js";
-import { moved, type Period, type Place, periods, type Recorded } from "./periods.js";
+import { type FaultTimes, moved, type Period, periods, type Recorded } from "./periods.js";
 import { packed, type Row } from "./rows.js";
 import { furthest, type Scale, type Track, xOf } from "./scale.js";
 
@@ -132,13 +132,13 @@ export class FaultTrack extends LitElement {
   @property({ attribute: false }) view!: View;
   @property({ attribute: false }) scale!: Scale;
   /** Where the bar that is being moved would go. */
-  @state() private draft: { readonly period: Period; readonly to: Exclude<Place, null> } | null = null;
+  @state() private draft: { readonly period: Period; readonly to: Exclude<FaultTimes, null> } | null = null;
   @state() private drag: Drag | null = null;
   /** The bar that Tab reaches, and whether its menu is open. */
   @state() private focused = 0;
   @state() private menu = false;
 
-  #actCache: { readonly script: string; readonly list: readonly Recorded[] } = { script: "", list: [] };
+  #actionCache: { readonly script: string; readonly list: readonly Recorded[] } = { script: "", list: [] };
   #periodCache: { acts: readonly Recorded[]; happened: number; list: Period[] } = { acts: [], happened: 0, list: [] };
   #lastTrackJson = "";
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -147,8 +147,9 @@ export class FaultTrack extends LitElement {
   get #periods(): Period[] {
     const { frame, config } = this.view;
     const script = this.connection.recorded;
-    if (script !== null && script !== this.#actCache.script) this.#actCache = { script, list: JSON.parse(script).acts };
-    const { list: acts } = this.#actCache;
+    if (script !== null && script !== this.#actionCache.script)
+      this.#actionCache = { script, list: JSON.parse(script).acts };
+    const { list: acts } = this.#actionCache;
     // A scripted lesson (a story) has acts that have not happened yet, even at the time of the last step.
     const { at: end, step } = frame.end;
     // `after` is the number of the step that an act follows.
@@ -173,7 +174,7 @@ export class FaultTrack extends LitElement {
   #drawBar(period: Period, index: number, name: Row["name"]) {
     const draft = this.draft?.period === period ? this.draft.to : null;
     const { at, until } = draft ?? period;
-    const canEnd = period.mend !== null;
+    const canEnd = period.repair !== null;
     return html`<div role="button" class="fault ${until === null ? "open" : ""} ${draft ? "drafted" : ""} ${name ?? ""}" data-act=${period.begun[0] ?? 0}
       tabindex=${index === this.#focused ? 0 : -1}
       aria-label="${period.text}, ${times({ at, until })}" aria-haspopup="dialog" aria-expanded=${this.menu && index === this.#focused}
@@ -251,7 +252,7 @@ export class FaultTrack extends LitElement {
     bar.setPointerCapture(event.pointerId);
     const { right, width } = bar.getBoundingClientRect();
     const grip = Math.min(width / 2, event.pointerType === "mouse" ? GRIP : FINGER);
-    const isEnd = period.mend !== null && right - event.clientX < grip;
+    const isEnd = period.repair !== null && right - event.clientX < grip;
     this.focused = index;
     this.drag = { period, grabbed: isEnd ? "end" : "bar", x: event.clientX };
   }
@@ -361,7 +362,7 @@ export class FaultTrack extends LitElement {
     const { at, until } = from;
     const end = furthest(this.view);
     if (grabbed === "end") {
-      if (period.mend === null) return;
+      if (period.repair === null) return;
       const to = Math.round(Math.max(at + minDuration, (until ?? end) + by));
       this.draft = { period, to: { at, until: to < end ? to : until === null ? null : end } };
       return;
@@ -381,7 +382,7 @@ export class FaultTrack extends LitElement {
   }
 
   /** Starts a branch in which a fault has the times `to`, or is removed if `to` is null. Then goes to the moment that changed. */
-  async #branchWithChange(period: Period, to: Place) {
+  async #branchWithChange(period: Period, to: FaultTimes) {
     this.menu = false;
     this.#isChanging = true;
     const description = changeInWords(period, to);
@@ -389,12 +390,16 @@ export class FaultTrack extends LitElement {
     const moment = (to?.at === period.at ? to.until : to?.at) ?? period.at;
     try {
       // `moved` rewrites the script. `from` is the time of the first difference; later acts on single messages are dropped.
-      const { json, from, left: droppedActs } = moved(await this.connection.script(), period, to, furthest(this.view));
+      const {
+        json,
+        from,
+        left: droppedActions,
+      } = moved(await this.connection.script(), period, to, furthest(this.view));
       await this.connection.branchAs(json, description);
       await this.connection.seek(moment);
-      if (droppedActs > 0)
+      if (droppedActions > 0)
         this.connection.say(
-          `What you did to ${count(droppedActs, "message")} after ${seconds(from)} is left out: other messages are in flight now. ` +
+          `What you did to ${count(droppedActions, "message")} after ${seconds(from)} is left out: other messages are in flight now. ` +
             "The run as it was is still among the branches.",
         );
       // The page announces this sentence to screen readers.
@@ -415,7 +420,7 @@ const times = ({ at, until }: Pick<Period, "at" | "until">): string =>
   until === null ? `since ${seconds(at)}` : `from ${seconds(at)} to ${seconds(until)}`;
 
 /** Describes moving a fault to the times `to`, or removing it if `to` is null, as a sentence without its full stop. */
-function changeInWords({ text, at, until, ended }: Period, to: Place): string {
+function changeInWords({ text, at, until, ended }: Period, to: FaultTimes): string {
   if (!to) return `Without “${text}”`;
   const by = to.at - at;
   if (by !== 0) return `${text} ${span(Math.abs(by))} ${by < 0 ? "earlier" : "later"}, at ${seconds(to.at)}`;

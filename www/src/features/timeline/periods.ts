@@ -1,7 +1,7 @@
 // The faults of a run as periods, such as a crash until the restart. They are read from the run's script. A period that is moved
 // or removed gives the script of another run.
 //
-// A *script* is a saved run as JSON, and its *acts* are the actions that were done to the cluster. To *mend* is to repair.
+// A *script* is a saved run as JSON, and its *acts* are the actions that were done to the cluster. To *repair* is to repair.
 
 import { count } from "@splitbrain/shared/format.js";
 import type { Action, Config, Micros, NodeId } from "splitbrain";
@@ -25,22 +25,22 @@ export interface Period {
   readonly until: Micros | null;
   readonly text: string;
   /** The act that would end it; null if another fault took its place. */
-  readonly mend: Action | null;
+  readonly repair: Action | null;
 }
 
 /** Where a period is moved to; null removes it. */
-export type Place = Pick<Period, "at" | "until"> | null;
+export type FaultTimes = Pick<Period, "at" | "until"> | null;
 
 /** An act with this number follows every step at its time, whatever the steps are numbered there. */
 const AFTER_ALL_STEPS = Number.MAX_SAFE_INTEGER;
 
-/** What an act breaks and mends. A part of the cluster is written as `crash 2` or `link 0>3`. */
+/** What an act breaks and isRepaired. A part of the cluster is written as `crash 2` or `link 0>3`. */
 interface Effect {
   readonly text?: string;
   readonly breaks: readonly string[];
   /** Whether the act repairs this part. */
-  mends(part: string): boolean;
-  readonly mend?: Action;
+  isRepaired(part: string): boolean;
+  readonly repair?: Action;
 }
 
 /** What is needed to understand a script. */
@@ -56,18 +56,18 @@ export function periods(acts: readonly Recorded[], cluster: Cluster): Period[] {
   acts.forEach(({ at, act }, index) => {
     const effect = effectOf(act, cluster);
     if (!effect) return;
-    const { breaks, mend } = effect;
+    const { breaks, repair } = effect;
     // A fault ends when all its `parts` are repaired, or are broken anew by this act, which then replaces it.
     for (const fault of found) {
       const brokenBefore = fault.parts.size;
-      for (const part of fault.parts) if (effect.mends(part) || breaks.includes(part)) fault.parts.delete(part);
+      for (const part of fault.parts) if (effect.isRepaired(part) || breaks.includes(part)) fault.parts.delete(part);
       if (fault.parts.size === brokenBefore) continue;
       // Several acts at one time can end a fault together. Earlier partial repairs do not count as its end.
       fault.ended = fault.ended.filter((before) => acts[before]?.at === at).concat(index);
       if (fault.parts.size > 0) continue;
-      Object.assign(fault, { until: at }, breaks.length > 0 && { ended: [], mend: null });
+      Object.assign(fault, { until: at }, breaks.length > 0 && { ended: [], repair: null });
     }
-    if (breaks.length === 0 || !mend) return;
+    if (breaks.length === 0 || !repair) return;
     // Links that are cut at once are one fault.
     const last = found.at(-1);
     const first = acts[last?.begun[0] ?? 0]?.act;
@@ -76,17 +76,17 @@ export function periods(acts: readonly Recorded[], cluster: Cluster): Period[] {
       for (const part of breaks) last.parts.add(part);
       Object.assign(last, {
         text: `${count(last.parts.size, "direction")} ${act.state === "cut" ? "cut" : "held"}`,
-        mend: { do: "heal" },
+        repair: { do: "heal" },
       });
       return;
     }
     const text = effect.text ?? act.do;
-    found.push({ begun: [index], ended: [], at, until: null, text, mend, parts: new Set(breaks) });
+    found.push({ begun: [index], ended: [], at, until: null, text, repair, parts: new Set(breaks) });
   });
-  const endingActs = found.flatMap(({ until, ended }) => (until === null ? [] : ended));
+  const endingActions = found.flatMap(({ until, ended }) => (until === null ? [] : ended));
   return found.map(({ parts, ...period }) => {
     const ended = period.until === null ? [] : period.ended;
-    const isAlone = ended.every((index) => endingActs.indexOf(index) === endingActs.lastIndexOf(index));
+    const isAlone = ended.every((index) => endingActions.indexOf(index) === endingActions.lastIndexOf(index));
     return { ...period, ended, isAlone };
   });
 }
@@ -99,26 +99,26 @@ export function periods(acts: readonly Recorded[], cluster: Cluster): Period[] {
 export function moved(
   json: string,
   period: Period,
-  to: Place,
+  to: FaultTimes,
   end: Micros,
 ): { json: string; from: Micros; left: number } {
   // The fingerprint is a hash of the old run's steps. It is left out, because the new run would not match it.
   const { fingerprint, ...script } = JSON.parse(json) as { acts: Recorded[]; fingerprint?: unknown };
-  const { begun, ended, isAlone, mend } = period;
+  const { begun, ended, isAlone, repair } = period;
   // The new time of each act of this fault, by its index; null removes the act. An ending act that other faults share is not removed.
   const newTimes = new Map<number, Micros | null>(begun.map((index) => [index, to?.at ?? null]));
   for (const index of ended) if (to || isAlone) newTimes.set(index, to?.until ?? null);
   const changes = [...newTimes].filter(([index, at]) => script.acts[index]?.at !== at);
-  const needsEndingAct = ended.length === 0 && mend !== null && to !== null && to.until !== null;
+  const needsEndingAction = ended.length === 0 && repair !== null && to !== null && to.until !== null;
   const changedTimes = changes.flatMap(([index, at]) => [script.acts[index]?.at ?? end, at ?? end]);
-  const from = Math.min(...changedTimes, needsEndingAct ? (to.until ?? end) : end);
+  const from = Math.min(...changedTimes, needsEndingAction ? (to.until ?? end) : end);
   /** Whether an act concerns a single message, at or after the first difference between the two runs. */
   const isOnLaterMessage = ({ at, act }: Recorded) => act.do === "flight" && at >= from;
   const acts = script.acts.flatMap((one, index) => {
     const at = newTimes.has(index) ? (newTimes.get(index) ?? null) : one.at;
     return at === null || isOnLaterMessage(one) ? [] : [{ ...one, at }];
   });
-  if (needsEndingAct) acts.push({ at: to.until ?? end, after: AFTER_ALL_STEPS, act: mend });
+  if (needsEndingAction) acts.push({ at: to.until ?? end, after: AFTER_ALL_STEPS, act: repair });
   // From the first difference on, the steps have other numbers, so acts are placed by their time alone.
   const sorted = acts
     .sort((a, b) => a.at - b.at)
@@ -131,11 +131,11 @@ export function moved(
 }
 
 /** Returns the effect of an act that repairs exactly these parts of the cluster, and breaks none. */
-const repairing = (...parts: string[]): Effect => ({ breaks: [], mends: (part) => parts.includes(part) });
+const repairing = (...parts: string[]): Effect => ({ breaks: [], isRepaired: (part) => parts.includes(part) });
 
-/** Returns the effect of an act that breaks these parts, and repairs those in `repairs`. `mend` is the act that undoes it. */
-function breaking(text: string, breaks: readonly string[], mend: Action, repairs: readonly string[] = []): Effect {
-  return { ...repairing(...repairs), text, breaks, mend };
+/** Returns the effect of an act that breaks these parts, and repairs those in `repairs`. `repair` is the act that undoes it. */
+function breaking(text: string, breaks: readonly string[], repair: Action, repairs: readonly string[] = []): Effect {
+  return { ...repairing(...repairs), text, breaks, repair };
 }
 
 /** Returns which parts of the cluster an action breaks and repairs, and the action that undoes it; null if it is not tracked. */
@@ -188,7 +188,7 @@ function effectOf(act: Action, { config, nodes, name }: Cluster): Effect | null 
       return breaking(`${name(act.node)} cut off`, links, { do: "heal" });
     }
     case "heal":
-      return { breaks: [], mends: (part) => part.startsWith("link ") };
+      return { breaks: [], isRepaired: (part) => part.startsWith("link ") };
     case "quality":
       return qualityEffect(act, config, name);
     default:
@@ -235,7 +235,7 @@ function qualityEffect(act: Extract<Action, { do: "quality" }>, config: Config, 
   return {
     text: `${links} ${faulty.map((measure) => MEASURES[measure]).join(", ")}`,
     breaks: faulty.map((measure) => `${measure} ${from ?? "*"}>${to ?? "*"}`),
-    mends: covers,
-    mend: { do: "quality", from, to, ...Object.fromEntries(faulty.map((measure) => [measure, configured(measure)])) },
+    isRepaired: covers,
+    repair: { do: "quality", from, to, ...Object.fromEntries(faulty.map((measure) => [measure, configured(measure)])) },
   };
 }

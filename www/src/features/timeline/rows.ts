@@ -5,7 +5,7 @@ import type { Period } from "./periods.js";
 import { type Scale, xOf } from "./scale.js";
 
 /** The most rows of bars. */
-const MOST_ROWS = 3;
+const MAX_ROWS = 3;
 /** The width of the shortest bar, in pixels. */
 const MIN_BAR_WIDTH = 9;
 
@@ -17,7 +17,7 @@ export interface Row {
 
 /**
  * Returns the row and the label's position for each bar, so that bars cover neither each other nor a label. `list` must be sorted by start,
- * and open bars last until `end`. If `MOST_ROWS` are not enough, bars overlap and covered labels are left out.
+ * and open bars last until `end`. If `MAX_ROWS` are not enough, bars overlap and covered labels are left out.
  */
 export function packed(
   list: readonly Pick<Period, "at" | "until" | "text">[],
@@ -35,7 +35,7 @@ export function packed(
     const name = right - left >= labelWidth ? "within" : right + labelWidth <= scale.edge ? "beside" : null;
     // Take the first row that is free here, else a new row, else the row whose bars end first.
     let row = rows.findIndex(({ bar, text }) => Math.max(bar, text) <= left);
-    if (row < 0 && rows.length < MOST_ROWS) row = rows.push({ bar: 0, text: 0, last: i }) - 1;
+    if (row < 0 && rows.length < MAX_ROWS) row = rows.push({ bar: 0, text: 0, last: i }) - 1;
     if (row < 0) row = rows.findIndex(({ bar }) => bar === Math.min(...rows.map((one) => one.bar)));
     const chosenRow = rows[row];
     const previousBar = placed[chosenRow?.last ?? i];

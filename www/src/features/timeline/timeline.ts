@@ -22,7 +22,7 @@ import { inWords } from "./served.js";
 const GOALS: readonly Goal[] = ["election", "commit", "fault", "violation", "feat"];
 
 /** The axis is at least this long, in microseconds, so that the time does not race across it at first. */
-const SHORTEST = 500_000;
+const MIN_AXIS_TIME = 500_000;
 
 @customElement("sb-timeline")
 export class Timeline extends LitElement {
@@ -157,11 +157,11 @@ export class Timeline extends LitElement {
   /** The time at the right end of the axis, in microseconds. */
   get #end(): number {
     const view = this.view;
-    if (!view) return SHORTEST;
+    if (!view) return MIN_AXIS_TIME;
     // The end of the axis grows in large steps, so that the marks seldom move while playing. A story's axis has room for all of it.
     const known = Math.max(furthest(view), this.#unfinishedStory?.end.at ?? 0);
-    let axisEnd = SHORTEST;
-    while (known > axisEnd * 0.98) axisEnd *= axisEnd < 2 * SHORTEST ? 2 : 1.5;
+    let axisEnd = MIN_AXIS_TIME;
+    while (known > axisEnd * 0.98) axisEnd *= axisEnd < 2 * MIN_AXIS_TIME ? 2 : 1.5;
     return Math.ceil(axisEnd);
   }
 

@@ -10,7 +10,7 @@ const cluster: Cluster = {
 const run = (...acts: [number, Action][]): Recorded[] => acts.map(([at, act]) => ({ at, after: at / 10, act }));
 const told = (acts: Recorded[]) => periods(acts, cluster).map(({ text, at, until }) => [text, at, until]);
 
-test("a fault lasts until what it broke is mended or broken in another way", () => {
+test("a fault lasts until what it broke is repaired or broken in another way", () => {
   expect(
     told(
       run(

@@ -1,8 +1,6 @@
-// The scene “Two futures”: this run and another branch of it at the same moment, their first difference, and their logs entry by entry.
+// The comparison view: this run and another branch of it at the same moment, their first difference, and their logs entry by entry.
 // A story can stand there in place of the branch. Then each has its headline above it.
-//
-// A *branch* is one course of a run; acting in the past begins a new one. A *story* is a prepared run with paragraphs of text, and a *comparedStory*
-// is a story that is open. The *companion* is a second engine that holds the other run. `here` is this run's view, and `there` the other's.
+// A second engine, the companion, holds the other run. `here` is this run's view, and `there` the other's.
 
 import { cut, errorText, seconds, sentence } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
@@ -101,7 +99,6 @@ export class Beside extends Panel {
     );
   }
 
-  /** Ends the second engine's worker. */
   override disconnectedCallback() {
     super.disconnectedCallback();
     this.#companion?.end();
@@ -121,7 +118,6 @@ export class Beside extends Panel {
     return this.#story ? undefined : otherOf(this.view.branches, Number(this.chosen ?? Number.NaN));
   }
 
-  /** The number of the branch that this run is on. */
   get #current(): number {
     return this.view.frame.moment.branch;
   }
@@ -256,7 +252,7 @@ export class Beside extends Panel {
     const { playing } = connection;
     const { now, frame } = this.view;
     this.chosen = String(this.#current);
-    // An act at the end of a run is no branch: it goes on with that run. After one step more it is an act in the past.
+    // An action at the end of a run is no branch: it goes on with that run. After one step more it is an action in the past.
     if (frame.moment.step >= frame.end.step) {
       await connection.step();
       await connection.seek(now, frame.moment.step);
@@ -265,7 +261,6 @@ export class Beside extends Panel {
     if (playing) connection.play();
   }
 
-  /** Starts a branch with a new random seed at this moment. */
   readonly #branchWithNewSeed = async () => {
     await this.#actOnNewBranch({ do: "reseed", seed: await this.connection.freshSeed() });
   };

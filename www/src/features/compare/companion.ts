@@ -1,4 +1,4 @@
-// The second engine of the scene “Two futures”. It holds another branch of the run, a story, or the run of another protocol, and goes
+// The second engine of the comparison view. It holds another branch of the run, a story, or the run of another protocol, and goes
 // to the moments that the first one shows.
 
 import type { Action } from "splitbrain";
@@ -6,7 +6,7 @@ import { Connection } from "../../engine/connection.js";
 import { LONG_CALL_MS } from "../../engine/player.js";
 import type { View } from "../../model/view.js";
 
-/** The real time of a call. A longer way takes several, so that a newer moment can replace the old one between two. */
+/** The real time of a call. A longer seek takes several, so that a newer moment can replace the old one between two. */
 const BUDGET_MS = 20;
 
 export class Companion extends Connection {

@@ -39,7 +39,7 @@ export function differing(here: Frame, there: Frame): NodeId[] {
     .map(({ id }) => id);
 }
 
-/** Says in a few words how a run stands: who leads or, for a user's protocol, whether its claims hold. */
+/** Says in a few words how a run stands: who leads or, for a user's protocol, whether its properties hold. */
 export function summaryOf(frame: Frame): string {
   const { broken } = frame.verdict;
   if (frame.protocol) return broken > 0 ? `${count(broken, "property", "properties")} violated` : "no violation";

@@ -1,5 +1,4 @@
-// “Same faults, two protocols”: this run, and beside it the run that another protocol has under the same acts. Both go by one clock.
-// An act is something that the user did to the cluster, such as a crash. A claim is a property that a protocol states about itself.
+// “Same faults, two protocols”: this run, and beside it the run that another protocol has under the same actions. Both go by one clock.
 
 import { count, errorText, seconds, sentence, span } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
@@ -88,7 +87,7 @@ export class TwoProtocols extends Panel {
 
   /** What is drawn. Both sides change together, so that their clocks always agree. */
   @state() private pair: { readonly here: View; readonly there: View } | null = null;
-  /** The number of acts that are not possible in the other run. */
+  /** The number of actions that are not possible in the other run. */
   @state() private leftOut = 0;
   @state() private problem: string | null = null;
 
@@ -107,7 +106,6 @@ export class TwoProtocols extends Panel {
     this.#otherRunSource = null;
   }
 
-  /** Ends the workers that were made for the other run. */
   override disconnectedCallback() {
     super.disconnectedCallback();
     this.#engines?.companion.end();
@@ -146,7 +144,7 @@ export class TwoProtocols extends Panel {
     }
   }
 
-  /** Opens the run of the other protocol, with the acts of this one, in the second engine. */
+  /** Opens the run of the other protocol, with the actions of this one, in the second engine. */
   async #openOtherRun(companion: Companion, { extras }: ExtrasWorker) {
     const { config, frame, now } = this.view;
     const { code } = this.other;
@@ -155,7 +153,7 @@ export class TwoProtocols extends Panel {
     this.problem = null;
     // `allowPrograms` loads the JavaScript interpreter into the worker, which needs it to run the other protocol.
     const [script] = await Promise.all([this.connection.script(frame.moment.branch), extras.allowPrograms()]);
-    // This repeats the run with the other code: the same seed, and the same acts at the same times.
+    // This repeats the run with the other code: the same seed, and the same actions at the same times.
     const rerun = await extras.withProtocol(script, code, config.protocol?.nodes ?? 0);
     await companion.openProtocol(rerun.script, { at: now });
     this.leftOut = rerun.leftOut;
@@ -177,7 +175,7 @@ export class TwoProtocols extends Panel {
       ${there ? this.#drawAnswers(here, there) : nothing}`;
   }
 
-  /** Draws one cluster with its claims and its costs. `companion` is null for this run, and `view` is null while the other run is made. */
+  /** Draws one cluster with its properties and its costs. `companion` is null for this run, and `view` is null while the other run is made. */
   #drawSide(name: string, view: View | null, companion: Companion | null) {
     const refuse = companion?.refuseInput ?? nothing;
     return html`<section role="group" aria-label=${name}>
@@ -209,7 +207,7 @@ export class TwoProtocols extends Panel {
   }
 }
 
-/** Draws a claim with a sign: it is broken, it holds, or it has yet to come true. `claim.soNow` says whether it is true at this moment. */
+/** Draws a property with a sign: it is violated, it holds, or it has yet to come true. `claim.soNow` says whether it is true at this moment. */
 function drawProperty({ name, violation, claim }: Check) {
   if (violation)
     return html`<li class="broken"><span aria-hidden="true">✕</span> ${name}: violated at ${seconds(violation.at)}</li>`;

@@ -1,6 +1,4 @@
 // A story beside the run: two-phase commit beside Raft, for example. Both go on by one clock, and each begins at a moment of its own.
-// A story is a scripted run with a narration. A scene, or beat, is the text that it shows at one moment. `Listed` is a story's entry in the
-// list of stories, and a `ComparedStory` is a story that is open in the second engine (`Companion`).
 
 import { protocolIn } from "@splitbrain/shared/saved-run.js";
 import type { Listed } from "../../engine/stories.js";
@@ -30,7 +28,6 @@ export async function openComparedStory(companion: Companion, listed: Listed, no
   await companion.openScript(story.script, protocolIn(story.script) ? "run" : null);
   const all = scenes(story);
   const fault = companion.view?.marks.find(({ kind }) => kind === "fault");
-  // `isReached` is true for a scene at or after the fault.
   const begin = all.find((scene) => fault && isReached(scene, fault)) ?? all[0] ?? story.end;
   return { scenes: all, ahead: begin.at - now };
 }

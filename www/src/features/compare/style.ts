@@ -1,4 +1,4 @@
-// The look of the scene “Two futures”.
+// The look of the comparison view.
 
 import { css } from "lit";
 

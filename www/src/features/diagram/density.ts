@@ -1,10 +1,9 @@
 // Draws how much happened on each lane, when there are too many events to draw them one by one.
-// A lane is the line of one node. `along` converts a time to a pixel, and `across` a lane's index to a pixel. `gap` is the distance between
-// two lanes, and `length` the length of the time axis, both in pixels.
 
 import type { DiagramCounts } from "splitbrain/extras";
 import { plain } from "../../ui/style/palette.js";
 import type { Events } from "./events.js";
+import { NO_MESSAGE } from "./events.js";
 import type { Ink } from "./ink.js";
 import { across, along, gap, length, type Picture, rectangle } from "./picture.js";
 
@@ -14,9 +13,8 @@ const MAX_RARE_MESSAGES = 120;
 const BAR_WIDTH = 2;
 /** The number of shades. The bars of one shade are drawn at once. */
 const SHADES = 6;
-/** The number of possible kinds of message, and the kind of an event that is no message. */
+/** The number of possible kinds of message. */
 const KINDS = 256;
-const NO_MESSAGE = 255;
 
 /**
  * Draws the density of the events in view as bars. Returns a filter, indexed by kind of message: 1 if the kind is rare enough to be drawn

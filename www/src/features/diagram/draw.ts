@@ -1,6 +1,4 @@
 // Draws the space-time diagram: lanes, what is on them, the messages between them, and the time.
-// `along` converts a time to a pixel on the time axis, and `across` a lane's index to a pixel across it (-0.5 is the first lane's outer
-// edge). `point` turns two such pixels into x and y, because time may run down. `gap` is the distance between two lanes.
 
 import { ticks, trim } from "@splitbrain/shared/format.js";
 import { FONT } from "../../ui/dom/canvas.js";

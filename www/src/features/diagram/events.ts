@@ -12,7 +12,7 @@ interface ColumnNames {
   readonly kinds: DiagramWords["kinds"];
 }
 
-/** The way of a message from lane to lane. */
+/** The path of a message from lane to lane. */
 export interface MessagePath {
   readonly from: number;
   readonly to: number;
@@ -41,6 +41,8 @@ export interface Event {
 }
 
 const NO_NODE = 65_535;
+/** The `kind` of an event that is not a message. */
+export const NO_MESSAGE = 255;
 /** Reads an optional number from a column, in which a negative number means “none”. */
 const orNull = (value: number | undefined) => (value === undefined || value < 0 ? null : value);
 

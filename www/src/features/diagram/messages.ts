@@ -1,19 +1,16 @@
 // Draws messages as arrows from the moment of sending to the moment of arrival, and what else happened on the lanes.
-// An event's `way` is its message's route and times. Its `what` is "receive", "miss" (came, but was not received), "lose", "fly" (still in
-// flight), or the kind of another event. `along` converts a time to a pixel on the time axis, and `across` a lane's index to a pixel across
-// it (-0.5 is the first lane's outer edge). `point` turns two such pixels into x and y, because time may run down. `gap` is the distance
-// between two lanes.
 
 import { cut } from "@splitbrain/shared/format.js";
 import { GONE } from "../../model/geometry/flight.js";
 import { FONT } from "../../ui/dom/canvas.js";
 import { edge, fill, onFill, plain } from "../../ui/style/palette.js";
 import type { Event, Events } from "./events.js";
+import { NO_MESSAGE } from "./events.js";
 import type { Ink } from "./ink.js";
 import { across, along, gap, laneAt, type Picture, point } from "./picture.js";
 import { drawCircle, drawLines, type Line, type Pixel, tracePolygon } from "./shapes.js";
 
-/** How long the way of a message seems to be whose link is cut, in microseconds. */
+/** The latency that is drawn for a message whose link is cut, in microseconds. */
 const CUT_LINK_LATENCY = 12_000;
 /** A message that arrives later than this after the stretch in view was sent after it, unless it was held. */
 const MAX_LATENCY = 3e6;
@@ -23,9 +20,6 @@ const MAX_LABELS = 260;
 const MAX_NAME_LENGTH = 18;
 /** The places that a name tries, as parts of its arrow. */
 const NAME_PARTS = [0.5, 0.3, 0.7, 0.18, 0.82, 0.4, 0.6];
-
-/** The `kind` of an event that is no message. */
-const NO_MESSAGE = 255;
 
 /** A message in view, in pixels. */
 interface Arrow {

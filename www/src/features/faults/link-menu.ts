@@ -84,7 +84,6 @@ export class LinkMenu extends Panel {
     </div>`;
   }
 
-  /** Sends the event `sb-close`, which asks the parent element to remove this menu. */
   #close() {
     this.dispatchEvent(new CustomEvent("sb-close"));
   }

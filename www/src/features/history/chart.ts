@@ -1,6 +1,4 @@
-// The chart of a history: each operation is a bar from its call to its answer, and the order that the judge found is a line.
-// A history is a list of client operations, and the judge is the linearizability check. A note is a fault, a check or a remark that a
-// test of MIT's course has recorded. A bar's `place` is its index among the operations, followed by the notes.
+// The chart of a history: each operation is a bar from its call to its answer, and the order that the checker found is a line.
 
 import { css, html, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
@@ -81,7 +79,6 @@ export class HistoryChart extends BarChart {
     this.dispatchEvent(new CustomEvent("choose", { detail: place }));
   }
 
-  /** Paints the history on the canvas. The base class calls it with the size and the time range to show. */
   protected override draw(canvas: HTMLCanvasElement, scale: Scale) {
     const { operations, notes, lanes, standings, chosen, now, tick, theme, order } = this;
     /** Returns a lane's label. Lanes of notes have negative process numbers; the others belong to clients. */

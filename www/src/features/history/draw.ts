@@ -1,11 +1,8 @@
-// How the bars of a history look, and the line through the order that the judge found.
-// A history is a list of client operations. The judge is the linearizability check: it looks for an order of them that explains all
-// answers. `standings` says for each operation whether it has a position in that order.
-// An operation is `placed` if it has one, `blamed` if no order explains its answer, `unplaced` if it cannot come before the blamed one,
-// and else `open`. A note is a fault, a check or a remark that a test of MIT's course has recorded.
+// How the bars of a history look, and the line through the order that the checker found.
 
 import { cut } from "@splitbrain/shared/format.js";
 import type { HistoryOperation, TestNote } from "splitbrain/extras";
+import { bisect } from "../../model/bisect.js";
 import { isBad, type Standings } from "../../model/history.js";
 import type { Bar } from "../../ui/bar-chart/bars.js";
 import { BAR, type Chart, drawChart, LABELS, outline, xOf, yOf } from "../../ui/bar-chart/draw.js";
@@ -17,7 +14,6 @@ export interface Picture extends Chart {
   readonly operations: readonly HistoryOperation[];
   readonly notes: readonly TestNote[];
   readonly standings: Standings;
-  /** The order that is drawn as a line. */
   readonly line: {
     /** The places of its operations. */
     readonly order: readonly number[];
@@ -161,24 +157,13 @@ const MAX_POINTS = 4000;
 /** With more points than this, the line is drawn without dots. */
 const MAX_DOTS = 600;
 
-/** Returns the index of the first of the ascending `times` that is at least `from`; their number if there is none. */
-function firstIndexFrom(times: readonly number[], from: number): number {
-  let [low, high] = [0, times.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((times[middle] ?? 0) < from) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
-
 /**
  * Draws the linearization order as a line through the times at which its operations took effect. It includes one point beyond each end of
  * the view.
  */
 function drawOrder(ink: CanvasRenderingContext2D, picture: Picture): void {
   const { order, points, laneOf } = picture.line;
-  const firstVisible = firstIndexFrom(points, picture.from);
+  const firstVisible = bisect(points, (at) => at >= picture.from);
   ink.strokeStyle = plain("accent", picture.theme);
   ink.fillStyle = plain("accent", picture.theme);
   ink.lineWidth = 1.4;

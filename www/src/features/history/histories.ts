@@ -1,6 +1,4 @@
 // The history in the history panel: its source, its operations and the verdict.
-// A history is the list of client operations with their times and results. `work`, of the base class, runs a task in a worker, whose
-// WebAssembly module is `extras`. `report` shows the progress.
 
 import { count } from "@splitbrain/shared/format.js";
 import type { History, HistoryOperation, HistoryOptions, JudgedHistory, LabTest, TestRecord } from "splitbrain/extras";
@@ -18,7 +16,7 @@ export type HistoryFormat = "edn" | "lines" | "porcupine";
 export type Source =
   /** A run up to the moment at which its script was saved. `programs`: whether its programs may run. */
   | { readonly kind: "run"; readonly script: string; readonly step: number; readonly programs: boolean }
-  /** A file, a sample, or what was pasted. `code`: the user's own model, if it is judged by that. */
+  /** A file, a sample, or what was pasted. `code`: the user's own model, if it is checked against that. */
   | {
       readonly kind: "text";
       readonly name: string;
@@ -30,7 +28,7 @@ export type Source =
 class Histories extends Search {
   source: Source | null = null;
   operations: readonly HistoryOperation[] = [];
-  /** What the record of a test tells besides its operations; null for any other history. */
+  /** What the record of a test has besides its operations; null for any other history. */
   record: TestRecord | null = null;
   /** MIT's tests as we have them, if there is a record. */
   tests: readonly LabTest[] = [];

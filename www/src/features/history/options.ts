@@ -1,15 +1,22 @@
-// The assumptions by which a history is read and judged: their controls, and what the verdict says of them.
-// A history is a list of client operations, and to judge it is to check that it is linearizable.
+// The assumptions by which a history is read and checked: their controls, and what the verdict says of them.
 
 import { cut } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
 import type { HistoryOptions, JudgedHistory } from "splitbrain/extras";
 import { textOf } from "../../ui/dom/dom.js";
+import { drawFileButton } from "../../ui/files/button.js";
 import type { Source } from "./histories.js";
 
 /** The limits of memory that are offered, in MiB. */
 const MEMORIES = [256, 1024, 3072];
 const DEFAULT_MEMORY_MIB = 1024;
+
+const ETCD_REPORT_BUTTON = {
+  label: "Open a report of etcd",
+  title: "Choose the folder of a robustness test: the operations.json of all its clients are checked together",
+  name: "Folder of a report of etcd",
+  chooses: "folder",
+} as const;
 
 export const optionsStyle = css`
   .options {
@@ -32,8 +39,6 @@ export function optionsOf(
   /** Returns the handler of the text field for the option `name`. An empty field unsets the option. */
   const onTextChange = (name: "initial" | "key") => (event: Event) =>
     change({ [name]: textOf(event).trim() || undefined });
-  /** Opens the folder chooser, by clicking the hidden file input that follows the clicked button. */
-  const browse = (event: Event) => ((event.target as Element).nextElementSibling as HTMLElement).click();
   // They stay for the next file, so they must show while the list is closed.
   const activeOptions = [
     initial && `initial value ${cut(initial, 20)}`,
@@ -55,9 +60,7 @@ export function optionsOf(
       <select id="memory" title="The limit for the states of the search" @change=${(event: Event) => change({ memory: Number(textOf(event)) })}>
         ${MEMORIES.map((one) => html`<option value=${one} .selected=${one === memory}>${one} MiB</option>`)}</select>
     </div>
-    <button title="Choose the folder of a robustness test: the operations.json of all its clients are checked together"
-      @click=${browse}>Open a report of etcd</button>
-    <input type="file" webkitdirectory hidden aria-label="Folder of a report of etcd" @change=${onFolderChosen} /></details>`;
+    ${drawFileButton(ETCD_REPORT_BUTTON, onFolderChosen)}</details>`;
 }
 
 /**

@@ -1,7 +1,4 @@
 // The history panel: the operations of this run's clients, or of a file, as bars over time, and whether they are linearizable.
-// An operation's “way” is its path through the cluster: its attempts, its log entry and its commit. A `record` is the file that a failed
-// test of MIT's course writes; it has notes, such as faults and checks, besides the operations.
-// `#histories` is the checker, which holds the open history and its verdict (`judged`). The stage is the drawing of the cluster.
 
 import { count, cut, seconds, span, trim } from "@splitbrain/shared/format.js";
 import { css, html, nothing, type PropertyValues } from "lit";
@@ -25,7 +22,7 @@ import { remarksOn } from "./options.js";
 import { headOf, noteOf } from "./record.js";
 import { detailsOf, linearized, tableOf } from "./text.js";
 
-/** The way through the cluster is available for this many operations of the run. */
+/** A trace through the cluster is available for this many operations of the run. */
 const FOLLOWED = 256;
 
 /** In the history of a run, a process is the client's node plus this number for each restart of the client. */
@@ -127,21 +124,19 @@ export class HistoryPanel extends Panel {
   /** The operation that is highlighted on the stage. */
   #highlightedTrace: Way | undefined;
 
-  /** Finds out whether the panel is embedded in an author's page. */
   override connectedCallback() {
     super.connectedCallback();
     this.#isEmbedded = (this.getRootNode() as ShadowRoot).host.hasAttribute("embedded");
   }
 
-  /** Stops asking the engine for the operations' ways. An embedded panel also shuts down its checker's worker. */
+  /** Stops asking the engine for the operations' traces. An embedded panel also shuts down its checker's worker. */
   override disconnectedCallback() {
     super.disconnectedCallback();
     if (this.#isEmbedded) this.#histories.rest();
-    // `connection.operations` is the number of recent operations whose ways the engine reports in each view.
     this.connection.operations = 0;
   }
 
-  /** Keeps an embedded panel's verdict up to date with the run, and highlights the selected operation's way on the stage. */
+  /** Keeps an embedded panel's verdict up to date with the run, and highlights the selected operation's trace on the stage. */
   protected override updated() {
     if (this.#isEmbedded) void this.#recheckIfChanged();
     const way = this.#chosenTrace;
@@ -159,13 +154,13 @@ export class HistoryPanel extends Panel {
   }
 
   /**
-   * Subscribes to the checker, and asks the engine for the ways of the run's operations. For a new history or verdict, computes each
+   * Subscribes to the checker, and asks the engine for the traces of the run's operations. For a new history or verdict, computes each
    * operation's position in the order, and chooses the key whose order is drawn: the first that failed, or the only one.
    */
   protected override willUpdate(changed: PropertyValues) {
     // The panel may be in the page before its code is there, and has its properties only from now on.
     if (changed.has("connection")) this.#histories.redraws(this);
-    // `connection.operations` is the number of recent operations whose ways the engine reports; 0 until a panel asks.
+    // `connection.operations` is the number of recent operations whose traces the engine reports; 0 until a panel asks.
     if (this.#isFromRun && this.connection.operations === 0) {
       this.connection.operations = FOLLOWED;
       void this.connection.refresh();
@@ -238,7 +233,6 @@ export class HistoryPanel extends Panel {
     return `${nameIn(this.view.frame, process % PROCESSES_PER_RESTART)}${life > 1 ? `'${life}` : ""}`;
   };
 
-  /** Formats a time for the chart's axis. */
   readonly #tickLabel = (at: number) => (this.#isTimed ? `${trim(at / 1e6, 4)} s` : String(at));
 
   /** Draws the choice of a history, the verdict and the chart. An embedded panel has only the chart and the verdict. */
@@ -342,7 +336,6 @@ export class HistoryPanel extends Panel {
     return html`<button class="link" title="With the operations up to this moment" @click=${() => void this.#openRun()}>Check this run up to now</button>`;
   }
 
-  /** Downloads the history in the file format `format`. */
   async #save(format: HistoryFormat) {
     const text = await this.#histories.write(format);
     if (text !== undefined) download(FILES[format].file, [text]);
@@ -378,7 +371,9 @@ export class HistoryPanel extends Panel {
       }
       <sb-history-chart .operations=${operations} .notes=${notes} .standings=${standings} .order=${order} .chosen=${this.chosen} .now=${now}
         .name=${this.#processName} .tick=${this.#tickLabel} .theme=${this.theme}
-          @choose=${(event: CustomEvent<number>) => this.#choose(event.detail)}></sb-history-chart>
+          @choose=${(event: CustomEvent<number>) => {
+            this.chosen = event.detail;
+          }}></sb-history-chart>
       <ul class="legend">
         ${operations.length > 0 ? html`<li><i></i>reads</li><li><i class="writes"></i>writes</li>` : nothing}
         ${operations.some((one) => one.returned === null) ? html`<li><i class="endless"></i>no answer</li>` : nothing}
@@ -447,7 +442,6 @@ export class HistoryPanel extends Panel {
       @click=${() => this.connection.goTo(at, step)}>Trace it</button></p>`;
   }
 
-  /** Draws the drop-down list that chooses the key whose linearization order is drawn. */
   #drawKeyChoice(keys: readonly JudgedKey[]) {
     return html`<label class="row">order of <select aria-label="Key" title="The key whose order is drawn as a line" @change=${(
       event: Event,
@@ -469,12 +463,7 @@ export class HistoryPanel extends Panel {
 
   /** Selects the operation or note with the index `place`, and brings it into view in the chart. */
   #show(place: number) {
-    this.#choose(place);
-    this.chart?.show(place);
-  }
-
-  /** Selects a bar by its index. The indexes of notes follow those of the operations. */
-  #choose(place: number) {
     this.chosen = place;
+    this.chart?.show(place);
   }
 }

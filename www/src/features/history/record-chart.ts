@@ -1,5 +1,4 @@
-// Charts the record that one of MIT's Go tests writes, and finds our own version of that test. The record's *notes* are annotations with
-// a time span, each in the row that its *tag* names.
+// Charts the record that one of MIT's Go tests writes, and finds our own version of that test.
 
 import { cut } from "@splitbrain/shared/format.js";
 import type { LabTest, TestNote } from "splitbrain/extras";

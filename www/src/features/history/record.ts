@@ -1,6 +1,5 @@
 // What the history panel says of a test of the course: its name with a button that runs our own, what its tester found, and faults,
-// checks and notes in their order. All of it is somebody else's text and is shown as text.
-// A record is the file that a test of MIT's course writes. A note is one of its events: a fault, a check, or the student's own remark.
+// checks and notes in their order. All of it is untrusted text and is shown as text.
 
 import { cut } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";

@@ -1,11 +1,11 @@
 // Where a history comes from: this run, a sample, a file, or what is pasted.
-// A history is a list of client operations to check for linearizability. A model is the kind of object that they act on, such as a queue.
 
 import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
 import type { HistoryModel, HistoryOptions, TestRecord } from "splitbrain/extras";
 import { fileOf, textOf } from "../../ui/dom/dom.js";
+import { drawFileButton } from "../../ui/files/button.js";
 import type { Source } from "./histories.js";
 import "../../ui/drafts/status.js";
 import { count, cut, errorText } from "@splitbrain/shared/format.js";
@@ -33,6 +33,13 @@ const MODELS: readonly { id: Choice; name: string }[] = [
   { id: "etcd", name: "etcd" },
   { id: "own", name: "your own" },
 ];
+
+const MODEL_BUTTON = {
+  label: "Open a model…",
+  title: "Put a JavaScript file into the editor. Your own model is set aside",
+  name: "JavaScript file",
+  accept: ".js,.mjs,text/javascript",
+};
 
 /** The chosen model outlives the panel, so that an own model is still in view after a visit to another panel. */
 let lastChoice: Choice = "any";
@@ -75,7 +82,6 @@ export class HistorySource extends Styled {
   override connectedCallback() {
     super.connectedCallback();
     const panel = (this.getRootNode() as ShadowRoot).host as HTMLElement;
-    /** Returns the element that is highlighted while a file is dragged over the panel. */
     const box = () => this.renderRoot.querySelector(".drop");
     const zone = dropZone((files) => this.#openFiles(files), box);
     for (const name of DROP_EVENTS) panel.addEventListener(name, zone, { signal: this.signal });
@@ -105,7 +111,6 @@ export class HistorySource extends Styled {
   override render() {
     const { source, record } = this;
     const name = source?.kind === "text" ? source.name : null;
-    /** Draws the button `label`, which opens the sample history `text`. */
     const sample = (text: string, label: string, title: string) =>
       html`<button aria-pressed=${name === label} title=${title} @click=${() => this.#openSample(label, text)}>${label}</button>`;
     return html`<section>
@@ -124,9 +129,7 @@ export class HistorySource extends Styled {
       </div>
       <div class="drop">
         <div class="row">
-          <button title="The file is read in this tab and sent nowhere"
-            @click=${() => this.renderRoot.querySelector<HTMLInputElement>("#file")?.click()}>Open a file</button>
-          <input id="file" type="file" multiple hidden aria-label="File of a history" @change=${this.#onFilesChosen} />
+          ${drawFileButton({ label: "Open a file", title: "The file is read in this tab and sent nowhere", name: "File of a history", chooses: "files" }, this.#onFilesChosen)}
           <label class="row">model <select aria-label="Model" title="The kind of object that the history belongs to"
             ?disabled=${record !== null} @change=${this.#onModelChosen}>${MODELS.map(
               ({ id, name }) =>
@@ -158,9 +161,7 @@ export class HistorySource extends Styled {
       <div class="row">
         <button title="Check the open history against this model" ?disabled=${this.source?.kind !== "text"}
           @click=${() => this.#changeOptions({})}>Check with this model</button>
-        <button title="Put a JavaScript file into the editor. Your own model is set aside"
-          @click=${() => this.renderRoot.querySelector<HTMLInputElement>("#model")?.click()}>Open a model…</button>
-        <input id="model" type="file" accept=".js,.mjs,text/javascript" hidden aria-label="JavaScript file" @change=${this.#openModel} />
+        ${drawFileButton(MODEL_BUTTON, (event) => this.#openModel(event))}
       </div>`;
   }
 
@@ -223,7 +224,6 @@ export class HistorySource extends Styled {
     else this.#open("pasted text", [text]);
   }
 
-  /** Opens the files that the user chose in a file input. */
   readonly #onFilesChosen = (event: Event) => this.#openFiles(chosenFiles(event));
 
   /** Opens one history file, or joins the `operations.json` files of one etcd report. Shows an error for anything else. */

@@ -1,6 +1,4 @@
 // The text of the history panel: the verdict, the details of an operation, and the table of all operations.
-// Each key is checked for linearizability on its own. A `place` is an index in `operations`. If a key fails, `blamed` is the operation
-// that no order explains, `unplaced` those that fit into no order, and `orders[0]` the longest order found.
 
 import { count } from "@splitbrain/shared/format.js";
 import { html, nothing, type TemplateResult } from "lit";

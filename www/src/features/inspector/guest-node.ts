@@ -76,14 +76,12 @@ export class InsideView extends Connected {
   /** Draws the server's output, the newest first, with links to the steps that printed it. */
   #drawOutput() {
     if (this.printed.length === 0) return html`<p class="soft">Nothing until this step.</p>`;
-    /** Draws one piece of output, with a link to the step that printed it. */
     const drawPrinted = ({ at, step, text }: Printed) =>
       html`<li><button class="link" title="Go to this step"
         @click=${() => void this.connection.seek(at, step)}>step ${step}, ${seconds(at)}</button><pre>${text.trimEnd()}</pre></li>`;
     return html`<ul class="printed" aria-label="What it printed, the latest first">${this.printed.toReversed().map(drawPrinted)}</ul>`;
   }
 
-  /** Draws the collapsible section that shows where the server's goroutines are in the user's code. */
   #drawGoroutinesSection() {
     return html`<details ?hidden=${this.down} @toggle=${(event: Event) => {
       this.open = (event.target as HTMLDetailsElement).open;

@@ -1,8 +1,4 @@
 // The inspector: what can be done to the selected node or message, and below that its state.
-// A flight is a message on its way. A button is what one button does: a name and its actions. A task is a lesson's exercise, which allows
-// only some kinds of action. A protocol is a program that the user wrote for the nodes, in place of Raft.
-// `Allowed` is a task's limits: `has` and `some` test for kinds of action, `refusal` says why an action is forbidden now, and `may` says
-// in a sentence what is allowed.
 
 import { span } from "@splitbrain/shared/format.js";
 import { css, html, nothing, type TemplateResult } from "lit";
@@ -96,7 +92,6 @@ export class Inspector extends Panel {
     return node ? this.#node(node) : nothing;
   }
 
-  /** Wraps `body` in the inspector's heading and close button. */
   #drawWithHeading(title: string, body: TemplateResult) {
     return html`<section aria-label="Inspector"><div class="row small"><h2 class="title">${title}</h2>
       <button aria-label="Close the inspector" title="Deselect (Escape)" @click=${() => this.#select(null)}>✕</button></div>${body}</section>`;
@@ -134,12 +129,12 @@ export class Inspector extends Panel {
     >${name}${key ? html` <kbd aria-hidden="true">${key}</kbd>` : nothing}</button>`;
   }
 
-  /** Draws a row with the button of each button. `targetName` names the node or message. The buttons of a task are larger. */
+  /** Draws a row of action buttons for the node or message named `targetName`. The buttons of a task are larger. */
   #actionRow(targetName: string, buttons: readonly Deed[], look: "small" | "task" = "small") {
     return html`<div class="row ${look}" role="group" aria-label="Do to ${targetName}">${buttons.map((button) => this.#actionButton(button))}</div>`;
   }
 
-  /** Draws the buttons among `buttons` that the lesson's task allows, or why there are none. `targetName` names the node or message. */
+  /** Draws the buttons that the lesson's task allows, or why there are none. `targetName` names the node or message. */
   #drawAllowedButtons(targetName: string, buttons: readonly Deed[], allowed: Allowed) {
     const allowedButtons = buttons.filter(({ actions }) => allowed.has(actions));
     // The requests to a protocol's nodes have a form, and no button here.
@@ -177,7 +172,6 @@ export class Inspector extends Panel {
     );
   }
 
-  /** Draws the node's state, such as its term, log and timers. */
   #facts(node: Node) {
     return html`<sb-facts .connection=${this.connection} .view=${this.view} .node=${node} ?playing=${this.playing}></sb-facts>`;
   }
@@ -260,7 +254,6 @@ export class Inspector extends Panel {
 
   /** Draws the button that erases the disk of a server or of a protocol's node, with a warning. Draws nothing for other nodes. */
   #wipe({ kind, id, name }: Node) {
-    // The kind `node` is a node of a user's protocol.
     if (kind !== "server" && kind !== "node") return nothing;
     return html`<details><summary>Wipe its disk…</summary>
         ${

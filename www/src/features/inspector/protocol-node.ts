@@ -1,5 +1,4 @@
 // The part of the inspector for a node of a user's protocol or for its client: the form for a request, and the state.
-// A protocol is a program that the user wrote for the nodes. `node.asks` lists the requests that it takes, and `node.shown` has its state.
 
 import { cut } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";

@@ -149,7 +149,6 @@ export class Console extends Connected {
     this.line?.focus();
   }
 
-  /** Replaces the text in the input field. */
   #setLine(line: string) {
     this.typed = line;
     if (this.line) this.line.value = line;

@@ -1,5 +1,4 @@
 // The sliders of the steady load: how many clients are under load, and what they do. Releasing a slider is an action of the run.
-// A client under load sends one operation after another by itself. A `Mix` is the load's settings: the pause, the keys and the shares.
 
 import { count, span } from "@splitbrain/shared/format.js";
 import { css, html } from "lit";
@@ -17,7 +16,6 @@ interface Slider {
   readonly min?: number;
   readonly step?: number;
   readonly value: number;
-  /** Formats the slider's value for display. */
   readonly format: (value: number) => string;
   /** Converts the slider's value to a change of the load's settings. */
   readonly toChange: (value: number) => Partial<Mix>;
@@ -67,7 +65,6 @@ export class LoadSliders extends Connected {
     return this.draggedMix ?? mixOf(this.clients);
   }
 
-  /** The number of clients that are under load. */
   get #loadedClientCount(): number {
     return this.clients.filter((node) => node.client?.load).length;
   }
@@ -154,5 +151,4 @@ export class LoadSliders extends Connected {
   }
 }
 
-/** Returns the value of the slider that sent the event. */
 const numberOf = (event: Event): number => Number(textOf(event));

@@ -1,5 +1,4 @@
-// The path (“way”) of a client's operation through the cluster, in phases (“parts”) from its call to its return. A stop is a step of a
-// phase at one node. It is drawn as a button that goes to that step and highlights that node.
+// The trace of a client's operation from its call to its return. Each stop is a button that goes to its step and highlights its node.
 
 import { seconds, span } from "@splitbrain/shared/format.js";
 import { css, html, nothing, type TemplateResult } from "lit";
@@ -41,9 +40,7 @@ export function drawWay(way: Way, connection: Connection, view: View): TemplateR
                 entries: traceHighlight.entries.filter((one) => one.node === stop.node),
               };
               const sinceCall = stop.at - way.called.at;
-              /** Highlights only this stop's node and its log entries. */
               const highlightStop = (event: Event) => send(event.currentTarget, "sb-highlight", stopHighlight);
-              /** Goes back to highlighting the whole path. */
               const highlightTrace = (event: Event) => send(event.currentTarget, "sb-highlight", traceHighlight);
               return html`<button class=${stop.step === view.frame.moment.step ? "now" : ""} title="${stop.said}, at ${seconds(stop.at)}: go there"
               @click=${() => connection.goTo(stop.at, stop.step)} @pointerenter=${highlightStop} @pointerleave=${highlightTrace}

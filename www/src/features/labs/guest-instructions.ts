@@ -15,7 +15,7 @@ export interface GoLab {
   readonly source: string;
   /** The name of the built program. */
   readonly program: string;
-  /** Our file for that folder, by its name in `virtual:files`; null if the tests in the folder judge the lab. */
+  /** Our file for that folder, by its name in `virtual:files`; null if the tests in the folder test the lab. */
   readonly ourFile: Parameters<typeof address>[0] | null;
   /** What happens when the program is open. */
   readonly next: string;

@@ -1,8 +1,4 @@
 // The guest, a user's own lab in Go, in the panel Labs: open the program, run it as the servers, and test it.
-// `guest.raft` is the open program file, and `guest.can` says what it is able to do. `guestTests` runs tasks, each of which is one test on
-// one seed, and collects the failures as findings.
-// A seed fixes a run's random choices. A task's kind is `trial` (a run under faults), `test` (a test of MIT's course), `job` (one of MapReduce) or `own` (a Go
-// test from the user's folder).
 
 import { address } from "virtual:files";
 import type { Abilities } from "@splitbrain/go-host/guest-file.js";
@@ -175,12 +171,10 @@ export class GuestView extends LitElement {
   @state() private files: readonly File[] = [];
   /** The lab whose instructions are shown. */
   @state() private lab = RAFT_LAB;
-  /** The URL of our example program. */
   @state() private exampleUrl: string | undefined;
   /** The JSON of a saved run that waits until the user opens its program. */
   #pendingRun: string | null = null;
 
-  /** Has this element redrawn whenever the tests make progress. */
   constructor() {
     super();
     guestTests.redraws(this);
@@ -203,7 +197,6 @@ export class GuestView extends LitElement {
     });
   }
 
-  /** Stops taking the files that are dropped on the page. */
   override disconnectedCallback() {
     super.disconnectedCallback();
     dropped.arrived = () => {};
@@ -220,7 +213,6 @@ export class GuestView extends LitElement {
 
   // ── Opening ────────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Draws the instructions for building and opening a program, while none is open. */
   #drawInstructions() {
     const example = html`<button title="A small example Raft in Go. It forgets something when it crashes"
       ?disabled=${this.reading} @click=${this.#tryExample}>Try one of ours, which has a bug</button>`;
@@ -338,7 +330,7 @@ export class GuestView extends LitElement {
     await this.connection.open(config).catch(() => {});
   };
 
-  // ── Judging ────────────────────────────────────────────────────────────────────────────────────────────────────
+  // ── Testing ────────────────────────────────────────────────────────────────────────────────────────────────────
 
   /** Draws the test buttons and the results for the open program, whose file has this name and `size` in bytes. */
   #drawOpenProgram(name: string, size: number) {
@@ -484,7 +476,6 @@ export class GuestView extends LitElement {
     this.connection.playTo(at, step);
   }
 
-  /** Opens the run of a failure, if it has one. */
   async #openFailedRun({ script }: Finding) {
     if (script) await this.connection.openFound(script);
   }

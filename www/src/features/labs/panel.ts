@@ -1,6 +1,4 @@
 // The panel Labs: runs MIT's tests and compares their figures with the handout's. Each test opens as a run.
-// `mit` is the shared runner that holds the list of tests and their outcomes. `mit.wanted` names a test that another panel wants shown. The
-// handout is the course's description of a lab, which prints the figures of a sample run.
 // A suite is the engine's name for a lab. The course has numbered its labs differently over the years.
 
 import { labsOf, YEARS, type Years, yearsWith } from "@splitbrain/shared/course-years.js";
@@ -33,7 +31,6 @@ const PARTS: Readonly<Record<string, string>> = {
   "5C": "Sharded service: concurrent controllers",
 };
 
-/** Returns the heading of the last column of figures for the lab `suite`. */
 const lastColumnHeading = (suite: string) => (suite === "1" ? "tasks" : /^2[A-D]$/.test(suite) ? "commits" : "ops");
 
 @customElement("sb-labs")
@@ -141,13 +138,11 @@ export class MitPanel extends Panel {
   @state() private markedTest: string | null = null;
   #hasScrolled = false;
 
-  /** Has this panel redrawn whenever the tests make progress. */
   constructor() {
     super();
     mit.redraws(this);
   }
 
-  /** Fetches the list of tests when the panel is shown. */
   override connectedCallback() {
     super.connectedCallback();
     void mit.list();
@@ -362,7 +357,6 @@ function drawVerdictSign({ report }: LabOutcome) {
   }
 }
 
-/** Draws the reason why a test did not pass; nothing if it passed. */
 function drawFailureReason({ report: { verdict } }: LabOutcome) {
   if (verdict.kind === "passed") return nothing;
   return html`<span class="why ${verdict.kind}">${sentence(verdict.failure.why)}${

@@ -1,5 +1,4 @@
-// The card that tells in free play what the visitor has just managed, and where to read more.
-// A feat is such an achievement, for example a split vote.
+// The card that announces an achievement in free play, and says where to read more.
 
 import { css, html } from "lit";
 import { customElement, property } from "lit/decorators.js";
@@ -33,12 +32,11 @@ export class AchievementCard extends Panel {
     `,
   ];
 
-  /** What was managed and is not dismissed, the last one first. */
+  /** The achievements that are not dismissed, the last one first. */
   @property({ attribute: false }) done: readonly Achieved[] = [];
-  /** The name of the feat that was announced last. */
   #announcedName = "";
 
-  /** When a new feat is shown, saves the feats in this browser and has the page announce the new one (`sb-told`). */
+  /** When a new achievement is shown, saves it in this browser and has the page announce it (`sb-told`). */
   protected override updated() {
     const [last] = this.done;
     if (!last || this.#announcedName === last.name) return;
@@ -47,11 +45,10 @@ export class AchievementCard extends Panel {
     send(this, "sb-told", `${last.sentence} ${last.managed.text}`);
   }
 
-  /** Draws the latest feat, with links to its causes and to more ideas. Dismissing it hides all feats up to its step. */
+  /** Draws the latest achievement. Dismissing it hides all achievements up to its step. */
   override render() {
     const [last] = this.done;
     if (!last) return html``;
-    // `managed` has the step that achieved the feat, and what happened in it. `sentence` describes the feat, and `section` cites the paper.
     const { step, text } = last.managed;
     return html`<div class="card good" role="region" aria-label="Achievement">
       <span class="mark" aria-hidden="true">★</span>

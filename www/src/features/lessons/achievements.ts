@@ -1,4 +1,4 @@
-// What a visitor has managed in free play, such as a split vote. It is kept in this browser; without storage it lasts until the page is closed.
+// The visitor's achievements, such as a split vote. They are kept in this browser; without storage they last until the page is closed.
 
 import type { Feat, Managed } from "splitbrain";
 import { store, stored } from "../../ui/dom/storage.js";
@@ -7,22 +7,20 @@ const KEY = "splitbrain.feats";
 
 let known: ReadonlySet<string> | undefined;
 
-/** Returns the names of the feats that were managed in this or an earlier visit. */
+/** Returns the names of the achievements from this or an earlier visit. */
 export function managed(): ReadonlySet<string> {
   known ??= parse(stored(KEY));
   return known;
 }
 
-/** Adds achievements (“feats”), by name, to those that are saved in local storage. */
+/** Adds achievements, by name, to those that are saved in local storage. */
 export function remember(names: readonly string[]): void {
   if (names.every((name) => managed().has(name))) return;
   known = new Set([...managed(), ...names]);
   store(KEY, JSON.stringify([...known]));
 }
 
-/**
- * Parses the JSON list of feat names that `remember` stores. Invalid JSON gives an empty set, and items that are not strings are skipped.
- */
+/** Parses the list that `remember` stores. Invalid JSON gives an empty set, and items that are not strings are skipped. */
 export function parse(text: string | null): ReadonlySet<string> {
   try {
     const read: unknown = JSON.parse(text ?? "[]");
@@ -34,7 +32,7 @@ export function parse(text: string | null): ReadonlySet<string> {
 
 export type Achieved = Feat & { readonly managed: Managed };
 
-/** Returns the feats that were achieved later than the simulation step with the number `step`, the last one first. */
+/** Returns the achievements after step number `step`, the last one first. */
 export const doneAfter = (feats: readonly Feat[], step: number): Achieved[] =>
   feats
     .filter((feat): feat is Achieved => feat.managed !== null && feat.managed.step > step)

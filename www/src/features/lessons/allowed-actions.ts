@@ -1,13 +1,11 @@
-// The acts that a task allows: what they are called, what the visitor clicks for them, and how many are left.
-// An act is something that the visitor does to the cluster, named by a keyword such as `crash`. A task's allowance lists the keywords, each
-// with how often it may be used.
+// The actions that a task allows: what they are called, what the visitor clicks for them, and how many are left.
 
 import { count, inWords, list } from "@splitbrain/shared/format.js";
 import type { Action } from "splitbrain";
 import type { Goal } from "splitbrain/extras";
 import { wordOf } from "../../model/action-buttons.js";
 
-/** What an act is done to, or with which part of the page. */
+/** What an action is done to, or with which part of the page. */
 export type ActionTarget =
   | "node"
   | "link"
@@ -26,11 +24,10 @@ interface Kind {
   readonly at: ActionTarget;
 }
 
-/** Builds entries of `ACTIONS` for acts that are done at the same part of the page. `names` maps each keyword to its description. */
 const actionsAt = (at: ActionTarget, names: Record<string, string>) =>
   Object.entries(names).map(([word, name]): [string, Kind] => [word, { name, at }]);
 
-/** Every act by its word in an allowance. */
+/** Every action by its word in an allowance. */
 const ACTIONS: ReadonlyMap<string, Kind> = new Map([
   ...actionsAt("node", {
     anything: "do anything else",
@@ -94,10 +91,10 @@ const ACTIONS: ReadonlyMap<string, Kind> = new Map([
   ...actionsAt("mapreduce", { speed: "change the speed of a worker", submit: "submit a job" }),
 ]);
 
-/** Returns the description of the act with the keyword `word`, such as `crash`, and where on the page it is done. */
+/** Returns the description of the action with the keyword `word`, such as `crash`, and where on the page it is done. */
 export const kindOf = (word: string): Kind => ACTIONS.get(word) ?? { name: inWords(word).toLowerCase(), at: "node" };
 
-/** Returns true if `action` repeats the link action `previous` in the opposite direction. Such a pair counts as one act. */
+/** Returns true if `action` repeats the link action `previous` in the opposite direction. Such a pair counts as one action. */
 const isOtherDirection = (previous: Action | undefined, action: Action): boolean =>
   previous?.do === "link" &&
   action.do === "link" &&
@@ -116,26 +113,25 @@ export class Allowed {
     this.#done = done;
   }
 
-  /** Returns the index of the allowance item for the act `word`, or else of the item `anything`; -1 if there is neither. */
+  /** Returns the index of the allowance item for the action `word`, or else of the item `anything`; -1 if there is neither. */
   #indexOf(word: string): number {
-    /** Returns the index of the allowance item with exactly this keyword; -1 if there is none. */
     const indexOfKeyword = (name: string) => this.#allowance.findIndex(({ what }) => what === name);
     const own = indexOfKeyword(word);
     return own >= 0 ? own : indexOfKeyword("anything");
   }
 
-  /** Returns how often the act with the keyword `word` is allowed in total: 0 if never, infinity if there is no limit. */
+  /** Returns how often the action with the keyword `word` is allowed in total: 0 if never, infinity if there is no limit. */
   most(word: string): number {
     const item = this.#allowance[this.#indexOf(word)];
     return item ? (item.most ?? Number.POSITIVE_INFINITY) : 0;
   }
 
-  /** Returns how many more times the act with the keyword `word` is allowed. */
+  /** Returns how many more times the action with the keyword `word` is allowed. */
   left(word: string): number {
     return this.most(word) - (this.#done[this.#indexOf(word)] ?? 0);
   }
 
-  /** Returns true if the task allows at least one of the acts with these keywords, even if its number is used up. */
+  /** Returns true if the task allows at least one of the actions with these keywords, even if its number is used up. */
   some(...words: string[]): boolean {
     return words.some((word) => this.most(word) > 0);
   }
@@ -150,7 +146,7 @@ export class Allowed {
     const usesByItem = new Map<number, number>();
     let previous: Action | undefined;
     for (const action of actions) {
-      // Cutting or opening a link in both directions is two actions, but uses up only one act.
+      // Cutting or opening a link in both directions is two actions, but counts as one.
       const isSameActionReversed = isOtherDirection(previous, action);
       previous = isSameActionReversed ? undefined : action;
       if (isSameActionReversed) continue;
@@ -166,7 +162,7 @@ export class Allowed {
     return null;
   }
 
-  /** Returns a sentence that lists the acts that the visitor may still do. */
+  /** Returns a sentence that lists the actions that the visitor may still do. */
   may(): string {
     const possible = this.#allowance.filter(({ what }) => this.left(what) > 0);
     if (possible.length === 0) return "You have used all allowed actions. Press Play, or start again.";

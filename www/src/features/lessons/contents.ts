@@ -1,5 +1,4 @@
 // The lessons as a table of contents: which story comes where, which one is next, and how one is opened.
-// `Listed` is a story's entry in the list of stories, with its text. `Listing` is that whole list with the course's chapters.
 
 import type { Connection } from "../../engine/connection.js";
 import { type Chapter, type Listed, type Listing, listing } from "../../engine/stories.js";
@@ -83,7 +82,7 @@ export async function openStory(
     lesson: all[lessonIndex] ?? null,
     next: (lessonIndex >= 0 && all[lessonIndex + 1]) || null,
   });
-  // From now on, the open story is told of the user's actions, so that it notices when the run no longer follows it.
+  // From now on, the open story is notified of the user's actions, so that it notices when the run no longer follows it.
   watch(connection);
   if (lessonIndex >= 0) saveProgress({ last: listed.name });
   await connection.openStory(open, story.script, (from === "task" ? story.goal : open.scenes[0]) ?? story.end);

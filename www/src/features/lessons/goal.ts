@@ -1,8 +1,4 @@
-// The card of a task: what to bring about, with which acts, and how far the run has come.
-// An act is something that the visitor does to the cluster. `judged` is the latest verdict on the run, and `story.shown` is true while our
-// solution is shown instead of the visitor's attempt.
-// `judged.spent` counts the acts used, and `judged.due` is the time at which waiting solves the task. Each item of `goal.allowance` has an
-// act's keyword (`what`) and how often it is allowed (`most`; null for no limit). `goal.par` counts the acts of our solution.
+// The card of a task: what to bring about, with which actions, and how far the run has come.
 
 import { count, list, span } from "@splitbrain/shared/format.js";
 import { css, html, nothing, type TemplateResult } from "lit";
@@ -15,10 +11,10 @@ import type { OpenStory } from "./open-story.js";
 import { isLaboratory } from "./progress.js";
 import { cardStyle } from "./style.js";
 
-/** Acts up to this number are drawn one by one. */
+/** Actions up to this number are drawn one by one. */
 const MAX_DOTS = 6;
 
-/** What to click for an act that is done to a link or a message on the stage. */
+/** What to click for an action that is done to a link or a message on the stage. */
 const ON_STAGE: Partial<Record<ActionTarget, string>> = {
   link: "a link",
   message: "a message on its way",
@@ -110,12 +106,11 @@ export class Goal extends Connected {
       </div>`;
   }
 
-  /** Draws a button that goes back to where the task begins. */
   #againButton(name: string, look?: "primary") {
     return html`<button class=${look ?? nothing} title="Go back to where the task begins" @click=${() => void this.story.again()}>${name}</button>`;
   }
 
-  /** Draws the task's status line: how long to wait, what is still missing or, before the first act, where to click. */
+  /** Draws the task's status line: how long to wait, what is still missing or, before the first action, where to click. */
   #drawStatus() {
     const { goal, judged } = this;
     if (judged?.due)
@@ -123,7 +118,6 @@ export class Goal extends Connected {
         this.connection.playing ? "You only need to wait, so time runs faster." : "You only need to wait: press Play."
       }</p>`;
     const places = new Set(goal.allowance.filter(({ most }) => most !== 0).map(({ what }) => kindOf(what).at));
-    // `frame.protocol` is set if the nodes run a user's own protocol instead of Raft.
     const noun = this.connection.view?.frame.protocol ? "node" : "server";
     const onStage = [...places].flatMap((place) => (place === "node" ? `a ${noun}` : (ON_STAGE[place] ?? [])));
     const where = onStage.length > 0 ? `Click ${list(onStage, "or")} to act on it.` : "Click what you want to do.";
@@ -132,7 +126,7 @@ export class Goal extends Connected {
     return html`<p class="state soft">${judged?.spent ? judged.why : `${where}${partitionHint}${menuHint} You have ${span(goal.within)} of the cluster's time.`}</p>`;
   }
 
-  /** Draws the list of allowed acts, each with how many uses are left, and then the forbidden ones. */
+  /** Draws the list of allowed actions, each with how many uses are left, and then the forbidden ones. */
   #drawAllowedActions() {
     const { allowance } = this.goal;
     const forbidden = allowance.filter(({ most }) => most === 0).map(({ what }) => what);
@@ -152,7 +146,6 @@ export class Goal extends Connected {
   /** Draws the name of the allowed action `what`. If the action has a dialog, a panel or a shortcut, the name is a link to it. */
   #drawActionName(what: string): TemplateResult | string {
     const { name, at } = kindOf(what);
-    /** Draws the act's name as a link that has the tooltip `title` and calls `go`. */
     const link = (title: string, go: () => void) =>
       html`<button class="link" title=${title} @click=${go}>${name}</button>`;
     switch (at) {

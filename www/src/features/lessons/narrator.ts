@@ -1,6 +1,4 @@
-// The card of an open story: what it tells about the moment shown, its questions, and its task.
-// A scene (a “beat” to the user) is the text for one moment of the run. `story.take` is the summary at the end, and `story.shown` is true
-// while our solution of the task is shown. The event `sb-select` with null closes the inspector.
+// The card of an open story: its narration of the moment shown, its questions, and its task.
 
 import { css, html, nothing } from "lit";
 import { customElement } from "lit/decorators.js";
@@ -157,7 +155,7 @@ export class Narrator extends Panel {
     this.#story = story;
   }
 
-  /** Scrolls new content into view, has the story's task judged, and saves a lesson as finished once its end is reached. */
+  /** Scrolls new content into view, checks the story's task, and saves a lesson as finished once its end is reached. */
   protected override updated() {
     const { story } = this.connection;
     this.#scrollToNewContent();
@@ -165,7 +163,7 @@ export class Narrator extends Panel {
     void story.checkTask();
     const { listed, lesson } = story.context;
     if (listed && lesson && story.isOver(this.view) && !progress().done.has(listed.name)) {
-      // Null means that no task was solved, so there is no number of acts to save as a score.
+      // Null means that no task was solved, so there is no number of actions to save as a score.
       finish(listed.name, null);
       this.requestUpdate();
     }
@@ -227,8 +225,7 @@ export class Narrator extends Panel {
     const isSceneRead = !asked && answered !== null && answered.scene === sceneIndex;
     // Two-phase commit waits where Raft goes on, which is best seen side by side.
     const isTwoPhaseCommit = view.frame.nodes.some(({ kind }) => kind === "participant");
-    // `isReached(a, b)` is true if the moment `a` is at or after `b`. So the text is dimmed once playback has moved past its scene's
-    // moment.
+    // The text is dimmed once playback has moved past its scene.
     const isSceneOver = playing && scene !== undefined && !isReached(scene, view.frame.moment) && !asked;
     if (story.isQuiz) return this.#quiz(story, asked, answered);
     return html`<div role="region" aria-label=${this.hasAttribute("embedded") ? `Story: ${story.title}` : "Story"}>
@@ -275,7 +272,6 @@ export class Narrator extends Panel {
     send(this, "sb-tab", "stories");
   };
 
-  /** Closes the quiz, and resumes the run. */
   readonly #playOn = () => {
     this.connection.endStory();
     this.connection.play();
@@ -301,13 +297,13 @@ export class Narrator extends Panel {
       <button title="Keep the run, and play with it as you like" @click=${() => this.connection.endStory()}>Free play</button></header>`;
   }
 
-  /** Draws Back, Next and Skip, which move between the story's scenes (“beats”). `sceneIndex` is the index of the current scene. */
+  /** Draws Back, Next and Skip, which move between the story's scenes. */
   #beatButtons(story: OpenStory, sceneIndex: number) {
     const { view, connection } = this;
     if (!story.isFollowed(view))
       return html`<span class="soft">You changed this run, so it no longer follows the story.</span>
         <button title="Go on with the run of the story" @click=${() => void story.resume()}>Back to the story</button>`;
-    // `isReached(a, b)` is true if the moment `a` is at or after `b`. So this holds until the run moves past the first scene's moment.
+    // This holds until the run moves past the first scene's moment.
     const isFirst = sceneIndex === 0 && isReached(story.scenes[0] ?? story.end, view.frame.moment);
     const next = story.next(view);
     if (isFirst && story.asked(view)) return nothing;
@@ -413,5 +409,4 @@ export function nextExperiment(frame: Frame): Experiment | null {
   return other ? { text: `Crash ${other.name} and see what the others do`, actions: [crash(other.id)] } : null;
 }
 
-/** Builds the action that crashes the node with this id. */
 const crash = (node: number): Action => ({ do: "crash", node });

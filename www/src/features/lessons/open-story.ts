@@ -1,7 +1,5 @@
-// An open story: what it has told and asked so far, and how its run plays on. What a moment shows follows from the moment itself, so that a
+// An open story: what it has narrated and asked so far, and how its run plays on. What a moment shows follows from the moment itself, so that a
 // user can go back and forth.
-// A scene (a “beat” to the user) is the text that is told at one moment. A `Place` is a moment of the run: a time and a step number.
-// `isReached(a, b)` is true if the moment `a` is at or after `b`.
 
 import { savedMoment } from "@splitbrain/shared/saved-run.js";
 import type { Goal, Judged, Question, Story } from "splitbrain/extras";
@@ -54,11 +52,11 @@ export interface Answered {
 export class OpenStory {
   readonly title: string;
   readonly paper: string;
-  /** The address of the bug report that the story tells. The engine has checked that it begins with `https://`. */
+  /** The address of the bug report that the story retells. The engine has checked that it begins with `https://`. */
   readonly report: string | null;
   readonly scenes: readonly Scene[];
   readonly questions: readonly Question[];
-  /** The sentence to take along, which is shown at the end. */
+  /** The takeaway, which is shown at the end. */
   readonly take: string | null;
   /** The task at the end, in which the user acts. */
   readonly goal: Goal | null;
@@ -66,7 +64,6 @@ export class OpenStory {
   /** The panel that the story is about, which opens with it. */
   readonly panel: Tab | null;
   readonly context: StoryContext;
-  /** The branch of the story. */
   branch = 0;
   /** The number of hints that the user has asked for. */
   hints = 0;
@@ -133,7 +130,7 @@ export class OpenStory {
 
   // ── What a moment shows ────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Whether the run is still the one that the story tells. */
+  /** Whether the run is still the story's own. */
   isFollowed(view: View): boolean {
     return this.#divergedAt === null && view.frame.moment.branch === this.branch;
   }
@@ -177,7 +174,7 @@ export class OpenStory {
     return this.goal !== null && (moment.step > this.goal.step || moment.at > this.goal.at);
   }
 
-  /** Returns the acts that the open task allows; null if no task is open, so that everything is allowed. */
+  /** Returns the actions that the open task allows; null if no task is open, so that everything is allowed. */
   allowed(view: View): Allowed | null {
     const isOpen = !this.shown && (this.judged?.state ?? "open") === "open";
     return this.goal && isOpen && this.isTask(view) ? new Allowed(this.goal.allowance, this.judged?.done ?? []) : null;
@@ -288,7 +285,6 @@ export class OpenStory {
 
   // ── The task ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Reveals one more hint for the task. */
   hint(): void {
     this.hints++;
     this.changed();
@@ -335,7 +331,7 @@ export class OpenStory {
   }
 
   /**
-   * Judges whether the user's run has solved the task, and stores the verdict in `judged`. Repeats that until the run stands still. Pauses
+   * Checks whether the user's run has solved the task, and stores the verdict in `judged`. Repeats that until the run stands still. Pauses
    * when the task is solved or has failed, and saves a solved task in the progress.
    */
   async checkTask(): Promise<void> {
@@ -363,13 +359,13 @@ export class OpenStory {
         if (this.judged.state !== stateBefore && this.judged.state !== "open") this.#connection.pause();
         this.#fastForward(this.judged.due);
         if (this.judged.state === "solved") finish(listed.name, this.judged.spent);
-        // A refresh updates the remaining acts in the inspector, and reports a solved task to an embedding page.
+        // A refresh updates the remaining actions in the inspector, and reports a solved task to an embedding page.
         if (this.judged.state !== stateBefore || this.judged.spent !== actionsBefore) void this.#connection.refresh();
         this.changed();
         if (this.#connection.playing) await new Promise((done) => setTimeout(done, CHECK_EVERY_MS));
       }
     } catch {
-      // A notice shows why the run could not be saved or judged. The next change tries again.
+      // A notice shows why the run could not be saved or checked. The next change tries again.
     } finally {
       this.#isChecking = false;
     }

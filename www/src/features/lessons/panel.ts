@@ -1,6 +1,4 @@
 // The stories panel: the lessons by chapter and how far the visitor has come, then all other stories.
-// A story is a scripted run with narration, and a lesson is a story of the course. A challenge is a lesson with a goal, scored by the
-// number of the visitor's actions (“actions”). Free play is any run outside a story.
 
 import { count, errorText, inWords } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
@@ -27,7 +25,6 @@ const HEADINGS = new Map([
 /** Returns the folder in a story's name: `raft` for `raft/election`. */
 const folderOf = ({ name }: Pick<Listed, "name">) => name.slice(0, name.indexOf("/"));
 
-/** Returns the heading under which the stories of a folder are listed. */
 const heading = (folder: string) => HEADINGS.get(folder) ?? inWords(folder);
 
 /** Normalizes a text for the search: lower case, with one space for each run of hyphens and spaces. */
@@ -246,7 +243,6 @@ export class Stories extends Panel {
     return this.#listItem(story, story.claim, isOpen, content);
   }
 
-  /** Draws the frequently asked questions, each with its answer and a link to a story. */
   #drawFaq(stories: readonly Listed[]) {
     return html`<details><summary>Questions<span>${ANSWERS.length} short answers</span></summary>
       <dl class="answers" aria-label="Questions and answers">${ANSWERS.map(({ question, answer, story: name }) => {
@@ -259,10 +255,8 @@ export class Stories extends Panel {
       })}</dl></details>`;
   }
 
-  /** Draws the achievements (“feats”), such as a split vote, that the visitor has not reached yet, each with a hint. */
   #drawAchievements() {
     const { feats } = this.view;
-    // `managed()` has the names of the feats that were reached in this or an earlier visit.
     const missing = feats.filter(({ name }) => !managed().has(name));
     return html`<section aria-label="Free play"><details>
       <summary>Free play<span>${feats.length - missing.length} of ${feats.length} achievements</span></summary>
@@ -273,7 +267,6 @@ export class Stories extends Panel {
       )}</ul></details></section>`;
   }
 
-  /** Draws the switch that turns quiz questions on or off. */
   #quiz() {
     return html`<section><label class="quiz"><input type="checkbox" role="switch" .checked=${progress().quiz} aria-label="Quiz me" @change=${(
       event: Event,
@@ -323,7 +316,6 @@ export class Stories extends Panel {
     return this.#listItem(story, "Open this story as a run", isOpen, content);
   }
 
-  /** Draws an item of a list: a button with the tooltip `title` that opens the story. */
   #listItem(story: Listed, title: string, isOpen: boolean, content: unknown) {
     return html`<li><button title=${title} aria-current=${isOpen ? "step" : nothing} aria-busy=${this.opening === story.name}
       @click=${() => void this.#open(story)}>${content}</button></li>`;

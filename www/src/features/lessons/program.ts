@@ -1,6 +1,4 @@
-// Runs and judges the text of a story. If its nodes run a protocol, the interpreter is loaded first.
-// A story is a scripted run with narration. A protocol is JavaScript that its nodes run in place of Raft. `extras` is the part of the
-// engine that runs stories, in a web worker.
+// Runs and checks the text of a story. If its nodes run a protocol, the interpreter is loaded first.
 
 import type { Judged, Story, StoryProgram } from "splitbrain/extras";
 import { extras } from "../../engine/extras.js";
@@ -18,7 +16,7 @@ export async function run(listed: Listed): Promise<Story> {
   return extras.story(listed.text, ...(await prepareProtocolArguments(listed)));
 }
 
-/** Judges whether the user's run, saved as `script`, has solved or failed the task of the story `listed`, or is still open. */
+/** Checks whether the user's run, saved as `script`, has solved or failed the task of the story `listed`, or is still open. */
 export async function checkTask(listed: Listed, script: string): Promise<Judged> {
   return extras.judge(listed.text, script, ...(await prepareProtocolArguments(listed)));
 }

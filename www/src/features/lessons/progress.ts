@@ -1,5 +1,4 @@
 // The visitor's progress through the lessons. It is kept in this browser; without storage it lasts until the page is closed.
-// A lesson is a story, that is, a scripted run. An act is one thing that the visitor does to the cluster, such as a crash.
 
 import { store, stored } from "../../ui/dom/storage.js";
 import { LESSONS_KEY } from "../../ui/visitor.js";

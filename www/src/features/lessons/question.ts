@@ -59,7 +59,6 @@ export class Question extends Styled {
   @property({ attribute: false }) question!: Asked;
   @property({ attribute: false }) picked: number | null = null;
 
-  /** Draws the question with its choices, and the buttons that play on with or without an answer. */
   override render() {
     const { question, picked, story } = this;
     return html`<div class="card" role="group" aria-label="Question">
@@ -79,7 +78,6 @@ export class Question extends Styled {
   }
 }
 
-/** Draws the explanation of why an answer is right or wrong, if there is one. */
 const drawExplanation = (why: string | null | undefined) => (why ? html`<span class="why">${why}</span>` : nothing);
 
 @customElement("sb-answer")

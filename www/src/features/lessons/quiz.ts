@@ -22,7 +22,7 @@ const OCCASIONS: Partial<Record<Action["do"], Occasion>> = {
 };
 
 /**
- * Listens to the user's actions. An open story (a scripted lesson) is notified of them. Otherwise a crash, a cut link or a heal starts a
+ * Listens to the user's actions. An open story is notified of them. Otherwise a crash, a cut link or a heal starts a
  * quiz question, if the user has switched the quiz on.
  */
 export function watch(connection: Connection): void {

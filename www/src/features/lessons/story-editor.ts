@@ -1,5 +1,4 @@
 // Stories that a visitor writes: made of the run on the stage, or opened from a file; edited, and run beside the text.
-// A story is a text that scripts a run: how the cluster begins, what is done to it, and the narration.
 
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
@@ -8,6 +7,8 @@ import { cancelExtras, extras } from "../../engine/extras.js";
 import { loadEditor } from "../../ui/code-editor/load.js";
 import { snippet } from "../../ui/dom/copy.js";
 import { download, fileOf, textOf } from "../../ui/dom/dom.js";
+import { withCode } from "../../ui/dom/inline-code.js";
+import { drawFileButton } from "../../ui/files/button.js";
 import "../../ui/drafts/status.js";
 import { errorText } from "@splitbrain/shared/format.js";
 import { encode, STORY } from "@splitbrain/shared/link.js";
@@ -15,9 +16,6 @@ import { LIMITS } from "../../ui/files/limits.js";
 import { readText } from "../../ui/files/read.js";
 import { Panel } from "../../ui/panel.js";
 import { ownStory } from "./own-story.js";
-
-/** Draws a text, with the parts between backquotes as `<code>`. */
-const withCode = (text: string) => text.split("`").map((part, i) => (i % 2 === 1 ? html`<code>${part}</code>` : part));
 
 @customElement("sb-own-story")
 export class OwnStory extends Panel {
@@ -49,7 +47,6 @@ export class OwnStory extends Panel {
   @state() private forms: readonly Forms[] | null = null;
   @state() private editorState: "none" | "loading" | "loaded" | "failed" = "none";
 
-  /** Has this element redrawn whenever the story changes. */
   override connectedCallback() {
     super.connectedCallback();
     ownStory.changed = () => this.requestUpdate();
@@ -75,16 +72,12 @@ export class OwnStory extends Panel {
           ?disabled=${busy}
           @click=${() => void ownStory.write(this.connection)}
         >Make this run a story</button>
-        <button
-          title="Opens a story that was saved as a file"
-          @click=${() => this.renderRoot.querySelector<HTMLInputElement>("input[type=file]")?.click()}
-        >Open a file…</button>
+        ${drawFileButton({ label: "Open a file…", title: "Opens a story that was saved as a file", name: "Story file", accept: "text/plain,.txt" }, (event) => this.#openFile(event))}
         <button
           title="Begins a story like those of the museum: the symptom, a run that shows it, and the fix"
           ?disabled=${busy}
           @click=${() => void ownStory.beginReport()}
         >Template for a bug report</button>
-        <input type="file" accept="text/plain,.txt" hidden aria-label="Story file" @change=${this.#openFile} />
       </div>
       ${this.editorState === "none" ? nothing : this.#drawDraft()}
       ${

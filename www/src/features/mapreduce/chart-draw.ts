@@ -1,6 +1,6 @@
 // How the attempts at a job's tasks look. A map task is a box and a reduce task a pill. A sign says how the attempt ended and why there
 // is more than one; the colour repeats it.
-// An attempt is one execution of a task by a worker. A bar's `place` is the index of its attempt in `picture.attempts`.
+// A bar's `place` is the index of its attempt in `picture.attempts`.
 
 import type { Attempt } from "splitbrain";
 import type { Box } from "../../model/geometry/layout.js";

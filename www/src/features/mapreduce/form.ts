@@ -1,5 +1,5 @@
 // The form for a new job: the application or a program, the text, and the options.
-// The fields' values are in `fields.ts`, and outlive the form. A program is the user's own map and reduce in JavaScript.
+// The fields' values are in `fields.ts`, and outlive the form.
 
 import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
@@ -121,7 +121,6 @@ export class JobForm extends LitElement {
   override render() {
     const { job } = this;
     const running = this.claiming || !isOver(job);
-    /** Draws one application as an entry of the drop-down list. */
     const option = (app: Application) =>
       html`<option value=${app.name} ?selected=${this.#fields.app === app.name}>${app.label}</option>`;
     const { about } = application(this.#fields.app);
@@ -181,7 +180,6 @@ export class JobForm extends LitElement {
       </form>`;
   }
 
-  /** Draws the input for the grep pattern. */
   #pattern() {
     return html`<label class="field">Pattern<input
       aria-label="Pattern"
@@ -197,7 +195,6 @@ export class JobForm extends LitElement {
 
   /** Draws the job's options: the kind of record, the combiner, and skipping bad records. */
   #options() {
-    /** Draws the checkbox for one option of the job. */
     const checkbox = (option: "combine" | "skipBadRecords", label: string, title: string) =>
       html`<label class="row" title=${title}><input
         type="checkbox"
@@ -267,7 +264,6 @@ export class JobForm extends LitElement {
     this.editorState = (await loadEditor(this.connection)) ? "loaded" : "failed";
   }
 
-  /** Replaces the program with the example that the user chose in the drop-down list. */
   #takeExample(event: Event) {
     const example = EXAMPLES[Number(textOf(event) || -1)];
     if (example) this.#replaceProgram(example.code);
@@ -320,7 +316,7 @@ export class JobForm extends LitElement {
   }
 
   /**
-   * Checks the program, and tries it on one small input, so that a mistake in `reduce` shows before all maps have run. Returns true if it
+   * Checks the program, and tries it on one small input, so that a bug in `reduce` shows before all maps have run. Returns true if it
    * passes; otherwise stores the error in `failedCheck`.
    */
   async #checkProgram(job: JobInput): Promise<boolean> {

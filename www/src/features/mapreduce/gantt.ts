@@ -1,5 +1,4 @@
 // The attempts at a job's tasks: their lanes by worker, the signs that mark them, and their descriptions.
-// An attempt is one execution of a task by a worker. A lane is a row of the Gantt chart.
 
 import { seconds, sentence, span } from "@splitbrain/shared/format.js";
 import type { Attempt } from "splitbrain";

@@ -71,7 +71,6 @@ function durationText(view: View, job: Job): string {
 const drawLoadingBar = (job: Job) =>
   job.phase === "loading" ? progressBar("loading", "inputs stored", job.loaded, job.maps.length) : nothing;
 
-/** Draws the progress bar of the map tasks or the reduce tasks. */
 const drawPhaseBar = (name: string, tasks: readonly Task[]) =>
   progressBar(name, `${name} tasks done`, countDone(tasks), tasks.length);
 

@@ -35,11 +35,10 @@ export function workersView(view: View, connection: Connection): TemplateResult 
     )}</tbody></table></section>`;
 }
 
-/** Draws a coordinator's “seat”, which is its role among its replicas: alone, standing by, taking over or in charge. */
 const coordinatorState = (node: Node) =>
   html`${seatOf(node)}${node.coordinator?.seat === "in-charge" ? html`<div class="fine">keeps its state in the servers' log</div>` : nothing}`;
 
-/** Draws a worker's current task, such as `map 3, again`, and what the worker is doing. */
+/** Draws a worker's current task, such as `map 3, retry`, and what the worker is doing. */
 function workerState(node: Node) {
   const task = node.worker?.task;
   const doing = node.worker?.doing ?? "";
@@ -48,7 +47,6 @@ function workerState(node: Node) {
   return html`${task.phase} ${task.number}${nth(task.attempt) > 1 ? ", retry" : ""}${doing ? html`<div class="fine">${doing}</div>` : nothing}`;
 }
 
-/** Draws the drop-down list that sets how fast a worker computes. */
 function speedChoice(node: Node, connection: Connection) {
   const currentSpeed = node.worker?.speed ?? 100;
   const offered = SPEEDS.some(([percent]) => percent === currentSpeed)
@@ -63,7 +61,6 @@ function speedChoice(node: Node, connection: Connection) {
     ${offered.map(([percent, words]) => html`<option value=${percent} .selected=${percent === currentSpeed}>${words}</option>`)}</select>`;
 }
 
-/** Draws the button that crashes the node, or restarts it if it is down. */
 function crashButton(node: Node, connection: Connection) {
   const down = node.status === "down";
   return html`<button

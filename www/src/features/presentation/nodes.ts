@@ -1,44 +1,30 @@
 // The nodes as a presentation draws them: little text, none of it smaller than 10 pixels of the drawing.
-// `context` has the frame to draw and the nodes' positions. `n` rounds a number for an SVG attribute.
 
 import { cut } from "@splitbrain/shared/format.js";
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Node } from "splitbrain";
+import type { OnItsWay } from "../../model/commitment.js";
 import { inWords, onItsWay } from "../../model/commitment.js";
 import { n, type Point } from "../../model/geometry/geometry.js";
 import type { Box } from "../../model/geometry/layout.js";
-import { hue } from "../../ui/style/palette.js";
 import { drawClient } from "../stage/cards.js";
 import { type Context, nodeButton } from "../stage/context.js";
-import { drawServer, serverButton, stateOf } from "../stage/server.js";
+import { drawLogTail, drawServer, serverButton, stateOf, type TileStyle } from "../stage/server.js";
 
-/** The side of a log entry's square, in pixels. */
-const TILE = 15;
+const TILE: TileStyle = { size: 15, corner: 3.5, fontSize: 10, baseline: 11.2, shows: "index" };
 
 /** Draws a server with its name, its role, its term and, if `withLog` is true, the end of its log. */
 export function drawLargeServer(context: Context, node: Node, withLog = true): SVGTemplateResult {
   // A narrow window has no room for the large drawing, and gets the page's usual one.
   if (context.layout.narrow) return drawServer(context, node);
-  // The server's role and term. For a crashed server they come from its disk.
-  const server = stateOf(node);
   const centre = context.layout.at.get(node.id) as Point;
   const radius = context.layout.nodeR;
-  const isUp = node.status === "up";
-  const isLeader = isUp && server.role === "leader";
-  const isCandidate = isUp && server.role === "candidate";
+  const isCandidate = node.status === "up" && stateOf(node).role === "candidate";
   /** How far a leader's first uncommitted entry is replicated; null if there is none. */
   const replication = onItsWay(node, context.logs, context.frame.members);
-  const state =
-    node.status === "down"
-      ? "crashed"
-      : !isUp
-        ? "paused"
-        : replication
-          ? inWords(replication)
-          : `${isLeader ? "leads, " : ""}term ${server.term}`;
-  // Without the log there is room for a second line.
-  // The text breaks at its comma: `leads, term 3`, `2 of 5, needs 3`, or `3 of 5 copies, of an old term`, which drops “of an” to fit.
-  const [first, second] = withLog ? [state] : state.split(/, (?:of an )?/);
+  const lines = statusLines(node, replication);
+  // The log takes the place of the second line.
+  const [first, second] = withLog ? [replication ? inWords(replication) : lines.join(", ")] : lines;
   /** Draws a line of the server's status, `down` pixels below the first line; nothing without a text. */
   const line = (text: string | undefined, down: number) =>
     text
@@ -46,7 +32,7 @@ export function drawLargeServer(context: Context, node: Node, withLog = true): S
       : nothing;
   const face = svg`
         ${isCandidate && radius > 30 ? svg`<text class="role" x=${n(centre.x)} y=${n(centre.y - radius * 0.52)} font-size="10">candidate</text>` : nothing}
-        ${radius < 26 ? nothing : [line(first, 0), line(second, 12), withLog ? drawLogTail(context, node, centre) : nothing]}
+        ${radius < 26 ? nothing : [line(first, 0), line(second, 12), withLog ? drawLogTail(context, node, TILE) : nothing]}
         ${
           radius < 12
             ? nothing
@@ -59,20 +45,15 @@ export function drawLargeServer(context: Context, node: Node, withLog = true): S
   return serverButton(context, node, "member", replication, face, haloGap);
 }
 
-/**
- * Draws the last three entries of a server's log in the server at `centre`.
- * An entry that the server does not know to be committed is dashed.
- */
-function drawLogTail(context: Context, node: Node, centre: Point) {
-  const row = context.logs.find((one) => one.server === node.id);
-  const entries = row?.entries.slice(-3) ?? [];
-  const x = centre.x - (entries.length * (TILE + 2)) / 2 + 1;
-  const y = centre.y + context.layout.nodeR * 0.34;
-  return entries.map(
-    ({ index, term }, i) => svg`<g class=${`entry h${hue(term)} ${index > (row?.commitIndex ?? 0) ? "open" : ""}`}>
-      <rect x=${n(x + i * (TILE + 2))} y=${n(y)} width=${TILE} height=${TILE} rx="3.5" />
-      <text x=${n(x + i * (TILE + 2) + TILE / 2)} y=${n(y + 11.2)} font-size="10">${index}</text></g>`,
-  );
+/** Returns a server's status as two lines, such as `leads` and `term 3`, or `2 of 5` and `needs 3`. */
+function statusLines(node: Node, replication: OnItsWay | null): string[] {
+  if (node.status !== "up") return [node.status === "down" ? "crashed" : "paused"];
+  const { role, term } = stateOf(node);
+  if (!replication) return role === "leader" ? ["leads", `term ${term}`] : [`term ${term}`];
+  const { groups, isOld } = replication;
+  const counts = groups.map(({ held, of }) => `${held} of ${of}`);
+  if (isOld && groups.every(({ held, needs }) => held >= needs)) return [`${counts.join(" and ")} copies`, "old term"];
+  return counts.length > 1 ? [`${counts[0]} old`, `${counts[1]} new`] : [...counts, `needs ${groups[0]?.needs}`];
 }
 
 /** Draws a client's card with its pending operation. An idle client is only its name, except in a narrow window. */

@@ -1,6 +1,4 @@
 // A run on a projector: the cluster fills the window, the story or the headline is its subtitle, and the arrow keys lead through it.
-// A story is a scripted run, told in scenes; it may ask the audience questions. The headline is a sentence on the latest event. A moment
-// is a point of the run: a time and a step. `view.opened` identifies the run.
 
 import { inWords, seconds } from "@splitbrain/shared/format.js";
 import { encode, isReachable, LONGEST_ADDRESS, PREFIX } from "@splitbrain/shared/link.js";
@@ -225,7 +223,7 @@ export class Present extends Panel {
     const slides: Slide[] = scene.paragraphs.map((text) => ({ text }));
     const answered = story.answered(view);
     const isAnswered = answered !== null && isReached(view.frame.moment, answeredAt(answered.question));
-    // `isReached(a, b)` is true if `a` is at or after `b`. So this is an answer that was revealed during the current scene.
+    // This is an answer that was revealed during the current scene.
     if (isAnswered && isReached(answeredAt(answered.question), scene)) {
       const { question } = answered;
       const right = question.choices.find((choice) => choice.right)?.text ?? "";
@@ -259,7 +257,7 @@ export class Present extends Panel {
     const showsLogs = this.#showsLogs;
     const story = this.#story;
     const sceneIndex = story?.sceneAt(this.view) ?? 0;
-    // While a story plays on, the subtitle tells what happens.
+    // While a story plays on, the subtitle describes what happens.
     const subtitle: Slide =
       (story && !this.connection.playing && this.#slides(story)[this.slide]) || headline(this.view);
     // `story.paper` is what the story cites, and a headline's `section` is the section of the paper that explains it.

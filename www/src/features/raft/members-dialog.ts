@@ -99,7 +99,6 @@ export class MembersDialog extends Dialog {
       ${this.drawButtons("Change the members", "Ask the leader to change the members", obstacle, () => this.#change(single))}`;
   }
 
-  /** Adds a server to the chosen members, or removes it if `on` is false. */
   #toggle(node: NodeId, on: boolean) {
     const chosen = new Set(this.chosen);
     if (on) chosen.add(node);

@@ -69,7 +69,7 @@ export class Rules extends Panel {
   @state() private searchText = "";
   @state() private kind: Rule["kind"] | null = null;
 
-  /** Draws how many rules are off, the search for a run that breaks, the filters, and the matching rules by protocol and kind. */
+  /** Draws how many rules are off, the search for a counterexample, the filters, and the matching rules by protocol and kind. */
   override render() {
     // Nodes that run a user's own protocol have no rules to switch off.
     if (this.view.frame.protocol) return onlyRaft("the rules of Raft and MapReduce");
@@ -113,7 +113,6 @@ export class Rules extends Panel {
       })}`;
   }
 
-  /** Returns true if a rule matches the search text and the chosen kind. */
   #matchesFilters(rule: Rule): boolean {
     const words = `${inWords(rule.name)} ${rule.name} ${rule.section} ${rule.sentence}`.toLowerCase();
     return (this.kind === null || rule.kind === this.kind) && words.includes(this.searchText.trim().toLowerCase());
@@ -150,7 +149,6 @@ export class Rules extends Panel {
     hunt?.scrollIntoView({ block: "center" });
   };
 
-  /** Switches every rule that is off back on, in the current run. */
   #switchAllOn() {
     const off = this.view.rules.filter((rule) => !rule.on);
     void this.connection.act(...off.map((rule) => ({ do: "rule" as const, rule: rule.name, on: true })));

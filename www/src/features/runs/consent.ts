@@ -99,7 +99,7 @@ export class ConsentDialog extends Dialog {
       const protocol = how === "run" && protocolIn(json);
       if (protocol) {
         connection.say("Trying the protocol…");
-        // `admit` throws an error with the line and the mistake if the protocol cannot run.
+        // `admit` throws an error with the line and the cause if the protocol cannot run.
         await (await import("../workshop/trial.js")).admit(protocol);
       }
       // A story, or the protocol of an embedded cluster, brings its own function that opens it.

@@ -264,7 +264,6 @@ export class NewRun extends Dialog {
     await this.connection.act(...users.map(({ id }) => ({ do: "ask", node: id, what: "load" }) as const));
   }
 
-  /** Puts a new random seed into the form. */
   async #drawSeed() {
     this.#set({ seed: await this.connection.freshSeed() });
   }

@@ -7,6 +7,7 @@ import { customElement, state } from "lit/decorators.js";
 import { Dialog } from "../../ui/dialog.js";
 import { copyOrShow, snippet } from "../../ui/dom/copy.js";
 import { download, fileOf, send } from "../../ui/dom/dom.js";
+import { drawFileButton } from "../../ui/files/button.js";
 import { LIMITS } from "../../ui/files/limits.js";
 import { readText } from "../../ui/files/read.js";
 import { ownStory } from "../lessons/own-story.js";
@@ -52,7 +53,7 @@ export class Share extends Dialog {
   async #makeLink() {
     this.connection.pause();
     try {
-      // The script is the run as JSON. The link has it in its fragment, after `PREFIX`, which is `#run=`.
+      // The link has the saved run in its fragment, after `PREFIX`, which is `#run=`.
       const code = await encode(await this.connection.script());
       this.link = `${location.origin}${location.pathname}${location.search}${PREFIX}${code}`;
     } catch (error) {
@@ -80,8 +81,7 @@ export class Share extends Dialog {
         <button class="primary" ?disabled=${!this.link} @click=${this.#copy}>Copy link</button>
         <button title="Lines of HTML that show the run in a page of yours" ?disabled=${!this.link} @click=${this.#copySnippet}>Copy snippet</button>
         <button @click=${this.#save}>Save as file</button>
-        <button @click=${this.#chooseFile}>Open a file…</button>
-        <input type="file" accept="application/json,.json" hidden aria-label="Run file" @change=${this.#openFile} />
+        ${drawFileButton({ label: "Open a file…", name: "Run file", accept: "application/json,.json" }, (event) => this.#openFile(event))}
       </div>
       <p>You can also add narration to this run: <button
         class="link"
@@ -121,12 +121,10 @@ export class Share extends Dialog {
     void ownStory.write(this.connection);
   }
 
-  /** Copies the link to the clipboard, and shows the result below the buttons. */
   async #copy() {
     this.status = await copyOrShow(this.link ?? "", "Link to copy");
   }
 
-  /** Downloads the run as a JSON file. */
   async #save() {
     // The connection has shown any error as a notice.
     const script = await this.connection.script().catch(() => null);
@@ -134,11 +132,6 @@ export class Share extends Dialog {
     const { config, now } = this.view ?? { config: { seed: 0 }, now: 0 };
     download(`splitbrain-${config.seed}-${Math.round(now / 1000)}ms.json`, [script], "application/json");
     this.status = "Saved.";
-  }
-
-  /** Opens the browser's file picker by clicking the hidden file input. */
-  #chooseFile() {
-    this.renderRoot.querySelector<HTMLInputElement>('input[type="file"]')?.click();
   }
 
   /** Closes the dialog and opens the chosen file as a run. If the file is too large or unreadable, shows the reason instead. */

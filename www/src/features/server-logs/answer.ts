@@ -1,10 +1,11 @@
-// Draws what the engine says of the logs: the headline, the verdicts with their findings, and what happened.
+// Draws the report on the logs: the headline, the verdicts with their findings, and what happened.
 
 import { count, inWords } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
 import type { Rule } from "splitbrain";
 import type { LogFinding, LogsReport, LogVerdict } from "splitbrain/extras";
 import { textOf } from "../../ui/dom/dom.js";
+import { withCode } from "../../ui/dom/inline-code.js";
 import type { Drawn } from "./drawn.js";
 import { lineLink, showPicture } from "./element.js";
 import { firstViolation, reading } from "./reading.js";
@@ -19,14 +20,10 @@ export const OUTCOMES = {
 /** The findings of a property that are shown without a click. */
 const FIRST_FINDINGS = 2;
 
-/** What a finding can lead to. */
 export interface FindingLinks {
   readonly rules: readonly Rule[];
   openStory(name: string): void;
 }
-
-/** Draws a text, with the parts between backquotes as `<code>`. */
-const withCode = (text: string) => text.split("`").map((part, i) => (i % 2 === 1 ? html`<code>${part}</code>` : part));
 
 export const isUnderstood = ({ files }: LogsReport): boolean => files.some(({ facts }) => facts > 0);
 
@@ -45,7 +42,6 @@ export function drawHeadline({ report }: Drawn) {
   </div>`;
 }
 
-/** Returns the headline of logs in which nothing is broken. */
 function headlineWithoutViolation(report: LogsReport): string {
   if (!isUnderstood(report)) return "These logs have an unknown format.";
   const { verdicts } = report;
@@ -66,14 +62,14 @@ const partChoice = ({ parts, part }: LogsReport) =>
     )}
   </select></label>`;
 
-/** Draws the verdicts, the broken ones first, and all that could change them. */
+/** Draws the verdicts, the violations first, and the remarks that could change them. */
 export function drawVerdicts({ report }: Drawn, links: FindingLinks) {
   const sorted = Object.keys(OUTCOMES).flatMap((wanted) => report.verdicts.filter(({ outcome }) => outcome === wanted));
   const earliest = ({ outcome, findings }: LogVerdict) =>
     outcome === "broken" ? (findings[0]?.fact ?? 0) : Number.MAX_SAFE_INTEGER;
   sorted.sort((a, b) => earliest(a) - earliest(b));
   const verdicts = html`<ul class="verdicts" aria-label="Verdicts">${sorted.map((verdict) => drawVerdict(verdict, links))}</ul>`;
-  // If nothing is found broken, a remark may say why: a line of the pattern fits nothing, for example.
+  // If no violation is found, a remark may say why: for example, a pattern matches no line.
   return html`${firstViolation(report) ? [verdicts, drawRemarks(report)] : [drawRemarks(report), verdicts]}
     ${report.clocks ? html`<section aria-label="Clocks"><h2>Clocks</h2><p>${report.clocks}</p></section>` : nothing}`;
 }

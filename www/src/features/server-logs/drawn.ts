@@ -3,14 +3,13 @@
 import { cut } from "@splitbrain/shared/format.js";
 import type { DiagramOutage, LogFacts, LogPlace, LogsReport } from "splitbrain/extras";
 import { lanesOf } from "../../model/lanes.js";
-import { Events } from "../diagram/events.js";
+import { Events, NO_MESSAGE } from "../diagram/events.js";
 import type { Excerpt } from "../diagram/formats.js";
 import type { Sign } from "../diagram/picture.js";
 import { Squeezed } from "./squeeze.js";
 
 const WHATS = ["line", "start", "crash", "receive"] as const;
 const ROLES = [null, "follower", "candidate", "leader"] as const;
-const NO_MESSAGE = 255;
 /** Fewer facts than this are prepared at once. */
 const MANY_FACTS = 50_000;
 
@@ -47,7 +46,6 @@ export class Drawn {
       (this.#factOfLine[facts.file[fact] as number] as Int32Array)[facts.line[fact] as number] = fact;
   }
 
-  /** The number of facts. */
   get length(): number {
     return this.facts.at.length;
   }
@@ -56,13 +54,13 @@ export class Drawn {
     return { file: this.facts.file[fact] ?? 0, line: this.facts.line[fact] ?? 1 };
   }
 
-  /** Returns the first fact that a line tells; null if it tells none. */
+  /** Returns the first fact in a line; null if it has none. */
   factAt({ file, line }: LogPlace): number | null {
     const fact = this.#factOfLine[file]?.[line] ?? -1;
     return fact < 0 ? null : fact;
   }
 
-  /** Returns the fact of a line, or else of the nearest line in its file that tells one; null if the file tells none. */
+  /** Returns the fact of a line, or else of the nearest line in its file that has one; null if the file has none. */
   factNear({ file, line }: LogPlace): number | null {
     const facts = this.#factOfLine[file] ?? [];
     for (let distance = 0; distance < facts.length; distance++) {
@@ -149,7 +147,7 @@ function marksOf(facts: LogFacts, places: Float64Array, report: LogsReport): Sig
     const node = facts.server[fact] as number;
     const kind = kindOf(facts, fact);
     const term = termAfter(facts, fact) ?? terms[node] ?? null;
-    // A server follows after a start, and in a new term for which the line tells no role.
+    // A server follows after a start, and in a new term for which the line names no role.
     const isNew = kind === "starts" || (terms[node] !== null && term !== terms[node]);
     const role = ROLES[facts.role[fact] as number] ?? (isNew ? "follower" : (roles[node] ?? null));
     const hasChanged = role !== roles[node] || term !== terms[node];
@@ -166,7 +164,7 @@ function marksOf(facts: LogFacts, places: Float64Array, report: LogsReport): Sig
   return marks;
 }
 
-/** Returns the term of a fact's server, if the fact tells it. A vote that is counted or refused may be of another term than the server's. */
+/** Returns the term of a fact's server, if the fact has it. A vote that is counted or refused may be of another term than the server's. */
 function termAfter(facts: LogFacts, fact: number): number | null {
   const kind = kindOf(facts, fact);
   const term = facts.term[fact] as number;

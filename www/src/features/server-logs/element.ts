@@ -14,7 +14,6 @@ export class ReadingElement extends Styled {
   }
 }
 
-/** Draws what is to say about the draft of the log pattern. */
 export const drawDraftStatus = () =>
   html`<sb-draft-status .draft=${reading.patterns.draft} file="logs.lesson"
     @restore=${(event: CustomEvent<string>) => void reading.restore(event.detail)}></sb-draft-status>`;

@@ -16,7 +16,7 @@ export interface LogFile {
 export const MAX_LOG_BYTES = 400_000_000;
 const TOO_LARGE = `logs of more than ${bytes(MAX_LOG_BYTES)} together do not fit into a tab. Keep only the hours that matter`;
 
-/** Whether a file is a lesson, and no log: its name ends with `lesson` or `lesson.txt`. */
+/** A log pattern file has a name that ends with `lesson` or `lesson.txt`. */
 export const isPatternFile = ({ name }: File): boolean => /\blesson(\.txt)?$/i.test(name);
 
 /** Copies a file, unpacked if it is packed with gzip. Throws if it cannot be read, is empty, is a history, or has more than `room` bytes. */
@@ -54,7 +54,6 @@ export const EXAMPLES = [
 ] as const;
 export type Example = (typeof EXAMPLES)[number]["name"];
 
-/** Fetches the files of an example. */
 export async function exampleFiles(example: Example): Promise<LogFile[]> {
   const url = await address(`logs-${example}`);
   const response = url ? await fetch(url).catch(() => null) : null;

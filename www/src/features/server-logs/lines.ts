@@ -1,4 +1,4 @@
-// The lines of the logs: those of one file, or those of all files that tell a fact, in corrected order. Only the rows in view are fetched and drawn.
+// The lines of the logs: those of one file, or those of all files that contain a fact, in corrected order. Only the rows in view are fetched and drawn.
 
 import { count, cut } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
@@ -18,9 +18,8 @@ import { type Chosen, reading } from "./reading.js";
 const ROW = 20;
 /** Browsers limit the height of an element. The list of a longer file scrolls by more than a row for each `ROW` pixels. */
 const MAX_LIST_HEIGHT = 8_000_000;
-/** The most characters of a line that are shown. */
 const MAX_LINE_LENGTH = 4_000;
-/** In place of a file's index: the lines of all files that tell a fact. */
+/** In place of a file's index: the lines of all files that contain a fact. */
 const MERGED = -1;
 
 const keyOf = ({ file, line }: LogPlace) => `line-${file}-${line}`;
@@ -270,7 +269,7 @@ export class LogLines extends ReadingElement {
       )}</div></div></div>`;
   }
 
-  /** Draws a row. A line that tells a fact has the colour of its term, and one that breaks a property has a cross. */
+  /** Draws a row. A line with a fact has the colour of its term, and one that breaks a property has a cross. */
   #drawRow(row: number, isChosen: boolean) {
     const place = this.#placeAt(row);
     const fact = this.drawn.factAt(place);

@@ -1,7 +1,7 @@
-// Teaching a form of logs: their different sentences, of which the user explains two or three, and the lesson that comes of it.
+// The editor of log patterns. It lists the kinds of line in the logs, and turns those that the user explains into patterns.
 
 import { count, cut, errorText } from "@splitbrain/shared/format.js";
-import { encode } from "@splitbrain/shared/link.js";
+import { encode, ShareError } from "@splitbrain/shared/link.js";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
@@ -61,7 +61,7 @@ export class PatternEditor extends ReadingElement {
   @state() private search = "";
   @state() private shown = PAGE;
   @state() private copied: string | TemplateResult = "";
-  /** Whether the first sentence takes the focus, which the one that was just taught had. */
+  /** Whether the first sentence takes the focus, from the one that just became a pattern. */
   #passesFocus = false;
   /** A text that was typed and is not used yet would otherwise seem lost. */
   readonly #beginsOpen = reading.patterns.isEdited;
@@ -151,7 +151,7 @@ export class PatternEditor extends ReadingElement {
     )}</ul></details>`;
   }
 
-  /** Draws the lesson as a text that can be edited, saved and sent. */
+  /** Draws the patterns as a text that can be edited, saved and sent. */
   #drawPatterns() {
     const { draft, isEdited, size } = reading.patterns;
     const edit = (event: Event) => {
@@ -181,7 +181,10 @@ export class PatternEditor extends ReadingElement {
         "Link to these patterns",
       );
     } catch (error) {
-      this.copied = errorText(error).replace("run", "lesson");
+      this.copied =
+        error instanceof ShareError
+          ? "These patterns are too long for a link. Save them as a file and send that instead."
+          : errorText(error);
     }
   };
 }

@@ -1,4 +1,4 @@
-// The lesson: lines of text that say what the sentences of a user's logs mean. This browser keeps it for later logs.
+// The user's log patterns. This browser keeps them for later logs.
 // The draft is the text in the editor. Until the user asks for it, the logs are read with the text from before the typing.
 
 import type { Draft } from "../../ui/drafts/draft.js";
@@ -33,7 +33,6 @@ export class LogPatterns {
     return linesOf(this.text).filter((line) => !line.startsWith("#")).length;
   }
 
-  /** Takes what the user has typed. */
   edit(typed: string): void {
     this.draft.edit(typed, entryOf({ typed, used: this.text }));
   }
@@ -71,7 +70,7 @@ export class LogPatterns {
   }
 }
 
-/** A text that is in use is stored as it is. No valid pattern is JSON, so the two forms cannot be confused. */
+/** A text that is in use is stored as it is. No valid pattern is JSON, so the two formats cannot be confused. */
 const entryOf = (texts: Texts): string | null =>
   texts.typed === texts.used ? texts.used || null : JSON.stringify(texts);
 

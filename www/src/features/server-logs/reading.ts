@@ -13,7 +13,7 @@ import { Drawn } from "./drawn.js";
 import { type Example, exampleFiles, freeName, isPatternFile, type LogFile, logIn, MAX_LOG_BYTES } from "./files.js";
 import { LogPatterns } from "./patterns.js";
 
-/** How long the note about a sentence that was taught is shown, in milliseconds. */
+/** How long the note about a new pattern is shown, in milliseconds. */
 const NOTE_MS = 4_000;
 
 /** The bytes that are read between two reports of progress. */
@@ -22,7 +22,7 @@ const SLICE = 2_000_000;
 /** The chosen line, and the fact that the picture shows for it. */
 export interface Chosen {
   readonly place: LogPlace;
-  /** The line's fact, or else that of the nearest line that tells one. */
+  /** The line's fact, or else that of the nearest line that has one. */
   readonly fact: number | null;
 }
 
@@ -38,7 +38,7 @@ class Reading extends Search {
   note: string | null = null;
   /** The files that were there when the last ones were added. */
   older: readonly LogFile[] = [];
-  /** What can be taught, once it was asked for. The indexes of the sentences mean something only while `of` is `drawn`. */
+  /** The kinds of line that can become patterns, once they were fetched. The indexes of the sentences mean something only while `of` is `drawn`. */
   lineKinds: {
     readonly of: Drawn;
     readonly sentences: readonly LogSentence[];
@@ -57,7 +57,7 @@ class Reading extends Search {
 
   // ── Bringing ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Starts the engine, unless it has been started, so that it is there when files come. If that fails, their reading tells why. */
+  /** Starts the engine, unless it has been started, so that it is there when files come. If that fails, their reading reports why. */
   warmUp(): void {
     if (this.#isWarm) return;
     this.#isWarm = true;
@@ -67,7 +67,7 @@ class Reading extends Search {
     });
   }
 
-  /** Adds logs and patternTexts, after those that came before. `code` is the lesson of a link, or empty. Our examples make way for logs. */
+  /** Adds logs and pattern files, after those that came before. `code` has the patterns of a link, or empty. Our examples make way for logs. */
   add(files: readonly File[], code = ""): Promise<unknown> {
     this.#arrivals = this.#arrivals.then(async () => {
       this.#forgetMessages();
@@ -123,14 +123,14 @@ class Reading extends Search {
     await this.#read(this.patterns.text);
   }
 
-  /** Reads the logs with this lesson, and keeps it. Returns false if the engine refuses it; the lesson then stays as it was. */
+  /** Reads the logs with these patterns, and keeps them. Returns false if the engine refuses them; the old patterns then stay. */
   async usePatterns(text: string): Promise<boolean> {
     this.#forgetMessages();
     await this.#read(text);
     return this.patterns.text === text;
   }
 
-  /** Adds to the lesson what the sentence with this index means. `fields` says what each of its slots is. */
+  /** Adds a pattern for the kind of line with this index. `fields` says what each of its slots is. */
   async addPattern(index: number, meaning: string, fields: readonly (string | null)[]): Promise<void> {
     const line = await this.#ask((logs) => logs.lessonLine(index, meaning, [...fields]));
     const factsBefore = this.#linesUnderstood;
@@ -146,7 +146,7 @@ class Reading extends Search {
     }, NOTE_MS);
   }
 
-  /** Puts another version of the lesson into its editor, and reads the logs with it unless the engine refuses it. */
+  /** Puts another version of the patterns into their editor, and reads the logs with it unless the engine refuses it. */
   async restore(text: string): Promise<void> {
     this.patterns.replace(text);
     await this.usePatterns(text);
@@ -194,7 +194,7 @@ class Reading extends Search {
 
   // ── Reading ────────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Reads all files with a lesson, and shows the part that the engine chooses: the first broken one. */
+  /** Reads all files with these patterns, and shows the part that the engine chooses: the first broken one. */
   async #read(patterns: string): Promise<void> {
     const isDone = await this.work(async ([extras]) => {
       const logs = await this.#open(extras);
@@ -227,7 +227,7 @@ class Reading extends Search {
     return logs;
   }
 
-  /** Gives the engine a lesson, and keeps it. If the engine refuses it, it gets the one that was kept, or else none. */
+  /** Gives the engine these patterns, and keeps them. If it refuses them, it gets those that were kept, or else none. */
   async #setPatterns(logs: Remote<ServerLogs>, text: string): Promise<void> {
     try {
       await logs.teach(text);

@@ -1,5 +1,4 @@
-// One sentence of a log that can be taught: the user chooses what it means, and says what its numbers are. A slot is a number or an id in it,
-// and a field is what a slot can be, such as the term.
+// The form that turns one kind of line into a pattern: the user chooses its meaning, and a field for each number or id (each slot) in it.
 
 import { count, cut } from "@splitbrain/shared/format.js";
 import { css, html, nothing, type PropertyValues } from "lit";
@@ -154,7 +153,7 @@ export class Sentence extends Styled {
       ${this.#drawHint()}`;
   }
 
-  /** Says which field is missing. The writer and the term are not required, but without them little can be judged. */
+  /** Says which field is missing. The writer and the term are not required, but without them little can be checked. */
   #drawHint() {
     const { meaning, fields } = this;
     if (this.#missing)

@@ -2,21 +2,21 @@
 
 import { bytes, count } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
+import { drawFileButton } from "../../ui/files/button.js";
 import { chosenFiles } from "../../ui/files/drops.js";
 import { drawDraftStatus } from "./element.js";
 import { EXAMPLES } from "./files.js";
 import { reading } from "./reading.js";
 
-/** Reads a text as one more log. */
 export function addText(text: string): void {
   if (text.trim()) void reading.add([new File([text], "pasted")]);
 }
 
-/** Draws a button that opens the browser's choice of files. */
-export function fileChoice(label: string, style = "") {
-  const open = ({ currentTarget }: Event) => ((currentTarget as Element).nextElementSibling as HTMLElement).click();
-  return html`<button class=${style} title="Logs as text or packed as .gz, and log pattern files. They can also be dropped anywhere (o)" @click=${open}>${label}</button>
-    <input type="file" multiple hidden aria-label="Log files" @change=${(event: Event) => void reading.add(chosenFiles(event))} />`;
+export function fileChoice(label: string, style?: string) {
+  const title = "Logs as text or packed as .gz, and log pattern files. They can also be dropped anywhere (o)";
+  return drawFileButton({ label, title, style, name: "Log files", chooses: "files" }, (event) =>
+    reading.add(chosenFiles(event)),
+  );
 }
 
 function pasteField() {
@@ -32,7 +32,6 @@ function pasteField() {
   </form>`;
 }
 
-/** Draws what is shown while there are no logs. */
 export const drawWelcome = () => html`<div class="welcome">
   <h1>Drop your logs, and see what your servers did.</h1>
   <p>One diagram, checked against Raft's properties. Nothing leaves this computer.</p>

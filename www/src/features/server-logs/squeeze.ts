@@ -93,7 +93,7 @@ export class Squeezed implements Axis {
     return this.#isDated && this.real(this.end) > DAY / 2;
   }
 
-  /** Whether the logs tell the day. A time of day alone lies in the first days of 1970. */
+  /** Whether the timestamps include the day. A time of day alone lies in the first days of 1970. */
   get #isDated(): boolean {
     return (this.times.origin ?? 0) > 365 * DAY;
   }

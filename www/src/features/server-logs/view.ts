@@ -29,7 +29,7 @@ type Tab = (typeof TABS)[number];
 /** Starts the engine, so that it is there when files come. */
 export const warmUp = (): void => reading.warmUp();
 
-/** Takes the files that were dropped on the page, and the code of a lesson in its address, which may be empty. */
+/** Takes the files that were dropped on the page, and the encoded patterns in its address, which may be empty. */
 export async function receive(files: readonly File[], code: string): Promise<void> {
   if (files.length > 0 || code) await reading.add(files, code);
 }

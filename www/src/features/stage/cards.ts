@@ -1,7 +1,4 @@
 // The cards on the stage: the clients beside the ring of servers, and the coordinators, the store and the workers of MapReduce.
-//
-// The *stage* is the picture of the cluster, and its *ground* is the MapReduce area. `n` formats a number for SVG, and `cut` shortens a
-// text to a number of characters.
 
 import { cut } from "@splitbrain/shared/format.js";
 import { nothing, type SVGTemplateResult, svg } from "lit";
@@ -76,7 +73,8 @@ export function drawCard(context: Context, node: Node): SVGTemplateResult {
   const y = box.y + box.height / 2 + (secondLine ? -fontSize * 0.3 : fontSize / 3);
   const x = box.x + fontSize * 0.85;
   // Only a large card has room for the whole name of a coordinator or a store, which says what it does.
-  const showsFullName = fontSize > 13 && activity.endsWith(node.name);
+  const showsFullName =
+    fontSize > 13 && node.status === "up" && (node.kind === "store" || node.coordinator?.seat === "alone");
   const title = node.server ? serverInWords(node) : [...new Set([node.name, node.kind, activity])].join(", ");
   const besideName = showsFullName ? "" : cut(activity, Math.floor((box.width - fontSize * 3.7) / fontSize / 0.49));
   const belowName = cut(secondLine, Math.floor((box.width - fontSize * 1.7) / fontSize / 0.4));
@@ -87,7 +85,7 @@ export function drawCard(context: Context, node: Node): SVGTemplateResult {
   return nodeButton(context, node, node.worker?.task ? "worker busy" : "worker", title, drawing);
 }
 
-/** Describes a worker's task: `map 3`, `map 3, again` for a later attempt, or `idle`. */
+/** Describes a worker's task: `map 3`, `map 3, retry` for a later attempt, or `idle`. */
 function taskInWords(node: Node): string {
   const given = node.worker?.task;
   if (!given) return "idle";
@@ -100,7 +98,6 @@ const stateWord = (node: Node) => (node.status === "down" ? "crashed" : node.sta
 
 /** Draws the MapReduce area while there is no job: its title, and a button that calls `start` to open the form for a job. */
 export function drawStart(context: Context, start: () => void): SVGTemplateResult | typeof nothing {
-  // `isClaiming` is true between the submission of a job and its start.
   const { ground, narrow } = context.layout;
   if (!ground) return nothing;
   const { title, tiles } = ground;

@@ -26,7 +26,6 @@ export interface Context {
   readonly now: number;
   readonly layout: Layout;
   readonly selected: Selection;
-  /** The nodes that are highlighted. */
   readonly highlight: Highlight | null;
   /** The node that Tab reaches. Arrow keys change it. */
   readonly focus: NodeId;
@@ -34,7 +33,6 @@ export interface Context {
   readonly still: boolean;
   /** The message that a pointer drags, and where it is. */
   readonly pulled: { readonly flight: Flight["id"] | null; readonly to: Point } | null;
-  /** Selects a node. */
   pick(node: NodeId): void;
   /** Handles a key that is pressed while this node has the focus. */
   key(event: KeyboardEvent, node: NodeId): void;
@@ -51,7 +49,6 @@ export function nodeButton(context: Context, { id, status }: Node, classes: stri
   </g>`;
 }
 
-/** Draws a text with these CSS classes, at the font size `size`. */
 export const drawText = (classes: string, x: number, y: number, size: number, text: string) =>
   svg`<text class=${classes} x=${n(x)} y=${n(y)} font-size=${n(size)}>${text}</text>`;
 
@@ -59,6 +56,5 @@ export const drawText = (classes: string, x: number, y: number, size: number, te
 export const drawLabelLine = (x: number, y: number, anchor: string, text: unknown, classes = "") =>
   svg`<text class="term ${classes}" x=${n(x)} y=${n(y)} text-anchor=${anchor}>${text}</text>`;
 
-/** Draws the box of a card, with corners of the radius `corner`. */
-export const drawCardBox = ({ x, y, width, height }: Box, corner: number) =>
-  svg`<rect class="card" x=${n(x)} y=${n(y)} width=${n(width)} height=${n(height)} rx=${corner} />`;
+export const drawCardBox = ({ x, y, width, height }: Box, corner: number, classes = "card") =>
+  svg`<rect class=${classes} x=${n(x)} y=${n(y)} width=${n(width)} height=${n(height)} rx=${corner} />`;

@@ -1,4 +1,4 @@
-// Draws the messages in flight (“flights”) on a canvas over the picture of the cluster. `ink` is the canvas's 2D context.
+// Draws the messages in flight on a canvas over the picture of the cluster.
 
 import { span } from "@splitbrain/shared/format.js";
 import type { Flight } from "splitbrain";

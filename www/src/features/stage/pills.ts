@@ -1,6 +1,4 @@
 // The messages of a protocol on the stage: pills with their names, in the colour of their senders. One without room is a dot.
-//
-// A *pill* is a rounded label, the *stage* is the picture of the nodes, and `ink` is the canvas's 2D context.
 
 import { cut } from "@splitbrain/shared/format.js";
 import type { Flight } from "splitbrain";

@@ -92,6 +92,29 @@ export function roleOf(node: Node, server: Shown, membership: Part) {
   return membership !== "member" && server.role === "follower" ? MEMBERSHIP_WORDS[membership] : server.role;
 }
 
+/** The size of a log entry's square, and the field of the entry that is written in it. */
+export interface TileStyle {
+  readonly size: number;
+  readonly corner: number;
+  readonly fontSize: number;
+  readonly baseline: number;
+  readonly shows: "index" | "term";
+}
+
+/** Draws the last three entries of a server's log inside its circle. An entry that it does not know to be committed is dashed. */
+export function drawLogTail(context: Context, node: Node, { size, corner, fontSize, baseline, shows }: TileStyle) {
+  const at = context.layout.at.get(node.id) as Point;
+  const row = context.logs.find((one) => one.server === node.id);
+  const entries = row?.entries.slice(-3) ?? [];
+  const y = at.y + context.layout.nodeR * 0.34;
+  return entries.map((entry, i) => {
+    const x = at.x + (i - entries.length / 2) * (size + 2) + 1;
+    return svg`<g class=${`entry h${hue(entry.term)} ${entry.index > (row?.commitIndex ?? 0) ? "open" : ""}`}>
+      <rect x=${n(x)} y=${n(y)} width=${size} height=${size} rx=${corner} />
+      <text x=${n(x + size / 2)} y=${n(y + baseline)} font-size=${fontSize}>${entry[shows]}</text></g>`;
+  });
+}
+
 /** Draws the time left on a server's election or heartbeat timer: an arc that shrinks from a full circle until the timer fires. */
 function drawTimer(context: Context, node: Node, at: Point) {
   const ring = svg`<circle class="track" cx=${n(at.x)} cy=${n(at.y)} r=${n(context.layout.timerR)} />`;

@@ -1,5 +1,5 @@
 // Draws a sharded key/value service: the store with its configurations, the controllers and users, and the groups with their shards.
-// Here a colour stands for a group, and not for a term. `n` formats a number for SVG.
+// Here a colour stands for a group, and not for a term.
 
 import { count } from "@splitbrain/shared/format.js";
 import { nothing, type SVGTemplateResult, svg } from "lit";
@@ -9,7 +9,7 @@ import type { Box } from "../../model/geometry/layout.js";
 import { PADDING, SHARDS, type ShardsLayout, shardsLayout } from "../../model/geometry/shards.js";
 import { consume } from "../../ui/dom/focus.js";
 import { hue } from "../../ui/style/palette.js";
-import { type Context, nodeButton } from "./context.js";
+import { type Context, drawCardBox, nodeButton } from "./context.js";
 import { faultOf, fitted } from "./label.js";
 
 /** Places the nodes of the sharded service in `frame` on a stage of this size. A `height` of 0 is as high as needed. */
@@ -19,11 +19,11 @@ export function layoutOfShards(width: number, height: number, { nodes, shards }:
   return shardsLayout(width, height, { servers: idsOf("server"), cards: idsOf("controller", "user"), groups });
 }
 
-/** Draws what lies behind the nodes: the boxes of the store and of the groups. `act` does an action to the cluster. */
+/** Draws what lies behind the nodes: the boxes of the store and of the groups. */
 export function drawShards(context: Context, shards: ShardsFrame, act: (action: Action) => void): SVGTemplateResult {
   const { store, configurations, groups } = context.layout as ShardsLayout;
   const row = { ...configurations, height: configurations.height / 2 - 3 };
-  return svg`${drawRectangle(store, "region", 12)}
+  return svg`${drawCardBox(store, 12, "region")}
     <text class="bold" x=${n(store.x + PADDING + 2)} y=${n(store.y + 22)} font-size="13">Configurations
       <tspan class="soft" font-weight="400">· the groups of shards 0 to 11</tspan></text>
     ${drawConfiguration("current", shards.current, row)}
@@ -62,7 +62,7 @@ function drawGroup(
   });
   const isMember = shards.current.owners.includes(group) || held.some(({ state }) => state !== "absent");
   return svg`<g class="h${hue(group)}" role="group" aria-label="Group ${group}">
-    ${drawRectangle(box, isMember ? "region member" : "region", 12)}
+    ${drawCardBox(box, 12, isMember ? "region member" : "region")}
     <text class="bold" x=${n(box.x + PADDING)} y=${n(box.y + 22)} font-size=${box.width < 140 ? 12 : 13}>Group ${group}</text>
     ${drawChangeButton(context.frame, shards, group, box, act)}${tiles}</g>`;
 }
@@ -78,18 +78,14 @@ function drawChangeButton(frame: Frame, shards: ShardsFrame, group: number, box:
   const place = { x: box.x + box.width - width - 6, y: box.y + 6, width, height: 24 };
   return svg`<g class="start" role="button" tabindex="0" @click=${change}
     @keydown=${(event: KeyboardEvent) => (event.key === "Enter" || event.key === " ") && consume(event, change)}>
-    <title>Let group ${group} ${verb}</title>${drawRectangle(place, "card", 7)}
+    <title>Let group ${group} ${verb}</title>${drawCardBox(place, 7)}
     <text aria-hidden="true" x=${n(place.x + width / 2)} y=${n(place.y + 16)} text-anchor="middle" font-size="12">${verb === "join" ? "Join" : "Leave"}</text></g>`;
 }
 
 /** Draws one shard as a tile with these CSS classes. `title` is its tooltip. */
 const drawTile = (box: Box, classes: string, text: string, title: string): SVGTemplateResult =>
-  svg`<g class="shard ${classes}"><title>${title}</title>${drawRectangle(box, "", 4)}
+  svg`<g class="shard ${classes}"><title>${title}</title>${drawCardBox(box, 4, "")}
     <text x=${n(box.x + box.width / 2)} y=${n(box.y + box.height / 2 + 4)} font-size=${box.width < 24 ? 10.5 : 12}>${text}</text></g>`;
-
-/** Draws a box with these CSS classes, and corners of the radius `corner`. */
-const drawRectangle = ({ x, y, width, height }: Box, classes: string, corner: number): SVGTemplateResult =>
-  svg`<rect class=${classes} x=${n(x)} y=${n(y)} width=${n(width)} height=${n(height)} rx=${corner} />`;
 
 /** Draws a node of a sharded service: a controller or a user as a card, and a server or a replica as a circle. */
 export function drawShardNode(context: Context, node: Node): SVGTemplateResult {
@@ -103,7 +99,7 @@ export function drawShardNode(context: Context, node: Node): SVGTemplateResult {
 
 /** Draws the card of a controller or a user. `fault` says why it cannot work, if so, and `activity` what it does. */
 function drawAgent(context: Context, node: Node, box: Box, fault: string, activity: string): SVGTemplateResult {
-  const drawing = svg`${drawRectangle(box, "card", 10)}
+  const drawing = svg`${drawCardBox(box, 10)}
     <text class="bold" x=${n(box.x + 11)} y=${n(box.y + 19)} font-size="13">${node.name}
       <tspan class=${fault ? "trouble" : "soft"} font-weight="400" font-size="12">${fault || node.kind}</tspan></text>
     <text class=${activity === "idle" ? "soft" : ""} x=${n(box.x + 11)} y=${n(box.y + 36)} font-size="12">${fitted(activity, box.width - 20, 12)}</text>`;

@@ -1,7 +1,6 @@
-// Draws the cluster in the simple view: large servers with the ends of their logs, and no idle clients or workers. `n` formats a number
-// for SVG.
+// Draws the cluster in the simple view: large servers with the ends of their logs, and no idle clients or workers.
 
-import { nothing, type SVGTemplateResult, svg } from "lit";
+import { type SVGTemplateResult, svg } from "lit";
 import type { Node } from "splitbrain";
 import { inWords, onItsWay } from "../../model/commitment.js";
 import { angleOf, depthOf } from "../../model/geometry/ellipse.js";
@@ -9,10 +8,9 @@ import { n, type Point, polar } from "../../model/geometry/geometry.js";
 import { emptyPlaces, layout as fullLayout, type Layout, NARROW, type Shape } from "../../model/geometry/layout.js";
 import { partOf } from "../../model/members.js";
 import { ringOf } from "../../model/view.js";
-import { hue } from "../../ui/style/palette.js";
 import { drawClient } from "./cards.js";
 import { type Context, drawLabelLine, type Look } from "./context.js";
-import { roleOf, serverButton, stateOf } from "./server.js";
+import { drawLogTail, roleOf, serverButton, stateOf, type TileStyle } from "./server.js";
 
 const MARGIN = 16;
 const TIMER_GAP = 9;
@@ -24,9 +22,7 @@ const LABEL = 20;
 /** The room for the term beside a server. */
 const BESIDE = 56;
 const CLIENT = { width: 150, height: 56 };
-/** The entries at the end of a log that are drawn in a server, and the size of each. */
-const ENTRIES = 3;
-const ENTRY = 19;
+const TILE: TileStyle = { size: 19, corner: 4, fontSize: 12, baseline: 13.49, shows: "term" };
 
 /** Places the nodes in `room` × `height` pixels: the servers on a ring, and clients in the corners or, on a narrow page, below. */
 function layout(room: number, height: number, shape: Shape): Layout {
@@ -85,9 +81,9 @@ function drawServer(context: Context, node: Node): SVGTemplateResult {
   const membership = partOf(context.frame, node.id);
   // Which servers hold a leader's first uncommitted entry; null for other servers. `groups` has a count for each set of voters.
   const uncommitted = onItsWay(node, context.logs, context.frame.members);
-  const entries = drawLogTail(context, node, at);
+  const entries = r < 36 ? [] : drawLogTail(context, node, TILE);
   // What stands in the circle is centred in it, with or without a log.
-  const lift = entries === nothing ? 0 : r * 0.2;
+  const lift = entries.length === 0 ? 0 : r * 0.2;
   const face = svg`
         <text class="name" x=${n(at.x)} y=${n(at.y + r * 0.06 - lift)} font-size=${n(Math.max(13, r * 0.44))}>${node.name}</text>
         <text class="role" x=${n(at.x)} y=${n(at.y + r * 0.4 - lift)} font-size=${n(Math.max(10, r * 0.25))}>${roleOf(node, state, membership)}</text>
@@ -98,23 +94,6 @@ function drawServer(context: Context, node: Node): SVGTemplateResult {
     (context.asks ? uncommitted.groups.map(({ held, of }) => `${held} of ${of}`).join(", ") : inWords(uncommitted));
   return svg`${serverButton(context, node, membership, uncommitted, face)}
     <g class=${isUp ? "beside" : "beside down"} aria-hidden="true">${drawTerm(context, node, `term ${state.term}`, copiesText)}</g>`;
-}
-
-/**
- * Draws the last entries of a server's log, each with its term, if there is room. An entry that the server does not know to be committed is
- * dashed.
- */
-function drawLogTail(context: Context, node: Node, at: Point) {
-  const row = context.logs.find((one) => one.server === node.id);
-  const entries = row?.entries.slice(-ENTRIES) ?? [];
-  if (entries.length === 0 || context.layout.nodeR < 36) return nothing;
-  const x = at.x - (entries.length * (ENTRY + 2)) / 2 + 1;
-  const y = at.y + context.layout.nodeR * 0.34;
-  return svg`${entries.map(
-    ({ index, term }, i) => svg`<g class=${`entry h${hue(term)} ${index > (row?.commitIndex ?? 0) ? "open" : ""}`}>
-      <rect x=${n(x + i * (ENTRY + 2))} y=${n(y)} width=${ENTRY} height=${ENTRY} rx="4" />
-      <text x=${n(x + i * (ENTRY + 2) + ENTRY / 2)} y=${n(y + ENTRY * 0.71)} font-size="12">${term}</text></g>`,
-  )}`;
 }
 
 /** Draws a server's term outside the ring. `copiesText` says how many servers hold a leader's first uncommitted entry. */

@@ -1,6 +1,5 @@
-// The stage: the picture of the cluster at the moment shown. Nodes and links are SVG, with the messages (“flights”) on a canvas above
-// them. A click selects. A *stroke* is a drag of the pointer, which strokes.ts interprets. A *look* is a set of functions that place and
-// draw the nodes.
+// The stage: the picture of the cluster at the moment shown. Nodes and links are SVG, with the messages on a canvas above them. A click
+// selects, and strokes.ts interprets a drag.
 
 import { html, LitElement, nothing, svg } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
@@ -288,7 +287,6 @@ export class Stage extends LitElement {
       <button title="Open all links (h)" @click=${() => void this.connection.act({ do: "heal" })}>Heal <kbd aria-hidden="true">h</kbd></button></div>`;
   }
 
-  /** Draws the menu of the link that was clicked, if one is open. */
   #linkMenu() {
     const { menu, view } = this;
     if (!menu || !view) return nothing;
@@ -346,7 +344,7 @@ export class Stage extends LitElement {
     return { x: (event.clientX - (box?.left ?? 0)) / zoom, y: (event.clientY - (box?.top ?? 0)) / zoom };
   }
 
-  /** Starts a drag gesture (“stroke”), unless the pointer is pressed on a node. Pressing a message pauses the run. */
+  /** Starts a drag gesture, unless the pointer is pressed on a node. Pressing a message pauses the run. */
   #onPointerDown(event: PointerEvent) {
     if (event.button !== 0) return;
     this.pointer = null;
@@ -429,7 +427,6 @@ export class Stage extends LitElement {
     this.pointer = null;
   }
 
-  /** Hides the tooltip when the pointer leaves the stage. */
   #onPointerLeave() {
     this.pointer = null;
   }

@@ -1,6 +1,5 @@
-// Interprets a stroke, which is a drag of the pointer across the picture of the cluster. A stroke can move or drop a message (a
-// “flight”), separate servers by a line or a loop (a “lasso”), or move the line of a partition. This code is loaded when a pointer first
-// enters the picture.
+// Interprets a drag across the stage. It can move or drop a message, separate servers by a line or a loop, or move the line of a
+// partition. This code is loaded when a pointer first enters the stage.
 
 import { list } from "@splitbrain/shared/format.js";
 import type { Action, NodeId } from "splitbrain";
@@ -13,7 +12,6 @@ import type { Context } from "./context.js";
 import { cutAngles, stretched } from "./cut-line.js";
 import { caught, isLasso } from "./lasso.js";
 
-/** A stroke across the stage. */
 export interface Stroke extends Line {
   /** Every point of the stroke. */
   readonly path: readonly Point[];

@@ -57,7 +57,7 @@ function drawStateSymbol(state: string, x: number, y: number, size: number): SVG
   return svg`<path class="cross" d="M${n(left)} ${n(top)}L${n(right)} ${n(bottom)}M${n(right)} ${n(top)}L${n(left)} ${n(bottom)}" />`;
 }
 
-/** The end of a job's summary that reports its failure and repeated tasks: ` · failed · 2 re-issued`. */
+/** The end of a job's summary that reports its failure and repeated tasks: ` · failed · 2 reassigned`. */
 const faultSuffix = (job: Job) =>
   [job.phase === "failed" ? "failed" : "", ...repetitions(job)]
     .filter(Boolean)

@@ -1,5 +1,5 @@
 // The steps panel: the latest steps as sentences, filtered by kind, and the chain of causes behind any of them.
-// A step is one event of the simulation, such as a message that arrives. A routine step, such as a heartbeat, has the kind `quiet`.
+// A routine step, such as a heartbeat, has the kind `quiet`.
 
 import { count } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
@@ -125,7 +125,6 @@ export class Steps extends Panel {
       }</section>`;
   }
 
-  /** Shows or hides the steps of one kind. */
   #toggle(kind: ToldStep["kind"]) {
     const hidden = new Set(this.hiddenKinds);
     if (!hidden.delete(kind)) hidden.add(kind);

@@ -1,9 +1,5 @@
-// The faults of the run as bars above the timeline. A bar can be moved, ended at another time or removed; then the run goes another way from
+// The faults of the run as bars above the timeline. A bar can be moved, ended at another time or removed; then the run diverges from
 // there, as a new branch.
-//
-// A `Period` is one fault from `at` to `until` (null while it lasts). It is read from the *acts* (actions) in the run's *script* (its
-// saved JSON): `begun` and `ended` are the indexes of the acts that began and ended it, and `repair` is the act that would end it. A
-// *draft* is the preview of a moved bar.
 
 import { count, seconds, span } from "@splitbrain/shared/format.js";
 import { css, html, LitElement, nothing, type PropertyValues } from "lit";
@@ -150,9 +146,9 @@ export class FaultTrack extends LitElement {
     if (script !== null && script !== this.#actionCache.script)
       this.#actionCache = { script, list: JSON.parse(script).acts };
     const { list: acts } = this.#actionCache;
-    // A scripted lesson (a story) has acts that have not happened yet, even at the time of the last step.
+    // A scripted lesson (a story) has actions that have not happened yet, even at the time of the last step.
     const { at: end, step } = frame.end;
-    // `after` is the number of the step that an act follows.
+    // `after` is the number of the step that an action follows.
     const happened = acts.filter(({ at, after }) => at < end || (at === end && after < step)).length;
     if (acts !== this.#periodCache.acts || happened !== this.#periodCache.happened) {
       const nodes = frame.nodes.map(({ id }) => id);
@@ -389,7 +385,7 @@ export class FaultTrack extends LitElement {
     // The new end if only the end has moved, else the new start, or the old start of a removed fault.
     const moment = (to?.at === period.at ? to.until : to?.at) ?? period.at;
     try {
-      // `moved` rewrites the script. `from` is the time of the first difference; later acts on single messages are dropped.
+      // `moved` rewrites the script. `from` is the time of the first difference; later actions on single messages are dropped.
       const {
         json,
         from,

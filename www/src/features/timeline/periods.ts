@@ -1,12 +1,10 @@
-// The faults of a run as periods, such as a crash until the restart. They are read from the run's script. A period that is moved
-// or removed gives the script of another run.
-//
-// A *script* is a saved run as JSON, and its *acts* are the actions that were done to the cluster. To *repair* is to repair.
+// The faults of a run as periods, such as a crash until the restart. They are read from the saved run. A period that is moved
+// or removed gives another saved run.
 
 import { count } from "@splitbrain/shared/format.js";
 import type { Action, Config, Micros, NodeId } from "splitbrain";
 
-/** An act as a script records it: when it was done, and after which step. */
+/** An action as a saved run records it: when it was done, and after which step. */
 export interface Recorded {
   readonly at: Micros;
   readonly after: number;
@@ -15,30 +13,29 @@ export interface Recorded {
 
 /** A fault from its beginning to its end. */
 export interface Period {
-  /** The places in the script of the acts that began it, and of those that ended it. */
+  /** The places in the script of the actions that began it, and of those that ended it. */
   readonly begun: readonly number[];
   readonly ended: readonly number[];
-  /** Whether no other fault ended by the same acts. */
+  /** Whether no other fault ended by the same actions. */
   readonly isAlone: boolean;
   readonly at: Micros;
   /** Null if it has not ended. */
   readonly until: Micros | null;
   readonly text: string;
-  /** The act that would end it; null if another fault took its place. */
+  /** The action that would end it; null if another fault took its place. */
   readonly repair: Action | null;
 }
 
 /** Where a period is moved to; null removes it. */
 export type FaultTimes = Pick<Period, "at" | "until"> | null;
 
-/** An act with this number follows every step at its time, whatever the steps are numbered there. */
+/** An action with this number follows every step at its time, whatever the steps are numbered there. */
 const AFTER_ALL_STEPS = Number.MAX_SAFE_INTEGER;
 
-/** What an act breaks and isRepaired. A part of the cluster is written as `crash 2` or `link 0>3`. */
+/** What an action breaks and repairs. A part of the cluster is written as `crash 2` or `link 0>3`. */
 interface Effect {
   readonly text?: string;
   readonly breaks: readonly string[];
-  /** Whether the act repairs this part. */
   isRepaired(part: string): boolean;
   readonly repair?: Action;
 }
@@ -50,19 +47,19 @@ export interface Cluster {
   name(node: NodeId): string;
 }
 
-/** Finds the faults among the acts of a script, each with the acts that began and ended it. */
+/** Finds the faults among the actions of a script, each with the actions that began and ended it. */
 export function periods(acts: readonly Recorded[], cluster: Cluster): Period[] {
   const found: (Omit<Period, "isAlone"> & { begun: number[]; ended: number[]; parts: Set<string> })[] = [];
   acts.forEach(({ at, act }, index) => {
     const effect = effectOf(act, cluster);
     if (!effect) return;
     const { breaks, repair } = effect;
-    // A fault ends when all its `parts` are repaired, or are broken anew by this act, which then replaces it.
+    // A fault ends when all its `parts` are repaired, or are broken anew by this action, which then replaces it.
     for (const fault of found) {
       const brokenBefore = fault.parts.size;
       for (const part of fault.parts) if (effect.isRepaired(part) || breaks.includes(part)) fault.parts.delete(part);
       if (fault.parts.size === brokenBefore) continue;
-      // Several acts at one time can end a fault together. Earlier partial repairs do not count as its end.
+      // Several actions at one time can end a fault together. Earlier partial repairs do not count as its end.
       fault.ended = fault.ended.filter((before) => acts[before]?.at === at).concat(index);
       if (fault.parts.size > 0) continue;
       Object.assign(fault, { until: at }, breaks.length > 0 && { ended: [], repair: null });
@@ -93,7 +90,7 @@ export function periods(acts: readonly Recorded[], cluster: Cluster): Period[] {
 
 /**
  * Rewrites the script `json`, so that a fault has the times `to` (null removes it) and the run ends at `end`. Also returns
- * `from`, the time of the first difference, and `left`, the number of later acts on single messages. Those acts are dropped,
+ * `from`, the time of the first difference, and `left`, the number of later actions on single messages. Those actions are dropped,
  * because messages have other numbers in the new run.
  */
 export function moved(
@@ -105,21 +102,21 @@ export function moved(
   // The fingerprint is a hash of the old run's steps. It is left out, because the new run would not match it.
   const { fingerprint, ...script } = JSON.parse(json) as { acts: Recorded[]; fingerprint?: unknown };
   const { begun, ended, isAlone, repair } = period;
-  // The new time of each act of this fault, by its index; null removes the act. An ending act that other faults share is not removed.
+  // The new time of each action of this fault, by its index; null removes the action. An ending action that other faults share is not removed.
   const newTimes = new Map<number, Micros | null>(begun.map((index) => [index, to?.at ?? null]));
   for (const index of ended) if (to || isAlone) newTimes.set(index, to?.until ?? null);
   const changes = [...newTimes].filter(([index, at]) => script.acts[index]?.at !== at);
   const needsEndingAction = ended.length === 0 && repair !== null && to !== null && to.until !== null;
   const changedTimes = changes.flatMap(([index, at]) => [script.acts[index]?.at ?? end, at ?? end]);
   const from = Math.min(...changedTimes, needsEndingAction ? (to.until ?? end) : end);
-  /** Whether an act concerns a single message, at or after the first difference between the two runs. */
+  /** Whether an action concerns a single message, at or after the first difference between the two runs. */
   const isOnLaterMessage = ({ at, act }: Recorded) => act.do === "flight" && at >= from;
   const acts = script.acts.flatMap((one, index) => {
     const at = newTimes.has(index) ? (newTimes.get(index) ?? null) : one.at;
     return at === null || isOnLaterMessage(one) ? [] : [{ ...one, at }];
   });
   if (needsEndingAction) acts.push({ at: to.until ?? end, after: AFTER_ALL_STEPS, act: repair });
-  // From the first difference on, the steps have other numbers, so acts are placed by their time alone.
+  // From the first difference on, the steps have other numbers, so actions are placed by their time alone.
   const sorted = acts
     .sort((a, b) => a.at - b.at)
     .map((one) => (one.at < from ? one : { ...one, after: AFTER_ALL_STEPS }));
@@ -130,10 +127,10 @@ export function moved(
   };
 }
 
-/** Returns the effect of an act that repairs exactly these parts of the cluster, and breaks none. */
+/** Returns the effect of an action that repairs exactly these parts of the cluster, and breaks none. */
 const repairing = (...parts: string[]): Effect => ({ breaks: [], isRepaired: (part) => parts.includes(part) });
 
-/** Returns the effect of an act that breaks these parts, and repairs those in `repairs`. `repair` is the act that undoes it. */
+/** Returns the effect of an action that breaks these parts, and repairs those in `repairs`. `repair` is the action that undoes it. */
 function breaking(text: string, breaks: readonly string[], repair: Action, repairs: readonly string[] = []): Effect {
   return { ...repairing(...repairs), text, breaks, repair };
 }
@@ -196,7 +193,7 @@ function effectOf(act: Action, { config, nodes, name }: Cluster): Effect | null 
   }
 }
 
-/** Returns the value that an act gives to a setting of a node, the setting's usual value, and the words for a wrong one. */
+/** Returns the value that an action gives to a setting of a node, the setting's usual value, and the words for a wrong one. */
 function settingOf(act: Extract<Action, { do: "slow" | "drift" | "disk" }>, config: Config) {
   if (act.do === "slow") return { what: " slow", value: act.by, usual: { by: 0 } };
   if (act.do === "drift") return { what: "'s clock wrong", value: act.ppm, usual: { ppm: 0 } };
@@ -222,7 +219,7 @@ function qualityEffect(act: Extract<Action, { do: "quality" }>, config: Config, 
       : to === null
         ? `Links of ${name(from)}`
         : `${name(from)} → ${name(to)}`;
-  /** Whether the act sets the measure and the link of this part, such as `loss 0>3`, and so ends an earlier fault there. */
+  /** Whether the action sets the measure and the link of this part, such as `loss 0>3`, and so ends an earlier fault there. */
   const covers = (part: string) => {
     const [measure, ends = ""] = part.split(" ");
     const [a, b] = ends.split(">");

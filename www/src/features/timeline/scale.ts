@@ -8,7 +8,7 @@ export interface Scale {
   readonly right: number;
   /** Virtual time at the right end. */
   readonly end: number;
-  /** Where texts end, in pixels: none stands on what a story has not told yet. */
+  /** Where texts end, in pixels: none stands on what a story has not reached yet. */
   readonly edge: number;
 }
 

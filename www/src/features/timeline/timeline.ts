@@ -1,7 +1,4 @@
-// The timeline: a picture of the run over a range input that seeks, and buttons that jump to elections, commits, faults, violations and feats.
-//
-// A *feat* is an achievement of the visitor, a *story* is a narrated run, and a *branch* is an alternative course of the run. Times are
-// in microseconds.
+// The timeline: a picture of the run over a range input that seeks, and buttons that jump to elections, commits, faults, violations and achievements.
 
 import { cut, seconds } from "@splitbrain/shared/format.js";
 import { css, html, LitElement, nothing } from "lit";
@@ -148,7 +145,6 @@ export class Timeline extends LitElement {
   @query("canvas") private canvas!: HTMLCanvasElement | null;
   @query("input") private slider!: HTMLInputElement | null;
 
-  /** Redraws the timeline whenever its size changes. */
   constructor() {
     super();
     new Resized(this, () => this.requestUpdate());
@@ -255,7 +251,7 @@ export class Timeline extends LitElement {
 
   /** Draws the buttons that go to the previous and the next event of the kind `goal`, such as an election. */
   #drawJumpButtons(view: View, goal: Goal) {
-    // Feats count only in free play.
+    // Achievements count only in free play.
     if (goal === "feat" && this.connection.story) return nothing;
     const step = view.frame.moment.step;
     const previous = jump(view.marks, goal, step, -1);

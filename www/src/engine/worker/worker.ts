@@ -2,6 +2,7 @@
 // others for the extras when they are first used.
 
 import { expose } from "comlink";
+import "./error-fields.js";
 import { callExtras } from "./extras.js";
 import { setGuest } from "./guest.js";
 import { Host } from "./host.js";

@@ -1,0 +1,53 @@
+// The notice and the progress bar that the page shows over the cluster.
+
+import { errorText, sentence } from "@splitbrain/shared/format.js";
+import type { Busy, Notice } from "../model/view.js";
+
+/** An error that a notice has shown already. */
+export class Handled extends Error {
+  constructor(cause: unknown) {
+    super(errorText(cause));
+    // An error of the engine has fields such as `code`.
+    if (cause instanceof Error) Object.assign(this, cause);
+  }
+}
+
+export class Notices {
+  notice: Notice | null = null;
+  busy: Busy | null = null;
+
+  constructor(private readonly changed: () => void) {}
+
+  /** Shows a notice in place of any earlier one. */
+  say(text: string, kind: Notice["kind"] = "info"): void {
+    this.notice = { kind, text };
+    this.changed();
+  }
+
+  /** Appends a note to the notice that is shown, unless the note is empty. */
+  append(note: string): void {
+    if (note) this.say(this.notice ? `${this.notice.text} ${note}` : note, this.notice?.kind);
+  }
+
+  /** Shows an error, unless a notice has shown it already. */
+  showError(error: unknown): void {
+    if (!(error instanceof Handled)) this.say(sentence(errorText(error)), "error");
+  }
+
+  /** Removes the notice without a redraw. An error stays until the user dismisses it. */
+  dropInfo(): void {
+    if (this.notice?.kind !== "error") this.notice = null;
+  }
+
+  dismiss(): void {
+    this.notice = null;
+    this.changed();
+  }
+
+  /** Shows the progress bar; null hides it. */
+  setBusy(busy: Busy | null): void {
+    if (this.busy === busy) return;
+    this.busy = busy;
+    this.changed();
+  }
+}

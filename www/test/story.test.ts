@@ -78,12 +78,13 @@ describe("an open story", () => {
     const stand = (at: number, step: number) => {
       const moment = { at, step, branch: 0 };
       const end = (connection.view?.frame.end.step ?? 0) > step ? connection.view?.frame.end : moment;
-      connection.view = { frame: { moment, end } } as View;
+      Object.assign(connection, { view: { frame: { moment, end } } });
     };
-    connection.playTo = (at, step) => {
+    const playTo: Connection["playTo"] = (at, step) => {
       moments.push(at);
       stand(at, step ?? 0);
     };
+    Object.assign(connection, { playTo });
     stand(10, 1);
     const story = new OpenStory(connection, told, { listed: listed("a"), lesson: null, next: null });
     return { connection, story, moments, stand, view: () => connection.view as View };

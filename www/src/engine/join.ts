@@ -6,9 +6,9 @@ import type { View } from "../model/view.js";
 import type { Answer } from "./worker/contract.js";
 
 /** The number of steps that the page keeps. */
-export const MOST = 1500;
+export const MAX_STEPS = 1500;
 
-/** Appends new steps to those of the old view, and returns the last `MOST`. Old steps of another branch, or before a gap, are dropped. */
+/** Appends new steps to those of the old view, and returns the last `MAX_STEPS`. Old steps of another branch, or before a gap, are dropped. */
 export function joinSteps(old: Pick<View, "frame" | "steps"> | null, added: NonNullable<Answer["steps"]>): ToldStep[] {
   const isSameBranch = old !== null && old.frame.moment.branch === added.branch;
   const kept = isSameBranch ? old.steps.filter((step) => step.number <= added.after) : [];
@@ -16,7 +16,7 @@ export function joinSteps(old: Pick<View, "frame" | "steps"> | null, added: NonN
   // no gap.
   const first = added.list[0]?.number ?? added.after + 1;
   const joined = kept.at(-1)?.number === first - 1 ? [...kept, ...added.list] : added.list;
-  return joined.slice(-MOST);
+  return joined.slice(-MAX_STEPS);
 }
 
 /** Returns the old view's marks before index `added.from`, followed by the new marks. */

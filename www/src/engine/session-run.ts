@@ -1,7 +1,7 @@
 // The run that a reload brings back. Each tab of the browser keeps its own, until it is closed.
 
 import type { Micros } from "splitbrain";
-import type { Consent } from "./call-queue.js";
+import type { Consent } from "./consent.js";
 
 /** A run as a script, with the moment at which the visitor left it. */
 export interface Left {

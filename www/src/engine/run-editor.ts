@@ -1,0 +1,143 @@
+// Changes the open run: actions, jobs and branches.
+
+import { savedMoment } from "@splitbrain/shared/saved-run.js";
+import type { Action, JobInput, ScriptProblem } from "splitbrain";
+import type { View } from "../model/view.js";
+import { type CallQueue, LONG_CALL_MS, type Run } from "./call-queue.js";
+import type { Notices } from "./notices.js";
+import type { Player } from "./player.js";
+import type { RunLoader } from "./run-loader.js";
+import type { StoryGuard } from "./story-guard.js";
+import { textsIn } from "./texts.js";
+import type { ViewStore } from "./view-store.js";
+
+export class RunEditor {
+  /** The step of the user's first own action. Only later achievements are the user's, and are announced. */
+  achievementsAfter = Number.POSITIVE_INFINITY;
+
+  constructor(
+    private readonly queue: CallQueue,
+    private readonly store: ViewStore,
+    private readonly notices: Notices,
+    private readonly player: Player,
+    private readonly loader: RunLoader,
+    private readonly stories: StoryGuard,
+  ) {}
+
+  /** Applies actions at the moment shown, whether or not a story's task allows them. */
+  enact(actions: readonly Action[], done: () => void): Promise<void> {
+    const label = actions.map(describe).join(", ");
+    return this.queue.exclusive(label, async () => {
+      await this.#applyActions(actions);
+      this.stories.record(actions);
+      done();
+    });
+  }
+
+  /**
+   * Pauses, then steps until `wanted` returns actions, and applies them if the lesson's task allows it. Returns false if `wanted` returned
+   * none within `maxSteps` steps, or if the user cancelled. `label` names the work in the progress bar.
+   */
+  actWhen(label: string, wanted: (view: View) => Action[] | null, maxSteps: number): Promise<boolean> {
+    this.player.pause();
+    return this.queue.exclusive(label, async () => {
+      this.queue.cancelled = false;
+      for (let i = 0; i < maxSteps && this.store.view !== null && !this.queue.cancelled; i++) {
+        const actions = wanted(this.store.view);
+        if (actions !== null) {
+          this.notices.setBusy(null);
+          if (this.stories.allows(actions)) await this.#applyActions(actions);
+          return true;
+        }
+        const refreshesPanels = i % 20 === 19;
+        this.store.take(await this.queue.after((run) => run.step(), this.store.ask(refreshesPanels)));
+        // Only a long wait gets a progress bar.
+        if (i > 40) this.notices.setBusy({ label, fraction: i / maxSteps });
+      }
+      this.notices.setBusy(null);
+      return false;
+    });
+  }
+
+  /** Applies actions in order. The achievements that follow are announced. Without an open story, the run becomes the visitor's own. */
+  async #applyActions(actions: readonly Action[]): Promise<void> {
+    this.achievementsAfter = Math.min(this.achievementsAfter, this.store.view?.frame.moment.step ?? 0);
+    this.loader.isOwnRun ||= this.stories.story === null;
+    await this.#changeRun(async (run) => {
+      for (const action of actions) await run.act(action);
+    });
+  }
+
+  /** Submits a MapReduce job. If the job has a user program, the interpreter is loaded first. */
+  submit(job: JobInput): Promise<void> {
+    return this.queue.exclusive("submitting a job", async () => {
+      const hasUserProgram = typeof job.app === "object" && "script" in job.app;
+      if (hasUserProgram) await this.#admitPrograms();
+      await this.#changeRun((run) => run.submit(job), LONG_CALL_MS, hasUserProgram ? "run" : this.store.programs);
+    });
+  }
+
+  /** Makes branch `id` the current one, and goes to the moment at which it forked, or to its end if it is the first branch. */
+  switchBranch(id: number): Promise<void> {
+    return this.queue.exclusive("switching branches", async () => {
+      const target = this.store.view?.branches.find((branch) => branch.id === id);
+      // The achievements that the branch already has are not announced.
+      this.achievementsAfter = Number.POSITIVE_INFINITY;
+      await this.#changeRun((run) => run.switchBranch(id));
+      const to = target?.forkedAt ?? target?.end;
+      if (to) await this.player.seekNow(to.at, to.step, "Replaying the branch");
+    });
+  }
+
+  /** Adds the saved run `json` as a branch named `label`, and goes to its saved moment. It must begin like the current run. */
+  branchAs(json: string, label: string): Promise<void> {
+    return this.queue.exclusive("starting a branch", async () => {
+      this.player.pause();
+      const texts = await textsIn(json);
+      await this.#changeRun((run) => run.branchAs(json, texts, label), LONG_CALL_MS);
+      const saved = savedMoment(json);
+      if (saved !== null) await this.player.seekNow(saved.at, saved.step, "Replaying the branch");
+    });
+  }
+
+  /** Checks the code of a user's MapReduce program. Returns its error; undefined if there is none. Loads the interpreter first. */
+  checkScript(code: string): Promise<ScriptProblem | undefined> {
+    return this.queue.exclusive("checking the program", async () => {
+      await this.#admitPrograms();
+      return this.queue.engine.call((host) => host.run.checkScript(code), LONG_CALL_MS);
+    });
+  }
+
+  /** Runs a MapReduce job outside the cluster as a trial. Returns the error in its user program, if there is one. */
+  tryJob(job: JobInput): Promise<ScriptProblem | undefined> {
+    return this.queue.exclusive("trying the program", async () => {
+      await this.#admitPrograms();
+      return this.queue.engine.call((host) => host.run.tryJob(job), LONG_CALL_MS);
+    });
+  }
+
+  /** Loads the interpreter for user programs. Throws if the user has refused to run the programs of this run. */
+  async #admitPrograms(): Promise<void> {
+    if (this.store.programs === "refuse")
+      throw new Error(
+        "You chose not to run the programs of this run, so it cannot run any. Start a new run to use your own program",
+      );
+    this.queue.engine.interprets = true;
+    await this.queue.engine.call((host) => host.interpret(), LONG_CALL_MS);
+  }
+
+  /** Changes the run by calling `act`, shows the result, and stores the saved run with the consent `programs`. */
+  async #changeRun(
+    act: (run: Run) => Promise<unknown>,
+    timeout?: number,
+    programs = this.store.programs,
+  ): Promise<void> {
+    const withSavedRun = true;
+    this.store.keep(await this.queue.after(act, this.store.ask(true), timeout, withSavedRun), programs);
+  }
+}
+
+/** Names an action for a notice: `“crash” on node 2`. */
+function describe(action: Action): string {
+  return "node" in action ? `“${action.do}” on node ${action.node + 1}` : `“${action.do}”`;
+}

@@ -1,0 +1,264 @@
+// Opens runs: new ones, saved ones, those of stories, and the last one again after the engine was lost. It remembers the user's own runs
+// that others have replaced.
+
+import { errorText, sentence, span } from "@splitbrain/shared/format.js";
+import { failureIn, programsIn, protocolIn, savedMoment } from "@splitbrain/shared/saved-run.js";
+import type { Config, Micros } from "splitbrain";
+import type { Place } from "../model/narration.js";
+import { type CallQueue, LONG_CALL_MS } from "./call-queue.js";
+import type { Consent, ConsentPrompt } from "./consent.js";
+import type { Notices } from "./notices.js";
+import type { Player } from "./player.js";
+import type { Left } from "./session-run.js";
+import type { ActiveStory, StoryGuard } from "./story-guard.js";
+import { textsIn } from "./texts.js";
+import type { ViewStore } from "./view-store.js";
+import { type EngineLost, GivenUp } from "./watchdog.js";
+import type { Answer } from "./worker/contract.js";
+
+/** The real time that a newly opened protocol may replay before anything of it is shown. */
+const FIRST_SEEK_BUDGET_MS = 100;
+
+/** The visitor can go back to at most this many replaced runs. */
+const MAX_REPLACED_RUNS = 8;
+
+export class RunLoader {
+  /** The visitor's runs that other runs have replaced, the latest last. */
+  left: readonly Left[] = [];
+  /** Whether the run is the visitor's own: begun or brought by them, or changed in free play. */
+  isOwnRun = false;
+  #defaults: Config | null = null;
+
+  constructor(
+    private readonly queue: CallQueue,
+    private readonly store: ViewStore,
+    private readonly notices: Notices,
+    private readonly player: Player,
+    private readonly consent: ConsentPrompt,
+    private readonly stories: StoryGuard,
+    private readonly changed: () => void,
+  ) {}
+
+  /** Starts the default run with these changes, unless another run was opened first. */
+  start(changes: Partial<Config> = {}): Promise<void> {
+    return this.queue.exclusive("starting", async () => {
+      if (this.store.view !== null) return;
+      await this.#openNew({ ...(await this.defaults()), ...changes });
+      // The default run becomes the visitor's own only when they change it.
+      this.isOwnRun = false;
+    });
+  }
+
+  /** Returns the default configuration of a run. The engine is asked only once. */
+  async defaults(): Promise<Config> {
+    this.#defaults ??= await this.queue.engine.call((host) => host.defaults(), LONG_CALL_MS);
+    return this.#defaults;
+  }
+
+  /** Opens a new run. A protocol in the configuration runs without a question. Throws if the engine refuses the configuration. */
+  open(config: Config): Promise<void> {
+    return this.queue.exclusive("opening a new run", () => this.#openNew(config));
+  }
+
+  /**
+   * Opens a new run with this configuration, closes any story, and plays. If the servers run the visitor's own Raft, the visitor can go
+   * back to the previous run.
+   */
+  async #openNew(config: Config): Promise<void> {
+    const previous = this.#savedOwnRun();
+    const consent = config.protocol ? "run" : null;
+    this.queue.engine.interprets ||= consent !== null;
+    this.store.opened(
+      await this.queue.engine.call((host) => host.open(config, this.store.ask(true, null)), LONG_CALL_MS),
+      consent,
+    );
+    // An ordinary new run discards the previous one. A run of the visitor's own Raft keeps it, so that they can go back.
+    if (config.program) this.#rememberReplaced(previous);
+    this.isOwnRun = true;
+    this.stories.story = null;
+    this.player.play();
+  }
+
+  /** Returns the current run and its moment, so that it can be reopened later; null if it is not the visitor's own run. */
+  #savedOwnRun(): Left | null {
+    const { view } = this.store;
+    const { story } = this.stories;
+    // The run of a story is not the visitor's. A quiz is only a single question about the visitor's own run.
+    if (!view || !this.store.restorable || !this.isOwnRun || (story && !story.isQuiz)) return null;
+    const { at, step } = view.frame.moment;
+    return { ...this.store.restorable, at, step };
+  }
+
+  /** Adds `run`, unless it is null, to the runs that the visitor can go back to. Marks the open run as not the visitor's own. */
+  #rememberReplaced(run: Left | null): void {
+    if (run) this.left = [...this.left, run].slice(-MAX_REPLACED_RUNS);
+    this.isOwnRun = false;
+  }
+
+  /**
+   * Reopens the last run in `left`, paused at the moment at which it was replaced, and removes it from that list. Does nothing if the list
+   * is empty.
+   */
+  takeBack(): Promise<void> {
+    return this.queue.exclusive("opening your run", async () => {
+      const run = this.left.at(-1);
+      if (!run) return;
+      await this.#reopen(run);
+      this.left = this.left.slice(0, -1);
+      this.changed();
+    });
+  }
+
+  /** Reopens a run that was saved before the page was reloaded. The run is paused at the saved moment. */
+  restore(run: Left): Promise<void> {
+    return this.queue.exclusive("opening your last run", () => this.#reopen(run));
+  }
+
+  /** Sets the runs that the visitor can go back to, as they were saved before the page was reloaded. */
+  restoreLeft(left: readonly Left[]): void {
+    this.left = left;
+    this.changed();
+  }
+
+  /** Loads a saved run of the visitor, and replays it to the saved moment. The run is then paused. */
+  async #reopen({ script, programs, at, step }: Left): Promise<void> {
+    this.player.pause();
+    const load = () => this.#load(script, programs);
+    this.store.opened(await (programs === "run" ? this.queue.inFreshEngine(load) : load()), programs);
+    this.stories.story = null;
+    this.isOwnRun = true;
+    await this.player.seekNow(at, step, "Replaying your run");
+  }
+
+  /**
+   * Opens a saved run, paused at the moment at which it was saved. `how` is the user's choice about user programs in the run:
+   * "run" runs them, and "refuse" opens the run at its beginning without them. With null, a run that has programs waits for
+   * the user's consent.
+   */
+  openScript(json: string, how: "run" | "refuse" | null = null): Promise<void> {
+    return this.queue.exclusive("opening a run", async () => {
+      const programs = programsIn(json);
+      this.consent.pending = null;
+      if (how === null && programs.length > 0) return this.consent.ask({ json, programs });
+      const consent = programs.length > 0 ? how : null;
+      const load = () => this.#load(json, consent);
+      const previous = this.#savedOwnRun();
+      this.store.opened(await (consent === "run" ? this.queue.inFreshEngine(load) : load()), consent);
+      this.#rememberReplaced(previous);
+      this.isOwnRun = true;
+      this.stories.story = null;
+      const saved = consent === "refuse" ? null : savedMoment(json);
+      if (saved !== null) await this.player.seekNow(saved.at, saved.step, "Replaying the run");
+      this.player.pause();
+      // The page shows a violated property by itself. Any other failure in the saved run, such as a test's time-out, needs a notice.
+      const failure =
+        this.store.view?.checks.every(({ holds }) => holds) && !this.notices.notice ? failureIn(json) : null;
+      // The headline of a protocol has no place for it.
+      const kind = this.store.view?.config.protocol ? "info" : "failure";
+      if (failure) this.notices.say(`${sentence(failure.why)} Step back to see what led to it.`, kind);
+    });
+  }
+
+  /**
+   * Opens a run that a search, a test or a checker has found. The visitor's own run is kept in `left`, so that they can go back to it. A
+   * notice shows any error. `how` is as in `openScript`.
+   */
+  async openFound(json: string, how: "run" | null = null): Promise<void> {
+    try {
+      await this.openScript(json, how);
+      this.isOwnRun = false;
+    } catch (error) {
+      this.notices.showError(error);
+    }
+  }
+
+  /**
+   * Opens the run of a protocol that the visitor has written or has agreed to, and goes to the moment `to`. The run goes on playing if it
+   * was. If the visitor's own run had no protocol, it is kept in `left`, so that they can go back to it.
+   */
+  openProtocol(script: string, to: { at: Micros; step?: number }): Promise<void> {
+    return this.queue.exclusive("opening the protocol", async () => {
+      const previous = this.store.view?.config.protocol ? null : this.#savedOwnRun();
+      const answer = await this.#load(script, "run");
+      const seeking = this.queue.engine.call(
+        (host) => host.seek(to.at, to.step, FIRST_SEEK_BUDGET_MS, this.store.ask(true, null)),
+        LONG_CALL_MS,
+      );
+      // The beginning of the run is not shown, so that the stage does not flicker at each pause in typing.
+      this.store.opened({ ...answer, ...(await seeking) }, "run");
+      this.#rememberReplaced(previous);
+      this.isOwnRun = true;
+      this.stories.story = null;
+      await this.player.seekNow(to.at, to.step, "Running the protocol");
+    });
+  }
+
+  /**
+   * Opens a story's run (`script`), paused at the moment `from`. Later steps are not run yet, so the page cannot reveal answers. A protocol
+   * in the script runs without the user's consent, because it ran already when the story was loaded.
+   */
+  openStory(story: ActiveStory, script: string, from: Place): Promise<void> {
+    return this.queue.exclusive("opening a story", async () => {
+      const previous = this.#savedOwnRun();
+      const consent = protocolIn(script) ? "run" : null;
+      const answer = await this.#load(script, consent);
+      this.player.pause();
+      this.consent.pending = null;
+      if (this.stories.story === null || this.stories.story.isQuiz) this.#rememberReplaced(previous);
+      this.stories.story = story;
+      this.store.opened(answer, consent);
+      await this.player.seekNow(from.at, from.step, "Opening the story");
+    });
+  }
+
+  /** Loads a saved run into the engine, with the input texts of its jobs. `consent` says whether its user programs may run. */
+  async #load(json: string, consent: Consent): Promise<Answer> {
+    const texts = await textsIn(json);
+    const programs = consent === "run";
+    this.queue.engine.interprets ||= programs;
+    return this.queue.engine.call(
+      (host) => host.openScript(json, texts, programs, this.store.ask(true, null)),
+      LONG_CALL_MS,
+    );
+  }
+
+  /** Replaces an engine that crashed, hung or was cancelled, and restores the run. `label` names the interrupted work in the notice. */
+  async recover(label: string, lost: EngineLost): Promise<void> {
+    // An engine that was ended for good is not replaced. After `discard`, the next call starts a new worker.
+    if (this.queue.engine.isOver) return;
+    this.queue.engine.discard();
+    this.player.halt();
+    const moment = this.store.view?.frame.moment;
+    try {
+      // No run was open yet, so there is none to restore.
+      if (this.store.restorable === null) {
+        const config = await this.defaults();
+        this.store.opened(
+          await this.queue.engine.call((host) => host.open(config, this.store.ask(true)), LONG_CALL_MS),
+          null,
+        );
+        this.notices.say(
+          `The engine stopped (${lost.message}) while ${label}. It was restarted with a new run.`,
+          "error",
+        );
+        return;
+      }
+      this.store.keep(await this.#load(this.store.restorable.script, this.store.restorable.programs));
+      if (moment) await this.player.seekNow(moment.at, moment.step, "Restoring the run");
+      if (lost instanceof GivenUp) {
+        this.notices.say(`Cancelled. The run is as it was at ${span(moment?.at ?? 0)}, paused.`);
+        return;
+      }
+      this.notices.say(
+        `The engine stopped (${lost.message}) during: ${label}. ` +
+          `It was restarted and your run restored to ${span(moment?.at ?? 0)}, just before that. The run is paused; press Play, or save it from Share.`,
+        "error",
+      );
+    } catch (error) {
+      this.notices.say(
+        `The engine stopped (${lost.message}) and could not be restored: ${errorText(error)}. Reload the page to begin again.`,
+        "error",
+      );
+    }
+  }
+}

@@ -1,0 +1,107 @@
+// Holds the current `View`. The engine sends only what the view lacks, so this builds each request and merges each answer.
+
+import { WINDOW } from "../model/log-window.js";
+import type { View } from "../model/view.js";
+import type { Consent } from "./consent.js";
+import { joinMarks, joinSteps, MAX_STEPS } from "./join.js";
+import type { Answer, Ask } from "./worker/contract.js";
+
+const MAX_STEPS_WHILE_PLAYING = 400;
+/** The page looks ahead again when it knows less than this much of the future, in microseconds. */
+const MIN_LOOK_AHEAD = 300_000;
+
+/** What decides the contents of a request. `Connection` documents the fields. */
+interface Wanted extends Readonly<Pick<Ask, "operations" | "attempts" | "service">> {
+  readonly logsFrom: number | "latest";
+  readonly playing: boolean;
+  readonly auto: boolean;
+}
+
+interface Listener {
+  /** Called before the first view of a run is made. */
+  opened(): void;
+  /** Called when a replay differs from the recorded steps. */
+  mismatch(difference: string): void;
+  changed(): void;
+}
+
+export class ViewStore {
+  view: View | null = null;
+  /** The saved run after its last successful change. After a trap a new engine starts from it. */
+  restorable: { readonly script: string; readonly programs: Consent } | null = null;
+  #runsOpened = 0;
+
+  constructor(
+    private readonly wanted: Wanted,
+    private readonly listener: Listener,
+  ) {}
+
+  get programs(): Consent {
+    return this.restorable?.programs ?? null;
+  }
+
+  /**
+   * Builds the request for the data that `view` lacks: its later steps and marks, the visible part of the logs and, at
+   * automatic speed, a look ahead. `whole` asks for the panels' data too, and not only the cluster's state.
+   */
+  ask(whole: boolean, view = this.view): Ask {
+    const { logsFrom, operations, attempts, service, playing, auto } = this.wanted;
+    // Without a view, -1 matches no branch.
+    const branch = view?.frame.moment.branch ?? -1;
+    return {
+      whole,
+      logs: { from: logsFrom, count: WINDOW },
+      steps: { branch, after: view?.steps.at(-1)?.number ?? 0, limit: playing ? MAX_STEPS_WHILE_PLAYING : MAX_STEPS },
+      marks: { branch, from: view?.marks.length ?? 0 },
+      operations,
+      attempts,
+      service,
+      ahead: playing && auto && (view?.ahead?.until ?? 0) - (view?.now ?? 0) < MIN_LOOK_AHEAD,
+    };
+  }
+
+  /** Shows a newly opened run, and drops the old view. `programs` says whether its user programs may run. */
+  opened(answer: Answer, programs: Consent): void {
+    this.#runsOpened++;
+    this.view = null;
+    this.listener.opened();
+    this.keep(answer, programs);
+  }
+
+  /** Shows the engine's answer. If the run was changed, stores the saved run and the consent `programs` in `restorable`. */
+  keep(answer: Answer, programs: Consent = this.programs): void {
+    if (answer.changed) this.restorable = { script: answer.changed.script, programs };
+    this.take(answer);
+  }
+
+  /**
+   * Replaces `view` with one made from the engine's answer, and redraws the page. `now`: the time to show, in microseconds. `before`: the
+   * nodes before a single step.
+   */
+  take(answer: Answer, now: number = answer.frame.moment.at, before: View["before"] = null): void {
+    const old = this.view;
+    const { frame } = answer;
+    // An answer has the panels' data only if they were asked for, and `changed` only if the run was opened or changed.
+    const panels = answer.panels ?? old;
+    const config = answer.changed?.config ?? old?.config;
+    // The first answer of a run has everything.
+    if (!panels || !config) return;
+    const shownTime = Math.max(now, frame.moment.at);
+    // An earlier look ahead stays valid while the run is unchanged and the time shown lies within it.
+    const ahead = answer.ahead ? { ...answer.ahead, from: frame.moment.at } : (old?.ahead ?? null);
+    const isLookAheadValid = !answer.changed && ahead !== null && ahead.from <= shownTime && shownTime <= ahead.until;
+    this.view = {
+      ...panels,
+      opened: this.#runsOpened,
+      config,
+      frame,
+      now: shownTime,
+      ahead: isLookAheadValid ? ahead : null,
+      steps: answer.steps ? joinSteps(old, answer.steps) : (old?.steps ?? []),
+      marks: answer.marks ? joinMarks(old, answer.marks) : (old?.marks ?? []),
+      before,
+    };
+    if (frame.mismatch !== null && old?.frame.mismatch !== frame.mismatch) this.listener.mismatch(frame.mismatch);
+    this.listener.changed();
+  }
+}

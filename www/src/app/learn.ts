@@ -5,7 +5,7 @@ import "./splitbrain.js";
 if (import.meta.env.PROD && "serviceWorker" in navigator) {
   // The message makes the service worker cache all files of the site, also the code that runs stories.
   void navigator.serviceWorker
-    .register("../../offline.js")
+    .register("../offline.js")
     .then(() => navigator.serviceWorker.ready)
     .then(({ active }) => active?.postMessage("keep everything"))
     .catch(() => {});

@@ -102,7 +102,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
     if (before === now || !this.#page) return;
     // Only the full application opens a new story here. An embedded cluster queues that in `attributeChanged`.
     if (name !== "story" || this.#embedded) this.#page.read(this);
-    else if (now) void this.#page.open(now);
+    else if (now) void this.#page.router.open(now);
     this.#embedded?.attributeChanged(name);
   }
 

@@ -6,7 +6,7 @@ import { decode, PREFIX, STORY } from "@splitbrain/shared/link.js";
 import type { Connection } from "../../engine/connection.js";
 import { PROTOCOL } from "../../model/fragments.js";
 import { NOT_FETCHED } from "../../ui/panel.js";
-import { loadBench, loadLater } from "./load-later.js";
+import { loadLater, loadWorkshop } from "./load-later.js";
 
 /** Whether a fragment names or holds a run, a story, a protocol or a failure. */
 export const isLink = (hash: string) => [PREFIX, STORY, PROTOCOL, FAILURE].some((kind) => hash.startsWith(kind));
@@ -31,7 +31,7 @@ export function linkIn(element: Element): string {
 /** Opens the run or the story in the URL fragment `hash`, for which `isLink` must hold. Throws if it cannot be opened. */
 export async function openLink(connection: Connection, hash: string): Promise<void> {
   if (hash.startsWith(PREFIX)) return connection.openScript(await decode(hash.slice(PREFIX.length)));
-  if (hash.startsWith(PROTOCOL)) return (await loadBench()).openNamed(connection, hash.slice(PROTOCOL.length));
+  if (hash.startsWith(PROTOCOL)) return (await loadWorkshop()).openNamed(connection, hash.slice(PROTOCOL.length));
   if (hash.startsWith(FAILURE)) return (await import("./served-failure.js")).openServedFailure(hash);
   // The code for stories is in the part of the page that is imported on demand.
   const later = await loadLater();

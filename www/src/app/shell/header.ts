@@ -6,16 +6,15 @@ import type { Tab } from "../../model/parts.js";
 import { shape, type View } from "../../model/view.js";
 import { LOGO } from "../../ui/logo.js";
 import { type Bar, breakSomething, detailsButton, keysButton, shareButton, wayBack } from "../../ui/top-bar.js";
-import type { LogsDoor } from "./logs-launcher.js";
+import type { LogsLauncher } from "./logs-launcher.js";
 import { type ThemeChoice, themeAfter } from "./theme.js";
 import { timeControls } from "./time-controls.js";
 
 /** What the page does for its bar. */
 export interface HeaderBar extends Bar {
   readonly theme: ThemeChoice;
-  /** Whether the welcome screen is shown. */
-  readonly doors: boolean;
-  readonly logs: LogsDoor;
+  readonly isWelcomeScreen: boolean;
+  readonly logs: LogsLauncher;
   showTab(tab: Tab): void;
   /** Starts the full-screen view for a projector. */
   present(): void;
@@ -59,7 +58,7 @@ const PRESENT_ICON = html`<svg viewBox="0 0 14 14" width="14" aria-hidden="true"
 
 /** Draws the top bar of the simple view. It has fewer buttons on the welcome screen and while a story is open. */
 function simpleHeader(bar: HeaderBar) {
-  const { connection, view, doors: isWelcomeScreen } = bar;
+  const { connection, view, isWelcomeScreen } = bar;
   if (isWelcomeScreen)
     return html`<header>${LOGO}<span class="space"></span>${shareButton(bar)} ${keysButton(bar)}</header>`;
   const clusterButtons = html`${view ? crashButtons(connection, view) : nothing}

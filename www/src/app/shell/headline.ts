@@ -50,7 +50,7 @@ interface WelcomeActions {
 }
 
 /** Draws the welcome screen with its choices: learn Raft, test your own lab, write a protocol, read your logs, or play. */
-export function drawFirstScreen(view: View | null, { learn, test, write, logs, play }: WelcomeActions) {
+export function drawWelcome(view: View | null, { learn, test, write, logs, play }: WelcomeActions) {
   /** Draws one choice of the welcome screen: a button with a name, and a line about `what` it leads to. */
   const choice = (name: string, what: string, open: () => void) =>
     html`<button class="door" @click=${open}><b>${name}</b><span>${what}</span><i aria-hidden="true">→</i></button>`;

@@ -2,13 +2,40 @@
 
 import type { View } from "../../model/view.js";
 import { NOT_FETCHED } from "../../ui/panel.js";
+import type { Page } from "../page.js";
 
 /** Imports the panels, dialogs and menus. Resolves to null if they cannot be fetched. */
 export const loadLater = () => import("./later.js").catch(() => null);
 
-/** Imports the page around the protocol editor (the “bench”). Rejects with a message for the user if it cannot be fetched. */
-export const loadBench = () =>
+/** Imports the workshop. Rejects with a message for the user if it cannot be downloaded. */
+export const loadWorkshop = () =>
   import("../../features/workshop/layout.js").catch(() => Promise.reject(new Error(NOT_FETCHED)));
+
+/** Milliseconds after the first picture until the remaining panels are loaded, so that they are there without a network. */
+const LOAD_REST_AFTER_MS = 4_000;
+
+/** After a while, loads the remaining code, enables the quiz, and offers a returning visitor the next lesson. */
+export function loadRestSoon({ connection, welcome }: Page): void {
+  setTimeout(async () => {
+    const later = await loadLater();
+    later?.watch(connection);
+    if (later && !welcome.isShown && !connection.story)
+      welcome.offeredLesson = await later.nextLesson().catch(() => null);
+  }, LOAD_REST_AFTER_MS);
+}
+
+/** Returns a function to call before each drawing, which loads the remaining code when something opens that needs it. */
+export function panelsLoader({ connection, panels, selection }: Page) {
+  let shownBefore = 0;
+  return () => {
+    // The logs panel is not part of that code: `logsLoader` imports it.
+    const hasLazyPanel = panels.tab !== null && panels.tab !== "logs";
+    const shown = [hasLazyPanel, selection.selected, connection.foreign, connection.story].filter(Boolean).length;
+    // Once for each thing that opens: without a network every attempt is an error in the console.
+    if (shown > shownBefore) void loadLater();
+    shownBefore = shown;
+  };
+}
 
 /**
  * Returns a function to call with each view, which imports the logs panel once. In the full application (`isFullApp`) it waits for

@@ -1,24 +1,18 @@
-// The way into the view of a user's own server logs, and back. The view and its engine are fetched when it is first opened.
+// Opens and closes the view of a user's own server logs. The view and its engine are downloaded when it is first opened.
 
 import { html, nothing } from "lit";
-import type { Connection } from "../../engine/connection.js";
 import { isLogs, LOGS } from "../../model/fragments.js";
 import { NOT_FETCHED } from "../../ui/panel.js";
 import type { Theme } from "../../ui/style/palette.js";
-import type { Page } from "../page.js";
+import { Controller } from "./controller.js";
 
-export class LogsDoor {
+export class LogsLauncher extends Controller {
   /** Whether the logs have the window. */
   isOpen = false;
   /** Whether they have had it in this visit. The view then stays in the page, so that it keeps its place. */
   wasOpen = false;
   /** The fragment of the address that the cluster had, and whether its run played. */
   #before = { hash: "", played: false };
-
-  constructor(
-    readonly page: Page,
-    readonly connection: Connection,
-  ) {}
 
   /** Fetches the view and starts its engine. Returns null if the view cannot be fetched. */
   async prepare() {
@@ -27,18 +21,17 @@ export class LogsDoor {
     return view;
   }
 
-  /** Shows the logs, and pauses the run. `files` are added to them, and so is a lesson in the address. */
+  /** Shows the logs, and pauses the run. `files` are added to them, and so are log patterns in the address. */
   async open(files: readonly File[] = []): Promise<void> {
     const { hash } = location;
-
     const view = await this.prepare();
-    if (!view) return this.connection.say(NOT_FETCHED, "error");
+    if (!view) return this.page.connection.say(NOT_FETCHED, "error");
     if (!this.isOpen) this.#before = { hash: isLogs(hash) ? "" : hash, played: false };
     // With an entry of its own, the browser's Back leads to the cluster.
     if (!isLogs(location.hash)) history.pushState(null, "", LOGS);
     this.page.setAddress(LOGS);
     this.isOpen = this.wasOpen = true;
-    this.connection.dismiss();
+    this.page.connection.dismiss();
     void this.#pauseRun();
     this.page.requestUpdate();
     await view.receive(files, isLogs(hash) ? hash.slice(LOGS.length + 1) : "");
@@ -48,8 +41,8 @@ export class LogsDoor {
   async #pauseRun(): Promise<void> {
     await this.page.started;
     if (!this.isOpen) return;
-    this.#before.played ||= this.connection.playing;
-    this.connection.pause();
+    this.#before.played ||= this.page.connection.playing;
+    this.page.connection.pause();
   }
 
   /** Shows the cluster again. Its run plays on if it played before, unless a story has taken its place. */
@@ -57,7 +50,7 @@ export class LogsDoor {
     if (!this.isOpen) return;
     this.isOpen = false;
     this.page.setAddress(isLogs(location.hash) ? this.#before.hash : location.hash);
-    if (this.#before.played && !this.connection.story) this.connection.play();
+    if (this.#before.played && !this.page.connection.story) this.page.connection.play();
     this.page.requestUpdate();
     this.page.focus({ preventScroll: true });
   }
@@ -65,6 +58,6 @@ export class LogsDoor {
   /** Draws the view, once it has been opened. */
   draw(theme: Theme) {
     if (!this.wasOpen) return nothing;
-    return html`<sb-server-logs ?hidden=${!this.isOpen} .connection=${this.connection} .theme=${theme} @sb-close=${() => this.close()}></sb-server-logs>`;
+    return html`<sb-server-logs ?hidden=${!this.isOpen} .connection=${this.page.connection} .theme=${theme} @sb-close=${() => this.close()}></sb-server-logs>`;
   }
 }

@@ -20,7 +20,7 @@ export function takeDrops(page: Page): void {
     if (forLabs.length > 0) {
       deliver(forLabs, dropped, "labs");
       if (forLabs.length < files.length)
-        page.logs.connection.say("Only programs and saved runs were opened. To open the other files, drop them alone.");
+        page.connection.say("Only programs and saved runs were opened. To open the other files, drop them alone.");
     } else if (kinds.includes("history") && !kinds.includes("log")) deliver(files, droppedHistories, "history");
     else await page.logs.open(files);
   });

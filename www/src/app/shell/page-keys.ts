@@ -1,37 +1,41 @@
-// The keyboard shortcuts of the full application (the “laboratory”). dialogs/help.ts lists them.
+// The keyboard shortcuts. help.ts lists them.
 
-import type { Connection } from "../../engine/connection.js";
 import { jump } from "../../model/lanes.js";
-import { TABS, type Tab } from "../../model/parts.js";
+import { TABS } from "../../model/parts.js";
 import { FASTEST, SLOWEST } from "../../model/speed.js";
 import { headline } from "../../model/view.js";
-import { consume, keys } from "../../ui/dom/focus.js";
+import { consume, isForControl, keys } from "../../ui/dom/focus.js";
 import type { DialogName } from "../../ui/top-bar.js";
+import type { Page } from "../page.js";
+import { sceneAfter } from "./scene.js";
 
-/** The callbacks that the shortcuts trigger. */
-interface KeyActions {
-  readonly connection: Connection;
-  open(dialog: DialogName): void;
-  show(tab: Tab): void;
-  /** Shows the chain of causes of this step. */
-  why(step: number): void;
-  /** Starts the full-screen view for a projector. */
-  present(): void;
-  /** Opens the editor for protocols. */
-  write(): void;
-  /** Opens the view of the user's own server logs. */
-  logs(): void;
-  nextScene(): void;
-  switchDetails(): void;
-  /** Crashes or restarts the selected node, isolates or reconnects it, or fires its timer. A notice says why if that is not possible. */
-  toSelected(action: "crash" | "isolate" | "fire"): void;
+/** Returns the page's keydown listener. An embedded cluster has only Space and Escape, and leaves other keys to its host page. */
+export function keyListener(page: Page) {
+  const { connection, panels, selection } = page;
+  const basic = keys({
+    " ": (event) => consume(event, () => connection.toggle()),
+    Escape: () => {
+      if (connection.notice) return connection.dismiss();
+      selection.clear();
+      panels.close();
+    },
+  });
+  const laboratory = laboratoryKeys(page);
+  return (event: KeyboardEvent) => {
+    if (page.logs.isOpen) return;
+    basic(event);
+    if (page.parts.all) {
+      page.workshop.layout?.keys(event);
+      laboratory(event);
+    }
+    // What is typed into a field of the cluster is no shortcut of the page around.
+    else if (isForControl(event)) event.stopPropagation();
+  };
 }
 
-/** Returns the keydown listener with the shortcuts of the full application. `actions` has the callbacks that the keys trigger. */
-export function laboratoryKeys(actions: KeyActions) {
-  const { connection } = actions;
-  /** Returns a key handler that opens this dialog. */
-  const opens = (dialog: DialogName) => (event: KeyboardEvent) => consume(event, () => actions.open(dialog));
+function laboratoryKeys(page: Page) {
+  const { connection, panels, selection } = page;
+  const opens = (dialog: DialogName) => (event: KeyboardEvent) => consume(event, () => void page.openDialog(dialog));
   /** Returns a key handler that goes to the next (1) or the previous (-1) election, if there is one. */
   const toElection = (direction: 1 | -1) => () => {
     const { view } = connection;
@@ -41,7 +45,6 @@ export function laboratoryKeys(actions: KeyActions) {
   return keys({
     ArrowRight: (event) => consume(event, () => void connection.step()),
     ArrowLeft: (event) => consume(event, () => void connection.stepBack()),
-    // `notch` is the position of the speed slider, and `auto` is the automatic speed.
     ",": () => connection.setSpeed(Math.max(SLOWEST, connection.notch - 1)),
     ".": () => connection.setSpeed(Math.min(FASTEST, connection.notch + 1)),
     a: () => connection.setAuto(!connection.auto),
@@ -53,20 +56,20 @@ export function laboratoryKeys(actions: KeyActions) {
     n: opens("sb-new-run"),
     s: opens("sb-share"),
     "?": opens("sb-keys"),
-    e: () => actions.present(),
-    l: () => actions.write(),
-    v: () => actions.logs(),
-    d: () => actions.nextScene(),
-    x: () => actions.switchDetails(),
+    e: () => page.presenter.set(true),
+    l: () => page.workshop.open(),
+    v: () => void page.logs.open(),
+    d: () => void page.setScene(sceneAfter(page.scene)),
+    x: () => page.setSmall(!page.parts.small),
     h: () => void connection.act({ do: "heal" }),
-    c: () => actions.toSelected("crash"),
-    i: () => actions.toSelected("isolate"),
-    t: () => actions.toSelected("fire"),
+    c: () => selection.act("crash"),
+    i: () => selection.act("isolate"),
+    t: () => selection.act("fire"),
     w: () => {
       const step = connection.view && headline(connection.view).step;
-      if (step !== null) actions.why(step);
+      if (step !== null) void panels.showCauses(step);
     },
     // The digits from 1 open the panels, in the order of their tabs.
-    ...Object.fromEntries(TABS.map(({ id }, i) => [i + 1, () => actions.show(id)])),
+    ...Object.fromEntries(TABS.map(({ id }, i) => [i + 1, () => panels.toggle(id)])),
   });
 }

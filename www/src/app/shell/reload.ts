@@ -6,7 +6,7 @@ import { NOT_FETCHED } from "../../ui/panel.js";
 import { loadLater } from "./load-later.js";
 
 /** Saves the run in this tab's session storage, so that a reload restores it. `hash` is the URL fragment that was last opened. */
-export function keepRun(connection: Connection, hash: string): void {
+export function saveRun(connection: Connection, hash: string): void {
   // `script` is the run as JSON, and `programs` says whether the user lets its programs run. `left` lists the runs to go back to.
   const { view, recorded: script, programs, left, story } = connection;
   if (!view || script === null) return;
@@ -20,10 +20,10 @@ export function keepRun(connection: Connection, hash: string): void {
 }
 
 /**
- * Reopens the run that `keepRun` saved for this URL. Returns false if there is none, or if it was too large or cannot be opened; a notice
+ * Reopens the run that `saveRun` saved for this URL. Returns false if there is none, or if it was too large or cannot be opened; a notice
  * then says why.
  */
-export async function bringBack(connection: Connection): Promise<boolean> {
+export async function restoreRun(connection: Connection): Promise<boolean> {
   const saved = kept(location.hash);
   if (saved === "too large")
     connection.say("Your last run was too large for the browser to keep. Share can save such a run as a file.");

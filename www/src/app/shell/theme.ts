@@ -2,17 +2,37 @@
 
 import { store, stored } from "../../ui/dom/storage.js";
 import type { Theme } from "../../ui/style/palette.js";
+import { Controller, redraws } from "./controller.js";
 
 const THEMES = ["system", "light", "dark"] as const;
 export type ThemeChoice = (typeof THEMES)[number];
 
-export const DARK = "(prefers-color-scheme: dark)";
+const DARK = "(prefers-color-scheme: dark)";
 
 /** Returns the theme of the page around an element, from its CSS `color-scheme`. If that allows both, the system's preference decides. */
-export function themeAround(element: Element): Theme {
+function themeAround(element: Element): Theme {
   const scheme = getComputedStyle(element).colorScheme;
   const isDark = /dark/.test(scheme) && (!/light/.test(scheme) || matchMedia(DARK).matches);
   return isDark ? "dark" : "light";
+}
+
+/** Follows the theme of the page around. */
+export class SurroundingTheme extends Controller {
+  @redraws value: Theme = "light";
+  readonly #dark = matchMedia(DARK);
+
+  readonly read = () => {
+    this.value = themeAround(this.page);
+  };
+
+  start(): void {
+    this.#dark.addEventListener("change", this.read);
+    this.read();
+  }
+
+  stop(): void {
+    this.#dark.removeEventListener("change", this.read);
+  }
 }
 
 const KEY = "splitbrain.theme";

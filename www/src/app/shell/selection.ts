@@ -1,0 +1,58 @@
+// What the user has picked out of the run: a node or a message for the inspector, a traced operation, and highlighted log entries.
+
+import type { Highlight, OperationRef } from "../../model/operation-trace.js";
+import type { Selection } from "../../model/selection.js";
+import { toggles, whyNothing } from "../../model/toggles.js";
+import type { View } from "../../model/view.js";
+import { NOT_FETCHED } from "../../ui/panel.js";
+import { Controller, redraws } from "./controller.js";
+import { loadLater } from "./load-later.js";
+
+export class SelectionState extends Controller {
+  @redraws selected: Selection = null;
+  /** The operation whose path through the cluster is shown in the key/value panel. */
+  @redraws followed: OperationRef | null = null;
+  @redraws highlight: Highlight | null = null;
+
+  select(selection: Selection): void {
+    const { connection, welcome } = this.page;
+    this.selected = selection;
+    if (!selection) return;
+    if (welcome.isShown) welcome.leave();
+    void loadLater().then((later) => later ?? connection.say(NOT_FETCHED, "error"));
+    // A message in flight would arrive and disappear if the run played on.
+    if ("flight" in selection) connection.pause();
+  }
+
+  follow(operation: OperationRef | null): void {
+    this.followed = operation;
+    if (operation) this.page.panels.tab = "kv";
+  }
+
+  /** Clears everything, because `view` is of a newly opened run. */
+  clearFor(view: View): void {
+    // A protocol is opened anew at each pause in typing, and its node stays selected.
+    const keepsNode = this.page.workshop.layout && view.config.protocol && this.selected && "node" in this.selected;
+    this.clear(keepsNode ? this.selected : null);
+  }
+
+  clear(except: Selection = null): void {
+    this.selected = except;
+    this.followed = null;
+    this.highlight = null;
+  }
+
+  /** Crashes or restarts the selected node, isolates or reconnects it, or fires its timer. A notice says why if that is not possible. */
+  act(command: "crash" | "isolate" | "fire"): void {
+    const { connection } = this.page;
+    const { view } = connection;
+    if (!view || !this.selected || !("node" in this.selected)) {
+      connection.say("Select a node first: click it, or Tab to the stage and press Enter on it.");
+      return;
+    }
+    const { node } = this.selected;
+    const why = whyNothing(view.frame, node, command);
+    if (why) connection.say(why);
+    else void connection.act(...toggles(view.frame, node)[command]);
+  }
+}

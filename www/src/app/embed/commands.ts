@@ -64,8 +64,9 @@ async function parseActions(connection: Connection, text: string, word: string):
   try {
     return await extras.acts(await connection.script(), text);
   } catch (error) {
-    // “Deeds” is the chapter of the story language that lists the actions. The first word of each example is its command.
-    const actionEntries = (await extras.language()).find(({ title }) => title === "Deeds")?.entries ?? [];
+    // One chapter of the scenario language lists the actions. The first word of each example is its command.
+    const chapters = (await extras.language()).map(({ entries }) => entries);
+    const actionEntries = chapters.find((entries) => entries.some(({ example }) => example.startsWith("crash "))) ?? [];
     const actionWords = new Set(actionEntries.map(({ example }) => example.split(" ", 1)[0] ?? ""));
     if (actionWords.has(word)) throw error;
     // The parser's error would list keywords that only a story may use, and would omit our own commands.

@@ -3,11 +3,19 @@
 import { transfer } from "comlink";
 import type { History, HistoryOptions } from "splitbrain/extras";
 import { type Call, type Handle, isHandle, type WasmObject } from "./contract.js";
-import { guestAbilities, loadGuest, runGuestJob, runGuestTest } from "./guest.js";
+import { guestAbilities, loadGuest, runGuestJob, runGuestTest, takeGuestRefusal } from "./guest.js";
 import { allowPrograms, forPage, loadExtras, loadInterpreter } from "./modules.js";
 
 /** Functions that the page calls like those of the extras. They need a second module, which cannot be sent in a message. */
-export const additions = { loadGuest, guestAbilities, runGuestTest, runGuestJob, allowPrograms, readHistory };
+export const additions = {
+  loadGuest,
+  guestAbilities,
+  runGuestTest,
+  runGuestJob,
+  takeGuestRefusal,
+  allowPrograms,
+  readHistory,
+};
 
 /** The objects that the page has handles of. */
 const objects = new Map<number, WasmObject>();

@@ -1,0 +1,205 @@
+//! Passes each step to the checkers that apply to the cluster.
+
+use super::step::{heard, touched, views};
+use crate::check::claims::Claims;
+use crate::check::mapreduce::{self as jobs, CoordinatorStep};
+use crate::check::raft::{Cause as RaftCause, Disks, Turn};
+use crate::check::{Moment, Verdicts, guest, raft, service};
+use crate::cluster::config::Config;
+use crate::cluster::member::client::op;
+use crate::cluster::member::coordinator::Coordinator;
+use crate::cluster::member::transactions::promises;
+use crate::cluster::member::{Content, File, KindCheckers, Member, Message, Timer, View};
+use crate::cluster::progress::Progress;
+use crate::cluster::protocol;
+use crate::cluster::quorum::{durable, saved};
+use crate::cluster::roster::Roster;
+use crate::cluster::shards::Sharding;
+use crate::node::{Effect, FileOp, NodeId};
+use crate::protocols::kv::server::{Host, Reads};
+use crate::protocols::raft::members::Members;
+use crate::protocols::raft::{Message as RaftMessage, Timer as RaftTimer};
+use crate::protocols::{kv, mapreduce, scripted, shards};
+use crate::sim::{Cause, Change, Deed, Step, World};
+use alloc::boxed::Box;
+
+/// All checkers of one run, with the violations that they have found.
+#[derive(Clone, Debug)]
+pub(super) struct Checkers {
+    pub(super) verdicts: Verdicts,
+    pub(super) raft: raft::Checker<kv::Command>,
+    pub(super) guests: guest::Checker<kv::Command>,
+    pub(super) service: service::Checker,
+    pub(super) jobs: jobs::Checker,
+    pub(super) kinds: KindCheckers,
+    /// The checker of a user's protocol, if the cluster runs one. It is then the only checker.
+    pub(super) claims: Option<Claims>,
+    pub(super) sharding: Option<Box<Sharding>>,
+    pub(super) progress: Option<Box<Progress>>,
+    pub(super) roster: Roster,
+    first_members: Members,
+}
+
+impl Checkers {
+    pub(super) fn new(config: &Config) -> Checkers {
+        Checkers {
+            verdicts: Verdicts::new(),
+            raft: raft::Checker::new().with_leases(config.reads == Reads::Lease),
+            guests: guest::Checker::new(config.servers, |command| op(&command.op)),
+            service: service::Checker::new(config.service),
+            jobs: jobs::Checker::new(config.engine.clone(), config.intermediate),
+            kinds: KindCheckers::default(),
+            claims: config.loaded().ok().flatten().as_ref().map(Claims::new),
+            sharding: Sharding::of(config).map(Box::new),
+            progress: Progress::of(config).map(Box::new),
+            roster: config.roster(),
+            first_members: config.roster().first_members(),
+        }
+    }
+
+    /// Runs all checkers on the world's last step. They add the violations that they find to `verdicts`.
+    pub(super) fn observe(&mut self, config: &Config, world: &World<Member>) {
+        let step = world.last_step();
+        let verdicts = &mut self.verdicts;
+        verdicts.begin_step(Moment { step: step.number, at: step.at });
+        // A user's protocol has only its own properties checked. `is_used` lets the optimiser drop this from a build without an interpreter.
+        if let Some(claims) = self.claims.as_mut().filter(|_| scripted::is_used()) {
+            // `latency.1` is the longest time that a message usually takes.
+            return protocol::judge(claims, world, config.latency.1, verdicts);
+        }
+        if let Some(change) = &step.change {
+            self.check_change(config, world, change);
+        }
+        if config.program.is_none() {
+            self.check_raft_input(world);
+        }
+        let verdicts = &mut self.verdicts;
+        for effect in &step.effects {
+            // A guest halts if its program ends by itself, for example by a panic.
+            if let (Effect::Halt(why), Some(node)) = (effect, step.node()) {
+                self.guests.halted(node, why, verdicts);
+            }
+        }
+        self.check_sent_messages(world);
+        if let Some(progress) = &mut self.progress {
+            progress.observe(config, world, &mut self.verdicts);
+        }
+    }
+
+    /// Passes the views of the node that the last step changed to the checkers for that kind of node.
+    fn check_change(&mut self, config: &Config, world: &World<Member>, change: &Change<Member>) {
+        let step = world.last_step();
+        let verdicts = &mut self.verdicts;
+        self.kinds.observe(change, verdicts);
+        if let Some(sharding) = self.sharding.as_mut().filter(|_| shards::IS_BUILT) {
+            sharding.observe(change, verdicts);
+        }
+        if let Some((before, after)) = views::<kv::Server>(change) {
+            let (raft_before, raft_after) = (before.map(|view| &view.raft), after.map(|view| &view.raft));
+            if config.program.is_some() {
+                self.guests.observe(change.node, raft_before, raft_after, verdicts);
+            } else {
+                self.raft.observe(change.node, raft_before, raft_after, verdicts);
+            }
+            // With the other host, MIT's tester, no key/value service runs.
+            if config.host == Host::Service && !config.seating.service {
+                let is_guest = config.program.is_some();
+                let applied = if is_guest { self.guests.delivered() } else { self.raft.applied_log() };
+                self.service.observe_server(change.node, before, after, applied, verdicts);
+            }
+        } else if let Some((before, after)) = views::<kv::Clerk>(change) {
+            // The commands of a user's own service cannot be read, so this checker has no model of its store. MIT's tester and the page's
+            // panel History check the clients' answers instead.
+            if !config.seating.service {
+                self.service.observe_clerk(change.node, before, after, verdicts);
+            }
+        } else if let Some((before, after)) = views::<Coordinator>(change) {
+            let heard = heard(step);
+            let store = self.roster.store().and_then(|store| world.view(store)?.of::<mapreduce::Store>());
+            let step = CoordinatorStep { heard, before, after, store };
+            self.jobs.observe_coordinator(change.node, step, verdicts);
+        } else if let Some((before, after)) = views::<mapreduce::Store>(change) {
+            self.jobs.observe_store(change.node, touched(step), before, after, verdicts);
+        }
+    }
+
+    /// Checks each message that left a node in the last step, for example that a vote was on disk first.
+    fn check_sent_messages(&mut self, world: &World<Member>) {
+        let verdicts = &mut self.verdicts;
+        for deed in &world.last_step().deeds {
+            if let Deed::Departed { from, to, body: Message::Kv(kv::Message::Raft(message)), .. } = deed {
+                // A guest's messages have their own format, and go to the checker for guests.
+                if let RaftMessage::Guest(call) = message {
+                    self.guests.departed(*from, *to, call, verdicts);
+                    continue;
+                }
+                let durable = durable(world, *from);
+                self.raft.departed(*from, *to, message, durable, verdicts);
+            } else if let Deed::Departed { from, body: Message::TwoPhaseCommit(message), .. } = deed {
+                // Checks that the sender's disk holds what its two-phase commit message says.
+                promises::departed(*from, *message, world, self.roster, verdicts);
+            }
+        }
+    }
+
+    /// Tells Raft's checker how a server handled its input in the last step: what it wrote, whether it granted a vote, and whether it reset
+    /// its election timer. These can break a rule even if the server's view did not change.
+    fn check_raft_input(&mut self, world: &World<Member>) {
+        let step = world.last_step();
+        let Some((server, cause)) = node_and_raft_cause(step) else { return };
+        let Some(View::Server(view)) = world.view(server) else { return };
+        let (mut timer_reset, mut granted) = (false, false);
+        for effect in &step.effects {
+            match effect {
+                Effect::SetTimer { which: Timer::Server(RaftTimer::Election), .. } => timer_reset = true,
+                Effect::Send {
+                    body: Message::Kv(kv::Message::Raft(RaftMessage::VoteReply { granted: true, .. })),
+                    ..
+                } => {
+                    granted = true;
+                }
+                Effect::Write(batch) => {
+                    for op in batch {
+                        if let FileOp::Put(
+                            File::Server(crate::protocols::raft::File::State),
+                            Content::Server(state),
+                        ) = op
+                        {
+                            self.raft.wrote(server, &saved(state));
+                        }
+                    }
+                }
+                _ => {}
+            }
+        }
+        if let Cause::Durable { .. } = step.cause {
+            // The server's oldest pending write is on its disk now.
+            self.raft.completed(server);
+        }
+        let is_quiet = step.change.is_none() && step.effects.is_empty();
+        if is_quiet && !matches!(cause, RaftCause::Heard(..)) {
+            // There is nothing to check. Most steps in which a write completes end here.
+            return;
+        }
+        let before = match &step.change {
+            Some(change) => change.views().0.and_then(View::of::<kv::Server>).map(|view| &view.raft),
+            None => Some(&view.raft),
+        };
+        // `turned` checks that this reaction to the input was allowed, and that what the server loaded or committed is on disk.
+        let turn = Turn { server, cause, before, after: &view.raft, timer_reset, granted };
+        let disks = Disks { first: &self.first_members, on: &|server| durable(world, server) };
+        self.raft.turned(&turn, &disks, &mut self.verdicts);
+    }
+}
+
+/// Returns the node of a step and its input, in the terms of Raft's checker; none if the step is at no node.
+fn node_and_raft_cause(step: &Step<Member>) -> Option<(NodeId, RaftCause<'_, kv::Command>)> {
+    let node = step.node()?;
+    let why = match &step.cause {
+        _ if let Some((from, message)) = step.raft_arrival() => RaftCause::Heard(from, message),
+        Cause::Alarm { timer: Timer::Server(RaftTimer::Election), .. } => RaftCause::ElectionTimer,
+        Cause::Alarm { timer: Timer::Server(RaftTimer::Quorum), .. } => RaftCause::QuorumTimer,
+        _ => RaftCause::Other,
+    };
+    Some((node, why))
+}

@@ -19,5 +19,6 @@ pub(crate) mod check;
 pub(crate) mod swarm;
 pub(crate) mod search;
 pub(crate) mod cluster;
+pub(crate) mod act;
 pub(crate) mod member;
 pub(crate) mod root;

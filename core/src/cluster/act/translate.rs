@@ -1,0 +1,208 @@
+//! Translates an [`Act`] into actions of the world, by the kind of node that it addresses.
+
+use super::{Act, validate};
+use crate::cluster::config::Config;
+use crate::cluster::member::{self, Kind, Member, MemberConfig};
+use crate::cluster::roster::{Roster, in_charge, server};
+use crate::cluster::rules::{AllRules, AnyRule};
+use crate::cluster::{protocol, shards, tester};
+use crate::node::NodeId;
+use crate::protocols::kv::clerk::Request;
+use crate::protocols::kv::store::Service;
+use crate::protocols::kv::{self, Mix, Op, Text};
+use crate::protocols::mapreduce::{self, job::Job};
+use crate::protocols::raft::{self, members::Members};
+use crate::protocols::shards::controller;
+use crate::sim::{Action, World};
+use alloc::string::String;
+use alloc::vec::Vec;
+use alloc::{format, vec};
+
+type Translated = Result<Action<Member>, String>;
+
+impl Act {
+    /// Translates this action into actions of the world. The error says why it is not possible now.
+    pub fn translate(&self, config: &Config, world: &World<Member>) -> Result<Vec<Action<Member>>, String> {
+        let roster = config.roster();
+        let cluster = Cluster { config, world, roster };
+        let action = match self.clone() {
+            Act::Fault(fault) => validate::fault(&fault, roster, world).map(|()| fault.into()),
+            Act::Get { client, key } => cluster.execute(client, Op::Get { key }),
+            Act::Put { client, key, value } => cluster.execute(client, Op::Put { key, value }),
+            Act::Append { client, key, value } => cluster.execute(client, Op::Append { key, value }),
+            Act::Cas { client, key, expected, value } => {
+                cluster.execute(client, Op::Cas { key, expected, value })
+            }
+            Act::Delete { client, key } => cluster.execute(client, Op::Delete { key }),
+            Act::PutAt { client, key, value, version } => {
+                cluster.execute(client, Op::PutAt { key, value, version })
+            }
+            Act::Lock { client, key } => cluster.lock(client, key),
+            Act::Unlock { client, key } => cluster.unlock(client, key),
+            Act::Load { client, every, keys, writes, hot, cas, deletes, locks } => {
+                let versions = config.service == Service::Versions;
+                let mix = Mix { keys, hot, writes, cas, deletes, locks, versions };
+                validate::load(every, &mix, config)?;
+                cluster.call_client(client, Request::Load { every, mix })
+            }
+            Act::Quiet { client } => cluster.call_client(client, Request::Quiet),
+            Act::Start { node, command } => cluster.propose(node, command),
+            Act::Snapshot { node, index } => cluster.snapshot(node, index),
+            Act::Transfer { node, to } => cluster.transfer(node, to),
+            Act::Members { node, voters, single } => cluster.change_members(node, voters, !single),
+            Act::Submit { job } => cluster.submit(job),
+            Act::Speed { node, percent } => cluster.set_speed(node, percent),
+            Act::Join { node, group } => shards::change(config, node, group, controller::Request::Join),
+            Act::Leave { node, group } => shards::change(config, node, group, controller::Request::Leave),
+            Act::Request { node, what, value } => protocol::request(world, node, &what, &value),
+            Act::Ask { node, what } if config.protocol.is_some() => {
+                protocol::request(world, node, &what, "null")
+            }
+            Act::Ask { node, what } => named_request(roster, node, &what),
+            // `None` selects all links. They are slower if the servers run a user's own Raft.
+            Act::Network { mode } => Ok(Action::Quality(None, mode.quality(config.program.is_some()))),
+            Act::Rule { rule, on } => return Ok(switch_rule(config, world, AnyRule::named(&rule)?, on)),
+        };
+        Ok(vec![action?])
+    }
+}
+
+struct Cluster<'a> {
+    config: &'a Config,
+    world: &'a World<Member>,
+    roster: Roster,
+}
+
+/// Requests to the clients of the key/value services.
+impl Cluster<'_> {
+    fn execute(&self, client: NodeId, op: Op) -> Translated {
+        validate::operation(&op, self.config)?;
+        self.call_client(client, Request::Do(op))
+    }
+
+    fn lock(&self, client: NodeId, key: Text) -> Translated {
+        // A lock is a key, and is taken with a put that names a version.
+        let put = Op::PutAt { key: key.clone(), value: Text::default(), version: 0 };
+        validate::operation(&put, self.config)?;
+        self.call_client(client, Request::Lock { key })
+    }
+
+    fn unlock(&self, client: NodeId, key: Text) -> Translated {
+        validate::unlock(client, &key, self.roster, self.world)?;
+        self.call_client(client, Request::Unlock { key })
+    }
+
+    fn call_client(&self, node: NodeId, request: Request) -> Translated {
+        let uses_locks = matches!(
+            request,
+            Request::Lock { .. } | Request::Unlock { .. } | Request::Load { mix: Mix { locks: 1.., .. }, .. }
+        );
+        match self.roster.kind(node) {
+            Some(Kind::Client) => Ok(Action::Call(node, member::Request::Client(request))),
+            Some(Kind::User) if uses_locks => {
+                Err("the users of a sharded service have no locks: they can get, and put at a version".into())
+            }
+            Some(Kind::User) => Ok(Action::Call(node, member::Request::User(request))),
+            _ => {
+                let (name, clients) = (self.roster.name(node), self.config.clients);
+                Err(format!("{name} is not a client: this cluster has {clients} of them"))
+            }
+        }
+    }
+}
+
+/// Requests to Raft servers.
+impl Cluster<'_> {
+    fn propose(&self, node: NodeId, command: Text) -> Translated {
+        validate::has_tester(self.config)?;
+        validate::check_value(&command)?;
+        Ok(call_server(node, raft::Request::Propose(kv::Command::of_tester(command))))
+    }
+
+    fn snapshot(&self, node: NodeId, index: u64) -> Translated {
+        validate::has_tester(self.config)?;
+        let name = || self.roster.name(node);
+        let view = server(self.world, node).ok_or_else(|| format!("{} is not a running server", name()))?;
+        let data = tester::written(&view.raft, index)
+            .ok_or_else(|| format!("{} has no entry {index} for a snapshot", name()))?;
+        Ok(call_server(node, raft::Request::Snapshot { index, data }))
+    }
+
+    fn transfer(&self, node: NodeId, to: NodeId) -> Translated {
+        validate::transfer(node, to, self.roster)?;
+        Ok(call_server(node, raft::Request::Transfer { to }))
+    }
+
+    fn change_members(&self, node: NodeId, voters: Vec<NodeId>, joint: bool) -> Translated {
+        validate::members(node, &voters, self.config)?;
+        Ok(call_server(node, raft::Request::Change { voters: Members::new(voters).voters, joint }))
+    }
+}
+
+/// Requests to the nodes of MapReduce.
+impl Cluster<'_> {
+    fn submit(&self, job: Job) -> Translated {
+        let coordinator = in_charge(self.world, self.roster)
+            .ok_or("this cluster has no workers, so no job can run: open one with workers")?;
+        job.check(&self.config.engine).map_err(|error| format!("{error}"))?;
+        Ok(Action::Call(coordinator, member::Request::Coordinator(mapreduce::Request::Submit(job))))
+    }
+
+    fn set_speed(&self, node: NodeId, percent: u32) -> Translated {
+        match self.world.config(node) {
+            Some(worker @ MemberConfig::Worker(_)) if (1..=1_000).contains(&percent) => {
+                Ok(Action::Configure(node, worker.clone().at_speed(percent)))
+            }
+            Some(MemberConfig::Worker(_)) => Err(format!("a speed of {percent} %: use 1 to 1000")),
+            _ => Err(format!("{} is not a worker: only workers have a speed", self.roster.name(node))),
+        }
+    }
+}
+
+fn call_server(node: NodeId, request: raft::Request<kv::Command>) -> Action<Member> {
+    Action::Call(node, member::Request::Server(request))
+}
+
+/// Returns the action that makes the request named `what` to a node. Fails if the node's kind has no request of that name.
+fn named_request(roster: Roster, node: NodeId, what: &str) -> Translated {
+    let asks = roster.kind(node).map_or_else(Vec::new, Kind::asks);
+    let known = asks.iter().map(|ask| ask.name).collect::<Vec<_>>().join(", ");
+    let found = asks.into_iter().find(|ask| ask.name == what).map(|ask| Action::Call(node, ask.request));
+    found.ok_or_else(|| match known.as_str() {
+        "" => format!("{} cannot be asked for anything by name", roster.name(node)),
+        known => format!("{} cannot be asked for this: it knows {known}", roster.name(node)),
+    })
+}
+
+/// Returns the actions that switch a rule on or off: a new configuration for each node whose rules change. Workers keep their speed.
+fn switch_rule(config: &Config, world: &World<Member>, rule: AnyRule, on: bool) -> Vec<Action<Member>> {
+    let rules = AllRules::of(world).switched(rule, on);
+    let configs = world.ids().zip(config.members(&rules)).map(|(node, member)| {
+        // The speed is in per cent. `config.members` builds each node's configuration anew, without a changed speed.
+        let speed = world.config(node).map_or(100, MemberConfig::speed);
+        (node, member.at_speed(speed))
+    });
+    let changed = configs.filter(|(node, member)| world.config(*node) != Some(member));
+    changed.map(|(node, member)| Action::Configure(node, member)).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cluster::Watch;
+    use crate::sim::timeline::Timeline;
+    use alloc::string::ToString;
+
+    #[test]
+    fn a_lock_that_a_busy_client_was_asked_for_can_be_given_back_and_no_other() {
+        let config = Config { service: Service::Versions, ..Config::default() };
+        let client = config.roster().clients().next().unwrap();
+        let mut run = Timeline::<Watch>::open(config).unwrap();
+        let unlock = || Act::Unlock { client, key: "l".into() };
+        let refused = run.act(unlock()).unwrap_err();
+        assert!(refused.to_string().contains("C1 has no lock “l”"), "{refused}");
+        run.act(Act::Get { client, key: "x".into() }).unwrap();
+        run.act(Act::Lock { client, key: "l".into() }).unwrap();
+        run.act(unlock()).unwrap();
+    }
+}

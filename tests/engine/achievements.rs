@@ -59,7 +59,7 @@ struct Case(&'static str, &'static str, &'static str, &'static str);
 
 const CASES: [Case; ACHIEVEMENTS.len()] = [
     Case("old-leader-steps-down", SERVERS, "fire S2 election\nwait 1 s", "S1 learned of term 2 from S2"),
-    Case("two-leaders", SERVERS, "isolate S1\nwait 5 s", "S2 leads and tells everybody so"),
+    Case("two-leaders", SERVERS, "isolate S1\nwait 5 s", "S2 leads and sends heartbeats"),
     Case("five-seconds-without-a-leader", SERVERS, "crash S1 S2\nwait 10 s", "S3 heard from no leader"),
     Case(
         "split-vote",

@@ -70,7 +70,7 @@ fn a_goal_is_reached_once_its_facts_have_been_true_for_long_enough() {
     let crashed = run.timeline.now().at;
     let judged = run.act(crash(s1)).act(crash(s2)).wait(Span::millis(400)).judged();
     assert_eq!((judged.standing, judged.spent), (Standing::Open, vec![2, 0, 0]));
-    assert_eq!(judged.why, "This has been so for 400 ms of 1 s.");
+    assert_eq!(judged.why, "This has been true for 400 ms of 1 s.");
     assert_eq!(judged.due, Some(crashed + Span::secs(1)));
     let judged = run.wait(Span::secs(3)).judged();
     assert_eq!((judged.standing, judged.at.at), (Standing::Solved, crashed + Span::secs(1)));
@@ -102,7 +102,7 @@ fn an_act_that_is_not_allowed_ends_the_attempt_until_it_is_taken_back() {
     let mut run = begin(TEXT);
     let judged = run.act(crash(s3)).act(crash(s2)).act(Fault::Restart { node: s2 }).act(crash(s2)).judged();
     assert_eq!((judged.standing, judged.spent), (Standing::Failed, vec![2, 0, 0]));
-    assert!(judged.why.starts_with("That was too much. Allowed: crash a node 2 times"), "{}", judged.why);
+    assert!(judged.why.starts_with("That was too many actions. Allowed: crash a node 2 times"), "{}", judged.why);
 }
 
 #[test]

@@ -198,7 +198,7 @@ fn while_the_texts_of_a_job_are_stored_the_headline_says_how_many_are() {
     while timeline.world().now() < Time(2_000_000) && timeline.step(Time(2_000_000)) {
         said.insert(headline(timeline.world(), timeline.subject()).text);
     }
-    let counts = said.iter().filter(|text| text.starts_with("The store takes in the job's texts: it has "));
+    let counts = said.iter().filter(|text| text.starts_with("The store is loading the job's input files: it has "));
     assert!(counts.count() > 3, "{said:?}");
 }
 

@@ -114,7 +114,7 @@ fn facts_are_true_exactly_when_the_run_makes_them_true() {
     for (true_fact, false_fact) in facts {
         assert_eq!(verdict(&with_box(&format!("{begin}until {true_fact} within 0 s"))), "", "{true_fact}");
         let failure = verdict(&with_box(&format!("{begin}expect {false_fact}")));
-        assert!(failure.contains("this is not so"), "{false_fact}: {failure}");
+        assert!(failure.contains("this is not true"), "{false_fact}: {failure}");
     }
 }
 
@@ -134,9 +134,9 @@ fn planned_requests_are_made_only_if_the_head_says_so() {
 fn a_story_breaks_exactly_the_claims_that_it_names() {
     let (claim, bad) = ("\"one: two and three within 5 s\"", "ask N1 put \"bad\"\nwait 1 s");
     assert_eq!(verdict(&with_box(&format!("breaks {claim}\n{bad}"))), "");
-    assert!(verdict(&with_box(bad)).contains("the claim “one: two and three within 5 s” broke"));
+    assert!(verdict(&with_box(bad)).contains("the property “one: two and three within 5 s” was violated"));
     let other = verdict(&with_box(&format!("breaks \"all have heard\"\n{bad}")));
-    assert!(other.contains("the claim “one: two"), "{other}");
+    assert!(other.contains("the property “one: two"), "{other}");
     let both = format!("breaks {claim} \"all have heard\"\n{bad}");
     assert!(verdict(&with_box(&both)).contains("`all have heard` should have been broken"));
     assert_eq!(verdict(&with_box(&format!("{both}\nuntil \"all have heard\" is broken within 12 s"))), "");
@@ -145,10 +145,10 @@ fn a_story_breaks_exactly_the_claims_that_it_names() {
 #[test]
 fn an_error_names_its_line_and_what_exists() {
     let cases = [
-        ("drop the vote to N1", "`vote` is no kind of message: use message, echo, request, answer"),
+        ("drop the vote to N1", "`vote` is not a kind of message: use message, echo, request, answer"),
         ("ask N1 get", "it knows put"),
         ("ask N1", "a request is written like this"),
-        ("ask N9 put 1", "nobody is called N9: use N1 to N3, or client"),
+        ("ask N9 put 1", "no node is called N9: use N1 to N3, or client"),
         ("ask N1 put red", "cannot be read at `red`"),
         ("crash client", "the client cannot crash"),
         ("expect N1 kept.valeu is 1", "it has kept.value, seen.value, seen.count"),
@@ -162,11 +162,11 @@ fn an_error_names_its_line_and_what_exists() {
         ),
         ("expect \"all have heard\" is sad", "write `is broken`, `holds`"),
         ("until a leader", "is not a fact about a protocol"),
-        ("breaks claim", "`claim` is no claim of this protocol"),
+        ("breaks claim", "`claim` is not a property of this protocol"),
         ("protocol paxos", "line 2 has named it already"),
         ("protocol pixies", "use paxos, multi-paxos"),
         ("change \"kept.value\" to \"x\"", "stands 2 times"),
-        ("change \"nowhere\" to \"x\"", "does not stand in the program"),
+        ("change \"nowhere\" to \"x\"", "does not occur in the program"),
         ("change count to sum", "`change` is written like this"),
         ("change 'seen.count++' to 'seen.count+++'", "in line 10 of the program"),
         ("program ===", "write `===` on a line after it"),
@@ -247,7 +247,7 @@ fn a_question_and_a_goal_speak_of_claims_and_values() {
     let (mut judge, mut run) = (GoalChecker::new(&story).unwrap(), telling.timeline);
     assert_eq!(
         judge.judge(&run.script()).why,
-        "Still to do: the claim “one: two and three within 5 s” must break; seen.count of N3 must be at least 2."
+        "Still to do: the property “one: two and three within 5 s” must be violated; seen.count of N3 must be at least 2."
     );
     for line in ["ask N2 put 2", "ask N2 put \"bad\""] {
         let [act] = &acts(run.script(), line).unwrap()[..] else { panic!("{line} is one act") };
@@ -255,7 +255,7 @@ fn a_question_and_a_goal_speak_of_claims_and_values() {
     }
     let judged = judge.judge(&run.script());
     assert_eq!(judged.standing, Standing::Failed);
-    assert_eq!(judged.why, "That was too much. Allowed: ask a node for something once.");
+    assert_eq!(judged.why, "That was too many actions. Allowed: ask a node for something once.");
 }
 
 #[test]

@@ -154,10 +154,10 @@ fn a_line_that_cannot_be_read_is_named_with_what_would_be_right() {
         ("title A\nwait 7200 s\n", "longer than an hour"),
         ("title A\ncrash\n", "line 2: a node is missing here"),
         ("title A\ncut S1 S2\n", "line 2: a link is given as `S1 -> S2`"),
-        ("title A\nhold S1\n", "line 2: `S1` is no message: say which, such as `the vote from S3 to S1`"),
+        ("title A\nhold S1\n", "line 2: `S1` is not a message: say which, such as `the vote from S3 to S1`"),
         (
             "title A\nhold the postcard from S1\n",
-            "line 2: `postcard` is no kind of message: use message, vote",
+            "line 2: `postcard` is not a kind of message: use message, vote",
         ),
         ("title A\ndelay the vote to S1\n", "line 2: `delay` is written like this: `delay the vote"),
         (
@@ -179,11 +179,11 @@ fn a_line_that_cannot_be_read_is_named_with_what_would_be_right() {
         ),
         ("title A\ntransfer S1\n", "line 2: `transfer` is written like this: `transfer S1 to S2`"),
         ("title A\nnetwork perfect\n", "line 2: the course's network is reliable, unreliable or reordering"),
-        ("title A\npre-vote maybe\n", "line 2: `maybe` is no state of a switch: use on or off"),
+        ("title A\npre-vote maybe\n", "line 2: `maybe` is not the state of a switch: use on or off"),
         ("title A\nreads minds\n", "line 2: `minds` does not fit here: use log, read-index, lease, local"),
         ("title A\nhost motel\n", "line 2: `motel` does not fit here: use service, tester"),
         ("title A\nwithout manners\n", "line 2: there is no rule `manners`"),
-        ("title A\nbreaks hearts\n", "line 2: `hearts` is no property: there are election-safety"),
+        ("title A\nbreaks hearts\n", "line 2: `hearts` is not a property: use election-safety"),
         ("title A\nexpect S1 noted nothing\n", "line 2: `nothing` is no note"),
         ("title A\nexpect S1 noted no-quorum often\n", "line 2: `often` is not how often: write `once`"),
         ("title A\nexpect hearts is broken\n", "line 2: `hearts` is no property"),
@@ -197,7 +197,7 @@ fn a_line_that_cannot_be_read_is_named_with_what_would_be_right() {
         ("title A\nname L the king\n", "a name is given to `the leader`"),
         ("title A\ntell jokes\n", "`jokes` is not a topic"),
         ("title A\nanswer yes: a leader\n", "line 2: an answer follows its question"),
-        ("title A\nquestion Who?\nanswer S1\n", "line 3: an answer is `answer its words: the fact"),
+        ("title A\nquestion Who?\nanswer S1\n", "line 3: an answer is `answer its text: the fact"),
         ("title A\nquestion Who?\nanswer S1: S1 leads\nanswered\n", "line 2: a question needs two answers"),
         ("title A\nquestion Who?\nbecause It is first.\n", "line 3: a reason follows its answer"),
         (
@@ -231,11 +231,11 @@ fn a_line_that_cannot_be_read_is_named_with_what_would_be_right() {
         assert!(error.contains(why), "{text}gives\n{error}\nbut should say\n{why}");
     }
     let runs = [
-        ("expect a leader\n", "line 2: this is not so. At 0.000 s: S1 follower term 0"),
-        ("until S9 leads\n", "line 2: nobody is called S9"),
-        ("crash C7\n", "line 2: nobody is called C7"),
+        ("expect a leader\n", "line 2: this is not true. At 0.000 s: S1 follower term 0"),
+        ("until S9 leads\n", "line 2: no node is called S9"),
+        ("crash C7\n", "line 2: no node is called C7"),
         ("put S1 x 1\n", "line 2: S1 is not a client"),
-        ("until S1 leads within 1 ms\n", "line 2: this was not so within 1 ms"),
+        ("until S1 leads within 1 ms\n", "line 2: this did not become true within 1 ms"),
         ("name L the leader\n", "line 2: there is no leader to be called L"),
         ("restart S1\n", "already running"),
         (
@@ -245,14 +245,14 @@ fn a_line_that_cannot_be_read_is_named_with_what_would_be_right() {
         ("start S1 a\n", "this cluster has no tester"),
         (
             "until a leader\nput C1 x 1\nuntil C1 has the answer done\nput C1 x 2\nexpect C1 has the answer done\n",
-            "line 6: this is not so",
+            "line 6: this is not true",
         ),
-        ("expect heartbeats to S2 are held\n", "line 2: this is not so"),
+        ("expect heartbeats to S2 are held\n", "line 2: this is not true"),
         (
             "fire S1 quorum\n",
             "line 2: S1 has no timer `quorum` running at this moment; running are: election",
         ),
-        ("until S1 voted for S9\n", "line 2: nobody is called S9"),
+        ("until S1 voted for S9\n", "line 2: no node is called S9"),
         (
             "question Who?\nanswer S1: S1 leads\nanswer S2: S2 leads\nanswered\n",
             "line 5: exactly one answer must be true here, and true are: none",

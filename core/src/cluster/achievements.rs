@@ -61,9 +61,9 @@ achievements! {
         "Isolate the leader, and wait until the others have elected a new one." two_lead;
     "five-seconds-without-a-leader" "Raft §5.2" "You kept the cluster without a leader for five seconds."
         "Crash the leader and so many followers that no majority is left." nobody_led;
-    "split-vote" "Raft §5.2" "You made a split vote."
+    "split-vote" "Raft §5.2" "You caused a split vote."
         "Pause, crash the leader of five servers, and let the election timers of three others run out. Then play." vote_was_split;
-    "majority-is-back" "Raft §5.3" "You brought a majority back, and it committed what had waited."
+    "majority-is-back" "Raft §5.3" "You restored a majority, and it committed the waiting commands."
         "Crash a majority, let a client put a key, and restart the servers." waiting_was_committed;
     "overwritten-entry" "Raft §5.3" "You made a server overwrite an entry."
         "Cut the leader off from the other servers, but not from the clients. Let a client put a key, and heal the network when there is a new leader."
@@ -72,13 +72,13 @@ achievements! {
         "Crash a follower, switch on a steady load, and restart the follower when the others have taken a snapshot." snapshot_was_installed;
     "sent-twice-executed-once" "Raft §8" "You made a command arrive twice, and it took effect once."
         "Cut the link from the leader to a client, and let the client append to a key." repeated_command_was_skipped;
-    "job-survives-a-crash" "MapReduce §3.3" "You crashed a worker, and its job was finished all the same."
+    "job-survives-a-crash" "MapReduce §3.3" "You crashed a worker, and its job still finished."
         "Run a job, and crash a worker that is busy." job_survived;
     "late-result" "MapReduce §3.3" "You made a result come too late."
         "Pause a busy worker until another one has done its task, and then resume it." result_was_late;
     "backup-wins" "MapReduce §3.6" "You made a backup task win."
         "Start a new run with backup tasks after 1 s, run a job, and pause a worker near the end." backup_won;
-    "broken-property" "Raft Figure 2" "You broke a property while every rule was on."
+    "broken-property" "Raft Figure 2" "You violated a property while every rule was on."
         "Raft needs disks that keep what was written. Wipe the disk of a server, and restart it." property_was_broken;
 }
 
@@ -281,7 +281,7 @@ fn vote_was_split(scene: &Scene<'_>) -> Option<String> {
     let candidates = scene.roster.servers().map(|node| (node, count(node))).filter(|&(_, votes)| votes > 0);
     let each: Vec<String> =
         candidates.map(|(node, votes)| format!("{} had {votes}", scene.name(node))).collect();
-    Some(format!("Nobody had a majority in term {term}. Of {} votes {}.", votes.len(), each.join(" and ")))
+    Some(format!("No candidate had a majority in term {term}. Of {} votes {}.", votes.len(), each.join(" and ")))
 }
 
 /// Recognises the commit of a command that a client sent while no server reached a majority.

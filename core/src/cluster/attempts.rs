@@ -165,7 +165,7 @@ impl Attempts {
         let (end, why) = match ending {
             Ending::Completed(_) => return,
             Ending::Failed(failure) => (End::Failed, format!("{failure}")),
-            Ending::Unread { map, .. } => (End::Lost, format!("what map {map} has left could not be read")),
+            Ending::Unread { map, .. } => (End::Lost, format!("the output of map {map} could not be read")),
         };
         if *job == self.job {
             self.update_open(|attempt| {

@@ -237,7 +237,7 @@ impl Config {
             && !(256..=1 << 32).contains(&limit)
         {
             return Err(format!(
-                "a Raft state of {limit} bytes is no limit to keep: use 256 to {}, or null for no snapshots",
+                "a snapshot threshold of {limit} bytes is out of range: use 256 to {}, or null for no snapshots",
                 1u64 << 32
             ));
         }
@@ -249,7 +249,7 @@ impl Config {
             return Err("coordinators that share their state need the service with sessions".into());
         }
         if self.program.is_some() && self.spares > 0 {
-            return Err("a user's program has the members that it began with: use no spare servers".into());
+            return Err("a user's program does not support membership changes: use no spare servers".into());
         }
         // `Guests::program` is the hash of the guest's file that the caller has loaded.
         if self.seating.service && (self.program.is_none() || self.host != Host::Service || self.workers > 0)
@@ -263,7 +263,7 @@ impl Config {
             && loaded_hash != Some(hash)
         {
             return Err(format!(
-                "the servers of this run are the program `{name}` (#{hash}): open that very file first, which is not part of the run"
+                "the servers of this run are the program `{name}` (#{hash}): open that file first, because the run does not contain it"
             ));
         }
         if self.snapshot_chunk == Some(0) {
@@ -276,11 +276,11 @@ impl Config {
             self.lease_look.filter(|&every| every < Span::millis(1) || every > Span::secs(60))
         {
             return Err(format!(
-                "a leader looks at its lease every {every}: use 1 ms to 60 s, or null for every read"
+                "a leader checks its lease every {every}: use 1 ms to 60 s, or null for every read"
             ));
         }
         if !self.judged.is_empty() && (self.servers == 0 || self.program.is_some()) {
-            return Err("progress is judged only where the servers run our Raft: leave out `judged`".into());
+            return Err("liveness is checked only if the servers run the built-in Raft: leave out `judged`".into());
         }
         self.judged.iter().try_for_each(|name| super::progress::named(name).map(drop))?;
         if self.task_timeout < Span::millis(1) || self.task_timeout > Span::secs(3_600) {

@@ -52,7 +52,7 @@ pub(super) fn request(
         }
     })?;
     if matches!(world.view(program.client()), Some(View::Caller(view)) if view.requests >= MOST_REQUESTS) {
-        return Err(format!("the client has made {MOST_REQUESTS} requests, and no run has more"));
+        return Err(format!("the client has made {MOST_REQUESTS} requests, which is the limit of a run"));
     }
     // Parses the typed value; the empty path selects the whole value. The request carries it as text.
     let value = program.read(value, &[]).map_err(|mistake| mistake.message)?.text().clone();

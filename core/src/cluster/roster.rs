@@ -136,7 +136,7 @@ impl Config {
             if !Kind::others().any(|kind| kind.name() == name) {
                 let known: Vec<&str> = Kind::others().map(Kind::name).collect();
                 return Err(format!(
-                    "a cluster has no others called `{name}`: there are {}",
+                    "`{name}` is not a kind of node: use {}",
                     known.join(", ")
                 ));
             }

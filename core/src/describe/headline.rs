@@ -76,7 +76,7 @@ sentences! {
         "Nothing committed for {seconds} s: {up} of {all} servers are up."
             when (let Some(seconds) = now.seconds_without_commit() && now.remedy() == Some(Remedy::Restart))
             with (up = now.members_up(), all = now.members.len());
-        "Split vote in term {term}: {votes}. Nobody has a majority."
+        "Split vote in term {term}: {votes}. No candidate has a majority."
             when (let Some((term, votes)) = now.split_vote());
         "Nothing committed for {seconds} s: {leader} leads, but reaches only {reached} of {all} servers."
             when (let Some(seconds) = now.seconds_without_commit() && let Some(leader) = now.leader_without_majority())
@@ -85,7 +85,7 @@ sentences! {
             when (let Some(seconds) = now.seconds_without_commit() && now.none_reaches_majority());
         "Nothing committed for {seconds} s: no candidate has had the votes of a majority."
             when (let Some(seconds) = now.seconds_without_commit() && now.leader.is_none());
-        "The store takes in the job's texts: it has {loaded} of {all}."
+        "The store is loading the job's input files: it has {loaded} of {all}."
             when (let Some(JobView { stage: Stage::Loading, loaded, job, .. }) = now.job())
             with (all = job.map_tasks());
         "The workers have done {maps} of {all_maps} map tasks and {reduces} of {all_reduces} reduce tasks."
@@ -114,14 +114,14 @@ sentences! {
             with (leader = now.name(leader), term = now.term(leader), others = now.names(&now.missing_heartbeats()));
         "Nothing happens at this moment."
             when (now.members.is_empty() && now.world.flights().next().is_none());
-        "Messages are on their way."
+        "Messages are in flight."
             when (now.members.is_empty());
-        "The servers wake up, and nobody leads yet."
+        "The servers are starting. There is no leader yet."
             when (now.world.now() == Time::ZERO);
         "{candidate} asks for votes in term {term}."
             when (let Some(candidate) = now.candidate())
             with (candidate = now.name(candidate), term = now.term(candidate));
-        "Nobody leads at this moment."
+        "There is no leader at the moment."
             when (now.leader.is_none());
     }
 }
@@ -129,16 +129,16 @@ sentences! {
 sentences! {
     /// The hints by priority: necessary repairs, then what will happen by itself, then suggestions.
     HINTS(now) {
-        "This claim was broken: {claim}."
+        "This property was violated: {claim}."
             when (let Some(claim) = now.last_violation().and_then(|violation| violation.claim));
-        "This rule was broken: {property}"
+        "This property was violated: {property}"
             when (let Some(violation) = now.last_violation())
             with (property = violation.property.sentence());
         "Without a majority nothing is committed. Restart a server."
             when (now.remedy() == Some(Remedy::Restart));
         "Without a majority nothing is committed. Heal the network."
             when (now.remedy() == Some(Remedy::Heal));
-        "Without a majority nothing is committed. Let the servers and their disks go on."
+        "Without a majority nothing is committed. Resume the servers and their disks."
             when (now.remedy() == Some(Remedy::Resume));
         "Wait: the others will elect a leader."
             when (now.leader_without_majority().is_some());
@@ -156,7 +156,7 @@ sentences! {
             when (now.members_up() < now.members.len());
         "Try this: crash a worker half-way, and see its task go to another."
             when (now.job().is_some_and(JobView::is_running) && now.workers_up() > 1);
-        "A server alone decides everything. Try this: let a client put a key, and see the store."
+        "A single server is its own majority. Try this: let a client put a key, and see the store."
             when (now.members.len() == 1 && now.has_clients());
         "Try this: let a client put a key. A crash of either server would stop the cluster."
             when (!now.survives_leader_crash() && now.has_clients());

@@ -60,7 +60,7 @@ fn open_change(
     let all = counted(moves.len() as u64, "shard");
     (
         format!(
-            "The change to configuration {} is open: {arrived} of {all} arrived in the new group.",
+            "The change to configuration {} is in progress: {arrived} of {all} arrived in the new group.",
             next.number
         ),
         hint,

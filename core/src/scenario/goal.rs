@@ -90,11 +90,11 @@ const DESCRIPTIONS: [(&str, &str); 51] = [
     ("hurry", "speed a message up"),
     ("disk", "change the speed of a disk"),
     ("stall", "stop a disk"),
-    ("unstall", "let a disk go on"),
+    ("unstall", "resume a disk"),
     ("wipe", "wipe a disk"),
     ("lie", "let a disk lie"),
-    ("flush", "let every disk write down its cache"),
-    ("reseed", "give chance another seed"),
+    ("flush", "let every disk flush its cache"),
+    ("reseed", "change the random seed"),
     ("get", "get a key"),
     ("put", "put a key"),
     ("put-at", "put a key at a version"),
@@ -102,7 +102,7 @@ const DESCRIPTIONS: [(&str, &str); 51] = [
     ("cas", "compare and set a key"),
     ("delete", "delete a key"),
     ("lock", "take a lock"),
-    ("unlock", "give a lock back"),
+    ("unlock", "release a lock"),
     ("load", "let a client send operations without end"),
     ("quiet", "end a load"),
     ("start", "hand a command to a server"),
@@ -198,7 +198,7 @@ impl Goal {
                     *used += 1;
                     None
                 }
-                Some(_) => Some(format!("That was too much. Allowed: {}.", self.describe_allowance())),
+                Some(_) => Some(format!("That was too many actions. Allowed: {}.", self.describe_allowance())),
             };
             if let Some(why) = refused {
                 return (used, Some(Refused { at: Place { at: act.at, step: act.after }, why }));

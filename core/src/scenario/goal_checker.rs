@@ -164,8 +164,8 @@ impl Progress {
     fn describe_missing(&self, goal: &Goal, now: Time) -> String {
         if let Some(since) = self.true_since {
             return match now.since(since) {
-                Span::ZERO => format!("This is so now, and must stay so for {}.", goal.lasting),
-                passed => format!("This has been so for {passed} of {}.", goal.lasting),
+                Span::ZERO => format!("This is true now, and must stay true for {}.", goal.lasting),
+                passed => format!("This has been true for {passed} of {}.", goal.lasting),
             };
         }
         let missing = goal.reach.iter().filter(|wanted| !self.stage.holds(&wanted.fact).unwrap_or(false));

@@ -49,36 +49,36 @@ const QUESTION: [(&str, &str); 7] = [
     ("question Which server will lead?", "the reader is asked before the run gives the answer"),
     (
         "answer S1: servers lead in their order: S1 leads",
-        "its words, and after the last colon the fact that makes it right",
+        "its text, and after the last colon the fact that makes it right",
     ),
     (
         "because All servers are equal. Only their timers differ.",
-        "what the reader is told who chooses this answer: why it is right, or what speaks for it and what against it",
+        "the explanation for a reader who chooses this answer: why it is right or wrong",
     ),
     ("answer The one whose timer runs out first: not S1 leads", "another answer; a question has two or more"),
     ("because The first server that asks finds all votes free.", "each answer can have its reason"),
     ("answered", "from here on exactly one of the answers is true; a test fails otherwise"),
-    ("take The votes of a majority make a leader.", "the sentence to take along"),
+    ("take The votes of a majority make a leader.", "the conclusion to remember"),
 ];
 
 /// The lines of a goal, in their order.
 const GOAL: [(&str, &str); 8] = [
-    ("goal Keep the cluster without a leader for five seconds.", "what the reader is to bring about"),
+    ("goal Keep the cluster without a leader for five seconds.", "the reader's task"),
     ("reach no leader for 5 s", "the facts to reach, and how long they must stay true"),
     (
         "allow crash 3, heal",
-        "the acts that are allowed and how often; `links` are all changes of links, `anything` each act that is not named",
+        "the actions that are allowed and how often; `links` are all changes of links, `anything` each action that is not named",
     ),
     ("within 30 s", "the time that the reader has; 60 s if not said"),
     ("hint Two servers are no majority of five.", "help, from little to much; any number of them"),
-    ("solution", "the lines after it reach the goal with the allowed acts; a test fails otherwise"),
-    ("crash S1 S2 S3", "the number of acts in the solution is the par"),
+    ("solution", "the lines after it reach the goal with the allowed actions; a test fails otherwise"),
+    ("crash S1 S2 S3", "the number of actions in the solution is the par"),
     ("wait 5 s", "a fact that must stay true needs its time here too"),
 ];
 
 /// Lines of other chapters, as they look in a story whose nodes run a protocol.
 const WITH_A_PROTOCOL: [(&str, &str); 6] = [
-    (r#"breaks "only one value is chosen""#, "in the head: these claims will be broken, and no others"),
+    (r#"breaks "only one value is chosen""#, "in the head: these properties will be violated, and no others"),
     (
         r#"ask N1 propose "red""#,
         "the client asks N1, with the value up to the end of the line, written as in JavaScript; `allow` calls this `ask`",
@@ -89,7 +89,7 @@ const WITH_A_PROTOCOL: [(&str, &str); 6] = [
         "so has a message; those of the client are a `request` and an `answer`",
     ),
     ("partition N1 client | others", "the client is a node too, but it cannot crash"),
-    ("tell client fault replication", "`replication` tells each step in which a field changes"),
+    ("tell client fault replication", "`replication` shows each step in which a field changes"),
 ];
 
 /// Returns the reference manual of the scenario language: its chapters, in the order in which a scenario uses
@@ -116,7 +116,7 @@ pub fn language() -> Vec<Chapter> {
             HEAD.iter().map(|syntax| entry(syntax.example, syntax.means)).collect(),
         ),
         chapter(
-            "Telling and waiting",
+            "Narration and waiting",
             EntryKind::Lines,
             "A paragraph of the text ends a beat: the reader goes on from one to the next.",
             BEATS.iter().map(|syntax| entry(syntax.example, syntax.means)).collect(),
@@ -128,7 +128,7 @@ pub fn language() -> Vec<Chapter> {
             facts.chain(FACTS.iter().map(|syntax| entry(syntax.example, syntax.means))).collect(),
         ),
         chapter(
-            "Deeds",
+            "Actions",
             EntryKind::Lines,
             "What is done to the cluster. Several nodes may be named where the example has only one at its end, and before a timer.",
             simple_faults
@@ -144,7 +144,7 @@ pub fn language() -> Vec<Chapter> {
         chapter(
             "A goal",
             EntryKind::Lines,
-            "A scenario may end with a task. The reader goes on from there, and a judge says when the goal is reached.",
+            "A scenario may end with a task. The reader goes on from there, and the page checks whether the goal is reached.",
             entries_of(&GOAL)
         ),
         chapter(
@@ -181,13 +181,13 @@ pub fn language() -> Vec<Chapter> {
         chapter(
             "Messages",
             EntryKind::Names,
-            "Their kinds, for facts and deeds about messages in flight.",
+            "Their kinds, for facts and actions about messages in flight.",
             kinds().into_iter().map(|kind| entry(kind, "")).collect(),
         ),
         chapter(
             "Properties",
             EntryKind::Names,
-            "What is checked, for `breaks` and `is broken`. Only sweeps check progress, unless a story has a line `judge`.",
+            "What is checked, for `breaks` and `is broken`. Only sweeps check liveness, unless a story has a line `judge`.",
             properties().map(|property| entry(property.name(), property.sentence())).collect(),
         ),
         chapter(

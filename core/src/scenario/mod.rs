@@ -267,7 +267,7 @@ pub enum Change {
 
 /// An act on one node, without the node.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[expect(missing_docs, reason = "named after the acts that they become")]
+#[expect(missing_docs, reason = "named after the actions that they become")]
 pub enum NodeStatement {
     /// A fault. Its own node is a placeholder for the nodes that the line names.
     Fault(Fault),

@@ -92,8 +92,8 @@ impl ProtocolFact {
                 };
                 (format!("{} of {}", format_path(field, path), name(node)), format!("be {value}"))
             }
-            ProtocolFact::Broken(claim) => (format!("the claim “{claim}”"), "break".into()),
-            ProtocolFact::True(claim) => (format!("the claim “{claim}”"), "be true".into()),
+            ProtocolFact::Broken(claim) => (format!("the property “{claim}”"), "be violated".into()),
+            ProtocolFact::True(claim) => (format!("the property “{claim}”"), "be true".into()),
             ProtocolFact::Waits(number) => (request(number), "wait for an answer".into()),
             ProtocolFact::Answered { request: number, with: None } => {
                 (request(number), "get an answer".into())

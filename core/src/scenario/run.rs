@@ -137,7 +137,7 @@ fn play(scenario: &Scenario) -> Result<Transcript, Failure> {
     };
     let verdicts = runner.stage.timeline.subject().verdicts();
     if let Some(unbroken) = scenario.will_break().find(|name| verdicts.named(name).is_none()) {
-        let why = format!("`{unbroken}` should have been broken by the end, and holds");
+        let why = format!("`{unbroken}` should be violated by the end, but it holds");
         let last = scenario.goal.as_ref().map_or(&scenario.lines, |goal| &goal.solution).last();
         return Err(Failure { line: last.map_or(1, |line| line.number), why });
     }
@@ -336,7 +336,7 @@ impl Runner {
         while !self.stage.holds(fact)? {
             if !self.stage.timeline.step(until) {
                 let state = self.stage.with_scene(|scene| scene.describe_state(fact));
-                return Err(format!("this was not so within {time_limit}. {state}"));
+                return Err(format!("this did not become true within {time_limit}. {state}"));
             }
             self.record_new_steps();
         }
@@ -348,7 +348,7 @@ impl Runner {
         if self.stage.holds(fact)? {
             return Ok(());
         }
-        Err(format!("this is not so. {}", self.stage.with_scene(|scene| scene.describe_state(fact))))
+        Err(format!("this is not true. {}", self.stage.with_scene(|scene| scene.describe_state(fact))))
     }
 
     /// Marks the first open question as asked, and adds it with its choices to the transcript.

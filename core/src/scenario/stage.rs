@@ -117,7 +117,7 @@ impl Stage {
             None => format!("S1, C1, W1 and so on, {LEADER}, or give the name before"),
         };
         let node = self.timeline.subject().roster().named(&word.0);
-        node.ok_or_else(|| format!("nobody is called {}: use {}", word.0, known()))
+        node.ok_or_else(|| format!("no node is called {}: use {}", word.0, known()))
     }
 }
 

@@ -19,7 +19,7 @@ pub fn acts(script: Script<Watch>, line: &str) -> Result<Vec<Act>, String> {
     let program = script.config.loaded().map_err(|error| error.to_string())?;
     let statement = beat(line.trim(), program.as_ref())?;
     if !matches!(statement, Beat::Do(_)) {
-        return Err(format!("`{line}` does nothing to a cluster: write a deed, such as `crash leader`"));
+        return Err(format!("`{line}` does nothing to a cluster: write an action, such as `crash leader`"));
     }
     let saved = script.saved;
     // Only a scenario's `Runner` can execute a line. So an empty scenario is opened, and its run is replaced by the script's.

@@ -107,7 +107,7 @@ fn write_lines(
     let run = &runner.stage.timeline;
     // A fingerprint is a hash of all steps, so the two differ if the written lines gave another run.
     if script.fingerprint.is_some_and(|fingerprint| fingerprint != run.world().fingerprint()) {
-        return Err("this run takes another way as a story, so it cannot be written as one".into());
+        return Err("this run cannot be written as a story, because the story would take different steps".into());
     }
     let mut broken: Vec<_> =
         run.subject().verdicts().violations().iter().map(|broken| name_in_scenario(broken)).collect();

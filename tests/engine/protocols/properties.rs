@@ -23,7 +23,7 @@ fn a_claim_breaks_in_the_step_that_makes_it_false_and_says_what_it_read() {
         run.0.step(Time(1_000_000));
     }
     assert_eq!(run.broken(), ["all agree: state.a is 0 at N1 and N3, 5 at N2"]);
-    assert_eq!(headline(run.0.world(), run.0.subject()).hint, "This claim was broken: all agree.");
+    assert_eq!(headline(run.0.world(), run.0.subject()).hint, "This property was violated: all agree.");
 }
 
 #[test]
@@ -101,7 +101,7 @@ fn eventually_is_judged_ten_seconds_after_the_last_fault_or_request_and_not_whil
         let mut run = with("eventually('never', () => false);");
         assert_eq!(run.wait(9_000).ask(N2, "a", "1").wait(9_000).act(fault).wait(60_000).broken(), [""; 0]);
         assert_eq!(run.act(repair).wait(9_900).broken(), [""; 0]);
-        assert_eq!(run.wait(1_200).broken(), ["never: the claim returned false"]);
+        assert_eq!(run.wait(1_200).broken(), ["never: the property returned false"]);
     }
 }
 

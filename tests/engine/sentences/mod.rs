@@ -19,8 +19,8 @@ use steps::{Event, STEPS};
 /// States that random moments miss. [`taught`] brings about the first, the tests in `headline.rs` the second, and those of protocols the last.
 const SHORT: [&str; 3] = [
     "The members change: {leader} can decide only with {old}, and with {new}.",
-    "The store takes in the job's texts: it has {loaded} of {all}.",
-    "This claim was broken: {claim}.",
+    "The store is loading the job's input files: it has {loaded} of {all}.",
+    "This property was violated: {claim}.",
 ];
 
 /// The texts in the gaps of a sentence, if this is that sentence.

@@ -74,7 +74,7 @@ pub(crate) const HEADLINES: &[Judgement] = &[
             && !now.is_majority(&up)
             && (up.len() as u64, all) == (gaps.number(1), gaps.number(2))
     }),
-    ("Split vote in term {term}: {votes}. Nobody has a majority.", |now, gaps| {
+    ("Split vote in term {term}: {votes}. No candidate has a majority.", |now, gaps| {
         let has = |told: &str| {
             let (name, count) = told.split_once(" has ").expect("a name and its votes");
             let votes = votes(now, gaps.number(0), now.roster.named(name).unwrap());
@@ -100,7 +100,7 @@ pub(crate) const HEADLINES: &[Judgement] = &[
     ("Nothing committed for {seconds} s: no candidate has had the votes of a majority.", |now, gaps| {
         is_still(now, gaps.number(0)) && now.leader.is_none()
     }),
-    ("The store takes in the job's texts: it has {loaded} of {all}.", |now, gaps| {
+    ("The store is loading the job's input files: it has {loaded} of {all}.", |now, gaps| {
         job(now).is_some_and(|job| {
             u64::from(job.loaded) == gaps.number(0) && u64::from(job.job.map_tasks()) == gaps.number(1)
         })
@@ -149,8 +149,8 @@ pub(crate) const HEADLINES: &[Judgement] = &[
     ("Nothing happens at this moment.", |now, _| {
         now.all().is_empty() && now.world.flights().next().is_none()
     }),
-    ("Messages are on their way.", |now, _| now.world.flights().next().is_some()),
-    ("The servers wake up, and nobody leads yet.", |now, _| {
+    ("Messages are in flight.", |now, _| now.world.flights().next().is_some()),
+    ("The servers are starting. There is no leader yet.", |now, _| {
         now.world.now() == Time::ZERO && now.leader.is_none()
     }),
     ("{candidate} asks for votes in term {term}.", |now, gaps| {
@@ -159,7 +159,7 @@ pub(crate) const HEADLINES: &[Judgement] = &[
             && raft.current_term.0 == gaps.number(1)
             && now.leader.is_none()
     }),
-    ("Nobody leads at this moment.", |now, _| now.leader.is_none()),
+    ("There is no leader at the moment.", |now, _| now.leader.is_none()),
 ];
 
 /// Whether nothing can be committed until somebody mends something. What is on its way may still change that: a vote, or a client's
@@ -180,8 +180,8 @@ fn will_commit(now: &Reading<'_>, acts: &[Fault]) -> bool {
 }
 
 pub(crate) const HINTS: &[Judgement] = &[
-    ("This claim was broken: {claim}.", |now, gaps| now.watch.verdicts().named(gaps.0[0]).is_some()),
-    ("This rule was broken: {property}", |now, gaps| {
+    ("This property was violated: {claim}.", |now, gaps| now.watch.verdicts().named(gaps.0[0]).is_some()),
+    ("This property was violated: {property}", |now, gaps| {
         now.watch.verdicts().violations().iter().any(|violation| violation.property.sentence() == gaps.0[0])
     }),
     ("Without a majority nothing is committed. Restart a server.", |now, _| {
@@ -192,7 +192,7 @@ pub(crate) const HINTS: &[Judgement] = &[
         let is_cut = ids().any(|from| ids().any(|to| now.world.gate(from, to) != Gate::Open));
         is_cut && is_stuck(now) && will_commit(now, &[Fault::Heal])
     }),
-    ("Without a majority nothing is committed. Let the servers and their disks go on.", |now, _| {
+    ("Without a majority nothing is committed. Resume the servers and their disks.", |now, _| {
         is_stuck(now) && now.is_majority(&now.up()) && now.up().into_iter().any(|node| !now.works(node))
     }),
     ("Wait: the others will elect a leader.", |now, _| is_lonely(now, now.leader) && will_commit(now, &[])),
@@ -217,7 +217,7 @@ pub(crate) const HINTS: &[Judgement] = &[
         job(now).is_some_and(JobView::is_running)
             && now.roster.workers().filter(|&node| now.is_up(node)).count() > 1
     }),
-    ("A server alone decides everything. Try this: let a client put a key, and see the store.", |now, _| {
+    ("A single server is its own majority. Try this: let a client put a key, and see the store.", |now, _| {
         now.commits() && now.all().len() == 1
     }),
     ("Try this: let a client put a key. A crash of either server would stop the cluster.", |now, _| {

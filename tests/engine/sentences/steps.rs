@@ -134,7 +134,7 @@ pub(crate) const STEPS: &[Judgement] = &[
     ("{node}'s election timer was made to run out.", |event, gaps| {
         matches!(event.fault(), Some(Fault::Fire { .. })) && event.at(gaps)
     }),
-    ("Every link was opened.", |event, _| !event.is_idle && event.fault() == Some(&Fault::Heal)),
+    ("The network healed.", |event, _| !event.is_idle && event.fault() == Some(&Fault::Heal)),
     ("The link from {from} to {to} was cut.", |event, gaps| event.linked(gaps, Gate::Cut)),
     ("The link from {from} to {to} was opened.", |event, gaps| event.linked(gaps, Gate::Open)),
     ("The link from {from} to {to} now holds its messages.", |event, gaps| event.linked(gaps, Gate::Hold)),
@@ -222,14 +222,14 @@ pub(crate) const STEPS: &[Judgement] = &[
                 && terms == (gaps.number(3), gaps.number(1))
         },
     ),
-    ("No majority has answered {node} for too long, so it leads no more.", |event, gaps| {
+    ("No majority has answered {node} for too long, so it steps down.", |event, gaps| {
         event.at(gaps) && leads(event.was().unwrap()) && !leads(event.is().unwrap())
     }),
-    ("Nobody has taken over from {node} in time, so it goes on leading.", |event, gaps| {
+    ("No server has taken over from {node} in time, so it remains the leader.", |event, gaps| {
         event.at(gaps) && leads(event.is().unwrap()) && event.is().unwrap().transfer.is_none()
     }),
     (
-        "{node} is no member of the cluster any more, and that is committed. It leads no more.",
+        "{node} is no member of the cluster any more, and that is committed. It steps down.",
         |event, gaps| {
             event.at(gaps)
                 && leads(event.was().unwrap())
@@ -304,12 +304,12 @@ pub(crate) const STEPS: &[Judgement] = &[
     ("{client} has paused and asks {server}: “{operation}”, attempt {attempt}.", |event, gaps| {
         event.is_alarm() && event.at(gaps)
     }),
-    ("{client} has asked every server in vain and pauses.", |event, gaps| event.is_alarm() && event.at(gaps)),
+    ("{client} has asked every server without success, and pauses.", |event, gaps| event.is_alarm() && event.at(gaps)),
     ("{server} could not help {client}.", |event, gaps| event.heard(gaps, 0)),
-    ("{server} sent {client} on to {other}.", |event, gaps| event.heard(gaps, 0)),
+    ("{server} redirected {client} to {other}.", |event, gaps| event.heard(gaps, 0)),
     // Jobs.
     ("{worker} begins {task}, attempt {attempt}.", |event, gaps| event.is_of_job() && event.at(gaps)),
-    ("{worker} has computed {task} and writes it down.", |event, gaps| event.is_alarm() && event.at(gaps)),
+    ("{worker} has computed {task} and writes the output.", |event, gaps| event.is_alarm() && event.at(gaps)),
     ("The coordinator gave {task} to {worker}.", |event, gaps| event.heard(gaps, 1)),
     ("The coordinator counts {task} as completed by {worker}.", |event, gaps| event.heard(gaps, 1)),
     (
@@ -323,7 +323,7 @@ pub(crate) const STEPS: &[Judgement] = &[
     ("{worker} reported {task}, attempt {attempt}, which was complete already.", |event, gaps| {
         event.heard(gaps, 0)
     }),
-    ("The store gave {worker}'s {count} files their final names, all at once.", |event, gaps| {
+    ("The store renamed {worker}'s {count} files atomically.", |event, gaps| {
         event.heard(gaps, 0)
     }),
 ];

@@ -111,7 +111,7 @@ pub(super) fn transfer(from: NodeId, to: NodeId, roster: Roster) -> Result<(), S
 
 pub(super) fn members(asked: NodeId, voters: &[NodeId], config: &Config) -> Result<(), String> {
     if config.program.is_some() {
-        return Err("a user's program has the members that it began with".into());
+        return Err("a user's program does not support membership changes".into());
     }
     let roster = config.roster();
     if voters.is_empty() || voters.iter().chain([&asked]).any(|&node| roster.kind(node) != Some(Kind::Server))

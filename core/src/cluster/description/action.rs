@@ -30,7 +30,7 @@ pub(super) fn sentence(
         Action::Fault(fault) => {
             let consequence = match fault {
                 Fault::Wipe { node } if roster.kind(*node) == Some(Kind::Worker) => {
-                    ": what maps have left there is lost"
+                    ": its map output is lost"
                 }
                 // A scripted node runs a user's JavaScript protocol, so the remark about Raft does not apply to it.
                 Fault::Crash { node } if roster.kind(*node) == Some(Kind::Scripted) => {

@@ -105,7 +105,7 @@ impl Part for Clerk {
 
     /// Describes the client's only disk write: the number of its incarnation, which grows with each restart.
     fn written(_: &FileOp<File, Incarnation>, _: Names<'_>) -> String {
-        "which of its lives this is".into()
+        "its incarnation number".into()
     }
 
     /// Describes in one sentence what the client did with its input.
@@ -213,13 +213,13 @@ fn describe_request(name: &str, request: &Request) -> String {
     match request {
         Request::Lock { key } => format!("{name} was asked to take the lock “{}”.", short(key.as_str())),
         Request::Unlock { key } => {
-            format!("{name} was asked to give the lock “{}” back.", short(key.as_str()))
+            format!("{name} was asked to release the lock “{}”.", short(key.as_str()))
         }
         Request::Do(asked) => format!("{name} was asked to “{}”.", op(asked)),
         Request::Load { every, mix } => {
-            format!("{name} has steady work from now on: an operation over {} keys every {every}.", mix.keys)
+            format!("{name} starts a steady load: an operation over {} keys every {every}.", mix.keys)
         }
-        Request::Quiet => format!("{name}'s steady work ended."),
+        Request::Quiet => format!("{name}'s steady load ended."),
     }
 }
 
@@ -240,7 +240,7 @@ fn describe_timer(turn: &Turn<'_, Clerk>, names: Names<'_>, timer: Timer) -> Sen
             Sentence::new(Topic::Client, "§8", text)
         }
         (Timer::Retry, Some(_)) => {
-            Sentence::new(Topic::Client, "§8", format!("{name} has asked every server in vain and pauses."))
+            Sentence::new(Topic::Client, "§8", format!("{name} has asked every server without success, and pauses."))
         }
         // `Load` begins the client's next random operation. `Lock` makes it read again whether another client still has a lock.
         (Timer::Load | Timer::Lock, Some(pending)) if is_new(pending) => {
@@ -289,7 +289,7 @@ fn describe_reply(
             asked => format!("{client}'s “{}” did nothing: {}.", op(asked), reply(answer)),
         },
         (Outcome::NotLeader { leader: Some(leader) }, Some(_)) => {
-            format!("{server} sent {client} on to {}.", names.of(*leader))
+            format!("{server} redirected {client} to {}.", names.of(*leader))
         }
         (Outcome::NotLeader { leader: None }, Some(_)) => format!("{server} could not help {client}."),
         _ => {

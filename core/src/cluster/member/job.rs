@@ -59,9 +59,9 @@ pub(super) fn describe_file_request(from: &str, to: &str, request: &FileRequest)
             let whose = if from == to { "its".into() } else { format!("{from}'s") };
             let text = match moves.first() {
                 Some(first) if moves.len() == 1 => {
-                    format!("{to} gave {whose} file its final name, {}.", first.to)
+                    format!("{to} renamed {whose} file to {}.", first.to)
                 }
-                _ => format!("{to} gave {whose} {} files their final names, all at once.", moves.len()),
+                _ => format!("{to} renamed {whose} {} files atomically.", moves.len()),
             };
             Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
         }
@@ -71,9 +71,9 @@ pub(super) fn describe_file_request(from: &str, to: &str, request: &FileRequest)
         FileRequest::Append { file, .. } => {
             Sentence::quiet(format!("{to} takes a piece of {file} from {from}."))
         }
-        FileRequest::Read { file, .. } => Sentence::quiet(format!("{to} reads {file} to {from}.")),
+        FileRequest::Read { file, .. } => Sentence::quiet(format!("{to} sends {file} to {from}.")),
         FileRequest::RemoveTemporary { .. } => {
-            Sentence::quiet(format!("{to} clears up what abandoned attempts left."))
+            Sentence::quiet(format!("{to} deletes the files of abandoned attempts."))
         }
     }
 }

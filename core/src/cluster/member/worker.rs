@@ -36,7 +36,7 @@ impl Part for Worker {
             FileOp::Put(WorkerFile::Chunk(chunk), WorkerContent::Bytes(bytes)) => {
                 store::written(&FileOp::Put(*chunk, bytes.clone()))
             }
-            FileOp::Put(..) => "which of its lives this is".into(),
+            FileOp::Put(..) => "its incarnation number".into(),
             FileOp::Rename(WorkerFile::Chunk(from), WorkerFile::Chunk(to)) => {
                 store::written(&FileOp::Rename(*from, *to))
             }
@@ -53,7 +53,7 @@ impl Part for Worker {
             Input::Timer(Timer::Work) => {
                 let task = turn.before.and_then(|view| view.attempt.as_ref()).map(|run| run.task);
                 let text = match task {
-                    Some(task) => format!("{name} has computed {task} and writes it down."),
+                    Some(task) => format!("{name} has computed {task} and writes the output."),
                     None => format!("{name} has computed its task."),
                 };
                 Sentence::new(Topic::Mapreduce, "MapReduce §3.1", text)

@@ -38,7 +38,7 @@ pub fn named(name: &str) -> Result<Property, String> {
     let found = JUDGED.into_iter().find(|property| property.name() == name);
     found.ok_or_else(|| {
         format!(
-            "`{name}` is no property of progress that a run can ask for: use {}",
+            "`{name}` is not a liveness property that a run can check: use {}",
             JUDGED.map(Property::name).join(", ")
         )
     })

@@ -188,8 +188,8 @@ impl Diagram {
         let (from, to) = (roster.name_in_sentence(from), roster.name_in_sentence(to));
         let outcome = match fate {
             Fate::Arrives(_) | Fate::Copy(_) => "has not arrived",
-            Fate::Held => "is held on the way",
-            Fate::Lost => "was lost on the way",
+            Fate::Held => "is held in the network",
+            Fate::Lost => "was lost in the network",
             Fate::Cut => "was lost: the link is cut",
         };
         Some(Description {

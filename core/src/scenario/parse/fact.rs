@@ -80,7 +80,7 @@ pub(in crate::scenario) const FACTS: &[FactForm] = &[
     ),
     syntax(
         "S3 noted vote-refused-log-behind",
-        "S3 gave this reason since the last words; also `… once` or `… 4 times`",
+        "S3 gave this reason since the last narration; also `… once` or `… 4 times`",
         |text| text.split_once(" noted ").map(|(node, reason)| note_fact(node, reason)),
     ),
     syntax("S3 voted for S1", "S3 gave S1 its vote of the current term; also `voted for nobody`", |text| {
@@ -242,7 +242,7 @@ fn note_fact(node: &str, reason: &str) -> Read<Fact> {
         }
     };
     let note = notes::named(name).ok_or_else(|| {
-        format!("`{name}` is no note: the notes are those of raft::Note, kv::Note and mapreduce::Note")
+        format!("`{name}` is not a note: the notes are those of raft::Note, kv::Note and mapreduce::Note")
     })?;
     Ok(Fact::Noted { node: word(node)?, note, times })
 }
@@ -258,5 +258,5 @@ pub(super) fn property(name: &str) -> Read<Property> {
     // The names of all properties, for the error message.
     let known = || properties().map(|property| property.name()).collect::<Vec<_>>().join(", ");
     let found = properties().find(|property| property.name() == name.trim());
-    found.ok_or_else(|| format!("`{name}` is no property: there are {}", known()))
+    found.ok_or_else(|| format!("`{name}` is not a property: use {}", known()))
 }

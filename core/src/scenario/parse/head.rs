@@ -39,7 +39,7 @@ pub(in crate::scenario) const HEAD: &[Syntax<Setting>] = &[
         scenario.title = rest.into();
         Ok(())
     }),
-    Syntax::new("paper §5.2", "where its claim stands", |rest, scenario| {
+    Syntax::new("paper §5.2", "the section of the paper that the story illustrates", |rest, scenario| {
         scenario.paper = rest.into();
         Ok(())
     }),
@@ -65,11 +65,11 @@ pub(in crate::scenario) const HEAD: &[Syntax<Setting>] = &[
     Syntax::new("spares 2", "how many more servers stand by, to become members later", set!(spares, number)),
     Syntax::new("clients 1", "how many clients; 1 if not said", set!(clients, number)),
     Syntax::new("workers 4", "how many workers; none if not said", set!(workers, number)),
-    Syntax::new("seed 3", "the seed of all chance", set!(seed, number)),
+    Syntax::new("seed 3", "the random seed", set!(seed, number)),
     Syntax::new("latency 8 ms to 16 ms", "how long messages take", set!(latency, range)),
     Syntax::new("loss 100", "how many messages in a thousand are lost", set!(loss, number)),
     Syntax::new("duplication 100", "how many in a thousand arrive twice", set!(duplication, number)),
-    Syntax::new("reordering 100", "how many in a thousand are overtaken", set!(reordering, number)),
+    Syntax::new("reordering 100", "how many in a thousand are reordered", set!(reordering, number)),
     Syntax::new("disk 1 ms to 4 ms", "how long a write takes", set!(disk_latency, range)),
     Syntax::new(
         "election-timeout 300 ms to 600 ms",
@@ -99,7 +99,7 @@ pub(in crate::scenario) const HEAD: &[Syntax<Setting>] = &[
     }),
     Syntax::new(
         "lease-look 5 s",
-        "how often a leader looks whether its lease has ended; at every read if not said",
+        "how often a leader checks whether its lease has ended; at every read if not said",
         set!(lease_look, |rest| span(rest).map(Some)),
     ),
     Syntax::new(
@@ -122,7 +122,7 @@ pub(in crate::scenario) const HEAD: &[Syntax<Setting>] = &[
         "there is no service: commands are handed to a server with `start`; also `service`",
         set!(host, one_of("service, tester")),
     ),
-    Syntax::new("task-timeout 10 s", "when a task is handed out again", set!(task_timeout, span)),
+    Syntax::new("task-timeout 10 s", "when a task is reassigned", set!(task_timeout, span)),
     Syntax::new(
         "backup-after 5 s",
         "when a task gets a second worker near the end of a job",
@@ -148,7 +148,7 @@ pub(in crate::scenario) const HEAD: &[Syntax<Setting>] = &[
     }),
     Syntax::new(
         "judge leader-in-time",
-        "this property of progress is checked too; also `followers-in-time`, `leader-stays` and `hand-over-in-time`",
+        "this liveness property is checked too; also `followers-in-time`, `leader-stays` and `hand-over-in-time`",
         |rest, scenario| {
             for name in rest.split_whitespace() {
                 scenario.config.judged.push(progress::named(name)?.name().into());
@@ -158,7 +158,7 @@ pub(in crate::scenario) const HEAD: &[Syntax<Setting>] = &[
     ),
     Syntax::new(
         "breaks state-machine-safety",
-        "these properties will be broken, and without a rule off no others",
+        "these properties will be violated, and without a rule off no others",
         |rest, scenario| {
             // If the nodes run a user's protocol, the line lists that protocol's claims, in quotes, and no built-in properties.
             match scenario.config.loaded() {

@@ -161,7 +161,7 @@ fn attach_answer(lines: &mut [Line], rest: &str, program: Loaded<'_>) -> Read<()
         separators.into_iter().filter_map(|blank| split_at_last(rest, &format!(":{blank}"), program));
     let (text, fact) = splits
         .max_by_key(|(text, _)| text.len())
-        .ok_or("an answer is `answer its words: the fact that makes it right`")?;
+        .ok_or("an answer is `answer its text: the fact that makes it right`")?;
     let fact = fact::fact(&blanks::plain_facts(fact, program.is_some()), program)?;
     question.choices.push(Choice { text: text.trim().into(), fact, why: None });
     Ok(())
@@ -192,7 +192,7 @@ fn check_complete(scenario: &Scenario, part: Part) -> Result<(), ScenarioError> 
         let failed = |why: &str| ScenarioError { line: *number, why: why.into() };
         match (beat, open_question_line) {
             (Beat::Question(question), None) if question.choices.len() < 2 => {
-                return Err(failed("a question needs two answers or more: `answer its words: a fact`"));
+                return Err(failed("a question needs two answers or more: `answer its text: a fact`"));
             }
             (Beat::Question(_), None) => open_question_line = Some(*number),
             (Beat::Question(_), Some(_)) => {
@@ -229,7 +229,7 @@ pub(super) const BEATS: &[Syntax<Reader<Beat>>] = &[
     Syntax::new("wait 500 ms", "time passes", wait),
     Syntax::new(
         "wait up to 500 ms",
-        "the same, but what is due at the very end of this time happens after the next deed",
+        "the same, but events due exactly at the end of the interval run after the next action",
         wait,
     ),
     Syntax::new("wait 3 steps", "so many steps happen", wait),
@@ -238,7 +238,7 @@ pub(super) const BEATS: &[Syntax<Reader<Beat>>] = &[
     }),
     Syntax::new(
         "name OLD the leader",
-        "`OLD` stands for this node from now on; also `a follower` and `a busy worker`. In told texts the reader sees `S1` in its place, if the name is in capitals and has more than one",
+        "`OLD` stands for this node from now on; also `a follower` and `a busy worker`. In narration the reader sees `S1` in its place, if the name is in capitals and has more than one",
         |rest, _| {
             let (name, who) = split(rest);
             Ok(Beat::Name(name.into(), node_to_name(who)?))
@@ -246,7 +246,7 @@ pub(super) const BEATS: &[Syntax<Reader<Beat>>] = &[
     ),
     Syntax::new(
         "tell election fault notes",
-        "which steps are told from now on; `notes` are what is refused or ignored",
+        "which steps are described from now on; `notes` are what is refused or ignored",
         |rest, _| {
             let (notes, topics): (Vec<&str>, Vec<&str>) =
                 rest.split_whitespace().partition(|&topic| topic == "notes");

@@ -50,7 +50,7 @@ type Setting = fn(&str, &StoryLine<'_>, &mut Head) -> Result<(), LineError>;
 
 /// The forms of the lines that describe a protocol.
 pub(in crate::scenario) const PROGRAM: &[Syntax<Setting>] = &[
-    Syntax::new("protocol paxos", "the nodes run this protocol from the shelf", protocol),
+    Syntax::new("protocol paxos", "the nodes run this example protocol", protocol),
     Syntax::new(
         "protocol given",
         "the program comes from outside: from the element that shows the story, or from `--protocol FILE`",
@@ -63,7 +63,7 @@ pub(in crate::scenario) const PROGRAM: &[Syntax<Setting>] = &[
     ),
     Syntax::new(
         "nodes 5",
-        "how many nodes run it; as many as the shelf says, or 3, if not said",
+        "how many nodes run it; by default the example's own number, or 3",
         |rest, _, head| {
             head.nodes = Some(number(rest)?);
             Ok(())
@@ -71,7 +71,7 @@ pub(in crate::scenario) const PROGRAM: &[Syntax<Setting>] = &[
     ),
     Syntax::new(
         r#"change "acceptor = disk" to "acceptor = memory""#,
-        "the first text must stand once in the program, and is replaced; write each as in JSON, or as it is between single quotes",
+        "the first text must occur once in the program, and is replaced; write each as in JSON, or as it is between single quotes",
         |rest, line, head| {
             let (from, rest) = quoted(rest).ok_or(LineError::Syntax)?;
             let (word, rest) = split(rest);
@@ -109,7 +109,7 @@ pub(super) fn lines(text: &str) -> Result<Vec<StoryLine<'_>>, ScenarioError> {
         let block = match split(line) {
             ("program", "") => {
                 return Err(failed(
-                    "a program stands between two marks: write `program ---`, the program, and `---`".into(),
+                    "a program goes between two marks: write `program ---`, the program, and `---`".into(),
                 ));
             }
             ("program", mark) => {
@@ -208,7 +208,7 @@ fn protocol(name: &str, line: &StoryLine<'_>, head: &mut Head) -> Result<(), Lin
     head.set_program(
         line,
         named.ok_or_else(|| {
-            format!("`{name}` is not on the shelf: use {}, or `given` for a program from outside", known())
+            format!("`{name}` is not an example protocol: use {}, or `given` for a program from outside", known())
         })?,
     )
 }
@@ -232,10 +232,10 @@ fn apply_change(source: &mut Source, line: u32, from: &str, to: &str) -> Result<
     let failed = |why| Err(ScenarioError { line, why });
     let offset = match occurrences(&code, from).collect::<Vec<_>>()[..] {
         [offset] => offset,
-        [] => return failed(format!("`{from}` does not stand in the program")),
+        [] => return failed(format!("`{from}` does not occur in the program")),
         ref all => {
             return failed(format!(
-                "`{from}` stands {} times in the program: quote more of its line",
+                "`{from}` occurs {} times in the program: quote more of its line",
                 all.len()
             ));
         }

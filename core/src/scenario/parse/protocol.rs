@@ -20,16 +20,16 @@ type Reader = fn(&str, &Program) -> Option<Read<Fact>>;
 
 /// The facts about a protocol. The first form that fits a text reads it.
 pub(in crate::scenario) const PROTOCOL_FACTS: &[FactForm<Reader>] = &[
-    syntax(r#""only one value is chosen" is broken"#, "this claim has failed, now or before", about_claim),
+    syntax(r#""only one value is chosen" is broken"#, "this property was violated, now or before", about_claim),
     syntax(r#""only one value is chosen" holds"#, "it has not failed so far", about_claim),
     syntax(
         r#""everyone who proposed is told what was chosen""#,
-        "the claim is true at this moment, also one that only has to be true eventually",
+        "the property is true at this moment; it may be a liveness property",
         about_claim,
     ),
     syntax(
         "all properties hold",
-        "no claim has failed so far, and no node has crashed by a mistake in the program",
+        "no property was violated so far, and no node has crashed because of a bug in the program",
         |text, _| (text == "all properties hold").then_some(Ok(Fact::AllHold)),
     ),
     syntax(
@@ -87,7 +87,7 @@ fn claim<'a>(text: &'a str, program: &Program) -> Read<(&'static str, &'a str)> 
     found.ok_or_else(|| {
         let known: Vec<_> = all().map(|claim| format!("\"{claim}\"")).collect();
         format!(
-            "`{}` is no claim of this protocol: write one of {}",
+            "`{}` is not a property of this protocol: write one of {}",
             quoted.map_or(text, |(words, _)| words),
             known.join(", ")
         )
@@ -100,7 +100,7 @@ fn about_claim(text: &str, program: &Program) -> Option<Read<Fact>> {
         (claim, "") => Ok(Fact::Protocol(ProtocolFact::True(claim))),
         (claim, "is broken") => Ok(Fact::Protocol(ProtocolFact::Broken(claim))),
         (claim, "holds") => Ok(Fact::Not(Box::new(Fact::Protocol(ProtocolFact::Broken(claim))))),
-        (_, rest) => Err(format!("`{rest}` cannot follow a claim: write `is broken`, `holds`, or nothing for a claim that is true now")),
+        (_, rest) => Err(format!("`{rest}` cannot follow a property: write `is broken`, `holds`, or nothing for a property that is true now")),
     })
 }
 
@@ -160,10 +160,10 @@ fn field(text: &str, program: &Program) -> Read<(String, Vec<String>)> {
     match found[..] {
         [(name, path)] => Ok((name.into(), path.iter().map(|&key| key.into()).collect())),
         [] if all().next().is_none() => {
-            Err(format!("`{text}` is no field: this protocol has neither disk(…) nor memory(…)"))
+            Err(format!("`{text}` is not a field: this protocol has neither disk(…) nor memory(…)"))
         }
         [] => Err(format!(
-            "`{text}` is no field of this protocol: it has {}",
+            "`{text}` is not a field of this protocol: it has {}",
             all().collect::<Vec<_>>().join(", ")
         )),
         _ => {

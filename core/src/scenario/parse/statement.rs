@@ -75,10 +75,10 @@ pub(in crate::scenario) const STATEMENTS: &[Syntax<Reader<Statement>>] = &[
     Syntax::new("drop every vote to S1", "all such messages in flight are lost", |rest, program| {
         flight(rest, program, FlightAction::Drop)
     }),
-    Syntax::new("duplicate the vote to S1", "a copy of it sets off now", |rest, program| {
+    Syntax::new("duplicate the vote to S1", "a copy of it is sent now", |rest, program| {
         flight(rest, program, FlightAction::Duplicate)
     }),
-    Syntax::new("corrupt the vote to S1", "it is damaged, which its checksum gives away", |rest, program| {
+    Syntax::new("corrupt the vote to S1", "it is damaged, and fails its checksum", |rest, program| {
         flight(rest, program, FlightAction::Corrupt)
     }),
     Syntax::new("delay the vote from S3 to S1 by 1 s", "it arrives this much later", |rest, program| {
@@ -149,7 +149,7 @@ pub(in crate::scenario) const STATEMENTS: &[Syntax<Reader<Statement>>] = &[
         "a client takes a lock as soon as it is free, with `service versions`",
         |rest, _| node_statement(rest, |key| Ok(NodeStatement::Lock(key.into()))),
     ),
-    Syntax::new("unlock C1 l", "it gives the lock back", |rest, _| {
+    Syntax::new("unlock C1 l", "it releases the lock", |rest, _| {
         node_statement(rest, |key| Ok(NodeStatement::Unlock(key.into())))
     }),
     Syntax::new("load C1 every 10 ms over 5 keys", "a client sends operations without end", |rest, _| {
@@ -237,10 +237,10 @@ pub(in crate::scenario) const STATEMENTS: &[Syntax<Reader<Statement>>] = &[
     ),
     Syntax::new(
         r#"act {"do":"fire","node":0,"timer":"election"}"#,
-        "any act, as a saved run has it",
+        "any action, as JSON from a saved run",
         |rest, _| Ok(Statement::Plain(json::read(rest).map_err(|error| error.to_string())?)),
     ),
-    Syntax::new("reseed 8", "from here on chance has another seed", |rest, _| {
+    Syntax::new("reseed 8", "random numbers use this seed from here on", |rest, _| {
         Ok(Statement::Plain(Fault::Reseed { seed: number(rest)? }.into()))
     }),
 ];

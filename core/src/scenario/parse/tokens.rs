@@ -48,7 +48,7 @@ pub(super) fn flights(text: &str, program: Loaded<'_>) -> Read<Flights> {
         .find_map(|(prefix, which)| Some((which, text.trim().strip_prefix(prefix)?)))
         .ok_or_else(|| {
             format!(
-                "`{text}` is no message: say which, such as `the vote from S3 to S1`, `the last` or `every`"
+                "`{text}` is not a message: say which, such as `the vote from S3 to S1`, `the last` or `every`"
             )
         })?;
     addressed(rest, which, program)
@@ -67,7 +67,7 @@ pub(super) fn addressed(text: &str, which: Which, program: Loaded<'_>) -> Read<F
     };
     let kinds = kinds_of(program);
     let known = kinds.iter().copied().find(|known| *known == kind.trim());
-    let kind = known.ok_or_else(|| format!("`{kind}` is no kind of message: use {}", kinds.join(", ")))?;
+    let kind = known.ok_or_else(|| format!("`{kind}` is not a kind of message: use {}", kinds.join(", ")))?;
     Ok(Flights { which, kind, from, to })
 }
 
@@ -81,7 +81,7 @@ pub(super) fn switch(text: &str) -> Read<bool> {
     match text {
         "on" => Ok(true),
         "off" => Ok(false),
-        _ => Err(format!("`{text}` is no state of a switch: use on or off")),
+        _ => Err(format!("`{text}` is not the state of a switch: use on or off")),
     }
 }
 

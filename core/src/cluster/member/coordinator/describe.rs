@@ -53,7 +53,7 @@ impl Part for Coordinator {
     fn written(write: &FileOp<File, Content>, _: Names<'_>) -> String {
         match write {
             FileOp::Put(_, Content::Job(journal)) => format!("{} jobs accepted", journal.jobs),
-            _ => "which of its lives this is".into(),
+            _ => "its incarnation number".into(),
         }
     }
 
@@ -69,7 +69,7 @@ impl Part for Coordinator {
             Input::Timer(Timer::Kv(_)) => job::describe_retry(&name),
             // `Kept` is the key/value service's answer to a request for the coordinator's stored state.
             Input::Call { request: Request::Kept(_), .. } => {
-                Sentence::quiet(format!("{name} was told what is kept."))
+                Sentence::quiet(format!("{name} received its stored state."))
             }
             Input::Call { request: Request::Submit(job), .. } => {
                 let app = &job.spec().app;
@@ -121,7 +121,7 @@ fn describe_message(
         }
         mapreduce::Message::Report { task, ending: Ending::Unread { map, .. }, .. } => {
             let rest = if noted(Note::OutputLost) { " It runs again." } else { "" };
-            let text = format!("{sender} could not read what map {map} has left for {task}.{rest}");
+            let text = format!("{sender} could not read the output of map {map} for {task}.{rest}");
             Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text)
         }
         mapreduce::Message::Report { task, attempt, .. } => {
@@ -165,7 +165,7 @@ fn describe_report(
     // Nothing has changed yet: a replicated coordinator first saves the report in the key/value service, and counts it later.
     let Some((before, after)) = turn.both() else {
         let text =
-            format!("{coordinator} has it written down that {worker} completed {task}, before it counts.");
+            format!("{coordinator} saves that {worker} completed {task}, before it counts the task.");
         return Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text);
     };
     // The stage of the latest job; none if there is no job.

@@ -39,7 +39,7 @@ fn describe_change(turn: &Turn<'_, Server>, name: &str) -> Option<Sentence> {
             (
                 Topic::Election,
                 "§5.1",
-                format!("{name} leads term {old_term} no more: it follows in term {term}."),
+                format!("{name} no longer leads term {old_term}: it follows in term {term}."),
             )
         }
         (_, Role::Candidate { .. }) if !same_term || !matches!(old.role, Role::Candidate { .. }) => (
@@ -69,7 +69,7 @@ fn describe_delivered(before: u64, after: u64) -> Option<String> {
 pub(super) fn describe_wake_up(turn: &Turn<'_, Server>, names: Names<'_>) -> Sentence {
     let name = names.of(turn.node);
     describe_change(turn, &name)
-        .unwrap_or_else(|| Sentence::quiet(format!("{name}'s program looked around.")))
+        .unwrap_or_else(|| Sentence::quiet(format!("{name}'s program woke up.")))
 }
 
 /// Describes what a guest did with a call or a reply from another server.

@@ -115,10 +115,10 @@ fn describe_client_request(
     let note = turn.notes.first().copied();
     let text = match (reply, note) {
         (Some(Outcome::NotLeader { leader: Some(leader) }), _) => {
-            format!("{server} does not lead, so it sends {client} on to {}: “{asked}”.", names.of(*leader))
+            format!("{server} does not lead, so it redirects {client} to {}: “{asked}”.", names.of(*leader))
         }
         (Some(Outcome::NotLeader { leader: None }), _) => {
-            format!("{server} does not lead and knows nobody who does: {client} must look elsewhere.")
+            format!("{server} does not lead and knows no leader: {client} must ask another server.")
         }
         (_, Some(Note::AnsweredBefore)) => {
             format!(

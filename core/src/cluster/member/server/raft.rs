@@ -110,28 +110,28 @@ pub(super) fn describe_timer(turn: &Turn<'_, Server>, names: Names, timer: Timer
         }
         (Timer::Election, None) => Sentence::quiet(format!("{name}'s election timer ran out.")),
         (Timer::Quorum, Some(view)) if matches!(view.raft.role, Role::Follower) => {
-            let text = format!("No majority has answered {name} for too long, so it leads no more.");
+            let text = format!("No majority has answered {name} for too long, so it steps down.");
             Sentence::new(Topic::Election, "dissertation §6.2", text)
         }
         (Timer::Quorum, _) => {
-            let text = format!("{name} looked whether a majority still answers it.");
+            let text = format!("{name} checked that a majority still answers it.");
             Sentence::new(Topic::Quiet, "dissertation §6.2", text)
         }
         (Timer::Transfer, _) => {
-            let text = format!("Nobody has taken over from {name} in time, so it goes on leading.");
+            let text = format!("No server has taken over from {name} in time, so it remains the leader.");
             Sentence::new(Topic::Election, "dissertation §3.10", text)
         }
         // Only a guest has this timer, which lets its program go on.
         (Timer::Wake, _) => guest::describe_wake_up(turn, names),
         (Timer::Heartbeat, _) if note(turn) == Some(Note::RemovedFromCluster) => {
             let text = format!(
-                "{name} is no member of the cluster any more, and that is committed. It leads no more."
+                "{name} is no member of the cluster any more, and that is committed. It steps down."
             );
             Sentence::new(Topic::Election, "§6", text)
         }
         // A leader may append a membership entry on a heartbeat. Then that is described instead.
         (Timer::Heartbeat, _) => members::describe_new_members(turn, names).unwrap_or_else(|| {
-            Sentence::new(Topic::Quiet, "§5.2", format!("{name} leads and tells everybody so."))
+            Sentence::new(Topic::Quiet, "§5.2", format!("{name} leads and sends heartbeats."))
         }),
     }
 }
@@ -179,7 +179,7 @@ pub(super) fn describe_message(
                     let term = view.raft.current_term;
                     format!("{to} takes over as {from} asks: it stands for election in term {term}.")
                 }
-                None => format!("{to} did not take over from {from}, who leads no more."),
+                None => format!("{to} did not take over from {from}, which no longer leads."),
             };
             Sentence::new(Topic::Election, "dissertation §3.10", text)
         }
@@ -285,7 +285,7 @@ fn describe_vote_reply(turn: &Turn<'_, Server>, from: &str, to: &str, granted: b
 fn describe_append_entries(turn: &Turn<'_, Server>, from: &str, to: &str) -> Sentence {
     let refused = match note(turn) {
         Some(Note::EntriesRefusedTooShort) => Some(("its log ends before them", "§5.3")),
-        Some(Note::EntriesRefusedConflict) => Some(("the entry before them is another one here", "§5.3")),
+        Some(Note::EntriesRefusedConflict) => Some(("the preceding entry does not match", "§5.3")),
         Some(Note::EntriesRefusedStaleTerm) => Some(("their sender's term is over", "§5.1")),
         _ => None,
     };
@@ -355,7 +355,7 @@ fn describe_install_snapshot(turn: &Turn<'_, Server>, from: &str, to: &str, inde
             (format!("{to} refused {from}'s snapshot: the term is over."), "§5.1")
         }
         Some(Note::ChunkOutOfPlace) => (
-            format!("{to} did not take a part of {from}'s snapshot: it does not belong where it would go."),
+            format!("{to} did not take a part of {from}'s snapshot: its offset does not match."),
             "§7",
         ),
         _ => (format!("{to} holds all that {from}'s snapshot up to {index} replaces."), "§7"),

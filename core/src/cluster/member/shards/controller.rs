@@ -35,7 +35,7 @@ impl Part for Controller {
     }
 
     fn asks() -> Vec<Ask<Request>> {
-        [Ask { name: "recover", title: "Finish an open change", request: Request::Recover }].into()
+        [Ask { name: "recover", title: "Finish a reconfiguration", request: Request::Recover }].into()
     }
 
     /// Returns the controller's state for the page. Its role is its task in a few words, such as `installing shard 3`.
@@ -71,11 +71,11 @@ impl Part for Controller {
             (Input::Call { request: Request::Leave(group), .. }, _) => {
                 format!("{name} was asked to let group {group} leave.")
             }
-            (Input::Call { .. }, _) => format!("{name} was asked to finish any change that is open."),
+            (Input::Call { .. }, _) => format!("{name} was asked to finish any reconfiguration in progress."),
             (_, Some((before, after))) => match describe_task(turn, &name, before, after) {
                 Some(text) => text,
                 None => {
-                    return Sentence::quiet(format!("{name} is looking for an open change."));
+                    return Sentence::quiet(format!("{name} is looking for a reconfiguration in progress."));
                 }
             },
             (Input::Message { from, .. }, None) => return describe_routine(turn, names, *from),

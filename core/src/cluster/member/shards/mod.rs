@@ -58,7 +58,7 @@ impl Phrase for Message {
                 Outcome::DoneBefore => "done before".into(),
                 Outcome::Outdated => "refused: there is a later configuration".into(),
                 Outcome::NotLeader(_) => "I do not lead".into(),
-                Outcome::Unknown => "I no longer lead, and the order may still be executed".into(),
+                Outcome::Unknown => "I no longer lead, and the request may still be executed".into(),
             },
         }
     }

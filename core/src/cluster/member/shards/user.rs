@@ -69,9 +69,9 @@ impl Part for User {
                 format!("{name} was asked to “{}”.", op(asked))
             }
             Input::Call { request: Request::Load { mix, .. }, .. } => {
-                format!("{name} has steady work from now on, over {} keys.", mix.keys)
+                format!("{name} starts a steady load over {} keys.", mix.keys)
             }
-            Input::Call { .. } => format!("{name}'s steady work ended."),
+            Input::Call { .. } => format!("{name}'s steady load ended."),
             _ if let Some(text) =
                 turn.both().and_then(|(before, after)| describe_progress(&name, before, after)) =>
             {

@@ -5,7 +5,7 @@ use splitbrain::cluster::Watch;
 use splitbrain::cluster::examples::EXAMPLES;
 use splitbrain::cluster::rules::AnyRule;
 use splitbrain::scenario::{Beat, GoalChecker, Scenario, Standing, Transcript};
-use splitbrain::sim::timeline::{Place, Timeline};
+use splitbrain::sim::timeline::{SavedPosition, Timeline};
 use splitbrain_tests::stories::parse;
 use std::collections::BTreeSet;
 use std::fs;
@@ -163,9 +163,9 @@ fn no_goal_is_reached_without_the_person() {
         let Some(goal) = &listed.scenario.goal else { continue };
         let telling = run(&listed);
         let mut judge = GoalChecker::new(&listed.scenario).expect("it has a goal");
-        let mut script = telling.timeline.script();
+        let mut script = telling.timeline.saved_run();
         let begin = script.saved.at;
-        script.saved = Place { at: begin + goal.within, step: u64::MAX };
+        script.saved = SavedPosition { at: begin + goal.within, step: u64::MAX };
         let judged = judge.judge(&script);
         assert_eq!(judged.standing, Standing::Failed, "{} solves itself at {}", listed.name, judged.at.at);
         assert!(judged.why.contains("are over"), "{}: {}", listed.name, judged.why);
@@ -179,13 +179,13 @@ fn what_a_solution_begins_with_is_possible_when_the_task_begins() {
     for listed in course() {
         let telling = run(&listed);
         let Some(played) = &telling.solution else { continue };
-        let (begin, given) = (telling.end(), telling.timeline.script());
-        let first = &played.timeline.script().acts[given.acts.len()];
+        let (begin, given) = (telling.end(), telling.timeline.saved_run());
+        let first = &played.timeline.saved_run().acts[given.acts.len()];
         if first.at != begin.at {
             continue;
         }
         checked += 1;
-        let mut timeline: Timeline<Watch> = Timeline::from_script(given).expect("it opens");
+        let mut timeline: Timeline<Watch> = Timeline::from_saved_run(given).expect("it opens");
         timeline.seek(begin, &mut || true);
         if let Err(why) = timeline.act(first.act.clone()) {
             panic!("{}: {why}", listed.name);

@@ -5,7 +5,7 @@ use splitbrain::cluster::difference::{Difference, difference};
 use splitbrain::cluster::{Act, Config, Watch};
 use splitbrain::node::NodeId;
 use splitbrain::sim::Fault;
-use splitbrain::sim::timeline::{Script, Target, Timeline};
+use splitbrain::sim::timeline::{SavedRun, Target, Timeline};
 
 type Run = Timeline<Watch>;
 
@@ -28,13 +28,13 @@ fn lively(seed: u64) -> Run {
     run
 }
 
-fn between(ours: &Script<Watch>, theirs: &Script<Watch>) -> Option<Difference> {
+fn between(ours: &SavedRun<Watch>, theirs: &SavedRun<Watch>) -> Option<Difference> {
     difference(ours.clone(), theirs.clone()).expect("they are runs of one cluster")
 }
 
 /// Returns the number of the first step after which the fingerprints of two runs differ.
-fn fingerprints_part(ours: &Script<Watch>, theirs: &Script<Watch>) -> u64 {
-    let open = |script: &Script<Watch>| Run::from_script(script.clone()).expect("it can be opened");
+fn fingerprints_part(ours: &SavedRun<Watch>, theirs: &SavedRun<Watch>) -> u64 {
+    let open = |script: &SavedRun<Watch>| Run::from_saved_run(script.clone()).expect("it can be opened");
     let (mut here, mut there) = (open(ours), open(theirs));
     while here.world().fingerprint() == there.world().fingerprint() {
         here.step(Time(20_000_000));
@@ -47,10 +47,10 @@ fn fingerprints_part(ours: &Script<Watch>, theirs: &Script<Watch>) -> u64 {
 fn a_crash_is_named_with_what_happened_instead() {
     let mut run = Run::open(Config::default()).expect("the config is sound");
     to(&mut run, 2_000);
-    let theirs = run.script();
+    let theirs = run.saved_run();
     to(&mut run, 400);
     act(&mut run, Fault::Crash { node: NodeId(1) });
-    let Difference { here, there } = between(&run.script(), &theirs).expect("they differ");
+    let Difference { here, there } = between(&run.saved_run(), &theirs).expect("they differ");
     let told = [here.act, here.step, there.act, there.step].map(|event| event.map(|event| event.text));
     let [crash, election, nothing, instead] = told.each_ref().map(Option::as_deref);
     assert_eq!(crash, Some("S2, the leader of term 1, crashed."));
@@ -62,7 +62,7 @@ fn a_crash_is_named_with_what_happened_instead() {
 fn a_branch_differs_from_its_run_by_the_act_that_began_it() {
     for seed in 0..24 {
         let mut run = lively(seed);
-        let old = run.script();
+        let old = run.saved_run();
         to(&mut run, 500 + 100 * seed);
         let node = NodeId((seed % 5) as u16);
         let deeds: [Act; 4] = [
@@ -75,7 +75,7 @@ fn a_branch_differs_from_its_run_by_the_act_that_began_it() {
         if run.act(deeds[seed as usize % 4].clone()).is_err() {
             continue;
         }
-        let new = run.script();
+        let new = run.saved_run();
         for (ours, theirs, is_ours) in [(&new, &old, true), (&old, &new, false)] {
             let found = between(ours, theirs).expect("they differ");
             let (acted, other) =
@@ -94,9 +94,9 @@ fn a_branch_differs_from_its_run_by_the_act_that_began_it() {
 fn equal_runs_have_no_difference() {
     for seed in 0..5 {
         let mut run = lively(seed);
-        let late = run.script();
+        let late = run.saved_run();
         to(&mut run, 4_000);
-        assert_eq!(between(&run.script(), &late), None);
+        assert_eq!(between(&run.saved_run(), &late), None);
     }
 }
 
@@ -104,12 +104,12 @@ fn equal_runs_have_no_difference() {
 fn an_act_without_consequences_is_the_only_difference() {
     for seed in 0..5 {
         let mut run = lively(seed);
-        let old = run.script();
+        let old = run.saved_run();
         to(&mut run, 1_000);
         act(&mut run, Fault::Heal);
         to(&mut run, 3_000);
         act(&mut run, Fault::Crash { node: NodeId(1) });
-        let Difference { here, there } = between(&run.script(), &old).expect("the act is a difference");
+        let Difference { here, there } = between(&run.saved_run(), &old).expect("the act is a difference");
         assert_eq!(here.act.expect("it is named").at, Time(1_000_000));
         assert_eq!((here.step, there.act, there.step), (None, None, None), "seed {seed}");
     }
@@ -117,6 +117,6 @@ fn an_act_without_consequences_is_the_only_difference() {
 
 #[test]
 fn runs_of_other_clusters_are_not_compared() {
-    let error = difference(lively(1).script(), lively(2).script()).expect_err("the seeds differ");
+    let error = difference(lively(1).saved_run(), lively(2).saved_run()).expect_err("the seeds differ");
     assert!(error.contains("another cluster"), "{error}");
 }

@@ -1,6 +1,6 @@
 //! Tests of the judge of goals: what counts, what is refused, and that a run that grows is judged like one that is read anew.
 
-use splitbrain::base::chance::Chance;
+use splitbrain::base::rng::KeyedRng;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::{Act, Watch};
 use splitbrain::node::NodeId;
@@ -27,7 +27,7 @@ struct Run {
 fn begin(text: &str) -> Run {
     let scenario = Scenario::parse(text).expect("it is a scenario");
     let telling = scenario.run().unwrap_or_else(|failure| panic!("{failure}"));
-    let timeline = Timeline::from_script(telling.timeline.script()).expect("it opens");
+    let timeline = Timeline::from_saved_run(telling.timeline.saved_run()).expect("it opens");
     let judge = GoalChecker::new(&scenario).expect("it has a goal");
     let mut run = Run { scenario, timeline, judge };
     let saved = telling.timeline.now();
@@ -48,7 +48,7 @@ impl Run {
     }
 
     fn judged(&mut self) -> GoalStatus {
-        self.judge.check(&self.timeline.script())
+        self.judge.check(&self.timeline.saved_run())
     }
 }
 
@@ -102,7 +102,11 @@ fn an_act_that_is_not_allowed_ends_the_attempt_until_it_is_taken_back() {
     let mut run = begin(TEXT);
     let judged = run.act(crash(s3)).act(crash(s2)).act(Fault::Restart { node: s2 }).act(crash(s2)).judged();
     assert_eq!((judged.standing, judged.spent), (Standing::Failed, vec![2, 0, 0]));
-    assert!(judged.why.starts_with("That was too many actions. Allowed: crash a node 2 times"), "{}", judged.why);
+    assert!(
+        judged.why.starts_with("That was too many actions. Allowed: crash a node 2 times"),
+        "{}",
+        judged.why
+    );
 }
 
 #[test]
@@ -133,7 +137,7 @@ fn the_time_for_a_goal_ends() {
 #[test]
 fn a_run_that_begins_in_another_way_is_refused_with_a_reason() {
     let mut run = begin(TEXT);
-    let mut script = run.timeline.script();
+    let mut script = run.timeline.saved_run();
     script.config.seed += 1;
     let judged = run.judge.check(&script);
     assert_eq!(judged.standing, Standing::Failed);
@@ -147,7 +151,7 @@ fn a_run_that_begins_in_another_way_is_refused_with_a_reason() {
     let judged = run.act(crash(NodeId(1))).wait(Span::secs(2)).judged();
     assert!(judged.why.contains("differs from the lesson"), "{}", judged.why);
     // And after that the judge still knows the right run.
-    assert_eq!(begin(TEXT).judged(), run.judge.check(&begin(TEXT).timeline.script()));
+    assert_eq!(begin(TEXT).judged(), run.judge.check(&begin(TEXT).timeline.saved_run()));
 
     let without = Scenario::parse("title A\n").expect("it is a scenario");
     assert!(GoalChecker::new(&without).is_err_and(|failure| failure.why.contains("no goal")));
@@ -158,7 +162,7 @@ fn a_run_that_grows_or_goes_back_is_judged_like_one_that_is_read_anew() {
     let text = TEXT.replace("allow crash 2, cut 2, restart", "allow wipe 1, anything");
     let mut seen = [0; 3];
     for seed in 0..60 {
-        let chance = Chance::new(seed);
+        let chance = KeyedRng::new(seed);
         let mut run = begin(&text);
         let began = run.timeline.now();
         for turn in 0..12 {
@@ -183,7 +187,8 @@ fn a_run_that_grows_or_goes_back_is_judged_like_one_that_is_read_anew() {
                 run.timeline.seek(Target { at: back, step: None }, &mut || true);
             }
             let judged = run.judged();
-            let anew = GoalChecker::new(&run.scenario).expect("it has a goal").check(&run.timeline.script());
+            let anew =
+                GoalChecker::new(&run.scenario).expect("it has a goal").check(&run.timeline.saved_run());
             assert_eq!(judged, anew, "seed {seed}, turn {turn}");
             seen[judged.standing as usize] += 1;
         }

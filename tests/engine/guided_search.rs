@@ -5,8 +5,8 @@ use splitbrain::check::Property;
 use splitbrain::cluster::{Config, Watch};
 use splitbrain::protocols::kv::{Reads, Service};
 use splitbrain::scenario::Scenario;
-use splitbrain::search::futures::Here;
-use splitbrain::search::hunt::Hunt;
+use splitbrain::search::guided::GuidedSearch;
+use splitbrain::search::random::StartState;
 use splitbrain::search::shrink::Shrink;
 use splitbrain::sim::timeline::{Target, Timeline};
 
@@ -52,7 +52,7 @@ const RULES: &[(&str, u64)] = &[
 ];
 
 /// A cluster of five after its first second, with settings that use every rule of a name like this one.
-fn healthy(rule: Option<&str>) -> Here {
+fn healthy(rule: Option<&str>) -> StartState {
     let mut config =
         Config { workers: 0, without: rule.map(String::from).into_iter().collect(), ..Config::default() };
     let rule = rule.unwrap_or_default();
@@ -73,16 +73,17 @@ fn healthy(rule: Option<&str>) -> Here {
     }
     let mut run = Timeline::<Watch>::open(config).expect("the cluster is valid");
     run.seek(Target { at: Time(1_000_000), step: None }, &mut || true);
-    Here::at(&run)
+    StartState::at(&run)
 }
 
 /// Searches, and makes the run that was found small. Returns the property, the run as a test, and the number of its acts.
 fn small(rule: &str, seed: u64) -> (Property, String, usize) {
-    let mut hunt = Hunt::from(&healthy(Some(rule)), seed);
+    let mut hunt = GuidedSearch::from(&healthy(Some(rule)), seed);
     while hunt.tried() < 12_000 && hunt.advance() {}
     let broken = hunt.found().unwrap_or_else(|| panic!("nothing breaks without {rule}")).property;
     assert!(broken.is_consequence(), "without {rule} only {broken} breaks, which matters to no client");
-    let mut shrink = Shrink::new(&hunt.script().expect("it was found"), broken).expect("the run breaks it");
+    let mut shrink =
+        Shrink::new(&hunt.saved_run().expect("it was found"), broken).expect("the run breaks it");
     while shrink.tried() < 150 && shrink.advance() {}
     (broken, shrink.test().expect("it has words"), shrink.acts())
 }
@@ -121,7 +122,7 @@ fn figure_8_is_found_and_told_in_a_few_acts() {
 fn the_real_protocol_is_not_broken_and_a_search_can_be_repeated() {
     let here = healthy(None);
     let search = |seed| {
-        let mut hunt = Hunt::from(&here, seed);
+        let mut hunt = GuidedSearch::from(&here, seed);
         while hunt.tried() < 3_000 && hunt.advance() {}
         assert_eq!(hunt.found(), None, "seed {seed}");
         hunt.situations()

@@ -12,7 +12,7 @@ use splitbrain::protocols::mapreduce::job::{Input, Job};
 use splitbrain::protocols::raft::Role;
 use splitbrain::sim::Fault;
 use splitbrain::sim::timeline::{Target, Timeline};
-use splitbrain::swarm::dice::Dice;
+use splitbrain::swarm::rng::Rng;
 use std::collections::BTreeSet;
 
 /// A second of what a viewer sees: at its default speed the page shows a twentieth of real time.
@@ -112,7 +112,7 @@ impl Viewer {
     }
 }
 
-fn act(dice: &mut Dice, nth: u32) -> Act {
+fn act(dice: &mut Rng, nth: u32) -> Act {
     let node = NodeId(dice.below(5) as u16);
     match dice.below(10) {
         0 | 1 => Fault::Crash { node }.into(),
@@ -129,7 +129,7 @@ fn act(dice: &mut Dice, nth: u32) -> Act {
 }
 
 fn run(seed: u64) -> Result<[usize; 3], String> {
-    let mut dice = Dice::new(seed, 1);
+    let mut dice = Rng::new(seed, 1);
     let rule =
         dice.pick(&["majority-to-win", "majority-to-commit", "election-restriction", "vote-persisted"]);
     let without = rule.filter(|_| seed.is_multiple_of(2)).map(String::from).into_iter().collect();
@@ -198,7 +198,8 @@ fn while_the_texts_of_a_job_are_stored_the_headline_says_how_many_are() {
     while timeline.world().now() < Time(2_000_000) && timeline.step(Time(2_000_000)) {
         said.insert(headline(timeline.world(), timeline.subject()).text);
     }
-    let counts = said.iter().filter(|text| text.starts_with("The store is loading the job's input files: it has "));
+    let counts =
+        said.iter().filter(|text| text.starts_with("The store is loading the job's input files: it has "));
     assert!(counts.count() > 3, "{said:?}");
 }
 

@@ -236,11 +236,11 @@ fn a_run_is_written_as_a_story_that_waits_for_facts() {
     until(&mut run, 2_500);
     run.act(Fault::Link { from: NodeId(0), to: NodeId(2), state: Gate::Cut }).unwrap();
     until(&mut run, 3_000);
-    let script = run.script();
+    let script = run.saved_run();
     let story = write(&script, "My run").unwrap();
     // What was done later does not belong to an earlier moment.
     until(&mut run, 1_100);
-    let earlier = write(&run.script(), "Its beginning").unwrap();
+    let earlier = write(&run.saved_run(), "Its beginning").unwrap();
     assert!(earlier.contains("put C1") && !earlier.contains("crash"), "{earlier}");
     assert_eq!(replayed(&story), script.fingerprint.unwrap());
     assert!(story.contains("until S2 leads\n"), "{story}");
@@ -251,23 +251,23 @@ fn a_run_is_written_as_a_story_that_waits_for_facts() {
 #[test]
 fn a_deed_means_what_it_says_at_the_moment_of_a_run() {
     let mut run: Timeline<Watch> = Timeline::open(Config { workers: 0, ..Config::default() }).unwrap();
-    let no_leader = acts(run.script(), "crash leader").unwrap_err();
+    let no_leader = acts(run.saved_run(), "crash leader").unwrap_err();
     assert_eq!(no_leader, "no server leads at this moment");
     run.seek(Target { at: Time(1_000_000), step: None }, &mut || true);
     let leader = leader(run.world()).unwrap();
-    assert_eq!(acts(run.script(), "crash leader").unwrap(), [Fault::Crash { node: leader }.into()]);
+    assert_eq!(acts(run.saved_run(), "crash leader").unwrap(), [Fault::Crash { node: leader }.into()]);
     // What was done before does not belong to it.
     run.act(Fault::Crash { node: leader }).unwrap();
-    let restarted = acts(run.script(), &format!("restart S{}", leader.0 + 1)).unwrap();
+    let restarted = acts(run.saved_run(), &format!("restart S{}", leader.0 + 1)).unwrap();
     assert_eq!(restarted, [Fault::Restart { node: leader }.into()]);
-    let waits = acts(run.script(), "until a leader").unwrap_err();
+    let waits = acts(run.saved_run(), "until a leader").unwrap_err();
     assert!(waits.contains("write a deed"), "{waits}");
 }
 
 #[test]
 fn random_runs_are_written_as_stories_that_lead_to_the_same_state() {
     let check = |seed| {
-        let script = Run::new(Plan::draw(seed, &SWARM, 2)).script();
+        let script = Run::new(Plan::draw(seed, &SWARM, 2)).saved_run();
         let story = write(&script, "A random run").unwrap_or_else(|why| panic!("seed {seed}: {why}"));
         assert_eq!(replayed(&story), script.fingerprint.unwrap(), "seed {seed}:\n{story}");
     };

@@ -5,10 +5,10 @@ use cpu_time::ThreadTime;
 use splitbrain::check::Property;
 use splitbrain::cluster::{Config, Watch};
 use splitbrain::scenario::{Scenario, Transcript};
-use splitbrain::search::futures::Here;
-use splitbrain::search::hunt::Hunt;
+use splitbrain::search::guided::GuidedSearch;
+use splitbrain::search::random::StartState;
 use splitbrain::search::shrink::{Shrink, rerun};
-use splitbrain::sim::timeline::{Script, Target, Timeline};
+use splitbrain::sim::timeline::{SavedRun, Target, Timeline};
 use std::fs;
 use std::path::Path;
 
@@ -57,16 +57,16 @@ fn run(scenario: &Scenario) -> Transcript {
 }
 
 /// Replays a script to its end, and returns the properties that are broken there.
-fn broken(script: Script<Watch>) -> Vec<Property> {
+fn broken(script: SavedRun<Watch>) -> Vec<Property> {
     let end = Target { at: script.saved.at, step: Some(script.saved.step) };
-    let mut timeline = Timeline::from_script(script).expect("it opens");
+    let mut timeline = Timeline::from_saved_run(script).expect("it opens");
     assert!(timeline.seek(end, &mut || true));
     timeline.subject().verdicts().violations().iter().map(|violation| violation.property).collect()
 }
 
 /// Returns the properties that the acts of a story break in the cluster `config`.
 fn broken_in(config: Config, story: &Scenario) -> Vec<Property> {
-    let (script, left_out) = rerun(&run(story).timeline.script(), config).expect("the cluster is valid");
+    let (script, left_out) = rerun(&run(story).timeline.saved_run(), config).expect("the cluster is valid");
     assert_eq!(left_out, 0, "{}: some acts were not possible", story.title);
     broken(script)
 }
@@ -96,7 +96,7 @@ fn the_settings_are_a_part_of_the_cause() {
 fn the_false_alarm_raises_none() {
     let story = story("false-alarm");
     assert!(story.config.without.is_empty() && story.report.is_some());
-    assert_eq!(broken(run(&story).timeline.script()), []);
+    assert_eq!(broken(run(&story).timeline.saved_run()), []);
 }
 
 #[test]
@@ -129,7 +129,7 @@ fn a_report_has_a_plain_https_address() {
 
 #[test]
 fn the_new_settings_are_saved_only_if_they_are_used() {
-    let saved = |name| run(&story(name)).timeline.script().to_json().expect("it can be saved");
+    let saved = |name| run(&story(name)).timeline.saved_run().to_json().expect("it can be saved");
     for (name, field) in
         [("stuck-follower", "entriesPerMessage"), ("stuck-follower", "judged"), ("late-look", "leaseLook")]
     {
@@ -138,27 +138,27 @@ fn the_new_settings_are_saved_only_if_they_are_used() {
 }
 
 /// Returns a cluster with these settings and without the rule of this story, when it has run undisturbed for two seconds.
-fn healthy(name: &str, settings: &str) -> Here {
+fn healthy(name: &str, settings: &str) -> StartState {
     let without = story(name).config.without.join(" ");
     let text = format!("title A\n{settings}\nwithout {without}\nwait 2 s\nexpect a leader\n");
-    Here::at(&run(&Scenario::parse(&text).expect("it can be read")).timeline)
+    StartState::at(&run(&Scenario::parse(&text).expect("it can be read")).timeline)
 }
 
 /// Searches for at most so many tries. Returns the search, and true if it has found what matters outside the servers.
-fn search(here: &Here, seed: u64, most: u32) -> (Hunt, bool) {
-    let mut hunt = Hunt::from(here, seed);
+fn search(here: &StartState, seed: u64, most: u32) -> (GuidedSearch, bool) {
+    let mut hunt = GuidedSearch::from(here, seed);
     let is_over = (0..most).any(|_| !hunt.advance());
     (hunt, is_over)
 }
 
 /// Makes the run of a search a little smaller, and asserts that it breaks its property again as a story, but not with all rules on.
-fn assert_is_a_true_find(name: &str, hunt: &Hunt) {
+fn assert_is_a_true_find(name: &str, hunt: &GuidedSearch) {
     let (property, script) =
-        (hunt.found().expect("it was found").property, hunt.script().expect("it was found"));
+        (hunt.found().expect("it was found").property, hunt.saved_run().expect("it was found"));
     let mut shrink = Shrink::new(&script, property).expect("the run breaks it");
     while shrink.tried() < 20 && shrink.advance() {}
     let small = Scenario::parse(&shrink.test().expect("it has words")).expect("it can be read");
-    assert!(broken(run(&small).timeline.script()).contains(&property), "{name}");
+    assert!(broken(run(&small).timeline.saved_run()).contains(&property), "{name}");
     let (mended, _) = rerun(&script, Config { without: Vec::new(), ..script.config.clone() })
         .expect("the cluster is valid");
     assert_eq!(broken(mended), [], "{name}");

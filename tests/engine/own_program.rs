@@ -8,7 +8,7 @@ use splitbrain::cluster::member::View;
 use splitbrain::cluster::{Config, Watch};
 use splitbrain::protocols::mapreduce::{Engine, Input, Job, JobId, Program};
 use splitbrain::sim::Fault;
-use splitbrain::sim::timeline::{Script, Target, Timeline};
+use splitbrain::sim::timeline::{SavedRun, Target, Timeline};
 use splitbrain_script::QuickJs;
 use std::fs;
 use std::rc::Rc;
@@ -63,13 +63,13 @@ fn recorded() -> Timeline<Watch> {
 #[test]
 fn a_job_of_ones_own_gives_the_fingerprint_that_it_gives_in_a_browser() {
     if std::env::var_os("UPDATE_GOLDEN").is_some() {
-        fs::write(RUN, recorded().script().to_json().unwrap()).unwrap();
+        fs::write(RUN, recorded().saved_run().to_json().unwrap()).unwrap();
     }
-    let mut script = Script::<Watch>::from_json(&fs::read_to_string(RUN).unwrap()).unwrap();
+    let mut script = SavedRun::<Watch>::from_json(&fs::read_to_string(RUN).unwrap()).unwrap();
     let fingerprint = script.fingerprint.expect("the run is portable");
     script.config.engine = engine();
     let saved = script.saved;
-    let mut run = Timeline::from_script(script).unwrap();
+    let mut run = Timeline::from_saved_run(script).unwrap();
     run.seek(Target { at: saved.at, step: Some(saved.step) }, &mut || true);
     assert_eq!(run.world().fingerprint(), fingerprint);
     assert_eq!(run.mismatch(), None);

@@ -246,14 +246,14 @@ fn a_question_and_a_goal_speak_of_claims_and_values() {
     assert_eq!(telling.solution.unwrap().judged.spent, [1]);
     let (mut judge, mut run) = (GoalChecker::new(&story).unwrap(), telling.timeline);
     assert_eq!(
-        judge.judge(&run.script()).why,
+        judge.judge(&run.saved_run()).why,
         "Still to do: the property “one: two and three within 5 s” must be violated; seen.count of N3 must be at least 2."
     );
     for line in ["ask N2 put 2", "ask N2 put \"bad\""] {
-        let [act] = &acts(run.script(), line).unwrap()[..] else { panic!("{line} is one act") };
+        let [act] = &acts(run.saved_run(), line).unwrap()[..] else { panic!("{line} is one act") };
         run.act(act.clone()).unwrap();
     }
-    let judged = judge.judge(&run.script());
+    let judged = judge.judge(&run.saved_run());
     assert_eq!(judged.standing, Standing::Failed);
     assert_eq!(judged.why, "That was too many actions. Allowed: ask a node for something once.");
 }
@@ -274,7 +274,7 @@ fn a_written_story_keeps_every_program_byte_for_byte() {
     ];
     for (code, form) in programs {
         let protocol = Protocol::new(&code, 4);
-        let story = write(&open(protocol.clone()).script(), "A").unwrap();
+        let story = write(&open(protocol.clone()).saved_run(), "A").unwrap();
         assert!(story.contains(form), "{story}");
         assert_eq!(parse(&story).unwrap().config.protocol, Some(protocol));
     }
@@ -287,7 +287,7 @@ fn requests_are_written_as_lines_whatever_their_values() {
         run.act(Act::Request { node: NodeId(1), what: "put".into(), value: value.into() }).unwrap();
         run.seek(Target { at: Time(ms * 1_000), step: None }, &mut || true);
     }
-    let story = write_test(&run.script(), "A", &[], Property::Claim).unwrap();
+    let story = write_test(&run.saved_run(), "A", &[], Property::Claim).unwrap();
     assert!(
         story.contains("ask N2 put\nuntil not client waits\n") && story.contains("ask N2 put \"bad\"\n"),
         "{story}"
@@ -305,8 +305,8 @@ fn an_act_that_goes_before_a_step_of_the_same_time_stays_before_it_in_the_story(
     let lines = "planned-requests on\nwait up to 100 ms\nexpect not client waits\nisolate N1\nwait 0 s\nexpect client waits\n\
         wait up to 900 ms\nact {\"do\":\"fire\",\"node\":3,\"timer\":\"retry\"}\nwait 1 s";
     let run = parse(&with_box(lines)).unwrap().run().unwrap().timeline;
-    let story = write(&run.script(), "A").unwrap();
-    assert_eq!(parse(&story).unwrap().run().unwrap().timeline.script().acts, run.script().acts);
+    let story = write(&run.saved_run(), "A").unwrap();
+    assert_eq!(parse(&story).unwrap().run().unwrap().timeline.saved_run().acts, run.saved_run().acts);
 }
 
 #[test]
@@ -314,7 +314,7 @@ fn runs_under_faults_are_written_as_stories_that_lead_to_the_same_state() {
     for (seed, shelved) in (1..).zip(EXAMPLES) {
         let config = Config::of_protocol(Protocol::new(shelved.code, shelved.nodes), &runtime());
         let run = attack(&config, seed).unwrap();
-        let story = write(&run.script(), "A").unwrap_or_else(|why| panic!("{}: {why}", shelved.name));
+        let story = write(&run.saved_run(), "A").unwrap_or_else(|why| panic!("{}: {why}", shelved.name));
         let telling = parse(&story).unwrap().run().unwrap_or_else(|failure| panic!("{failure}\n{story}"));
         assert_eq!(telling.timeline.world().fingerprint(), run.world.fingerprint(), "{story}");
     }
@@ -334,7 +334,7 @@ fn a_shrunk_run_is_a_test_that_fails_once_the_program_is_mended() {
         let mut runs = (1..=1_000).map(|seed| attack(&config, seed).unwrap());
         let broken =
             runs.find(|run| run.subject.verdicts().named(claim).is_some()).expect("a seed breaks the claim");
-        let mut shrink = Shrink::named(&broken.script(), claim).unwrap();
+        let mut shrink = Shrink::named(&broken.saved_run(), claim).unwrap();
         while shrink.tried() < 100 && shrink.advance() {}
         let test = shrink.test().unwrap();
         assert!(

@@ -4,8 +4,8 @@ use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::{Config, Watch};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::Service;
-use splitbrain::search::futures::{Here, Terms, Trouble};
 use splitbrain::search::odds::share;
+use splitbrain::search::random::{FaultCategory, Options, StartState};
 use splitbrain::sim::timeline::{Target, Timeline};
 use splitbrain::sim::{Fault, FlightAction};
 
@@ -21,15 +21,16 @@ fn without(rule: &str) -> Config {
 
 #[test]
 fn a_future_that_breaks_a_property_opens_as_a_branch_and_breaks_it_there() {
-    let terms = Terms { lasts: Span::secs(5), troubles: Trouble::ALL.to_vec(), busy: true };
+    let terms = Options { lasts: Span::secs(5), troubles: FaultCategory::ALL.to_vec(), busy: true };
     for rule in ["majority-to-win", "log-consistency-check", "duplicate-detection", "reads-through-the-log"] {
         let mut run = run(without(rule), 2_000);
-        let here = Here::at(&run);
-        let future = (1..100).map(|seed| here.future(&terms, seed)).find(|future| future.broken.is_some());
+        let here = StartState::at(&run);
+        let future =
+            (1..100).map(|seed| here.random_run(&terms, seed)).find(|future| future.broken.is_some());
         let future = future.unwrap_or_else(|| panic!("{rule} is not missed"));
         let broken = future.broken.clone().expect("it was searched for");
-        assert_eq!(here.future(&terms, future.seed), future, "the same again");
-        let script = here.script(&terms, future.seed);
+        assert_eq!(here.random_run(&terms, future.seed), future, "the same again");
+        let script = here.saved_run(&terms, future.seed);
         let end = script.saved;
         run.branch(script).expect("it began alike");
         run.seek(Target { at: end.at, step: Some(end.step) }, &mut || true);
@@ -40,20 +41,20 @@ fn a_future_that_breaks_a_property_opens_as_a_branch_and_breaks_it_there() {
 
 #[test]
 fn a_correct_cluster_breaks_nothing_in_any_future() {
-    let terms = Terms { lasts: Span::secs(3), troubles: Trouble::ALL.to_vec(), busy: true };
-    let here = Here::at(&run(Config { max_raft_state: Some(1_000), ..Config::default() }, 1_000));
+    let terms = Options { lasts: Span::secs(3), troubles: FaultCategory::ALL.to_vec(), busy: true };
+    let here = StartState::at(&run(Config { max_raft_state: Some(1_000), ..Config::default() }, 1_000));
     for seed in 1..=200 {
-        assert_eq!(here.future(&terms, seed).broken, None, "seed {seed}");
+        assert_eq!(here.random_run(&terms, seed).broken, None, "seed {seed}");
     }
 }
 
 #[test]
 fn clients_of_either_service_are_busy_in_every_future() {
-    let terms = Terms { lasts: Span::secs(3), troubles: Vec::new(), busy: true };
+    let terms = Options { lasts: Span::secs(3), troubles: Vec::new(), busy: true };
     for service in [Service::Sessions, Service::Versions] {
-        let here = Here::at(&run(Config { service, ..Config::default() }, 1_000));
+        let here = StartState::at(&run(Config { service, ..Config::default() }, 1_000));
         for seed in 1..=30 {
-            let future = here.future(&terms, seed);
+            let future = here.random_run(&terms, seed);
             assert!(future.answers > 10, "{service:?}, seed {seed}: {future:?}");
         }
     }
@@ -85,13 +86,13 @@ fn the_odds_are_those_of_the_exact_distribution() {
                 sent += 1;
             }
         }
-        wins += u32::from(Here::at(&run).leader() == Some(NodeId(0)));
+        wins += u32::from(StartState::at(&run).leader() == Some(NodeId(0)));
     }
     assert_eq!(wins, 7, "S1 needs one of two votes, and each vote two messages");
 
-    let terms = Terms { lasts: Span::millis(89), troubles: Vec::new(), busy: false };
-    let here = Here::at(&candidate(500));
-    let hits = (1..=2_000).filter(|&seed| here.future(&terms, seed).leader == Some(NodeId(0))).count();
+    let terms = Options { lasts: Span::millis(89), troubles: Vec::new(), busy: false };
+    let here = StartState::at(&candidate(500));
+    let hits = (1..=2_000).filter(|&seed| here.random_run(&terms, seed).leader == Some(NodeId(0))).count();
     let odds = share(hits as u32, 2_000);
     let exact = 1_000 * wins / 16;
     assert!(odds.least <= exact && exact <= odds.most, "{exact} is not within {odds:?}");

@@ -8,8 +8,8 @@ use splitbrain::describe::headline;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::Service;
 use splitbrain::sim::Fault;
-use splitbrain::sim::timeline::{Script, Target, Timeline};
-use splitbrain::swarm::proof::Proof;
+use splitbrain::sim::timeline::{SavedRun, Target, Timeline};
+use splitbrain::swarm::mutation::MutationTest;
 use splitbrain::swarm::{Plan, Run, profile};
 
 struct Lab(Timeline<Watch>);
@@ -45,8 +45,8 @@ fn runs_under_faults_break_nothing_and_replay_to_the_same_fingerprint() {
     for seed in 1..=6 {
         let (outcome, script) = Run::new(Plan::draw(seed, &profile::SHARDS, 8)).trial();
         assert_eq!(outcome.violations, [], "seed {seed}");
-        let script = Script::<Watch>::from_json(&script.to_json().unwrap()).unwrap();
-        let mut again = Timeline::from_script(script).unwrap();
+        let script = SavedRun::<Watch>::from_json(&script.to_json().unwrap()).unwrap();
+        let mut again = Timeline::from_saved_run(script).unwrap();
         assert!(again.seek(Target { at: outcome.at, step: Some(outcome.steps) }, &mut || true));
         assert_eq!(again.world().fingerprint(), outcome.fingerprint, "seed {seed}");
         assert!(again.subject().sharding().unwrap().current().number > 1, "seed {seed}: no group has joined");
@@ -56,7 +56,7 @@ fn runs_under_faults_break_nothing_and_replay_to_the_same_fingerprint() {
 #[test]
 fn each_rule_is_needed() {
     for rule in AnyRule::all().filter(|rule| matches!(rule, AnyRule::Shards(_))) {
-        let proof = Proof::of(rule);
+        let proof = MutationTest::of(rule);
         let seed = (1..=100).find(|&seed| proof.without(seed).1.is_some());
         let seed = seed.unwrap_or_else(|| panic!("nothing fails without {}", rule.name()));
         assert_eq!(proof.with(seed).err(), None, "{} on seed {seed}", rule.name());

@@ -128,8 +128,8 @@ fn every_reason_that_raft_gives_is_given_in_a_story() {
 fn a_story_is_a_run_that_can_be_walked_and_shared() {
     let text = include_str!("../../core/scenarios/raft/rejoin.txt");
     let Ok(telling) = Scenario::parse(text).expect("it is a scenario").run() else { panic!("it runs") };
-    let script = telling.timeline.script();
-    let mut again = splitbrain::sim::timeline::Timeline::from_script(script).expect("it opens");
+    let script = telling.timeline.saved_run();
+    let mut again = splitbrain::sim::timeline::Timeline::from_saved_run(script).expect("it opens");
     assert!(again.seek(telling.end(), &mut || true));
     assert_eq!(again.world().fingerprint(), telling.timeline.world().fingerprint());
 }

@@ -4,8 +4,8 @@ use splitbrain::base::rules::Promise;
 use splitbrain::check::Property;
 use splitbrain::cluster::Watch;
 use splitbrain::cluster::rules::AnyRule;
-use splitbrain::sim::timeline::{Script, Target, Timeline};
-use splitbrain::swarm::proof::{Budget, Proof};
+use splitbrain::sim::timeline::{SavedRun, Target, Timeline};
+use splitbrain::swarm::mutation::{Budget, MutationTest};
 use splitbrain::swarm::{self, Kind, Plan, Run, profile};
 use std::collections::BTreeSet;
 
@@ -47,11 +47,11 @@ fn a_run_has_the_same_fingerprint_wherever_it_is_made() {
 fn a_run_that_was_written_down_replays_to_the_same_fingerprint() {
     for seed in 1..=12 {
         let outcome = Run::new(plan(seed, 6)).to_the_end();
-        let script = Run::new(plan(seed, 6)).script();
+        let script = Run::new(plan(seed, 6)).saved_run();
         assert!(script.acts.len() > 1, "seed {seed}: something was done to the cluster");
         let json = script.to_json().expect("a script can be written");
-        let script = Script::<Watch>::from_json(&json).expect("and read");
-        let mut again = Timeline::from_script(script).expect("and opened");
+        let script = SavedRun::<Watch>::from_json(&json).expect("and read");
+        let mut again = Timeline::from_saved_run(script).expect("and opened");
         let end = Target { at: outcome.at, step: Some(outcome.steps) };
         assert!(again.seek(end, &mut || true));
         assert_eq!(again.world().steps(), outcome.steps, "seed {seed}");
@@ -136,7 +136,7 @@ fn five_hundred_jobs_end_as_they_should() {
 fn a_cost_rule_that_is_kept_keeps_its_budget() {
     for rule in AnyRule::all().filter(|rule| rule.about().promise == Promise::Cost) {
         assert!(Budget::of(rule).is_some(), "{} has no budget", rule.name());
-        let proof = Proof::of(rule);
+        let proof = MutationTest::of(rule);
         for seed in 1..=12 {
             let outcome = proof.with(seed);
             assert!(outcome.is_ok(), "{}, seed {seed}: {outcome:?}", rule.name());

@@ -4,9 +4,9 @@
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::{Act, Config, Mark, Watch};
 use splitbrain::node::NodeId;
-use splitbrain::sim::timeline::{Place, Recorded, Script, Target, Timeline};
+use splitbrain::sim::timeline::{Recorded, SavedPosition, SavedRun, Target, Timeline};
 use splitbrain::sim::{Fault, Status};
-use splitbrain::swarm::dice::Dice;
+use splitbrain::swarm::rng::Rng;
 
 fn at(millis: u64) -> Target {
     Target { at: Time(millis * 1_000), step: None }
@@ -62,9 +62,9 @@ fn told(run: &Timeline<Watch>) -> Vec<String> {
 fn a_script_replays_to_the_same_fingerprint_and_verifies_itself() {
     for seed in 0..10 {
         let mut run = lively(seed);
-        let json = run.script().to_json().expect("a run can be written down");
-        let mut again =
-            Timeline::from_script(Script::<Watch>::from_json(&json).expect("and read")).expect("and opened");
+        let json = run.saved_run().to_json().expect("a run can be written down");
+        let mut again = Timeline::from_saved_run(SavedRun::<Watch>::from_json(&json).expect("and read"))
+            .expect("and opened");
         let saved = again.saved().expect("it says where it was saved");
         assert!(again.seek(Target { at: saved.at, step: Some(saved.step) }, &mut || true));
         assert_eq!(again.now(), run.now());
@@ -78,9 +78,9 @@ fn a_script_replays_to_the_same_fingerprint_and_verifies_itself() {
 
 #[test]
 fn a_script_from_another_engine_is_caught_by_its_fingerprint() {
-    let mut script = lively(1).script();
+    let mut script = lively(1).saved_run();
     script.fingerprint = script.fingerprint.map(|fingerprint| fingerprint ^ 1);
-    let mut again = Timeline::from_script(script).expect("it opens all the same");
+    let mut again = Timeline::from_saved_run(script).expect("it opens all the same");
     to(&mut again, 9_000);
     let mismatch = again.mismatch().expect("the difference is seen");
     assert!(mismatch.to_string().contains("the engine has changed"), "{mismatch}");
@@ -180,18 +180,18 @@ fn acting_in_the_past_starts_a_branch_and_loses_none() {
 #[test]
 fn another_run_of_the_same_cluster_becomes_a_branch() {
     let mut run = lively(5);
-    let mut other = Timeline::<Watch>::from_script(run.script()).expect("its own script");
+    let mut other = Timeline::<Watch>::from_saved_run(run.saved_run()).expect("its own script");
     to(&mut other, 4_000);
     act(&mut other, Fault::Crash { node: NodeId(2) });
     to(&mut other, 9_000);
-    run.branch(other.script()).expect("it began alike");
+    run.branch(other.saved_run()).expect("it began alike");
     assert_eq!((run.branches().count(), run.now().at), (2, Time(4_000_000)));
     to(&mut run, 9_000);
     assert_eq!((run.now().step, run.world().fingerprint()), (other.now().step, other.world().fingerprint()));
     assert_eq!(run.mismatch(), None);
 
     // The same crash two seconds later: it keeps its place in time, whatever the steps are numbered there.
-    let mut moved = other.script();
+    let mut moved = other.saved_run();
     let crash = moved.acts.last_mut().expect("the crash");
     (crash.at, crash.after) = (Time(6_000_000), u64::MAX);
     run.branch(moved).expect("it began alike");
@@ -201,7 +201,7 @@ fn another_run_of_the_same_cluster_becomes_a_branch() {
     assert_eq!((run.branches().count(), run.world().status(NodeId(2))), (3, Status::Down));
 
     // Without the moved crash.
-    let mut healthy = run.script();
+    let mut healthy = run.saved_run();
     healthy.acts.pop();
     run.branch(healthy).expect("it began alike");
     assert_eq!(run.now().at, Time(6_000_000));
@@ -209,7 +209,7 @@ fn another_run_of_the_same_cluster_becomes_a_branch() {
     assert_eq!((run.branches().count(), run.world().status(NodeId(2))), (4, Status::Up));
 
     let smaller = Config { servers: 3, ..Config::default() };
-    let stranger = Timeline::<Watch>::open(smaller).expect("a small cluster").script();
+    let stranger = Timeline::<Watch>::open(smaller).expect("a small cluster").saved_run();
     assert!(run.branch(stranger).expect_err("it is another cluster").contains("another cluster"));
 }
 
@@ -245,7 +245,7 @@ fn a_seek_that_runs_out_of_budget_goes_on_where_it_stopped() {
     let recorded = lively(8);
     let (end, fingerprint) = (recorded.now(), recorded.world().fingerprint());
     // A newly opened run has no checkpoints, so it must replay everything.
-    let mut run = Timeline::from_script(recorded.script()).unwrap();
+    let mut run = Timeline::from_saved_run(recorded.saved_run()).unwrap();
     let mut calls = 0;
     while !run.seek(at(8_000), &mut || false) {
         calls += 1;
@@ -262,15 +262,16 @@ fn a_rule_switched_off_and_on_again_travels_with_the_run() {
     to(&mut run, 8_500);
     act(&mut run, Act::Rule { rule: "fast-backup".into(), on: true });
     to(&mut run, 9_000);
-    let json = run.script().to_json().expect("written");
-    let mut again = Timeline::from_script(Script::<Watch>::from_json(&json).expect("read")).expect("opened");
+    let json = run.saved_run().to_json().expect("written");
+    let mut again =
+        Timeline::from_saved_run(SavedRun::<Watch>::from_json(&json).expect("read")).expect("opened");
     to(&mut again, 9_000);
     assert_eq!(again.world().fingerprint(), run.world().fingerprint());
 }
 
 #[test]
 fn malformed_scripts_are_refused_with_the_place_and_the_reason() {
-    let good = lively(1).script().to_json().expect("written");
+    let good = lively(1).saved_run().to_json().expect("written");
     let (open, close) = ("[".repeat(100_000), "]".repeat(100_000));
     let deep = format!(
         r#"{{"splitbrain":2,"config":{{}},"acts":[{{"at":0,"after":0,"act":{{"x":{open}{close}}}}}]}}"#
@@ -293,12 +294,12 @@ fn malformed_scripts_are_refused_with_the_place_and_the_reason() {
         (deep, "recursion limit exceeded"),
     ];
     for (json, why) in cases {
-        let error = Script::<Watch>::from_json(&json).expect_err("it is malformed").to_string();
+        let error = SavedRun::<Watch>::from_json(&json).expect_err("it is malformed").to_string();
         assert!(error.contains(why), "{error}\nshould say: {why}");
     }
     let absurd = good.replace(r#""servers":5"#, r#""servers":500"#);
-    let script = Script::<Watch>::from_json(&absurd).expect("well formed");
-    assert!(Timeline::from_script(script).err().expect("refused").contains("cannot have 500 servers"));
+    let script = SavedRun::<Watch>::from_json(&absurd).expect("well formed");
+    assert!(Timeline::from_saved_run(script).err().expect("refused").contains("cannot have 500 servers"));
 }
 
 #[test]
@@ -311,26 +312,26 @@ fn more_acts_within_a_millisecond_than_can_be_replayed_at_once_are_refused() {
         format!(r#"{{"splitbrain":2,"config":{{}},"acts":[{}]}}"#, acts.join(","))
     };
     for crowd in [vec![(1, 9), (5_000, 2_001)], (1..=28).map(|at| (at, 100)).collect()] {
-        let crowded = Script::<Watch>::from_json(&script(&crowd)).expect_err("too many at once");
+        let crowded = SavedRun::<Watch>::from_json(&script(&crowd)).expect_err("too many at once");
         assert!(crowded.to_string().contains("more than 2000 acts of this run are within 1 ms"), "{crowded}");
     }
     // A run with the largest possible number of acts can also be saved and opened again.
-    let full = Script::<Watch>::from_json(&script(&[(1, 9), (5_000, 2_000)])).expect("just few enough");
-    let mut run = Timeline::from_script(full).expect("it opens");
+    let full = SavedRun::<Watch>::from_json(&script(&[(1, 9), (5_000, 2_000)])).expect("just few enough");
+    let mut run = Timeline::from_saved_run(full).expect("it opens");
     run.seek(Target { at: Time(5_000), step: None }, &mut || true);
     assert!(run.act(Fault::Heal).expect_err("one more").contains("let some time pass"));
     run.seek(Target { at: Time(5_999), step: None }, &mut || true);
     assert!(run.act(Fault::Heal).is_err());
     run.seek(Target { at: Time(6_000), step: None }, &mut || true);
     act(&mut run, Fault::Heal);
-    Script::<Watch>::from_json(&run.script().to_json().expect("written")).expect("read again");
+    SavedRun::<Watch>::from_json(&run.saved_run().to_json().expect("written")).expect("read again");
 }
 
 #[test]
 fn standing_later_than_a_step_makes_nothing_late_and_moves_the_end() {
     let mut run = lively(5);
-    let script = run.script();
-    let mut again = Timeline::from_script(script).expect("it opens again");
+    let script = run.saved_run();
+    let mut again = Timeline::from_saved_run(script).expect("it opens again");
     // The time is far after the step, as a careless caller may ask for.
     assert!(again.seek(Target { at: Time(7_000_000), step: Some(100) }, &mut || true));
     assert_eq!(again.now().step, 100);
@@ -341,13 +342,13 @@ fn standing_later_than_a_step_makes_nothing_late_and_moves_the_end() {
     let mut still = Timeline::<Watch>::open(Config::default()).expect("the config is sound");
     to(&mut still, 1_000);
     let now = still.now();
-    let mut again = Timeline::from_script(still.script()).expect("it opens again");
+    let mut again = Timeline::from_saved_run(still.saved_run()).expect("it opens again");
     assert!(again.seek(Target { at: now.at, step: Some(now.step) }, &mut || true));
     assert_eq!((again.now(), again.end()), (now, now));
 }
 
 /// Something that is done to a cluster of three servers and a client, or that cannot be done.
-fn anything(dice: &mut Dice) -> Act {
+fn anything(dice: &mut Rng) -> Act {
     let node = NodeId(dice.below(6) as u16);
     match dice.below(8) {
         0 => Fault::Crash { node }.into(),
@@ -362,7 +363,7 @@ fn anything(dice: &mut Dice) -> Act {
 }
 
 /// A script as another engine may have written it: its acts are in order, but they need not follow the steps that they say.
-fn foreign(dice: &mut Dice) -> Script<Watch> {
+fn foreign(dice: &mut Rng) -> SavedRun<Watch> {
     let (mut at, mut after) = (Time::ZERO, 0);
     let acts = (0..dice.below(6)).map(|_| {
         at += dice.within(Span::ZERO, Span::millis(500));
@@ -377,23 +378,29 @@ fn foreign(dice: &mut Dice) -> Script<Watch> {
         workers: 0,
         ..Config::default()
     };
-    Script { engine: "elsewhere".into(), config, acts, saved: Place { at, step: after }, fingerprint: None }
+    SavedRun {
+        engine: "elsewhere".into(),
+        config,
+        acts,
+        saved: SavedPosition { at, step: after },
+        fingerprint: None,
+    }
 }
 
 #[test]
 fn what_a_run_exports_can_be_opened_and_goes_on_in_the_same_way() {
     for seed in 0..300 {
-        let mut dice = Dice::new(seed, 0);
-        let mut run = Timeline::from_script(foreign(&mut dice)).expect("the config is sound");
+        let mut dice = Rng::new(seed, 0);
+        let mut run = Timeline::from_saved_run(foreign(&mut dice)).expect("the config is sound");
         for _ in 0..3 {
             to(&mut run, u64::from(dice.below(3_000)));
             // Some of these cannot be done: then nothing is recorded.
             let _ = run.act(anything(&mut dice));
         }
-        let json = run.script().to_json().expect("a run can be written down");
+        let json = run.saved_run().to_json().expect("a run can be written down");
         let script =
-            Script::<Watch>::from_json(&json).unwrap_or_else(|why| panic!("seed {seed}: {why}\n{json}"));
-        let mut again = Timeline::from_script(script).expect("and opened");
+            SavedRun::<Watch>::from_json(&json).unwrap_or_else(|why| panic!("seed {seed}: {why}\n{json}"));
+        let mut again = Timeline::from_saved_run(script).expect("and opened");
         let saved = again.saved().expect("it says where it was saved");
         assert!(again.seek(Target { at: saved.at, step: Some(saved.step) }, &mut || true));
         assert_eq!(again.now().step, run.now().step, "seed {seed}");
@@ -409,10 +416,10 @@ fn a_run_takes_no_more_acts_than_a_script_may_have() {
     let impossible =
         |place: u64| Recorded { at: Time(place), after: 0, act: Fault::Crash { node: NodeId(99) }.into() };
     let acts = (0..99_999).map(impossible).collect();
-    let script = Script { acts, ..Timeline::<Watch>::open(Config::default()).expect("sound").script() };
-    let mut run = Timeline::<Watch>::from_script(script).expect("it opens");
+    let script = SavedRun { acts, ..Timeline::<Watch>::open(Config::default()).expect("sound").saved_run() };
+    let mut run = Timeline::<Watch>::from_saved_run(script).expect("it opens");
     to(&mut run, 101);
     act(&mut run, Fault::Heal);
     assert!(run.act(Fault::Heal).expect_err("one more is too many").contains("100000 acts"));
-    assert!(Script::<Watch>::from_json(&run.script().to_json().expect("written")).is_ok());
+    assert!(SavedRun::<Watch>::from_json(&run.saved_run().to_json().expect("written")).is_ok());
 }

@@ -281,7 +281,11 @@ fn vote_was_split(scene: &Scene<'_>) -> Option<String> {
     let candidates = scene.roster.servers().map(|node| (node, count(node))).filter(|&(_, votes)| votes > 0);
     let each: Vec<String> =
         candidates.map(|(node, votes)| format!("{} had {votes}", scene.name(node))).collect();
-    Some(format!("No candidate had a majority in term {term}. Of {} votes {}.", votes.len(), each.join(" and ")))
+    Some(format!(
+        "No candidate had a majority in term {term}. Of {} votes {}.",
+        votes.len(),
+        each.join(" and ")
+    ))
 }
 
 /// Recognises the commit of a command that a client sent while no server reached a majority.

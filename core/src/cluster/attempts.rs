@@ -10,7 +10,7 @@ use crate::base::time::Time;
 use crate::base::tree::Tree;
 use crate::node::NodeId;
 use crate::protocols::mapreduce::{
-    self, CoordinatorView, Ending, JobId, JobView, Seat, Task, TaskId, TaskState, WorkerView,
+    self, CoordinatorRole, CoordinatorView, Ending, JobId, JobView, Task, TaskId, TaskState, WorkerView,
 };
 use crate::sim::{Cause, World};
 use alloc::format;
@@ -96,7 +96,9 @@ impl Attempts {
                 self.observe_worker(step.at, change.node, before, after)
             }
             // A coordinator of an earlier epoch has been replaced, so its view is ignored.
-            (_, Some(View::Coordinator(view))) if view.seat != Seat::Standby && view.epoch >= self.epoch => {
+            (_, Some(View::Coordinator(view)))
+                if view.seat != CoordinatorRole::Standby && view.epoch >= self.epoch =>
+            {
                 self.epoch = view.epoch;
                 self.observe_coordinator(step.at, view)
             }

@@ -1,6 +1,6 @@
 //! The configuration of a cluster: its size, its network and disks, and the settings of its protocols.
 
-use crate::base::chance::Ratio;
+use crate::base::rng::Ratio;
 use crate::base::time::Span;
 use crate::protocols::kv::Guests;
 use crate::protocols::kv::server::{Host, Reads};
@@ -196,7 +196,7 @@ impl Config {
             );
         }
         // A user's protocol must load without a mistake.
-        self.loaded().map_err(|mistake| format!("{mistake}"))?;
+        self.loaded().map_err(|error| format!("{error}"))?;
         // A cluster needs a server, unless it has nodes of other kinds or a user's protocol.
         let fewest_servers = u16::from(self.others.is_empty() && self.protocol.is_none());
         in_range("servers", self.servers, fewest_servers, 101)?;
@@ -280,7 +280,9 @@ impl Config {
             ));
         }
         if !self.judged.is_empty() && (self.servers == 0 || self.program.is_some()) {
-            return Err("liveness is checked only if the servers run the built-in Raft: leave out `judged`".into());
+            return Err(
+                "liveness is checked only if the servers run the built-in Raft: leave out `judged`".into()
+            );
         }
         self.judged.iter().try_for_each(|name| super::progress::named(name).map(drop))?;
         if self.task_timeout < Span::millis(1) || self.task_timeout > Span::secs(3_600) {

@@ -10,8 +10,8 @@ use super::description::{Description, describe_step};
 use super::member::phrases::Topic;
 use super::{Member, Watch};
 use crate::base::time::{Span, Time};
-use crate::sim::timeline::{Script, Target, Timeline};
-use crate::sim::{Cause, Deed, FlightId, Step};
+use crate::sim::timeline::{SavedRun, Target, Timeline};
+use crate::sim::{Cause, FlightId, Step, WorldEvent};
 use alloc::rc::Rc;
 use alloc::string::String;
 use serde::Serialize;
@@ -52,10 +52,10 @@ pub struct Event {
 /// be opened, or `theirs` cannot be opened as a branch of `ours`.
 ///
 /// Routine steps are skipped: with another seed, heartbeats arrive at other times long before another server wins an election.
-pub fn difference(ours: Script<Watch>, theirs: Script<Watch>) -> Result<Option<Difference>, String> {
+pub fn difference(ours: SavedRun<Watch>, theirs: SavedRun<Watch>) -> Result<Option<Difference>, String> {
     let limit = ours.saved.at.max(theirs.saved.at) + EXTRA_TIME;
     let saved = Target { at: ours.saved.at, step: Some(ours.saved.step) };
-    let mut here = Timeline::from_script(ours)?;
+    let mut here = Timeline::from_saved_run(ours)?;
     // The closure tells `seek` never to stop early.
     here.seek(saved, &mut || true);
     let mut there = here.clone();
@@ -191,7 +191,7 @@ fn without_numbers(step: &Step<Member>) -> Step<Member> {
         Cause::Action(_) => {}
     }
     for deed in &mut step.deeds {
-        if let Deed::Departed { flight, .. } = deed {
+        if let WorldEvent::Departed { flight, .. } = deed {
             *flight = FlightId(0);
         }
     }

@@ -4,12 +4,12 @@
 use super::member::{Member, Message};
 use super::quorum::Quorum;
 use super::roster::{Roster, leader, server};
-use crate::check::{Moment, goroutines};
+use crate::check::{StepTime, goroutines};
 use crate::node::{Effect, NodeId};
 use crate::protocols::kv::{self, guest::Guest};
 use crate::protocols::raft;
 use crate::protocols::raft::guest::{Call, Sort};
-use crate::sim::{Deed, World};
+use crate::sim::{World, WorldEvent};
 use alloc::collections::{BTreeMap, VecDeque};
 use alloc::format;
 use alloc::rc::Rc;
@@ -40,7 +40,7 @@ pub struct Evidence {
 #[derive(Clone, Debug)]
 pub struct Printed {
     /// The step.
-    pub moment: Moment,
+    pub moment: StepTime,
     /// The text.
     pub text: Rc<str>,
     /// The hash of the guest's process after it printed the text. It keeps a text from being recorded twice.
@@ -69,7 +69,7 @@ impl Evidence {
     pub(super) fn observe(&mut self, world: &World<Member>) {
         let step = world.last_step();
         let Some(node) = step.node() else { return };
-        let moment = Moment { step: step.number, at: step.at };
+        let moment = StepTime { step: step.number, at: step.at };
         // A guest reports its last two texts in every step, so those that are recorded already are skipped.
         for (chain, text) in guest(world, node).map_or(&[][..], Guest::printed) {
             if !self.printed(node).rev().take(2).any(|known| known.chain == *chain) {
@@ -83,7 +83,7 @@ impl Evidence {
             }
         }
         for deed in &step.deeds {
-            if let Deed::Departed {
+            if let WorldEvent::Departed {
                 from,
                 to,
                 body: Message::Kv(kv::Message::Raft(raft::Message::Guest(call))),
@@ -182,7 +182,7 @@ impl Evidence {
             world.ids().flat_map(|node| self.printed(node).map(move |one| (node, one))).collect();
         all.sort_by_key(|(_, one)| one.moment);
         let mut lines = Vec::new();
-        for (node, Printed { moment: Moment { step, at }, text, .. }) in all {
+        for (node, Printed { moment: StepTime { step, at }, text, .. }) in all {
             lines
                 .extend(text.lines().map(|line| format!("{}, step {step}, {at}: {line}", roster.name(node))));
         }

@@ -6,7 +6,7 @@
 
 use super::member::{Member, View};
 use super::quorum::durable;
-use crate::check::Moment;
+use crate::check::StepTime;
 use crate::node::NodeId;
 use crate::protocols::kv::Command;
 use crate::protocols::raft::Log;
@@ -23,7 +23,7 @@ pub struct Loss {
     /// The log before that step.
     pub log: Log<Command>,
     /// The step.
-    pub moment: Moment,
+    pub moment: StepTime,
     /// The leader whose entries took their place; none if the server crashed.
     pub leader: Option<NodeId>,
 }
@@ -46,7 +46,7 @@ impl Losses {
             _ => has_all_entries_of(durable(world, change.node).log, log),
         };
         if !is_kept {
-            let moment = Moment { step: step.number, at: step.at };
+            let moment = StepTime { step: step.number, at: step.at };
             let leader = match step.cause {
                 Cause::Arrival { from, .. } => Some(from),
                 _ => None,

@@ -1,6 +1,6 @@
 //! The network of MIT's tests (labrpc).
 
-use crate::base::chance::Ratio;
+use crate::base::rng::Ratio;
 use crate::base::time::Span;
 use crate::sim::{Quality, Replies};
 use serde::{Deserialize, Serialize};

@@ -11,7 +11,7 @@
 
 use super::member::{Member, Message, Output, View};
 use super::periods::Periods;
-use crate::check::Moment;
+use crate::check::StepTime;
 use crate::check::linearizable::{self, Call};
 use crate::node::NodeId;
 use crate::protocols::kv::clerk;
@@ -20,7 +20,7 @@ use crate::protocols::kv::{self, Command, Op, Reply, ServerView, Session};
 use crate::protocols::raft::log::Link;
 use crate::protocols::raft::log::{Index, Log, Term};
 use crate::protocols::raft::{self, message::Sort};
-use crate::sim::{Change, Deed, Fate, World};
+use crate::sim::{Change, Fate, World, WorldEvent};
 use alloc::collections::VecDeque;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
@@ -54,7 +54,7 @@ pub struct Operation {
     /// True if an act asked for it; false if it is a part of the client's load.
     pub asked: bool,
     /// The moment at which the client began it.
-    pub called: Moment,
+    pub called: StepTime,
     /// The receiver of each request for it.
     pub attempts: Vec<Station>,
     /// Its entries in the logs of servers.
@@ -66,7 +66,7 @@ pub struct Operation {
     /// The answers that servers sent.
     pub answers: Vec<Answer>,
     /// The reply that the client accepted, and when.
-    pub returned: Option<(Reply, Moment)>,
+    pub returned: Option<(Reply, StepTime)>,
 }
 
 /// A node that handled an operation at some moment.
@@ -75,7 +75,7 @@ pub struct Station {
     /// The node.
     pub node: NodeId,
     /// The moment.
-    pub moment: Moment,
+    pub moment: StepTime,
 }
 
 /// An operation's entry in a log.
@@ -88,7 +88,7 @@ pub struct Logged {
     /// Its term.
     pub term: Term,
     /// The moment at which it was appended.
-    pub moment: Moment,
+    pub moment: StepTime,
 }
 
 /// A server's answer to a request.
@@ -99,7 +99,7 @@ pub struct Answer {
     /// True if it says that the operation is done; false if it sends the client to another server.
     pub done: bool,
     /// The moment at which it was sent.
-    pub moment: Moment,
+    pub moment: StepTime,
 }
 
 impl Default for Operations {
@@ -134,17 +134,17 @@ impl Operations {
     pub fn observe(&mut self, world: &World<Member>) -> bool {
         let step = world.last_step();
         let mut news = false;
-        let now = Moment { step: step.number, at: step.at };
+        let now = StepTime { step: step.number, at: step.at };
         for deed in &step.deeds {
             match deed {
                 // A client reports that it began or finished an operation.
-                Deed::Handed { output: Output::Client(output), .. } => {
+                WorldEvent::Handed { output: Output::Client(output), .. } => {
                     let asked = step.change.as_ref().is_some_and(was_asked);
                     news |= self.record_client_output(now, output, asked);
                 }
                 // A copy that the network made is no new attempt.
-                Deed::Departed { fate: Fate::Copy(_), .. } => {}
-                Deed::Departed { from, to, body: Message::Kv(message), .. } => {
+                WorldEvent::Departed { fate: Fate::Copy(_), .. } => {}
+                WorldEvent::Departed { from, to, body: Message::Kv(message), .. } => {
                     self.record_message(now, *from, *to, message);
                 }
                 _ => {}
@@ -158,7 +158,7 @@ impl Operations {
 
     /// Records that a client began or finished an operation. `asked` is true if an act asked for the operation that begins. Returns true if
     /// an operation that an act asked for has finished with a reply other than `Done`.
-    fn record_client_output(&mut self, now: Moment, output: &clerk::Output, asked: bool) -> bool {
+    fn record_client_output(&mut self, now: StepTime, output: &clerk::Output, asked: bool) -> bool {
         match output {
             clerk::Output::Called { session, number, op } => {
                 if self.recent.len() == self.kept {
@@ -192,7 +192,7 @@ impl Operations {
     }
 
     /// Records a request or an answer that was sent.
-    fn record_message(&mut self, now: Moment, from: NodeId, to: NodeId, message: &kv::Message) {
+    fn record_message(&mut self, now: StepTime, from: NodeId, to: NodeId, message: &kv::Message) {
         match message {
             kv::Message::Request { session, number, .. } => {
                 if let Some(operation) = self.find(*session, *number) {
@@ -218,7 +218,7 @@ impl Operations {
     /// Records the entries that a server appended, committed and applied. Returns true if one that an act asked for was committed.
     fn record_server_step(
         &mut self,
-        now: Moment,
+        now: StepTime,
         server: NodeId,
         before: &ServerView,
         after: &ServerView,

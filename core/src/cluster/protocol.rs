@@ -7,13 +7,13 @@ use super::config::Config;
 use super::member::{self, Content, File, Member, View};
 use crate::base::time::Span;
 use crate::check::Verdicts;
-use crate::check::claims::Claims;
+use crate::check::protocol::ProtocolChecker;
 use crate::node::{Effect, Kind, Message as _, NodeId};
-use crate::protocols::scripted::client::{self, MOST_REQUESTS};
+use crate::protocols::scripted::client::{self, MAX_REQUESTS};
 use crate::protocols::scripted::interpreter::Event;
 use crate::protocols::scripted::node::{self, Output};
-use crate::protocols::scripted::{Message, Mistake, Program, Protocol, Runtime, is_used, message};
-use crate::sim::{Action, Cause, Deed, Fate, Gate, Status, Step, World};
+use crate::protocols::scripted::{Message, Program, Protocol, ProtocolError, Runtime, is_used, message};
+use crate::sim::{Action, Cause, Fate, Gate, Status, Step, World, WorldEvent};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -26,7 +26,7 @@ impl Config {
     }
 
     /// Loads the protocol of this cluster; none if it has no protocol. Fails if the code has a mistake.
-    pub fn loaded(&self) -> Result<Option<Program>, Mistake> {
+    pub fn loaded(&self) -> Result<Option<Program>, ProtocolError> {
         self.protocol.as_ref().map(|protocol| self.runtime.load(protocol)).transpose()
     }
 }
@@ -51,11 +51,11 @@ pub(super) fn request(
             known => format!("this protocol has no ask(\"{what}\", …): it knows {known}"),
         }
     })?;
-    if matches!(world.view(program.client()), Some(View::Caller(view)) if view.requests >= MOST_REQUESTS) {
-        return Err(format!("the client has made {MOST_REQUESTS} requests, which is the limit of a run"));
+    if matches!(world.view(program.client()), Some(View::Caller(view)) if view.requests >= MAX_REQUESTS) {
+        return Err(format!("the client has made {MAX_REQUESTS} requests, which is the limit of a run"));
     }
     // Parses the typed value; the empty path selects the whole value. The request carries it as text.
-    let value = program.read(value, &[]).map_err(|mistake| mistake.message)?.text().clone();
+    let value = program.read(value, &[]).map_err(|error| error.message)?.text().clone();
     Ok(Action::Call(program.client(), member::Request::Caller(client::Request { node, name, value })))
 }
 
@@ -80,9 +80,8 @@ fn outputs(step: &Step<Member>) -> impl Iterator<Item = &Output> {
 }
 
 /// Returns the mistake in the program with which a node crashed in this step; none if there was no such crash.
-pub fn failure(step: &Step<Member>) -> Option<&Mistake> {
-    outputs(step)
-        .find_map(|output| if let Output::Failed(mistake) = output { Some(&**mistake) } else { None })
+pub fn failure(step: &Step<Member>) -> Option<&ProtocolError> {
+    outputs(step).find_map(|output| if let Output::Failed(error) = output { Some(&**error) } else { None })
 }
 
 /// Returns the line, in the program's code, of the handler that a step has called; none if it has called none.
@@ -109,11 +108,16 @@ pub(super) fn notes(step: &Step<Member>) -> impl Iterator<Item = &str> {
 }
 
 /// Records the last step in `claims`, and judges the claims that are due. `latency` is the longest time that a message usually takes.
-pub(super) fn judge(claims: &mut Claims, world: &World<Member>, latency: Span, verdicts: &mut Verdicts) {
+pub(super) fn check(
+    claims: &mut ProtocolChecker,
+    world: &World<Member>,
+    latency: Span,
+    verdicts: &mut Verdicts,
+) {
     let step = world.last_step();
     // True if the program sent a message to another node. The client's traffic and the network's copies do not count.
-    let is_between_nodes = |deed: &&Deed<Member>| {
-        matches!(deed, Deed::Departed { from, to, body: member::Message::Scripted(Message::Own { .. }), fate, .. }
+    let is_between_nodes = |deed: &&WorldEvent<Member>| {
+        matches!(deed, WorldEvent::Departed { from, to, body: member::Message::Scripted(Message::Own { .. }), fate, .. }
             if from != to && !matches!(fate, Fate::Copy(_)))
     };
     claims.saw_messages(step.deeds.iter().filter(is_between_nodes).count() as u64);
@@ -132,16 +136,16 @@ pub(super) fn judge(claims: &mut Claims, world: &World<Member>, latency: Span, v
             (_, Some(Content::Scripted(state))) => claims.saw_node(node, state),
             _ => claims.saw_node(node, &claims.program().initial().clone()),
         }
-        if let Some(mistake) = failure(step) {
-            claims.saw_failure(node, mistake, verdicts);
+        if let Some(error) = failure(step) {
+            claims.saw_failure(node, error, verdicts);
         }
     }
-    claims.judge_always(verdicts);
+    claims.check_invariants(verdicts);
     // The claims that must hold eventually are judged only without faults. A lasting fault restarts the wait for them.
     // They are due when the client plans no more requests, and a fixed time has passed since the last fault or request.
     if claims.is_due(step.at) {
         match is_fault_free(world, latency) {
-            true => claims.judge_eventually(verdicts),
+            true => claims.check_liveness(verdicts),
             false => claims.saw_fault(step.at),
         }
     }

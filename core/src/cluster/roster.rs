@@ -6,7 +6,7 @@ use super::member::{Kind, Member, MemberConfig, View};
 use super::rules::AllRules;
 use crate::node::NodeId;
 use crate::protocols::kv::{Command, Guests, ServerView};
-use crate::protocols::mapreduce::{CoordinatorView, Seat};
+use crate::protocols::mapreduce::{CoordinatorRole, CoordinatorView};
 use crate::protocols::raft::members::Members;
 use crate::protocols::raft::{Log, Role, Term};
 use crate::sim::World;
@@ -135,10 +135,7 @@ impl Config {
         for (name, &count) in &self.others {
             if !Kind::others().any(|kind| kind.name() == name) {
                 let known: Vec<&str> = Kind::others().map(Kind::name).collect();
-                return Err(format!(
-                    "`{name}` is not a kind of node: use {}",
-                    known.join(", ")
-                ));
+                return Err(format!("`{name}` is not a kind of node: use {}", known.join(", ")));
             }
             if count > 32 {
                 return Err(format!("a cluster cannot have {count} nodes of the kind `{name}`: use 0 to 32"));
@@ -185,7 +182,7 @@ impl Config {
         self.program
             .as_ref()
             .and(self.guests.as_ref())
-            .map(|guests| guests.with_seed(self.seed).with_seating(seating))
+            .map(|guests| guests.with_seed(self.seed).with_options(seating))
     }
 }
 
@@ -223,7 +220,7 @@ pub fn in_charge(world: &World<Member>, roster: Roster) -> Option<NodeId> {
     let epoch = |&node: &NodeId| {
         let view = coordinator(world, node)?;
         // `Alone` is a coordinator without replicas, which is always in charge.
-        matches!(view.seat, Seat::Alone | Seat::InCharge).then_some(view.epoch)
+        matches!(view.seat, CoordinatorRole::Alone | CoordinatorRole::InCharge).then_some(view.epoch)
     };
     let leading = roster.coordinators().filter(|node| epoch(node).is_some());
     // The first coordinator that is running.

@@ -68,7 +68,10 @@ pub(super) fn change(
 ) -> Result<Action<Member>, String> {
     let (roster, groups) = (config.roster(), config.groups());
     if roster.kind(node) != Some(Kind::Controller) {
-        return Err(format!("{} is not a controller: only controllers let groups join and leave", roster.name(node)));
+        return Err(format!(
+            "{} is not a controller: only controllers let groups join and leave",
+            roster.name(node)
+        ));
     }
     if !(1..=groups).contains(&group) {
         return Err(format!("there is no group {group}: use 1 to {groups}"));

@@ -8,7 +8,7 @@ use crate::cluster::achievements::Achievements;
 use crate::describe::Description;
 use crate::node::NodeId;
 use crate::scenario::{GoalChecker, GoalStatus, Played, Source, Transcript};
-use crate::sim::timeline::Script;
+use crate::sim::timeline::SavedRun;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -42,22 +42,14 @@ pub mod scenario {
 }
 
 impl Watch {
-    /// The earlier name of [`Watch::achievements`].
-    pub fn feats(&self) -> &Achievements {
-        self.achievements()
-    }
-
-    /// The earlier name of [`Watch::checks`].
-    pub fn judges(&self, property: Property) -> bool {
-        self.checks(property)
+    renamed_methods! {
+        fn feats(self: &Self) -> &Achievements = achievements;
+        fn judges(self: &Self, property: Property) -> bool = checks;
     }
 }
 
 impl Diagram {
-    /// The earlier name of [`Diagram::describe`].
-    pub fn tell(&self, step: u64, to: Option<NodeId>) -> Option<Description> {
-        self.describe(step, to)
-    }
+    renamed_methods! { fn tell(self: &Self, step: u64, to: Option<NodeId>) -> Option<Description> = describe; }
 }
 
 impl Source {
@@ -66,22 +58,13 @@ impl Source {
 }
 
 impl GoalChecker {
-    /// The earlier name of [`GoalChecker::check`].
-    pub fn judge(&mut self, script: &Script<Watch>) -> GoalStatus {
-        self.check(script)
-    }
+    renamed_methods! { fn judge(self: &mut Self, script: &SavedRun<Watch>) -> GoalStatus = check; }
 }
 
 impl Played {
-    /// The earlier name of [`Played::describe_actions`].
-    pub fn deeds(&self, after: u64) -> Result<Vec<String>, String> {
-        self.describe_actions(after)
-    }
+    renamed_methods! { fn deeds(self: &Self, after: u64) -> Result<Vec<String>, String> = describe_actions; }
 }
 
 impl Transcript {
-    /// The earlier name of [`Transcript::resolve_names`].
-    pub fn told(&self, text: &str) -> String {
-        self.resolve_names(text)
-    }
+    renamed_methods! { fn told(self: &Self, text: &str) -> String = resolve_names; }
 }

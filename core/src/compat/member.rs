@@ -9,8 +9,7 @@ use crate::node::NodeId;
 use crate::sim::Step;
 
 impl Kind {
-    /// The earlier name of [`Kind::describe`].
-    pub fn tell(self, step: &Step<Member>, node: NodeId, names: Names<'_>) -> Option<Sentence> {
-        self.describe(step, node, names)
+    renamed_methods! {
+        fn tell(self: Self, step: &Step<Member>, node: NodeId, names: Names<'_>) -> Option<Sentence> = describe;
     }
 }

@@ -7,7 +7,7 @@ use super::{Fact, Line};
 use crate::base::tagged::Tagged as _;
 use crate::base::time::Span;
 use crate::cluster::act::Act;
-use crate::sim::timeline::{Place, Recorded};
+use crate::sim::timeline::{Recorded, SavedPosition};
 use crate::sim::{Fault, FlightAction, Gate};
 use alloc::format;
 use alloc::string::String;
@@ -167,7 +167,7 @@ fn are_both_directions(first: &Recorded<Act>, second: &Recorded<Act>) -> bool {
 
 /// An act that was not allowed.
 pub(super) struct Refused {
-    pub(super) at: Place,
+    pub(super) at: SavedPosition,
     pub(super) why: String,
 }
 
@@ -198,10 +198,12 @@ impl Goal {
                     *used += 1;
                     None
                 }
-                Some(_) => Some(format!("That was too many actions. Allowed: {}.", self.describe_allowance())),
+                Some(_) => {
+                    Some(format!("That was too many actions. Allowed: {}.", self.describe_allowance()))
+                }
             };
             if let Some(why) = refused {
-                return (used, Some(Refused { at: Place { at: act.at, step: act.after }, why }));
+                return (used, Some(Refused { at: SavedPosition { at: act.at, step: act.after }, why }));
             }
         }
         (used, None)

@@ -2,7 +2,7 @@
 //!
 //! A *script* is a saved run: its configuration, its acts and the moment at which it was saved. A `Stage` is a running scenario: its
 //! timeline, and the names that it has given to nodes. An *act* is something that is done to the cluster,
-//! such as a crash. A *fact* is a condition such as `S1 leads`. A `Place` is a time with a step number.
+//! such as a crash. A *fact* is a condition such as `S1 leads`. A `SavedPosition` is a time with a step number.
 
 use super::demand::demand;
 use super::goal::Goal;
@@ -10,7 +10,7 @@ use super::stage::Stage;
 use super::{Failure, NodeName, Scenario, run};
 use crate::base::time::{Span, Time};
 use crate::cluster::watch::Watch;
-use crate::sim::timeline::{Place, Script};
+use crate::sim::timeline::{SavedPosition, SavedRun};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -32,7 +32,7 @@ pub struct GoalStatus {
     /// The state of the attempt.
     pub standing: Standing,
     /// The moment at which this was decided; the run's end while it is open.
-    pub at: Place,
+    pub at: SavedPosition,
     /// The number of acts used until then, for each item of the allowance.
     pub spent: Vec<u32>,
     /// A sentence that says what is missing or was not allowed; empty if the goal is reached.
@@ -60,7 +60,7 @@ struct Progress {
     /// The time since which all facts of the goal have been true.
     true_since: Option<Time>,
     /// The moment at which the goal was reached; none before that.
-    reached: Option<Place>,
+    reached: Option<SavedPosition>,
 }
 
 impl GoalChecker {
@@ -74,19 +74,19 @@ impl GoalChecker {
     /// Creates the judge of a goal that begins at the stage's present moment.
     pub(super) fn starting_at(goal: Goal, stage: Stage) -> GoalChecker {
         let start = Progress { stage, true_since: None, reached: None };
-        let scenario_acts = start.stage.timeline.script().acts.len();
+        let scenario_acts = start.stage.timeline.saved_run().acts.len();
         GoalChecker { goal, scenario_acts, last: start.clone(), start }
     }
 
     /// Returns the moment at which the goal begins.
-    fn goal_start(&self) -> Place {
+    fn goal_start(&self) -> SavedPosition {
         let begin = self.start.stage.timeline.now();
-        Place { at: begin.at, step: begin.step }
+        SavedPosition { at: begin.at, step: begin.step }
     }
 
     /// Replays the script up to the moment at which it was saved, and returns the verdict: solved, failed or still open. Keeps the replay,
     /// so that the next call can continue from there.
-    pub fn check(&mut self, script: &Script<Watch>) -> GoalStatus {
+    pub fn check(&mut self, script: &SavedRun<Watch>) -> GoalStatus {
         let (begin, saved) = (self.goal_start(), script.saved);
         // Builds a verdict that has no `due` time.
         let judged = |standing, at, spent, why| GoalStatus { standing, at, spent, why, due: None };
@@ -103,7 +103,7 @@ impl GoalChecker {
         let (spent, refused) = self.goal.count(acts, saved.step);
         let deadline = begin.at + self.goal.within;
         let refused_at = refused.as_ref().map(|refused| refused.at);
-        let until = Place {
+        let until = SavedPosition {
             at: refused_at.map_or(saved.at, |end| end.at).min(deadline),
             step: refused_at.map_or(saved.step, |end| end.step),
         };
@@ -116,7 +116,7 @@ impl GoalChecker {
         }
         let missing = self.last.describe_missing(&self.goal, until.at);
         if saved.at >= deadline {
-            let at = Place { at: deadline, step: self.last.stage.timeline.now().step };
+            let at = SavedPosition { at: deadline, step: self.last.stage.timeline.now().step };
             let why = format!("The {} are over. {missing}", self.goal.within);
             return judged(Standing::Failed, at, spent, why);
         }
@@ -126,7 +126,7 @@ impl GoalChecker {
 
     /// Makes the replay follow `script`: from where the last call left it if possible, or else from the
     /// goal's beginning. Returns false if the script differs from the scenario before the goal begins.
-    fn adopt(&mut self, script: &Script<Watch>) -> bool {
+    fn adopt(&mut self, script: &SavedRun<Watch>) -> bool {
         // `go_on_as` takes over the script's future acts. It returns false if the script's past is not the timeline's.
         if self.last.stage.timeline.go_on_as(script) {
             return true;
@@ -139,7 +139,7 @@ impl GoalChecker {
 impl Progress {
     /// Replays up to `until`, and returns the moment at which all facts of the goal had been true for `goal.lasting`; none if that has not
     /// happened.
-    fn replay_until(&mut self, goal: &Goal, until: Place) -> Option<Place> {
+    fn replay_until(&mut self, goal: &Goal, until: SavedPosition) -> Option<SavedPosition> {
         while self.reached.is_none() {
             let before = self.stage.timeline.now();
             let holds = goal.reach.iter().all(|wanted| self.stage.holds(&wanted.fact).unwrap_or(false));
@@ -150,7 +150,7 @@ impl Progress {
             // The facts were checked before the step, so they held up to the time of the step.
             let now = if has_stepped { self.stage.timeline.now().at } else { until.at };
             let reached = self.true_since.map(|since| since + goal.lasting).filter(|&at| at <= now);
-            let reached = reached.map(|at| Place { at, step: before.step });
+            let reached = reached.map(|at| SavedPosition { at, step: before.step });
             if !has_stepped {
                 // The result is not stored, because the run may still continue differently from this step.
                 return reached;

@@ -105,7 +105,7 @@ pub fn language() -> Vec<Chapter> {
     let facts = FIXED.iter().map(|(example, means, _)| entry(example, means));
     // The faults that take no argument or only a node. The meaning of each is the sentence that reports it for S1.
     let simple_faults = faults().map(|(word, fault)| {
-        let means = fault.told(&|_| "S1".into());
+        let means = fault.describe(&|_| "S1".into());
         Entry { example: if fault.node().is_some() { format!("{word} S1") } else { word.into() }, means }
     });
     alloc::vec![

@@ -1,13 +1,13 @@
 //! Facts about a user's protocol: the fields of its nodes, its claims, and the answers that its client has got.
 //!
-//! A *claim* is a property that the protocol states in words. `Claims` is their checker; it also has the latest state of each node and of
+//! A *claim* is a property that the protocol states in words. `ProtocolChecker` is their checker; it also has the latest state of each node and of
 //! the client. A `Scene` is the cluster at one moment.
 
 use super::NodeName;
 use super::fact::{Fact, Scene};
 use super::flights::in_flight;
 use super::quotes::split_outside;
-use crate::check::claims::Claims;
+use crate::check::protocol::ProtocolChecker;
 use crate::cluster::member::Kind;
 use crate::protocols::scripted::Data;
 use crate::protocols::scripted::client::Asked;
@@ -141,7 +141,7 @@ impl Scene<'_> {
 
     /// Describes the run for the error about a fact `instead_of` that does not hold: the values that the fact names, the nodes that
     /// are down, the latest requests and the violations.
-    pub(super) fn describe_protocol(&self, claims: &Claims, instead_of: &Fact) -> String {
+    pub(super) fn describe_protocol(&self, claims: &ProtocolChecker, instead_of: &Fact) -> String {
         let roster = self.watch.roster();
         let mut parts = Vec::new();
         self.describe_named_state(claims, instead_of, &mut parts);
@@ -164,7 +164,7 @@ impl Scene<'_> {
     }
 
     /// Adds to `parts` a clause with the actual state of each field, claim or message that a fact names, for an error message.
-    fn describe_named_state(&self, claims: &Claims, fact: &Fact, parts: &mut Vec<String>) {
+    fn describe_named_state(&self, claims: &ProtocolChecker, fact: &Fact, parts: &mut Vec<String>) {
         match fact {
             Fact::Not(fact) => self.describe_named_state(claims, fact, parts),
             Fact::All(facts) => facts.iter().for_each(|fact| self.describe_named_state(claims, fact, parts)),
@@ -195,7 +195,7 @@ impl Scene<'_> {
     /// field is unknown, or the node is the client.
     fn field_value(
         &self,
-        claims: &Claims,
+        claims: &ProtocolChecker,
         word: &NodeName,
         field: &str,
         path: &[String],

@@ -4,7 +4,7 @@
 
 use super::Fact;
 use super::stage::Stage;
-use crate::sim::timeline::Moment;
+use crate::sim::timeline::RunPosition;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -35,9 +35,9 @@ pub struct Answered {
     /// The question.
     pub question: Question,
     /// The moment at which it was asked.
-    pub asked: Moment,
+    pub asked: RunPosition,
     /// The moment of the line `answered`.
-    pub answered: Moment,
+    pub answered: RunPosition,
     /// The index of the right answer among the choices.
     pub right: u32,
     /// The step that decided it: since then the right answer's fact has been true.
@@ -47,7 +47,7 @@ pub struct Answered {
 /// A question that is not answered yet. The facts of its answers are evaluated after every step.
 pub(super) struct OpenQuestion {
     pub(super) question: Question,
-    pub(super) asked: Option<Moment>,
+    pub(super) asked: Option<RunPosition>,
     /// For each answer, the step since which it has been true; none while it is false.
     true_since: Vec<Option<u64>>,
 }
@@ -83,7 +83,7 @@ impl OpenQuestion {
 
     /// Returns the question with the answer whose fact is true now. `asked` is the moment at which the
     /// question was asked. Fails unless exactly one answer is true.
-    pub(super) fn find_right_answer(&self, asked: Moment, stage: &Stage) -> Result<Answered, String> {
+    pub(super) fn find_right_answer(&self, asked: RunPosition, stage: &Stage) -> Result<Answered, String> {
         let mut right = Vec::new();
         for (index, choice) in self.question.choices.iter().enumerate() {
             if stage.holds(&choice.fact)? {

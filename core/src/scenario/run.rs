@@ -25,7 +25,7 @@ use crate::cluster::watch::Watch;
 use crate::describe::{Topic, describe_step};
 use crate::node::NodeId;
 use crate::protocols::mapreduce::{Input, Job, Spec};
-use crate::sim::timeline::{LATEST, Moment, Target, Timeline};
+use crate::sim::timeline::{MAX_TIME, RunPosition, Target, Timeline};
 use crate::sim::{Fault, FlightAction};
 use alloc::collections::{BTreeMap, VecDeque};
 use alloc::format;
@@ -38,7 +38,7 @@ pub struct Transcript {
     /// The transcript: the narration, and the sentences about the steps.
     pub text: String,
     /// Each paragraph of the narration, with its moment.
-    pub said: Vec<(Moment, String)>,
+    pub said: Vec<(RunPosition, String)>,
     /// Each question, with the answer that the run gave.
     pub questions: Vec<Answered>,
     /// The run, at its end or where its goal begins.
@@ -100,7 +100,7 @@ pub(super) struct Runner {
     /// The transcript so far.
     text: String,
     /// Each paragraph of the narration so far, with its moment.
-    said: Vec<(Moment, String)>,
+    said: Vec<(RunPosition, String)>,
     /// True if the previous line was narration, so that the next one continues its paragraph.
     is_in_paragraph: bool,
     /// The questions that are still to be answered.
@@ -227,7 +227,7 @@ impl Runner {
         let begin = self.goal_stage();
         self.run_lines(&goal.solution, scenario)?;
         let timeline = self.stage.timeline.clone();
-        let judged = GoalChecker::starting_at(goal.clone(), begin).check(&timeline.script());
+        let judged = GoalChecker::starting_at(goal.clone(), begin).check(&timeline.saved_run());
         if judged.standing != Standing::Solved {
             let line = goal.solution.last().map_or(1, |line| line.number);
             let why = format!("the solution does not reach the goal. {}", judged.why);
@@ -321,8 +321,8 @@ impl Runner {
     /// Takes this number of steps, however long they take. Fails if the cluster has no further step.
     fn take_steps(&mut self, count: u32) -> Result<(), String> {
         for _ in 0..count {
-            // `LATEST` is the latest possible time of a run, so this takes the next step whenever it is due.
-            if !self.stage.timeline.step(LATEST) {
+            // `MAX_TIME` is the latest possible time of a run, so this takes the next step whenever it is due.
+            if !self.stage.timeline.step(MAX_TIME) {
                 return Err("nothing else will ever happen here".into());
             }
             self.record_new_steps();

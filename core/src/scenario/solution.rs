@@ -16,9 +16,9 @@ impl Played {
     /// # Errors
     /// If the run cannot be replayed, which would be a mistake of the engine.
     pub fn describe_actions(&self, after: u64) -> Result<Vec<String>, String> {
-        let script = self.timeline.script();
+        let script = self.timeline.saved_run();
         let saved = script.saved;
-        let mut run = Timeline::<Watch>::from_script(script)?;
+        let mut run = Timeline::<Watch>::from_saved_run(script)?;
         let mut sentences = Vec::new();
         while run.now().step < saved.step && run.step(saved.at) {
             let step = run.world().last_step();

@@ -5,7 +5,7 @@
 
 use super::ScenarioError;
 use crate::cluster::examples::{self, EXAMPLES, Example};
-use crate::protocols::scripted::{Mistake, Protocol};
+use crate::protocols::scripted::{Protocol, ProtocolError};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -45,7 +45,7 @@ impl Source {
 
     /// Converts a mistake in the program into an error at the story's line from which the faulty code came. A
     /// mistake without a line is reported at the line that names the program.
-    pub fn blame(&self, Mistake { line, message, .. }: &Mistake) -> ScenarioError {
+    pub fn blame(&self, ProtocolError { line, message, .. }: &ProtocolError) -> ScenarioError {
         let Some(line) = line else { return ScenarioError { line: self.line, why: message.clone() } };
         let origin = line.checked_sub(1).and_then(|index| self.origins.get(index as usize));
         let why = format!("in line {line} of the program: {message}");

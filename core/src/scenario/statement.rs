@@ -8,14 +8,14 @@ use super::run::Runner;
 use super::{Beat, Scenario};
 use crate::cluster::act::Act;
 use crate::cluster::watch::Watch;
-use crate::sim::timeline::{Script, Target, Timeline};
+use crate::sim::timeline::{SavedRun, Target, Timeline};
 use alloc::format;
 use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;
 
 /// Returns the acts that a line means at the moment at which the script was saved. Fails if the line does not act on the cluster, if it is
 /// not possible at that moment, or if the script cannot be replayed that far.
-pub fn acts(script: Script<Watch>, line: &str) -> Result<Vec<Act>, String> {
+pub fn acts(script: SavedRun<Watch>, line: &str) -> Result<Vec<Act>, String> {
     let program = script.config.loaded().map_err(|error| error.to_string())?;
     let statement = beat(line.trim(), program.as_ref())?;
     if !matches!(statement, Beat::Do(_)) {
@@ -24,7 +24,7 @@ pub fn acts(script: Script<Watch>, line: &str) -> Result<Vec<Act>, String> {
     let saved = script.saved;
     // Only a scenario's `Runner` can execute a line. So an empty scenario is opened, and its run is replaced by the script's.
     let mut runner = Runner::open(&Scenario::default()).map_err(|failure| failure.why)?;
-    runner.stage.timeline = Timeline::from_script(script)?;
+    runner.stage.timeline = Timeline::from_saved_run(script)?;
     // Replay up to the saved step. The closure says whether to keep going, so this seek is never interrupted.
     runner.stage.timeline.seek(Target { at: saved.at, step: Some(saved.step) }, &mut || true);
     if runner.stage.timeline.now().step != saved.step {
@@ -32,6 +32,6 @@ pub fn acts(script: Script<Watch>, line: &str) -> Result<Vec<Act>, String> {
     }
     runner.beat(&statement)?;
     // The acts that were recorded after the saved step are those of this line.
-    let acts = runner.stage.timeline.script().acts.into_iter();
+    let acts = runner.stage.timeline.saved_run().acts.into_iter();
     Ok(acts.skip_while(|recorded| recorded.after < saved.step).map(|recorded| recorded.act).collect())
 }

@@ -2,7 +2,7 @@
 //!
 //! Each line is run as soon as it is written. If the scenario does not reach the same state as the recorded run, writing fails.
 //!
-//! A `Script` is the recorded run: its configuration, its *acts* (what was done to the cluster) and the moment at which it was saved. A
+//! A `SavedRun` is the recorded run: its configuration, its *acts* (what was done to the cluster) and the moment at which it was saved. A
 //! scenario has a *head* with the settings and a *body* with one line for each act or wait. A *fact* is a condition such as `S1 leads`.
 
 use super::goal::word;
@@ -17,7 +17,7 @@ use crate::cluster::roster::members_of;
 use crate::cluster::watch::Watch;
 use crate::node::{Message as _, NodeId};
 use crate::protocols::mapreduce::{Program, Records, job::Job};
-use crate::sim::timeline::{Place, Script};
+use crate::sim::timeline::{SavedPosition, SavedRun};
 use crate::sim::{Fault, FlightAction};
 use alloc::format;
 use alloc::string::{String, ToString as _};
@@ -39,7 +39,7 @@ pub struct Narration {
 
 /// Writes a run as a scenario, up to the moment at which it was saved. If a fact becomes true between two acts, the scenario waits for that
 /// fact: `until S1 leads`. Fails if the scenario would not reproduce the run.
-pub fn write(script: &Script<Watch>, title: &str) -> Result<String, String> {
+pub fn write(script: &SavedRun<Watch>, title: &str) -> Result<String, String> {
     let (head, text) = write_lines(script, title, &[], None)?;
     // The placeholder for narration follows the first line, so that there is already something to see.
     let (begin, rest) = text.split_once('\n').unwrap_or((&text, ""));
@@ -49,7 +49,7 @@ pub fn write(script: &Script<Watch>, title: &str) -> Result<String, String> {
 /// Writes a run that breaks a property as a scenario that fails if the property holds. `said` is its narration, sorted by step.
 /// [`Property::Claim`] stands for the claim that broke last.
 pub fn write_test(
-    script: &Script<Watch>,
+    script: &SavedRun<Watch>,
     title: &str,
     said: &[Narration],
     broken: Property,
@@ -59,7 +59,7 @@ pub fn write_test(
 
 /// The same as [`write_test`], for the property or the claim with this name.
 pub fn write_named_test(
-    script: &Script<Watch>,
+    script: &SavedRun<Watch>,
     title: &str,
     said: &[Narration],
     broken: &str,
@@ -71,7 +71,7 @@ pub fn write_named_test(
 /// Writes a run as a scenario with the narration `said`, and returns its head and its body. If `expected` names a property or a claim, the
 /// body ends by asserting that it is broken. Fails if it is not, or if the scenario would not reproduce the run.
 fn write_lines(
-    script: &Script<Watch>,
+    script: &SavedRun<Watch>,
     title: &str,
     said: &[Narration],
     expected: Option<&str>,
@@ -88,7 +88,7 @@ fn write_lines(
     // A script also has the acts that follow the moment it was saved at.
     for recorded in script.acts.iter().take_while(|recorded| recorded.after < script.saved.step) {
         // `after` is the number of the step that the act followed.
-        writer.write_waits(Place { at: recorded.at, step: recorded.after })?;
+        writer.write_waits(SavedPosition { at: recorded.at, step: recorded.after })?;
         writer.write_act(&recorded.act)?;
     }
     writer.write_waits(script.saved)?;
@@ -107,7 +107,9 @@ fn write_lines(
     let run = &runner.stage.timeline;
     // A fingerprint is a hash of all steps, so the two differ if the written lines gave another run.
     if script.fingerprint.is_some_and(|fingerprint| fingerprint != run.world().fingerprint()) {
-        return Err("this run cannot be written as a story, because the story would take different steps".into());
+        return Err(
+            "this run cannot be written as a story, because the story would take different steps".into()
+        );
     }
     let mut broken: Vec<_> =
         run.subject().verdicts().violations().iter().map(|broken| name_in_scenario(broken)).collect();
@@ -233,7 +235,7 @@ impl Writer<'_> {
     }
 
     /// Writes and runs the `until` and `wait` lines that advance the run to `position`, a time with a step number.
-    fn write_waits(&mut self, position: Place) -> Result<(), String> {
+    fn write_waits(&mut self, position: SavedPosition) -> Result<(), String> {
         let Lookahead { fact, has_more_steps } = self.look_ahead(position);
         if let Some((fact, delay)) = fact {
             let seconds = delay.0.div_ceil(1_000_000);
@@ -259,7 +261,7 @@ impl Writer<'_> {
 
     /// Runs a copy of the run up to `position`, to find a fact that an `until` line can wait for. The candidates
     /// are `S1 leads` for each server and the facts in `awaited`, if they are false now.
-    fn look_ahead(&self, position: Place) -> Lookahead {
+    fn look_ahead(&self, position: SavedPosition) -> Lookahead {
         let mut stage = self.runner.stage.clone();
         let begin = stage.timeline.now().at;
         let servers = stage.timeline.subject().roster().servers();

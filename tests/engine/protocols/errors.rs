@@ -1,11 +1,11 @@
 //! Every mistake in a protocol ends in a sentence with its line. In each program here, the line to blame ends with `//!`.
 
 use super::*;
-use splitbrain::protocols::scripted::Mistake;
+use splitbrain::protocols::scripted::ProtocolError;
 use splitbrain::search::protocol::trial;
 use splitbrain::sim::{Fault, Status};
 
-fn assert_blames(code: &str, words: &str, mistake: Option<Mistake>) {
+fn assert_blames(code: &str, words: &str, mistake: Option<ProtocolError>) {
     let line = code.lines().position(|line| line.ends_with("//!")).map(|place| place as u32 + 1);
     let mistake = mistake.unwrap_or_else(|| panic!("nothing is wrong with\n{code}"));
     assert!(mistake.message.contains(words) && mistake.line == line, "{mistake} in\n{code}");

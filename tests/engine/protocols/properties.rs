@@ -58,8 +58,9 @@ fn each_claim_breaks_by_itself_and_one_with_a_mistake_does_not_hold() {
     let broken = run.wait(1).broken();
     assert_eq!(broken.len(), 3, "{broken:?}");
     assert!(
-        broken[0]
-            .ends_with("line 5: a property must return true or false, not [true, true, true]: add .every(Boolean)"),
+        broken[0].ends_with(
+            "line 5: a property must return true or false, not [true, true, true]: add .every(Boolean)"
+        ),
         "{broken:?}"
     );
     assert!(

@@ -2,12 +2,12 @@
 
 use super::*;
 use serde::Deserialize;
-use splitbrain::search::futures::{Here, Terms, Trouble};
-use splitbrain::search::hunt::Hunt;
-use splitbrain::search::orders::{Limits, Search};
+use splitbrain::search::guided::GuidedSearch;
+use splitbrain::search::model_checking::{Limits, Search};
 use splitbrain::search::protocol::{confirm, run, trial};
+use splitbrain::search::random::{FaultCategory, Options, StartState};
 use splitbrain::search::shrink::{Shrink, rerun};
-use splitbrain::sim::timeline::Script;
+use splitbrain::sim::timeline::SavedRun;
 use splitbrain::sim::{Fault, FlightAction};
 
 #[derive(Deserialize)]
@@ -38,18 +38,18 @@ fn forgetful_paxos() -> Config {
 }
 
 /// Returns the first run that the hunt finds from the beginning, with the claim that it breaks.
-fn hunt(config: Config, seed: u64) -> (Script<Watch>, &'static str) {
-    let mut hunt = Hunt::from(&Here::at(&Timeline::open(config).unwrap()), seed);
+fn hunt(config: Config, seed: u64) -> (SavedRun<Watch>, &'static str) {
+    let mut hunt = GuidedSearch::from(&StartState::at(&Timeline::open(config).unwrap()), seed);
     while hunt.advance() {
         assert!(hunt.tried() < 5_000, "nothing was found");
     }
-    (hunt.script().unwrap(), hunt.found().unwrap().name())
+    (hunt.saved_run().unwrap(), hunt.found().unwrap().name())
 }
 
 /// Replays a script to its end.
-fn replayed(script: Script<Watch>) -> Run {
+fn replayed(script: SavedRun<Watch>) -> Run {
     let saved = script.saved;
-    let mut run = Timeline::from_script(script).unwrap();
+    let mut run = Timeline::from_saved_run(script).unwrap();
     run.seek(Target { at: saved.at, step: Some(saved.step) }, &mut || true);
     assert_eq!((run.mismatch(), run.now().step), (None, saved.step));
     Run(run)
@@ -85,7 +85,7 @@ fn each_change_on_the_shelf_breaks_its_claim_in_a_run_of_a_few_acts() {
             while shrink.advance() {}
             assert!(shrink.acts() <= 12, "{name}: {to}: {} acts", shrink.acts());
             assert!(
-                replayed(shrink.script()).broken().iter().any(|one| one.starts_with(&claim)),
+                replayed(shrink.saved_run()).broken().iter().any(|one| one.starts_with(&claim)),
                 "{name}: {to}"
             );
             assert!(shrink.story().unwrap().last().unwrap().text.contains(&claim));
@@ -134,7 +134,7 @@ fn an_act_on_a_message_follows_it_into_another_program_or_is_counted_as_left_out
     let code = "const got = memory({ a: 0 }); on('a', () => got.a++); on('b', () => {}); start(() => { if (me === 'N1') { send('N2', 'a'); } });";
     let mut run = Run::of(code);
     let flight = run.wait(1).0.world().flights().next().unwrap().id;
-    let script = run.act(Fault::Flight { flight, fate: FlightAction::Drop }).wait(100).0.script();
+    let script = run.act(Fault::Flight { flight, fate: FlightAction::Drop }).wait(100).0.saved_run();
     let (more, left_out) =
         rerun(&script, cluster(&code.replace("{ send", "{ send(nodes, 'b'); send"), 3)).unwrap();
     assert_eq!((&*replayed(more).field(N2, "got.a"), left_out), ("0", 0));
@@ -144,17 +144,17 @@ fn an_act_on_a_message_follows_it_into_another_program_or_is_counted_as_left_out
 #[test]
 fn a_future_counts_what_the_protocol_has_spent_and_is_the_same_each_time() {
     let code = "on('a', () => {}); ask('go', (_, r) => { send(nodes, 'a'); answer(r); }); client(10, 'N1', 'go'); client(20, 'N2', 'go');";
-    let terms = Terms { lasts: Span::secs(1), troubles: Vec::new(), busy: true };
-    let future = Here::at(&Run::of(code).0).future(&terms, 1);
+    let terms = Options { lasts: Span::secs(1), troubles: Vec::new(), busy: true };
+    let future = StartState::at(&Run::of(code).0).random_run(&terms, 1);
     let costs = future.costs.unwrap();
     assert_eq!((future.answers, costs.requests, costs.messages), (2, 2, 4));
     assert!((Span::millis(16)..=Span::millis(32)).contains(&costs.median));
-    let here = Here::at(&Timeline::open(forgetful_paxos()).unwrap());
-    let terms = Terms { lasts: Span::secs(3), troubles: Trouble::ALL.into(), busy: true };
+    let here = StartState::at(&Timeline::open(forgetful_paxos()).unwrap());
+    let terms = Options { lasts: Span::secs(3), troubles: FaultCategory::ALL.into(), busy: true };
     let broken =
-        (0..500).find_map(|seed| here.future(&terms, seed).broken.map(|broken| (seed, broken))).unwrap();
+        (0..500).find_map(|seed| here.random_run(&terms, seed).broken.map(|broken| (seed, broken))).unwrap();
     assert_eq!(
-        replayed(here.script(&terms, broken.0)).0.subject().verdicts().named(broken.1.name()),
+        replayed(here.saved_run(&terms, broken.0)).0.subject().verdicts().named(broken.1.name()),
         Some(&broken.1)
     );
 }
@@ -163,8 +163,8 @@ fn a_future_counts_what_the_protocol_has_spent_and_is_the_same_each_time() {
 fn a_closure_that_the_trial_does_not_reach_is_found_in_the_run_of_a_search() {
     let code = "const state = memory({ n: 0 }); { let n = 0;\nask('late', (_, r) => { state.n = ++n; answer(r); }); }\nclient(9000, 'N1', 'late');";
     let mut run = Run::of(code);
-    assert_eq!(confirm(&run.wait(8_000).0.script()), Ok(()));
-    assert_eq!(confirm(&run.wait(2_000).0.script()).unwrap_err().line, Some(2));
+    assert_eq!(confirm(&run.wait(8_000).0.saved_run()), Ok(()));
+    assert_eq!(confirm(&run.wait(2_000).0.saved_run()).unwrap_err().line, Some(2));
 }
 
 #[test]

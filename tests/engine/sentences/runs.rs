@@ -9,7 +9,7 @@ use splitbrain::protocols::mapreduce::Program;
 use splitbrain::protocols::mapreduce::job::{Input, Job};
 use splitbrain::sim::timeline::Timeline;
 use splitbrain::sim::{Fault, Gate, Status, Step, World};
-use splitbrain::swarm::dice::Dice;
+use splitbrain::swarm::rng::Rng;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -35,7 +35,7 @@ pub(crate) fn open(seed: u64) -> Timeline<Watch> {
 }
 
 /// Something to do to the cluster. It may be impossible at this moment.
-pub(crate) fn act(dice: &mut Dice, run: &Timeline<Watch>) -> Act {
+pub(crate) fn act(dice: &mut Rng, run: &Timeline<Watch>) -> Act {
     let roster = run.subject().roster();
     let servers: Vec<NodeId> = roster.servers().collect();
     let nodes: Vec<NodeId> = if servers.is_empty() { run.world().ids().collect() } else { servers };
@@ -108,7 +108,7 @@ impl Moment<'_> {
 /// Plays random runs, and looks at their moments: after every act, and some times after it.
 pub(crate) fn play(seeds: impl Iterator<Item = u64>, look: &mut dyn FnMut(u64, &Moment<'_>)) {
     for seed in seeds {
-        let (mut run, mut dice) = (open(seed), Dice::new(seed, 7));
+        let (mut run, mut dice) = (open(seed), Rng::new(seed, 7));
         let (mut committed, mut idle, mut steps) = (Committed::default(), BTreeSet::new(), Vec::new());
         while run.world().now() < Time(4_000_000) {
             for _ in 0..1 + dice.below(3) {

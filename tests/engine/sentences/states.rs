@@ -217,9 +217,10 @@ pub(crate) const HINTS: &[Judgement] = &[
         job(now).is_some_and(JobView::is_running)
             && now.roster.workers().filter(|&node| now.is_up(node)).count() > 1
     }),
-    ("A single server is its own majority. Try this: let a client put a key, and see the store.", |now, _| {
-        now.commits() && now.all().len() == 1
-    }),
+    (
+        "A single server is its own majority. Try this: let a client put a key, and see the store.",
+        |now, _| now.commits() && now.all().len() == 1,
+    ),
     ("Try this: let a client put a key. A crash of either server would stop the cluster.", |now, _| {
         now.commits() && now.all().len() == 2
     }),

@@ -8,7 +8,7 @@ use splitbrain::cluster::quorum::durable;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::Command;
 use splitbrain::protocols::raft::{self, Role};
-use splitbrain::sim::{Action, Cause, Deed, Fault, Gate, Step};
+use splitbrain::sim::{Action, Cause, Fault, Gate, Step, WorldEvent};
 
 /// A step that the headline tells of, and the moment at which it does.
 pub(crate) struct Event<'a> {
@@ -228,14 +228,11 @@ pub(crate) const STEPS: &[Judgement] = &[
     ("No server has taken over from {node} in time, so it remains the leader.", |event, gaps| {
         event.at(gaps) && leads(event.is().unwrap()) && event.is().unwrap().transfer.is_none()
     }),
-    (
-        "{node} is no member of the cluster any more, and that is committed. It steps down.",
-        |event, gaps| {
-            event.at(gaps)
-                && leads(event.was().unwrap())
-                && !event.is().unwrap().log.members().unwrap().contain(event.step.node().unwrap())
-        },
-    ),
+    ("{node} is no member of the cluster any more, and that is committed. It steps down.", |event, gaps| {
+        event.at(gaps)
+            && leads(event.was().unwrap())
+            && !event.is().unwrap().log.members().unwrap().contain(event.step.node().unwrap())
+    }),
     (
         "{node} hears no leader. But it is no member of the cluster, so it asks for no votes.",
         |event, gaps| {
@@ -281,7 +278,7 @@ pub(crate) const STEPS: &[Judgement] = &[
         },
     ),
     ("{node} has saved its state, and now sends {message} to {others}.", |event, gaps| {
-        event.at(gaps) && event.step.deeds.iter().any(|deed| matches!(deed, Deed::Departed { .. }))
+        event.at(gaps) && event.step.deeds.iter().any(|deed| matches!(deed, WorldEvent::Departed { .. }))
     }),
     ("“{operation}” is committed: with {node}, {some} servers hold entry {index}.", |event, gaps| {
         event.committed(gaps.number(3), gaps.number(2), gaps.number(2))
@@ -304,7 +301,9 @@ pub(crate) const STEPS: &[Judgement] = &[
     ("{client} has paused and asks {server}: “{operation}”, attempt {attempt}.", |event, gaps| {
         event.is_alarm() && event.at(gaps)
     }),
-    ("{client} has asked every server without success, and pauses.", |event, gaps| event.is_alarm() && event.at(gaps)),
+    ("{client} has asked every server without success, and pauses.", |event, gaps| {
+        event.is_alarm() && event.at(gaps)
+    }),
     ("{server} could not help {client}.", |event, gaps| event.heard(gaps, 0)),
     ("{server} redirected {client} to {other}.", |event, gaps| event.heard(gaps, 0)),
     // Jobs.
@@ -323,7 +322,5 @@ pub(crate) const STEPS: &[Judgement] = &[
     ("{worker} reported {task}, attempt {attempt}, which was complete already.", |event, gaps| {
         event.heard(gaps, 0)
     }),
-    ("The store renamed {worker}'s {count} files atomically.", |event, gaps| {
-        event.heard(gaps, 0)
-    }),
+    ("The store renamed {worker}'s {count} files atomically.", |event, gaps| event.heard(gaps, 0)),
 ];

@@ -84,7 +84,10 @@ fn a_split_vote_is_told_as_soon_as_nobody_can_win() {
         lab.act(Fault::Fire { node, timer: "election".into() });
     }
     let said = lab.play(40).text;
-    assert!(said.starts_with("Split vote in term ") && said.ends_with("No candidate has a majority."), "{said}");
+    assert!(
+        said.starts_with("Split vote in term ") && said.ends_with("No candidate has a majority."),
+        "{said}"
+    );
 }
 
 #[test]

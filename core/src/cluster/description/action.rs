@@ -42,7 +42,7 @@ pub(super) fn sentence(
             };
             format!(
                 "{}{consequence}.",
-                fault.told(&|node| format!("{}{}", names.of(node), leader_title(step)))
+                fault.describe(&|node| format!("{}{}", names.of(node), leader_title(step)))
             )
         }
         Action::Quality(..) => "The quality of every link was changed.".into(),

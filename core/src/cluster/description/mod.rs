@@ -10,7 +10,7 @@ use super::member::{Kind, Member, changes};
 use super::protocol;
 use super::roster::Roster;
 use crate::node::NodeId;
-use crate::sim::{Cause, Deed, Missed, Step};
+use crate::sim::{Cause, Missed, Step, WorldEvent};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -58,8 +58,8 @@ pub(super) fn topic(step: &Step<Member>, roster: Roster) -> Topic {
 /// Describes the cause of a step and what the node did about it.
 fn sentence(step: &Step<Member>, roster: Roster, names: Names<'_>) -> Sentence {
     // A node that runs a user's JavaScript protocol crashes when that program makes a mistake.
-    if let Some((node, mistake)) = step.node().zip(protocol::failure(step)) {
-        return Sentence::plain(Topic::Fault, format!("{} crashed: {mistake}.", names.of(node)));
+    if let Some((node, error)) = step.node().zip(protocol::failure(step)) {
+        return Sentence::plain(Topic::Fault, format!("{} crashed: {error}.", names.of(node)));
     }
     // The sentence that the node's own kind has for this step, if any.
     let by_node = |node| roster.kind(node).and_then(|kind| kind.describe(step, node, names));
@@ -100,7 +100,7 @@ fn describe_durable_write(step: &Step<Member>, roster: Roster, names: Names<'_>,
     let name = names.of(node);
     // A message departs only after its sender's earlier writes are durable. `one` names it: `an acknowledgement`.
     let sent = step.deeds.iter().filter_map(|deed| match deed {
-        Deed::Departed { to, body, .. } => Some((*to, one(body))),
+        WorldEvent::Departed { to, body, .. } => Some((*to, one(body))),
         _ => None,
     });
     let sent: Vec<(NodeId, String)> = sent.collect();

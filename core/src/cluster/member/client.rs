@@ -239,9 +239,11 @@ fn describe_timer(turn: &Turn<'_, Clerk>, names: Names<'_>, timer: Timer) -> Sen
             let text = format!("{name} {why} {to}: “{}”, attempt {attempt}.", op(&pending.op));
             Sentence::new(Topic::Client, "§8", text)
         }
-        (Timer::Retry, Some(_)) => {
-            Sentence::new(Topic::Client, "§8", format!("{name} has asked every server without success, and pauses."))
-        }
+        (Timer::Retry, Some(_)) => Sentence::new(
+            Topic::Client,
+            "§8",
+            format!("{name} has asked every server without success, and pauses."),
+        ),
         // `Load` begins the client's next random operation. `Lock` makes it read again whether another client still has a lock.
         (Timer::Load | Timer::Lock, Some(pending)) if is_new(pending) => {
             let text = format!("{name} asks {} to “{}”.", names.of(pending.to), op(&pending.op));

@@ -1,7 +1,7 @@
 //! Tells the checker of stable leaders who leads, who hears the leader, and who stands against it.
 
-use crate::check::stays::Stays;
-use crate::check::{Moment, Verdicts};
+use crate::check::stability::PreVoteStability;
+use crate::check::{StepTime, Verdicts};
 use crate::cluster::Member;
 use crate::cluster::member::{Message, View};
 use crate::protocols::kv;
@@ -10,7 +10,7 @@ use crate::sim::{Cause, Step, World};
 
 /// Records who leads and who hears the leader after the last step, and checks a server that has just become a candidate.
 /// `verdicts` gets the violations; while faults last it is none, and candidates are not checked.
-pub(crate) fn follow(stays: &mut Stays, world: &World<Member>, verdicts: Option<&mut Verdicts>) {
+pub(crate) fn follow(stays: &mut PreVoteStability, world: &World<Member>, verdicts: Option<&mut Verdicts>) {
     let (step, now) = (world.last_step(), world.now());
     let Some(change) = &step.change else { return record_leader_contact(stays, world) };
     let (before, after) = (raft_view(change.before.as_deref()), raft_view(change.after.as_deref()));
@@ -33,7 +33,7 @@ pub(crate) fn follow(stays: &mut Stays, world: &World<Member>, verdicts: Option<
             if !is_timeout_now(step)
                 && let Some(verdicts) = verdicts
             {
-                verdicts.begin_step(Moment { step: world.steps(), at: now });
+                verdicts.begin_step(StepTime { step: world.steps(), at: now });
                 stays.stands(change.node, after.current_term, verdicts);
             }
             stays.left(now, change.node);
@@ -46,7 +46,7 @@ pub(crate) fn follow(stays: &mut Stays, world: &World<Member>, verdicts: Option<
 }
 
 /// Records in `stays` that a follower has heard from the leader of its term, if the last step delivered such a message.
-fn record_leader_contact(stays: &mut Stays, world: &World<Member>) {
+fn record_leader_contact(stays: &mut PreVoteStability, world: &World<Member>) {
     if let Cause::Arrival { to, body: Message::Kv(kv::Message::Raft(body)), .. } = &world.last_step().cause
         && let raft::Message::AppendEntries { term, .. } | raft::Message::InstallSnapshot { term, .. } = body
         && let Some(View::Server(view)) = world.view(*to)

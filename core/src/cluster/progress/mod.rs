@@ -17,7 +17,7 @@ use super::watch::is_fault;
 use super::{Config, Member};
 use crate::base::time::{Span, Time};
 use crate::check::liveness::{Bounds, Liveness};
-use crate::check::stays::Stays;
+use crate::check::stability::PreVoteStability;
 use crate::check::{Property, Verdicts};
 use crate::node::NodeId;
 use crate::protocols::raft::{Role, View};
@@ -57,7 +57,7 @@ pub(super) struct Progress {
     /// The checker of hand-overs, if they are judged.
     hand_overs: Option<HandOvers>,
     /// The checker of stable leaders, if they are judged.
-    stays: Option<Stays>,
+    stays: Option<PreVoteStability>,
     /// None while faults last.
     recovery: Option<Recovery>,
 }
@@ -104,7 +104,7 @@ impl Progress {
         }
         if let Some(recovery) = &mut self.recovery {
             recovery.observe(config, self.bounds, world);
-            recovery.liveness.judge(verdicts);
+            recovery.liveness.check(verdicts);
         }
     }
 
@@ -155,7 +155,7 @@ impl Recovery {
 }
 
 /// Creates the checker of stable leaders. A majority must have heard the leader for two election time-outs.
-fn stays(config: &Config) -> Stays {
+fn stays(config: &Config) -> PreVoteStability {
     let (shortest, longest) = config.election_timeout;
-    Stays::new(config.roster().servers(), shortest, longest + longest)
+    PreVoteStability::new(config.roster().servers(), shortest, longest + longest)
 }

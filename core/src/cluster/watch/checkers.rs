@@ -1,10 +1,10 @@
 //! Passes each step to the checkers that apply to the cluster.
 
 use super::step::{heard, touched, views};
-use crate::check::claims::Claims;
 use crate::check::mapreduce::{self as jobs, CoordinatorStep};
+use crate::check::protocol::ProtocolChecker;
 use crate::check::raft::{Cause as RaftCause, Disks, Turn};
-use crate::check::{Moment, Verdicts, guest, raft, service};
+use crate::check::{StepTime, Verdicts, guest, raft, service};
 use crate::cluster::config::Config;
 use crate::cluster::member::client::op;
 use crate::cluster::member::coordinator::Coordinator;
@@ -20,7 +20,7 @@ use crate::protocols::kv::server::{Host, Reads};
 use crate::protocols::raft::members::Members;
 use crate::protocols::raft::{Message as RaftMessage, Timer as RaftTimer};
 use crate::protocols::{kv, mapreduce, scripted, shards};
-use crate::sim::{Cause, Change, Deed, Step, World};
+use crate::sim::{Cause, Change, Step, World, WorldEvent};
 use alloc::boxed::Box;
 
 /// All checkers of one run, with the violations that they have found.
@@ -33,7 +33,7 @@ pub(super) struct Checkers {
     pub(super) jobs: jobs::Checker,
     pub(super) kinds: KindCheckers,
     /// The checker of a user's protocol, if the cluster runs one. It is then the only checker.
-    pub(super) claims: Option<Claims>,
+    pub(super) claims: Option<ProtocolChecker>,
     pub(super) sharding: Option<Box<Sharding>>,
     pub(super) progress: Option<Box<Progress>>,
     pub(super) roster: Roster,
@@ -49,7 +49,7 @@ impl Checkers {
             service: service::Checker::new(config.service),
             jobs: jobs::Checker::new(config.engine.clone(), config.intermediate),
             kinds: KindCheckers::default(),
-            claims: config.loaded().ok().flatten().as_ref().map(Claims::new),
+            claims: config.loaded().ok().flatten().as_ref().map(ProtocolChecker::new),
             sharding: Sharding::of(config).map(Box::new),
             progress: Progress::of(config).map(Box::new),
             roster: config.roster(),
@@ -61,11 +61,11 @@ impl Checkers {
     pub(super) fn observe(&mut self, config: &Config, world: &World<Member>) {
         let step = world.last_step();
         let verdicts = &mut self.verdicts;
-        verdicts.begin_step(Moment { step: step.number, at: step.at });
+        verdicts.begin_step(StepTime { step: step.number, at: step.at });
         // A user's protocol has only its own properties checked. `is_used` lets the optimiser drop this from a build without an interpreter.
         if let Some(claims) = self.claims.as_mut().filter(|_| scripted::is_used()) {
             // `latency.1` is the longest time that a message usually takes.
-            return protocol::judge(claims, world, config.latency.1, verdicts);
+            return protocol::check(claims, world, config.latency.1, verdicts);
         }
         if let Some(change) = &step.change {
             self.check_change(config, world, change);
@@ -127,7 +127,8 @@ impl Checkers {
     fn check_sent_messages(&mut self, world: &World<Member>) {
         let verdicts = &mut self.verdicts;
         for deed in &world.last_step().deeds {
-            if let Deed::Departed { from, to, body: Message::Kv(kv::Message::Raft(message)), .. } = deed {
+            if let WorldEvent::Departed { from, to, body: Message::Kv(kv::Message::Raft(message)), .. } = deed
+            {
                 // A guest's messages have their own format, and go to the checker for guests.
                 if let RaftMessage::Guest(call) = message {
                     self.guests.departed(*from, *to, call, verdicts);
@@ -135,7 +136,7 @@ impl Checkers {
                 }
                 let durable = durable(world, *from);
                 self.raft.departed(*from, *to, message, durable, verdicts);
-            } else if let Deed::Departed { from, body: Message::TwoPhaseCommit(message), .. } = deed {
+            } else if let WorldEvent::Departed { from, body: Message::TwoPhaseCommit(message), .. } = deed {
                 // Checks that the sender's disk holds what its two-phase commit message says.
                 promises::departed(*from, *message, world, self.roster, verdicts);
             }

@@ -22,7 +22,7 @@ use super::progress::Progress;
 use super::protocol;
 use super::roster::Roster;
 use super::shards::Sharding;
-use crate::check::claims::Claims;
+use crate::check::protocol::ProtocolChecker;
 use crate::check::{Property, Verdicts, guest, raft, service};
 use crate::node::NodeId;
 use crate::protocols::mapreduce::{self, JobId};
@@ -78,7 +78,7 @@ impl Watch {
     }
 
     /// Returns the checker of the claims of a user's protocol; none if the cluster runs no such protocol.
-    pub fn claims(&self) -> Option<&Claims> {
+    pub fn claims(&self) -> Option<&ProtocolChecker> {
         // `is_used` is true whenever there are claims. It lets the optimiser drop this code from a build without an interpreter.
         self.checkers.claims.as_ref().filter(|_| scripted::is_used())
     }
@@ -134,8 +134,8 @@ impl Watch {
             _ if matches!(property, Property::OneGroupServes | Property::OneChangeWins) => {
                 self.checkers.sharding.is_some()
             }
-            Some(_) if self.config.seating.service => guest::JUDGED_IN_A_SERVICE.contains(&property),
-            Some(_) => guest::JUDGED.contains(&property),
+            Some(_) if self.config.seating.service => guest::CHECKED_IN_A_SERVICE.contains(&property),
+            Some(_) => guest::CHECKED.contains(&property),
             None => property != Property::KeepsRunning,
         }
     }

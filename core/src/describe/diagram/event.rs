@@ -7,7 +7,7 @@ use crate::base::time::Time;
 use crate::cluster::member::{Member, Message};
 use crate::node::{Kind, Message as _, NodeId};
 use crate::protocols::kv;
-use crate::sim::{Action, Cause, Deed, Fate, Fault, Flight, FlightAction, FlightId, World};
+use crate::sim::{Action, Cause, Fate, Fault, Flight, FlightAction, FlightId, World, WorldEvent};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
@@ -139,7 +139,7 @@ impl Observer {
         };
         events.push(event);
         for deed in &step.deeds {
-            let Deed::Departed { flight, from, to, body, fate } = deed else { continue };
+            let WorldEvent::Departed { flight, from, to, body, fate } = deed else { continue };
             let due = match fate {
                 Fate::Arrives(at) | Fate::Copy(at) => Some(*at),
                 // A lost message stays in the world's list of flights, with the time at which it would have arrived.

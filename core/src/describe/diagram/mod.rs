@@ -21,8 +21,8 @@ use crate::cluster::member::{Member, Message};
 use crate::cluster::watch::Watch;
 use crate::describe::{Description, Topic, describe_step};
 use crate::node::{Message as _, NodeId};
-use crate::sim::timeline::{Moment, Place, Target, Timeline};
-use crate::sim::{Deed, Fate, World};
+use crate::sim::timeline::{RunPosition, SavedPosition, Target, Timeline};
+use crate::sim::{Fate, World, WorldEvent};
 use alloc::format;
 use alloc::vec::Vec;
 use event::Observer;
@@ -86,11 +86,11 @@ impl Diagram {
     /// Switches the diagram to a changed version of its run. `changed` is the new run at its beginning, made from a script. The events stay
     /// if the runs differ only after the last moment that the diagram covers. Otherwise the diagram begins again.
     pub fn follow(&mut self, changed: Timeline<Watch>) {
-        let mut script = changed.script();
+        let mut script = changed.saved_run();
         // `changed` stands at its beginning, so the moment at which its script was saved is put back. `go_on_as` refuses a script that ends
         // before the diagram's last moment; if it accepts, the diagram's run takes over the script's future acts.
         if let Some(saved) = changed.saved() {
-            script.saved = Place { at: saved.at, step: saved.step };
+            script.saved = SavedPosition { at: saved.at, step: saved.step };
         }
         if !self.run.go_on_as(&script) {
             *self = Diagram::new(changed);
@@ -182,7 +182,9 @@ impl Diagram {
         let roster = self.run.subject().roster();
         let Some(to) = to else { return Some(describe_step(&step, roster)) };
         let (from, body, fate) = step.deeds.iter().find_map(|deed| match deed {
-            Deed::Departed { from, to: other, body, fate, .. } if *other == to => Some((*from, body, *fate)),
+            WorldEvent::Departed { from, to: other, body, fate, .. } if *other == to => {
+                Some((*from, body, *fate))
+            }
             _ => None,
         })?;
         let (from, to) = (roster.name_in_sentence(from), roster.name_in_sentence(to));
@@ -213,7 +215,7 @@ impl Diagram {
     }
 
     /// Returns the last moment that the diagram covers.
-    pub fn now(&self) -> Moment {
+    pub fn now(&self) -> RunPosition {
         self.run.now()
     }
 }

@@ -1,7 +1,7 @@
 use super::*;
 use crate::cluster::{Act, Config};
 use crate::sim::Fault;
-use crate::sim::timeline::Script;
+use crate::sim::timeline::SavedRun;
 
 fn at(millis: u64) -> Target {
     Target { at: Time(millis * 1_000), step: None }
@@ -30,8 +30,8 @@ fn lively() -> Timeline<Watch> {
 
 /// Returns a copy of a run at its beginning.
 fn again(run: &Timeline<Watch>) -> Timeline<Watch> {
-    let json = run.script().to_json().expect("the run can be written down");
-    Timeline::from_script(Script::from_json(&json).expect("it can be read")).expect("it can be opened")
+    let json = run.saved_run().to_json().expect("the run can be written down");
+    Timeline::from_saved_run(SavedRun::from_json(&json).expect("it can be read")).expect("it can be opened")
 }
 
 fn diagram(run: &Timeline<Watch>) -> Diagram {
@@ -58,7 +58,8 @@ fn every_step_is_an_event_and_every_message_ends_once() {
 
     let mut sent = 0;
     run.replay_between(Time::ZERO, run.now().at, &mut |world| {
-        sent += world.last_step().deeds.iter().filter(|deed| matches!(deed, Deed::Departed { .. })).count();
+        sent +=
+            world.last_step().deeds.iter().filter(|deed| matches!(deed, WorldEvent::Departed { .. })).count();
     });
     // A message that will be lost is drawn as such from its sending on.
     assert_eq!(all.iter().filter(|event| event.message.is_some()).count(), sent);

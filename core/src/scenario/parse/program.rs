@@ -208,7 +208,10 @@ fn protocol(name: &str, line: &StoryLine<'_>, head: &mut Head) -> Result<(), Lin
     head.set_program(
         line,
         named.ok_or_else(|| {
-            format!("`{name}` is not an example protocol: use {}, or `given` for a program from outside", known())
+            format!(
+                "`{name}` is not an example protocol: use {}, or `given` for a program from outside",
+                known()
+            )
         })?,
     )
 }

@@ -6,7 +6,7 @@
 use super::Read;
 use super::fact::{FactForm, flight, node_with_suffix, shown, syntax, unknown};
 use super::tokens::{nodes, number};
-use crate::check::claims::NO_NODE_FAILS;
+use crate::check::protocol::NO_NODE_FAILS;
 use crate::protocols::scripted::Program;
 use crate::scenario::quotes::split_outside;
 use crate::scenario::{Expected, Fact, ProtocolFact};
@@ -20,7 +20,11 @@ type Reader = fn(&str, &Program) -> Option<Read<Fact>>;
 
 /// The facts about a protocol. The first form that fits a text reads it.
 pub(in crate::scenario) const PROTOCOL_FACTS: &[FactForm<Reader>] = &[
-    syntax(r#""only one value is chosen" is broken"#, "this property was violated, now or before", about_claim),
+    syntax(
+        r#""only one value is chosen" is broken"#,
+        "this property was violated, now or before",
+        about_claim,
+    ),
     syntax(r#""only one value is chosen" holds"#, "it has not failed so far", about_claim),
     syntax(
         r#""everyone who proposed is told what was chosen""#,
@@ -81,7 +85,7 @@ pub(super) fn claims(mut text: &str, program: &Program) -> Read<Vec<&'static str
 /// Parses the claim in double quotes with which a text begins, and returns it with what follows it.
 fn claim<'a>(text: &'a str, program: &Program) -> Read<(&'static str, &'a str)> {
     // The program's claims, and the built-in claim that no node fails.
-    let all = || program.claims().iter().copied().chain([NO_NODE_FAILS]);
+    let all = || program.properties().iter().copied().chain([NO_NODE_FAILS]);
     let quoted = text.strip_prefix('"').and_then(|rest| rest.split_once('"'));
     let found = quoted.and_then(|(words, rest)| Some((all().find(|claim| *claim == words)?, rest.trim())));
     found.ok_or_else(|| {

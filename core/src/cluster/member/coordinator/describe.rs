@@ -164,8 +164,7 @@ fn describe_report(
     }
     // Nothing has changed yet: a replicated coordinator first saves the report in the key/value service, and counts it later.
     let Some((before, after)) = turn.both() else {
-        let text =
-            format!("{coordinator} saves that {worker} completed {task}, before it counts the task.");
+        let text = format!("{coordinator} saves that {worker} completed {task}, before it counts the task.");
         return Sentence::new(Topic::Mapreduce, "MapReduce §3.3", text);
     };
     // The stage of the latest job; none if there is no job.

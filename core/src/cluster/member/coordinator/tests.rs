@@ -1,6 +1,6 @@
 //! Jobs whose coordinators crash: where their state is kept in the key/value service, nothing that is finished is lost.
 
-use crate::base::chance::Chance;
+use crate::base::rng::KeyedRng;
 use crate::base::time::{Span, Time};
 use crate::cluster::act::Act;
 use crate::cluster::attempts::End;
@@ -117,14 +117,14 @@ fn a_standby_takes_over_and_knows_what_is_finished() {
 fn stormy(seed: u64, without: &[&str]) -> (Run, bool, u32) {
     let mut run = Run::open(seed, without);
     run.submit();
-    let chance = Chance::new(seed).key(99);
+    let rng = KeyedRng::new(seed).key(99);
     let coordinators: Vec<NodeId> = run.watch.roster().coordinators().collect();
     for fault in 0..6 {
-        let chance = chance.key(fault);
-        run.run_for(chance.key(1).within((Span::ZERO, Span::millis(600))));
-        let node = coordinators[chance.key(2).below(2) as usize];
-        let length = chance.key(3).within((Span::millis(10), Span::secs(5)));
-        match chance.key(4).below(3) {
+        let rng = rng.key(fault);
+        run.run_for(rng.key(1).within((Span::ZERO, Span::millis(600))));
+        let node = coordinators[rng.key(2).below(2) as usize];
+        let length = rng.key(3).within((Span::millis(10), Span::secs(5)));
+        match rng.key(4).below(3) {
             0 => {
                 run.act(&Fault::Isolate { node }.into());
                 run.run_for(length);

@@ -124,9 +124,8 @@ pub(super) fn describe_timer(turn: &Turn<'_, Server>, names: Names, timer: Timer
         // Only a guest has this timer, which lets its program go on.
         (Timer::Wake, _) => guest::describe_wake_up(turn, names),
         (Timer::Heartbeat, _) if note(turn) == Some(Note::RemovedFromCluster) => {
-            let text = format!(
-                "{name} is no member of the cluster any more, and that is committed. It steps down."
-            );
+            let text =
+                format!("{name} is no member of the cluster any more, and that is committed. It steps down.");
             Sentence::new(Topic::Election, "§6", text)
         }
         // A leader may append a membership entry on a heartbeat. Then that is described instead.
@@ -354,10 +353,9 @@ fn describe_install_snapshot(turn: &Turn<'_, Server>, from: &str, to: &str, inde
         Some(Note::SnapshotRefusedStaleTerm) => {
             (format!("{to} refused {from}'s snapshot: the term is over."), "§5.1")
         }
-        Some(Note::ChunkOutOfPlace) => (
-            format!("{to} did not take a part of {from}'s snapshot: its offset does not match."),
-            "§7",
-        ),
+        Some(Note::ChunkOutOfPlace) => {
+            (format!("{to} did not take a part of {from}'s snapshot: its offset does not match."), "§7")
+        }
         _ => (format!("{to} holds all that {from}'s snapshot up to {index} replaces."), "§7"),
     };
     Sentence::new(Topic::Replication, section, text)

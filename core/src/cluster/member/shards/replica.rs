@@ -127,12 +127,14 @@ fn describe_answer(turn: &Turn<'_, Replica>, names: Names<'_>) -> Option<Sentenc
         Outcome::WrongGroup => {
             (Topic::Client, format!("{name} told {to} that its group does not serve that shard now."))
         }
-        Outcome::DoneBefore => {
-            (Topic::Client, format!("{name} did nothing for {to}: its group has executed that request before."))
-        }
-        Outcome::Outdated => {
-            (Topic::Client, format!("{name} refused {to}'s request: its group has seen a later configuration."))
-        }
+        Outcome::DoneBefore => (
+            Topic::Client,
+            format!("{name} did nothing for {to}: its group has executed that request before."),
+        ),
+        Outcome::Outdated => (
+            Topic::Client,
+            format!("{name} refused {to}'s request: its group has seen a later configuration."),
+        ),
         Outcome::NotLeader(_) | Outcome::Unknown => {
             (Topic::Replication, format!("{name} does not lead, so {to} must ask another replica."))
         }

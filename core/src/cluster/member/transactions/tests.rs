@@ -1,7 +1,7 @@
 //! Transactions under faults: they always end in the same way everywhere, and the checks notice if not.
 
 use super::*;
-use crate::base::chance::Chance;
+use crate::base::rng::KeyedRng;
 use crate::base::rules::Rule as _;
 use crate::base::time::{Span, Time};
 use crate::cluster::member::View;
@@ -39,21 +39,21 @@ fn whatever_crashes_every_transaction_ends_in_the_same_way_everywhere() {
     let (mut committed, mut aborted) = (0, 0);
     for seed in 0..150 {
         let (mut run, roster) = open(Cluster { loss: 50, duplication: 50, ..config(seed) });
-        let dice = Chance::new(seed);
+        let rng = KeyedRng::new(seed);
         let manager = roster.all(Kind::Manager).next().unwrap();
         for round in 0..12 {
             // What cannot be done now (a crash of a node that is down) is refused, and that is fine.
             let _ = run.act(Act::Ask { node: manager, what: "begin".into() });
-            let node = NodeId(dice.key(1).key(round).below(4) as u16);
-            let act: Act = match dice.key(2).key(round).below(4) {
+            let node = NodeId(rng.key(1).key(round).below(4) as u16);
+            let act: Act = match rng.key(2).key(round).below(4) {
                 0 => Fault::Crash { node }.into(),
                 1 => Fault::Restart { node }.into(),
                 2 => Fault::Isolate { node }.into(),
                 _ => Fault::Heal.into(),
             };
-            run_for(&mut run, Span::millis(u64::from(dice.key(3).key(round).below(40))));
+            run_for(&mut run, Span::millis(u64::from(rng.key(3).key(round).below(40))));
             let _ = run.act(act);
-            run_for(&mut run, Span::millis(u64::from(dice.key(4).key(round).below(900))));
+            run_for(&mut run, Span::millis(u64::from(rng.key(4).key(round).below(900))));
         }
         run.act(Fault::Heal).unwrap();
         for node in run.world().ids().collect::<Vec<_>>() {

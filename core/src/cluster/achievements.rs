@@ -1,12 +1,8 @@
-//! Feats: instructive events that a user can cause in free play, such as a split vote.
+//! Achievements: instructive events that a user can cause in free play, such as a split vote.
 //!
-//! Each feat is recognised from the changes of a single step, and is reported once in a run. It counts only if the user acted on the
-//! cluster shortly before. The timeline keeps this state with its checkpoints, so it is right after a seek and on every branch. No
-//! feat is reported after a rule was off or a property was broken, because the papers promise nothing about such a run.
-//!
-//! A *mark* is a notable event on the timeline, such as a new role or a commit. Each function that “recognises” a feat returns a
-//! description for the user if the feat happened in the scene's step, and none otherwise. A `Scene` is one
-//! step with its context. An *act* is something that the user does to the cluster, such as a crash.
+//! Each is recognised from the changes of a single step, and is reported once in a run. It counts only if the user acted on the cluster
+//! shortly before. The timeline keeps this state with its checkpoints, so it is right after a seek and on every branch. None is reported
+//! after a rule was off or a property was violated, because the papers promise nothing about such a run.
 
 use crate::base::time::{Span, Time};
 use crate::cluster::member::coordinator::Coordinator;
@@ -26,29 +22,29 @@ use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// A feat counts only within this time after an act. It is long because a job that lost a worker may take half a minute more.
+/// An achievement counts only within this time after an action. It is long because a job that lost a worker may take half a minute more.
 const MAX_DELAY_AFTER_ACT: Span = Span::secs(60);
 
-/// A feat: what the page says about it, and how it is recognised.
+/// An achievement: what the page says about it, and how it is recognised.
 #[derive(Debug)]
 pub struct Achievement {
     /// Its name.
     pub name: &'static str,
     /// The section of the paper that explains it.
     pub section: &'static str,
-    /// The sentence that announces the feat to the user.
+    /// The sentence that announces the achievement to the user.
     pub sentence: &'static str,
-    /// Instructions for causing the feat.
+    /// Instructions for causing the achievement.
     pub hint: &'static str,
-    /// Returns a description of the feat if it happened in this step, and none otherwise. The functions that recognise feats have this
+    /// Returns a description of the achievement if it happened in this step, and none otherwise. The functions that recognise achievements have this
     /// type.
     recognise: fn(&Scene<'_>) -> Option<String>,
 }
 
-/// Declares the feats: for each its name, section, sentence and hint, and the function that recognises it.
+/// Declares the achievements: for each its name, section, sentence and hint, and the function that recognises it.
 macro_rules! achievements {
     ($($name:literal $section:literal $sentence:literal $hint:literal $recognise:ident;)+) => {
-        /// All feats.
+        /// All achievements.
         pub static ACHIEVEMENTS: [Achievement; [$($name),+].len()] =
             [$(Achievement { name: $name, section: $section, sentence: $sentence, hint: $hint, recognise: $recognise }),+];
     };
@@ -82,7 +78,7 @@ achievements! {
         "Raft needs disks that keep what was written. Wipe the disk of a server, and restart it." property_was_broken;
 }
 
-/// A feat that happened.
+/// An achievement that happened.
 #[derive(Debug)]
 pub struct Occurrence {
     /// The number of the step.
@@ -91,19 +87,19 @@ pub struct Occurrence {
     pub text: String,
 }
 
-/// The feats of a run so far, and what must be remembered to recognise the others.
+/// The achievements of a run so far, and what must be remembered to recognise the others.
 #[derive(Clone, Debug, Default)]
 pub struct Achievements {
-    /// The occurrence of each feat, in the order of [`ACHIEVEMENTS`].
+    /// The occurrence of each achievement, in the order of [`ACHIEVEMENTS`].
     occurrences: [Option<Rc<Occurrence>>; ACHIEVEMENTS.len()],
-    /// The time of the last act on the cluster.
+    /// The time of the last action on the cluster.
     last_act_at: Option<Time>,
-    /// True if a rule was off or a property was broken.
+    /// True if a rule was off or a property was violated.
     disqualified: bool,
     history: History,
 }
 
-/// The facts about earlier steps that some feats depend on.
+/// The facts about earlier steps that some achievements depend on.
 #[derive(Clone, Debug, Default)]
 struct History {
     /// The highest term that had a leader.
@@ -118,7 +114,7 @@ struct History {
     crashed_worker: Option<(NodeId, JobId)>,
 }
 
-/// A step, with the context that is needed to recognise feats in it.
+/// A step, with the context that is needed to recognise achievements in it.
 struct Scene<'a> {
     world: &'a World<Member>,
     step: &'a Step<Member>,
@@ -130,12 +126,12 @@ struct Scene<'a> {
 }
 
 impl Achievements {
-    /// Returns all feats, each with its occurrence in this run, if any.
+    /// Returns all achievements, each with its occurrence in this run, if any.
     pub fn iter(&self) -> impl Iterator<Item = (&'static Achievement, Option<&Occurrence>)> {
         ACHIEVEMENTS.iter().zip(self.occurrences.iter().map(Option::as_deref))
     }
 
-    /// Records each feat that first happened in the world's last step, and appends a mark for it. The step's other marks are
+    /// Records each achievement that first happened in the world's last step, and appends a mark for it. The step's other marks are
     /// `marks[first_mark..]`.
     pub fn observe(
         &mut self,
@@ -146,7 +142,7 @@ impl Achievements {
         first_mark: usize,
     ) {
         let step = world.last_step();
-        // `is_fault` is true for every act on the cluster but a request to a node.
+        // `is_fault` is true for every action on the cluster but a request to a node.
         if is_fault(step) {
             self.last_act_at = Some(step.at);
         }
@@ -171,7 +167,7 @@ impl Achievements {
                 announcements.push(achievement.sentence);
             }
         }
-        // This comes after the loop, because the first broken property is a feat itself.
+        // This comes after the loop, because the first violated property is an achievement itself.
         self.disqualified |= scene.marks.iter().any(|mark| matches!(mark.kind, MarkKind::Violation(_)));
         let mark =
             |sentence| Mark { at: step.at, step: step.number, node: None, kind: MarkKind::Feat(sentence) };
@@ -180,7 +176,7 @@ impl Achievements {
 }
 
 impl History {
-    /// Updates what later feats depend on (leaders, times without a majority, crashed workers) from the world's last step and its marks.
+    /// Updates what later achievements depend on (leaders, times without a majority, crashed workers) from the world's last step and its marks.
     fn observe(&mut self, world: &World<Member>, roster: Roster, marks: &[Mark]) {
         let step = world.last_step();
         for mark in marks {
@@ -191,7 +187,7 @@ impl History {
                 self.leaderless_since = leader(world).is_none().then_some(since);
             }
         }
-        // Only acts change which servers can reach each other.
+        // Only actions change which servers can reach each other.
         if is_fault(step) {
             let quorum = Quorum::of(world, roster);
             if !roster.servers().any(|node| quorum.reaches(node)) {

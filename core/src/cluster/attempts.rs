@@ -2,7 +2,7 @@
 //!
 //! Only steps and views are read. A worker's view shows when an attempt begins and ends; the coordinator's shows whether it counted.
 //!
-//! An attempt is *open* until it has both a result and an end time. A section such as §3.3 refers to the MapReduce paper.
+//! A section such as §3.3 refers to the MapReduce paper.
 
 use super::member::{Member, Message, View};
 use super::watch::views;

@@ -90,7 +90,7 @@ pub struct Config {
     pub seating: GuestOptions,
     /// The names of rules that are off from the beginning.
     pub without: Vec<String>,
-    /// The names of the properties of progress that are judged in this run. Otherwise only sweeps judge them.
+    /// The names of the properties of progress that are checked in this run. Otherwise only sweeps check them.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub judged: Vec<String>,
     /// Runs the MapReduce programs that users write. The caller who opens the run supplies it; it is not saved with the run.
@@ -167,7 +167,7 @@ pub enum Coordination {
     Replicated,
 }
 
-/// Returns true for a field that has the default value of its type. Scripts omit such fields.
+/// Returns true for a field that has the default value of its type. Saved runs omit such fields.
 pub(super) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
@@ -195,7 +195,7 @@ impl Config {
                 "a cluster with a protocol has no other nodes: use 0 servers, clients and workers".into()
             );
         }
-        // A user's protocol must load without a mistake.
+        // A user's protocol must load without an error.
         self.loaded().map_err(|error| format!("{error}"))?;
         // A cluster needs a server, unless it has nodes of other kinds or a user's protocol.
         let fewest_servers = u16::from(self.others.is_empty() && self.protocol.is_none());

@@ -1,10 +1,9 @@
 //! Compares two runs of one cluster, and names the first thing that differs.
 //!
 //! The runs are replayed side by side. Steps are compared without the numbers of steps and messages, which only count what happened
-//! before. The result names the first act that one run lacks, and then its first consequence.
+//! before. The result names the first action that one run lacks, and then its first consequence.
 //!
-//! An *act* is a step that the user caused, such as a crash. A *routine* step has the topic `Quiet` or `Disk`, such as a heartbeat. `here`
-//! and `ours` are the first run; `there` and `theirs` are the second. A *script* is a saved run, and a `Timeline` replays it.
+//! `here` and `ours` are the first run; `there` and `theirs` are the second.
 
 use super::description::{Description, describe_step};
 use super::member::phrases::Topic;
@@ -31,9 +30,9 @@ pub struct Difference {
 /// One run's part in a difference.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Side {
-    /// The first act that the other run does not have.
+    /// The first action that the other run does not have.
     pub act: Option<Event>,
-    /// The first step that differs and is not an act. If the acts made no difference, neither run has one.
+    /// The first step that differs and is not an action. If the actions made no difference, neither run has one.
     pub step: Option<Event>,
 }
 
@@ -48,7 +47,7 @@ pub struct Event {
     pub text: String,
 }
 
-/// Returns the first difference between two runs that began with the same configuration; none if they are equal. Fails if a script cannot
+/// Returns the first difference between two runs that began with the same configuration; none if they are equal. Fails if a saved run cannot
 /// be opened, or `theirs` cannot be opened as a branch of `ours`.
 ///
 /// Routine steps are skipped: with another seed, heartbeats arrive at other times long before another server wins an election.
@@ -59,12 +58,12 @@ pub fn difference(ours: SavedRun<Watch>, theirs: SavedRun<Watch>) -> Result<Opti
     // The closure tells `seek` never to stop early.
     here.seek(saved, &mut || true);
     let mut there = here.clone();
-    // `branch` goes back to the moment at which the scripts begin to differ. The first run is then taken to the same moment.
+    // `branch` goes back to the moment at which the saved runs begin to differ. The first run is then taken to the same moment.
     there.branch(theirs)?;
     here.seek(Target { at: there.now().at, step: Some(there.now().step) }, &mut || true);
 
     let (mut here, mut there) = (Walk::new(here, limit), Walk::new(there, limit));
-    // Advances both runs while their steps are equal. An act that only one run has is skipped, and remembered in its `Walk`.
+    // Advances both runs while their steps are equal. An action that only one run has is skipped, and remembered in its `Walk`.
     let steps = loop {
         if here.next.as_deref().map(without_numbers) == there.next.as_deref().map(without_numbers) {
             if here.next.is_none() {
@@ -114,7 +113,7 @@ struct Walk {
     limit: Time,
     /// The step to compare next; none if the limit is reached.
     next: Option<Rc<Step<Member>>>,
-    /// The first act that the other run does not have.
+    /// The first action that the other run does not have.
     act: Option<Event>,
 }
 
@@ -129,7 +128,7 @@ impl Walk {
     /// Takes one step, and makes it `next`.
     fn advance(&mut self) {
         let before = self.run.now().step;
-        // An act that is not possible is passed over without a step.
+        // An action that is not possible is passed over without a step.
         while self.run.step(self.limit) && self.run.now().step == before {}
         self.next = (self.run.now().step > before).then(|| self.run.world().last_step().clone());
     }
@@ -139,7 +138,7 @@ impl Walk {
         self.next.as_ref().map_or(self.limit, |step| step.at)
     }
 
-    /// If the step `next` is an act at or before `now`, skips it and returns true. The first act that is skipped is stored in `act`.
+    /// If the step `next` is an action at or before `now`, skips it and returns true. The first action that is skipped is stored in `act`.
     fn skip_act(&mut self, now: Time) -> bool {
         let is_act = self.at() <= now && self.next.as_deref().is_some_and(is_act);
         if is_act {
@@ -149,7 +148,7 @@ impl Walk {
         is_act
     }
 
-    /// Advances past acts and routine steps, and returns the first other step; none if the limit is reached first.
+    /// Advances past actions and routine steps, and returns the first other step; none if the limit is reached first.
     fn next_notable(&mut self) -> Option<Event> {
         while let Some(step) = &self.next {
             let Description { text, topic, .. } = describe_step(step, self.run.subject().roster());

@@ -1,6 +1,6 @@
 //! The shelf: the protocols in `core/example-protocols` that a story can name, such as `protocol paxos`.
 
-/// A protocol on the shelf.
+/// An example protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Example {
     /// Its name, which is that of its file without `.js`.
@@ -11,10 +11,10 @@ pub struct Example {
     pub nodes: u16,
 }
 
-/// Declares the shelf: `"name" nodes;` for each protocol.
+/// Declares the examples: `"name" nodes;` for each protocol.
 macro_rules! examples {
     ($($name:literal $nodes:literal;)+) => {
-        /// All protocols on the shelf, in the order of `core/example-protocols/index.json`.
+        /// All example protocols, in the order of `core/example-protocols/index.json`.
         pub const EXAMPLES: &[Example] =
             &[$(Example { name: $name, code: include_str!(concat!("../../example-protocols/", $name, ".js")), nodes: $nodes }),+];
     };

@@ -1,11 +1,7 @@
-//! The latest events, by importance. The headline tells one of them.
+//! The latest events, by importance. The headline describes one of them.
 //!
 //! They are remembered as the run goes on, at a constant cost for each step. So a headline never has to search old steps, and it is
 //! right after a seek, a step back and a new branch too, because the timeline keeps the news with its checkpoints.
-//!
-//! An *act* is something that a user or a script does to the cluster, such as a crash. An *event* is a step of a rank above `Other`.
-//! To *tell* a step is to show its sentence as the headline. A *mark* is a notable point on the timeline,
-//! such as a new role or a commit.
 
 use super::description::topic;
 use super::member::phrases::Topic;
@@ -23,23 +19,23 @@ use alloc::rc::Rc;
 /// real time.
 const MIN_EVENT_TIME: Span = Span::millis(50);
 
-/// An event is told for at most this long.
+/// An event is shown for at most this long.
 const MAX_EVENT_TIME: Span = Span::millis(250);
 
-/// For this long a step of the rank `Other` is told, if there is no event. It is two seconds at the usual speed: enough to read a
+/// For this long a step of the rank `Other` is shown, if there is no event. It is two seconds at the usual speed: enough to read a
 /// sentence.
 const MAX_OTHER_TIME: Span = Span::millis(100);
 
 /// The importance of an event, highest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Rank {
-    /// A property was broken.
+    /// A property was violated.
     Broken,
     /// A server was elected.
     Leader,
     /// Something was done to the cluster, or came of that: an election, a split vote, a committed operation, the end of a job.
     Notable,
-    /// Anything else that is not routine. It is told only while there is none of the events above.
+    /// Anything else that is not routine. It is shown only while there is none of the events above.
     Other,
 }
 
@@ -66,7 +62,7 @@ impl News {
             // A server without others elects itself.
             MarkKind::Role(..) if roster.servers().nth(1).is_none() => None,
             MarkKind::Role(Lane::Leader, _) => Some(Rank::Leader),
-            // A leader that steps down is often the result of an act.
+            // A leader that steps down is often the result of an action.
             MarkKind::Role(Lane::Follower, _) if step.term_led_before().is_some() => Some(Rank::Notable),
             MarkKind::Role(Lane::Candidate, _)
             | MarkKind::Job(Stage::Reduce | Stage::Done | Stage::Failed) => Some(Rank::Notable),
@@ -85,7 +81,7 @@ impl News {
         if marks.iter().any(|mark| matches!(mark.kind, MarkKind::Commit(_))) {
             self.stalled_since = self.stalled_since.map(|_| step.at);
         }
-        // Only acts, new roles and new members change whether the cluster can commit.
+        // Only actions, new roles and new members change whether the cluster can commit.
         let roles_or_members_changed =
             marks.iter().any(|mark| matches!(mark.kind, MarkKind::Role(..))) || changes_members(step);
         if acted || roles_or_members_changed || step.number == 1 {
@@ -94,7 +90,7 @@ impl News {
         }
     }
 
-    /// Returns true if this step is a timer that an act has just made run out early. The headline tells such a step even if it changed
+    /// Returns true if this step is a timer that an action has just made run out early. The headline tells such a step even if it changed
     /// nothing.
     fn is_forced_timer(&self, step: &Step<Member>) -> bool {
         let Cause::Alarm { node, .. } = step.cause else { return false };
@@ -103,7 +99,7 @@ impl News {
     }
 
     /// Returns true if the last step, a completed write, has split the saved votes of a new term. Stores that
-    /// term in `last_split_term`, so that each split vote is told once.
+    /// term in `last_split_term`, so that each split vote is shown once.
     fn detect_new_split_vote(&mut self, world: &World<Member>, roster: Roster) -> bool {
         if self.stalled_since.is_none()
             || !matches!(world.last_step().cause, Cause::Durable { .. })
@@ -115,7 +111,7 @@ impl News {
         split.is_some_and(|term| core::mem::replace(&mut self.last_split_term, term) < term)
     }
 
-    /// Returns true if a step should be told although it is no event: it is not routine, and the last such step was told long enough.
+    /// Returns true if a step should be shown although it is no event: it is not routine, and the last such step was shown long enough.
     /// `topic` is called last, because it takes longer than the step itself.
     fn is_worth_showing(&self, step: &Step<Member>, roster: Roster) -> bool {
         let shown_long_enough =

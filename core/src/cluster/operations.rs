@@ -5,9 +5,6 @@
 //!
 //! One case is left out: an entry that a follower takes in, applies and puts into a snapshot within one step is in its log
 //! neither before nor after, so that server's part in it is not seen.
-//!
-//! An *act* is something that the user does. A *load* is the stream of random operations that a client makes by itself. A step's *deeds*
-//! are what the simulator did in it, such as sending a message off or handing out an output. A `Link` is a log entry with its index.
 
 use super::member::{Member, Message, Output, View};
 use super::periods::Periods;
@@ -51,7 +48,7 @@ pub struct Operation {
     pub number: u64,
     /// The operation.
     pub op: Op,
-    /// True if an act asked for it; false if it is a part of the client's load.
+    /// True if an action asked for it; false if it is a part of the client's load.
     pub asked: bool,
     /// The moment at which the client began it.
     pub called: StepTime,
@@ -129,7 +126,7 @@ impl Operations {
         &self.periods
     }
 
-    /// Updates the operations from the world's last step. Returns true if the step has news about an operation that an act asked for: the
+    /// Updates the operations from the world's last step. Returns true if the step has news about an operation that an action asked for: the
     /// operation was committed, or its client got a reply other than `Done`.
     pub fn observe(&mut self, world: &World<Member>) -> bool {
         let step = world.last_step();
@@ -156,8 +153,8 @@ impl Operations {
         news
     }
 
-    /// Records that a client began or finished an operation. `asked` is true if an act asked for the operation that begins. Returns true if
-    /// an operation that an act asked for has finished with a reply other than `Done`.
+    /// Records that a client began or finished an operation. `asked` is true if an action asked for the operation that begins. Returns true if
+    /// an operation that an action asked for has finished with a reply other than `Done`.
     fn record_client_output(&mut self, now: StepTime, output: &clerk::Output, asked: bool) -> bool {
         match output {
             clerk::Output::Called { session, number, op } => {
@@ -215,7 +212,7 @@ impl Operations {
         }
     }
 
-    /// Records the entries that a server appended, committed and applied. Returns true if one that an act asked for was committed.
+    /// Records the entries that a server appended, committed and applied. Returns true if one that an action asked for was committed.
     fn record_server_step(
         &mut self,
         now: StepTime,
@@ -323,7 +320,7 @@ pub fn seen(
     Some(linearizable::Operation { process, key: Some(op.key().clone()), call, called, returned })
 }
 
-/// Returns true if an act, not the client's load, asked for the operation that the client began in this change. The sign is that the load
+/// Returns true if an action, not the client's load, asked for the operation that the client began in this change. The sign is that the load
 /// has not advanced.
 fn was_asked(change: &Change<Member>) -> bool {
     // The position of the client's load, which changes whenever the load begins an operation; none without a load.
@@ -367,7 +364,7 @@ mod tests {
 
     const CLIENT: NodeId = NodeId(3);
 
-    /// Three servers and a client, two seconds old: somebody leads.
+    /// Three servers and a client, two seconds old: there is a leader.
     fn led() -> Timeline<Watch> {
         let config = Config { servers: 3, clients: 1, workers: 0, seed: 5, ..Config::default() };
         let mut timeline = Timeline::open(config).unwrap();
@@ -406,7 +403,7 @@ mod tests {
         assert_eq!(operation.op, Op::Put { key: "x".into(), value: "1".into() });
         let asked: Vec<NodeId> = operation.attempts.iter().map(|station| station.node).collect();
         assert_eq!(asked.last(), Some(&leader));
-        // Whoever does not lead has sent the client on.
+        // A server that does not lead has sent the client on.
         let answered: Vec<(NodeId, bool)> =
             operation.answers.iter().map(|answer| (answer.server, answer.done)).collect();
         assert_eq!(answered, asked.iter().map(|&server| (server, server == leader)).collect::<Vec<_>>());

@@ -1,7 +1,4 @@
-//! A cluster whose nodes run a user's protocol: its configuration, its requests, and what its claims see of each step.
-//!
-//! A `Protocol` is the user's JavaScript with its settings, and a `Program` is that code after loading. A *claim* is a property that the
-//! program states; it must hold always, or eventually after faults have stopped.
+//! A cluster whose nodes run a user's protocol: its configuration, its requests, and what its properties see of each step.
 
 use super::config::Config;
 use super::member::{self, Content, File, Member, View};
@@ -25,7 +22,7 @@ impl Config {
         Config { servers: 0, clients: 0, workers: 0, protocol, runtime, ..Config::default() }
     }
 
-    /// Loads the protocol of this cluster; none if it has no protocol. Fails if the code has a mistake.
+    /// Loads the protocol of this cluster; none if it has no protocol. Fails if the code has an error.
     pub fn loaded(&self) -> Result<Option<Program>, ProtocolError> {
         self.protocol.as_ref().map(|protocol| self.runtime.load(protocol)).transpose()
     }
@@ -79,7 +76,7 @@ fn outputs(step: &Step<Member>) -> impl Iterator<Item = &Output> {
     })
 }
 
-/// Returns the mistake in the program with which a node crashed in this step; none if there was no such crash.
+/// Returns the error in the program with which a node crashed in this step; none if there was no such crash.
 pub fn failure(step: &Step<Member>) -> Option<&ProtocolError> {
     outputs(step).find_map(|output| if let Output::Failed(error) = output { Some(&**error) } else { None })
 }
@@ -107,7 +104,7 @@ pub(super) fn notes(step: &Step<Member>) -> impl Iterator<Item = &str> {
     outputs(step).filter_map(|output| if let Output::Note(text) = output { Some(&**text) } else { None })
 }
 
-/// Records the last step in `claims`, and judges the claims that are due. `latency` is the longest time that a message usually takes.
+/// Records the last step in `claims`, and checks the properties that are due. `latency` is the longest time that a message usually takes.
 pub(super) fn check(
     claims: &mut ProtocolChecker,
     world: &World<Member>,
@@ -121,15 +118,15 @@ pub(super) fn check(
             if from != to && !matches!(fate, Fate::Copy(_)))
     };
     claims.saw_messages(step.deeds.iter().filter(is_between_nodes).count() as u64);
-    // An act is something that the user does to the cluster. Each one counts as a fault.
+    // An action is something that the user does to the cluster. Each one counts as a fault.
     let is_act = matches!(step.cause, Cause::Action(_));
     if is_act {
         claims.saw_fault(step.at);
     }
-    // An act can change a node that is down, by emptying its disk.
+    // An action can change a node that is down, by emptying its disk.
     let is_start = matches!(step.cause, Cause::Start { .. });
     if let Some(node) = step.node().filter(|_| is_act || is_start || step.change.is_some()) {
-        // The claims see a running node's state. For a node that is down they see its disk, or the initial state if the disk is empty.
+        // The properties see a running node's state. For a node that is down they see its disk, or the initial state if the disk is empty.
         match (world.view(node), world.durable(node).and_then(|files| files.get(&File::Scripted(())))) {
             (Some(View::Scripted(view)), _) => claims.saw_node(node, &view.state),
             (Some(View::Caller(view)), _) => claims.saw_client(view, step.at),
@@ -141,7 +138,7 @@ pub(super) fn check(
         }
     }
     claims.check_invariants(verdicts);
-    // The claims that must hold eventually are judged only without faults. A lasting fault restarts the wait for them.
+    // The properties that must hold eventually are checked only without faults. A lasting fault restarts the wait for them.
     // They are due when the client plans no more requests, and a fixed time has passed since the last fault or request.
     if claims.is_due(step.at) {
         match is_fault_free(world, latency) {

@@ -188,7 +188,7 @@ pub fn durable(world: &World<Member>, server: NodeId) -> Durable<'_, Command> {
     }
 }
 
-/// Returns the term, vote and log of a saved state, in the form that the checkers take.
+/// Returns the term, vote and log of a saved state, in the syntax that the checkers take.
 pub fn saved(state: &HardState<Command>) -> Durable<'_, Command> {
     Durable { current_term: state.current_term, voted_for: state.voted_for, log: &state.log }
 }

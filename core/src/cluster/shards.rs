@@ -1,8 +1,6 @@
-//! What a cluster with a sharded key/value service needs beyond its nodes: valid settings, its acts, its checker, and an overview for
-//! the page.
+//! The sharded key/value service in a cluster: its valid settings, its actions, its checker, and an overview for the page.
 //!
-//! The cluster's servers are the *store of configurations*. A group's *front* is the state of its shards after the most commands that any
-//! of its replicas has applied.
+//! The cluster's servers store the configurations.
 
 use super::config::Config;
 use super::member::{self, Kind, Member, View};

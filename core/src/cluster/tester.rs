@@ -2,8 +2,6 @@
 //!
 //! A snapshot is the index that it goes up to, in eight bytes, and every command from the first on, each as its length in
 //! four bytes and its text. Numbers are little-endian.
-//!
-//! MIT's tests replace the key/value service by a *tester*, which only collects commands. A *guest* is a user's own Raft program.
 
 use crate::base::bytes::Bytes;
 use crate::protocols::kv::{Command, Text};

@@ -26,7 +26,7 @@ pub struct Headline {
 }
 
 /// Returns the headline: the most important recent event or else the cluster's state, and a hint for that state. `watch` has the run's
-/// records, such as its latest events and broken properties.
+/// records, such as its latest events and violated properties.
 pub fn headline(world: &World<Member>, watch: &Watch) -> Headline {
     let now = ClusterState::of(world, watch);
     // The text of the first sentence whose condition holds now; empty if there is none.

@@ -1,5 +1,4 @@
-//! The headline and the hint about the state of a sharded cluster. A change is *open* if the next configuration is saved and is not
-//! the current one yet.
+//! The headline and the hint about the state of a sharded cluster.
 
 use crate::cluster::member::phrases::join_with_and;
 use crate::cluster::member::shards::counted;

@@ -1,7 +1,4 @@
-//! Queries about a cluster at one moment, for the conditions of headlines and hints.
-//!
-//! The *members* are the servers that vote. A server *reaches* another if they can exchange messages and the other can write to its disk; a
-//! server *works* if it runs and its disk is not stalled. `decide` returns true if the given servers are a majority.
+//! Queries about the present state of a cluster, for the conditions of headlines and hints.
 
 use super::describe_step;
 use crate::check::Violation;
@@ -81,7 +78,7 @@ impl<'a> ClusterState<'a> {
     /// Chooses and describes the step for the headline. None if there is no recent one, or if the cluster's state matters more.
     fn choose_event(&self) -> Option<Event> {
         let (news, now) = (self.watch.news(), self.world.now());
-        // An event is an important recent step, such as an act, an election or a broken property.
+        // An event is an important recent step, such as an action, an election or a violated property.
         let event = news.event(now);
         // A split vote has its own headline, which is better than one about the write that saved the last
         // vote.

@@ -1,7 +1,4 @@
 //! Describes a fact of a goal as a demand on the user: `S3 must lead`.
-//!
-//! A *goal* is an exercise in which the user must make some *facts* true: statements about the cluster. A `NodeName` is a node's name as the
-//! exercise writes it, such as `S3` or `leader`. A *flight* is a message on its way.
 
 use super::NodeName;
 use super::fact::{Fact, Many};

@@ -1,7 +1,4 @@
-//! Facts: the statements about a cluster that a scenario can wait for or assert, and their evaluation.
-//!
-//! A `NodeName` is a node's name as the scenario writes it, such as `S1` or `leader`. A *note* is a node's reason for refusing or ignoring an
-//! input. The `Watch` holds the checkers of the run, and its *roster* lists the nodes and their names. A *view* is a node's state.
+//! Facts: the conditions that a scenario can wait for or assert, and their evaluation.
 
 use super::NodeName;
 use super::flights::Flights;
@@ -347,7 +344,7 @@ impl Scene<'_> {
     /// Describes the cluster's actual state, for the error about the fact `instead_of`, which does not hold. The members are listed only if
     /// that fact is about them.
     pub(super) fn describe_state(&self, instead_of: &Fact) -> String {
-        // A cluster has claims only if it runs a user's own protocol. It then has no Raft servers to list.
+        // A cluster has properties only if it runs a user's own protocol. It then has no Raft servers to list.
         if let Some(claims) = self.watch.claims() {
             return self.describe_protocol(claims, instead_of);
         }

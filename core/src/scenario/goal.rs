@@ -1,7 +1,4 @@
-//! Goals: the state that a user must reach at the end of a scenario, and the acts that are allowed for it.
-//!
-//! An *act* is one thing that a user does to a cluster, such as a crash. A scenario's `allow` lines name acts by *words*, and together they
-//! are the goal's *allowance*. A recorded act has its time `at`, and `after`, the number of the step that it followed.
+//! Goals: the state that a user must reach at the end of a scenario, and the actions that are allowed for it.
 
 use super::{Fact, Line};
 use crate::base::tagged::Tagged as _;
@@ -24,7 +21,7 @@ pub struct Goal {
     pub reach: Vec<Wanted>,
     /// The time for which the facts must stay true.
     pub lasting: Span,
-    /// The acts that are allowed.
+    /// The actions that are allowed.
     pub allowance: Vec<Allowed>,
     /// The time limit, in virtual time.
     pub within: Span,
@@ -48,17 +45,17 @@ pub struct Wanted {
 pub struct Allowed {
     /// The word for it in a scenario, or [`ANYTHING`].
     pub what: String,
-    /// The largest number of such acts; zero excludes them from [`ANYTHING`]. With none, they are unlimited and not counted.
+    /// The largest number of such actions; zero excludes them from [`ANYTHING`]. With none, they are unlimited and not counted.
     pub most: Option<u32>,
 }
 
-/// Stands for every act that the allowance does not name.
+/// Stands for every action that the allowance does not name.
 pub const ANYTHING: &str = "anything";
 
-/// The acts that have one name in scripts, but other words in scenarios.
+/// The actions that have one name in saved runs, but other words in scenarios.
 const SCRIPT_ONLY: [&str; 4] = ["link", "flight", "quality", "request"];
 
-/// The words that scenarios use for the acts in [`SCRIPT_ONLY`].
+/// The words that scenarios use for the actions in [`SCRIPT_ONLY`].
 const SCENARIO_ONLY: [&str; 11] =
     ["open", "cut", "hold", "links", "drop", "duplicate", "corrupt", "deliver", "release", "delay", "hurry"];
 
@@ -117,19 +114,19 @@ const DESCRIPTIONS: [(&str, &str); 51] = [
     ("leave", "let a group leave"),
 ];
 
-/// Returns the description of an act's word: `crash a node` for `crash`.
+/// Returns the description of an action's word: `crash a node` for `crash`.
 fn describe(what: &str) -> &str {
     DESCRIPTIONS.iter().find(|(word, _)| *word == what).map_or(what, |(_, words)| words)
 }
 
 /// Returns all words that `allow` can name.
 pub(super) fn words() -> impl Iterator<Item = &'static str> {
-    // `NAMES` are the names that acts and faults have in scripts, which are saved runs.
+    // `NAMES` are the names that acts and faults have in saved runs, which are saved runs.
     let plain = Act::NAMES.iter().chain(Fault::NAMES).copied().filter(|name| !SCRIPT_ONLY.contains(name));
     [ANYTHING].into_iter().chain(SCENARIO_ONLY).chain(plain)
 }
 
-/// Returns the word for an act in the scenario language.
+/// Returns the word for an action in the scenario language.
 pub(super) fn word(act: &Act) -> &'static str {
     match act {
         Act::Fault(Fault::Link { state, .. }) => match state {
@@ -154,9 +151,9 @@ pub(super) fn word(act: &Act) -> &'static str {
     }
 }
 
-/// Returns true if two acts make the same change to both directions of a link at the same time. Together they count once.
+/// Returns true if two actions make the same change to both directions of a link at the same time. Together they count once.
 fn are_both_directions(first: &Recorded<Act>, second: &Recorded<Act>) -> bool {
-    // The sender, the receiver and the new state of the link that an act changes; none for other acts.
+    // The sender, the receiver and the new state of the link that an action changes; none for other actions.
     let ends = |act: &Act| match act {
         Act::Fault(Fault::Link { from, to, state }) => Some((*from, *to, *state)),
         _ => None,
@@ -165,15 +162,15 @@ fn are_both_directions(first: &Recorded<Act>, second: &Recorded<Act>) -> bool {
     first.at == second.at && reversed.is_some() && reversed == ends(&first.act)
 }
 
-/// An act that was not allowed.
+/// An action that was not allowed.
 pub(super) struct Refused {
     pub(super) at: SavedPosition,
     pub(super) why: String,
 }
 
 impl Goal {
-    /// Counts the acts before the step `end`, and returns one count for each item of the allowance; an item without a limit stays 0. Stops
-    /// at the first act that is forbidden or exceeds its limit, and returns that refusal too.
+    /// Counts the actions before the step `end`, and returns one count for each item of the allowance; an item without a limit stays 0. Stops
+    /// at the first action that is forbidden or exceeds its limit, and returns that refusal too.
     pub(super) fn count(&self, acts: &[Recorded<Act>], end: u64) -> (Vec<u32>, Option<Refused>) {
         let mut used: Vec<u32> = self.allowance.iter().map(|_| 0).collect();
         let mut previous = None;

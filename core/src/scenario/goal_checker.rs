@@ -1,8 +1,4 @@
-//! The judge of goals: replays a user's run from its script, and says whether it has reached the scenario's goal.
-//!
-//! A *script* is a saved run: its configuration, its acts and the moment at which it was saved. A `Stage` is a running scenario: its
-//! timeline, and the names that it has given to nodes. An *act* is something that is done to the cluster,
-//! such as a crash. A *fact* is a condition such as `S1 leads`. A `SavedPosition` is a time with a step number.
+//! Replays a user's saved run, and checks whether it has reached the scenario's goal.
 
 use super::demand::demand;
 use super::goal::Goal;
@@ -22,7 +18,7 @@ pub enum Standing {
     Open,
     /// The goal is reached.
     Solved,
-    /// The time is over, or the user did an act that is not allowed.
+    /// The time is over, or the user did an action that is not allowed.
     Failed,
 }
 
@@ -33,7 +29,7 @@ pub struct GoalStatus {
     pub standing: Standing,
     /// The moment at which this was decided; the run's end while it is open.
     pub at: SavedPosition,
-    /// The number of acts used until then, for each item of the allowance.
+    /// The number of actions used until then, for each item of the allowance.
     pub spent: Vec<u32>,
     /// A sentence that says what is missing or was not allowed; empty if the goal is reached.
     pub why: String,
@@ -41,11 +37,11 @@ pub struct GoalStatus {
     pub due: Option<Time>,
 }
 
-/// Judges runs that go on from the moment at which a scenario's goal begins. A run that has only grown since the last call costs
+/// Checks runs that go on from the moment at which a scenario's goal begins. A run that has only grown since the last call costs
 /// only its new steps.
 pub struct GoalChecker {
     goal: Goal,
-    /// The number of acts that belong to the scenario.
+    /// The number of actions that belong to the scenario.
     scenario_acts: usize,
     /// The replay at the moment at which the goal begins.
     start: Progress,
@@ -64,14 +60,14 @@ struct Progress {
 }
 
 impl GoalChecker {
-    /// Creates the judge of a scenario's goal, by running the scenario up to that goal. Fails if it has no goal, or if a line fails.
+    /// Creates the checker of a scenario's goal, by running the scenario up to that goal. Fails if it has no goal, or if a line fails.
     pub fn new(scenario: &Scenario) -> Result<GoalChecker, Failure> {
         let no_goal = || Failure { line: 1, why: "this scenario has no goal".into() };
         let goal = scenario.goal.clone().ok_or_else(no_goal)?;
         Ok(GoalChecker::starting_at(goal, run::up_to_the_goal(scenario)?))
     }
 
-    /// Creates the judge of a goal that begins at the stage's present moment.
+    /// Creates the checker of a goal that begins at the stage's present moment.
     pub(super) fn starting_at(goal: Goal, stage: Stage) -> GoalChecker {
         let start = Progress { stage, true_since: None, reached: None };
         let scenario_acts = start.stage.timeline.saved_run().acts.len();
@@ -84,7 +80,7 @@ impl GoalChecker {
         SavedPosition { at: begin.at, step: begin.step }
     }
 
-    /// Replays the script up to the moment at which it was saved, and returns the verdict: solved, failed or still open. Keeps the replay,
+    /// Replays the saved run up to the moment at which it was saved, and returns the verdict: solved, failed or still open. Keeps the replay,
     /// so that the next call can continue from there.
     pub fn check(&mut self, script: &SavedRun<Watch>) -> GoalStatus {
         let (begin, saved) = (self.goal_start(), script.saved);
@@ -98,7 +94,7 @@ impl GoalChecker {
             return judged(Standing::Failed, begin, Vec::new(), why.into());
         }
         let acts = script.acts.get(self.scenario_acts..).unwrap_or_default();
-        // `refused` is the first act that the goal does not allow. The replay stops there, or at the
+        // `refused` is the first action that the goal does not allow. The replay stops there, or at the
         // deadline.
         let (spent, refused) = self.goal.count(acts, saved.step);
         let deadline = begin.at + self.goal.within;
@@ -125,9 +121,9 @@ impl GoalChecker {
     }
 
     /// Makes the replay follow `script`: from where the last call left it if possible, or else from the
-    /// goal's beginning. Returns false if the script differs from the scenario before the goal begins.
+    /// goal's beginning. Returns false if the saved run differs from the scenario before the goal begins.
     fn adopt(&mut self, script: &SavedRun<Watch>) -> bool {
-        // `go_on_as` takes over the script's future acts. It returns false if the script's past is not the timeline's.
+        // `go_on_as` takes over the saved run's future actions. It returns false if the saved run's past is not the timeline's.
         if self.last.stage.timeline.go_on_as(script) {
             return true;
         }

@@ -35,7 +35,7 @@ pub struct Chapter {
     pub entries: Vec<Entry>,
 }
 
-/// A form of line, a form of fact, or a name.
+/// A syntax of line, a syntax of fact, or a name.
 #[derive(Clone, Debug, Serialize)]
 pub struct Entry {
     /// An example of it.

@@ -5,8 +5,6 @@
 //! done to the cluster. At the end, `goal` may give the student a task. After every step all properties are checked,
 //! whatever the scenario asserts.
 //!
-//! In the code, a parsed line is a [`Beat`], and a line that acts on the cluster holds a [`Statement`].
-//!
 //! ```text
 //! title A crashed leader is replaced
 //! paper §5.2
@@ -21,7 +19,7 @@
 //! expect all properties hold
 //! ```
 //!
-//! [`language`] has every form of line with an example, as `docs/scenarios.md` shows them.
+//! [`language`] has the syntax of every line with an example, as `docs/scenarios.md` shows them.
 //!
 //! # Questions
 //!
@@ -30,24 +28,24 @@
 //!
 //! ```text
 //! question Which server will lead?
-//! answer S1: servers lead in their order: S1 leads                     the words, and after the last colon the fact
+//! answer S1: servers lead in their order: S1 leads                     the text, and after the last colon the fact
 //! because They are equal: only their timers differ.                    why it is right, or what is wrong with it
 //! answer The one whose timer runs out first: not S1 leads and a leader
 //! because The first to ask gets the votes.
 //! until a leader
 //! answered                                    may follow at once, if the question is about the present
-//! take The votes of a majority make a leader. the sentence to take along
+//! take The votes of a majority make a leader. the conclusion
 //! ```
 //!
 //! # Goals
 //!
 //! A scenario may end with a task. The user continues the run, and [`GoalChecker`] says when the goal is reached. The lines after `solution`
-//! are part of the test: they must reach the goal with the allowed acts. Their number of acts is the *par*, the score to match.
+//! are part of the test: they must reach the goal with the allowed actions. Their number of actions is the par, the score to match.
 //!
 //! ```text
 //! goal Keep the cluster without a leader for five seconds.
 //! reach no leader for 5 s                     facts, and how long they must stay true
-//! allow crash 3, heal                         acts and how often; without a number they are free
+//! allow crash 3, heal                         actions and how often; without a number they are free
 //! within 30 s                                 60 s if not said
 //! hint Two servers are no majority of five.   several, from little help to much
 //! solution
@@ -55,16 +53,16 @@
 //! wait 5 s
 //! ```
 //!
-//! `allow` has the names of the deeds, but `links` for all changes of links, and `isolate`, `partition` and `cut` are three acts.
-//! A link that is cut in both directions at once counts once. `anything` stands for each act that the line does not name, so `rule 0,
-//! anything 5` allows five acts, but no rule may be switched.
+//! `allow` has the names of the actions, but `links` for all changes of links, and `isolate`, `partition` and `cut` are three actions.
+//! A link that is cut in both directions at once counts once. `anything` stands for each action that the line does not name, so `rule 0,
+//! anything 5` allows five actions, but no rule may be switched.
 //!
 //! # Protocols
 //!
-//! The nodes may run a protocol in JavaScript. Its messages, timers, requests, fields and claims then have their own names.
+//! The nodes may run a protocol in JavaScript. Its messages, timers, requests, fields and properties then have their own names.
 //!
 //! ```text
-//! protocol paxos                              from the shelf; or `program ---`, the program, and `---`
+//! protocol paxos                              an example; or `program ---`, the program, and `---`
 //! change "acceptor = disk" to "acceptor = memory"
 //! ask N1 propose "red"
 //! until N2 acceptor.promised is 3
@@ -134,7 +132,7 @@ pub struct Scenario {
     pub config: Config,
     /// The properties that it will break.
     pub breaks: Vec<Property>,
-    /// The claims of its protocol that it will break.
+    /// The properties of its protocol that it will break.
     pub breaks_claims: Vec<&'static str>,
     /// The origin of the protocol in `config`, if its nodes run one.
     pub source: Option<Source>,
@@ -160,11 +158,11 @@ pub struct Line {
 pub enum Beat {
     /// The student is told something.
     Say(String),
-    /// From here on only steps about these topics are told.
+    /// From here on only steps about these topics are shown.
     Tell {
         /// The topics.
         topics: Vec<Topic>,
-        /// True if steps that refuse or ignore an input are also told, with the reason.
+        /// True if steps that refuse or ignore an input are also shown, with the reason.
         notes: bool,
     },
     /// A word becomes the name of a node.
@@ -220,10 +218,10 @@ pub struct Ends {
     pub both: bool,
 }
 
-/// An act on the cluster as a scenario writes it. It becomes one or more [`Act`]s when the names of its nodes are resolved.
+/// An action on the cluster as a scenario writes it. It becomes one or more [`Act`]s when the names of its nodes are resolved.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Statement {
-    /// The same act is done to each of these nodes, in order.
+    /// The same action is done to each of these nodes, in order.
     Node(Vec<NodeName>, NodeStatement),
     /// The network is split.
     Partition(Vec<Vec<NodeName>>),
@@ -248,7 +246,7 @@ pub enum Statement {
     },
     /// A MapReduce job is submitted, with the texts given so far as its inputs.
     Submit(crate::protocols::mapreduce::Spec),
-    /// An act that has no names to resolve.
+    /// An action that has no names to resolve.
     Plain(Act),
 }
 
@@ -265,7 +263,7 @@ pub enum Change {
     Reordering(u32),
 }
 
-/// An act on one node, without the node.
+/// An action on one node, without the node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "named after the actions that they become")]
 pub enum NodeStatement {

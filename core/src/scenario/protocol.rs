@@ -1,7 +1,4 @@
-//! Facts about a user's protocol: the fields of its nodes, its claims, and the answers that its client has got.
-//!
-//! A *claim* is a property that the protocol states in words. `ProtocolChecker` is their checker; it also has the latest state of each node and of
-//! the client. A `Scene` is the cluster at one moment.
+//! Facts about a user's protocol: the fields of its nodes, its properties, and the answers that its client has received.
 
 use super::NodeName;
 use super::fact::{Fact, Scene};
@@ -35,9 +32,9 @@ pub enum ProtocolFact {
         /// The value that it must have.
         is: Expected,
     },
-    /// This claim has been broken.
+    /// This property has been broken.
     Broken(&'static str),
-    /// This claim is true at this moment, whether it has to be or not.
+    /// This property is true at this moment, whether it has to be or not.
     True(&'static str),
     /// The request with this number has no answer yet. Without a number: some request has none.
     Waits(Option<u16>),
@@ -114,10 +111,10 @@ impl Scene<'_> {
             ProtocolFact::Field { node, field, path, is } => {
                 is.accepts(&self.field_value(claims, node, field, path)?)
             }
-            // `named` returns the recorded violation of a claim, if there is one.
+            // `named` returns the recorded violation of a property, if there is one.
             ProtocolFact::Broken(claim) => verdicts.named(claim).is_some(),
             ProtocolFact::True(claim) => {
-                // The checker identifies a claim by its index in the program's list of claims.
+                // The checker identifies a property by its index in the program's list of properties.
                 match (0..=u8::MAX).zip(claims.program().claims()).find(|(_, name)| *name == claim) {
                     Some((index, _)) => claims.is_true(index),
                     // `no node fails` has no function in the program.
@@ -163,7 +160,7 @@ impl Scene<'_> {
         format!("At {}: {}.", self.world.now(), parts.join("; "))
     }
 
-    /// Adds to `parts` a clause with the actual state of each field, claim or message that a fact names, for an error message.
+    /// Adds to `parts` a clause with the actual state of each field, property or message that a fact names, for an error message.
     fn describe_named_state(&self, claims: &ProtocolChecker, fact: &Fact, parts: &mut Vec<String>) {
         match fact {
             Fact::Not(fact) => self.describe_named_state(claims, fact, parts),

@@ -1,4 +1,4 @@
-//! Splits lines that have claims and JavaScript values in them. A word such as `and` separates nothing inside quotes or brackets.
+//! Splits lines that have properties and JavaScript values in them. A word such as `and` separates nothing inside quotes or brackets.
 
 use alloc::vec::Vec;
 

@@ -1,10 +1,4 @@
 //! Runs a scenario line by line, on a timeline like that of any other run.
-//!
-//! A `Beat` is a parsed line. A `Statement` is a line that acts on the cluster; it becomes `Act`s when the names of its nodes are resolved. The
-//! `Stage` holds the timeline and those names. A *note* is a node's reason for refusing or ignoring an input.
-//!
-//! A *fact* is a condition such as `S1 leads`. A *goal* is a task for the user at the end of a scenario. A
-//! *claim* is a property that a user's protocol declares. A *flight* is a message on its way.
 
 use super::fact;
 use super::flights::{Flights, in_flight};
@@ -49,7 +43,7 @@ pub struct Transcript {
     pub notes: Vec<Note>,
     /// Every rule that was off for a while.
     pub rules_off: Vec<AnyRule>,
-    /// The first line that behaves differently than in an earlier release, because a mistake was corrected.
+    /// The first line that behaves differently than in an earlier release, because an error was corrected.
     pub corrected: Option<u32>,
     /// The nodes that `name` lines have named, up to the goal.
     pub names: BTreeMap<String, NodeId>,
@@ -59,7 +53,7 @@ pub struct Transcript {
 pub struct Played {
     /// The run, at its end.
     pub timeline: Timeline<Watch>,
-    /// The verdict on it. The acts that it spent are the goal's par.
+    /// The verdict on it. The actions that it spent are the goal's par.
     pub judged: GoalStatus,
 }
 
@@ -126,7 +120,7 @@ pub(super) fn run(scenario: &Scenario) -> Result<Transcript, Failure> {
     })
 }
 
-/// Runs a scenario and the solution of its goal. Also checks that every property and claim in `breaks` was broken.
+/// Runs a scenario and the solution of its goal. Also checks that every property and property in `breaks` was broken.
 fn play(scenario: &Scenario) -> Result<Transcript, Failure> {
     let mut runner = Runner::open(scenario)?;
     runner.run_lines(&scenario.lines, scenario)?;
@@ -154,7 +148,7 @@ pub(super) fn up_to_the_goal(scenario: &Scenario) -> Result<Stage, Failure> {
 }
 
 impl Scenario {
-    /// Returns the names of the properties and the claims that the scenario will break.
+    /// Returns the names of the properties and the properties that the scenario will break.
     fn will_break(&self) -> impl Iterator<Item = &'static str> {
         self.breaks.iter().map(|property| property.name()).chain(self.breaks_claims.iter().copied())
     }
@@ -220,7 +214,7 @@ impl Runner {
         self.stage.clone()
     }
 
-    /// Runs the solution of a goal, and judges it like a user's run. Fails if a line fails, or the solution does not reach the goal.
+    /// Runs the solution of a goal, and checks it like a user's run. Fails if a line fails, or the solution does not reach the goal.
     fn play_solution(&mut self, goal: &Goal, scenario: &Scenario) -> Result<Played, Failure> {
         self.text.push_str(&format!("\nTask: {}\n", self.stage.replace_names(&goal.task)));
         self.is_in_paragraph = false;
@@ -236,13 +230,13 @@ impl Runner {
         Ok(Played { timeline, judged })
     }
 
-    /// Returns true if the line `beat` would do exactly this act at this moment. The code that converts a
+    /// Returns true if the line `beat` would do exactly this action at this moment. The code that converts a
     /// recorded run into a scenario tests its candidate lines with this. The line is not run, but a `submit`
     /// line empties `job_inputs`, as running it would.
     pub(super) fn would_do(&mut self, beat: &Beat, act: &Act) -> bool {
         match beat {
             Beat::Do(Statement::Flight(flights, fate)) => {
-                // `between` is the sender and the receiver, as ids. The line must select exactly the act's message.
+                // `between` is the sender and the receiver, as ids. The line must select exactly the action's message.
                 let between = self.stage.with_scene(|scene| scene.between(flights));
                 let found = between.map(|between| flights.find(between, self.stage.timeline.world()));
                 matches!(found.as_deref(), Ok([flight]) if *act == Fault::Flight { flight: *flight, fate: *fate }.into())
@@ -258,7 +252,7 @@ impl Runner {
         }
     }
 
-    /// Executes one line, and adds its narration and its steps to the transcript. Fails if an act is not
+    /// Executes one line, and adds its narration and its steps to the transcript. Fails if an action is not
     /// possible, or a fact does not come true.
     pub(super) fn beat(&mut self, beat: &Beat) -> Result<(), String> {
         self.is_in_paragraph &= matches!(beat, Beat::Say(_));
@@ -373,7 +367,7 @@ impl Runner {
         Ok(())
     }
 
-    /// Does the acts of a deed to the cluster, in order. Fails at the first act that is not possible.
+    /// Does the actions of a statement to the cluster, in order. Fails at the first action that is not possible.
     fn do_statement(&mut self, statement: &Statement) -> Result<(), String> {
         if statement.is_about_a_timer() {
             // A server that boots at this very moment has yet to set its timers.
@@ -399,7 +393,7 @@ impl Runner {
         Ok(())
     }
 
-    /// Resolves the names in a deed, and returns its acts in order; no acts for a deed on messages. A job
+    /// Resolves the names in a statement, and returns its actions in order; no actions for a statement on messages. A job
     /// takes its inputs out of `job_inputs`.
     fn resolve_acts(&mut self, statement: &Statement) -> Result<Vec<Act>, String> {
         Ok(match statement {
@@ -535,7 +529,7 @@ impl Runner {
     }
 }
 
-/// Returns the act that does a deed to this node. In a scenario's load, 500 of 1,000 operations are writes.
+/// Returns the action that does a statement to this node. In a scenario's load, 500 of 1,000 operations are writes.
 fn node_act(node: NodeId, statement: NodeStatement) -> Act {
     match statement {
         NodeStatement::Fault(fault) => fault.at(node).into(),

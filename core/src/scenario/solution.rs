@@ -10,11 +10,11 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 impl Played {
-    /// Replays the played scenario, and returns a sentence for each act (such as a crash or a client's request) after the step number
+    /// Replays the played scenario, and returns a sentence for each action (such as a crash or a client's request) after the step number
     /// `after`. These sentences tell the user how to reach the goal.
     ///
     /// # Errors
-    /// If the run cannot be replayed, which would be a mistake of the engine.
+    /// If the run cannot be replayed, which would be an error of the engine.
     pub fn describe_actions(&self, after: u64) -> Result<Vec<String>, String> {
         let script = self.timeline.saved_run();
         let saved = script.saved;

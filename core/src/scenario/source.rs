@@ -1,7 +1,4 @@
-//! The program of a story whose nodes run a protocol: where its lines stand in the story, and how a story writes it down.
-//!
-//! A *story* is a scenario's text, and its *head* is the lines that configure the cluster. A *program* is a user's JavaScript text; a
-//! *protocol* is a program with its settings, such as the number of nodes. The *shelf* holds the protocols that come with the project.
+//! The program of a story whose nodes run a protocol: which lines of the story it comes from, and how it is written into a story.
 
 use super::ScenarioError;
 use crate::cluster::examples::{self, EXAMPLES, Example};
@@ -10,7 +7,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// A program that differs from one on the shelf in more bytes than this is written whole.
+/// A program that differs from an example in more bytes than this is written whole.
 const MAX_CHANGE_BYTES: usize = 400;
 
 /// The protocol that the head of a story describes. Reading it runs no code.
@@ -18,7 +15,7 @@ const MAX_CHANGE_BYTES: usize = 400;
 pub struct Source {
     /// The protocol, after all changes.
     pub protocol: Protocol,
-    /// The protocol on the shelf that the head names, also if it is changed.
+    /// The example protocol that the head names, also if it is changed.
     pub shelved: Option<&'static Example>,
     /// The line of the story that names or begins the program.
     pub(super) line: u32,
@@ -27,7 +24,7 @@ pub struct Source {
 }
 
 impl Source {
-    /// The number of nodes that run a program from elsewhere than the shelf, if nothing says how many.
+    /// The number of nodes that run a program other than an example, if nothing says how many.
     pub const DEFAULT_NODES: u16 = 3;
 
     /// Reads the protocol of a story; none if the story has none.
@@ -38,13 +35,13 @@ impl Source {
         super::parse::source(text, given)
     }
 
-    /// Returns true if the program is on the shelf exactly as it is. Any other program needs the reader's consent before it runs.
+    /// Returns true if the program is an unchanged example. Any other program needs the reader's consent before it runs.
     pub fn is_ours(&self) -> bool {
         examples::with_code(&self.protocol.script.code).is_some()
     }
 
-    /// Converts a mistake in the program into an error at the story's line from which the faulty code came. A
-    /// mistake without a line is reported at the line that names the program.
+    /// Converts an error in the program into an error at the story's line from which the faulty code came. A
+    /// error without a line is reported at the line that names the program.
     pub fn blame(&self, ProtocolError { line, message, .. }: &ProtocolError) -> ScenarioError {
         let Some(line) = line else { return ScenarioError { line: self.line, why: message.clone() } };
         let origin = line.checked_sub(1).and_then(|index| self.origins.get(index as usize));
@@ -53,10 +50,10 @@ impl Source {
     }
 }
 
-/// Returns the lines of a head that describe this protocol. A program that is near to one on the shelf is written as a change.
+/// Returns the lines of a head that describe this protocol. A program that is near to an example is written as a change.
 pub(super) fn head(Protocol { nodes, script, quiet }: &Protocol) -> Vec<String> {
     let code = &*script.code;
-    // Writes the program as a change to this shelved one; none if no short change gives it.
+    // Writes the program as a change to this example; none if no short change gives it.
     let as_change = |example: &Example| {
         let (from, to) = short_change(example.code, code)?;
         let (from, to) = (quoted(from)?, quoted(to)?);

@@ -1,6 +1,4 @@
 //! The run of a scenario at one moment, with the names that the scenario has given to nodes.
-//!
-//! A *fact* is a condition that a scenario expects or waits for, such as `S1 leads`. A *note* is a node's reason for a decision.
 
 use super::NodeName;
 use super::fact::{Fact, Scene};
@@ -37,7 +35,7 @@ impl Stage {
 
     /// Returns the user's own protocol that the nodes run; none for a cluster of built-in nodes, such as Raft servers.
     pub(super) fn program(&self) -> Option<&Program> {
-        // Only such a cluster has a checker of claims, and that checker holds the loaded program.
+        // Only such a cluster has a checker of properties, and that checker holds the loaded program.
         self.timeline.subject().claims().map(|claims| claims.program())
     }
 

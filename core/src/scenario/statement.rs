@@ -1,7 +1,4 @@
-//! Translates a single line of the scenario language, such as `crash leader`, into acts for an existing run.
-//!
-//! An *act* is one thing that a user does to a cluster. A *script* is a saved run: its configuration, its acts and a moment in it. A *beat*
-//! is a parsed line, and a *deed* is a beat that does something to the cluster (`Beat::Do`).
+//! Translates a single line of the scenario language, such as `crash leader`, into actions for an existing run.
 
 use super::parse::beat;
 use super::run::Runner;
@@ -13,8 +10,8 @@ use alloc::format;
 use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;
 
-/// Returns the acts that a line means at the moment at which the script was saved. Fails if the line does not act on the cluster, if it is
-/// not possible at that moment, or if the script cannot be replayed that far.
+/// Returns the actions that a line means at the moment at which the saved run was saved. Fails if the line does not act on the cluster, if it is
+/// not possible at that moment, or if the saved run cannot be replayed that far.
 pub fn acts(script: SavedRun<Watch>, line: &str) -> Result<Vec<Act>, String> {
     let program = script.config.loaded().map_err(|error| error.to_string())?;
     let statement = beat(line.trim(), program.as_ref())?;
@@ -22,7 +19,7 @@ pub fn acts(script: SavedRun<Watch>, line: &str) -> Result<Vec<Act>, String> {
         return Err(format!("`{line}` does nothing to a cluster: write an action, such as `crash leader`"));
     }
     let saved = script.saved;
-    // Only a scenario's `Runner` can execute a line. So an empty scenario is opened, and its run is replaced by the script's.
+    // Only a scenario's `Runner` can execute a line. So an empty scenario is opened, and its run is replaced by the saved run's.
     let mut runner = Runner::open(&Scenario::default()).map_err(|failure| failure.why)?;
     runner.stage.timeline = Timeline::from_saved_run(script)?;
     // Replay up to the saved step. The closure says whether to keep going, so this seek is never interrupted.
@@ -31,7 +28,7 @@ pub fn acts(script: SavedRun<Watch>, line: &str) -> Result<Vec<Act>, String> {
         return Err(format!("`{line}` is not possible in a run with texts or programs of its own"));
     }
     runner.beat(&statement)?;
-    // The acts that were recorded after the saved step are those of this line.
+    // The actions that were recorded after the saved step are those of this line.
     let acts = runner.stage.timeline.saved_run().acts.into_iter();
     Ok(acts.skip_while(|recorded| recorded.after < saved.step).map(|recorded| recorded.act).collect())
 }

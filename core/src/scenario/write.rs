@@ -1,9 +1,6 @@
 //! Writes a recorded run as a scenario, to which an author can add narration.
 //!
 //! Each line is run as soon as it is written. If the scenario does not reach the same state as the recorded run, writing fails.
-//!
-//! A `SavedRun` is the recorded run: its configuration, its *acts* (what was done to the cluster) and the moment at which it was saved. A
-//! scenario has a *head* with the settings and a *body* with one line for each act or wait. A *fact* is a condition such as `S1 leads`.
 
 use super::goal::word;
 use super::parse::{beat, default_config};
@@ -37,7 +34,7 @@ pub struct Narration {
     pub text: String,
 }
 
-/// Writes a run as a scenario, up to the moment at which it was saved. If a fact becomes true between two acts, the scenario waits for that
+/// Writes a run as a scenario, up to the moment at which it was saved. If a fact becomes true between two actions, the scenario waits for that
 /// fact: `until S1 leads`. Fails if the scenario would not reproduce the run.
 pub fn write(script: &SavedRun<Watch>, title: &str) -> Result<String, String> {
     let (head, text) = write_lines(script, title, &[], None)?;
@@ -47,7 +44,7 @@ pub fn write(script: &SavedRun<Watch>, title: &str) -> Result<String, String> {
 }
 
 /// Writes a run that breaks a property as a scenario that fails if the property holds. `said` is its narration, sorted by step.
-/// [`Property::Claim`] stands for the claim that broke last.
+/// [`Property::Claim`] stands for the property that broke last.
 pub fn write_test(
     script: &SavedRun<Watch>,
     title: &str,
@@ -57,7 +54,7 @@ pub fn write_test(
     write_named_test(script, title, said, broken.name())
 }
 
-/// The same as [`write_test`], for the property or the claim with this name.
+/// The same as [`write_test`], for the property or the property with this name.
 pub fn write_named_test(
     script: &SavedRun<Watch>,
     title: &str,
@@ -68,7 +65,7 @@ pub fn write_named_test(
     Ok(format!("{head}\n{text}"))
 }
 
-/// Writes a run as a scenario with the narration `said`, and returns its head and its body. If `expected` names a property or a claim, the
+/// Writes a run as a scenario with the narration `said`, and returns its head and its body. If `expected` names a property or a property, the
 /// body ends by asserting that it is broken. Fails if it is not, or if the scenario would not reproduce the run.
 fn write_lines(
     script: &SavedRun<Watch>,
@@ -77,7 +74,7 @@ fn write_lines(
     expected: Option<&str>,
 ) -> Result<(String, String), String> {
     let head = head_lines(&script.config);
-    // A `Runner` needs a scenario, so it gets the shortest valid one, with the script's configuration.
+    // A `Runner` needs a scenario, so it gets the shortest valid one, with the saved run's configuration.
     let empty = Scenario { config: script.config.clone(), ..Scenario::default() };
     let mut writer = Writer {
         runner: Runner::open(&empty).map_err(|failure| failure.why)?,
@@ -85,9 +82,9 @@ fn write_lines(
         narration: said.iter(),
         awaited: Vec::new(),
     };
-    // A script also has the acts that follow the moment it was saved at.
+    // A saved run also has the actions that follow the moment it was saved at.
     for recorded in script.acts.iter().take_while(|recorded| recorded.after < script.saved.step) {
-        // `after` is the number of the step that the act followed.
+        // `after` is the number of the step that the action followed.
         writer.write_waits(SavedPosition { at: recorded.at, step: recorded.after })?;
         writer.write_act(&recorded.act)?;
     }
@@ -118,7 +115,7 @@ fn write_lines(
     Ok((format!("title {title}\n{}{breaks}", head.concat()), text))
 }
 
-/// Returns what is broken as a scenario names it: a property by its name, a claim in quotes.
+/// Returns what is broken as a scenario names it: a property by its name, a property in quotes.
 fn name_in_scenario(broken: &Violation) -> String {
     broken.claim.map_or_else(|| broken.property.name().into(), |claim| format!("\"{claim}\""))
 }
@@ -177,7 +174,7 @@ fn format_range((from, to): (Span, Span)) -> String {
     format!("{} to {}", format_span(from), format_span(to))
 }
 
-/// Returns the serialised name of an enum's variant, which is the same in scripts and scenarios.
+/// Returns the serialised name of an enum's variant, which is the same in saved runs and scenarios.
 fn variant_name(choice: &impl Serialize) -> String {
     serde_json::to_value(choice).ok().and_then(|name| name.as_str().map(String::from)).unwrap_or_default()
 }
@@ -202,11 +199,11 @@ struct Writer<'a> {
     text: String,
     /// The narration that is not written yet.
     narration: slice::Iter<'a, Narration>,
-    /// Facts that the last act may make true. They are candidates for the next `until` line.
+    /// Facts that the last action may make true. They are candidates for the next `until` line.
     awaited: Vec<String>,
 }
 
-/// The result of looking ahead to the moment of the next act.
+/// The result of looking ahead to the moment of the next action.
 struct Lookahead {
     /// The last fact that becomes true before that moment, and the time from now until it does.
     fact: Option<(String, Span)>,
@@ -283,7 +280,7 @@ impl Writer<'_> {
         Lookahead { fact: last_to_come_true, has_more_steps: stage.is_step_due(position.at) }
     }
 
-    /// Writes and runs an act: in the scenario language, or as `act` with JSON if no line would mean exactly the same.
+    /// Writes and runs an action: in the scenario language, or as `act` with JSON if no line would mean exactly the same.
     fn write_act(&mut self, act: &Act) -> Result<(), String> {
         self.awaited = self.likely_awaited(act);
         if let Act::Submit { job } = act
@@ -304,7 +301,7 @@ impl Writer<'_> {
         self.write_line(&line.map_err(|error| error.to_string())?)
     }
 
-    /// Returns the facts that a user probably waits for after this act, in the scenario language.
+    /// Returns the facts that a user probably waits for after this action, in the scenario language.
     fn likely_awaited(&self, act: &Act) -> Vec<String> {
         match act {
             Act::Get { client, .. }
@@ -324,12 +321,12 @@ impl Writer<'_> {
         self.runner.stage.timeline.subject().roster().name(node)
     }
 
-    /// Formats an act as one line of the scenario language; none for a job, or an act that has no such line. The line may lose details, so
+    /// Formats an action as one line of the scenario language; none for a job, or an action that has no such line. The line may lose details, so
     /// the caller checks that it means the same.
     fn format_act(&self, act: &Act) -> Option<String> {
         let name = |node: &NodeId| self.name(*node);
         let nodes = |nodes: &Vec<NodeId>| nodes.iter().map(name).collect::<Vec<_>>().join(" ");
-        // The first word of the act's line, such as `crash`.
+        // The first word of the action's line, such as `crash`.
         let verb = word(act);
         Some(match act {
             // The parser turns a request without a value into one with `null`.
@@ -442,7 +439,7 @@ fn submit_lines(job: &Job) -> Option<Vec<String>> {
     }
     let mut lines = Vec::new();
     for input in spec.inputs.iter() {
-        // An input has no text if the script gives only its hash.
+        // An input has no text if the saved run gives only its hash.
         let text = core::str::from_utf8(input.text.as_ref()?.as_slice()).ok()?;
         // True if a `text` line can hold this text unchanged.
         let fits = |text: &str| text.trim() == text && !text.contains('\n');

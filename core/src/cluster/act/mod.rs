@@ -99,7 +99,7 @@ tagged! {
 }
 
 impl Act {
-    /// Returns the act that asks a client to execute this operation.
+    /// Returns the action that asks a client to execute this operation.
     pub fn ask(client: NodeId, op: Op) -> Act {
         match op {
             Op::Get { key } => Act::Get { client, key },

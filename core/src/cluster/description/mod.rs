@@ -1,4 +1,4 @@
-//! Steps put into words: one plain sentence for each, with what it changed, why, and which rule was involved.
+//! Describes a step in one sentence, with what it changed, why, and which rule was involved.
 //!
 //! The protocols do not narrate themselves. A sentence is made of what the step holds: its cause, what the node did, and how the node
 //! looked before and after. Each kind of node describes what it did with an input ([`Part::tell`](super::member::part::Part::tell)).
@@ -57,7 +57,7 @@ pub(super) fn topic(step: &Step<Member>, roster: Roster) -> Topic {
 
 /// Describes the cause of a step and what the node did about it.
 fn sentence(step: &Step<Member>, roster: Roster, names: Names<'_>) -> Sentence {
-    // A node that runs a user's JavaScript protocol crashes when that program makes a mistake.
+    // A node that runs a user's JavaScript protocol crashes when that program has a bug.
     if let Some((node, error)) = step.node().zip(protocol::failure(step)) {
         return Sentence::plain(Topic::Fault, format!("{} crashed: {error}.", names.of(node)));
     }

@@ -38,7 +38,7 @@ pub trait Part: Node {
         Vec::new()
     }
 
-    /// Returns a timer's name, as scripts and scenarios write it.
+    /// Returns a timer's name, as saved runs and scenarios write it.
     fn timer(timer: Self::Timer) -> String {
         format!("{}", Named(timer))
     }
@@ -67,7 +67,7 @@ pub trait Part: Node {
         None
     }
 
-    /// Checks the state of `node` after a step, and reports broken properties to the verdicts. `seen` is the checker's own memory, which
+    /// Checks the state of `node` after a step, and reports violated properties to the verdicts. `seen` is the checker's own memory, which
     /// all nodes of this kind share.
     fn judge(_seen: &mut Self::Judge, _node: NodeId, _after: &Self::View, _verdicts: &mut Verdicts) {}
 }
@@ -84,7 +84,7 @@ impl<T: Serialize> fmt::Display for Named<T> {
 /// A request that a user can make to a node by name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Ask<R> {
-    /// Its name in scripts and scenarios.
+    /// Its name in saved runs and scenarios.
     pub name: &'static str,
     /// The label of its button.
     pub title: &'static str,

@@ -259,7 +259,7 @@ impl Part for Client {
             (Input::Message { from, .. }, None) => {
                 return Sentence::quiet(format!("The client ignored an answer from {}.", names.of(*from)));
             }
-            // The client has a timer that runs out every second, so that claims are also judged in a silent cluster.
+            // The client has a timer that runs out every second, so that properties are also checked in a silent cluster.
             _ => return Sentence::quiet("A second has passed.".into()),
         };
         Sentence::plain(Topic::Client, text)

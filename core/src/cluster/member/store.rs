@@ -1,6 +1,4 @@
-//! The file system that the nodes of MapReduce share.
-//!
-//! This file configures that node, the *store*, and describes its steps and disk writes in words.
+//! The shared file system of MapReduce in a cluster: its configuration, and the descriptions of its steps and disk writes.
 
 use super::job;
 use super::part::{Called, Part, Setup, describe_routine};

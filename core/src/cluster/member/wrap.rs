@@ -1,8 +1,7 @@
 //! The macros that combine all kinds of node into [`Member`], because a world has only one type of node.
 //!
 //! `kinds!` generates an enum for each associated type of a node (timer, file, view and so on), with a variant for each kind, and the
-//! conversions in both directions. To *wrap* a value is to put it into its variant of such an enum, and to *unwrap* it is to take it out.
-//! A *view* is a node's state as an observer sees it. A *note* is a node's reason for a decision, such as for ignoring an input.
+//! conversions in both directions.
 //!
 //! `Part::can_exist` is false in a build that never creates a kind of node. The functions here test it so that the optimiser can leave out
 //! that kind's code.
@@ -288,7 +287,7 @@ macro_rules! kinds {
         }
 
         impl Timer {
-            /// Returns the timer's name, as scripts and scenarios write it.
+            /// Returns the timer's name, as saved runs and scenarios write it.
             pub fn name(self) -> String {
                 match self { $(Timer::$kind(timer) => <$node>::timer(timer),)+ }
             }

@@ -1,4 +1,4 @@
-//! Checks that a leader's hand-over ends. A hand-over without a time limit succeeds as soon as the faults stop, so this is judged under faults.
+//! Checks that a leader's hand-over ends. A hand-over without a time limit succeeds as soon as the faults stop, so this is checked under faults.
 
 use crate::check::{Property, Verdicts};
 use crate::cluster::member::{Request, Timer};

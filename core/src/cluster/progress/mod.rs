@@ -1,7 +1,7 @@
-//! Judges progress in a run whose configuration asks for it ([`Config::judged`]): in a story, or in the search.
+//! Checks liveness in a run whose configuration asks for it ([`Config::judged`]): in a story, or in a search.
 //!
-//! Nothing can be promised while faults last. So the time limits run only in a *calm*: a majority is up and connected, and nothing is late.
-//! Each new fault ends the calm, and the limits begin anew with the next one. The checkers and the limits are those of the sweeps.
+//! Nothing can be promised while faults last. So the time limits run only in a recovery phase: a majority is up and connected, and nothing
+//! is late. Each new fault ends the phase, and the limits restart with the next one. The checkers and the limits are those of the sweeps.
 
 mod recovery;
 mod contact;
@@ -30,7 +30,7 @@ use alloc::vec::Vec;
 pub const JUDGED: [Property; 4] =
     [Property::LeaderInTime, Property::FollowersInTime, Property::HandOverInTime, Property::LeaderStays];
 
-/// The time limit of a property that is not judged. No run lasts so long.
+/// The time limit of a property that is not checked. No run lasts so long.
 const NEVER: Span = Span(1 << 60);
 
 /// Returns the property of progress with this name. The error lists those that there are.
@@ -54,9 +54,9 @@ pub(crate) fn limits(config: &Config) -> (Span, Span) {
 #[derive(Clone, Debug)]
 pub(super) struct Progress {
     bounds: Bounds,
-    /// The checker of hand-overs, if they are judged.
+    /// The checker of hand-overs, if they are checked.
     hand_overs: Option<HandOvers>,
-    /// The checker of stable leaders, if they are judged.
+    /// The checker of stable leaders, if they are checked.
     stays: Option<PreVoteStability>,
     /// None while faults last.
     recovery: Option<Recovery>,
@@ -91,7 +91,7 @@ impl Progress {
         })
     }
 
-    /// Judges the world's last step.
+    /// Checks the world's last step.
     pub(super) fn observe(&mut self, config: &Config, world: &World<Member>, verdicts: &mut Verdicts) {
         if let Some(hand_overs) = &mut self.hand_overs {
             hand_overs.see(world, verdicts);
@@ -108,7 +108,7 @@ impl Progress {
         }
     }
 
-    /// Begins a new calm if faults have stopped, or else ends the calm.
+    /// Begins a recovery phase if faults have stopped, or else ends the phase.
     fn update_recovery(&mut self, config: &Config, world: &World<Member>) {
         let is_timely = recovery::is_timely(config, world);
         if let Some(stays) = self.stays.as_mut().filter(|_| !is_timely) {

@@ -36,9 +36,9 @@ pub enum MarkKind {
     Role(Lane, Term),
     /// A leader committed up to this index.
     Commit(u64),
-    /// An act was done to the cluster. Holds a sentence about it.
+    /// An action was done to the cluster. Holds a sentence about it.
     Act(String),
-    /// A property was broken. Holds its name.
+    /// A property was violated. Holds its name.
     Violation(&'static str),
     /// A job changed its stage.
     Job(mapreduce::Stage),

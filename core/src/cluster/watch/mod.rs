@@ -49,13 +49,13 @@ pub struct Watch {
 
 impl Watch {
     /// Returns the same checkers for a search, which shows no step. They give the same verdicts and evidence, but make no marks, and no
-    /// longer follow operations, losses, attempts, news and feats.
+    /// longer follow operations, losses, attempts, news and achievements.
     #[must_use]
     pub fn only_checks(self) -> Watch {
         Watch { records: self.records.stopped(), ..self }
     }
 
-    /// Returns the same checkers, which from now on judge the properties of progress that `config` asks for. It must be this run's otherwise.
+    /// Returns the same checkers, which from now on check the properties of progress that `config` asks for. It must be this run's otherwise.
     pub(crate) fn judging(mut self, config: &Config) -> Watch {
         self.checkers.progress = Progress::of(config).map(Box::new);
         Watch { config: config.clone(), ..self }
@@ -77,9 +77,9 @@ impl Watch {
         (&self.checkers.raft, &self.checkers.service, &self.checkers.kinds)
     }
 
-    /// Returns the checker of the claims of a user's protocol; none if the cluster runs no such protocol.
+    /// Returns the checker of the properties of a user's protocol; none if the cluster runs no such protocol.
     pub fn claims(&self) -> Option<&ProtocolChecker> {
-        // `is_used` is true whenever there are claims. It lets the optimiser drop this code from a build without an interpreter.
+        // `is_used` is true whenever there are properties. It lets the optimiser drop this code from a build without an interpreter.
         self.checkers.claims.as_ref().filter(|_| scripted::is_used())
     }
 
@@ -125,7 +125,7 @@ impl Watch {
 
     /// Returns true if this property is checked in this run. A guest (a user's own Raft) is checked for other properties than our Raft.
     pub fn checks(&self, property: Property) -> bool {
-        // A user's protocol is checked only for its claims, and a guest only for the properties in `JUDGED`. `KeepsRunning` says that a
+        // A user's protocol is checked only for its properties, and a guest only for the properties in `JUDGED`. `KeepsRunning` says that a
         // guest does not end by itself, so our Raft is checked for all but that one.
         match self.config.program {
             _ if self.checkers.claims.is_some() || property == Property::Claim => {
@@ -214,7 +214,7 @@ impl Subject for Watch {
         self.portable
     }
 
-    /// Converts an act of a user or a script into the world's actions; the error says why the act is not possible.
+    /// Converts an action of a user or a saved run into the world's actions; the error says why the action is not possible.
     fn translate(&self, act: &Act, world: &World<Member>) -> Result<Vec<Action<Member>>, String> {
         act.translate(&self.config, world)
     }

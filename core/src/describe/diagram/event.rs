@@ -1,7 +1,4 @@
 //! The events of a diagram: a row for each step, and one for each message that did not arrive.
-//!
-//! A *flight* is a message on its way. A step's *deeds* are what the simulator did in it, such as sending a message off. A message's
-//! *fate* says whether it will arrive, is lost, is held, or meets a cut link.
 
 use crate::base::time::Time;
 use crate::cluster::member::{Member, Message};

@@ -3,9 +3,6 @@
 //! A diagram goes through the same steps as the run that it shows, and keeps an [`Event`] for each of the latest ones. Older events are
 //! found again by a replay from a checkpoint. A stretch with too many events has only their number at each node over time. So the memory
 //! has a limit, however long the run is.
-//!
-//! A *script* is a saved run: its configuration, what the user did, and the moment at which it was saved. A *moment* is a time with a
-//! step's number.
 
 mod event;
 mod counts;
@@ -83,12 +80,12 @@ impl Diagram {
         &self.run
     }
 
-    /// Switches the diagram to a changed version of its run. `changed` is the new run at its beginning, made from a script. The events stay
+    /// Switches the diagram to a changed version of its run. `changed` is the new run at its beginning, made from a saved run. The events stay
     /// if the runs differ only after the last moment that the diagram covers. Otherwise the diagram begins again.
     pub fn follow(&mut self, changed: Timeline<Watch>) {
         let mut script = changed.saved_run();
-        // `changed` stands at its beginning, so the moment at which its script was saved is put back. `go_on_as` refuses a script that ends
-        // before the diagram's last moment; if it accepts, the diagram's run takes over the script's future acts.
+        // `changed` stands at its beginning, so the moment at which its saved run was saved is put back. `go_on_as` refuses a saved run that ends
+        // before the diagram's last moment; if it accepts, the diagram's run takes over the saved run's future actions.
         if let Some(saved) = changed.saved() {
             script.saved = SavedPosition { at: saved.at, step: saved.step };
         }

@@ -16,14 +16,14 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// A form of fact. Its reader returns none for a text of another form.
+/// A syntax of fact. Its reader returns none for a text of another syntax.
 pub(in crate::scenario) struct FactForm<F = fn(&str) -> Option<Read<Fact>>> {
     pub(in crate::scenario) example: &'static str,
     pub(in crate::scenario) means: &'static str,
     pub(super) read: F,
 }
 
-/// Creates a form of fact from an example, the example's meaning, and the function that parses it.
+/// Creates a syntax of fact from an example, the example's meaning, and the function that parses it.
 pub(super) const fn syntax<F>(example: &'static str, means: &'static str, read: F) -> FactForm<F> {
     FactForm { example, means, read }
 }
@@ -183,7 +183,7 @@ pub(super) fn fact(text: &str, program: Loaded<'_>) -> Read<Fact> {
 }
 
 /// Splits a text into the facts that `and` joins. With a protocol, an `and` inside quotes or brackets does
-/// not split, because it is part of a claim or a value.
+/// not split, because it is part of a property or a value.
 pub(super) fn split_at_and<'a>(text: &'a str, program: Loaded<'_>) -> Vec<&'a str> {
     if program.is_some() { split_outside(text, " and ") } else { text.split(" and ").collect() }
 }
@@ -193,7 +193,7 @@ pub(super) fn node_with_suffix(text: &str, suffix: &str, fact: fn(NodeName) -> F
     text.strip_suffix(suffix).map(|node| word(node).map(fact))
 }
 
-/// Parses a fact about the label that a node shows, such as `P1 is prepared`; none for a text of another form.
+/// Parses a fact about the label that a node shows, such as `P1 is prepared`; none for a text of another syntax.
 pub(super) fn shown(text: &str) -> Option<Read<Fact>> {
     let (node, label) = text.split_once(" is ").filter(|(node, _)| !node.contains(' '))?;
     Some(word(node).map(|node| Fact::Shows(node, label.into())))
@@ -205,7 +205,7 @@ pub(super) fn unknown<'a>(text: &str, what: &str, examples: impl Iterator<Item =
     format!("`{text}` is not {what}: use {known}, each also after `not`, and several with `and` between them")
 }
 
-/// Parses a fact about a message: `a vote from S3 to S1 is on its way`, `entries to S1 are held`. Returns none for a text of another form.
+/// Parses a fact about a message: `a vote from S3 to S1 is on its way`, `entries to S1 are held`. Returns none for a text of another syntax.
 pub(super) fn flight(text: &str, program: Loaded<'_>) -> Option<Read<Fact>> {
     let syntaxes =
         [(" is on its way", false), (" are on their way", false), (" is held", true), (" are held", true)];
@@ -247,7 +247,7 @@ fn note_fact(node: &str, reason: &str) -> Read<Fact> {
     Ok(Fact::Noted { node: word(node)?, note, times })
 }
 
-/// Returns the checked properties that a scenario can name. `Property::Claim` is left out: it stands for all claims of a user's protocol,
+/// Returns the checked properties that a scenario can name. `Property::Claim` is left out: it stands for all properties of a user's protocol,
 /// which a scenario names by their own words.
 pub(in crate::scenario) fn properties() -> impl Iterator<Item = Property> {
     Property::ALL.iter().copied().filter(|&property| property != Property::Claim)

@@ -1,6 +1,4 @@
-//! Parses the lines that describe a goal: a task for the user at the end of a scenario, such as “keep the
-//! cluster without a leader”. A *fact* is a condition such as `S1 leads`. `Read` is a result whose error is
-//! a message for the author.
+//! Parses the lines that describe a goal.
 
 use super::fact;
 use super::tokens::{number, span, split};
@@ -44,7 +42,7 @@ pub(super) fn line(goal: &mut Goal, word: &str, rest: &str, program: Loaded<'_>)
     Ok(())
 }
 
-/// Parses one item of an `allow` line: an act that the user may do, and how often. `crash 2` allows two
+/// Parses one item of an `allow` line: an action that the user may do, and how often. `crash 2` allows two
 /// crashes, and `heal` without a number sets no limit.
 fn allowed(text: &str) -> Read<Allowed> {
     let (what, most) = split(text.trim());

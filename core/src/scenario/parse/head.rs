@@ -33,7 +33,7 @@ macro_rules! set {
 /// The panels that can open beside a scenario.
 pub const PANELS: [&str; 7] = ["logs", "kv", "history", "mapreduce", "checks", "steps", "rules"];
 
-/// The forms of the lines in the head.
+/// The syntax of the lines in the head.
 pub(in crate::scenario) const HEAD: &[Syntax<Setting>] = &[
     Syntax::new("title A crashed leader is replaced", "what the scenario is called", |rest, scenario| {
         scenario.title = rest.into();
@@ -160,7 +160,7 @@ pub(in crate::scenario) const HEAD: &[Syntax<Setting>] = &[
         "breaks state-machine-safety",
         "these properties will be violated, and without a rule off no others",
         |rest, scenario| {
-            // If the nodes run a user's protocol, the line lists that protocol's claims, in quotes, and no built-in properties.
+            // If the nodes run a user's protocol, the line lists that protocol's properties, in quotes, and no built-in properties.
             match scenario.config.loaded() {
                 Ok(Some(program)) => scenario.breaks_claims = claims(rest, &program)?,
                 _ => scenario.breaks = rest.split_whitespace().map(fact::property).collect::<Read<_>>()?,
@@ -173,7 +173,7 @@ pub(in crate::scenario) const HEAD: &[Syntax<Setting>] = &[
 /// Parses a line of the head, stores its setting in `scenario`, and returns true. Returns false if the line does not belong to the head.
 /// `word` is the line's first word, `rest` the others.
 pub(super) fn apply_setting(word: &str, rest: &str, scenario: &mut Scenario) -> Read<bool> {
-    // `disk S1 takes …` is a deed, not a setting.
+    // `disk S1 takes …` is a statement, not a setting.
     if word == "disk" && rest.contains(" takes ") {
         return Ok(false);
     }

@@ -1,8 +1,4 @@
 //! The parser of scenarios. Every error names the line, the word that is wrong, and what would be right.
-//!
-//! The *head* is the lines at the beginning that describe the cluster. A `Beat` is a parsed line after the head. A *protocol* is a user's
-//! JavaScript that the nodes run: `Source` is its code with its origin, and `Program` is that code after
-//! loading. A *deed* is a line that acts on the cluster, and a *fact* is a condition such as `S1 leads`.
 
 mod syntax;
 mod program;
@@ -40,7 +36,7 @@ const DEFAULT_TIME_LIMIT: Span = Span::secs(10);
 /// A parsed value, or an error message for the scenario's author.
 type Read<T> = Result<T, String>;
 
-/// The protocol that the nodes of a story run, if they run one. It has the names of messages, fields and claims.
+/// The protocol that the nodes of a story run, if they run one. It has the names of messages, fields and properties.
 type Loaded<'a> = Option<&'a Program>;
 
 /// Returns the configuration of a scenario whose head sets nothing.
@@ -63,7 +59,7 @@ pub(super) fn scenario(
 ) -> Result<Scenario, ScenarioError> {
     let lines = program::lines(text)?;
     let source = program::source(&lines, given)?;
-    // Loads the protocol. A mistake in its code is reported at the scenario's line from which that code came.
+    // Loads the protocol. An error in its code is reported at the scenario's line from which that code came.
     let load = |source: &Source| runtime.load(&source.protocol).map_err(|error| source.blame(&error));
     let program = source.as_ref().map(load).transpose()?;
     // The configuration of a cluster that runs only this protocol.
@@ -217,7 +213,7 @@ fn check_complete(scenario: &Scenario, part: Part) -> Result<(), ScenarioError> 
     Ok(())
 }
 
-/// The forms of lines that neither belong to the head nor do anything to the cluster.
+/// The syntax of lines that neither belong to the head nor do anything to the cluster.
 pub(super) const BEATS: &[Syntax<Reader<Beat>>] = &[
     Syntax::new(
         "> Some server stands for election first.",

@@ -1,8 +1,5 @@
 //! Parses the lines of the head that say which protocol the nodes run. They are read before all others, because the other lines use the
 //! protocol's own names. Nothing here runs the program.
-//!
-//! A *story* is a scenario, and its *head* is the lines at the beginning that describe the cluster. The *program* is the protocol's
-//! JavaScript. The *shelf* is the list of built-in protocols.
 
 use super::syntax::{LineError, Syntax, parse_by_first_word};
 use super::tokens::{number, split, switch};
@@ -48,7 +45,7 @@ enum ProgramOrigin {
 /// Parses what follows the first word of a line, and stores the result in the head.
 type Setting = fn(&str, &StoryLine<'_>, &mut Head) -> Result<(), LineError>;
 
-/// The forms of the lines that describe a protocol.
+/// The syntax of the lines that describe a protocol.
 pub(in crate::scenario) const PROGRAM: &[Syntax<Setting>] = &[
     Syntax::new("protocol paxos", "the nodes run this example protocol", protocol),
     Syntax::new(
@@ -134,7 +131,7 @@ pub(super) fn is_protocol_setting(word: &str) -> bool {
 }
 
 /// Returns the protocol that a story names, with its `change` lines applied; none if there is no protocol. `given` is a protocol from
-/// outside. It replaces a program that the story has or takes from the shelf, and the `change` lines are then ignored.
+/// outside. It replaces a program that the story has or takes among the examples, and the `change` lines are then ignored.
 pub(super) fn source(
     lines: &[StoryLine<'_>],
     given: Option<&Protocol>,
@@ -198,12 +195,12 @@ impl Head {
     }
 }
 
-/// Parses the name after `protocol`, which is `given` or one from the shelf, and stores it in the head.
+/// Parses the name after `protocol`, which is `given` or one among the examples, and stores it in the head.
 fn protocol(name: &str, line: &StoryLine<'_>, head: &mut Head) -> Result<(), LineError> {
     let named = examples::named(name)
         .map(ProgramOrigin::Example)
         .or((name == "given").then_some(ProgramOrigin::Given));
-    // The names on the shelf, for the error message.
+    // The names among the examples, for the error message.
     let known = || EXAMPLES.iter().map(|shelved| shelved.name).collect::<Vec<_>>().join(", ");
     head.set_program(
         line,
@@ -229,7 +226,7 @@ fn quoted(text: &str) -> Option<(String, &str)> {
 }
 
 /// Replaces `from` by `to` in the program. Fails unless `from` occurs exactly once.
-/// A mistake in the changed lines is then reported at `line`, the line of the change in the story.
+/// An error in the changed lines is then reported at `line`, the line of the change in the story.
 fn apply_change(source: &mut Source, line: u32, from: &str, to: &str) -> Result<(), ScenarioError> {
     let code = source.protocol.script.code.clone();
     let failed = |why| Err(ScenarioError { line, why });

@@ -1,7 +1,6 @@
-//! Parses the facts of a story whose nodes run a protocol. They use the protocol's own names for fields and claims.
+//! Parses the facts of a story whose nodes run a protocol. They use the protocol's own names for fields and properties.
 //!
-//! `program` is the user's loaded protocol, and a *claim* is a property that it states in words. The `about_` functions return none for a
-//! text of another form, and an error for a mistake within their own form.
+//! The `about_` functions return none for a text of another syntax, and an error for an invalid text of their own syntax.
 
 use super::Read;
 use super::fact::{FactForm, flight, node_with_suffix, shown, syntax, unknown};
@@ -15,7 +14,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Parses a fact about this program; none for a text of another form.
+/// Parses a fact about this program; none for a text of another syntax.
 type Reader = fn(&str, &Program) -> Option<Read<Fact>>;
 
 /// The facts about a protocol. The first form that fits a text reads it.
@@ -71,7 +70,7 @@ pub(super) fn fact(text: &str, program: &Program) -> Read<Fact> {
     })
 }
 
-/// Parses claims, each in double quotes.
+/// Parses properties, each in double quotes.
 pub(super) fn claims(mut text: &str, program: &Program) -> Read<Vec<&'static str>> {
     let mut claims = Vec::new();
     while !text.is_empty() {
@@ -82,9 +81,9 @@ pub(super) fn claims(mut text: &str, program: &Program) -> Read<Vec<&'static str
     Ok(claims)
 }
 
-/// Parses the claim in double quotes with which a text begins, and returns it with what follows it.
+/// Parses the property in double quotes with which a text begins, and returns it with what follows it.
 fn claim<'a>(text: &'a str, program: &Program) -> Read<(&'static str, &'a str)> {
-    // The program's claims, and the built-in claim that no node fails.
+    // The program's properties, and the built-in property that no node fails.
     let all = || program.properties().iter().copied().chain([NO_NODE_FAILS]);
     let quoted = text.strip_prefix('"').and_then(|rest| rest.split_once('"'));
     let found = quoted.and_then(|(words, rest)| Some((all().find(|claim| *claim == words)?, rest.trim())));
@@ -98,7 +97,7 @@ fn claim<'a>(text: &'a str, program: &Program) -> Read<(&'static str, &'a str)> 
     })
 }
 
-/// Parses a claim, alone or before `is broken` or `holds`.
+/// Parses a property, alone or before `is broken` or `holds`.
 fn about_claim(text: &str, program: &Program) -> Option<Read<Fact>> {
     text.starts_with('"').then(|| match claim(text, program)? {
         (claim, "") => Ok(Fact::Protocol(ProtocolFact::True(claim))),

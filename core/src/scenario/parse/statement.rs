@@ -1,4 +1,4 @@
-//! Parses deeds: the lines that act on a cluster, such as `crash S1`. In all functions, `rest` is the line after its first word.
+//! Parses statements: the lines that action on a cluster, such as `crash S1`. In all functions, `rest` is the line after its first word.
 //!
 //! A parameter `program` is the user's protocol that the nodes run, if any; it has the names of its messages. `LineError::Syntax` is the error
 //! for a line that does not look like the examples.
@@ -24,7 +24,7 @@ use serde::de::value::MapDeserializer;
 
 type StatementResult = Result<Statement, LineError>;
 
-/// The forms of deeds. Faults without arguments, or with only a node, are not listed: they are parsed by their names in [`Fault`].
+/// The syntax of statements. Faults without arguments, or with only a node, are not listed: they are parsed by their names in [`Fault`].
 pub(in crate::scenario) const STATEMENTS: &[Syntax<Reader<Statement>>] = &[
     Syntax::new("slow S1 by 20 ms", "everything that S1 does takes this much longer", |rest, _| {
         fault(rest, |more| Ok(Fault::Slow { node: PLACEHOLDER, by: span_after("by ", more)? }))
@@ -245,7 +245,7 @@ pub(in crate::scenario) const STATEMENTS: &[Syntax<Reader<Statement>>] = &[
     }),
 ];
 
-/// Parses a deed from its first word `verb` and the rest of its line; none if no deed begins with this verb.
+/// Parses a statement from its first word `verb` and the rest of its line; none if no statement begins with this verb.
 pub(super) fn statement(verb: &str, rest: &str, program: Loaded<'_>) -> Option<Read<Statement>> {
     parse_by_first_word(STATEMENTS, verb, |read| read(rest, program)).or_else(|| {
         match (fault_with_only_a_node(verb), fault_without_arguments(verb)) {
@@ -258,7 +258,7 @@ pub(super) fn statement(verb: &str, rest: &str, program: Loaded<'_>) -> Option<R
     })
 }
 
-/// Lists the first words of all deeds, for error messages.
+/// Lists the first words of all statements, for error messages.
 pub(super) fn verbs() -> String {
     let mut known: Vec<_> = faults().map(|(name, _)| name).collect();
     known.extend(STATEMENTS.iter().map(Syntax::word));
@@ -291,7 +291,7 @@ fn fault_without_arguments(name: &str) -> Option<Fault> {
     Fault::read(name, nothing).ok().filter(|fault| !matches!(fault, Fault::Quality { .. }))
 }
 
-/// Parses a node's name, and then with `read` the deed for that node.
+/// Parses a node's name, and then with `read` the statement for that node.
 fn node_statement(
     rest: &str,
     read: impl FnOnce(&str) -> Result<NodeStatement, LineError>,
@@ -346,7 +346,7 @@ fn member(rest: &str, added: bool) -> StatementResult {
     Ok(Statement::Member { by: word(by)?, who: word(who)?, added })
 }
 
-/// Parses a group and the controller that is asked to let it join or leave: `2 by K1`. `statement` makes the deed from the group.
+/// Parses a group and the controller that is asked to let it join or leave: `2 by K1`. `statement` makes the statement from the group.
 fn group_statement(rest: &str, statement: fn(u8) -> NodeStatement) -> StatementResult {
     let (group, by) = rest.rsplit_once(" by ").ok_or(LineError::Syntax)?;
     Ok(Statement::Node(vec![word(by)?], statement(number(group)?)))

@@ -1,4 +1,4 @@
-//! The forms that a line can have. One table of forms serves the parser, its error messages and the language reference.
+//! The syntax of lines. One table serves the parser, its error messages and the language reference.
 
 use super::tokens::split;
 use super::{Loaded, Read};
@@ -9,9 +9,9 @@ use alloc::vec::Vec;
 /// Parses what follows the first word of a line, with the names of the story's protocol if it has one.
 pub(in crate::scenario) type Reader<T> = fn(&str, Loaded<'_>) -> Result<T, LineError>;
 
-/// A form of line.
+/// A syntax of line.
 pub(in crate::scenario) struct Syntax<F> {
-    /// An example of it. Its first word is the one by which the form is found.
+    /// An example of it. Its first word is the one by which the syntax is found.
     pub(in crate::scenario) example: &'static str,
     /// The meaning of the example.
     pub(in crate::scenario) means: &'static str,
@@ -24,7 +24,7 @@ impl<F> Syntax<F> {
         Syntax { example, means, read }
     }
 
-    /// Returns the word with which lines of this form begin.
+    /// Returns the word with which lines of this syntax begin.
     pub(super) fn word(&self) -> &'static str {
         split(self.example).0
     }
@@ -32,9 +32,9 @@ impl<F> Syntax<F> {
 
 /// The reason why a line could not be parsed.
 pub(in crate::scenario) enum LineError {
-    /// The line does not have the form of the examples.
+    /// The line does not have the syntax of the examples.
     Syntax,
-    /// Another mistake, with its message.
+    /// Another error, with its message.
     Why(String),
 }
 

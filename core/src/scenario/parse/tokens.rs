@@ -1,7 +1,4 @@
 //! Parses the smallest parts of a line: names, numbers, lengths of time and selections of messages.
-//!
-//! `Read` is a result whose error is a message for the author. `program` is the user's protocol that the nodes run, if any; it has its own
-//! kinds of message.
 
 use super::{Loaded, Read};
 use crate::base::time::Span;

@@ -41,7 +41,7 @@ impl Part for Coordinator {
         config.coordinator.rules.names_off().collect()
     }
 
-    /// Returns a timer's name in scripts. A coordinator has the same type of timer as a worker, so it uses the worker's names.
+    /// Returns a timer's name in saved runs. A coordinator has the same type of timer as a worker, so it uses the worker's names.
     fn timer(timer: Timer) -> String {
         match timer {
             Timer::Kv(timer) => Clerk::timer(timer),

@@ -3,9 +3,7 @@
 //! Neither part knows the other. When the coordinator asks for its state, this node passes the request to the client; when the
 //! client has the answer, this node passes it to the coordinator, before it returns. A coordinator without replicas has no client.
 //!
-//! In the names here, `Job` is the coordinator's part and `Kv` is the client's (`Clerk` in the code).
-//! A `Keep` is the coordinator's request to read or change its stored state, and a `Kept` is the answer. An *effect* is something that a
-//! node asks the simulator to do, such as to send a message. `Through` is an outbox that passes each effect to a closure.
+//! In the names here, `Job` is the coordinator's part and `Kv` is the client's.
 
 mod describe;
 

@@ -1,8 +1,4 @@
 //! Sentences that describe the steps of a Raft server. In all functions, `to` is this server's name and `from` is the sender's.
-//!
-//! A `Turn` is one step of the server; its views `before` and `after` are none if the step changed nothing. A *guest* is a user's own Raft
-//! program. A log's `chain_at` is the hash of all its entries up to an index. A *note* is the reason that the server gave for refusing or
-//! ignoring its input. A `Sentence` has a topic by which the page filters steps (`Quiet` is routine), a section of the paper, and a text.
 
 use super::{guest, members};
 use crate::cluster::member::phrases::{Names, Sentence, Topic, entries, upper};
@@ -194,7 +190,7 @@ pub(super) fn describe_message(
     let sentence = describe_step_down(turn, &from, &to)
         .or_else(|| describe_commit(turn, names, &from))
         .unwrap_or(sentence);
-    // A snapshot that came from the leader is already described, and must not be told as the server's own.
+    // A snapshot that came from the leader is already described, and must not be shown as the server's own.
     if matches!(message, Message::InstallSnapshot { .. }) {
         sentence
     } else {

@@ -40,7 +40,7 @@ impl Part for User {
         courier_rules_off(config)
     }
 
-    /// Returns the requests that begin and end a steady load. Gets and puts are acts of their own.
+    /// Returns the requests that begin and end a steady load. Gets and puts are actions of their own.
     fn asks() -> Vec<Ask<Request>> {
         let mix = Mix { keys: 48, writes: 900, versions: true, ..Mix::default() };
         let load = Request::Load { every: Span::millis(20), mix };

@@ -43,7 +43,7 @@ test("links that are cut at once are one fault, and so is their bad quality unti
   const slow: Action = { do: "quality", from: null, to: null, latency: [5000, 9000] } as Action;
   const usual: Action = { do: "quality", from: null, to: null, latency: [1000, 2000], loss: 0 } as Action;
   expect(told(run([10, cut(0, 1)], [10, cut(1, 0)], [20, slow], [30, { do: "heal" }], [40, usual]))).toEqual([
-    ["2 ways cut", 10, 30],
+    ["2 directions cut", 10, 30],
     ["Links slow", 20, 40],
   ]);
 });

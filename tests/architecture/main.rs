@@ -2,6 +2,7 @@
 
 mod files;
 mod imports;
+mod page;
 mod source;
 
 use std::fs;

@@ -1,0 +1,180 @@
+//! Rules for the imports of the TypeScript code: the page's layers and features, and the packages under `web`.
+
+use crate::{files, root, text};
+
+/// The folders of `www/src`, from top to bottom.
+const LAYERS: [&str; 5] = ["app", "features", "ui", "engine", "model"];
+
+/// The packages under `web`, from top to bottom. The page is above them, but may not import the command.
+const PACKAGES: [&str; 3] = ["cli", "go-host", "shared"];
+
+/// Each feature with the features that it may import.
+type Features = Vec<(String, Vec<String>)>;
+
+fn features() -> Features {
+    let readme = text(&root().join("www/README.md")).expect("www/README.md can be read");
+    let table = readme.lines().skip_while(|line| !line.starts_with("| feature |")).skip(2);
+    let named = |cell: &str| cell.split('`').skip(1).step_by(2).map(String::from).collect::<Vec<_>>();
+    table
+        .take_while(|line| line.starts_with('|'))
+        .map(|line| {
+            let cells: Vec<&str> = line.split('|').collect();
+            (named(cells[1]).remove(0), named(cells[3]))
+        })
+        .collect()
+}
+
+/// Returns the path from the repository's root of everything that `source` imports from the repository.
+///
+/// It looks at what stands before each quoted path, so types, re-exports, dynamic imports and imports for their side
+/// effects all count. The formatter allows only double quotes.
+fn imports(file: &str, source: &str) -> Vec<String> {
+    let is_import = |before: &str| {
+        let before = before.trim_end().trim_end_matches('(').trim_end();
+        ["from", "import", "module", "URL", "glob", "glob<string>"].iter().any(|word| before.ends_with(word))
+    };
+    let quoted = source.match_indices(['"', '`']).filter(|(at, _)| is_import(&source[..*at]));
+    quoted.filter_map(|(at, quote)| resolve(file, source[at + 1..].split(quote).next()?)).collect()
+}
+
+fn resolve(file: &str, specifier: &str) -> Option<String> {
+    if let Some(rest) = specifier.strip_prefix("@splitbrain/") {
+        return Some(format!("web/{rest}"));
+    }
+    if let Some(rest) = specifier.strip_prefix("splitbrain-www") {
+        return Some(format!("www{rest}"));
+    }
+    let mut path: Vec<&str> = file.split('/').collect();
+    path.pop();
+    for segment in specifier.split('/').filter(|segment| *segment != ".") {
+        if segment == ".." { drop(path.pop()) } else { path.push(segment) }
+    }
+    specifier.starts_with('.').then(|| path.join("/"))
+}
+
+/// Returns the name of the entry of `folder` that contains `path`.
+fn entry_of<'a>(folder: &str, path: &'a str) -> Option<&'a str> {
+    path.strip_prefix(folder)?.strip_prefix('/')?.split('/').next()
+}
+
+/// Returns true if `file` may import `target`.
+fn is_allowed(file: &str, target: &str, features: &Features) -> bool {
+    let rank =
+        |names: &[&str], folder, path| names.iter().position(|name| Some(*name) == entry_of(folder, path));
+    if let Some(package) = rank(&PACKAGES, "web", file) {
+        let is_upward = rank(&PACKAGES, "web", target).is_some_and(|other| other < package);
+        return !is_upward && target.split('/').next() != Some("www");
+    }
+    match (entry_of("www/src/features", file), entry_of("www/src/features", target)) {
+        (Some(own), Some(other)) if own != other => {
+            features.iter().any(|(name, allowed)| name == own && allowed.iter().any(|one| one == other))
+        }
+        _ => match (rank(&LAYERS, "www/src", file), rank(&LAYERS, "www/src", target)) {
+            (Some(own), Some(other)) => own <= other,
+            _ => entry_of("web", target) != Some("cli"),
+        },
+    }
+}
+
+/// Returns a message for each rule that a file breaks by its place or by its imports.
+fn violations(file: &str, source: &str, features: &Features) -> Vec<String> {
+    if entry_of("www/src", file).is_some_and(|layer| !LAYERS.contains(&layer)) {
+        return vec![format!("{file} is in no layer")];
+    }
+    if entry_of("www/src/features", file).is_some_and(|own| !features.iter().any(|(name, _)| name == own)) {
+        return vec![format!("{file} is in no feature of the table in www/README.md")];
+    }
+    let forbidden = imports(file, source).into_iter().filter(|target| !is_allowed(file, target, features));
+    forbidden.map(|target| format!("{file} must not import {target}")).collect()
+}
+
+/// Returns the features that are in a cycle, or that import one.
+fn in_cycles(mut features: Features) -> Vec<String> {
+    let is_leaf = |allowed: &[String], rest: &Features| !rest.iter().any(|(name, _)| allowed.contains(name));
+    while let Some(leaf) = features.iter().position(|(_, allowed)| is_leaf(allowed, &features)) {
+        features.remove(leaf);
+    }
+    features.into_iter().map(|(name, _)| name).collect()
+}
+
+#[test]
+fn imports_point_downward() {
+    let features = features();
+    let mut wrong = Vec::new();
+    for (name, path) in ["www/src", "web/cli", "web/go-host", "web/shared"].into_iter().flat_map(files) {
+        let is_code = [".ts", ".js", ".mjs"].iter().any(|end| name.ends_with(end));
+        wrong.extend(violations(&name, &text(&path).filter(|_| is_code).unwrap_or_default(), &features));
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn the_table_of_features_names_only_folders_and_has_no_cycle() {
+    let features = features();
+    for name in features.iter().flat_map(|(name, allowed)| allowed.iter().chain([name])) {
+        assert!(root().join("www/src/features").join(name).is_dir(), "there is no feature {name}");
+    }
+    assert_eq!(in_cycles(features), [""; 0]);
+}
+
+fn table(rows: &[(&str, &str)]) -> Features {
+    let row = |(name, allowed): &(&str, &str)| {
+        ((*name).into(), allowed.split_whitespace().map(String::from).collect())
+    };
+    rows.iter().map(row).collect()
+}
+
+#[test]
+fn a_cycle_is_found() {
+    assert_eq!(in_cycles(table(&[("a", "b"), ("b", "c d"), ("c", "a"), ("d", "")])), ["a", "b", "c"]);
+    assert_eq!(in_cycles(table(&[("a", "b c"), ("b", "c"), ("c", "")])), [""; 0]);
+}
+
+#[test]
+fn an_upward_import_is_found_however_it_is_written() {
+    for source in [
+        r#"import { a } from "../ui/a.js";"#,
+        r#"import type { A } from "../ui/a.js";"#,
+        "import {\n  a,\n} from \"./../../src/ui/a.js\";",
+        r#"import "../ui/a.js";"#,
+        r#"export * from "../ui/a.js";"#,
+        "await import(\n  \"../ui/a.js\"\n);",
+        "await import(`../ui/a.js`);",
+        r#"type A = import("../ui/a.js").A;"#,
+        r#"declare module "../ui/a.js" {}"#,
+        r#"new Worker(new URL("../ui/a.js", import.meta.url));"#,
+    ] {
+        let found = violations("www/src/engine/b.ts", source, &Vec::new());
+        assert_eq!(found, ["www/src/engine/b.ts must not import www/src/ui/a.js"], "{source}");
+    }
+}
+
+#[test]
+fn each_rule_refuses_what_it_should_and_no_more() {
+    let features = table(&[("a", "b"), ("b", "")]);
+    for (file, specifier, is_refused) in [
+        ("www/src/x.ts", "lit", true),
+        ("www/src/util/x.ts", "lit", true),
+        ("www/src/features/x.ts", "lit", true),
+        ("www/src/features/c/x.ts", "lit", true),
+        ("www/src/model/x.ts", "../engine/y.js", true),
+        ("www/src/ui/x.ts", "../features/a/y.js", true),
+        ("www/src/features/a/x.ts", "../../app/y.js", true),
+        ("www/src/app/x.ts", "../features/a/y.js", false),
+        ("www/src/features/a/x.ts", "../../model/y.js", false),
+        ("www/src/features/a/x.ts", "../b/y.js", false),
+        ("www/src/features/b/x.ts", "./y.js", false),
+        ("www/src/features/b/x.ts", "../a/y.js", true),
+        ("www/src/app/x.ts", "@splitbrain/cli/y.js", true),
+        ("www/src/model/x.ts", "@splitbrain/shared/y.js", false),
+        ("web/cli/src/x.ts", "../../../www/src/model/y.js", true),
+        ("web/shared/src/x.ts", "splitbrain-www/src/model/y.js", true),
+        ("web/cli/src/x.ts", "@splitbrain/go-host/y.js", false),
+        ("web/go-host/src/x.ts", "@splitbrain/shared/y.js", false),
+        ("web/go-host/src/x.ts", "../../cli/src/y.js", true),
+        ("web/shared/src/x.ts", "@splitbrain/go-host/y.js", true),
+    ] {
+        let found = violations(file, &format!("import \"{specifier}\";"), &features);
+        assert_eq!(found.len(), usize::from(is_refused), "{file} imports {specifier}");
+    }
+}

@@ -1,4 +1,4 @@
-// The shelf of protocols as the page fetches it: each with its code, and the text of types from which the editor completes and explains.
+// Packs the example protocols for the page, with the types from which the editor completes and explains.
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

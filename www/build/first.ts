@@ -1,5 +1,5 @@
-// One file for all that the laboratory shows first. What later files share with it would else be in files of its own, which compress worse, and
-// each costs a request.
+// Puts all that the laboratory shows first into one file. Otherwise the code that later files share with it would be split into small
+// files, which compress worse and cost a request each.
 
 import { join } from "node:path";
 

@@ -47,10 +47,10 @@ test("a message that is pulled along its way arrives sooner or later, as far as 
   expect(to(152, 2)).toEqual(["stays as it is"]);
 });
 
-test("a message is thrown away off its line, handed over on its receiver, and waits at the door", () => {
+test("a message is thrown away off its line, handed over on its receiver, and is held just before it", () => {
   expect(to(150, 80)).toEqual(["is lost", "drop"]);
   expect(to(280, 10)).toEqual(["arrives now", "deliver"]);
-  expect(to(240, 0)).toEqual(["waits at S2's door until you release it", { hurry: 4500 }, "hold"]);
+  expect(to(240, 0)).toEqual(["waits just before S2 until you release it", { hurry: 4500 }, "hold"]);
 });
 
 test("a held message goes on, and one that will be lost can only be handed over", () => {
@@ -78,5 +78,5 @@ test("a line that begins at a message but crosses the ring separates servers, an
   };
   expect(stroke(-80, -45)).toBe("Partition: S2 and S3 apart from S1");
   expect(stroke(0, 10)).toMatch(/is lost$/);
-  expect(stroke(80, 40)).toMatch(/door until you release it$/);
+  expect(stroke(80, 40)).toMatch(/just before S2 until you release it$/);
 });

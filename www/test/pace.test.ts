@@ -1,6 +1,6 @@
 import type { Job, Mark } from "splitbrain";
 import { describe, expect, test } from "vitest";
-import { calmPace, nearby, paceAt, paced, QUICK, SLOW, slowStretches } from "../src/model/pace.js";
+import { basePace, nearby, paceAt, paced, QUICK, SLOW, slowStretches } from "../src/model/pace.js";
 
 const mark = (kind: Mark["kind"], at: number): Mark => ({ kind, at, step: 0, node: 0, term: 1, role: null, text: "" });
 
@@ -68,10 +68,10 @@ describe("the pace by events", () => {
 
   test("a job of many tasks runs in real time, and so does the storing of any input", () => {
     const job = (phase: Job["phase"], tasks: number) => ({ phase, maps: Array(tasks), reduces: [] }) as unknown as Job;
-    expect(calmPace(job("map", 135))).toBe(1);
-    expect(calmPace(job("loading", 4))).toBe(1);
-    expect(calmPace(job("map", 4))).toBeLessThan(0.2);
-    expect(calmPace(job("done", 135))).toBe(calmPace(null));
+    expect(basePace(job("map", 135))).toBe(1);
+    expect(basePace(job("loading", 4))).toBe(1);
+    expect(basePace(job("map", 4))).toBeLessThan(0.2);
+    expect(basePace(job("done", 135))).toBe(basePace(null));
   });
 
   test("the marks just before a moment are found in a long list", () => {

@@ -1,5 +1,5 @@
-// A run as a link: its script as JSON, deflated, in base64url after `#run=`. A story is its text after `#story=`. A link may be hostile, so
-// its size is checked before and while it is inflated.
+// A run as a link: its JSON, deflated, in base64url after `#run=`. A story is its text after `#story=`. A link may be hostile, so its size
+// is checked before and while it is inflated.
 
 /** The beginning of a URL fragment that holds a run. */
 export const PREFIX = "#run=";
@@ -7,9 +7,9 @@ export const PREFIX = "#run=";
 export const STORY = "#story=";
 
 /** The longest code in a link. Some browsers and chat programs cannot handle much longer ones. */
-export const LONGEST_CODE = 64_000;
+export const MAX_CODE_LENGTH = 64_000;
 /** The largest script in a link, in bytes of JSON. */
-export const LARGEST_SCRIPT = 4_000_000;
+export const MAX_INFLATED_BYTES = 4_000_000;
 
 /** The longest address that a QR code can hold. */
 export const LONGEST_ADDRESS = 2_953;
@@ -24,25 +24,25 @@ export class ShareError extends Error {}
 export async function encode(json: string): Promise<string> {
   const script = new Blob([json]);
   // A large script may still compress to a short code, but `decode` would refuse it.
-  if (script.size > LARGEST_SCRIPT) throw new ShareError(TOO_LONG);
+  if (script.size > MAX_INFLATED_BYTES) throw new ShareError(TOO_LONG);
   const packed = await readLimited(
     script.stream().pipeThrough(new CompressionStream("deflate-raw")),
-    LONGEST_CODE,
+    MAX_CODE_LENGTH,
     TOO_LONG,
   );
   const code = base64url(packed);
-  if (code.length > LONGEST_CODE) throw new ShareError(TOO_LONG);
+  if (code.length > MAX_CODE_LENGTH) throw new ShareError(TOO_LONG);
   return code;
 }
 
 /** Decompresses the base64url text of a link to a script. Throws `ShareError` if the text is damaged or too large. */
 export async function decode(code: string): Promise<string> {
-  if (code.length > LONGEST_CODE)
+  if (code.length > MAX_CODE_LENGTH)
     throw new ShareError("This link is longer than any that this page makes. Ask for the run as a file.");
   if (code === "" || !/^[A-Za-z0-9_-]+$/.test(code)) throw damaged();
   try {
     const stream = new Blob([fromBase64url(code)]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
-    return new TextDecoder("utf-8", { fatal: true }).decode(await readLimited(stream, LARGEST_SCRIPT, TOO_LARGE));
+    return new TextDecoder("utf-8", { fatal: true }).decode(await readLimited(stream, MAX_INFLATED_BYTES, TOO_LARGE));
   } catch (error) {
     if (error instanceof ShareError) throw error;
     throw damaged();

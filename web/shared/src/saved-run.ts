@@ -1,5 +1,4 @@
-// Reads what the page must know about a *script*, which is a saved run as JSON, before the engine opens it: the moment to show, the
-// users' JavaScript programs, and the input texts of its MapReduce jobs.
+// Reads what must be known about a saved run before the engine opens it: the moment to show, its user programs and its input texts.
 
 import type { Config } from "splitbrain";
 import { count, list, seconds } from "./format.js";
@@ -47,7 +46,7 @@ export interface Program {
 }
 
 /** The most programs that a run may have. A person must be able to read all of them before running them. */
-const MOST_PROGRAMS = 20;
+const MAX_PROGRAMS = 20;
 /** The number of submissions whose times are listed. */
 const TIMES_LISTED = 3;
 
@@ -78,9 +77,9 @@ export function programsIn(json: string): Program[] {
   } catch {
     // The script is no JSON or is nested too deeply. The engine reports that.
   }
-  if (found.size > MOST_PROGRAMS)
+  if (found.size > MAX_PROGRAMS)
     throw new Error(
-      `This run holds ${count(found.size, "different program")}, and this page opens runs with up to ${MOST_PROGRAMS}, ` +
+      `This run contains ${count(found.size, "different program")}, and this page opens runs with up to ${MAX_PROGRAMS}, ` +
         "because each must be read before it runs. Ask for a run with fewer",
     );
   return [...found].map(([code, times]) => ({ code, times }));

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { decode, encode, LARGEST_SCRIPT, LONGEST_CODE } from "../src/link.js";
+import { decode, encode, MAX_CODE_LENGTH, MAX_INFLATED_BYTES } from "../src/link.js";
 
 test("a script comes back from its code as it was", async () => {
   const script = JSON.stringify({
@@ -20,7 +20,7 @@ test("damaged codes are told from good ones, in a sentence", async () => {
 });
 
 test("a code longer than any link is refused before it is unpacked", async () => {
-  await expect(decode("A".repeat(LONGEST_CODE + 1))).rejects.toThrow(/longer/);
+  await expect(decode("A".repeat(MAX_CODE_LENGTH + 1))).rejects.toThrow(/longer/);
 });
 
 test("a small code that inflates without end is stopped", async () => {
@@ -30,7 +30,7 @@ test("a small code that inflates without end is stopped", async () => {
     .replaceAll("+", "-")
     .replaceAll("/", "_")
     .replaceAll("=", "");
-  expect(bomb.length).toBeLessThan(LONGEST_CODE);
+  expect(bomb.length).toBeLessThan(MAX_CODE_LENGTH);
   await expect(decode(bomb)).rejects.toThrow(/larger/);
 });
 
@@ -40,5 +40,5 @@ test("a run that would not fit is refused with what to do instead", async () => 
 });
 
 test("no link is made that would be refused where it is opened", async () => {
-  await expect(encode(`"${"a".repeat(LARGEST_SCRIPT)}"`)).rejects.toThrow(/file/);
+  await expect(encode(`"${"a".repeat(MAX_INFLATED_BYTES)}"`)).rejects.toThrow(/file/);
 });

@@ -1,7 +1,7 @@
 // The page in a frame: `embed.html#story=raft/election&controls=step,crash&panel=logs` shows one cluster. The page around it can steer it.
 
 import type { ClusterEvents } from "splitbrain/element";
-import { type Asked, messageOf, type Told } from "./embed/messages.js";
+import { type FromFrame, messageOf, type ToFrame } from "./embed/messages.js";
 import type { SplitBrain } from "./embed/split-brain.js";
 import "./embed/split-brain.js";
 
@@ -28,7 +28,7 @@ window.addEventListener("hashchange", applyFragment);
 const EVENTS: readonly (keyof ClusterEvents)[] = ["beat", "leader", "commit", "violation", "solved"];
 
 /** Posts a message to the page that contains this iframe. */
-const postToParent = (message: Told) => window.parent.postMessage(message, "*");
+const postToParent = (message: FromFrame) => window.parent.postMessage(message, "*");
 
 /** Starts to report the cluster's height and its events to the page that contains this iframe. */
 function startReporting() {
@@ -46,7 +46,7 @@ function startReporting() {
 let isReporting = false;
 // Handles the parent page's messages: "hello" starts the reports, and "do" runs a command.
 window.addEventListener("message", async (event) => {
-  const message = event.source === window.parent ? messageOf<Asked>(event) : null;
+  const message = event.source === window.parent ? messageOf<ToFrame>(event) : null;
   if (message?.splitbrain === "hello") {
     if (!isReporting) startReporting();
     isReporting = true;

@@ -6,7 +6,7 @@ import { customElement, property, state } from "lit/decorators.js";
 import { Connection } from "../engine/connection.js";
 import type { BreakMenu } from "../features/faults/break-menu.js";
 import type { Highlight, OperationRef } from "../model/operation-trace.js";
-import { ALL, NONE, type Parts, partsOf, SMALL, type Tab } from "../model/parts.js";
+import { ALL, NONE, type Parts, partsOf, SIMPLE_VIEW, type Tab } from "../model/parts.js";
 import type { Selection } from "../model/selection.js";
 import type { Dialog } from "../ui/dialog.js";
 import { takeFocusBack } from "../ui/dom/focus.js";
@@ -36,12 +36,12 @@ import { WorkshopLauncher } from "./shell/workshop-launcher.js";
 import "../features/stage/stage.js";
 import { controls } from "../ui/style/controls.js";
 import { pageStyle } from "./style/page.js";
-import { smallStyle } from "./style/simple-view.js";
+import { simpleViewStyle } from "./style/simple-view.js";
 import "../features/timeline/timeline.js";
 
 @customElement("sb-page")
 export class Page extends LitElement {
-  static override styles = [controls, pageStyle, smallStyle];
+  static override styles = [controls, pageStyle, simpleViewStyle];
 
   @property({ reflect: true }) theme: ThemeChoice = "system";
   @property({ attribute: false }) parts: Parts = ALL;
@@ -136,7 +136,7 @@ export class Page extends LitElement {
   async #start() {
     if (this.parts.all) {
       this.theme = storedTheme() ?? this.theme;
-      this.parts = wantsDetails() ? ALL : SMALL;
+      this.parts = wantsDetails() ? ALL : SIMPLE_VIEW;
     }
     const { all } = this.parts;
     await this.router.openFirstRun();
@@ -176,7 +176,7 @@ export class Page extends LitElement {
   setSmall(small: boolean, { remember = true } = {}) {
     this.welcome.leave();
     if (remember) keepDetails(!small);
-    this.parts = small ? SMALL : (this.workshop.layout?.details ?? ALL);
+    this.parts = small ? SIMPLE_VIEW : (this.workshop.layout?.details ?? ALL);
     this.panels.tab = small ? null : (this.panels.tab ?? this.parts.panels[0] ?? null);
     if (small) this.scene = "ring";
   }
@@ -270,7 +270,7 @@ export class Page extends LitElement {
     const { view, story, notice } = this.connection;
     return drawHeadline(view, {
       all: this.parts.all,
-      told: story !== null,
+      hasStory: story !== null,
       failure: notice?.kind === "failure" ? notice.text : null,
       showChecks: () => this.panels.toggle("checks"),
       why: (step) => void this.panels.showCauses(step),

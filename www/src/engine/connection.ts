@@ -11,7 +11,7 @@ import { Notices } from "./notices.js";
 import { Player } from "./player.js";
 import { RunEditor } from "./run-editor.js";
 import { RunLoader } from "./run-loader.js";
-import type { Left } from "./session-run.js";
+import type { SuspendedRun } from "./session-run.js";
 import { type ActiveStory, StoryGuard } from "./story-guard.js";
 import { ViewStore } from "./view-store.js";
 
@@ -173,8 +173,8 @@ export class Connection {
   readonly openProtocol = (json: string, to: { at: Micros; step?: number }) => this.#loader.openProtocol(json, to);
   readonly openStory = (story: ActiveStory, json: string, from: Place) => this.#loader.openStory(story, json, from);
   readonly takeBack = () => this.#loader.takeBack();
-  readonly restore = (run: Left) => this.#loader.restore(run);
-  readonly restoreLeft = (left: readonly Left[]) => this.#loader.restoreLeft(left);
+  readonly restore = (run: SuspendedRun) => this.#loader.restore(run);
+  readonly restoreLeft = (left: readonly SuspendedRun[]) => this.#loader.restoreLeft(left);
   readonly askFirst = (run: PendingRun | null) => this.#consent.ask(run);
   readonly dismissForeign = (run: PendingRun | null) => this.#consent.dismiss(run);
 

@@ -19,8 +19,8 @@ export class ExtrasWorker {
   readonly engine = new Engine();
   readonly extras = this.#makeProxy(null, []) as Extras;
 
-  /** `patience` is the time-out of each call in milliseconds. */
-  constructor(readonly patience = 60_000) {}
+  /** `timeout` is the time-out of each call in milliseconds. */
+  constructor(readonly timeout = 60_000) {}
 
   /** Returns a proxy that forwards calls to the worker. `path` lists the property names from `target`, or from the module if null. */
   #makeProxy(target: Handle | null, path: readonly string[]): object {
@@ -49,7 +49,7 @@ export class ExtrasWorker {
       const result = { wasmObject: ++handleCount };
       const answer = await this.engine.call(
         (host) => host.callExtras({ ...call, result }, ...transferable),
-        this.patience,
+        this.timeout,
       );
       if (!isHandle(answer)) return answer;
       const object = this.#makeProxy(answer, []);
@@ -94,9 +94,7 @@ export async function prepare(extras: Extras, { script, programs }: SavedRun): P
 /** Opens a run in a worker, and replays it to the moment `place`. It first loads the user's own Raft (the guest), if there is one. */
 export async function openRun(extras: Extras, { script, programs, place }: Start): Promise<Remote<Playground>> {
   await extras.loadGuest();
-  // `allowPrograms` loads the JavaScript interpreter into the worker.
   if (programs) await extras.allowPrograms();
-  // `textsIn` fetches the bundled input texts, of which the script has only the hashes.
   const run = await extras.Playground.fromScript(script, await textsIn(script), programs);
   await seek(run, place);
   return run;

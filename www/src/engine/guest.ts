@@ -1,4 +1,4 @@
-// The guest: a user's own Raft, which runs as the servers of the cluster. It stays in this browser.
+// The guest that runs as the servers of the cluster. It stays in this browser.
 
 import type { Abilities, GuestFile } from "@splitbrain/go-host/guest-file.js";
 import type { Config } from "splitbrain";
@@ -6,7 +6,7 @@ import type { Config } from "splitbrain";
 /** How a program is run in a new run. */
 export const SEATING = { datesApart: true, snapshotsBetween: true };
 
-/** Returns the settings with which a program that has these abilities takes the seats in a new run of so many servers. */
+/** Returns the settings of a new run in which a program with these abilities runs as the servers. */
 export function seatsFor({ service }: Abilities, servers: number): Partial<Config> {
   if (!service) return { servers, seating: SEATING };
   return {

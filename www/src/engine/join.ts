@@ -1,5 +1,4 @@
-// Merges the worker's incremental answers into the lists that the page has already: the steps of the run, and its marks (the notable
-// events on the timeline).
+// Merges the steps and marks of the worker's incremental answers into the lists that the page has already.
 
 import type { ToldStep } from "splitbrain";
 import type { View } from "../model/view.js";

@@ -1,8 +1,8 @@
 // Moves through the time of a run: plays, steps, seeks and runs ahead.
 
 import type { Micros } from "splitbrain";
-import { calmPace, nearby, paced, type SlowStretch, slowStretches } from "../model/pace.js";
-import { DEFAULT_NOTCH, LONGEST_FRAME_MS, nearestNotch, virtualFor } from "../model/speed.js";
+import { basePace, nearby, paced, type SlowStretch, slowStretches } from "../model/pace.js";
+import { DEFAULT_NOTCH, MAX_FRAME_MS, nearestNotch, virtualFor } from "../model/speed.js";
 import type { View } from "../model/view.js";
 import { type CallQueue, LONG_CALL_MS } from "./call-queue.js";
 import type { Notices } from "./notices.js";
@@ -113,8 +113,8 @@ export class Player {
     // Playback slows down near each of the stretches, and also near the target.
     const target = this.#target;
     if (target) stretches.push({ from: target.at, to: target.at });
-    const frameMs = Math.min(realMs, LONGEST_FRAME_MS);
-    const virtualMicros = paced(now, frameMs, stretches, calmPace(view.frame.job));
+    const frameMs = Math.min(realMs, MAX_FRAME_MS);
+    const virtualMicros = paced(now, frameMs, stretches, basePace(view.frame.job));
     this.notch = nearestNotch(virtualMicros / frameMs / 1_000);
     return virtualMicros;
   }

@@ -9,7 +9,7 @@ import { type CallQueue, LONG_CALL_MS } from "./call-queue.js";
 import type { Consent, ConsentPrompt } from "./consent.js";
 import type { Notices } from "./notices.js";
 import type { Player } from "./player.js";
-import type { Left } from "./session-run.js";
+import type { SuspendedRun } from "./session-run.js";
 import type { ActiveStory, StoryGuard } from "./story-guard.js";
 import { textsIn } from "./texts.js";
 import type { ViewStore } from "./view-store.js";
@@ -24,7 +24,7 @@ const MAX_REPLACED_RUNS = 8;
 
 export class RunLoader {
   /** The visitor's runs that other runs have replaced, the latest last. */
-  left: readonly Left[] = [];
+  left: readonly SuspendedRun[] = [];
   /** Whether the run is the visitor's own: begun or brought by them, or changed in free play. */
   isOwnRun = false;
   #defaults: Config | null = null;
@@ -80,7 +80,7 @@ export class RunLoader {
   }
 
   /** Returns the current run and its moment, so that it can be reopened later; null if it is not the visitor's own run. */
-  #savedOwnRun(): Left | null {
+  #savedOwnRun(): SuspendedRun | null {
     const { view } = this.store;
     const { story } = this.stories;
     // The run of a story is not the visitor's. A quiz is only a single question about the visitor's own run.
@@ -90,7 +90,7 @@ export class RunLoader {
   }
 
   /** Adds `run`, unless it is null, to the runs that the visitor can go back to. Marks the open run as not the visitor's own. */
-  #rememberReplaced(run: Left | null): void {
+  #rememberReplaced(run: SuspendedRun | null): void {
     if (run) this.left = [...this.left, run].slice(-MAX_REPLACED_RUNS);
     this.isOwnRun = false;
   }
@@ -110,18 +110,18 @@ export class RunLoader {
   }
 
   /** Reopens a run that was saved before the page was reloaded. The run is paused at the saved moment. */
-  restore(run: Left): Promise<void> {
+  restore(run: SuspendedRun): Promise<void> {
     return this.queue.exclusive("opening your last run", () => this.#reopen(run));
   }
 
   /** Sets the runs that the visitor can go back to, as they were saved before the page was reloaded. */
-  restoreLeft(left: readonly Left[]): void {
+  restoreLeft(left: readonly SuspendedRun[]): void {
     this.left = left;
     this.changed();
   }
 
   /** Loads a saved run of the visitor, and replays it to the saved moment. The run is then paused. */
-  async #reopen({ script, programs, at, step }: Left): Promise<void> {
+  async #reopen({ script, programs, at, step }: SuspendedRun): Promise<void> {
     this.player.pause();
     const load = () => this.#load(script, programs);
     this.store.opened(await (programs === "run" ? this.queue.inFreshEngine(load) : load()), programs);

@@ -3,8 +3,8 @@
 import type { Micros } from "splitbrain";
 import type { Consent } from "./consent.js";
 
-/** A run as a script, with the moment at which the visitor left it. */
-export interface Left {
+/** A saved run, with the moment at which the visitor left it. */
+export interface SuspendedRun {
   readonly script: string;
   readonly programs: Consent;
   readonly at: Micros;
@@ -12,9 +12,9 @@ export interface Left {
 }
 
 export interface Kept {
-  readonly run: Left;
+  readonly run: SuspendedRun;
   /** The runs that the visitor can go back to. */
-  readonly left: readonly Left[];
+  readonly left: readonly SuspendedRun[];
   /** The text of the story that was open. */
   readonly story: string | null;
   /** The fragment of the address. With another one, the visitor has asked for something else. */
@@ -24,9 +24,9 @@ export interface Kept {
 const KEY = "splitbrain.run";
 
 /** Saves the open run, its story and the earlier runs in `sessionStorage` for the next reload. If that fails, saves "too large" instead. */
-export function keep(kept: Kept): void {
+export function saveSession(session: Kept): void {
   try {
-    sessionStorage.setItem(KEY, JSON.stringify(kept));
+    sessionStorage.setItem(KEY, JSON.stringify(session));
   } catch {
     try {
       sessionStorage.setItem(KEY, "too large");
@@ -36,8 +36,8 @@ export function keep(kept: Kept): void {
   }
 }
 
-/** Returns what `keep` saved for the URL fragment `hash`; "too large" if the run did not fit; null if nothing readable was saved for it. */
-export function kept(hash: string): Kept | "too large" | null {
+/** Returns what `saveSession` saved for the URL fragment `hash`; "too large" if the run did not fit; null if nothing readable was saved for it. */
+export function savedSession(hash: string): Kept | "too large" | null {
   try {
     const text = sessionStorage.getItem(KEY);
     if (text === "too large") return text;

@@ -41,6 +41,6 @@ export interface Listing {
 /** Returns the chapters and all stories. If they cannot be fetched, the error's message is shown to the user, and the next call tries again. */
 export const listing = once(async () => {
   const response = await fetch((await address("stories")) ?? "").catch(() => null);
-  if (!response?.ok) throw new Error("The stories could not be fetched. Check the connection and try again.");
+  if (!response?.ok) throw new Error("Could not download the stories. Check the connection and try again.");
   return (await response.json()) as Listing;
 });

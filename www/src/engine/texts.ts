@@ -8,10 +8,8 @@ import type { Text } from "./worker/contract.js";
 /** The number of files if Moby Dick is wanted in few large ones. */
 const EIGHTHS = 8;
 
-/** Fetches the chapters of Moby Dick at the first call, and remembers them. */
-const mobyDick = once(() => fetchTexts("moby-dick", "The chapters of Moby Dick"));
-/** Fetches the collection of texts named “addresses” at the first call, and remembers it. */
-const addresses = once(() => fetchTexts("addresses", "The addresses"));
+const mobyDick = once(() => fetchTexts("moby-dick", "chapters of Moby Dick"));
+const addresses = once(() => fetchTexts("addresses", "addresses"));
 
 /** Returns the texts in order. If they cannot be fetched, the error's message is shown to the user, and the next call tries again. */
 export async function bundledTexts(collection: Collection): Promise<Text[]> {
@@ -43,7 +41,7 @@ async function fetchTexts(file: "moby-dick" | "addresses", title: string): Promi
   const url = await address(file);
   const response = url ? await fetch(url).catch(() => null) : undefined;
   if (response === null)
-    throw new Error(`${title} could not be fetched. Check the connection, or paste a text of your own.`);
-  if (!response?.ok) throw new Error(`${title} are missing from this site. Paste a text of your own.`);
+    throw new Error(`Could not download the ${title}. Check the connection, or paste a text of your own.`);
+  if (!response?.ok) throw new Error(`The ${title} are missing from this site. Paste a text of your own.`);
   return (await response.json()) as Text[];
 }

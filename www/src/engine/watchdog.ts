@@ -16,7 +16,7 @@ export class Trapped extends EngineLost {}
 export class GivenUp extends EngineLost {}
 
 /** The time-out of an ordinary call. Most calls have a budget of about a hundredth of this. */
-const PATIENCE_MS = 8_000;
+const DEFAULT_TIMEOUT_MS = 8_000;
 
 export class Engine {
   /** Whether the engine may run user programs. A call can then take long. */
@@ -32,10 +32,10 @@ export class Engine {
   isOver = false;
 
   /**
-   * Runs `useWorker` with a time-out of `patience` milliseconds. It first starts the worker if needed, and sends it the user's own Raft
+   * Runs `useWorker` with a time-out of `timeout` milliseconds. It first starts the worker if needed, and sends it the user's own Raft
    * (the guest) if that has changed. Rejects with `EngineLost` if the worker must be replaced, else with the engine's own error.
    */
-  async call<T>(useWorker: (host: Remote<WorkerHost>) => Promise<T>, patience: number = PATIENCE_MS): Promise<T> {
+  async call<T>(useWorker: (host: Remote<WorkerHost>) => Promise<T>, timeout: number = DEFAULT_TIMEOUT_MS): Promise<T> {
     if (this.isOver) throw new GivenUp("the cluster was removed");
     const { signal } = this.#abortController;
     signal.throwIfAborted();
@@ -51,8 +51,8 @@ export class Engine {
     });
     const onAbort = () => failCall(signal.reason);
     signal.addEventListener("abort", onAbort);
-    const onTimeout = () => failCall(new EngineLost(`no answer for ${Math.round(patience / 1000)} seconds`));
-    const timer = Number.isFinite(patience) ? setTimeout(onTimeout, patience) : undefined;
+    const onTimeout = () => failCall(new EngineLost(`no answer for ${Math.round(timeout / 1000)} seconds`));
+    const timer = Number.isFinite(timeout) ? setTimeout(onTimeout, timeout) : undefined;
     this.#calledAt = performance.now();
     try {
       const answer = started.then(async ({ host }) => {

@@ -1,10 +1,9 @@
-// Lists what the user can do to a node or to a message in flight. Each *deed* is one button, with the actions that it sends to the
-// engine. A *fate* is an action on a message. A node of the kind `caller` is the client of a user's protocol.
+// The buttons for a node or a message in flight, each with the actions that it sends to the engine.
 
 import { span } from "@splitbrain/shared/format.js";
 import type { Action, Flight, Frame, Node } from "splitbrain";
 import { travelled } from "./geometry/flight.js";
-import { DOOR_PART, retimed } from "./pull.js";
+import { HOLD_PART, retimed } from "./pull.js";
 import { isolated, timersOf, toggles, whyNothing } from "./toggles.js";
 import { nameIn } from "./view.js";
 
@@ -20,7 +19,6 @@ export interface Deed {
 /** How much longer a timer runs after it was put off, in microseconds. */
 const POSTPONE_BY = 200_000;
 
-/** The reason why a button is disabled for the crashed node `name`. */
 const crashedReason = (name: string) => `${name} has crashed. Restart it first.`;
 
 /** Returns the main buttons for a node: its own requests, crash or restart, fire a timer, isolate, and pause. */
@@ -34,10 +32,7 @@ export function deedsTo(frame: Frame, node: Node): Deed[] {
   /** Returns the button that fires the timer with this name at once. `key` is its keyboard shortcut, if it has one. */
   const fire = (timer: string, key?: string): Deed => ({
     name: `Let its ${timer} timer run out`,
-    title:
-      timer === "election" && node.server
-        ? "It then asks the others for their votes"
-        : "It does what it waits for at once",
+    title: timer === "election" && node.server ? "It then asks the others for their votes" : "The timer fires now",
     ...(key ? { key } : {}),
     actions: [{ do: "fire", node: id, timer }],
     why: whyNoTimer,
@@ -65,7 +60,7 @@ export function deedsTo(frame: Frame, node: Node): Deed[] {
       : { name: "Isolate", title: "Cut all its links", key: "i", actions: keyActions.isolate },
     status === "paused"
       ? {
-          name: `Let ${name} go on`,
+          name: `Resume ${name}`,
           title: "It continues where it stopped",
           actions: [{ do: "resume", node: id }],
         }
@@ -82,7 +77,7 @@ export function deedsTo(frame: Frame, node: Node): Deed[] {
 export function moreDeedsTo(node: Node): Deed[] {
   const { id, kind, stalled, status, name } = node;
   const timers = timersOf(node).map((timer) => ({
-    name: `Put its ${timer.name} timer off by ${span(POSTPONE_BY)}`,
+    name: `Postpone its ${timer.name} timer by ${span(POSTPONE_BY)}`,
     title: "It runs out that much later",
     actions: [{ do: "postpone" as const, node: id, timer: timer.name, by: POSTPONE_BY }],
     why: status === "up" ? null : `${name} does not run at this moment.`,
@@ -92,12 +87,12 @@ export function moreDeedsTo(node: Node): Deed[] {
     ...timers,
     stalled
       ? {
-          name: "Let its disk go on",
+          name: "Resume its disk",
           title: "Its writes complete again",
           actions: [{ do: "unstall", node: id }],
         }
       : {
-          name: "Stop its disk",
+          name: "Stall its disk",
           title: "Writes begin but never complete",
           actions: [{ do: "stall", node: id }],
         },
@@ -108,36 +103,36 @@ export function moreDeedsTo(node: Node): Deed[] {
 export function deedsToFlight(frame: Frame, now: number, flight: Flight): Deed[] {
   type Fate = Extract<Action, { do: "flight" }>["fate"];
   /** Returns a button that does each of `fates` to the message, in order. */
-  const deed = (name: string, title: string, ...fates: Fate[]): Deed => ({
+  const button = (name: string, title: string, ...fates: Fate[]): Deed => ({
     name,
     title,
     actions: fates.map((fate) => ({ do: "flight", flight: flight.id, fate })),
   });
   const held = flight.arrivesAt === null;
-  // `hurry` is how many microseconds sooner the message arrives: here if it skips half of its remaining way, and in `atDoor` if it
+  // `hurry` is how many microseconds sooner the message arrives: here if it skips half of its remaining path, and in `atArrival` if it
   // skips to just before its receiver.
   const { hurry } = retimed(flight, now, (1 + travelled(flight, now)) / 2);
-  const atDoor = retimed(flight, now, DOOR_PART);
+  const atArrival = retimed(flight, now, HOLD_PART);
   return [
-    deed("Deliver now", "It arrives at once", "deliver"),
-    deed("Drop", "Lose it", "drop"),
+    button("Deliver now", "It arrives at once", "deliver"),
+    button("Drop", "Lose it", "drop"),
     held
-      ? deed("Release", "Let it go on", "release")
-      : deed("Hold", "Keep it where it is until it is released", "hold"),
-    deed("Duplicate", "It arrives twice", "duplicate"),
-    deed("Delay 100 ms", "It arrives that much later", { delay: 100_000 }),
+      ? button("Release", "Let it go on", "release")
+      : button("Hold", "Keep it where it is until it is released", "hold"),
+    button("Duplicate", "It arrives twice", "duplicate"),
+    button("Delay 100 ms", "It arrives that much later", { delay: 100_000 }),
     ...(held || flight.lost
       ? []
       : [
-          deed(`${span(hurry)} sooner`, "Moves it on by half of the rest of its way", { hurry }),
-          deed(
-            "Hold at the door",
+          button(`${span(hurry)} sooner`, "It skips half of its remaining path", { hurry }),
+          button(
+            "Hold before arrival",
             `It waits just before ${nameIn(frame, flight.to)} until it is released`,
-            { hurry: atDoor.hurry },
+            { hurry: atArrival.hurry },
             "hold",
           ),
         ]),
-    deed("Corrupt", "Its checksum will not match, so it is lost", "corrupt"),
+    button("Corrupt", "Its checksum will not match, so it is lost", "corrupt"),
   ];
 }
 

@@ -55,8 +55,8 @@ export const DRIFTS: readonly Choice<number>[] = [
 export type Measure = "loss" | "duplication" | "reordering";
 export const MEASURES: readonly { readonly measure: Measure; readonly name: string }[] = [
   { measure: "loss", name: "lost" },
-  { measure: "duplication", name: "doubled" },
-  { measure: "reordering", name: "overtaken" },
+  { measure: "duplication", name: "duplicated" },
+  { measure: "reordering", name: "reordered" },
 ];
 
 /** Returns the latency and the fault rates of one direction of a link: the link's own settings, or else those of the configuration. */

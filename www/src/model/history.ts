@@ -1,10 +1,9 @@
-// The client operations of a history: the time that they cover, when each took effect, and what the linearizability checker (the “judge”)
-// found about each.
+// The client operations of a history: the time that they cover, when each took effect, and what the checker found about each.
 
 import type { HistoryOperation, JudgedHistory } from "splitbrain/extras";
 
 /**
- * What the judge found about an operation: it has a place in the order of its key; no order explains its answer (`blamed`); it
+ * What the checker found about an operation: it has a place in the order of its key; no order explains its answer (`blamed`); it
  * cannot be placed before the blamed one; or it was not looked at.
  */
 export type Standing = "placed" | "blamed" | "unplaced" | "open";

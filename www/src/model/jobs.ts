@@ -16,14 +16,14 @@ export interface Application {
 
 export const GROUPS: readonly { readonly name: string; readonly apps: readonly Application[] }[] = [
   {
-    name: "Of the paper (§2)",
+    name: "From the paper (§2)",
     apps: [
       { name: "word-count", label: "Word count", about: "How often each word occurs: whale 868." },
       { name: "inverted-index", label: "Inverted index", about: "In how many inputs, and in which, each word occurs." },
       {
         name: "grep",
         label: "Distributed grep",
-        about: "Every line that contains a text, and the inputs it stands in.",
+        about: "Every line that contains a text, and the inputs in which it occurs.",
       },
       {
         name: "sort",
@@ -66,7 +66,7 @@ export const GROUPS: readonly { readonly name: string; readonly apps: readonly A
       {
         name: "script",
         label: "My own program",
-        about: "map and reduce in JavaScript, run without clock, chance or network.",
+        about: "map and reduce in JavaScript, deterministic and sandboxed.",
       },
     ],
   },
@@ -101,11 +101,11 @@ const ADVICE: Record<NonNullable<Job["failure"]>["kind"], string> = {
   thrown: `Change the program ${AGAIN}, or let bad records be skipped.`,
   wrong: `Change the program ${AGAIN}, or let bad records be skipped.`,
   program: `Change the program ${AGAIN}.`,
-  fuel: `Let the program do less in one call, ${AGAIN}.`,
-  memory: `Let the program keep less at a time, ${AGAIN}.`,
-  stack: `Let the program call itself less deeply, ${AGAIN}.`,
-  output: `Let the program emit, return or count less, ${AGAIN}.`,
-  nondeterministic: `Let the program give one answer to one input, however often it is asked, ${AGAIN}.`,
+  fuel: `Do less work in each call, ${AGAIN}.`,
+  memory: `Use less memory at a time, ${AGAIN}.`,
+  stack: `Reduce the depth of recursion, ${AGAIN}.`,
+  output: `Emit, return or count less, ${AGAIN}.`,
+  nondeterministic: `Make the program return the same result for the same input, ${AGAIN}.`,
   unavailable: "The program was not run. Submit the job again; if that fails too, reload the page.",
 };
 
@@ -136,10 +136,10 @@ export function taskInWords(task: Task, name: (node: number) => string): string 
   return `${task.state}${by}${backup}${attempt}${failures}`;
 }
 
-/** Returns a phrase for each reason why tasks were repeated, such as `2 re-issued`; none if no task was repeated. */
+/** Returns a phrase for each reason why tasks were repeated, such as `2 reassigned`; none if no task was repeated. */
 export function repetitions(job: Job): string[] {
   const phrases: string[] = [];
-  if (job.reissued > 0) phrases.push(`${job.reissued} re-issued`);
+  if (job.reissued > 0) phrases.push(`${job.reissued} reassigned`);
   if (job.backups > 0) phrases.push(count(job.backups, "backup"));
   if (job.lost > 0) phrases.push(`${job.lost} lost and run again`);
   return phrases;

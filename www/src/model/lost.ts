@@ -36,7 +36,6 @@ function entriesInWords(lost: readonly Entry[]): string {
   return `${first === last ? `Entry ${first}` : `Entries ${first} to ${last}`} of term${terms.length > 1 ? "s" : ""} ${list(terms)}`;
 }
 
-/** Says that a crash lost the entry, or the entries if there are `many`. */
 const crashReason = (many: boolean) => `the server crashed before ${many ? "they were" : "it was"} on its disk`;
 
 /** Says why the named leader removed the `lost` entries from the log `row`: it lacks them, or its own entries replaced them. */

@@ -20,9 +20,9 @@ export const whyNoChange = ({ frame, config }: { frame: Frame; config: Config })
   config.program
     ? "The servers run a program of yours, which cannot change its members."
     : frame.leader === null
-      ? "No server leads, so no server can change the members."
+      ? "There is no leader, so the members cannot be changed."
       : frame.members.next
-        ? "A change is under way. The next one can begin when it is committed."
+        ? "A reconfiguration is in progress. The next one can begin when it is committed."
         : null;
 
 /** Returns the action that asks the leader to make `voters` the members; none without a leader. `single`: no joint consensus. */

@@ -1,4 +1,4 @@
-// The order of a story, which is a narrated run: its scenes and questions, and which of them belong to a moment.
+// The order of a story: its scenes and questions, and which of them belong to a moment.
 
 import type { Beat, Question, Story } from "splitbrain/extras";
 
@@ -14,7 +14,7 @@ export interface Scene extends Place {
   readonly paragraphs: readonly string[];
 }
 
-/** Groups a story's paragraphs (“beats”) by moment. If the run goes on after the last one, a final scene repeats its text. */
+/** Groups a story's paragraphs by moment. If the run goes on after the last one, a final scene repeats its text. */
 export function scenes(story: Pick<Story, "beats" | "end">): Scene[] {
   const out: { at: number; step: number; paragraphs: string[] }[] = [];
   for (const { at, step, text } of story.beats as readonly Beat[]) {

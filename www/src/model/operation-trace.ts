@@ -1,4 +1,4 @@
-// The path (“way”) of a client's operation through the cluster: its stages, and the nodes and log entries that are highlighted with it.
+// The trace of a client's operation: its stages, and the nodes and log entries that are highlighted with it.
 
 import type { Logged, NodeId, Way } from "splitbrain";
 
@@ -19,7 +19,7 @@ export interface Stop {
 }
 
 /** One stage of the way, with what happened there, oldest first. */
-export interface WayPart {
+export interface TraceStage {
   readonly name: string;
   readonly stops: readonly Stop[];
   /** The text while nothing has happened. */
@@ -27,7 +27,7 @@ export interface WayPart {
 }
 
 /** Returns the stages of an operation in order, from its call to its return, each with its events. `name` gives a node's name. */
-export function partsOf(way: Way, name: (node: NodeId) => string): WayPart[] {
+export function partsOf(way: Way, name: (node: NodeId) => string): TraceStage[] {
   const client = name(way.client);
   // An answer that is not `done` only names the leader to ask.
   const redirected = new Set(way.answers.filter((one) => !one.done).map((one) => one.node));
@@ -36,13 +36,13 @@ export function partsOf(way: Way, name: (node: NodeId) => string): WayPart[] {
   // A read by ReadIndex or under a lease needs no log entry.
   const needsNoEntry = way.logged.length === 0 && done.length > 0;
   const emptyText = way.returned ? "" : "not yet";
-  const stages: WayPart[] = [
+  const stages: TraceStage[] = [
     { name: "called", stops: [{ node: way.client, ...way.called, note: "", said: `${client} begins` }], empty: "" },
     {
       name: "asked",
       stops: way.attempts.map((one, i) => ({
         ...one,
-        note: redirected.has(one.node) ? "sent on" : "",
+        note: redirected.has(one.node) ? "redirected" : "",
         said: `${client} asks ${name(one.node)}, attempt ${i + 1}`,
       })),
       empty: emptyText,
@@ -51,7 +51,7 @@ export function partsOf(way: Way, name: (node: NodeId) => string): WayPart[] {
       name: "in the log of",
       stops: logged.map((one) => ({
         ...one,
-        said: `it comes into ${name(one.node)}'s log at index ${one.index}, in term ${one.term}`,
+        said: `it is appended to ${name(one.node)}'s log at index ${one.index}, in term ${one.term}`,
       })),
       empty: needsNoEntry ? "none: a read that needed no entry" : emptyText,
     },

@@ -60,31 +60,31 @@ export function nearby(marks: readonly Mark[], now: number): Mark[] {
 }
 
 /** Returns the virtual seconds for each real second while no notable event is near. A large MapReduce job plays faster. */
-export function calmPace(job: Job | null): number {
+export function basePace(job: Job | null): number {
   if (job === null || job.phase === "done" || job.phase === "failed") return CALM;
   return job.phase === "loading" || job.maps.length + job.reduces.length > FEW_TASKS ? JOB : CALM;
 }
 
 /**
- * Returns the virtual seconds for each real second at `now`: the nearer a slow stretch is, the slower. `calm` is the result of `calmPace`.
+ * Returns the virtual seconds for each real second at `now`: the nearer a slow stretch is, the slower. `base` is the result of `basePace`.
  */
-export function paceAt(now: number, stretches: readonly SlowStretch[], calm: number): number {
+export function paceAt(now: number, stretches: readonly SlowStretch[], base: number): number {
   let distanceToSlow = Number.POSITIVE_INFINITY;
   let isSlowAhead = false;
   for (const { from, to } of stretches) {
     distanceToSlow = Math.min(distanceToSlow, Math.max(from - now, now - to, 0));
     isSlowAhead ||= from > now;
   }
-  const fastest = isSlowAhead ? Math.max(QUICK, calm) : calm;
+  const fastest = isSlowAhead ? Math.max(QUICK, base) : base;
   return Math.min(fastest, SLOW + distanceToSlow / 1e6 / APPROACH);
 }
 
 /**
  * Returns the virtual microseconds to play from `now` in `realMs` real milliseconds. A fast frame stops at the start of the next slow
- * stretch. `calm` is the result of `calmPace`.
+ * stretch. `base` is the result of `basePace`.
  */
-export function paced(now: number, realMs: number, stretches: readonly SlowStretch[], calm: number): number {
-  const atThisPace = paceAt(now, stretches, calm) * realMs * 1_000;
+export function paced(now: number, realMs: number, stretches: readonly SlowStretch[], base: number): number {
+  const atThisPace = paceAt(now, stretches, base) * realMs * 1_000;
   const untilNextSlow = Math.min(...stretches.map(({ from }) => (from > now ? from - now : Number.POSITIVE_INFINITY)));
   const atSlowPace = SLOW * realMs * 1_000;
   return Math.max(1, Math.round(Math.min(atThisPace, Math.max(untilNextSlow, atSlowPace))));

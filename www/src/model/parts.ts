@@ -46,7 +46,7 @@ export const ALL: Parts = {
 };
 
 /** What the laboratory shows at first. Its panels open when they are asked for, and can be closed. */
-export const SMALL: Parts = {
+export const SIMPLE_VIEW: Parts = {
   all: true,
   small: true,
   controls: new Set(["step", "speed", "break", "timeline"]),

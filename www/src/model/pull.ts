@@ -1,5 +1,5 @@
 // Interprets the drag of a message. Dropped on its path, it arrives sooner or later. Dropped on its receiver, it arrives now. Dropped
-// just before the receiver (at its “door”), it is held. Dropped away from its path, it is lost. A *fate* is an action on a message.
+// just before the receiver, it is held. Dropped away from its path, it is lost.
 
 import { span } from "@splitbrain/shared/format.js";
 import type { Action, Flight } from "splitbrain";
@@ -16,8 +16,8 @@ export interface Line {
 /** This far from its line a message is thrown away, in pixels. */
 const ASIDE = 44;
 /** This near to the edge of its receiver it is held there, in pixels; and where that is on its way. */
-const DOOR = 18;
-export const DOOR_PART = 0.95;
+const HOLD_DISTANCE = 18;
+export const HOLD_PART = 0.95;
 /** A message that is moved by less stays as it is, in pixels. */
 const STILL = 5;
 
@@ -50,9 +50,9 @@ export function pull(
   // A message without a time of arrival is held.
   if (flight.arrivesAt === null) return result("goes on from here", "release");
   if (flight.lost) return result("will still be lost");
-  const { hurry, delay } = retimed(flight, now, pixelsLeft < DOOR ? DOOR_PART : part);
+  const { hurry, delay } = retimed(flight, now, pixelsLeft < HOLD_DISTANCE ? HOLD_PART : part);
   const fates = hurry > 0 ? [{ hurry }] : delay > 0 ? [{ delay }] : [];
-  if (pixelsLeft < DOOR) return result(`waits at ${receiver}'s door until you release it`, ...fates, "hold");
+  if (pixelsLeft < HOLD_DISTANCE) return result(`waits just before ${receiver} until you release it`, ...fates, "hold");
   if (fates.length === 0) return result("stays as it is");
   return result(hurry > 0 ? `arrives ${span(hurry)} sooner` : `arrives ${span(delay)} later`, ...fates);
 }

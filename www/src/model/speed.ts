@@ -37,11 +37,11 @@ export const nearestNotch = (speed: number): number => {
 };
 
 /** An animation frame counts as at most this much real time, so that a tab that was in the background does not jump ahead. */
-export const LONGEST_FRAME_MS = 100;
+export const MAX_FRAME_MS = 100;
 
 /**
  * Returns the virtual microseconds that pass in `realMs` real milliseconds at slider position `n`. `realMs` is capped at
- * `LONGEST_FRAME_MS`.
+ * `MAX_FRAME_MS`.
  */
 export const virtualFor = (realMs: number, n: number): number =>
-  Math.round(Math.min(Math.max(realMs, 0), LONGEST_FRAME_MS) * 1000 * speedOf(n));
+  Math.round(Math.min(Math.max(realMs, 0), MAX_FRAME_MS) * 1000 * speedOf(n));

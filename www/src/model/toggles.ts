@@ -13,7 +13,7 @@ export function toggles(frame: Frame, id: NodeId): { crash: Action[]; isolate: A
   if (!node) return { crash: [], isolate: [], fire: [] };
   const [timer] = timersOf(node);
   return {
-    // The client of a user's protocol (`caller`) cannot crash, because the claims need all its requests and answers.
+    // The client of a user's protocol (`caller`) cannot crash, because the properties need all its requests and answers.
     crash: node.kind === "caller" ? [] : [{ do: node.status === "down" ? "restart" : "crash", node: id }],
     isolate: isolated(frame, id) ? openAround(frame, id) : [{ do: "isolate", node: id }],
     fire: timer && node.status === "up" ? [{ do: "fire", node: id, timer: timer.name }] : [],
@@ -26,9 +26,9 @@ export function whyNothing(frame: Frame, id: NodeId, key: keyof ReturnType<typeo
   if (!node) return "This node is not in the run that is shown.";
   if (toggles(frame, id)[key].length > 0) return null;
   const { name, status, kind } = node;
-  if (key === "crash") return "The client cannot crash: the claims need all its requests and answers.";
+  if (key === "crash") return "The client cannot crash: the properties need all its requests and answers.";
   if (status === "down") return `${name} has crashed, so none of its timers runs. Restart it first.`;
-  if (status === "paused") return `${name} is paused, so its timers stand still. Let it go on first.`;
+  if (status === "paused") return `${name} is paused, so its timers stand still. Resume it first.`;
   return kind === "server"
     ? `${name} has just started, and its election timer does not run yet. Play on for a moment.`
     : `${name} waits for nothing at this moment, so it has no timer that could run out.`;

@@ -33,7 +33,7 @@ export interface View {
   readonly rules: readonly Rule[];
   /** What can be brought about in free play, and how each of it happened in this run. */
   readonly feats: readonly Feat[];
-  /** What follows if nobody acts, as seen from a moment at or before this one; null if it is not known. */
+  /** What follows without further actions, as seen from a moment at or before this one; null if it is not known. */
   readonly ahead: (Ahead & { readonly from: number }) | null;
   readonly branches: readonly Branch[];
   /** The latest operations of clients, newest first, if a panel has asked for them. */
@@ -100,7 +100,7 @@ export const nameIn = (frame: Frame, id: number | null | undefined): string =>
 export const shortName = ({ kind, name }: Node): string =>
   kind === "coordinator" ? (name === "standby" ? "J2" : "J") : kind === "store" ? "D" : name;
 
-/** Describes a coordinator's “seat”, which is its role among its replicas: alone, standing by, taking over or in charge. */
+/** Describes a coordinator's role among its replicas: alone, standing by, taking over or in charge. */
 export const seatOf = ({ coordinator }: Node): string => {
   const seat = coordinator?.seat ?? "alone";
   return seat === "alone" ? "coordinator" : seat === "standby" ? "stands by" : seat.replace("-", " ");

@@ -1,5 +1,4 @@
-// The commands of an author's text: `beat 3`, `crash leader`. A command moves in time (`TIME_COMMANDS`), is about the program of a protocol
-// (`PROGRAM_COMMANDS`), or is an action on the cluster. A beat is one numbered text of a story, with its moment in the run.
+// The commands of an author's text, such as `beat 3` and `crash leader`.
 
 import { STORY } from "@splitbrain/shared/link.js";
 import type { Action } from "splitbrain";
@@ -71,6 +70,6 @@ async function parseActions(connection: Connection, text: string, word: string):
     if (actionWords.has(word)) throw error;
     // The parser's error would list keywords that only a story may use, and would omit our own commands.
     const otherCommands = connection.view?.config.protocol ? [...TIME_COMMANDS, ...PROGRAM_COMMANDS] : TIME_COMMANDS;
-    throw new Error(`“${word}” is no command. Use ${[...new Set([...otherCommands, ...actionWords])].join(", ")}.`);
+    throw new Error(`“${word}” is not a command. Use ${[...new Set([...otherCommands, ...actionWords])].join(", ")}.`);
   }
 }

@@ -1,7 +1,7 @@
 // The cluster in a frame of another site, used like an element of this page.
 
 import type { Cluster } from "splitbrain/element";
-import { type Asked, messageOf, type Told } from "./messages.js";
+import { type FromFrame, messageOf, type ToFrame } from "./messages.js";
 
 const connectedFrames = new WeakMap<HTMLIFrameElement, Frame>();
 
@@ -50,7 +50,7 @@ class Frame extends EventTarget implements Cluster {
   }
 
   /** Sends a message to the iframe, whatever its origin. */
-  #post(message: Asked) {
+  #post(message: ToFrame) {
     this.#frame.contentWindow?.postMessage(message, "*");
   }
 
@@ -61,10 +61,10 @@ class Frame extends EventTarget implements Cluster {
       connectedFrames.delete(this.#frame);
       return;
     }
-    const message = event.source === this.#frame.contentWindow ? messageOf<Told>(event) : null;
+    const message = event.source === this.#frame.contentWindow ? messageOf<FromFrame>(event) : null;
     switch (message?.splitbrain) {
       case "loaded":
-        for (const done of this.#pendingCommands.values()) done("the frame has been loaded anew");
+        for (const done of this.#pendingCommands.values()) done("the frame was reloaded");
         this.#pendingCommands.clear();
         // Commands that wait for the first load must go on waiting for the same promise.
         if (this.#isReady) this.#ready = this.#untilReady();

@@ -12,7 +12,6 @@ import { chooseControls, type Host, open } from "./opening.js";
 /** Makes a page open what its element names, with the right controls. Call it before the page is shown. */
 export function prepare(page: Page, element: Element): void {
   chooseControls(page, element);
-  // The page calls `first` to open its first run.
   page.first = (connection) => open({ element, page, connection }, page.link);
 }
 
@@ -73,7 +72,6 @@ export class Embedded {
   /** Runs `work` now, then pauses or resumes the cluster as its visibility requires. An error is shown to the reader and thrown again. */
   async #runNow(work: () => Promise<void>): Promise<void> {
     const { connection } = this.#host;
-    // `playsOn` is true if the run plays without a moment at which it is to stop.
     const wasPlaying = connection.playsOn;
     try {
       await work();
@@ -127,7 +125,6 @@ function reporter(connection: Connection, emit: Emit): () => void {
     const { view, story } = connection;
     if (!view) return;
     const { frame, checks } = view;
-    // A beat is one numbered text of the story; `acts` is the number of actions that the reader needed for its task.
     emitIfChanged("beat", story && { beat: story.sceneAt(view) + 1, of: story.scenes.length });
     const term = frame.nodes.find(({ id }) => id === frame.leader)?.server?.term;
     emitIfChanged("leader", term === undefined ? null : { name: nameIn(frame, frame.leader), term });

@@ -3,12 +3,12 @@
 import type { ClusterEvents } from "splitbrain/element";
 
 /** To the frame. */
-export type Asked =
+export type ToFrame =
   /** The page listens from now on. */
   { readonly splitbrain: "hello" } | { readonly splitbrain: "do"; readonly id: number; readonly command: string };
 
 /** From the frame. */
-export type Told =
+export type FromFrame =
   /** It has loaded, perhaps once more, and does not know yet whether a page listens. */
   | { readonly splitbrain: "loaded" }
   /** The answer to "hello": it can be asked. */
@@ -18,7 +18,7 @@ export type Told =
   | { readonly splitbrain: "height"; readonly height: number };
 
 /** Reads a message; null if it is not one of ours. */
-export const messageOf = <T extends Asked | Told>(event: MessageEvent): T | null =>
+export const messageOf = <T extends ToFrame | FromFrame>(event: MessageEvent): T | null =>
   typeof event.data === "object" && event.data !== null && typeof event.data.splitbrain === "string"
     ? (event.data as T)
     : null;

@@ -29,14 +29,14 @@ export async function steerProgram(host: Host, word: string, rest: string): Prom
   const reveal = (line: number) => page.renderRoot.querySelector<Desk>("sb-desk")?.editor?.reveal(line);
   switch (word) {
     case "find":
-      // This searches for a run that breaks a claim of the protocol, and shows that run.
+      // This searches for a counterexample, and shows it.
       return workshop.find();
     case "show": {
       const [part = ""] = quotedArguments(rest, SHOW, `show "const acceptor"`);
       if (text.includes(part)) return reveal(lineAt(text, text.indexOf(part)));
       // If only the original program has the text, the reader has edited it away. That is no error.
       if (source.code.includes(part)) return;
-      throw new Error(`“${cut(part, 60)}” does not stand in the program.`);
+      throw new Error(`“${cut(part, 60)}” is not in the program.`);
     }
     case "change": {
       const [from = "", to = ""] = quotedArguments(rest, CHANGE, `change "acceptor = disk" to "acceptor = memory"`);
@@ -82,14 +82,14 @@ function quotedArguments(rest: string, form: RegExp, example: string): string[] 
 /** Says why `from` cannot be replaced in the editor's `text`, which began as `original`. */
 function whyUnchanged(text: string, from: string, original: string): string {
   const quote = `“${cut(from, 60)}”`;
-  if (text.includes(from)) return `${quote} stands more than once in the program: quote more of its line.`;
+  if (text.includes(from)) return `${quote} occurs more than once in the program: quote more of its line.`;
   const advice = original.includes(from) ? " any more. “Restore the original” brings it back" : "";
-  return `${quote} does not stand in the program${advice}.`;
+  return `${quote} is not in the program${advice}.`;
 }
 
 /** Waits until the stage runs the editor's new text. Throws if it cannot run. */
 async function waitUntilRun(workshop: Workshop): Promise<void> {
-  // The workshop tries each new text, and `isPending` is true until it has. A mistake in "loading" means that the text cannot run.
+  // The workshop tries each new text, and `isPending` is true until it has. An error in "loading" means that the text cannot run.
   await waitUntil(workshop, () => !workshop.isPending);
   if (workshop.mistake?.where === "loading") throw refusal(workshop.mistake);
 }

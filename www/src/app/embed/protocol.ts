@@ -14,14 +14,14 @@ import { protocolStyle } from "./protocol-style.js";
 export { steerProgram } from "./program.js";
 
 /** So many nodes run an author's program, unless the element says how many. */
-const USUAL_NODES = 3;
-const MOST_NODES = 25;
+const DEFAULT_NODES = 3;
+const MAX_NODES = 25;
 /** The title of a program that has no file. */
 const UNNAMED = "the protocol of this cluster";
 
 /** A protocol as an element names it. */
 interface NamedProtocol extends Omit<Source, "key"> {
-  /** Whether it is from the shelf, and so needs no consent. */
+  /** Whether it is an example protocol, and so needs no consent. */
   readonly isOurs: boolean;
   /** What the decoder has assumed about its file. */
   readonly note?: string;
@@ -95,14 +95,14 @@ async function withConsent(
 }
 
 /**
- * Returns the protocol that an element names: a text of several lines, a file, or one of those that come with the page (the shelf). Returns
+ * Returns the protocol that an element names: a text of several lines, a file, or an example protocol. Returns
  * null if it names none, and throws for an unknown name.
  */
 async function loadNamedProtocol(element: Element): Promise<NamedProtocol | null> {
   const named = protocolOf(element);
   if (!named) return null;
   const nodes = nodesOf(element);
-  const own = { nodes: nodes ?? USUAL_NODES, changes: [], isOurs: false };
+  const own = { nodes: nodes ?? DEFAULT_NODES, changes: [], isOurs: false };
   if (named.includes("\n")) return { ...own, title: UNNAMED, code: unindented(named) };
   if (named.includes(".")) {
     const { text, note } = await authorsFile(named, "protocol");
@@ -120,8 +120,8 @@ function nodesOf(element: Element): number | null {
   const text = element.getAttribute("nodes");
   if (text === null) return null;
   const nodes = Number(text);
-  if (Number.isInteger(nodes) && nodes >= 1 && nodes <= MOST_NODES) return nodes;
-  throw new Error(`“${cut(text, 20)}” is no number of nodes. Choose one from 1 to ${MOST_NODES}.`);
+  if (Number.isInteger(nodes) && nodes >= 1 && nodes <= MAX_NODES) return nodes;
+  throw new Error(`“${cut(text, 20)}” is not a valid number of nodes. Choose one from 1 to ${MAX_NODES}.`);
 }
 
 /** Removes the empty lines around a program, and the indentation that all its lines share. */

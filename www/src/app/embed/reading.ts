@@ -1,9 +1,8 @@
-// Runs the commands in an author's page as the reader reaches them, by scrolling or on slides. A “text” is an element with a command in
-// its attribute `data-splitbrain`. An `Order` is such a command with the cluster that it is for.
+// Runs the `data-splitbrain` commands in an author's page as the reader reaches them, by scrolling or on slides.
 
 import { follows } from "./element-lookup.js";
 
-export interface Order {
+export interface BoundCommand {
   readonly command: string;
   readonly cluster: Element | null;
 }
@@ -25,10 +24,10 @@ const SLIDE_EVENTS = ["ready", "slidechanged", "fragmentshown", "fragmenthidden"
 const UNSHOWN = "section:not(.present), .fragment:not(.visible)";
 
 export class Reading {
-  readonly #orderOf: (text: Element) => Order;
-  readonly #runCommand: (order: Order) => void;
+  readonly #orderOf: (text: Element) => BoundCommand;
+  readonly #runCommand: (order: BoundCommand) => void;
   /** The text that the reader has passed, and the latest of it for each cluster. */
-  readonly #passed = new Map<Element, Order>();
+  readonly #passed = new Map<Element, BoundCommand>();
   readonly #latest = new Map<Element | null, Element>();
   readonly #done = new WeakSet<Element>();
 
@@ -39,7 +38,7 @@ export class Reading {
   }, READING_LINE);
 
   /** `orderOf` reads the command of a text element, and `runCommand` executes a command. */
-  constructor(orderOf: (text: Element) => Order, runCommand: (order: Order) => void) {
+  constructor(orderOf: (text: Element) => BoundCommand, runCommand: (order: BoundCommand) => void) {
     this.#orderOf = orderOf;
     this.#runCommand = runCommand;
   }

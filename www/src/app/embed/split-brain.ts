@@ -142,11 +142,9 @@ export class SplitBrain extends HTMLElement implements Cluster {
     if (embedding) {
       // Emits an event of the cluster on this element, for the author's scripts.
       const emit = (name: string, detail: unknown) => this.dispatchEvent(new CustomEvent(name, { detail }));
-      // `join` creates the observer, and calls its `changed` after every change of the run.
       this.#embedded = page.join(
         (connection, started) => new embedding.Embedded({ element: this, page, connection }, started, emit),
       );
-      // `rest(true)` pauses the cluster while it is far from the viewport.
       this.#embedded.rest(!this.#isNear);
       embedding.applyEmbeddedLayout(page);
     }
@@ -161,7 +159,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
     if (!isNear || this.#page) return;
     this.start().catch(() => {
       const words = this.#root.querySelector("p");
-      if (words) words.textContent = "This cluster could not be fetched. Check the connection, and reload the page.";
+      if (words) words.textContent = "Could not download this cluster. Check the connection, and reload the page.";
     });
   }
 }

@@ -1,21 +1,20 @@
-// Text that steers. A command in `data-splitbrain` is done when the reader comes to its text; links, buttons and the like wait for a click,
-// as does a link to `#splitbrain:`.
+// Binds the commands in an author's text. One runs when the reader reaches its text; links and buttons wait for a click.
 
 import { connect } from "./connect.js";
 import { clusterById, FRAMES, nearest } from "./element-lookup.js";
-import { CLICKED, type Order, Reading, TEXT } from "./reading.js";
+import { type BoundCommand, CLICKED, Reading, TEXT } from "./reading.js";
 import type { SplitBrain } from "./split-brain.js";
 
 const LINK = "#splitbrain:";
 
 /** Parses a command and finds its cluster: the one named by id, as in `#east crash leader`, or the one nearest to `from`. */
-function parseOrder(text: string, from: Element): Order {
+function parseOrder(text: string, from: Element): BoundCommand {
   const [, id, command = text] = /^#(\S+)\s+(.*)$/.exec(text) ?? [];
   return { command, cluster: id ? clusterById(id) : nearest(from) };
 }
 
 /** Runs a command on its cluster, which is an element or an iframe. A failure is logged to the console. */
-async function runCommand({ command, cluster }: Order): Promise<void> {
+async function runCommand({ command, cluster }: BoundCommand): Promise<void> {
   try {
     if (cluster instanceof HTMLIFrameElement) await connect(cluster).do(command);
     else if (cluster && "do" in cluster) await (cluster as SplitBrain).do(command);

@@ -1,5 +1,4 @@
-// Reads the URL fragment, which can hold a saved run (`PREFIX`), a story (`STORY`: a narrated run, written as text), the name of a
-// protocol, or a failure that `splitbrain test --watch` serves (`FAILURE`).
+// Reads the URL fragment: a saved run, a story, the name of a protocol, or a failure that `splitbrain test --watch` serves.
 
 import { FAILURE } from "@splitbrain/shared/failure-link.js";
 import { decode, PREFIX, STORY } from "@splitbrain/shared/link.js";

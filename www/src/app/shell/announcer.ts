@@ -1,4 +1,4 @@
-// What screen readers are told: new leaders, broken properties, and what a gesture did; at most one sentence in two seconds.
+// What screen readers are told: new leaders, violated properties, and what a gesture did; at most one sentence in two seconds.
 
 import { inWords } from "@splitbrain/shared/format.js";
 import type { View } from "../../model/view.js";
@@ -19,7 +19,7 @@ export class Announcer {
     this.#changed = changed;
   }
 
-  /** Announces a new leader or a newly broken property, compared with the previous view. */
+  /** Announces a new leader or a newly violated property, compared with the previous view. */
   look(view: View): void {
     const { frame } = view;
     const leader =
@@ -31,9 +31,9 @@ export class Announcer {
     this.#leaderSentence = leader;
     if (frame.verdict.broken > this.#brokenCount) {
       const check = view.checks.find((one) => !one.holds);
-      this.say(check ? `Broken: ${inWords(check.name)}` : "A property is broken");
+      this.say(check ? `Violated: ${inWords(check.name)}` : "A property is violated");
     } else if (this.#brokenCount > 0 && frame.verdict.broken === 0 && frame.protocol)
-      this.say("No claim is broken now");
+      this.say("No property is violated now");
     this.#brokenCount = frame.verdict.broken;
   }
 

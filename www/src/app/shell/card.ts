@@ -1,5 +1,4 @@
-// Chooses the card beside the picture of the cluster: the open story (a narrated run), a new achievement (“feat”), or an offer of the
-// next lesson.
+// Chooses the card beside the stage.
 
 import { html, nothing } from "lit";
 import type { Connection } from "../../engine/connection.js";
@@ -22,9 +21,9 @@ export function card(
   if (connection.story)
     return html`<sb-narrator part="story" .connection=${connection} .view=${view} ?embedded=${!isFullApp}></sb-narrator>`;
   if (!isFullApp) return nothing;
-  // Achievements up to the step `featsAfter` are not announced.
-  const newFeats = doneAfter(view.feats, connection.featsAfter);
-  if (newFeats.length > 0) return html`<sb-feat .connection=${connection} .view=${view} .done=${newFeats}></sb-feat>`;
+  const achievements = doneAfter(view.feats, connection.featsAfter);
+  if (achievements.length > 0)
+    return html`<sb-feat .connection=${connection} .view=${view} .done=${achievements}></sb-feat>`;
   if (lesson === null) return nothing;
   return html`<p class="offer">Go on with the course: <button class="link" title="The first lesson that you have not done" @click=${open}>${lesson}</button>
     <button class="icon" aria-label="Dismiss the offer" title="The course stays under Learn" @click=${decline}>✕</button></p>`;

@@ -76,7 +76,7 @@ function simpleHeader(bar: HeaderBar) {
       connection.story
         ? nothing
         : html`<button title="Short lessons that ask before they show (8)" @click=${() => bar.showTab("stories")}>Learn</button>
-            <button class="own" title="Run and judge what you wrote for the MIT labs (9)" @click=${() => bar.showTab("labs")}>Your lab</button>
+            <button class="own" title="Run and test your solution to the MIT labs (9)" @click=${() => bar.showTab("labs")}>Your lab</button>
             <button class="job" title="Write a protocol in JavaScript, or change Paxos (l)" @click=${bar.write}>Protocols</button>
             ${newRunButton(bar)}`
     }
@@ -89,7 +89,7 @@ function crashButtons(connection: Connection, { frame }: View) {
   const leader = frame.nodes.find(({ id }) => id === frame.leader);
   const down = frame.nodes.find(({ kind, status }) => kind === "server" && status === "down");
   return html`<button
-    title="It forgets all that is not on its disk"
+    title="It loses everything that is not on its disk"
     ?disabled=${!leader}
     @click=${() => leader && void connection.act({ do: "crash", node: leader.id })}
   >Crash ${leader ? leader.name : "the leader"}</button>
@@ -105,7 +105,7 @@ function crashButtons(connection: Connection, { frame }: View) {
 
 /** Draws the button that opens the logs of the user's own servers. Before they were open, only a wide bar has room for it. */
 const logsButton = ({ logs }: HeaderBar) =>
-  html`<button class=${logs.wasOpen ? "back" : "roomy"} title="Draw and judge the logs of your own servers (v)" @click=${() => void logs.open()}>${
+  html`<button class=${logs.wasOpen ? "back" : "roomy"} title="Draw and check the logs of your own servers (v)" @click=${() => void logs.open()}>${
     logs.wasOpen ? html`◂<span class="hidden-text">Back to</span> my logs` : "Your logs"
   }</button>`;
 
@@ -113,13 +113,13 @@ const logsButton = ({ logs }: HeaderBar) =>
 const runSummary = ({ config }: View) =>
   html`<span class="shape"><span class="seed">seed <b class="mono">${config.seed}</b> · </span>${shape(config)}</span>`;
 
-/** Draws the button that says how many properties hold or are broken, and opens the Checks panel. */
+/** Draws the button that says how many properties hold or are violated, and opens the Checks panel. */
 function verdictButton(bar: HeaderBar, { frame, config }: View) {
   const { holds, broken } = frame.verdict;
   const bad = broken > 0;
   const n = bad ? broken : holds;
-  const verb = bad ? "broken" : n === 1 ? "holds" : "hold";
-  // The answers of a user's own service are judged by its tests and under History, so they are not among these properties.
+  const verb = bad ? "violated" : n === 1 ? "holds" : "hold";
+  // The answers of a user's own service are checked by its tests and under History, so they are not among these properties.
   const ofWhat = config.seating?.service ? " of Raft" : "";
   return html`<button class="verdict ${bad ? "bad" : ""}" title="Open the checks" @click=${() => bar.showTab("checks")}>
     <i aria-hidden="true">${bad ? "✕" : "✓"}</i> <span>${n}<span class="rest"> ${n === 1 ? "property" : "properties"}${ofWhat}</span> ${verb}</span></button>`;

@@ -7,8 +7,8 @@ import { headline, type View } from "../../model/view.js";
 interface HeadlineOptions {
   /** Whether this is the full application, and not embedded in a page with headings of its own. */
   readonly all: boolean;
-  /** Whether a story (a narrated lesson) is open. The hint is then hidden, because it could give away the answer to a question. */
-  readonly told: boolean;
+  /** Whether a story is open. The hint is then hidden, because it could give away the answer to a question. */
+  readonly hasStory: boolean;
   /** Why the opened run failed, which takes the place of the hint; null if no such notice is open. */
   readonly failure: string | null;
   showChecks(): void;
@@ -17,7 +17,7 @@ interface HeadlineOptions {
 }
 
 /** Draws the sentence about the latest important event, with a hint, and a warning if rules are switched off. */
-export function drawHeadline(view: View | null, { all, told, failure, showChecks, why }: HeadlineOptions) {
+export function drawHeadline(view: View | null, { all, hasStory, failure, showChecks, why }: HeadlineOptions) {
   if (!view)
     return html`<div class="say"><h1 role=${all ? nothing : "presentation"}>A cluster is starting</h1>
       <p>In a moment its servers will elect a leader.</p></div>`;
@@ -25,12 +25,12 @@ export function drawHeadline(view: View | null, { all, told, failure, showChecks
   const { text, step, section } = headline(view);
   const rulesOffText = frame.rulesOff.map((rule) => inWords(rule).toLowerCase()).join(", ");
   const broken = frame.verdict.broken > 0;
-  const hint = broken || !told ? html`<span class=${broken ? "broken" : nothing}>${frame.hint}</span>` : nothing;
-  return html`<div class="say ${told ? "told" : ""}">
+  const hint = broken || !hasStory ? html`<span class=${broken ? "broken" : nothing}>${frame.hint}</span>` : nothing;
+  return html`<div class="say ${hasStory ? "told" : ""}">
     <h1 role=${all ? nothing : "presentation"}>${text}</h1>
     <p>${failure === null ? hint : html`<span class="broken" role="alert">${failure}</span>`}
-      ${broken ? html`<button class="link" title="Which property it is, and where it broke (5)" @click=${() => showChecks()}>Checks</button>` : nothing}
-      ${step === null ? nothing : html`<button class="link" title="Walk up the causes (w)" @click=${() => why(step)}>Why?</button>`}
+      ${broken ? html`<button class="link" title="Show the violated property and its step (5)" @click=${() => showChecks()}>Checks</button>` : nothing}
+      ${step === null ? nothing : html`<button class="link" title="Show the chain of causes (w)" @click=${() => why(step)}>Why?</button>`}
       ${section === null ? nothing : html`<span class="soft"> · ${section}</span>`}
       ${
         frame.rulesOff.length > 0
@@ -40,7 +40,6 @@ export function drawHeadline(view: View | null, { all, told, failure, showChecks
   </div>`;
 }
 
-/** The callbacks of the welcome screen's choices. */
 interface WelcomeActions {
   learn(): void;
   test(): void;
@@ -51,10 +50,9 @@ interface WelcomeActions {
 
 /** Draws the welcome screen with its choices: learn Raft, test your own lab, write a protocol, read your logs, or play. */
 export function drawWelcome(view: View | null, { learn, test, write, logs, play }: WelcomeActions) {
-  /** Draws one choice of the welcome screen: a button with a name, and a line about `what` it leads to. */
   const choice = (name: string, what: string, open: () => void) =>
-    html`<button class="door" @click=${open}><b>${name}</b><span>${what}</span><i aria-hidden="true">→</i></button>`;
-  return html`<div class="doors">
+    html`<button class="welcome-choice" @click=${open}><b>${name}</b><span>${what}</span><i aria-hidden="true">→</i></button>`;
+  return html`<div class="welcome">
     <h1>Break a real Raft cluster, and see why it survives.</h1>
     <p>Raft keeps several servers in agreement while some of them crash. ${
       view

@@ -4,7 +4,7 @@ import { css, html } from "lit";
 import { customElement } from "lit/decorators.js";
 import { Dialog } from "../../ui/dialog.js";
 
-/** The keys as people read them. What they do is in shell/page-keys.ts. */
+/** The keys as people read them. What they do is in page-keys.ts. */
 const KEYS: readonly (readonly [string, string])[] = [
   ["space", "Play or pause"],
   ["→", "One step forward"],
@@ -15,12 +15,12 @@ const KEYS: readonly (readonly [string, string])[] = [
   ["f", "Break something"],
   ["p", "Partition the servers…"],
   ["m", "Change the members of the cluster…"],
-  ["h", "Heal: open all links"],
+  ["h", "Heal the network"],
   ["c", "Crash or restart the selected node"],
   ["i", "Isolate the selected node"],
   ["t", "Fire the selected server's timer"],
   ["1 – 9", "Logs, Key/value, History, MapReduce, Checks, Steps, Rules, Stories, Labs"],
-  ["d", "Another picture: ring, diagram, two futures"],
+  ["d", "Another picture: ring, diagram, side by side"],
   ["x", "All details, or only the cluster"],
   ["e", "Present on the whole screen; Escape leaves"],
   ["w", "Why? The causes of what just happened"],
@@ -33,17 +33,17 @@ const KEYS: readonly (readonly [string, string])[] = [
   ["?", "This list"],
 ];
 
-/** The keys beside a protocol. What they do is in protocol-workshop/bench.ts. */
+/** The keys beside a protocol. What they do is in features/workshop/layout.ts. */
 const PROTOCOL_KEYS: typeof KEYS = [
   ["g", "Into the editor. Escape, then Tab, leaves it"],
-  ["k", "Reference of protocols"],
+  ["k", "Protocol API reference"],
   ["o", "Change one thing…"],
-  ["b", "Find a run that breaks it"],
+  ["b", "Find a counterexample"],
   ["q", "Make a request…"],
   ["r", "From the start, with the same faults"],
   ["z", "The planned requests, from the start"],
-  ["Ctrl Space", "In the editor: complete a word, and explain it"],
-  ["Ctrl Enter", "In the editor: find a run that breaks it, or judge a challenge"],
+  ["Ctrl Space", "In the editor: complete a name, and explain it"],
+  ["Ctrl Enter", "In the editor: find a counterexample, or test a challenge"],
 ];
 
 /** What stands on messages, nodes and controls. */
@@ -78,8 +78,8 @@ export class Keys extends Dialog {
     return html`${this.connection.view?.config.protocol ? table("Keys for a protocol", PROTOCOL_KEYS) : ""}
       ${table("Keys", KEYS)}
       <p class="soft">With a mouse or a finger: drag a line between servers or a loop around some to separate them;
-        drag a message along its way, to its receiver or off its line; drag a fault above the timeline to another time.
-        Click a link to cut it or to change its quality, and a message for all that can be done to it. Keys work while Splitbrain has the focus.</p>
+        drag a message along its path, to its receiver or off its line; drag a fault above the timeline to another time.
+        Click a link to cut it or to change its quality, and a message to see its actions. Keys work while Splitbrain has the focus.</p>
       <h3>What the signs mean</h3>
       ${table("Signs", SIGNS)}`;
   }

@@ -27,7 +27,6 @@ export function busy(connection: Connection) {
 
 /** Draws the elements of all dialogs, whose code is loaded later. A dialog opens a panel by `openTab`, the protocol editor by `write`. */
 export function dialogs(connection: Connection, view: View | null, openTab: (tab: Tab) => void, write: () => void) {
-  // `foreign` is a run with user programs that waits for the user's consent to run them.
   const { foreign } = connection;
   return html`<sb-new-run .connection=${connection} .view=${view} @sb-write=${write}></sb-new-run>
     <sb-members .connection=${connection} .view=${view}></sb-members>

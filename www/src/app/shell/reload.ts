@@ -1,17 +1,16 @@
 // What a reload of the page brings back: the run with its moment, the story that was open, and the runs that the visitor can go back to.
 
 import type { Connection } from "../../engine/connection.js";
-import { keep, kept } from "../../engine/session-run.js";
+import { savedSession, saveSession } from "../../engine/session-run.js";
 import { NOT_FETCHED } from "../../ui/panel.js";
 import { loadLater } from "./load-later.js";
 
 /** Saves the run in this tab's session storage, so that a reload restores it. `hash` is the URL fragment that was last opened. */
 export function saveRun(connection: Connection, hash: string): void {
-  // `script` is the run as JSON, and `programs` says whether the user lets its programs run. `left` lists the runs to go back to.
   const { view, recorded: script, programs, left, story } = connection;
   if (!view || script === null) return;
   const { at, step } = view.frame.moment;
-  keep({
+  saveSession({
     run: { script, programs, at, step },
     left,
     story: story?.context.listed?.text ?? null,
@@ -24,12 +23,12 @@ export function saveRun(connection: Connection, hash: string): void {
  * then says why.
  */
 export async function restoreRun(connection: Connection): Promise<boolean> {
-  const saved = kept(location.hash);
+  const saved = savedSession(location.hash);
   if (saved === "too large")
     connection.say("Your last run was too large for the browser to keep. Share can save such a run as a file.");
   if (saved === null || saved === "too large") return false;
   try {
-    // A story (a narrated run) and a user's own Raft (`program`) need code that is imported on demand.
+    // A story and a user's own Raft (`program`) need code that is imported on demand.
     const isPlainRun = saved.story === null && !saved.run.script.includes('"program":{');
     if (isPlainRun) await connection.restore(saved.run);
     else {

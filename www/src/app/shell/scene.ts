@@ -8,7 +8,7 @@ import type { Theme } from "../../ui/style/palette.js";
 const SCENES = [
   { id: "ring", name: "Ring", title: "The cluster at one moment (d)" },
   { id: "diagram", name: "Diagram", title: "Messages over time, with a lane for each node (d)" },
-  { id: "beside", name: "Two futures", title: "This run beside another branch of it (d)" },
+  { id: "beside", name: "Side by side", title: "This run beside another branch of it (d)" },
 ] as const;
 export type Scene = (typeof SCENES)[number]["id"];
 

@@ -12,7 +12,7 @@ const GONE =
 /** Opens the failure that the URL fragment names. Throws if the link is damaged, or if its files cannot be fetched. */
 export async function openServedFailure(fragment: string): Promise<void> {
   const failure = servedFailureIn(fragment);
-  if (!failure) throw new Error("This link to a failure is not whole. Copy it again from the terminal");
+  if (!failure) throw new Error("This link to a failure is incomplete. Copy it again from the terminal");
   dropped.files = await Promise.all([failure.program, failure.run].map((name) => fetchFile(failure.hash, name)));
   // The page has not started before this function returns, so it must not wait for that.
   void showLabs();

@@ -1,6 +1,4 @@
-// The column beside the stage: a panel under its tabs, and the inspector of what is selected.
-//
-// `parts.all` is true in the full application, and false when it is embedded in another page. `parts.small` is true in the simple view.
+// The column beside the stage: a panel under its tabs, and the inspector.
 
 import { html, nothing, type TemplateResult } from "lit";
 import { keyed } from "lit/directives/keyed.js";

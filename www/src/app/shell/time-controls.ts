@@ -30,7 +30,6 @@ export function timeControls(connection: Connection, { all, controls }: Parts) {
 
 /** Draws the switch for automatic speed, and the speed slider. */
 function speed(connection: Connection) {
-  // `notch` is the position of the speed slider.
   const label = speedLabel(connection.notch);
   return html`<button
     class="auto"

@@ -1,9 +1,8 @@
-// The layout of the laboratory while only the cluster is shown: the stage takes all the room, time stands below it, and a column beside it
-// appears when something is asked for. The first screen has its ways in there.
+// The layout of the simple view and the welcome screen: the stage fills the window, and the side column appears on request.
 
 import { css } from "lit";
 
-export const smallStyle = css`
+export const simpleViewStyle = css`
   :host([small]) {
     --time: 56px;
   }
@@ -80,22 +79,22 @@ export const smallStyle = css`
     border: 1px solid var(--line);
     border-radius: 10px;
   }
-  .main:has(.doors) {
+  .main:has(.welcome) {
     display: grid;
     grid-template-columns: minmax(0, 486px) minmax(0, 1fr);
   }
-  .doors {
+  .welcome {
     align-self: center;
     padding: 12px 8px 12px 44px;
   }
-  .doors h1 {
+  .welcome h1 {
     font-size: 35px;
     line-height: 1.18;
     letter-spacing: -0.02em;
     margin: 0 0 14px;
     text-wrap: balance;
   }
-  .doors p {
+  .welcome p {
     font-size: 17px;
     line-height: 1.5;
     color: var(--soft);
@@ -104,7 +103,7 @@ export const smallStyle = css`
     margin: 0 0 14px;
     text-wrap: pretty;
   }
-  .door {
+  .welcome-choice {
     display: grid;
     grid-template-columns: 1fr auto;
     justify-items: start;
@@ -116,17 +115,17 @@ export const smallStyle = css`
     text-align: left;
     border-radius: 10px;
   }
-  .door:first-of-type {
+  .welcome-choice:first-of-type {
     border-color: var(--accent);
     box-shadow: inset 0 0 0 1px var(--accent);
   }
-  .door b {
+  .welcome-choice b {
     font-size: 17px;
   }
-  .door span {
+  .welcome-choice span {
     color: var(--soft);
   }
-  .door i {
+  .welcome-choice i {
     grid-area: 1 / 2 / 3 / 3;
     align-self: center;
     font-size: 20px;
@@ -134,15 +133,15 @@ export const smallStyle = css`
     color: var(--accent);
   }
   @media (min-width: 1001px) and (max-height: 800px) {
-    .doors h1 {
+    .welcome h1 {
       font-size: 30px;
       margin-bottom: 10px;
     }
-    .doors p {
+    .welcome p {
       font-size: 15px;
       margin-bottom: 6px;
     }
-    .door {
+    .welcome-choice {
       padding-block: 7px;
       margin-bottom: 7px;
       row-gap: 0;
@@ -173,10 +172,10 @@ export const smallStyle = css`
     :host([small]) .notice {
       top: 64px;
     }
-    .main:has(.doors) {
+    .main:has(.welcome) {
       display: flex;
     }
-    .doors {
+    .welcome {
       align-self: stretch;
       padding: 16px 16px 0;
     }
@@ -195,25 +194,25 @@ export const smallStyle = css`
       min-height: 104px;
     }
     /* The first screen has room for the name. */
-    .layout:has(.doors) header .logo {
+    .layout:has(.welcome) header .logo {
       display: block;
       margin-right: auto;
     }
-    .doors h1 {
+    .welcome h1 {
       font-size: 24px;
       margin-bottom: 8px;
     }
-    .doors p {
+    .welcome p {
       font-size: 14px;
       min-height: 4.5em;
       margin-bottom: 8px;
     }
-    .door {
+    .welcome-choice {
       padding: 7px 14px;
       margin-bottom: 8px;
       row-gap: 0;
     }
-    .door b {
+    .welcome-choice b {
       font-size: 15px;
     }
   }

@@ -60,7 +60,7 @@ function withoutCopies(value: unknown): unknown {
   return transfer(value, buffers);
 }
 
-/** Reads a history from a file. `code` is the user's own model, if the history is judged by that. The model is freed with the history. */
+/** Reads a history from a file. `code` is the user's own model, if the history is checked against that. The model is freed with the history. */
 async function readHistory(file: Blob, options: HistoryOptions, code: string | null): Promise<History> {
   const { History } = await loadExtras();
   const bytes = await file.arrayBuffer().catch(() => {

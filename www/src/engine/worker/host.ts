@@ -1,7 +1,4 @@
-// The calls of the worker for the run. It owns the engine's `Playground`, and answers with all that the page needs to draw.
-//
-// A `Playground` is one open simulation. A *frame* is the cluster's state at one moment, a *script* is a saved run as JSON, and *marks*
-// are the notable events on the timeline. The *extras* are a second, larger WebAssembly module.
+// The worker's side of the open run. It owns the engine's `Playground`, and answers with all that the page needs to draw.
 
 import { configIn } from "@splitbrain/shared/saved-run.js";
 import type { ProxyMarked } from "comlink";
@@ -127,7 +124,6 @@ export class Host {
     if (changed) answer.changed = { config: engine.config(), script: engine.script() };
     // The notable events that will follow if the user does nothing more to the cluster.
     if (ask.ahead) answer.ahead = engine.ahead(frame.moment.at + HORIZON, AHEAD_BUDGET_MS);
-    // Without `whole`, the page wants no data for its panels now.
     if (!ask.whole) return answer;
     const branch = frame.moment.branch;
 

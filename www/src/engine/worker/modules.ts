@@ -1,5 +1,4 @@
-// The WebAssembly modules of a worker: the engine; the extras, and the interpreter of user programs, which are fetched when they are first
-// needed.
+// Loads the WebAssembly modules of a worker. The extras and the interpreter are downloaded when they are first needed.
 
 import { errorText } from "@splitbrain/shared/format.js";
 import { isTrap } from "@splitbrain/shared/trap.js";
@@ -30,7 +29,9 @@ export const loadExtras = once(async () => {
     await extras.default(initOptions("labs"));
     return extras;
   } catch {
-    throw new Error("The labs could not be fetched. Check the connection and try again.");
+    throw new Error(
+      "Could not download the engine module for tests, stories, searches and checkers. Check the connection and try again.",
+    );
   }
 });
 
@@ -42,7 +43,7 @@ export const loadInterpreter = once(async () => {
     return { run, runProtocol };
   } catch {
     throw new Error(
-      "What runs programs of your own could not be fetched. Check the connection and try again, or choose an application that is built in.",
+      "Could not download the JavaScript interpreter. Check the connection and try again, or choose a built-in application.",
     );
   }
 });

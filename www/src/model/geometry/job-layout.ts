@@ -1,12 +1,12 @@
-// Lays out the MapReduce area (the “ground”) of the picture (the “stage”): a tile for each task, and a card for each node. The *heads*
-// are the coordinators and the file store. All sizes are in pixels, and a *pitch* is the distance from one item to the next.
+// Lays out the MapReduce area of the stage (`ground`): a tile for each task, and a card for each node. The *heads* are the coordinators and the
+// file store. Sizes are in pixels.
 
 import type { NodeId } from "splitbrain";
 import type { Point } from "./geometry.js";
 import type { Box, PutCard } from "./layout.js";
 
 /** The tiles of a job's tasks, and the text above them. */
-export interface Ground {
+export interface JobArea {
   readonly title: Point;
   readonly tiles: Box;
   readonly columns: number;
@@ -15,7 +15,7 @@ export interface Ground {
 }
 
 /** The nodes of MapReduce, and the number of tasks. */
-export interface Party {
+export interface JobNodes {
   /** The nodes that workers talk to: the coordinators and the store. */
   readonly heads: readonly NodeId[];
   readonly workers: readonly NodeId[];
@@ -29,7 +29,7 @@ const LANE = { wide: 80, narrow: 40 };
 const TITLE = 22;
 
 /** Computes the columns and the pixel sizes of the MapReduce cards and task tiles below the ring of servers. */
-function sizes({ heads, workers }: Party, narrow: boolean, width: number) {
+function sizes({ heads, workers }: JobNodes, narrow: boolean, width: number) {
   const columns = narrow ? 2 : Math.max(1, Math.ceil(workers.length / 3));
   const rows = Math.max(narrow ? 1 : 3, Math.ceil(workers.length / columns));
   const card = { width: narrow ? (width - CARD.gap) / 2 : CARD.width, height: narrow ? 44 : CARD.height };
@@ -40,7 +40,7 @@ function sizes({ heads, workers }: Party, narrow: boolean, width: number) {
 }
 
 /** The height in pixels of the MapReduce area below the ring of servers. */
-export function groundHeight(party: Party, narrow: boolean, margin: number): number {
+export function groundHeight(party: JobNodes, narrow: boolean, margin: number): number {
   const { height, tiles } = sizes(party, narrow, 0);
   return narrow ? TITLE + tiles + 10 + height + margin : height + margin + 12;
 }
@@ -49,7 +49,7 @@ export function groundHeight(party: Party, narrow: boolean, margin: number): num
  * Lays out the MapReduce area below the ring, in the box `place`. Calls `put` for each node's card, and returns the layout of the task
  * tiles. On a narrow stage the cards are under the tiles, else beside them.
  */
-export function groundBelow(place: Box, party: Party, narrow: boolean, put: PutCard): Ground {
+export function groundBelow(place: Box, party: JobNodes, narrow: boolean, put: PutCard): JobArea {
   const { heads, workers } = party;
   const { columns, card, headsHeight, workersHeight, tiles: tilesHeight } = sizes(party, narrow, place.width);
   const cardsWidth = card.width + LANE.wide + columns * (card.width + CARD.gap) - CARD.gap;
@@ -93,7 +93,7 @@ const LABELLED_TILE = { width: 84, most: 150, height: 50 };
  * Lays out MapReduce on the whole stage. Calls `put` for each node's card, and returns the layout of the task tiles, which are wide enough
  * for text if there are few.
  */
-export function groundOnWholeStage(place: Box, { heads, workers, tasks }: Party, put: PutCard): Ground {
+export function groundOnWholeStage(place: Box, { heads, workers, tasks }: JobNodes, put: PutCard): JobArea {
   const tileWidth = Math.min(LABELLED_TILE.most, place.width / Math.max(1, tasks));
   const hasLabels = tileWidth >= LABELLED_TILE.width;
   const tiles = {
@@ -139,7 +139,7 @@ export function groundOnWholeStage(place: Box, { heads, workers, tasks }: Party,
 /**
  * Returns the number of columns and the distance between tiles: the largest distance from 4 to 15 pixels at which all tasks fit in `box`.
  */
-function tiling(box: Box, tasks: number): Pick<Ground, "columns" | "pitch"> {
+function tiling(box: Box, tasks: number): Pick<JobArea, "columns" | "pitch"> {
   let pitch = 15;
   while (pitch > 4 && Math.floor(box.width / pitch) * Math.floor(box.height / pitch) < tasks) pitch -= 0.5;
   return { pitch: { x: pitch, y: pitch }, columns: Math.max(1, Math.floor(box.width / pitch)) };

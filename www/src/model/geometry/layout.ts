@@ -1,14 +1,10 @@
-// The place of every node on the stage. It depends on the numbers of nodes and on the size of the stage, and never on what happens, so
-// that a node is always found where it was.
-//
-// The *stage* is the picture of the cluster. Servers stand on a ring, and other nodes are rectangular *cards*. The *ground* is the
-// MapReduce area, and the *party* is its nodes. Node ids run through the servers, the clients, the MapReduce nodes, and then all others.
-// Sizes are in pixels.
+// The position of every node on the stage, in pixels. It depends on the numbers of nodes and the size of the stage, never on what happens,
+// so that a node stays where it was. Node ids run through the servers, the clients, the MapReduce nodes, and then all others.
 
 import type { NodeId } from "splitbrain";
 import { angleOf, depthOf, ellipse } from "./ellipse.js";
 import { type Point, polar } from "./geometry.js";
-import { type Ground, groundBelow, groundHeight, groundOnWholeStage, type Party } from "./job-layout.js";
+import { groundBelow, groundHeight, groundOnWholeStage, type JobArea, type JobNodes } from "./job-layout.js";
 
 export interface Shape {
   readonly servers: number;
@@ -48,7 +44,7 @@ export interface Layout {
   readonly inset: ReadonlyMap<NodeId, number>;
   /** Cards of clients, coordinator, store and workers, and of a server that nothing asks. */
   readonly cards: ReadonlyMap<NodeId, Box>;
-  readonly ground: Ground | null;
+  readonly ground: JobArea | null;
 }
 
 /** Puts the card of a node on the stage, with the point where its messages start and end. */
@@ -201,7 +197,7 @@ export function partyOf({ servers, clients, coordinators = 1, workers, tasks }: 
 }
 
 /** The layout of a stage that shows a job in `place`, and no ring. */
-export function jobAlone(stage: Pick<Layout, "width" | "height" | "narrow">, place: Box, party: Party): Layout {
+export function jobAlone(stage: Pick<Layout, "width" | "height" | "narrow">, place: Box, party: JobNodes): Layout {
   const { put, ...places } = emptyPlaces();
   const ring = { centre: { x: stage.width / 2, y: stage.height / 2 }, r: 0 };
   return {

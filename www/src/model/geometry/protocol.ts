@@ -1,24 +1,20 @@
-// The places of a protocol's nodes, of their labels and of their client. They depend on the number of nodes and the size of the stage.
-//
-// A *protocol* is a user's program for the nodes, and the *stage* is the picture of them. Sizes are in pixels: `nodeR` is a node's
-// radius, `timerR` that of the timer arc around it, and `wide` the ring's width divided by its height.
+// The positions of a protocol's nodes, their labels and their client, in pixels. `nodeR` is a node's radius, `timerR` that of the timer arc
+// around it, and `wide` the ring's width divided by its height.
 
 import { angleOf, depthOf, withPlaces } from "./ellipse.js";
 import { distance, type Point, polar } from "./geometry.js";
 import { type Box, emptyPlaces, type Layout, NARROW } from "./layout.js";
 
 const MARGIN = 12;
-/** The limits for the radius of a node. */
-const LARGEST = 42;
-const SMALLEST = 5;
+const MAX_NODE_RADIUS = 42;
+const MIN_NODE_RADIUS = 5;
 /** The height of a label. */
 export const LINE = 18;
 /** Up to this number of nodes each has its label below it. With more, the labels stand outside the ring. */
 const FEW_NODES = 8;
 /** The most that the ring is stretched. */
-const WIDEST = 1.6;
-/** The widest label. */
-const LONGEST = 300;
+const MAX_STRETCH = 1.6;
+const MAX_LABEL_WIDTH = 300;
 /** A higher stage leaves room for a message between the client and the nearest node. */
 const ROOMY = 300;
 const CLIENT = { width: 122, height: 44 };
@@ -73,8 +69,8 @@ export const nearestIn = ({ x, y, width, height }: Box, to: Point): Point => ({
 /** The ring with the largest nodes that leave room for messages and labels between them. It begins `top` pixels below the edge. */
 function largestRing(width: number, height: number, top: number, count: number) {
   const minGap = count > FEW_NODES ? 4 : 2.5 * LINE;
-  const minNodeR = count > FEW_NODES ? SMALLEST : 13;
-  const maxNodeR = Math.max(SMALLEST, Math.min(LARGEST, Math.round(Math.min(width / 12, height / 9))));
+  const minNodeR = count > FEW_NODES ? MIN_NODE_RADIUS : 13;
+  const maxNodeR = Math.max(MIN_NODE_RADIUS, Math.min(MAX_NODE_RADIUS, Math.round(Math.min(width / 12, height / 9))));
   let ring = ringOf(width, height, top, count, maxNodeR);
   while (ring.gap < minGap && ring.nodeR > minNodeR) ring = ringOf(width, height, top, count, ring.nodeR - 1);
   return ring;
@@ -91,7 +87,7 @@ function ringOf(width: number, height: number, top: number, count: number, nodeR
   const reachSideways = Math.max(0.01, ...Array.from({ length: count }, (_, i) => Math.sin(angleOf(i, count))));
   const maxHalfWidth = (width / 2 - sideMargin) / reachSideways;
   const r = count > 1 ? Math.min(freeHeight / (1 + depthBelowCentre), maxHalfWidth * 1.25) : 0;
-  const wide = r > 0 ? Math.min(count === 3 && r > 200 ? 1 : WIDEST, maxHalfWidth / r) : 1;
+  const wide = r > 0 ? Math.min(count === 3 && r > 200 ? 1 : MAX_STRETCH, maxHalfWidth / r) : 1;
   const centre = { x: width / 2, y: topmostY + (freeHeight - r * (1 + depthBelowCentre)) / 2 + r };
   return withPlaces({ centre, r, wide, nodeR, timerR }, count);
 }
@@ -123,7 +119,7 @@ export function labelOf({ at, cards, width, timerR, ring }: Layout, id: number):
     const label = anchorOf(place);
     if (Math.abs(label.y - own.y) < LINE - 5) avoidObstacle(label.x, Math.abs(label.x - own.x) / 2 - 4);
   });
-  const maxReach = own.anchor === "middle" ? LONGEST / 2 : LONGEST;
+  const maxReach = own.anchor === "middle" ? MAX_LABEL_WIDTH / 2 : MAX_LABEL_WIDTH;
   /** Returns how far the label may reach to one side, if `room` pixels are free there. */
   const reach = (room: number) => Math.max(0, Math.min(maxReach, room));
   return {

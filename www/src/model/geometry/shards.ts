@@ -5,7 +5,7 @@ import type { NodeId } from "splitbrain";
 import { type Box, emptyPlaces, type Layout, NARROW } from "./layout.js";
 
 /** The nodes of a sharded service. `cards` are the controllers and the users, and `groups` has the replicas of each group. */
-export interface Cast {
+export interface ShardNodes {
   readonly servers: readonly NodeId[];
   readonly cards: readonly NodeId[];
   readonly groups: readonly (readonly NodeId[])[];
@@ -48,7 +48,7 @@ const SLIM = {
 type Sizes = typeof WIDE | typeof SLIM;
 
 /** Places all nodes in `width` × `height`; a `height` of 0 is as high as needed. If they do not fit, the result is for a larger stage. */
-export function shardsLayout(width: number, height: number, cast: Cast): ShardsLayout {
+export function shardsLayout(width: number, height: number, cast: ShardNodes): ShardsLayout {
   const sizes = width < NARROW ? SLIM : WIDE;
   for (let zoom = Math.max(1, 320 / width); ; zoom *= 1.04) {
     const tight = place(width * zoom, 0, cast, sizes);
@@ -59,7 +59,7 @@ export function shardsLayout(width: number, height: number, cast: Cast): ShardsL
 }
 
 /** Places the three rows, and spreads `spare` pixels of height around them. */
-function place(width: number, spare: number, cast: Cast, sizes: Sizes): ShardsLayout {
+function place(width: number, spare: number, cast: ShardNodes, sizes: Sizes): ShardsLayout {
   const { at, inset, cards, put } = emptyPlaces();
   const { r, margin } = sizes;
   const between = sizes.between + Math.min(spare / 4, 44);

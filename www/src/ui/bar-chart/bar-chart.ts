@@ -13,7 +13,7 @@ import { panned, type TimeWindow, zoomed } from "./window.js";
 /** A press this near to a bar chooses it, in pixels. */
 const NEAR = 8;
 /** More lanes than this are scrolled to. */
-const MOST_LANES = 12;
+const MAX_LANES = 12;
 
 export const chartStyle = css`
   .box {
@@ -94,15 +94,14 @@ export abstract class BarChart extends LitElement {
     this.window &&= revealed(this.window, limitsOf(this.extent), bar);
     const laneTop = lane * LANE - this.top;
     const upwards = Math.min(0, laneTop);
-    const downwards = Math.max(0, laneTop - (MOST_LANES - 1) * LANE);
+    const downwards = Math.max(0, laneTop - (MAX_LANES - 1) * LANE);
     this.#scroll(upwards + downwards);
   }
 
   /** The chart's size and scroll offset in pixels, and the time in view. */
   get #scale(): Scale {
     const { from, to } = this.window ?? limitsOf(this.extent);
-    // `LANE` and `AXIS` are the heights of a lane and of the time axis.
-    const height = Math.min(this.lanes.length, MOST_LANES) * LANE + AXIS;
+    const height = Math.min(this.lanes.length, MAX_LANES) * LANE + AXIS;
     return { width: this.width, height, from, to, top: this.top };
   }
 
@@ -123,7 +122,7 @@ export abstract class BarChart extends LitElement {
   /** Scrolls the lanes down by `by` pixels. Returns false if they cannot be scrolled further. */
   #scroll(by: number): boolean {
     const before = this.top;
-    this.top = Math.max(0, Math.min((this.lanes.length - MOST_LANES) * LANE, before + by));
+    this.top = Math.max(0, Math.min((this.lanes.length - MAX_LANES) * LANE, before + by));
     return this.top !== before;
   }
 

@@ -15,7 +15,7 @@ export const LABELS = 46;
 /** Room between two ticks of the axis, at least. */
 const TICK = 80;
 /** An ordinary bar is drawn only if it ends at least this many pixels to the right of the last one drawn. */
-const LEAST_ADVANCE = 0.7;
+const MIN_ADVANCE = 0.7;
 
 /** Which part of time is in view, and in how many pixels. */
 export interface Scale {
@@ -88,7 +88,7 @@ export function drawChart(canvas: HTMLCanvasElement, chart: Chart, painter: Pain
       if (!bar || bar.from > to) break;
       const right = xOf(chart, Math.min(bar.to, to));
       if (painter.matters(bar)) importantBars.push([bar, y]);
-      else if (right - lastRightEdge >= LEAST_ADVANCE) {
+      else if (right - lastRightEdge >= MIN_ADVANCE) {
         lastRightEdge = right;
         painter.bar(ink, bar, y);
       }

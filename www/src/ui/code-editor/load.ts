@@ -11,7 +11,7 @@ export async function loadEditor(connection: Connection): Promise<boolean> {
     await import("./code.js");
     return true;
   } catch {
-    connection.say("The editor could not be fetched. Check the connection and try again.", "error");
+    connection.say("Could not download the editor. Check the connection and try again.", "error");
     return false;
   }
 }

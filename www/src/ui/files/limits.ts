@@ -1,6 +1,6 @@
 // The largest file of each kind that the page reads.
 
-import { LARGEST_SCRIPT } from "@splitbrain/shared/link.js";
+import { MAX_INFLATED_BYTES } from "@splitbrain/shared/link.js";
 import type { Limit } from "./read.js";
 
 export const LIMITS = {
@@ -8,8 +8,8 @@ export const LIMITS = {
   run: { bytes: 32 << 20, of: "a saved run" },
   history: { bytes: 512 << 20, of: "a history" },
   /** The same as in a link. */
-  story: { bytes: LARGEST_SCRIPT, of: "a story" },
-  pattern: { bytes: LARGEST_SCRIPT, of: "a log pattern" },
+  story: { bytes: MAX_INFLATED_BYTES, of: "a story" },
+  pattern: { bytes: MAX_INFLATED_BYTES, of: "a log pattern file" },
   /** More than the interpreter accepts, so that a program that is a little too long can be shortened in the editor. */
   protocol: { bytes: 2_000_000, of: "a protocol" },
   model: { bytes: 2_000_000, of: "a model" },

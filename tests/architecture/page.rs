@@ -47,7 +47,11 @@ fn resolve(file: &str, specifier: &str) -> Option<String> {
     let mut path: Vec<&str> = file.split('/').collect();
     path.pop();
     for segment in specifier.split('/').filter(|segment| *segment != ".") {
-        if segment == ".." { drop(path.pop()) } else { path.push(segment) }
+        if segment == ".." {
+            path.pop();
+        } else {
+            path.push(segment);
+        }
     }
     specifier.starts_with('.').then(|| path.join("/"))
 }

@@ -39,7 +39,6 @@ export function sceneAt(all: readonly Scene[], moment: Place): number {
   );
 }
 
-/** Returns the moment of the run at which a story asks this question. */
 export const askedAt = ({ at, step }: Question): Place => ({ at, step });
 /** Returns the moment at which the run itself shows the answer to this question. */
 export const answeredAt = ({ answeredAt, answeredStep }: Question): Place => ({ at: answeredAt, step: answeredStep });

@@ -81,7 +81,6 @@ export const shape = ({ servers, spares = 0, clients, workers }: Config) =>
     .filter(Boolean)
     .join(" · ");
 
-/** Returns the node with this id; undefined if there is no id or no such node. */
 export const nodeOf = (frame: Frame, id: number | null | undefined): Node | undefined =>
   id === null || id === undefined ? undefined : frame.nodes.find((node) => node.id === id);
 

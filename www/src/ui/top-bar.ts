@@ -18,7 +18,6 @@ export interface Bar {
   setSmall(small: boolean): void;
 }
 
-/** Draws the button “Break something” with its menu of faults. */
 export const breakSomething = ({ connection, view, parts, open }: Bar) =>
   html`<span class="break"><button
     aria-haspopup="menu"
@@ -48,7 +47,6 @@ export function wayBack(connection: Connection) {
 export const shareButton = ({ view, open }: Bar) =>
   html`<button title="Share, save or open a run (s)" ?disabled=${!view} @click=${() => open("sb-share")}>Share <kbd aria-hidden="true">s</kbd></button>`;
 
-/** Draws the button that opens the list of keyboard shortcuts. */
 export const keysButton = ({ open }: Bar) =>
   html`<button class="icon" aria-label="Keys" title="All keys (?)" @click=${() => open("sb-keys")}>?</button>`;
 

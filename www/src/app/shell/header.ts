@@ -23,7 +23,6 @@ export interface HeaderBar extends Bar {
   setTheme(theme: ThemeChoice): void;
 }
 
-/** Draws the top bar, with the controls that `bar.parts` enables. */
 export function header(bar: HeaderBar) {
   const { connection, view } = bar;
   const { all, controls } = bar.parts;
@@ -109,7 +108,6 @@ const logsButton = ({ logs }: HeaderBar) =>
     logs.wasOpen ? html`◂<span class="hidden-text">Back to</span> my logs` : "Your logs"
   }</button>`;
 
-/** Draws the seed of the run and the size of its cluster. */
 const runSummary = ({ config }: View) =>
   html`<span class="shape"><span class="seed">seed <b class="mono">${config.seed}</b> · </span>${shape(config)}</span>`;
 
@@ -132,7 +130,6 @@ const newRunButton = ({ view, open }: HeaderBar) =>
     @click=${() => open("sb-new-run")}
   ><span>New<span class="rest"> run</span></span> <kbd aria-hidden="true">n</kbd></button>`;
 
-/** Draws the button that shows the colour theme and changes to the next one. */
 function themeButton({ theme, setTheme }: HeaderBar) {
   const next = themeAfter(theme);
   return html`<button

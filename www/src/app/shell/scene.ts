@@ -16,7 +16,6 @@ export type Scene = (typeof SCENES)[number]["id"];
 export const sceneAfter = (scene: Scene): Scene =>
   SCENES[(SCENES.findIndex(({ id }) => id === scene) + 1) % SCENES.length]?.id ?? "ring";
 
-/** Draws a button for each scene, with that of `shown` pressed. */
 export function sceneButtons(shown: Scene, choose: (scene: Scene) => void) {
   return html`<div class="scenes" role="group" aria-label="Picture">${SCENES.map(
     ({ id, name, title }) =>

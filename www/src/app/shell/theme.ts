@@ -44,6 +44,5 @@ export const themeOf = (name: string | null): ThemeChoice => THEMES.find((theme)
 export const storedTheme = (): ThemeChoice | null => THEMES.find((theme) => theme === stored(KEY)) ?? null;
 export const storeTheme = (theme: ThemeChoice): void => store(KEY, theme);
 
-/** Returns the next choice in the theme button's cycle: system, light, dark. */
 export const themeAfter = (theme: ThemeChoice): ThemeChoice =>
   THEMES[(THEMES.indexOf(theme) + 1) % THEMES.length] ?? "system";

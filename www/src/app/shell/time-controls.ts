@@ -28,7 +28,6 @@ export function timeControls(connection: Connection, { all, controls }: Parts) {
     ${controls.has("speed") ? speed(connection) : nothing}`;
 }
 
-/** Draws the switch for automatic speed, and the speed slider. */
 function speed(connection: Connection) {
   const label = speedLabel(connection.notch);
   return html`<button

@@ -37,7 +37,6 @@ export class Host {
     return { ...Playground.defaultConfig(), maxRaftState: SNAPSHOT_NEAR };
   }
 
-  /** Returns a random seed for a new run. */
   async freshSeed(): Promise<number> {
     await loadEngine();
     return guarded(freshSeed);
@@ -104,7 +103,6 @@ export class Host {
     });
   }
 
-  /** Returns the open run. Throws if there is none. */
   #openRun(): Playground {
     if (this.#playground === undefined) throw new Error("No run is open yet.");
     return this.#playground;

@@ -3,7 +3,6 @@
 
 import type { Action } from "splitbrain";
 import { Connection } from "../../engine/connection.js";
-import { LONG_CALL_MS } from "../../engine/player.js";
 import type { View } from "../../model/view.js";
 
 /** The real time of a call. A longer seek takes several, so that a newer moment can replace the old one between two. */
@@ -31,16 +30,7 @@ export class Companion extends Connection {
     // The panels' data are fetched again only when those of the first run have changed.
     const withPanels = logs !== this.#firstLogs;
     this.#firstLogs = logs;
-    return this.exclusive("following the first run", async () => {
-      // `ask` lists the data that the engine is to return. `exclusive` lets one piece of work use the engine at a time.
-      const answer = await this.engine.call(
-        (host) => host.seek(now, step < common ? step : undefined, BUDGET_MS, this.ask(withPanels)),
-        LONG_CALL_MS,
-      );
-      // `take` makes the answer the view of this run, shown at the given time.
-      this.take(answer, answer.done ? now : answer.frame.moment.at);
-      return answer.done;
-    });
+    return this.seekWithin("following the first run", BUDGET_MS, now, step < common ? step : undefined, withPanels);
   }
 
   /** A listener for the second run's stage. It blocks clicks and keys there, because the inspector and the menus act only on the first run. */

@@ -39,7 +39,7 @@ export const ANSWERS: readonly FaqEntry[] = [
   {
     question: "What if the election time-out is as short as the heartbeat interval?",
     answer:
-      "Servers stand for election before the next heartbeat reaches them. So leaders change all the time, or nobody is elected at all.",
+      "Servers stand for election before the next heartbeat reaches them. So leaders change all the time, or no leader is elected at all.",
     story: "raft/slow-network",
   },
   {

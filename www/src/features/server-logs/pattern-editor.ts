@@ -124,7 +124,7 @@ export class PatternEditor extends ReadingElement {
       (
         sentence,
       ) => html`<sb-log-sentence role="group" aria-label=${cut(wordsOf(sentence), 120)} .sentence=${sentence} .meanings=${reading.lineKinds?.meanings}
-        @teach=${(event: CustomEvent<PatternChoice>) => void this.#teach(sentence, event.detail)}></sb-log-sentence>`,
+        @pattern=${(event: CustomEvent<PatternChoice>) => void this.#addPattern(sentence, event.detail)}></sb-log-sentence>`,
     )}
       ${
         rest > 0
@@ -134,7 +134,7 @@ export class PatternEditor extends ReadingElement {
       }`;
   }
 
-  async #teach(sentence: LogSentence, { meaning, fields }: PatternChoice) {
+  async #addPattern(sentence: LogSentence, { meaning, fields }: PatternChoice) {
     const { lineKinds } = reading;
     if (lineKinds?.of !== reading.drawn || reading.isRunning) return;
     await reading.addPattern(lineKinds.sentences.indexOf(sentence), meaning, fields);

@@ -137,9 +137,9 @@ export class Sentence extends Styled {
   override render() {
     const { sentence, meaning, fields, open } = this;
     const missing = this.#missing;
-    const teach = () =>
+    const add = () =>
       meaning &&
-      this.dispatchEvent(new CustomEvent<PatternChoice>("teach", { detail: { meaning: meaning.name, fields } }));
+      this.dispatchEvent(new CustomEvent<PatternChoice>("pattern", { detail: { meaning: meaning.name, fields } }));
     return html`<p class="fine">${count(sentence.count, "line")} like ${lineLink(sentence.place)}</p>
       <div class="line">${this.#drawLine()}</div>
       ${open === null ? nothing : this.#drawChoices(open)}
@@ -148,7 +148,7 @@ export class Sentence extends Styled {
           <option value="">choose a meaning…</option>
           ${this.meanings.map(({ name, title }) => html`<option value=${name} .selected=${name === meaning?.name}>${title}</option>`)}
         </select></label>
-        ${meaning ? html`<button class="primary" title="Adds a pattern for this kind of line" ?disabled=${missing} @click=${teach}>Add pattern</button>` : nothing}
+        ${meaning ? html`<button class="primary" title="Adds a pattern for this kind of line" ?disabled=${missing} @click=${add}>Add pattern</button>` : nothing}
       </div>
       ${this.#drawHint()}`;
   }

@@ -294,7 +294,7 @@ export const viewStyle = css`
     sb-log-lines {
       height: 240px;
     }
-    /* The sentences to teach come at once. */
+    /* The kinds of line come at once. */
     main > .empty,
     main > .empty + sb-log-lines {
       display: none;

@@ -41,7 +41,7 @@ pub trait Rule: Copy + Debug + Eq + Ord + 'static {
     /// Returns the rule's description: its name, what it promises, its citation and its meaning.
     fn about(self) -> &'static About;
     /// Returns the rule's index in [`Rule::ALL`].
-    fn index(self) -> u32;
+    fn place(self) -> u32;
 
     /// Returns the name by which a user switches this rule off.
     fn name(self) -> &'static str {
@@ -74,7 +74,7 @@ macro_rules! rules {
                     &[$(About { name: $name, promise: Promise::$kind, citation: $citation, meaning: $meaning }),+];
                 &TABLE[self as usize]
             }
-            fn index(self) -> u32 {
+            fn place(self) -> u32 {
                 self as u32
             }
         }
@@ -126,7 +126,7 @@ impl<R: Rule> Rules<R> {
 
 /// Returns the mask of this rule's bit in the set of rules that are off.
 fn bit<R: Rule>(rule: R) -> u64 {
-    1u64.checked_shl(rule.index()).unwrap_or(0)
+    1u64.checked_shl(rule.place()).unwrap_or(0)
 }
 
 impl<R: Rule> Default for Rules<R> {

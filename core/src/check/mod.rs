@@ -373,7 +373,7 @@ mod tests {
         assert_eq!(verdicts.violations().len(), 2);
         assert_eq!(
             verdicts.of(Property::SingleVote).map(ToString::to_string).as_deref(),
-            Some("the property “single vote” broke in step 7 at 0.007 s: twice")
+            Some("the property “single vote” was violated in step 7 at 0.007 s: twice")
         );
         assert!(!verdicts.all_hold() && verdicts.of(Property::InOrder).is_none());
     }

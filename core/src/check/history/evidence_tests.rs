@@ -271,7 +271,7 @@ fn no_part_of_a_file_hides_another() {
     let put = data("put('x', 'a')");
     check(&format!("{put}\n{put}"), "line 1", "the data of one test");
     check(&format!("<script>const data = {put}</script>\n").repeat(2), "line 1", "the data of one test");
-    check(&data("put('x', 'a') -> ('ErrLost')"), "Not judged", "ErrLost");
+    check(&data("put('x', 'a') -> ('ErrLost')"), "No verdict", "ErrLost");
 }
 
 #[test]

@@ -181,7 +181,7 @@ fn a_retry_that_is_executed_again_breaks_exactly_once() {
     let violation = run.breaks(Property::ExactlyOnce, &[S1]);
     assert_eq!(
         violation.why,
-        "up to index 3 the store of S1 is not what comes of executing each command once; the command at index 3 \
+        "up to index 3 the store of S1 differs from the result of executing each command once; the command at index 3 \
          was a retry of one that had been executed."
     );
 }
@@ -201,7 +201,7 @@ fn a_retry_that_comes_later_is_not_named_as_the_cause() {
     let violation = run.breaks(Property::ExactlyOnce, &[S2]);
     assert_eq!(
         violation.why,
-        "up to index 1 the store of S2 is not what comes of executing each command once."
+        "up to index 1 the store of S2 differs from the result of executing each command once."
     );
 }
 

@@ -1,8 +1,8 @@
 //! The extras: a second WebAssembly module, which the page loads only when it is needed. It has MIT's tests, the stories, the
-//! searches, the judge of histories and the events of the diagram, and it runs what users bring: their protocols, and guests, which are their own
+//! searches, the history checker and the events of the diagram, and it runs what users bring: their protocols, and guests, which are their own
 //! Raft programs.
 //!
-//! A test, a story or a search produces a script, which is the recorded run. The page opens it like any other script.
+//! A test, a story or a search produces a saved run, which the page opens like any other.
 //!
 //! The page can call every function and class that is exported here, with no code in between. Structs of this crate derive their
 //! TypeScript types. Types are written as text only for structs of the core and for objects that have no struct.
@@ -23,7 +23,6 @@ mod run;
 pub mod diagram;
 pub mod difference;
 
-use js_sys::Date;
 use serde::Serialize;
 use wasm_bindgen::{JsError, JsValue};
 
@@ -40,18 +39,4 @@ fn seed_of(seed: f64) -> Result<u64, JsError> {
         return Err(JsError::new("a seed is a whole number from 0 to 2^53 - 1"));
     }
     Ok(seed as u64)
-}
-
-/// Calls `advance` again and again for about this much real time. Returns true if the work is done, which `advance` tells by
-/// returning false.
-#[expect(clippy::float_arithmetic, reason = "real time decides how far a call gets, never what is found")]
-fn work_for(milliseconds: f64, mut advance: impl FnMut() -> bool) -> bool {
-    let end = Date::now() + milliseconds;
-    while advance() {
-        let has_time = Date::now() < end;
-        if !has_time {
-            return false;
-        }
-    }
-    true
 }

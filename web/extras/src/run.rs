@@ -1,7 +1,4 @@
-//! The history of a run. A run keeps only its latest operations, so the run is repeated from its beginning and all operations
-//! are recorded.
-//!
-//! A *script* is a recorded run as JSON. It may name the input texts of MapReduce jobs by their hashes.
+//! The history of a run. A run keeps only its latest operations, so it is replayed from the beginning to record all of them.
 
 use crate::history::{History, Origin};
 use js_sys::Function;
@@ -22,12 +19,12 @@ const STEPS_PER_REPORT: u64 = 20_000;
 
 #[wasm_bindgen]
 impl History {
-    /// Returns all operations that clients called in a run, up to the moment at which its script was saved. If the script contains only the
+    /// Returns all operations that clients called in a run, up to the moment at which it was saved. If the saved run contains only the
     /// hash of a text, the text is taken from `texts`. Programs that users have written run only if `programs` is true. `progress` gets the
     /// number of steps taken as its first argument, and the number of all steps as both others.
     ///
     /// # Errors
-    /// If the text is not a script, or any exception that `progress` throws.
+    /// If the text is not a saved run, or any exception that `progress` throws.
     #[wasm_bindgen(js_name = ofRun)]
     pub fn of_run(
         script: &str,
@@ -47,7 +44,7 @@ impl History {
             if before >= saved.step || !timeline.step(saved.at) {
                 break;
             }
-            // A recorded act that is no longer possible is passed over without a step.
+            // A recorded action that is no longer possible is skipped without a step.
             if timeline.now().step == before {
                 continue;
             }
@@ -74,7 +71,7 @@ impl History {
     }
 }
 
-/// Parses a script. `texts` are the job inputs that it names by hash. Programs that users have written run only if `programs` is true.
+/// Parses a saved run. `texts` are the job inputs that it names by hash. Programs that users have written run only if `programs` is true.
 pub(crate) fn read(script: &str, texts: &[String], programs: bool) -> Result<Script<Watch>, JsError> {
     let mut script = read_saved_run(script).map_err(|error| JsError::new(&error.0))?;
     let texts: Vec<Bytes> = texts.iter().map(|text| Bytes::from(text.as_str())).collect();

@@ -1,32 +1,31 @@
-//! The search for a run that breaks a property, from the moment at which a run stands.
-//!
-//! A *property* is something that must always hold, such as one leader per term. A *script* is a recorded run that the page can open.
+//! Guided search: extends the runs that came closest to a violation.
 
-use crate::{give, seed_of, work_for};
+use super::{Search, export_advance};
+use crate::seed_of;
 use serde::Serialize;
-use splitbrain::search::futures::Here;
-use splitbrain::search::hunt;
+use splitbrain::search::guided::GuidedSearch;
 use splitbrain::search::protocol::confirm;
+use splitbrain::search::random::StartState;
 use splitbrain_web::Playground;
 use tsify::Tsify;
+use wasm_bindgen::JsError;
 use wasm_bindgen::prelude::wasm_bindgen;
-use wasm_bindgen::{JsError, JsValue};
 
-/// How far the search for a run that breaks a property has come.
+/// The progress of a guided search.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 struct HuntProgress {
     /// The number of runs that were tried.
     tried: u32,
-    /// How many of them had too many steps and were given up, so that not all their claims were judged.
+    /// How many of them exceeded the step limit, so that their liveness properties were not checked.
     given_up: u32,
-    /// What breaks in the run that was found, and that run.
+    /// The best counterexample so far.
     found: Option<HuntFind>,
-    /// Whether the property matters outside the servers, which ends the search.
+    /// Whether the violation is visible outside the servers, which ends the search.
     done: bool,
 }
 
-/// A run that breaks a property.
+/// A counterexample: the violated property, the reason, and the saved run as JSON.
 #[derive(Serialize, Tsify)]
 struct HuntFind {
     property: &'static str,
@@ -34,39 +33,41 @@ struct HuntFind {
     script: String,
 }
 
-/// The search for a run that breaks a property.
+/// A guided search for a counterexample.
 #[wasm_bindgen]
-pub struct Hunt(hunt::Hunt);
+pub struct Hunt(GuidedSearch);
 
 #[wasm_bindgen]
 impl Hunt {
-    /// Creates a search for a run that breaks a property, which starts from the current moment of `run`. `seed` determines which runs it
-    /// tries.
+    /// Starts a search from the current moment of `run`. `seed` determines which runs it tries.
     ///
     /// # Errors
     /// If the seed is not a whole number from 0 to 2^53 - 1.
     #[wasm_bindgen(constructor)]
     pub fn new(run: &Playground, seed: f64) -> Result<Hunt, JsError> {
-        Ok(Hunt(hunt::Hunt::from(&Here::at(run.run().timeline()), seed_of(seed)?)))
+        Ok(Hunt(GuidedSearch::from(&StartState::at(run.run().timeline()), seed_of(seed)?)))
+    }
+}
+
+export_advance!(Hunt, "HuntProgress");
+
+impl Search for Hunt {
+    fn step(&mut self) -> bool {
+        self.0.advance()
     }
 
-    /// Continues the search for about `milliseconds` of real time, and returns its progress and what it has found.
-    ///
-    /// # Errors
-    /// If the run that was found cannot be written as a script, or its protocol hides state.
-    #[wasm_bindgen(unchecked_return_type = "HuntProgress")]
-    pub fn advance(&mut self, milliseconds: f64) -> Result<JsValue, JsError> {
-        let done = work_for(milliseconds, || self.0.advance());
-        // `confirm` replays the run, and fails if a user's protocol keeps state that the engine cannot see.
-        if let Some(script) = self.0.script().filter(|_| done) {
-            confirm(&script)?;
-        }
-        let found = match (self.0.found(), self.0.script()) {
-            (Some(broken), Some(script)) => {
-                Some(HuntFind { property: broken.name(), why: broken.why.clone(), script: script.to_json()? })
+    fn progress(&self, done: bool) -> Result<impl Serialize, JsError> {
+        let mut found = None;
+        if let Some((violation, run)) = self.0.found().zip(self.0.saved_run()) {
+            if done {
+                confirm(&run)?;
             }
-            _ => None,
-        };
-        give(&HuntProgress { tried: self.0.tried(), given_up: self.0.given_up(), found, done })
+            found = Some(HuntFind {
+                property: violation.name(),
+                why: violation.why.clone(),
+                script: run.to_json()?,
+            });
+        }
+        Ok(HuntProgress { tried: self.0.tried(), given_up: self.0.given_up(), found, done })
     }
 }

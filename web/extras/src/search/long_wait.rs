@@ -1,15 +1,15 @@
 //! The search for the shortest run in which a client waits longer than a limit.
 
-use crate::{give, work_for};
+use super::{Search, export_advance, js_error};
 use serde::Serialize;
 use splitbrain::base::time::Span;
 use splitbrain::cluster::Roster;
-use splitbrain::search::futures::Here;
 use splitbrain::search::long_wait;
+use splitbrain::search::random::StartState;
 use splitbrain_web::Playground;
 use tsify::Tsify;
+use wasm_bindgen::JsError;
 use wasm_bindgen::prelude::wasm_bindgen;
-use wasm_bindgen::{JsError, JsValue};
 
 /// The progress of the search for a long wait.
 #[derive(Serialize, Tsify)]
@@ -18,9 +18,9 @@ struct WaitProgress {
     tried: u32,
     /// The name of the client that waits.
     client: String,
-    /// The shortest run so far, if there is one.
+    /// The shortest counterexample so far, as a saved run.
     script: Option<String>,
-    /// The faults of that run, in words.
+    /// A description of each fault of that run.
     faults: Vec<String>,
     /// True if all runs were tried, or no run can be shorter.
     done: bool,
@@ -45,26 +45,26 @@ impl LongWait {
     #[wasm_bindgen(constructor)]
     pub fn new(run: &Playground, limit: f64, runs: u32) -> Result<LongWait, JsError> {
         let timeline = run.run().timeline();
-        let search = long_wait::LongWait::new(&Here::at(timeline), Span(limit as u64));
-        let search = search.map_err(|why| JsError::new(&why))?;
+        let search =
+            long_wait::LongWait::new(&StartState::at(timeline), Span(limit as u64)).map_err(js_error)?;
         Ok(LongWait { search, roster: timeline.subject().roster(), tried: 0, runs })
     }
+}
 
-    /// Continues the search for about `milliseconds` of real time, and returns its progress and what it has found.
-    ///
-    /// # Errors
-    /// If the run that was found cannot be written as a script.
-    #[wasm_bindgen(unchecked_return_type = "WaitProgress")]
-    pub fn advance(&mut self, milliseconds: f64) -> Result<JsValue, JsError> {
-        let done = work_for(milliseconds, || {
-            self.tried += 1;
-            self.search.advance() && self.tried < self.runs
-        });
+export_advance!(LongWait, "WaitProgress");
+
+impl Search for LongWait {
+    fn step(&mut self) -> bool {
+        self.tried += 1;
+        self.search.advance() && self.tried < self.runs
+    }
+
+    fn progress(&self, done: bool) -> Result<impl Serialize, JsError> {
         let name = |node| self.roster.name(node);
-        give(&WaitProgress {
+        Ok(WaitProgress {
             tried: self.tried,
             client: name(self.search.client()),
-            script: self.search.script().map(|script| script.to_json()).transpose()?,
+            script: self.search.saved_run().map(|run| run.to_json()).transpose()?,
             faults: self.search.faults().unwrap_or_default().iter().map(|fault| fault.told(&name)).collect(),
             done,
         })

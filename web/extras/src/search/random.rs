@@ -1,14 +1,10 @@
-//! The futures of a run from the moment at which it stands.
-//!
-//! A *future* is one way in which the run could continue, under faults drawn from a seed.
-//! `terms` gives its duration and the allowed faults. `Here` is the moment at which all futures begin. `give` converts a Rust value to a
-//! JavaScript value.
+//! Random search: continues a run from its current moment, under the faults that a seed draws.
 
 use crate::{give, seed_of};
 use serde::Serialize;
 use splitbrain::check::Violation;
-use splitbrain::search::futures::{Costs, Here, Terms};
 use splitbrain::search::odds;
+use splitbrain::search::random::{Costs, Options, StartState};
 use splitbrain_web::Playground;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -16,17 +12,17 @@ use wasm_bindgen::{JsError, JsValue};
 
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = r#"
-/** What the futures of one search have in common. */
+/** The options of a random search. */
 export interface Terms {
-    /** How long each lasts, in microseconds of virtual time. */
+    /** The duration of each run, in microseconds of virtual time. */
     lasts: number;
-    /** What may go wrong. If this is empty, the futures differ only by chance. */
+    /** The fault categories to inject. Without any, the runs differ only in their random timing. */
     troubles: ("crashes" | "partitions" | "messages" | "timers" | "disks")[];
     /** Whether every client sends one operation after another. Otherwise clients go on as they do now. */
     busy: boolean;
 }
 
-/** A share of all futures, estimated from those that were run, in thousandths. `least` and `most` hold in 95 of 100 searches. */
+/** An estimated probability, in thousandths. `least` and `most` bound its 95 % confidence interval. */
 export interface Share {
     seen: number;
     least: number;
@@ -34,7 +30,7 @@ export interface Share {
 }
 "#;
 
-/// How a future ended.
+/// The result of one random run.
 #[derive(Serialize, Tsify)]
 struct Future {
     seed: u64,
@@ -44,29 +40,29 @@ struct Future {
     answers: u32,
     /// The longest time that a client waited, or still waits, for an answer, in microseconds.
     waited: u64,
-    /// The property that was broken. The future ends there.
+    /// The violation, if any. The run ends there.
     broken: Option<FutureViolation>,
-    /// What a user's protocol has spent.
+    /// Present only for a user's protocol.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
     costs: Option<FutureCosts>,
 }
 
-/// What a user's protocol has spent in a future. After its faults such a future goes on until its `eventually` claims are judged.
+/// The costs of a user's protocol in one random run. After the faults, the run continues until its liveness properties are checked.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 struct FutureCosts {
     requests: u32,
-    /// The number of messages between the nodes while the future lasted, without the calm after it.
+    /// The number of messages between the nodes during the run, without the recovery phase.
     messages: u64,
     /// The time within which half of the requests were answered, in microseconds.
     median: u64,
     steps: u64,
-    /// True if the future had too many steps and was given up, so that not all its claims were judged.
+    /// True if the run exceeded the step limit, so that its liveness properties were not checked.
     given_up: bool,
 }
 
-/// The violation with which a future ended.
+/// The violation that ended a random run.
 #[derive(Serialize, Tsify)]
 struct FutureViolation {
     property: &'static str,
@@ -77,7 +73,6 @@ struct FutureViolation {
 }
 
 impl FutureViolation {
-    /// Converts a violation to the form that the page shows.
     fn of(violation: Violation) -> FutureViolation {
         FutureViolation {
             property: violation.name(),
@@ -89,10 +84,10 @@ impl FutureViolation {
     }
 }
 
-/// Runs the futures of `count` seeds, from `from` on, beginning at the moment at which the run stands. The run does not change.
+/// Simulates one random run from the current moment of `run` for each of `count` seeds, starting with `from`. `run` does not change.
 ///
 /// # Errors
-/// If the terms are malformed, or a seed is not a whole number from 0 to 2^53 - 1.
+/// If the options are malformed, or a seed is not a whole number from 0 to 2^53 - 1.
 #[wasm_bindgen(unchecked_return_type = "Future[]")]
 pub fn futures(
     run: &Playground,
@@ -100,38 +95,42 @@ pub fn futures(
     from: f64,
     count: u32,
 ) -> Result<JsValue, JsError> {
-    let (terms, from, here) = (parse_terms(terms)?, seed_of(from)?, Here::at(run.run().timeline()));
-    let futures =
-        (from..from + u64::from(count)).map(|seed| {
-            let future = here.future(&terms, seed);
-            Future {
-                seed,
-                leader: future.leader.map(|leader| leader.0),
-                answers: future.answers,
-                waited: future.waited.0,
-                broken: future.broken.map(FutureViolation::of),
-                costs: future.costs.map(|Costs { requests, messages, median, steps, given_up }| {
-                    FutureCosts { requests, messages, median: median.0, steps, given_up }
-                }),
-            }
-        });
-    give(&futures.collect::<Vec<_>>())
+    let (options, from, start) =
+        (parse_options(terms)?, seed_of(from)?, StartState::at(run.run().timeline()));
+    let runs = (from..from + u64::from(count)).map(|seed| {
+        let run = start.random_run(&options, seed);
+        Future {
+            seed,
+            leader: run.leader.map(|leader| leader.0),
+            answers: run.answers,
+            waited: run.waited.0,
+            broken: run.broken.map(FutureViolation::of),
+            costs: run.costs.map(|Costs { requests, messages, median, steps, given_up }| FutureCosts {
+                requests,
+                messages,
+                median: median.0,
+                steps,
+                given_up,
+            }),
+        }
+    });
+    give(&runs.collect::<Vec<_>>())
 }
 
-/// Runs the future of one seed and returns it as a JSON script, a recorded run that the page can open at the future's end.
+/// Simulates the random run of one seed, and returns it as a saved run that opens at its end.
 ///
 /// # Errors
-/// If the terms are malformed, or the seed is not a whole number from 0 to 2^53 - 1.
+/// If the options are malformed, or the seed is not a whole number from 0 to 2^53 - 1.
 #[wasm_bindgen]
 pub fn future(
     run: &Playground,
     #[wasm_bindgen(unchecked_param_type = "Terms")] terms: JsValue,
     seed: f64,
 ) -> Result<String, JsError> {
-    Ok(Here::at(run.run().timeline()).script(&parse_terms(terms)?, seed_of(seed)?).to_json()?)
+    Ok(StartState::at(run.run().timeline()).saved_run(&parse_options(terms)?, seed_of(seed)?).to_json()?)
 }
 
-/// Estimates the probability of each outcome, with its bounds. `hits` has each outcome's count among a total of `of` futures.
+/// Estimates the probability of each outcome, with its bounds. `hits` has each outcome's count among a total of `of` runs.
 ///
 /// # Errors
 /// None that a caller could cause.
@@ -140,8 +139,7 @@ pub fn shares(hits: Vec<u32>, of: u32) -> Result<JsValue, JsError> {
     give(&hits.into_iter().map(|hits| odds::share(hits, of)).collect::<Vec<_>>())
 }
 
-/// Parses the settings of the futures from a JavaScript object.
-fn parse_terms(terms: JsValue) -> Result<Terms, JsError> {
+fn parse_options(terms: JsValue) -> Result<Options, JsError> {
     serde_wasm_bindgen::from_value(terms)
-        .map_err(|error| JsError::new(&format!("these are no terms of a search: {error}")))
+        .map_err(|error| JsError::new(&format!("invalid search options: {error}")))
 }

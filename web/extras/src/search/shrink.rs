@@ -1,9 +1,7 @@
-//! A run that breaks a property, made as small as it can be.
-//!
-//! A *script* is a recorded run as JSON. An *act* is something done to the cluster in it, such as a crash. A *claim* is a property that a
-//! user's protocol states itself.
+//! Shrinks a counterexample.
 
-use crate::{give, work_for};
+use super::{js_error, work_for};
+use crate::give;
 use serde::Serialize;
 use splitbrain::check::Property;
 use splitbrain::search::protocol::confirm;
@@ -14,41 +12,41 @@ use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
-/// A run that was made smaller.
+/// A counterexample after shrinking.
 #[derive(Serialize, Tsify)]
 struct SmallRun {
     acts: usize,
     servers: u16,
     clients: u16,
-    /// The run, which opens where the property breaks.
+    /// The saved run, which opens at the violation.
     script: String,
-    /// What happens in it, in words.
+    /// A description of each event.
     beats: Vec<String>,
     /// The run as a scenario: a test that fails if the property holds.
     test: String,
 }
 
-/// The search for the smallest run that breaks a property.
+/// The shrinker: it searches for the smallest run that violates the same property.
 #[wasm_bindgen]
 pub struct Smaller(Shrink);
 
 #[wasm_bindgen]
 impl Smaller {
-    /// Begins to shrink the run in `script`. It must have been saved at or after the moment at which it breaks the named property or claim.
+    /// Starts to shrink the run in `script`. The run must have been saved at or after the violation of the named property.
     ///
     /// # Errors
-    /// If the script is not a run, or if the property holds in it.
+    /// If the text is not a saved run, or if the property holds in it.
     #[wasm_bindgen(constructor)]
     pub fn new(script: &str, property: &str) -> Result<Smaller, JsError> {
         let mut script = read_saved_run(script)?;
-        // A user's protocol names its own claims, so the name is checked only in a run without a protocol.
+        // A user's protocol names its own properties, so the name is checked only in a run without a protocol.
         if script.config.protocol.is_none() && Property::ALL.iter().all(|known| known.name() != property) {
             return Err(JsError::new(&format!("there is no property `{property}`")));
         }
         // Attaches the interpreter of users' protocols. `confirm` then fails if a protocol keeps state that the engine cannot see.
         script.config.runtime = runtime();
         confirm(&script)?;
-        Shrink::named(&script, property).map(Smaller).map_err(|why| JsError::new(&why))
+        Shrink::named(&script, property).map(Smaller).map_err(js_error)
     }
 
     /// Tries one smaller run. Returns false if no smaller run is left to try.
@@ -62,7 +60,7 @@ impl Smaller {
         !work_for(milliseconds, || self.0.advance())
     }
 
-    /// The number of acts in the smallest run so far.
+    /// The number of actions in the smallest run so far.
     #[wasm_bindgen(getter)]
     pub fn acts(&self) -> usize {
         self.0.acts()
@@ -74,20 +72,19 @@ impl Smaller {
         self.0.tried()
     }
 
-    /// Returns the smallest run so far: its size, its script, its story in words, and a test that repeats it.
+    /// Returns the smallest run so far: its size, the saved run, a description, and a test that replays it.
     ///
     /// # Errors
-    /// If the run cannot be written as a script or as a scenario.
+    /// If the run cannot be saved, or written as a scenario.
     #[wasm_bindgen(unchecked_return_type = "SmallRun")]
     pub fn result(&self) -> Result<JsValue, JsError> {
-        let script = self.0.script();
-        let failed = |why: String| JsError::new(&why);
+        let script = self.0.saved_run();
         give(&SmallRun {
             acts: script.acts.len(),
             servers: script.config.servers,
             clients: script.config.clients,
-            beats: self.0.story().map_err(failed)?.into_iter().map(|said| said.text).collect(),
-            test: self.0.test().map_err(failed)?,
+            beats: self.0.story().map_err(js_error)?.into_iter().map(|said| said.text).collect(),
+            test: self.0.test().map_err(js_error)?,
             script: script.to_json()?,
         })
     }

@@ -1,11 +1,11 @@
-// The challenges, judged by the real WebAssembly modules. With SEEDS=200 every solution takes each level that many times, which needs minutes.
+// The challenges, tested by the real WebAssembly modules. With SEEDS=200 every solution takes each level that many times, which needs minutes.
 
 import { readFile } from "node:fs/promises";
 import initExtras, * as wasm from "splitbrain/extras";
 import initScript, { runProtocol } from "splitbrain/script";
 import { beforeAll, describe, expect, test } from "vitest";
 import type { Extras } from "../src/engine/worker/contract.js";
-import { goalsOf, judgeLevel, passes, refusal, scriptOf } from "../src/features/workshop/challenge-checker.js";
+import { goalsOf, passes, refusal, scriptOf, testLevel } from "../src/features/workshop/challenge-checker.js";
 import { underSameExam, withoutExam } from "../src/features/workshop/challenge-exam.js";
 import {
   CHALLENGES,
@@ -40,11 +40,11 @@ function changed(code: string, ...changes: string[]): string {
   return changed(code.replace(from, to), ...more);
 }
 
-/** Returns what the judge says about a level: "passed", the broken rule with its reason, or the goals that were missed. */
+/** Returns what the checker says about a level: "passed", the broken rule with its reason, or the goals that were missed. */
 async function said(challenge: Challenge, level: Level, code: string): Promise<string> {
-  const verdict = await judgeLevel(extras, challenge, level, code);
+  const verdict = await testLevel(extras, challenge, level, code);
   if (passes(level, verdict)) return "passed";
-  if (verdict.breach) return `${verdict.breach.rule}: ${verdict.breach.why}`;
+  if (verdict.violation) return `${verdict.violation.rule}: ${verdict.violation.why}`;
   const missed = goalsOf(level, verdict).filter(({ isMet }) => !isMet);
   return missed.map(({ figure, reached }) => `${figure} ${reached?.value}`).join(", ");
 }
@@ -85,7 +85,7 @@ const TOTALS = [
   "{ for (const node in adds) counter.adds[node] = Math.max(adds[node], counter.adds[node] ?? 0); }",
 ];
 
-/** A challenge, what was done to its solution, the level, what the judge must say, and the changes. */
+/** A challenge, what was done to its solution, the level, what the checker must say, and the changes. */
 const VARIANTS: [string, string, string, RegExp, string[]][] = [
   ["echo", "no answer", "One node", /16 of 16 requests never got an answer/, ["answer(request, value)", "{}"]],
   ["echo", "a throw", "One node", /no node fails: N1 crashed: line 3/, ["request, value)", "request, value.a.b)"]],
@@ -174,7 +174,7 @@ test.each(VARIANTS)("%s with %s, at %s: %s", PATIENT, async (name, _, levelName,
   expect(await said(challenge, level, changed(challenge.solution, ...changes))).toMatch(sentence);
 });
 
-test("the visitor's own requests, claims and names do not disturb the exam", PATIENT, async () => {
+test("the visitor's own requests, properties and names do not disturb the exam", PATIENT, async () => {
   const [challenge, level] = find("counter", "Three nodes");
   const own = `
     client(10, "N1", "add", "many");
@@ -199,6 +199,8 @@ test("code that cannot take the exam is refused with its own line, or with what 
   const refused = (code: string) => refusal(extras, challenge, code);
   expect(await refused("\n\nlet given = 0;")).toMatch(/^Line 3: given is a variable/);
   expect(await refused("")).toBe('The exam needs ask("generate", …)');
+  const [counter] = find("counter", "Three nodes");
+  expect(await refusal(extras, counter, 'ask("add", () => {});')).toBe('The exam needs ask("read", …)');
   const hides = 'const next = ((n) => () => ++n)(0);\nask("generate", (_, request) => answer(request, next()));';
   expect(await refused(hides)).toMatch(/^Line 2: /);
 });
@@ -217,8 +219,8 @@ test(
   async () => {
     const [challenge, level] = find("unique-ids", "Crashes");
     const code = changed(challenge.solution, ...FORGETS);
-    const { breach } = await judgeLevel(extras, challenge, level, code);
-    const script = await scriptOf(extras, challenge, level, code, breach?.seed ?? 0);
+    const { violation } = await testLevel(extras, challenge, level, code);
+    const script = await scriptOf(extras, challenge, level, code, violation?.seed ?? 0);
     const { config, saved } = JSON.parse(script);
     const run = wasm.Playground.fromScript(script, [], true);
     while (!run.seek(saved.at, saved.step, 1000).done);

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import shelf from "../../core/example-protocols/index.json";
 import types from "../../web/pkg/protocol.d.ts?raw";
-import { namesAfter, plannedValue, vocabulary } from "../src/features/workshop/api.js";
+import { namesAfter, parseApi, plannedValue } from "../src/features/workshop/api.js";
 import { changedLines, difference, toggled } from "../src/features/workshop/edits.js";
 
 const programs = import.meta.glob<string>("../../core/example-protocols/*.js", {
@@ -11,7 +11,7 @@ const programs = import.meta.glob<string>("../../core/example-protocols/*.js", {
 });
 
 test("every declared word is explained, and is written without its types", () => {
-  const { groups, asked } = vocabulary(types);
+  const { groups, asked } = parseApi(types);
   const words = groups.flat();
   expect(words.length).toBe(types.match(/^declare /gm)?.length);
   const usages = words.map(({ usage }) => usage);

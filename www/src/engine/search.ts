@@ -1,5 +1,4 @@
 // Long work in workers of its own, with progress, cancelling and errors. It goes on while another panel is shown.
-// “Extras” is the WebAssembly module that a worker runs; a task calls its functions through a proxy.
 
 import { errorText, sentence } from "@splitbrain/shared/format.js";
 import type { ReactiveControllerHost } from "lit";
@@ -7,13 +6,10 @@ import { ExtrasWorker } from "./extras.js";
 import { EngineLost } from "./watchdog.js";
 import type { Extras } from "./worker/contract.js";
 
-/** How long a worker should search between two reports, in milliseconds. */
-export const SLICE_MS = 200;
-
 /** The extras in each worker of a search. */
-export type Crew = readonly [Extras, ...Extras[]];
+export type WorkerPool = readonly [Extras, ...Extras[]];
 
-/** How far a search has come: in words, and in numbers if its end is known. */
+/** How far a search has come: as text, and as numbers if its end is known. */
 export interface Progress {
   readonly words: string;
   readonly done?: number;
@@ -27,9 +23,9 @@ export abstract class Search {
   /** The error that ended the last work, as a sentence for the user. */
   problem: string | null = null;
 
-  /** The largest number of workers. There are never more than cores. */
+  /** The maximum number of workers. There are never more than cores. */
   protected readonly mostWorkers: number = 1;
-  /** The time-out of a call in milliseconds. It is long, because guests are much slower than our own Raft. */
+  /** The time-out of a call in milliseconds. It is long, because a user's Raft is much slower than the built-in one. */
   protected readonly patience: number = 120_000;
   /** Whether the workers and their objects stay for the next work. Otherwise they end, which frees all their memory. */
   protected readonly keepsWorkers: boolean = false;
@@ -59,7 +55,7 @@ export abstract class Search {
    * Cancels any running task, and runs `task` on the workers. Never rejects: an error is stored in `problem`, and the result is then
    * undefined. A task need not check for cancellation: its workers are terminated then, so every call to them throws.
    */
-  protected async work<T>(task: (crew: Crew) => Promise<T>): Promise<T | undefined> {
+  protected async work<T>(task: (workers: WorkerPool) => Promise<T>): Promise<T | undefined> {
     if (this.isRunning) this.#endWorkers();
     const length = Math.min(this.mostWorkers, navigator.hardwareConcurrency || 2);
     const workers = this.#workers ?? Array.from({ length }, () => new ExtrasWorker(this.patience));
@@ -82,13 +78,11 @@ export abstract class Search {
     }
   }
 
-  /** Sets the progress, and redraws the elements that show the search. */
   protected report(progress: Progress | null): void {
     this.progress = progress;
     this.redraw();
   }
 
-  /** Redraws the elements that have registered with `redraws`. */
   redraw(): void {
     for (const element of this.#elements) element.requestUpdate();
   }

@@ -1,23 +1,23 @@
-// Counts the futures that ended alike. A future is one simulated continuation of a run, with a random seed of its own.
+// Groups and counts the runs of a random search by how they ended.
 
 import type { Future } from "splitbrain/extras";
 
-/** Some futures that ended alike. */
+/** Runs that ended alike. */
 export interface Outcome {
   /** What the outcome is about. */
   readonly about: "leader" | "wait";
-  /** The server that leads at the end, or the place among `WAITS`. */
+  /** The server that leads at the end, or an index into `WAITS`. */
   readonly which: number | null;
   readonly hits: number;
-  /** The seed of the first such future. */
+  /** The seed of the first such run. */
   readonly seed: number;
 }
 
-/** A property that was broken in some futures. */
-export interface Found {
+/** A property that was violated in some runs. */
+export interface ViolatedProperty {
   readonly property: string;
   readonly sentence: string;
-  /** How it was broken first. */
+  /** The reason in the run with the lowest seed. */
   readonly why: string;
   readonly hits: number;
   readonly seed: number;
@@ -31,10 +31,10 @@ export const WAITS: readonly { readonly from: number; readonly name: string }[] 
   { from: 3_000_000, name: "3 s or more" },
 ];
 
-/** Counts simulated continuations (“futures”) by final leader and by longest client wait. Those that broke a property are skipped. */
-export function outcomes(futures: readonly Future[]): Outcome[] {
-  const unbroken = futures.filter((future) => future.broken === null);
-  const leaders = grouped(unbroken, (future) => future.leader).map(
+/** Counts the runs without a violation by final leader and by longest client wait. */
+export function outcomes(runs: readonly Future[]): Outcome[] {
+  const unbroken = runs.filter((run) => run.broken === null);
+  const leaders = grouped(unbroken, (run) => run.leader).map(
     ([which, all]): Outcome => ({ about: "leader", which, ...tally(all) }),
   );
   const waits = grouped(unbroken, ({ waited }) => WAITS.findLastIndex(({ from }) => waited >= from)).map(
@@ -47,9 +47,9 @@ export function outcomes(futures: readonly Future[]): Outcome[] {
   ];
 }
 
-/** The properties that were broken, the most frequent first. */
-export function found(futures: readonly Future[]): Found[] {
-  const broken = futures.flatMap(({ seed, broken }) => (broken ? [{ seed, ...broken }] : []));
+/** The properties that were violated, the most frequent first. */
+export function violations(runs: readonly Future[]): ViolatedProperty[] {
+  const broken = runs.flatMap(({ seed, broken }) => (broken ? [{ seed, ...broken }] : []));
   return grouped(broken, ({ property }) => property)
     .map(([property, all]) => {
       const first = all.reduce((a, b) => (b.seed < a.seed ? b : a));
@@ -59,25 +59,25 @@ export function found(futures: readonly Future[]): Found[] {
 }
 
 /**
- * Returns the first sample from which on at least half of the futures fail; null if there is none. `chances` must be in order of time, and
+ * Returns the first sample from which on at least half of the runs fail; null if there is none. `samples` must be in order of time, and
  * `share.seen` is the failing share in thousandths.
  */
-export function decisive<T extends { readonly share: { readonly seen: number } }>(chances: readonly T[]): T | null {
-  return chances[chances.findLastIndex(({ share }) => share.seen < 500) + 1] ?? null;
+export function decisive<T extends { readonly share: { readonly seen: number } }>(samples: readonly T[]): T | null {
+  return samples[samples.findLastIndex(({ share }) => share.seen < 500) + 1] ?? null;
 }
 
 /**
- * Returns the two sampled steps between which the share of failing futures last rises to a half; null if none exist or they are adjacent.
- * `chances` must be sorted by step, and `share.seen` is in thousandths.
+ * Returns the two sampled steps between which the share of failing runs last rises to a half; null if none exist or they are adjacent.
+ * `samples` must be sorted by step, and `share.seen` is in thousandths.
  */
-export function turningPoint(chances: readonly { step: number; share: { seen: number } }[]): [number, number] | null {
-  const after = chances.findLastIndex(({ share }) => share.seen < 500) + 1;
-  const [before, first] = [chances[after - 1], chances[after]];
+export function turningPoint(samples: readonly { step: number; share: { seen: number } }[]): [number, number] | null {
+  const after = samples.findLastIndex(({ share }) => share.seen < 500) + 1;
+  const [before, first] = [samples[after - 1], samples[after]];
   // The caller bisects between the two steps. Adjacent steps have none between them, so null ends its search.
   return before && first && first.step - before.step > 1 ? [before.step, first.step] : null;
 }
 
-/** Returns the size of a group of futures, and its lowest seed as an example. */
+/** Returns the size of a group of runs, and its lowest seed as an example. */
 const tally = (all: readonly { readonly seed: number }[]) => ({
   hits: all.length,
   seed: Math.min(...all.map(({ seed }) => seed)),

@@ -1,8 +1,8 @@
-// What the panels of all searches share. `hunt.ts` is a short example of a search with its panel.
+// What the panels of all searches share. `features/search/long-wait.ts` is a short example of a search with its panel.
 
 import { css, html, nothing } from "lit";
 import type { Start } from "../engine/extras.js";
-import { RunSearch } from "../engine/run-search.js";
+import type { RunSearch } from "../engine/run-search.js";
 import type { Search } from "../engine/search.js";
 import { Panel } from "./panel.js";
 
@@ -21,17 +21,27 @@ export abstract class SearchPanel extends Panel {
   static override styles = findingStyle;
 
   /** The panel is redrawn whenever one of these searches changes. */
-  protected abstract readonly searches: readonly Search[];
+  protected abstract readonly searches: readonly RunSearch<unknown>[];
+  /** A selector for the result, if that is to be scrolled into view when a search ends. */
+  protected readonly scrollsTo: string | null = null;
 
-  /** Subscribes to the searches. Lets each drop its results if the open run now has another protocol than the one that it searched. */
+  #wasRunning = false;
+
   protected override willUpdate() {
     for (const search of this.searches) {
       if (!this.hasUpdated) search.redraws(this);
-      if (search instanceof RunSearch) search.follow(this.connection);
+      search.follow(this.connection);
     }
   }
 
-  /** Pauses the run, and returns the starting point for a search: the run's script, whether its programs may run, and the moment shown. */
+  protected override updated() {
+    const isRunning = this.searches.some((search) => search.isRunning);
+    if (this.scrollsTo && this.#wasRunning && !isRunning)
+      this.renderRoot.querySelector(this.scrollsTo)?.scrollIntoView({ block: "nearest" });
+    this.#wasRunning = isRunning;
+  }
+
+  /** Pauses the run, and returns it with the moment shown. */
   protected async startHere(): Promise<Start> {
     this.connection.pause();
     const script = await this.connection.script();
@@ -39,7 +49,7 @@ export abstract class SearchPanel extends Panel {
     return { script, programs: this.connection.programs === "run", place: { at, step } };
   }
 
-  /** Opens a found run (its saved JSON, `script`) as an alternative branch of the run shown, called `name`. A notice shows any error. */
+  /** Opens a saved run as a branch of the run shown. A notice shows any error. */
   protected async openBranch(script: string | Promise<string>, name: string): Promise<void> {
     try {
       await this.connection.branchAs(await script, name);

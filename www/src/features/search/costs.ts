@@ -1,14 +1,14 @@
-// What a user's protocol has spent in the futures of a search.
+// The costs of a user's protocol in the runs of a random search.
 
 import { span, trim } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
 import type { Future } from "splitbrain/extras";
 
-/** The figures of a typical future. Each is the median of the futures in which no claim broke. */
+/** The figures of a typical run. Each is the median of the runs without a violation. */
 export interface Costs {
   /** The messages between the nodes. */
   readonly messages: number;
-  /** The same for each request; null if no future had a request. */
+  /** The same for each request; null if no run had a request. */
   readonly perRequest: number | null;
   /** The time within which half of the requests were answered, in microseconds; null if none was. */
   readonly waited: number | null;
@@ -17,9 +17,9 @@ export interface Costs {
 /** Returns the median, or the upper one of two; null for an empty list. Sorts `all` in place. */
 const median = (all: number[]): number | null => all.sort((a, b) => a - b)[all.length >> 1] ?? null;
 
-/** Returns the median costs of simulated continuations (“futures”) of a run; null if it has no user's protocol, or all broke a claim. */
-export function costsOf(futures: readonly Future[]): Costs | null {
-  const all = futures.flatMap(({ costs, broken, answers }) => (costs && !broken ? { ...costs, answers } : []));
+/** Returns null if the runs have no user's protocol, or all have a violation. */
+export function costsOf(runs: readonly Future[]): Costs | null {
+  const all = runs.flatMap(({ costs, broken, answers }) => (costs && !broken ? { ...costs, answers } : []));
   const messages = median(all.map((one) => one.messages));
   if (messages === null) return null;
   return {
@@ -30,7 +30,7 @@ export function costsOf(futures: readonly Future[]): Costs | null {
 }
 
 export function drawCosts({ messages, perRequest, waited }: Costs) {
-  return html`<h3>What a typical future costs</h3>
+  return html`<h3>Costs of a typical run</h3>
     <ul aria-label="Costs">
       <li>messages between the nodes<span class="share">${messages.toLocaleString("en")}</span></li>
       ${perRequest === null ? nothing : html`<li>messages for each request<span class="share">${trim(perRequest, 1)}</span></li>`}

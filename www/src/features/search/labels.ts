@@ -1,24 +1,14 @@
-// The words of the searches. Raft has properties; a user's protocol has claims, whose names are shown as their author wrote them.
+// Text that several searches show.
 
 import { count, inWords } from "@splitbrain/shared/format.js";
 import type { View } from "../../model/view.js";
 
-interface Words {
-  readonly property: string;
-  readonly properties: string;
-  /** Returns the name of a property or a claim for the beginning of a sentence. */
-  named(name: string): string;
-}
+/** Returns the name of a property for the beginning of a sentence. A protocol's property is quoted as its author wrote it. */
+export const propertyName = (view: View, name: string): string => (view.config.protocol ? `“${name}”` : inWords(name));
 
-const RAFT: Words = { property: "property", properties: "properties", named: inWords };
-const PROTOCOL: Words = { property: "claim", properties: "claims", named: (claim) => `“${claim}”` };
-
-/** Says how many runs of a search were given up before their claims were judged; empty if none was. */
-export const givenUpInWords = (runs: number): string =>
+/** Warns of runs that exceeded the step limit; empty if there were none. */
+export const stepLimitWarning = (runs: number): string =>
   runs === 0
     ? ""
-    : `${count(runs, "run")} had too many steps to be finished, so claims made with eventually(…) were not judged there. ` +
+    : `${count(runs, "run")} exceeded the step limit, so eventually(…) properties were not checked there. ` +
       "Send fewer messages, or wait longer between them.";
-
-/** Returns the words for the open run: those about claims if it has a user's protocol, else those about Raft's properties. */
-export const wordsFor = (view: View | null): Words => (view?.config.protocol ? PROTOCOL : RAFT);

@@ -5,26 +5,20 @@ import { css, html, nothing } from "lit";
 import { customElement } from "lit/decorators.js";
 import type { WaitProgress } from "splitbrain/extras";
 import { openRun, type Start } from "../../engine/extras.js";
-import { Search, SLICE_MS } from "../../engine/search.js";
+import { RunSearch } from "../../engine/run-search.js";
 import { SearchPanel, statusOf } from "../../ui/search-panel.js";
 
-/** The number of runs that a search tries. */
-const RUNS = 3_000;
+const MAX_RUNS = 3_000;
 
-class LongWait extends Search {
-  /** The limit of the last search, in seconds. */
-  limit = 1;
-  reached: WaitProgress | null = null;
-
-  /** Searches from `start` for the run with the fewest faults in which a client waits longer than `limit` seconds. */
+/** `limit` is the wait to exceed, in seconds. */
+class LongWait extends RunSearch<{ readonly limit: number; readonly reached: WaitProgress | null }> {
   begin(start: Start, limit: number): Promise<void> {
-    Object.assign(this, { limit, reached: null });
-    return this.work(async ([extras]) => {
-      const search = await new extras.LongWait(await openRun(extras, start), Math.round(limit * 1e6), RUNS);
-      while (!this.reached?.done) {
-        this.reached = await search.advance(SLICE_MS);
-        this.report({ words: count(this.reached.tried, "run"), done: this.reached.tried, of: RUNS });
-      }
+    return this.start(start.script, { limit, reached: null }, async ([extras]) => {
+      const search = await new extras.LongWait(await openRun(extras, start), Math.round(limit * 1e6), MAX_RUNS);
+      await this.advance(search, (reached) => {
+        this.result = { limit, reached };
+        return { words: count(reached.tried, "run"), done: reached.tried, of: MAX_RUNS };
+      });
     });
   }
 }
@@ -43,9 +37,11 @@ export class LongWaitView extends SearchPanel {
   `;
 
   protected readonly searches = [longWait];
+  protected override readonly scrollsTo = ".finding";
 
   override render() {
-    const { isRunning, limit, reached } = longWait;
+    const { isRunning, result } = longWait;
+    const { limit = 1, reached } = result ?? {};
     return html`<section aria-label="A long wait">
       <h2>A long wait</h2>
       <p>Looks for the fewest faults of single servers that keep a client waiting, from the moment shown.</p>
@@ -59,11 +55,7 @@ export class LongWaitView extends SearchPanel {
     </section>`;
   }
 
-  /**
-   * Draws the result of the search: the run with the fewest faults and a button that opens it, or that no wait exceeded `limit` seconds.
-   */
   #result({ tried, client, script, faults }: WaitProgress, limit: number) {
-    // `script` is the saved run with the long wait, and is missing if none was found.
     if (!script) return html`<p role="status">${client} was answered within ${limit} s in ${count(tried, "run")}.</p>`;
     const cause =
       faults.length > 0
@@ -76,12 +68,9 @@ export class LongWaitView extends SearchPanel {
     </div>`;
   }
 
-  /** Searches with the limit in the form, and scrolls to the result. */
   async #begin(event: SubmitEvent) {
     event.preventDefault();
     const limit = Number(new FormData(event.target as HTMLFormElement).get("limit"));
     await longWait.begin(await this.startHere(), limit);
-    await this.updateComplete;
-    this.renderRoot.querySelector(".finding")?.scrollIntoView({ block: "nearest" });
   }
 }

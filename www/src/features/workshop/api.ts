@@ -1,35 +1,35 @@
-// The words of a protocol as `protocol.d.ts` declares them, and the names that a program makes itself. The editor completes and explains
+// The protocol API as `protocol.d.ts` declares it, and the names that a program makes itself. The editor completes and explains
 // from these, and the reference lists them.
 
 /** A function, a constant or a field, with its explanation. */
-export interface Word {
+export interface Builtin {
   readonly name: string;
   /** How it is written: `send(to, name, body?)`. */
   readonly usage: string;
   readonly about: string;
 }
 
-export interface Vocabulary {
-  /** The words, in the groups that empty lines make in the text of types. */
-  readonly groups: readonly (readonly Word[])[];
+export interface Api {
+  /** The built-ins, in the groups that empty lines make in the text of types. */
+  readonly groups: readonly (readonly Builtin[])[];
   /** The fields of a request in `asked`. */
-  readonly asked: readonly Word[];
+  readonly asked: readonly Builtin[];
 }
 
-/** Parses the text of `protocol.d.ts` into the built-in words. Each declaration there is one line, after a comment of one line. */
-export function vocabulary(types: string): Vocabulary {
-  /** Returns a word for each match of `pattern`, whose groups are the comment, the name and, for a function, the parameters. */
-  const words = (text: string, pattern: RegExp) =>
+/** Parses the text of `protocol.d.ts` into the API. Each declaration there is one line, after a comment of one line. */
+export function parseApi(types: string): Api {
+  /** Returns an entry for each match of `pattern`, whose groups are the comment, the name and, for a function, the parameters. */
+  const builtins = (text: string, pattern: RegExp) =>
     [...text.matchAll(pattern)].map(([, about = "", name = "", parameters]) => ({
       name,
       usage: parameters === undefined ? name : `${name}(${withoutTypes(parameters)})`,
       about,
     }));
   const declared = /^\/\*\* (.*) \*\/\ndeclare (?:function|const) (\w+)(?:<.*?>)?(?:\((.*)\))?:/gm;
-  const groups = types.split("\n\n").map((group) => words(group, declared));
+  const groups = types.split("\n\n").map((group) => builtins(group, declared));
   return {
     groups: groups.filter((group) => group.length > 0),
-    asked: words(types, /^ +\/\*\* (.*) \*\/\n +(\w+):/gm),
+    asked: builtins(types, /^ +\/\*\* (.*) \*\/\n +(\w+):/gm),
   };
 }
 

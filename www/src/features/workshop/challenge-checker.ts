@@ -1,6 +1,4 @@
-// Judges a visitor's code by the levels of a challenge. It needs no page: it calls the extras, in a worker or directly.
-// The extras are the part of the engine that runs searches. The exam is code that is added to the visitor's: it sends the requests and
-// checks the answers. A `Future` is the result of one run on one seed, and a figure is a measurement, such as the median wait.
+// Tests a user's code at the levels of a challenge. It needs no page: it calls the extras, in a worker or directly.
 
 import type { Future, Terms } from "splitbrain/extras";
 import type { Extras } from "../../engine/worker/contract.js";
@@ -10,7 +8,7 @@ import { type Challenge, examined, type Figure, type Level } from "./challenges.
 const OVER = "the exam is over";
 
 /** A rule that a run has broken. */
-export interface Breach {
+export interface Violation {
   readonly seed: number;
   readonly rule: string;
   readonly why: string;
@@ -22,10 +20,10 @@ export interface Reached {
   readonly seed: number;
 }
 
-/** What the runs of a level have shown. They end at the first breach. */
+/** What the runs of a level have shown. They end at the first violation. */
 export interface Verdict {
-  readonly breach: Breach | null;
-  /** Empty after a breach, because the figures of a wrong solution say nothing. */
+  readonly violation: Violation | null;
+  /** Empty after a violation, because the figures of a wrong solution say nothing. */
   readonly figures: Readonly<Partial<Record<Figure, Reached>>>;
 }
 
@@ -39,26 +37,33 @@ export function goalsOf(level: Level, verdict?: Verdict) {
 
 /** Whether no run broke a rule, and every figure of the level stayed under its limit. */
 export const passes = (level: Level, verdict: Verdict): boolean =>
-  verdict.breach === null && goalsOf(level, verdict).every(({ isMet }) => isMet);
+  verdict.violation === null && goalsOf(level, verdict).every(({ isMet }) => isMet);
 
 /** Returns why the code cannot take the exam, as a sentence; null if it can. */
 export async function refusal(extras: Extras, challenge: Challenge, code: string): Promise<string | null> {
   const [level] = challenge.levels;
   // The code alone comes first, so that a bracket that is left open is not blamed on the exam.
-  // `examined` adds the level's exam to the code.
   for (const protocol of level ? [code, examined(code, challenge, level, false)] : []) {
     const { runs, mistake } = await extras.tryProtocol(protocol, challenge.nodes);
     if (runs) continue;
     const { line, message = "it does not load" } = mistake ?? {};
     if (line && line <= code.split("\n").length) return `Line ${line}: ${message}`;
-    // If the code lacks a handler for one of the exam's requests, the engine says `client: there is no ask("name", …)`.
-    return message.replace(/^client: there is no/, "The exam needs");
+    const missing = protocol === code ? undefined : await missingHandler(extras, challenge, code);
+    return missing ? `The exam needs ask("${missing}", …)` : message;
   }
   return null;
 }
 
+/** Returns the first request of the challenge for which the code has no handler. The code must load. */
+async function missingHandler(extras: Extras, { nodes, requests }: Challenge, code: string) {
+  const run = await openCluster(extras, { nodes }, code);
+  const handled = (await run.frame()).nodes.flatMap(({ asks = [] }) => asks.map(({ name }) => name));
+  await run.free();
+  return requests.find(({ ask }) => !handled.includes(ask))?.ask;
+}
+
 /** Runs the code under the exam of a level, once for each seed, until a run breaks a rule. `onRun` is called after each run. */
-export async function judgeLevel(
+export async function testLevel(
   extras: Extras,
   challenge: Challenge,
   level: Level,
@@ -67,20 +72,20 @@ export async function judgeLevel(
 ): Promise<Verdict> {
   const run = await openCluster(extras, level, examined(code, challenge, level, false));
   const figures: Partial<Record<Figure, Reached>> = {};
-  let breach: Breach | null = null;
-  for (let seed = 1; seed <= level.runs && !breach; seed++) {
-    const [future] = (await extras.futures(run, runSettingsOf(level), seed, 1)) as [Future];
-    breach = breachIn(future);
-    for (const [figure, value] of breach ? [] : figuresOf(future)) {
+  let violation: Violation | null = null;
+  for (let seed = 1; seed <= level.runs && !violation; seed++) {
+    const [result] = (await extras.futures(run, runSettingsOf(level), seed, 1)) as [Future];
+    violation = violationIn(result);
+    for (const [figure, value] of violation ? [] : figuresOf(result)) {
       if (value > (figures[figure]?.value ?? -1)) figures[figure] = { value, seed };
     }
     onRun();
   }
   await run.free();
-  return { breach, figures: breach ? {} : figures };
+  return { violation, figures: violation ? {} : figures };
 }
 
-/** Returns one run of a level as a script. It opens at the step that broke a rule, or else at its end. */
+/** Returns one run of a level as a saved run. It opens at the step that broke a rule, or else at its end. */
 export async function scriptOf(extras: Extras, challenge: Challenge, level: Level, code: string, seed: number) {
   // With `true`, the exam checks the answers during the run, so that the run can stop at the first wrong one. That is slower.
   const run = await openCluster(extras, level, examined(code, challenge, level, true));
@@ -90,7 +95,11 @@ export async function scriptOf(extras: Extras, challenge: Challenge, level: Leve
 }
 
 /** Creates a simulation of the level's cluster at time zero, whose nodes run `code`. The caller must `free` it. */
-function openCluster(extras: Extras, { nodes, latency, loss = 0 }: Level, code: string) {
+function openCluster(
+  extras: Extras,
+  { nodes, latency, loss = 0 }: Pick<Level, "nodes" | "latency" | "loss">,
+  code: string,
+) {
   // A level gives milliseconds. The engine takes the shortest and the longest latency in microseconds.
   const network = latency === undefined ? {} : { latency: [latency * 1000, latency * 1000] as [number, number] };
   const protocol = { nodes, script: { code } };
@@ -106,9 +115,9 @@ const runSettingsOf = ({ lasts, troubles = [] }: Level): Terms => ({
 
 /**
  * Returns the rule that a run has broken; null if all held. Every run that reaches its end breaks at least `OVER`. So a run that broke
- * nothing was given up for having too many steps, which counts as a breach too.
+ * nothing was given up for having too many steps, which counts as a violation too.
  */
-function breachIn({ seed, broken, costs }: Future): Breach | null {
+function violationIn({ seed, broken, costs }: Future): Violation | null {
   if (broken) return broken.property === OVER ? null : { seed, rule: broken.property, why: broken.why };
   const why = `The run was given up after ${costs?.steps.toLocaleString("en")} steps. Send fewer messages, or set longer timers.`;
   return { seed, rule: "the run comes to an end", why };

@@ -1,16 +1,16 @@
-// Joins a visitor's code and the exam of a challenge into one protocol, and parts them again. The visitor's lines keep their numbers.
+// Joins a user's code and the exam of a challenge into one protocol, and splits them again. The user's lines keep their numbers.
 // The exam is our code that sends the challenge's requests and checks the answers.
 
-/** Stands before the first line. It switches off the visitor's own requests and claims, which would disturb the exam. */
+/** Stands before the first line. It switches off the user's own requests and properties, which would disturb the exam. */
 const BEFORE = "const client = () => {}, always = client, eventually = client; ";
 
-/** Stands between the visitor's code and the exam. */
+/** Stands between the user's code and the exam. */
 const BETWEEN = "\n// ---- The exam ----\n;";
 
 /** Returns a protocol that runs `code` under an exam, which is one JavaScript statement. */
 export const withExam = (code: string, exam: string): string => BEFORE + code + BETWEEN + exam;
 
-/** Returns the visitor's part of a protocol; all of it if it has no exam. */
+/** Returns the user's part of a protocol; all of it if it has no exam. */
 export const withoutExam = (protocol: string): string => splitExam(protocol)?.code ?? protocol;
 
 /** Returns `code` under the exam that another protocol has; `code` itself if that has none. */
@@ -19,7 +19,7 @@ export function underSameExam(code: string, protocol: string): string {
   return parts ? withExam(code, parts.exam) : code;
 }
 
-/** Splits a protocol that `withExam` has made into the visitor's code and the exam; null for any other protocol. */
+/** Splits a protocol that `withExam` has made into the user's code and the exam; null for any other protocol. */
 function splitExam(protocol: string): { code: string; exam: string } | null {
   const end = protocol.lastIndexOf(BETWEEN);
   if (!protocol.startsWith(BEFORE) || end < 0) return null;

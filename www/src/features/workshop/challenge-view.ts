@@ -1,6 +1,4 @@
-// A challenge beside the editor: its task, its levels with what the judge has found, and its hints.
-// A challenge is a programming exercise. Each level runs the visitor's code on several seeds under its own faults, and may set limits
-// (goals) for measurements (figures). A breach is a run with a wrong result. `Search.work` runs a job in a web worker.
+// A challenge beside the editor: its task, its levels with their verdicts, and its hints.
 
 import { count, sentence, span, trim } from "@splitbrain/shared/format.js";
 import { css, html, LitElement, nothing, type PropertyValues } from "lit";
@@ -9,7 +7,7 @@ import { Search } from "../../engine/search.js";
 import { showStage } from "../../ui/dom/dom.js";
 import { statusOf } from "../../ui/search-panel.js";
 import { controls } from "../../ui/style/controls.js";
-import { goalsOf, judgeLevel, passes, refusal, scriptOf, type Verdict } from "./challenge-checker.js";
+import { goalsOf, passes, refusal, scriptOf, testLevel, type Verdict } from "./challenge-checker.js";
 import { hasPassed, levelsPassed, rememberPass } from "./challenge-progress.js";
 import { type Challenge, credit, type Figure, type Level } from "./challenges.js";
 import { withCode } from "./reference.js";
@@ -48,25 +46,24 @@ const FIGURES: Record<Figure, { name: string; title: string; shown: (value: numb
   },
 };
 
-const TROUBLES: Record<NonNullable<Level["troubles"]>[number], string> = {
+const FAULT_LABELS: Record<NonNullable<Level["troubles"]>[number], string> = {
   crashes: "crashes",
   partitions: "partitions",
   messages: "lost, late and copied messages",
   disks: "slow disks",
 };
 
-/** Runs the visitor's code under a challenge's levels in a web worker, and keeps the verdicts. */
-class Judge extends Search {
-  /** What was judged last. */
-  judged: { readonly challenge: Challenge; readonly code: string } | null = null;
+/** Runs the user's code under a challenge's levels in a web worker, and keeps the verdicts. */
+class Tester extends Search {
+  /** What was tested last. */
+  tested: { readonly challenge: Challenge; readonly code: string } | null = null;
   readonly verdicts = new Map<Level, Verdict>();
 
-  /** Judges every level in turn, and fills `verdicts`. Each pass is stored in the browser, and then `onPass` is called. */
+  /** Tests every level in turn, and fills `verdicts`. Each pass is stored in the browser, and then `onPass` is called. */
   async begin(challenge: Challenge, code: string, onPass: () => void): Promise<void> {
-    this.judged = { challenge, code };
+    this.tested = { challenge, code };
     this.verdicts.clear();
     await this.work(async ([extras]) => {
-      // Loads the JavaScript interpreter into the worker, which cannot run a protocol without it.
       await extras.allowPrograms();
       const refused = await refusal(extras, challenge, code);
       if (refused) throw new Error(refused);
@@ -77,7 +74,7 @@ class Judge extends Search {
         const report = () =>
           this.report({ words: `Level ${index + 1} of ${of}: ${level.name}`, done: index + runs++ / level.runs, of });
         report();
-        const verdict = await judgeLevel(extras, challenge, level, code, report);
+        const verdict = await testLevel(extras, challenge, level, code, report);
         this.verdicts.set(level, verdict);
         if (!passes(level, verdict)) continue;
         rememberPass(challenge, level);
@@ -86,20 +83,19 @@ class Judge extends Search {
     });
   }
 
-  /** Returns a run of the code that was judged last, as a script; undefined if that fails or is cancelled. */
+  /** Returns a run of the code that was tested last, as a saved run; undefined if that fails or is cancelled. */
   async script(level: Level, seed: number): Promise<string | undefined> {
-    const { judged } = this;
-    if (!judged) return undefined;
+    const { tested } = this;
+    if (!tested) return undefined;
     return this.work(async ([extras]) => {
       this.report({ words: "Preparing the run…" });
-      // Loads the JavaScript interpreter into the worker, which cannot run a protocol without it.
       await extras.allowPrograms();
-      return scriptOf(extras, judged.challenge, level, judged.code, seed);
+      return scriptOf(extras, tested.challenge, level, tested.code, seed);
     });
   }
 }
 
-const judge = new Judge();
+const tester = new Tester();
 
 @customElement("sb-challenge")
 export class ChallengeView extends LitElement {
@@ -167,17 +163,15 @@ export class ChallengeView extends LitElement {
   /** The number of hints that are shown. */
   @state() private hints = 0;
 
-  /** Has this element redrawn whenever the judging makes progress. */
   constructor() {
     super();
-    judge.redraws(this);
+    tester.redraws(this);
   }
 
-  /** Judges the code. A judging that is under way begins again. */
-  readonly judge = (): Promise<void> =>
-    judge.begin(this.challenge, this.code, () => this.#send("sb-challenge-passed", null));
+  /** Tests the code. Tests that are running start again. */
+  readonly test = (): Promise<void> =>
+    tester.begin(this.challenge, this.code, () => this.#send("sb-challenge-passed", null));
 
-  /** Starts listening for Ctrl+Enter in the whole window. */
   override connectedCallback() {
     super.connectedCallback();
     // The editor keeps its keys to itself, so this listens before it.
@@ -189,14 +183,13 @@ export class ChallengeView extends LitElement {
     removeEventListener("keydown", this.#onKey, true);
   }
 
-  /** When another challenge is shown, hides the hints and cancels the judging of the one before. */
+  /** When another challenge is shown, hides the hints and cancels the tests of the one before. */
   override willUpdate(changed: PropertyValues) {
     if (!changed.has("challenge")) return;
     this.hints = 0;
-    if (judge.isRunning && !this.#hasResultsForChallenge) judge.cancel();
+    if (tester.isRunning && !this.#hasResultsForChallenge) tester.cancel();
   }
 
-  /** Draws the task with its requests, the button “Judge” with each level's result, and the hints. */
   override render() {
     const { title, task, requests, levels, hints, starter, solution } = this.challenge;
     return html`<section aria-label="Task">
@@ -211,10 +204,10 @@ export class ChallengeView extends LitElement {
       <section aria-label="Levels">
         <div class="row">
           <button class="primary" title="Run your code under the requests and faults of every level (Ctrl+Enter)"
-            aria-keyshortcuts="Control+Enter Meta+Enter" @click=${this.judge}>Judge <kbd aria-hidden="true">Ctrl ↵</kbd></button>
+            aria-keyshortcuts="Control+Enter Meta+Enter" @click=${this.test}>Run the tests <kbd aria-hidden="true">Ctrl ↵</kbd></button>
           <p role="status">${this.#summary()}</p>
         </div>
-        ${this.#hasResultsForChallenge ? statusOf(judge, { label: "Judging" }) : nothing}
+        ${this.#hasResultsForChallenge ? statusOf(tester, { label: "Testing" }) : nothing}
         <ol>${levels.map((level, index) => this.#level(level, index))}</ol>
       </section>
       <section aria-label="Hints">
@@ -231,16 +224,15 @@ export class ChallengeView extends LitElement {
       </section>`;
   }
 
-  /** Whether the judge's results are about this challenge. */
   get #hasResultsForChallenge(): boolean {
-    return judge.judged?.challenge === this.challenge;
+    return tester.tested?.challenge === this.challenge;
   }
 
-  /** Says how many levels the last judging has passed or, until it has judged all, how many were ever passed in this browser. */
+  /** Says how many levels the last tests have passed or, until all have run, how many were ever passed in this browser. */
   #summary(): string {
     const { levels } = this.challenge;
     const verdicts = levels.flatMap((level) => {
-      const verdict = judge.verdicts.get(level);
+      const verdict = tester.verdicts.get(level);
       return verdict ? [passes(level, verdict)] : [];
     });
     if (verdicts.length < levels.length)
@@ -248,22 +240,22 @@ export class ChallengeView extends LitElement {
     const passed = verdicts.filter(Boolean).length;
     const result =
       passed === levels.length ? `All ${passed} levels passed.` : `${passed} of ${levels.length} levels passed.`;
-    return judge.judged?.code === this.code ? result : `${result} The code has changed since.`;
+    return tester.tested?.code === this.code ? result : `${result} The code has changed since.`;
   }
 
-  /** Draws a level with its conditions, its goals and the judge's verdict. `index` counts from 0. */
+  /** Draws a level with its conditions, its goals and its verdict. `index` counts from 0. */
   #level(level: Level, index: number) {
-    const verdict = judge.verdicts.get(level);
-    const breach = verdict?.breach;
+    const verdict = tester.verdicts.get(level);
+    const violation = verdict?.violation;
     const wasOnlyPassedBefore = hasPassed(this.challenge, level) && !(verdict && passes(level, verdict));
     return html`<li class="level" aria-label=${level.name}>
       <h3>${index + 1}. ${level.name}${wasOnlyPassedBefore ? html` <span class="soft">passed before</span>` : nothing}</h3>
       <p class="fine">${conditions(level)}</p>
       <ul>
-        <li class="goal">${mark(verdict && !breach)}
-          <span>${breach ? html`Broken: <strong>${breach.rule}</strong>` : "The answers are right"}</span>
-          <span class="number soft">${breach ? `in run ${breach.seed} of ${level.runs}` : count(level.runs, "run")}</span>
-          ${breach ? html`<div class="more"><p>${sentence(breach.why)}</p>${this.#drawOpenRunButton(level, breach.seed)}</div>` : nothing}
+        <li class="goal">${mark(verdict && !violation)}
+          <span>${violation ? html`Violated: <strong>${violation.rule}</strong>` : "The answers are right"}</span>
+          <span class="number soft">${violation ? `in run ${violation.seed} of ${level.runs}` : count(level.runs, "run")}</span>
+          ${violation ? html`<div class="more"><p>${sentence(violation.why)}</p>${this.#drawOpenRunButton(level, violation.seed)}</div>` : nothing}
         </li>
         ${goalsOf(level, verdict).map(({ figure, limit, reached, isMet }) => {
           const { name, title, shown } = FIGURES[figure];
@@ -275,44 +267,43 @@ export class ChallengeView extends LitElement {
     </li>`;
   }
 
-  /** Draws the button that opens the run with this seed. It is disabled while the levels are being judged. */
+  /** Draws the button that opens the run with this seed. It is disabled while the levels are being tested. */
   #drawOpenRunButton(level: Level, seed: number) {
-    const isJudging = judge.isRunning && judge.verdicts.size < this.challenge.levels.length;
+    const isTesting = tester.isRunning && tester.verdicts.size < this.challenge.levels.length;
     return html`<span class="small"><button title="Open this run on the stage, with the exam's requests and faults"
-      ?disabled=${isJudging} @click=${() => void this.#open(level, seed)}>Open this run</button></span>`;
+      ?disabled=${isTesting} @click=${() => void this.#open(level, seed)}>Open this run</button></span>`;
   }
 
   /** Makes the run with this seed again, and asks the page to open it. A narrow window scrolls to the stage. Stops if there is no run. */
   async #open(level: Level, seed: number) {
     const name = `${this.challenge.title}: ${level.name}, run ${seed}`;
-    const script = await judge.script(level, seed);
+    const script = await tester.script(level, seed);
     if (!script) return;
     this.#send("sb-challenge-run", { script, name, nodes: level.nodes });
     showStage(this);
   }
 
-  /** Sends one of the `ChallengeEvents` up to the page. */
   #send<E extends keyof ChallengeEvents>(name: E, detail: ChallengeEvents[E]) {
     this.dispatchEvent(new CustomEvent(name, { detail, bubbles: true, composed: true }));
   }
 
-  /** Judges the code on Ctrl+Enter or Cmd+Enter, wherever the focus is. No other element gets that key. */
+  /** Tests the code on Ctrl+Enter or Cmd+Enter, wherever the focus is. No other element gets that key. */
   readonly #onKey = (event: KeyboardEvent) => {
     if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey) || event.repeat) return;
     event.preventDefault();
     event.stopPropagation();
-    void this.judge();
+    void this.test();
   };
 }
 
-/** Draws the sign for a goal: met, missed, or not judged if `isMet` is undefined. */
+/** Draws the sign for a goal: met, missed, or no verdict if `isMet` is undefined. */
 function mark(isMet: boolean | undefined) {
-  const [sign, words, look] = isMet
+  const [sign, label, look] = isMet
     ? ["✓", "met", "good"]
     : isMet === false
       ? ["✗", "missed", "broken"]
-      : ["○", "not judged", "soft"];
-  return html`<span role="img" class=${look} aria-label=${words}>${sign}</span>`;
+      : ["○", "no verdict", "soft"];
+  return html`<span role="img" class=${look} aria-label=${label}>${sign}</span>`;
 }
 
 /** Says what the cluster of a level is like: `25 nodes · 100 ms a message`. */
@@ -322,7 +313,7 @@ function conditions({ nodes, latency, loss, troubles = [] }: Level): string {
     latency && `${latency} ms a message`,
     // `loss` is in thousandths.
     loss && `${loss / 10} % of all messages lost`,
-    ...troubles.map((trouble) => TROUBLES[trouble]),
+    ...troubles.map((category) => FAULT_LABELS[category]),
   ];
   return parts.filter(Boolean).join(" · ");
 }

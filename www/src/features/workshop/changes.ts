@@ -38,21 +38,20 @@ export class Changes extends Dialog {
   ];
 
   protected readonly heading = "Change one thing";
-  @property({ attribute: false }) bench!: Bench;
+  @property({ attribute: false }) layout!: Bench;
 
   /** Does nothing on Enter, because none of the edits is a default choice. */
   protected override enter() {}
 
-  /** Draws the dialog's content: the list of the open example's prepared edits. */
   protected body() {
-    const changes = this.bench.workshop.source?.changes ?? [];
-    return html`<p>Each of these edits looks harmless, and breaks a claim. Make one, and then press “Find a run that breaks it”.</p>
+    const changes = this.layout.workshop.source?.changes ?? [];
+    return html`<p>Each of these edits looks harmless, but violates a property. Make one, and then press “Find a counterexample”.</p>
       <ul>${changes.map((change) => this.#change(change))}</ul>`;
   }
 
-  /** Draws one edit as a diff, with a button that makes or undoes it. The button is disabled if the visitor has rewritten that code. */
+  /** Draws one edit as a diff, with a button that makes or undoes it. The button is disabled if the user has rewritten that code. */
   #change(change: Change) {
-    const { workshop } = this.bench;
+    const { workshop } = this.layout;
     // The text after making the edit, or after undoing it if it `isMade` already; null if its place is not found.
     const edited = toggled(workshop.source ? originalOf(workshop.source) : "", workshop.text, change);
     /** Closes the dialog, makes or undoes the edit in the editor, and scrolls to its line. */
@@ -60,13 +59,13 @@ export class Changes extends Dialog {
       if (!edited) return;
       this.close();
       workshop.set({ text: edited.text });
-      this.bench.reveal(edited.line);
+      this.layout.reveal(edited.line);
     };
     const title = edited?.isMade ? "Put back what stood there" : "Edit the program, and run it again";
     return html`<li><p>${change.why}</p>
       <pre><del>− ${change.from.trim()}</del>${change.to.trim() ? html`<ins>+ ${change.to.trim()}</ins>` : nothing}</pre>
       <div class="row">
-        <p class="fine">${edited ? `Line ${edited.line}. It breaks “${change.claim}”.` : "You have rewritten this place."}</p>
+        <p class="fine">${edited ? `Line ${edited.line}. It violates “${change.claim}”.` : "You have rewritten this place."}</p>
         <button ?disabled=${!edited} title=${title} @click=${applyEdit}>${edited?.isMade ? "Undo this change" : "Make this change"}</button></div></li>`;
   }
 }

@@ -1,6 +1,4 @@
-// What the editor offers while a protocol is typed, and what it says about the word under the pointer.
-// A protocol is a JavaScript program for the simulated nodes. The vocabulary is its built-in functions and variables (“words”), such as
-// `send`. The built-in `asked` holds the client's requests.
+// What the editor offers while a protocol is typed, and what it says about the name under the pointer.
 
 import {
   autocompletion,
@@ -13,12 +11,12 @@ import { syntaxTree } from "@codemirror/language";
 import type { Extension } from "@codemirror/state";
 import { type EditorView, hoverTooltip, type Tooltip } from "@codemirror/view";
 import { html, render, type TemplateResult } from "lit";
-import { namesAfter, type Vocabulary, type Word } from "./api.js";
+import { type Api, type Builtin, namesAfter } from "./api.js";
 import { withCode } from "./reference.js";
 
 /** What the editor knows besides the text. */
 export interface Knowledge {
-  readonly vocabulary: Vocabulary;
+  readonly api: Api;
   /** The names of a node's fields, such as `acceptor.promised`. */
   readonly fields: readonly string[];
   /** Says where a field is kept, and what it holds at each node. */
@@ -35,9 +33,9 @@ export const assistance = (known: () => Knowledge): Extension => [
 
 /**
  * Returns the suggestions at the caret: inside quotes the program's message, timer or request names, after a dot the fields, else the
- * built-in words. Returns null where nothing is to be suggested, as in a comment.
+ * built-ins. Returns null where nothing is to be suggested, as in a comment.
  */
-function complete({ vocabulary, fields, aboutField }: Knowledge, context: CompletionContext): CompletionResult | null {
+function complete({ api, fields, aboutField }: Knowledge, context: CompletionContext): CompletionResult | null {
   const { state, pos } = context;
   const before = state.sliceDoc(state.doc.lineAt(pos).from, pos);
   const names = namesAfter(before, state.doc.toString());
@@ -49,29 +47,28 @@ function complete({ vocabulary, fields, aboutField }: Knowledge, context: Comple
   const from = pos - prefix.length;
   if (owner === undefined)
     return prefix || context.explicit
-      ? { from, options: vocabulary.groups.flat().map(wordCompletion), validFor: WORD }
+      ? { from, options: api.groups.flat().map(builtinCompletion), validFor: WORD }
       : null;
   const ownerFields = fields.filter((field) => field.startsWith(`${owner}.`));
   const options = ownerFields.map((field) => ({ label: field.slice(owner.length + 1), info: aboutField(field) }));
   // A line that reads `asked` most likely goes on with a field of a request.
   const isRequestField = ownerFields.length === 0 && owner !== "asked" && /\basked\b/.test(before);
-  return { from, options: isRequestField ? vocabulary.asked.map(wordCompletion) : options, validFor: WORD };
+  return { from, options: isRequestField ? api.asked.map(builtinCompletion) : options, validFor: WORD };
 }
 
-/** Turns a built-in word into an entry of the suggestion list, with its parameters and its explanation. */
-const wordCompletion = ({ name, usage, about }: Word): Completion => ({
+const builtinCompletion = ({ name, usage, about }: Builtin): Completion => ({
   label: name,
   detail: usage.slice(name.length),
   info: () => renderPopup(html`${withCode(about)}`),
 });
 
-/** Returns the tooltip for the field or built-in word at the character offset `at`; null for any other text. */
-function explain({ vocabulary, fields, aboutField }: Knowledge, { state }: EditorView, at: number): Tooltip | null {
+/** Returns the tooltip for the field or built-in at the character offset `at`; null for any other text. */
+function explain({ api, fields, aboutField }: Knowledge, { state }: EditorView, at: number): Tooltip | null {
   const range = state.wordAt(at);
   if (!range) return null;
   const { from, to } = range;
   const name = state.sliceDoc(from, to);
-  /** Builds a tooltip above the word, with `usage` in bold and the explanation below it. */
+  /** Builds a tooltip above the name, with `usage` in bold and the explanation below it. */
   const tooltip = (usage: string, about: unknown) => ({
     pos: from,
     end: to,
@@ -81,8 +78,8 @@ function explain({ vocabulary, fields, aboutField }: Knowledge, { state }: Edito
   const field = `${/\w+\.$/.exec(state.sliceDoc(state.doc.lineAt(from).from, from))?.[0]}${name}`;
   if (fields.includes(field)) return tooltip(field, aboutField(field));
   const isVariable = syntaxTree(state).resolveInner(from, 1).name === "VariableName";
-  const word = isVariable ? vocabulary.groups.flat().find((one) => one.name === name) : undefined;
-  return word ? tooltip(word.usage, withCode(word.about)) : null;
+  const builtin = isVariable ? api.groups.flat().find((one) => one.name === name) : undefined;
+  return builtin ? tooltip(builtin.usage, withCode(builtin.about)) : null;
 }
 
 /** Renders an explanation into a new element, because CodeMirror's pop-ups take DOM nodes and no templates. */

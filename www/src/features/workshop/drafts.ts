@@ -6,7 +6,7 @@ import { draftAt, draftKeys, entryAt } from "../../ui/drafts/store.js";
 /** A version of a protocol that runs. */
 export interface Version {
   readonly code: string;
-  /** The code as the engine has it. In the run of a challenge that includes the exam, with its requests and its claims. */
+  /** The code as the engine has it. In the run of a challenge that includes the exam, with its requests and its properties. */
   readonly whole: string;
   readonly nodes: number;
 }
@@ -14,7 +14,7 @@ export interface Version {
 /** The entry of a draft in the storage. */
 export interface SavedProtocol {
   readonly title: string;
-  /** The code before the visitor's changes. */
+  /** The code before the user's changes. */
   readonly original: string;
   readonly text: string;
   readonly nodes: number;
@@ -56,7 +56,7 @@ function parse(entry: string | null): SavedProtocol | null {
   }
 }
 
-/** The key of what this tab had in its editor last. After a reload it tells to which draft the run belongs. */
+/** The key of what this tab had in its editor last. After a reload it identifies to which draft the run belongs. */
 export const lastKey = (): string | null => tryStorage(() => sessionStorage.getItem(LAST));
 /** Remembers, for this tab, the key of the text that is now in the editor. `lastKey` reads it back. */
 export const keepLastKey = (key: string): void => void tryStorage(() => sessionStorage.setItem(LAST, key));

@@ -1,6 +1,5 @@
-// The left half of the workshop: the editor, a line that says what has become of the text, and the reference of all words.
-// The user edits a protocol, a JavaScript program for the simulated nodes. Its “words” are the built-in functions. `bench.workshop` holds
-// the text, what it began as (`source`), and the search for a failing run. An act is a fault or a request in the run.
+// The left half of the workshop: the editor, its status line, and the API reference. A wide page shows the counterexample here too, so
+// that the stage keeps its size.
 
 import { css, html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
@@ -9,20 +8,20 @@ import type { ScriptProblem } from "splitbrain";
 import "../../ui/drafts/status.js";
 import { count, cut, sentence } from "@splitbrain/shared/format.js";
 import type { View } from "../../model/view.js";
+import { beatsStyle, drawBeats } from "../../ui/counterexample.js";
 import { NOT_FETCHED } from "../../ui/panel.js";
 import { controls } from "../../ui/style/controls.js";
-import { type Vocabulary, vocabulary } from "./api.js";
+import { type Api, parseApi } from "./api.js";
 import type { Knowledge } from "./completion.js";
-import { beatsStyle, drawBeats } from "../../ui/counterexample.js";
-import type { Outcome } from "./counterexample-search.js";
+import type { SearchResult } from "./counterexample-search.js";
 import type { ProtocolCode } from "./editor.js";
 import { difference } from "./edits.js";
-import { shelf } from "./examples.js";
+import { loadExamples } from "./examples.js";
 import type { Bench } from "./layout.js";
 import { drawReference } from "./reference.js";
 import { fileNameOf, originalOf, STARTER } from "./sources.js";
 
-/** What follows a mistake, by where it has shown. */
+/** The consequence of an error, by where it occurred. */
 const CONSEQUENCES = {
   loading: "The last version that worked goes on.",
   stage: "A node has crashed with this.",
@@ -109,45 +108,42 @@ export class Desk extends LitElement {
     `,
   ];
 
-  @property({ attribute: false }) bench!: Bench;
+  @property({ attribute: false }) layout!: Bench;
   @property({ attribute: false }) view: View | null = null;
   @property({ type: Boolean }) playing = false;
-  /** The words; null until they and the editor are there. */
-  @state() private words: Vocabulary | null = null;
+  /** Null until the API and the editor are downloaded. */
+  @state() private api: Api | null = null;
   @state() private hasFailed = false;
-  /** Whether the reference is open; null until the visitor has chosen. */
+  /** Whether the reference is open; null until the user has chosen. */
   @state() private wantsReference: boolean | null = null;
   @query("sb-protocol-code") editor!: ProtocolCode | null;
 
   #problem: ScriptProblem | null = null;
-  #lastOutcome: Outcome | null = null;
+  #lastResult: SearchResult | null = null;
   #isSubscribed = false;
 
-  /** Subscribes, once, to the workshop, which holds the text, its run and the search. Then starts to fetch the editor. */
   override connectedCallback() {
-    if (!this.#isSubscribed) this.bench.workshop.redraws(this);
+    if (!this.#isSubscribed) this.layout.workshop.redraws(this);
     this.#isSubscribed = true;
     super.connectedCallback();
     void this.#load();
   }
 
-  /** Fetches the editor's code and the built-in words of a protocol. Sets `hasFailed` if the editor cannot be fetched. */
   readonly #load = async () => {
     try {
-      // `shelf` fetches the example protocols, and with them `types`, the declarations of the built-in words.
-      const [listed] = await Promise.all([shelf().catch(() => null), import("./editor.js")]);
-      this.words = vocabulary(listed?.types ?? "");
+      const [listed] = await Promise.all([loadExamples().catch(() => null), import("./editor.js")]);
+      this.api = parseApi(listed?.types ?? "");
     } catch {
       this.hasFailed = true;
     }
   };
 
-  /** When a search has just found a failing run, closes the reference to make room for it, and scrolls to the visitor's first change. */
+  /** When a search has just found a counterexample, closes the reference to make room for it, and scrolls to the user's first change. */
   protected override willUpdate() {
-    const { search, source, text } = this.bench.workshop;
-    const isNew = search.outcome !== this.#lastOutcome;
-    this.#lastOutcome = search.outcome;
-    if (!isNew || !search.outcome?.found) return;
+    const { search, source, text } = this.layout.workshop;
+    const isNew = search.result !== this.#lastResult;
+    this.#lastResult = search.result;
+    if (!isNew || !search.result?.found) return;
     if (this.wantsReference) this.wantsReference = null;
     // Only an example has `changes`, its prepared edits.
     const line = source?.changes.length ? difference(originalOf(source), text)?.line : undefined;
@@ -159,7 +155,6 @@ export class Desk extends LitElement {
     const before = changed.get("view");
     const { view, editor } = this;
     const line = view?.frame.protocol?.line;
-    // `opened` numbers the runs, so another number means that another run was opened.
     if (!before || !line || !editor || this.playing || before.opened !== view.opened) return;
     await editor.updateComplete;
     // A view has `before`, the nodes before the last step, only after a single step forward.
@@ -168,35 +163,32 @@ export class Desk extends LitElement {
     if (hasSteppedForward || hasSteppedBack) editor.reveal(line);
   }
 
-  /** Opens or closes the reference. */
-  readonly toggleWords = () => {
+  readonly toggleReference = () => {
     this.wantsReference = !this.#showsReference;
   };
 
-  /** Whether the reference is open. Until the visitor chooses, it is open only for the starter program, while no failing run is found. */
+  /** Whether the reference is open. Until the user chooses, it is open only for the starter program, while no counterexample is found. */
   get #showsReference(): boolean {
-    const { source, outcome } = this.bench.workshop;
-    return this.wantsReference ?? (source === STARTER && !outcome?.found);
+    const { source, searchResult } = this.layout.workshop;
+    return this.wantsReference ?? (source === STARTER && !searchResult?.found);
   }
 
-  /** Draws the editor, the status line with its buttons, and below them the reference or the failing run that a search has found. */
   override render() {
-    // `isLaboratory` is true in the full application, and false when it is embedded in another page.
-    const { workshop, isLaboratory } = this.bench;
-    const { source, draft, text } = workshop;
-    if (!source || !draft || !this.words)
-      return html`<p class="waiting soft" role="status">${this.hasFailed ? NOT_FETCHED : "Fetching the editor…"}</p>`;
-    const found = isLaboratory ? workshop.outcome?.found : null;
+    const { workshop, isLaboratory } = this.layout;
+    const { source, draft, text, isCurrent } = workshop.document;
+    if (!source || !draft || !this.api)
+      return html`<p class="waiting soft" role="status">${this.hasFailed ? NOT_FETCHED : "Downloading the editor…"}</p>`;
+    const found = isLaboratory ? workshop.searchResult?.found : null;
     const isExample = source.changes.length > 0;
     const editor = html`<sb-protocol-code
       .label=${`Program: ${source.title}`}
       .code=${text}
-      .known=${this.#editorKnowledge(this.words)}
+      .known=${this.#editorKnowledge(this.api)}
       .original=${isExample ? originalOf(source) : null}
-      .running=${!this.playing && workshop.isCurrent ? (this.view?.frame.protocol?.line ?? null) : null}
+      .running=${!this.playing && isCurrent ? (this.view?.frame.protocol?.line ?? null) : null}
       .problem=${this.#currentProblem()}
       @edit=${(event: CustomEvent<string>) => workshop.type(event.detail)}
-      @run=${this.bench.test}
+      @run=${this.layout.test}
     ></sb-protocol-code>`;
     // Each source has an editor of its own, so that undo never brings the text of another.
     return html`${keyed(draft.key, editor)}
@@ -204,7 +196,7 @@ export class Desk extends LitElement {
         @restore=${(event: CustomEvent<string>) => workshop.replace(event.detail)}></sb-draft-status>
       <div class="bar row small">
         <p role="status">${this.#status()}</p>
-        ${!isLaboratory && isExample ? this.bench.changeButton() : nothing}
+        ${!isLaboratory && isExample ? this.layout.changeButton() : nothing}
         ${
           isLaboratory && isExample && text === source.code
             ? html`<button title="Open a short program to write your own protocol in" @click=${this.#startOwn}>Write your own</button>`
@@ -216,32 +208,33 @@ export class Desk extends LitElement {
             : html`<button title="Put back the code that this began as. Your text is set aside"
                 @click=${() => workshop.replace(source.code)}>Restore the original</button>`
         }
-        <button aria-expanded=${this.#showsReference} title=${this.bench.withKey("Every word that a protocol can use", "k")} @click=${this.toggleWords}
+        <button aria-expanded=${this.#showsReference} title=${this.layout.withKey("The API of protocols", "k")} @click=${this.toggleReference}
           >Reference <span aria-hidden="true">${this.#showsReference ? "▾" : "▴"}</span></button>
       </div>
       ${
         this.#showsReference
-          ? html`<div class="reference" role="group" aria-label="Reference" tabindex="0">${drawReference(this.words)}</div>`
+          ? html`<div class="reference" role="group" aria-label="Reference" tabindex="0">${drawReference(this.api)}</div>`
           : nothing
       }
       ${
-        // The reference takes its place when the visitor asks for that.
+        // The reference takes its place when the user asks for that.
         found && !this.#showsReference
-          ? html`<div class="found" role="group" aria-label="The small run" tabindex="0"><h3>The run that breaks it</h3>${drawBeats(found.beats)}</div>`
+          ? html`<div class="found" role="group" aria-label="Counterexample" tabindex="0"><h3>Counterexample</h3>${drawBeats(found.beats)}</div>`
           : nothing
       }`;
   }
 
-  /** Opens the visitor's own protocol, which begins as the starter. */
+  /** Opens the user's own protocol, which begins as the starter. */
   readonly #startOwn = () => {
-    const { workshop } = this.bench;
+    const { workshop } = this.layout;
     workshop.open(STARTER).catch((error: unknown) => workshop.connection.tellError(error));
   };
 
-  /** Draws the status line: a mistake in the text, a warning that acts were left out, or whether it runs. */
+  /** Draws the status line: an error in the text, a warning that actions were left out, or whether it runs. */
   #status() {
-    const { workshop } = this.bench;
-    const { mistake, leftOut } = workshop;
+    const { workshop } = this.layout;
+    const { mistake } = workshop;
+    const { leftOut } = workshop.run;
     if (mistake) {
       const { line, message, where } = mistake;
       const hasLine = line !== null && line <= workshop.text.split("\n").length;
@@ -253,17 +246,17 @@ export class Desk extends LitElement {
         <span class=${hasLine ? "hidden-text" : ""}>${sentence(message)}</span> ${CONSEQUENCES[where]}`;
     }
     if (leftOut > 0)
-      return html`<span class="hold">${count(leftOut, "act")} of the run before ${leftOut === 1 ? "is" : "are"} left out: this version
+      return html`<span class="hold">${count(leftOut, "action")} of the previous run ${leftOut === 1 ? "is" : "are"} left out: this version
         lacks the request, message, timer or node.</span>`;
     // The stage does not run the text in the editor, and no run of that text is about to start.
-    if (!workshop.isCurrent && !workshop.isPending)
+    if (!workshop.document.isCurrent && !workshop.isPending)
       return html`The stage shows another version. <button class="link" title="Run the text in the editor" @click=${() => workshop.set({})}>Run mine</button>`;
     return html`<span class="soft">Runs again at each pause in typing, with the same faults.</span>`;
   }
 
   /** Returns the error to mark in the editor; null if no line has one. An unchanged error is the same object, which avoids a redraw. */
   #currentProblem(): ScriptProblem | null {
-    const { mistake, text } = this.bench.workshop;
+    const { mistake, text } = this.layout.workshop;
     const line = mistake?.line ?? null;
     if (!mistake || line === null || line > text.split("\n").length) return null;
     const message = /[.!?]$/.test(mistake.message) ? mistake.message : `${mistake.message}.`;
@@ -272,9 +265,9 @@ export class Desk extends LitElement {
     return this.#problem;
   }
 
-  /** Returns what the editor needs for suggestions and tooltips: the built-in words, and the fields of a node's state. */
-  #editorKnowledge(words: Vocabulary): Knowledge {
-    const { fields, connection } = this.bench.workshop;
+  /** Returns what the editor needs for suggestions and tooltips: the API, and the fields of a node's state. */
+  #editorKnowledge(api: Api): Knowledge {
+    const { trials, connection } = this.layout.workshop;
     /** Says whether a field is on the disk or in memory, and its current value at up to seven nodes. */
     const aboutField = (name: string) => {
       const frame = connection.view?.frame;
@@ -285,6 +278,6 @@ export class Desk extends LitElement {
       const place = frame?.protocol?.onDisk.includes(name) ? "On the disk." : "In memory.";
       return `${place} ${values.slice(0, 7).join(" · ")}`;
     };
-    return { vocabulary: words, fields, aboutField };
+    return { api, fields: trials.fields, aboutField };
   }
 }

@@ -1,5 +1,5 @@
-// The editor for a protocol. It fills its place, completes and explains the words, and marks lines: the running handler, the visitor's
-// changes, and a mistake with its sentence.
+// The editor for a protocol. It fills its place, completes and explains the API, and marks lines: the running handler, the user's
+// changes, and an error with its sentence.
 
 import { type Extension, type Range, StateEffect, StateField, type Text } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView, MatchDecorator, ViewPlugin, WidgetType } from "@codemirror/view";
@@ -9,7 +9,7 @@ import { Code } from "../../ui/code-editor/code.js";
 import { assistance, type Knowledge } from "./completion.js";
 import { changedLines } from "./edits.js";
 
-/** The sentence of a mistake, below its line. */
+/** The sentence of an error, below its line. */
 class Sentence extends WidgetType {
   constructor(readonly text: string) {
     super();
@@ -125,12 +125,12 @@ export class ProtocolCode extends Code {
   ];
 
   @property({ attribute: false }) known!: Knowledge;
-  /** The code before the visitor's changes, if those are to be marked. */
+  /** The code before the user's changes, if those are to be marked. */
   @property({ attribute: false }) original: string | null = null;
   /** The line of the handler that has just run. */
   @property({ attribute: false }) running: number | null = null;
 
-  /** The visitor may be typing somewhere else. */
+  /** The user may be typing somewhere else. */
   protected override readonly scrollsToProblem = false;
 
   /** Returns the CodeMirror extensions that this editor adds to `Code`: marked lines, coloured built-in calls, suggestions, tooltips. */
@@ -139,7 +139,7 @@ export class ProtocolCode extends Code {
     const words = new MatchDecorator({
       regexp: /\/\/.*|"[^"]*"|(?<![\w.])(\w+)(?=\()/g,
       decoration: ([, name]) =>
-        this.known.vocabulary.groups.some((group) => group.some((word) => word.name === name))
+        this.known.api.groups.some((group) => group.some((word) => word.name === name))
           ? Decoration.mark({ class: "word" })
           : null,
     });
@@ -152,12 +152,12 @@ export class ProtocolCode extends Code {
       }),
       { decorations: ({ found }) => found },
     );
-    // The sentence of a mistake in the line of the caret stays in sight.
+    // The sentence of an error in the line of the caret stays in sight.
     const margin = EditorView.cursorScrollMargin.of({ x: 5, y: 56 });
     return [marks, colours, margin, EditorView.contentAttributes.of({ tabindex: "0" }), assistance(() => this.known)];
   }
 
-  /** Marks the lines anew when the code, its original, the running line or the mistake has changed. */
+  /** Marks the lines anew when the code, its original, the running line or the error has changed. */
   protected override updated(changed: PropertyValues) {
     super.updated(changed);
     const { view } = this;

@@ -45,7 +45,7 @@ export interface Toggled {
 
 /**
  * Replaces `from` by `to` in `text`, or undoes that if it is already done (the result then has `isMade`). `original` is the example that
- * `text` began as. Returns null if the visitor has rewritten that place.
+ * `text` began as. Returns null if the user has rewritten that place.
  */
 export function toggled(original: string, text: string, { from, to }: Pick<Change, "from" | "to">): Toggled | null {
   /** Returns the result of replacing `old`, which is at index `at` of the text, by `next`. */

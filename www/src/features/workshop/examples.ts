@@ -1,20 +1,19 @@
-// The protocols that come with the page. They are fetched when they are first needed.
+// The protocols that come with the page. They are downloaded when they are first needed.
 
 import { address } from "virtual:files";
 import { once } from "../../model/once.js";
 
-/** An edit that breaks a claim of a protocol. */
+/** An edit that makes a protocol violate a property. */
 export interface Change {
   /** The text that is replaced. It stands exactly once in the code. */
   readonly from: string;
   readonly to: string;
-  /** The claim that then breaks. */
+  /** The property that is then violated. */
   readonly claim: string;
   readonly why: string;
 }
 
-/** A protocol of the shelf. */
-export interface Shelved {
+export interface Example {
   readonly name: string;
   readonly title: string;
   readonly about: string;
@@ -27,15 +26,17 @@ export interface Shelved {
   readonly code: string;
 }
 
-export interface Shelf {
-  readonly protocols: readonly Shelved[];
-  /** The text of `protocol.d.ts`, which declares and explains every word. */
+export interface Examples {
+  readonly protocols: readonly Example[];
+  /** The text of `protocol.d.ts`, which declares and documents the API. */
   readonly types: string;
 }
 
-/** Returns the shelf. If it cannot be fetched, the error's message is shown to the user, and the next call tries again. */
-export const shelf = once(async () => {
+/** Downloads the examples. If that fails, the error's message is shown to the user, and the next call tries again. */
+export const loadExamples = once(async () => {
   const response = await fetch((await address("shelf")) ?? "").catch(() => null);
-  if (!response?.ok) throw new Error("The protocols could not be fetched. Check the connection and try again.");
-  return (await response.json()) as Shelf;
+  if (!response?.ok) throw new Error("Could not download the example protocols. Check the connection and try again.");
+  return (await response.json()) as Examples;
 });
+
+export { loadExamples as shelf };

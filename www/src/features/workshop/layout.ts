@@ -1,8 +1,5 @@
-// What the page shows around the stage while its nodes run a protocol: the bar, the editor, the claims, a challenge, their dialogs and keys.
-// The page loads this file with the first such run.
-// A protocol is a program that the user edits and the nodes run, and its claims are the properties that it says must hold. The workshop
-// holds the editor's text and runs it. Its `source` is what was opened: an example from the shelf (the built-in protocols), a challenge, or
-// the user's own text.
+// What the page shows around the stage while its nodes run a protocol: the bar, the editor, the properties, a challenge, their dialogs and
+// keys. The page loads this file with the first such run.
 
 import { count } from "@splitbrain/shared/format.js";
 import { protocolIn } from "@splitbrain/shared/saved-run.js";
@@ -26,9 +23,9 @@ import type { Desk } from "./editor-pane.js";
 import { toggled } from "./edits.js";
 import "./menu.js";
 import "./request.js";
-import { type Shelved, shelf } from "./examples.js";
+import { type Example, loadExamples } from "./examples.js";
 import { OWN, originalOf } from "./sources.js";
-import { benchStyle } from "./style.js";
+import { layoutStyle } from "./style.js";
 import { type Workshop, workshopOf } from "./workshop.js";
 
 export { openNamed } from "./workshop.js";
@@ -36,7 +33,7 @@ export { openNamed } from "./workshop.js";
 /** The numbers of nodes to choose from. */
 const SIZES = [1, 2, 3, 4, 5, 6, 7, 9, 12, 16, 25];
 
-/** What the bench needs of the page. */
+/** What the layout needs of the page. */
 interface Host extends LitElement {
   readonly parts: Parts;
   setAddress(hash: string): void;
@@ -49,22 +46,22 @@ export class Bench {
   readonly #page: Host;
   /** The key of the source that was shown last. */
   #sourceKey: string | null = null;
-  #shelved: readonly Shelved[] = [];
+  #examples: readonly Example[] = [];
   /** The protocol that is shown beside this one. */
-  #rival: Shelved | null = null;
+  #rival: Example | null = null;
 
-  /** Attaches the bench to the page: adds its styles, and follows the run at each redraw. Also fetches the shelf, for `rivals`. */
+  /** Adds the styles to the page, and follows the run at each redraw. Also downloads the examples, for `rivals`. */
   constructor(page: Host, connection: Connection) {
     this.#page = page;
     this.workshop = workshopOf(connection);
     this.workshop.redraws(page);
     const root = page.renderRoot as ShadowRoot;
-    if (benchStyle.styleSheet) root.adoptedStyleSheets = [...root.adoptedStyleSheets, benchStyle.styleSheet];
+    if (layoutStyle.styleSheet) root.adoptedStyleSheets = [...root.adoptedStyleSheets, layoutStyle.styleSheet];
     page.addController({ hostUpdate: () => this.#syncWithRun() });
-    // Without the shelf there is nothing to compare with.
-    shelf().then(
+    // Without the examples there is nothing to compare with.
+    loadExamples().then(
       ({ protocols }) => {
-        this.#shelved = protocols;
+        this.#examples = protocols;
       },
       () => {},
     );
@@ -78,7 +75,6 @@ export class Bench {
   /** Updates the workshop for the run shown. If that has another source, ends any comparison and writes the source's key into the URL. */
   #syncWithRun(): void {
     const { workshop } = this;
-    // If a link, a lesson or a reload has opened the run, this loads its protocol into the editor.
     workshop.follow();
     const source = workshop.connection.view?.config.protocol ? workshop.source : null;
     const key = source?.key ?? null;
@@ -88,10 +84,9 @@ export class Bench {
     if (source?.challenge) import("./challenge-view.js").catch(() => workshop.connection.say(NOT_FETCHED, "error"));
     // The address of a link or a story stays, because it holds more than the name of a protocol.
     const mayReplaceAddress = location.hash === "" || location.hash.startsWith(PROTOCOL);
-    // A key that begins with `OWN` belongs to a file or a link, which no name in the URL can reopen. `isChosen` means that the user opened
-    // the source by name or from a file, and not as part of a run.
+    // A key that begins with `OWN` belongs to a file or a link, which no name in the URL can reopen.
     const isNamed = key !== null && !key.startsWith(OWN);
-    if (this.isLaboratory && (mayReplaceAddress || (source && workshop.isChosen)))
+    if (this.isLaboratory && (mayReplaceAddress || (source && workshop.document.isChosen)))
       this.#page.setAddress(isNamed ? PROTOCOL + key : "");
   }
 
@@ -99,7 +94,8 @@ export class Bench {
 
   /** Draws the page's top bar for a protocol: the menu of protocols, the number of nodes, and the buttons for requests and faults. */
   header(bar: Bar) {
-    const { source, nodes, connection } = this.workshop;
+    const { source, connection } = this.workshop;
+    const { nodes } = this.workshop.document;
     const sizes = [...new Set([...SIZES, nodes])].sort((a, b) => a - b);
     return html`<header class="bench">
       <button class="home" title="Back to the Raft cluster. Your text is kept" @click=${this.leave}>${LOGO}</button>
@@ -115,29 +111,26 @@ export class Bench {
       ${shareButton(bar)} ${detailsButton(bar)} ${keysButton(bar)}</header>`;
   }
 
-  /** Draws the button that opens the dialog of prepared edits that break the protocol. */
   changeButton() {
     return html`<button aria-haspopup="dialog" title=${this.withKey("Edits that break this protocol", "o")}
       @click=${this.#openChangesDialog}>Change one thing…</button>`;
   }
 
-  /** Draws the button that opens the dialog in which the client sends a request to a node. */
   requestButton() {
     const title = this.withKey("Let the client ask a node for something", "q");
     return html`<button class="request" aria-haspopup="dialog" title=${title} @click=${this.#openRequestDialog}>Request…</button>`;
   }
 
-  /** Draws the button that searches for a run in which a claim breaks. A challenge has none. */
   findButton() {
     const { search, find, source } = this.workshop;
-    // A challenge has its judge. Its exams make claims that hold only under their own faults.
+    // A challenge has its own tests. Their properties hold only under their own faults.
     if (source?.challenge) return nothing;
     return html`<button
       class="primary"
-      title=${this.withKey("Tries many runs under faults, and shows a short one in which a claim breaks", "b")}
+      title=${this.withKey("Tries many runs under faults, and shows a short one that violates a property", "b")}
       ?disabled=${search.isRunning}
       @click=${find}
-    >Find a run that breaks it</button>`;
+    >Find a counterexample</button>`;
   }
 
   /** Appends the keyboard shortcut `key` to the tooltip `title`. An embedded cluster has no shortcuts, and gets `title` unchanged. */
@@ -152,7 +145,7 @@ export class Bench {
     const role = all ? "region" : "group";
     return html`${
       all || controls.has("editor")
-        ? html`<sb-desk part="editor" role=${role} aria-label="Program" .bench=${this} .view=${view} .playing=${connection.playing}></sb-desk>`
+        ? html`<sb-desk part="editor" role=${role} aria-label="Program" .layout=${this} .view=${view} .playing=${connection.playing}></sb-desk>`
         : nothing
     }
       ${
@@ -165,38 +158,36 @@ export class Bench {
             ></sb-challenge></div>`
           : nothing
       }
-      <div class="dialogs"><sb-protocol-menu .connection=${connection} .bench=${this}></sb-protocol-menu>
-        <sb-protocol-changes .connection=${connection} .bench=${this}></sb-protocol-changes>
-        <sb-protocol-request .connection=${connection} .bench=${this}></sb-protocol-request></div>`;
+      <div class="dialogs"><sb-protocol-menu .connection=${connection} .layout=${this}></sb-protocol-menu>
+        <sb-protocol-changes .connection=${connection} .layout=${this}></sb-protocol-changes>
+        <sb-protocol-request .connection=${connection} .layout=${this}></sb-protocol-request></div>`;
   }
 
-  /** Draws the words above the stage at the step that breaks a claim; null at other moments. The card below has the details. */
+  /** Draws the headline at a step that violates a property; null at other moments. The card below has the details. */
   headline(view: View | null) {
     const { connection, source, working } = this.workshop;
     const broken = view?.checks.find(({ violation }) => violation?.step === view.frame.moment.step);
     if (!this.isLaboratory || connection.story || !source || !broken?.violation) return null;
     const { step } = broken.violation;
-    // `source.changes` are prepared edits that each break a claim. `isMade` means that the running code (`working`) contains the edit.
     const appliedChange = source.changes.find(
       (change) => change.claim === broken.name && toggled(originalOf(source), working.code, change)?.isMade,
     );
-    return html`<div class="say"><h1>This breaks “${broken.name}”.</h1>
-      <p>${appliedChange?.why ?? "The card below says what the claim has seen."}
+    return html`<div class="say"><h1>This violates “${broken.name}”.</h1>
+      <p>${appliedChange?.why ?? "The card below has the details."}
         <button class="link" title="Walk up the causes (w)" @click=${(event: Event) => send(event.target, "sb-why", step)}>Why?</button></p></div>`;
   }
 
-  /** Draws the choice among the other protocols of the shelf that take the same requests, if there are any. */
+  /** Draws the choice among the other examples that take the same requests, if there are any. */
   rivals() {
     const { source } = this.workshop;
-    // Protocols with the same `task` take the same requests.
-    const rivals = this.#shelved.filter(({ task, code }) => task === source?.task && code !== source.code);
+    const rivals = this.#examples.filter(({ task, code }) => task === source?.task && code !== source.code);
     if (rivals.length === 0) return nothing;
     const choose = (event: Event) => void this.#compare(rivals.find(({ name }) => name === textOf(event)) ?? null);
     return html`<select aria-label="Same faults, another protocol" title="Shows another protocol beside this one, on one clock" @change=${choose}>
       <option value="">Same faults, beside…</option>${rivals.map(({ name, title }) => html`<option value=${name}>${title}</option>`)}</select>`;
   }
 
-  /** Draws the card of claims below the cluster. During a comparison it draws the two protocols instead, which hide the cluster. */
+  /** Draws the card of properties below the cluster. During a comparison it draws the two protocols instead, which hide the cluster. */
   claims(view: View | null, theme: Theme) {
     const { all, controls } = this.#page.parts;
     const { connection, source } = this.workshop;
@@ -204,7 +195,7 @@ export class Bench {
       return html`<sb-two-protocols .connection=${connection} .view=${connection.view} .theme=${theme} .name=${source?.title ?? ""}
         .other=${this.#rival} @sb-close=${() => void this.#compare(null)}></sb-two-protocols>`;
     return all || controls.has("claims")
-      ? html`<sb-claims part="claims" .bench=${this} .view=${view}></sb-claims>`
+      ? html`<sb-claims part="claims" .layout=${this} .view=${view}></sb-claims>`
       : nothing;
   }
 
@@ -215,18 +206,15 @@ export class Bench {
     return this.#page.renderRoot.querySelector<T>(name);
   }
 
-  /** Opens the menu of protocols and challenges. */
   readonly #openMenu = () => this.#element<Dialog>("sb-protocol-menu")?.show();
-  /** Opens the dialog for a client's request. */
   readonly #openRequestDialog = () => this.#element<Dialog>("sb-protocol-request")?.show();
-  /** Opens the dialog “Change one thing”, if the open protocol has prepared edits. */
   readonly #openChangesDialog = () => {
     if (this.workshop.source?.changes.length) this.#element<Dialog>("sb-protocol-changes")?.show();
   };
 
   /** Puts a challenge's solution or its starter into the editor. */
   #takeSolution(code: string): void {
-    this.workshop.draft?.supplied.add(code);
+    this.workshop.document.draft?.supplied.add(code);
     this.workshop.replace(code);
   }
 
@@ -235,15 +223,15 @@ export class Bench {
     this.#element<Desk>("sb-desk")?.editor?.reveal(line);
   }
 
-  /** Tests the code: has it judged if a challenge is open, and else searches for a run that breaks a claim, if the claims are shown. */
+  /** Tests the code: runs the tests of an open challenge, or else searches for a counterexample if the properties are shown. */
   readonly test = () => {
     const challenge = this.#element<ChallengeView>("sb-challenge");
-    if (challenge) void challenge.judge();
+    if (challenge) void challenge.test();
     else if (this.#element("sb-claims")) this.workshop.find();
   };
 
-  /** Shows a protocol of the shelf beside this one, under the same faults; null ends that. */
-  async #compare(rival: Shelved | null): Promise<void> {
+  /** Shows an example beside this one, under the same faults; null ends that. */
+  async #compare(rival: Example | null): Promise<void> {
     try {
       if (rival) await import("../compare/protocols.js");
       this.#rival = rival;
@@ -253,10 +241,10 @@ export class Bench {
     }
   }
 
-  /** Goes back to the visitor's Raft cluster, or to a new one. */
+  /** Goes back to the user's Raft cluster, or to a new one. */
   readonly leave = () => {
     const { connection } = this.workshop;
-    // `connection.left` lists the visitor's runs that others have replaced, the latest last. `takeBack` reopens that one.
+    // `connection.left` lists the user's runs that others have replaced, the latest last. `takeBack` reopens that one.
     const previousRun = connection.left.at(-1);
     const opening =
       previousRun && !protocolIn(previousRun.script)
@@ -265,7 +253,7 @@ export class Bench {
     opening.catch((error: unknown) => connection.tellError(error));
   };
 
-  /** Handles the shortcuts that the full application gains while it runs a protocol. dialogs/help.ts lists them. */
+  /** Handles the shortcuts that the full application gains while it runs a protocol. The help dialog lists them. */
   readonly keys = keys({
     l: (event) => consume(event, this.#openMenu),
     o: (event) => consume(event, this.#openChangesDialog),
@@ -274,8 +262,7 @@ export class Bench {
     r: () => this.workshop.replay(),
     // Plays the requests of the protocol's `client(…)` lines from the start.
     z: () => this.workshop.plan(),
-    // Opens or closes the reference beside the editor.
-    k: () => this.#element<Desk>("sb-desk")?.toggleWords(),
+    k: () => this.#element<Desk>("sb-desk")?.toggleReference(),
     g: (event) => consume(event, () => this.#element<Desk>("sb-desk")?.editor?.focus()),
     // These keys open Raft's members, logs, keys, history, jobs and rules. A protocol has none of them, so the keys do nothing.
     ...Object.fromEntries([..."m12347"].map((key) => [key, consume])),

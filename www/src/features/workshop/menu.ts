@@ -1,4 +1,4 @@
-// The dialog that chooses what is in the editor: a protocol of the shelf, the starter, a challenge, a file, or an earlier text of the visitor.
+// The dialog that chooses what is in the editor: an example, the starter, a challenge, a file, or an earlier text of the user.
 
 import { errorText } from "@splitbrain/shared/format.js";
 import { type CSSResultGroup, css, html, nothing } from "lit";
@@ -8,7 +8,7 @@ import { download, fileOf } from "../../ui/dom/dom.js";
 import { LIMITS } from "../../ui/files/limits.js";
 import { readText } from "../../ui/files/read.js";
 import { protocolDraft, savedProtocol, savedUnder } from "./drafts.js";
-import { shelf } from "./examples.js";
+import { loadExamples } from "./examples.js";
 import type { Bench } from "./layout.js";
 import { CHALLENGE, fileNameOf, OWN, ownSource, STARTER, sourceNamed } from "./sources.js";
 
@@ -56,8 +56,8 @@ export class ProtocolMenu extends Dialog {
   ];
 
   protected readonly heading = "Choose a protocol";
-  @property({ attribute: false }) bench!: Bench;
-  @state() private shelved: readonly Entry[] = [];
+  @property({ attribute: false }) layout!: Bench;
+  @state() private examples: readonly Entry[] = [];
   @state() private challenges: readonly Entry[] = [];
   @state() private credit = "";
   @state() private problem = "";
@@ -77,10 +77,10 @@ export class ProtocolMenu extends Dialog {
   /** Ignores the Enter key, which in other dialogs clicks the primary button. This dialog has no default choice. */
   protected override enter() {}
 
-  /** Fetches the entries for the shelf (the example protocols) and for the challenges, with the visitor's progress in each challenge. */
+  /** Fetches the entries for the examples and for the challenges, with the user's progress in each challenge. */
   async #fetchEntries() {
-    const { protocols } = await shelf();
-    this.shelved = protocols.map(({ name, title, about }) => ({ key: name, title, about }));
+    const { protocols } = await loadExamples();
+    this.examples = protocols.map(({ name, title, about }) => ({ key: name, title, about }));
     const [{ CHALLENGES, credit }, { levelsPassed }] = await Promise.all([
       import("./challenges.js"),
       import("./challenge-progress.js"),
@@ -95,8 +95,7 @@ export class ProtocolMenu extends Dialog {
 
   /** Draws the content of the dialog: the buttons for files, and the three groups of protocols. */
   protected body() {
-    const starter = { ...STARTER, about: "Begin with a dozen lines that show the form." };
-    // A draft is a text stored in this browser. Keys that begin with `OWN` belong to files and links.
+    const starter = { ...STARTER, about: "Begin with a dozen lines that show the structure." };
     const own = savedUnder(OWN).map(({ key, title, at }) => ({
       key,
       title,
@@ -109,8 +108,8 @@ export class ProtocolMenu extends Dialog {
         <button title="Download the text in the editor" @click=${this.#save}>Save as a file</button>
         <button title="Leave the editor. Your text is kept" @click=${this.#leave}>Back to the Raft cluster</button>
       </div>
-      ${this.#group("Your own", [starter, ...own])} ${this.#group("The shelf: read, run and break", this.shelved)}
-      ${this.#group("Challenges: write it, and have it judged", this.challenges)}
+      ${this.#group("Your own", [starter, ...own])} ${this.#group("Example protocols: read, run and break", this.examples)}
+      ${this.#group("Challenges: write a protocol, and test it", this.challenges)}
       <p class="fine">${this.credit} What you write in each of these is kept in this browser.</p>`;
   }
 
@@ -120,10 +119,10 @@ export class ProtocolMenu extends Dialog {
     return html`<div><h3>${heading}</h3><ul>${entries.map((entry) => this.#entry(entry))}</ul></div>`;
   }
 
-  /** Draws the button that opens one protocol. A text of the visitor that is not open also gets a Delete button. */
+  /** Draws the button that opens one protocol. A text of the user that is not open also gets a Delete button. */
   #entry({ key, title, about, note }: Entry) {
     const isOwn = key.startsWith(OWN);
-    const isOpen = key === this.bench.workshop.source?.key;
+    const isOpen = key === this.layout.workshop.source?.key;
     const draft = isOwn ? null : savedProtocol(key);
     const notes = [note, draft && draft.text !== draft.original && "edited"].filter(Boolean).join(", ");
     /** Asks for confirmation at the first click, and deletes the draft at the second. */
@@ -146,7 +145,7 @@ export class ProtocolMenu extends Dialog {
     this.close();
     try {
       // The stage runs `STARTER` if no version of the chosen protocol can run.
-      await this.bench.workshop.open(await sourceNamed(key), STARTER);
+      await this.layout.workshop.open(await sourceNamed(key), STARTER);
     } catch (error) {
       this.connection.tellError(error);
     }
@@ -158,8 +157,8 @@ export class ProtocolMenu extends Dialog {
     if (!file) return;
     try {
       const { text, note } = await readText(file, LIMITS.protocol);
-      const { workshop } = this.bench;
-      await workshop.open(await ownSource(text, workshop.nodes, file.name), STARTER);
+      const { workshop } = this.layout;
+      await workshop.open(await ownSource(text, workshop.document.nodes, file.name), STARTER);
       this.close();
       this.connection.remark(note);
     } catch (error) {
@@ -169,13 +168,12 @@ export class ProtocolMenu extends Dialog {
 
   /** Downloads the text in the editor as a `.js` file, named after the protocol's title. */
   #save() {
-    const { source, text } = this.bench.workshop;
+    const { source, text } = this.layout.workshop;
     if (source) download(fileNameOf(source), [text], "text/javascript");
   }
 
-  /** Closes the dialog and leaves the editor for the Raft cluster. */
   #leave() {
     this.close();
-    this.bench.leave();
+    this.layout.leave();
   }
 }

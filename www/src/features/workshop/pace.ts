@@ -6,7 +6,7 @@ import type { SlowStretch } from "../../model/pace.js";
 /** A late message is followed for this many microseconds at each end of its way. */
 const SLOW_MICROS = 15_000;
 /** Only the latest messages are looked at. A protocol can have very many on their way. */
-const MOST_FLIGHTS = 200;
+const MAX_FLIGHTS = 200;
 
 /**
  * Returns the time spans to play slowly: the start and the end of each message's flight. The moment when a timer fires or a disk write ends
@@ -14,7 +14,7 @@ const MOST_FLIGHTS = 200;
  */
 export function busyStretches({ flights, nodes }: Pick<Frame, "flights" | "nodes">): SlowStretch[] {
   // A message that is held has no `arrivesAt`, and a write on a stalled disk has no `doneAt`.
-  const flightStretches = flights.slice(-MOST_FLIGHTS).flatMap(({ sentAt, arrivesAt }) =>
+  const flightStretches = flights.slice(-MAX_FLIGHTS).flatMap(({ sentAt, arrivesAt }) =>
     arrivesAt === null
       ? []
       : [

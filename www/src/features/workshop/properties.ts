@@ -1,31 +1,28 @@
-// The card below the stage: what the protocol claims and whether it holds, and what the search for a breaking run has found.
-// A claim is a property that the protocol's code says must hold. `bench.workshop` holds that code and the search. An act is a fault or a
-// request in the run that was found.
+// The card below the stage: the protocol's properties, whether they hold, and the result of the search for a counterexample.
 
-import { count, errorText, span } from "@splitbrain/shared/format.js";
-import { encode, PREFIX } from "@splitbrain/shared/link.js";
+import { count, span } from "@splitbrain/shared/format.js";
 import { savedMoment } from "@splitbrain/shared/saved-run.js";
-import { css, html, LitElement, nothing, type TemplateResult } from "lit";
+import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Check } from "splitbrain";
+import type { Shrunk } from "../../engine/run-search.js";
 import type { View } from "../../model/view.js";
-import { copyOrShow } from "../../ui/dom/copy.js";
+import { beatsStyle, type CopyStatus, drawBeats, drawCopyButtons } from "../../ui/counterexample.js";
 import { send } from "../../ui/dom/dom.js";
 import { statusOf } from "../../ui/search-panel.js";
 import { controls } from "../../ui/style/controls.js";
-import { beatsStyle, drawBeats } from "../../ui/counterexample.js";
-import type { Outcome } from "./counterexample-search.js";
+import type { SearchResult } from "./counterexample-search.js";
 import { difference } from "./edits.js";
 import type { Bench } from "./layout.js";
 import { originalOf } from "./sources.js";
 
-/** The claim that every protocol has. It is listed once it is broken, or if there is no other. */
+/** The property that every protocol has. It is listed once it is violated, or if there is no other. */
 const NO_FAILURE = "no node fails";
 /** A longer difference from the example is not quoted. */
-const LONGEST_QUOTE = 70;
+const MAX_QUOTE_LENGTH = 70;
 
 @customElement("sb-claims")
-export class Claims extends LitElement {
+export class PropertiesCard extends LitElement {
   static override styles = [
     controls,
     beatsStyle,
@@ -82,129 +79,109 @@ export class Claims extends LitElement {
     `,
   ];
 
-  @property({ attribute: false }) bench!: Bench;
+  @property({ attribute: false }) layout!: Bench;
   @property({ attribute: false }) view: View | null = null;
-  /** The result of the last attempt to copy a link or a test. */
-  @state() private copyStatus: string | TemplateResult = "";
+  @state() private copyStatus: CopyStatus = "";
 
-  /** Registers this card, once, to be redrawn whenever the workshop or its search changes. */
   protected override firstUpdated() {
-    this.bench.workshop.redraws(this);
+    this.layout.workshop.redraws(this);
   }
 
-  /** Draws the claims, the search's progress or result, and the buttons that replay or share the run. */
   override render() {
-    const { bench } = this;
-    // `isVisiting`: the run shown is that of a search or a challenge. `plan` plays the program's own requests from the start.
-    // `bench.isLaboratory` is false when embedded in another page. `bench.rivals` offers other examples that take the same requests.
-    const { search, outcome, isVisiting, plan, replay } = bench.workshop;
+    const { layout } = this;
+    const { search, searchResult: result, plan, replay } = layout.workshop;
+    const { isVisiting } = layout.workshop.run;
     const all = this.view?.checks ?? [];
     const checks = all.filter(({ name, holds }) => name !== NO_FAILURE || !holds || all.length === 1);
     const hasFaults = this.view?.marks.some(({ kind }) => kind === "fault");
     // A lesson has its own controls, so this card's buttons are hidden during one.
-    const isInLesson = bench.isLaboratory && bench.workshop.connection.story !== null;
+    const isInLesson = layout.isLaboratory && layout.workshop.connection.story !== null;
     const cancel = "Stop the search. If a run is found already, the smallest one so far is shown";
-    if (!outcome) this.copyStatus = "";
-    return html`<div class="scroll" tabindex="0" role="group" aria-label="Claims">
-        <ul>${checks.map((check) => this.#claim(check))}</ul>
-        <div role="status">${outcome ? this.#outcome(outcome, all.length === 1) : this.#drawSearchAgainReminder()}</div>
+    if (!result) this.copyStatus = "";
+    return html`<div class="scroll" tabindex="0" role="group" aria-label="Properties">
+        <ul>${checks.map((check) => this.#drawProperty(check))}</ul>
+        <div role="status">${result ? this.#drawResult(result, all.length === 1) : this.#drawSearchAgainReminder()}</div>
       </div>
       <div class="small" ?hidden=${!search.progress && !search.problem}>${statusOf(search, { label: "Search", cancel, isStopping: search.isStopping })}</div>
       <div class="row small" ?hidden=${search.isRunning || isInLesson}>
-        ${bench.isLaboratory ? nothing : bench.findButton()}
-        <button title=${bench.withKey("Play this run again, with the same faults", "r")} @click=${replay}>From the start</button>
-        ${outcome?.found ? this.#drawFoundRunButtons(outcome.found) : nothing}
+        ${layout.isLaboratory ? nothing : layout.findButton()}
+        <button title=${layout.withKey("Play this run again, with the same faults", "r")} @click=${replay}>From the start</button>
+        ${result?.found ? this.#drawCounterexampleButtons(result.found) : nothing}
         ${
           isVisiting || hasFaults
-            ? html`<button title=${bench.withKey("Play the requests that the program plans, from the start", "z")} @click=${plan}
+            ? html`<button title=${layout.withKey("Play the requests that the program plans, from the start", "z")} @click=${plan}
                 >${isVisiting ? "Back to the planned requests" : "Without my faults"}</button>`
             : nothing
         }
-        ${bench.isLaboratory ? bench.rivals() : bench.requestButton()}
+        ${layout.isLaboratory ? layout.rivals() : layout.requestButton()}
         <span class="fine" role="status">${this.copyStatus}</span>
       </div>`;
   }
 
-  /** Draws one claim: broken, with the reason and links to that step, or else holding or not true yet. */
-  #claim({ name, holds, violation, claim }: Check) {
-    const { connection } = this.bench.workshop;
+  #drawProperty({ name, holds, violation, claim }: Check) {
+    const { connection } = this.layout.workshop;
     if (violation)
-      return html`<li><i class="broken" role="img" aria-label="broken">✗</i>
+      return html`<li><i class="broken" role="img" aria-label="violated">✗</i>
         <div><strong>${name}</strong>
           <p class="why soft">At ${span(violation.at)}: ${violation.why.replace(/[^.!?]$/, "$&.")}
             <button class="link" title="Walk up the causes of that step" @click=${() => send(this, "sb-why", violation.step)}>Why?</button></p></div>
-        <button title="Go to the step that broke it" @click=${() => connection.goTo(violation.at, violation.step)}>Go there</button></li>`;
-    // Only a claim made with `eventually(…)` has `soNow`.
+        <button title="Go to the step that violated it" @click=${() => connection.goTo(violation.at, violation.step)}>Go there</button></li>`;
+    // Only a liveness property has `soNow`.
     const isTrueNow = claim?.soNow ?? null;
     const mark =
       holds && isTrueNow !== false
         ? html`<i class="good" role="img" aria-label="holds">✓</i>`
         : html`<i class="soft" role="img" aria-label="open">○</i>`;
-    const when = "It is judged ten seconds after the last fault and the last request";
+    const when = "It is checked ten seconds after the last fault and the last request";
     return html`<li>${mark}<p>${name}
       ${isTrueNow === null ? nothing : html`<span class="fine" title=${when}>· eventually, ${isTrueNow ? "true now" : "not true yet"}</span>`}</p></li>`;
   }
 
-  /** Draws the result of a search: the small run that breaks a claim, or how many runs broke nothing and how much that says. */
-  #outcome({ tried, givenUp, seconds, found }: Outcome, hasNoClaims: boolean) {
+  /** Draws the result of a search: the counterexample, or how many runs had no violation and what that means. */
+  #drawResult({ tried, givenUp, seconds, found }: SearchResult, hasNoProperties: boolean) {
     const time = `${Math.max(1, Math.round(seconds))} s`;
-    const meaning = hasNoClaims
-      ? "But this program claims nothing yet: say with always(…) or eventually(…) what must hold."
+    const meaning = hasNoProperties
+      ? "But this program has no properties yet. Declare them with always(…) or eventually(…)."
       : givenUp > 0
-        ? `But ${count(givenUp, "run")} had too many steps to be judged to the end: send fewer messages, and search again.`
-        : "That is a good sign, and no proof: only the planned requests were made.";
+        ? `But ${count(givenUp, "run")} exceeded the step limit before all properties were checked. Send fewer messages, and search again.`
+        : "This is evidence, not proof: only the planned requests were made.";
     if (!found)
-      return html`<p class="outcome">Nothing broke in ${count(tried, "run")} with crashes, partitions and lost messages, in ${time}. ${meaning}</p>`;
-    return html`<div class="outcome ${this.bench.isLaboratory ? "in-desk" : ""}">
-      <p class="soft">Found in ${time}, among ${count(tried, "run")}. Made small: ${count(found.acts, "act")}. ${this.#describeEdit()}</p>
+      return html`<p class="outcome">No violation in ${count(tried, "run")} with crashes, partitions and lost messages, in ${time}. ${meaning}</p>`;
+    return html`<div class="outcome ${this.layout.isLaboratory ? "in-desk" : ""}">
+      <p class="soft">Found in ${time}, among ${count(tried, "run")}. Shrunk to ${count(found.acts, "action")}. ${this.#describeEdit()}</p>
       ${drawBeats(found.beats)}</div>`;
   }
 
-  /** Says what the visitor has changed in the example, if that is one short stretch. */
+  /** Says what the user has changed in the example, if that is one short stretch. */
   #describeEdit() {
-    // `working` is the version of the code that is running.
-    const { source, working } = this.bench.workshop;
+    const { source, working } = this.layout.workshop;
     const change = source && difference(originalOf(source), working.code);
-    if (!change || change.is.length + change.was.length > LONGEST_QUOTE) return nothing;
+    if (!change || change.is.length + change.was.length > MAX_QUOTE_LENGTH) return nothing;
     const { line, is, was } = change;
     if (is === "") return was === "" ? nothing : html`Line ${line} lacks <code>${was}</code>.`;
     return html`Line ${line} says <code>${is}</code>${was === "" ? "" : html` where <code>${was}</code> stood`}.`;
   }
 
-  /** If edited code still runs under the acts that a search found, draws a reminder to search again. */
+  /** If edited code still runs under the actions of a counterexample, draws a reminder to search again. */
   #drawSearchAgainReminder() {
-    const { isFound, search } = this.bench.workshop;
-    return isFound && !search.isRunning
-      ? html`<p class="outcome soft">Your new code runs under the acts that broke the old one. Other acts may still break it: search again.</p>`
+    const { run, search } = this.layout.workshop;
+    return run.isFound && !search.isRunning
+      ? html`<p class="outcome soft">Your new code runs under the actions of the old counterexample. Other actions may still violate a property, so search again.</p>`
       : nothing;
   }
 
-  /** Draws the buttons for the run that was found: go to its breaking step, copy its link, and copy it as a test. */
-  #drawFoundRunButtons({ script, test }: NonNullable<Outcome["found"]>) {
-    const { connection } = this.bench.workshop;
-    // A found run is saved at the step that breaks the claim. The button is needed only while the moment shown has no broken claim.
-    const breakingMoment = this.view?.checks.every(({ holds }) => holds) ? savedMoment(script) : null;
-    /** Copies a link to the found run, or shows it if copying fails. The result or the error appears beside the buttons. */
-    const copyLink = async () => {
-      try {
-        this.copyStatus = await copyOrShow(
-          `${location.origin}${location.pathname}${PREFIX}${await encode(script)}`,
-          "Link to copy",
-        );
-      } catch (error) {
-        this.copyStatus = errorText(error);
-      }
-    };
-    /** Copies the found run as a test scenario, or shows it if copying fails. */
-    const copyTest = async () => {
-      this.copyStatus = await copyOrShow(test, "Test to copy");
+  #drawCounterexampleButtons(found: Shrunk) {
+    const { workshop, isLaboratory } = this.layout;
+    // A counterexample is saved at its violation. The button is needed only while the moment shown has none.
+    const violation = this.view?.checks.every(({ holds }) => holds) ? savedMoment(found.script) : null;
+    const show = (status: CopyStatus) => {
+      this.copyStatus = status;
     };
     return html`${
-      breakingMoment
-        ? html`<button title="Go to the step that breaks the claim" @click=${() => connection.goTo(breakingMoment.at, breakingMoment.step)}>Go there</button>`
+      violation
+        ? html`<button title="Go to the step that violates the property" @click=${() => workshop.connection.goTo(violation.at, violation.step)}>Go there</button>`
         : nothing
     }
-      ${this.bench.isLaboratory ? html`<button title="The link holds the code and the small run" @click=${copyLink}>Copy the link</button>` : nothing}
-      <button title="A scenario that fails when the claim holds" @click=${copyTest}>Copy as a test</button>`;
+      ${drawCopyButtons(found, show, isLaboratory)}`;
   }
 }

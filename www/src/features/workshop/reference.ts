@@ -1,28 +1,26 @@
-// The reference below the editor: the form of a protocol in a few sentences, and every word.
+// The reference below the editor: the structure of a protocol in a few sentences, and the API.
 
 import { html } from "lit";
-import type { Vocabulary, Word } from "./api.js";
+import type { Api, Builtin } from "./api.js";
 
-/** The heading of each group of words, by its first word. */
+/** The heading of each group of built-ins, by its first entry. */
 const HEADINGS: Readonly<Record<string, string>> = {
   disk: "State",
   start: "Handlers, requests and labels",
   nodes: "Names",
   send: "In a handler",
-  always: "Claims",
+  always: "Properties",
 };
 
 /** Draws a text whose code stands between backquotes. */
 export const withCode = (text: string) => text.split("`").map((part, i) => (i % 2 ? html`<code>${part}</code>` : part));
 
-/** Draws a list of built-in words, each with how it is written and what it does. */
-const rows = (words: readonly Word[]) =>
-  html`<dl>${words.map(({ usage, about }) => html`<dt>${usage}</dt><dd>${withCode(about)}</dd>`)}</dl>`;
+const rows = (builtins: readonly Builtin[]) =>
+  html`<dl>${builtins.map(({ usage, about }) => html`<dt>${usage}</dt><dd>${withCode(about)}</dd>`)}</dl>`;
 
-/** Draws the reference: an introduction, each group of built-in words, and the fields of a client's request (`asked`). */
-export function drawReference({ groups, asked }: Vocabulary) {
-  return html`<p>Every node runs the same program. Its top level declares state, handlers, requests and claims; then the node does nothing but
-      run one handler at a time. All that it remembers must be in <code>disk</code> or <code>memory</code>, as numbers, texts, lists and plain
+export function drawReference({ groups, asked }: Api) {
+  return html`<p>Every node runs the same program. Its top level declares state, handlers, requests and properties; then the node does nothing but
+      run one handler at a time. All that it remembers must be in <code>disk</code> or <code>memory</code>, as numbers, strings, arrays and plain
       objects: no <code>Map</code> or <code>Set</code> there, and no <code>let</code> at the top level. A timer fires once, so a node that
       repeats something calls <code>after</code> in <code>start</code>, and again in the timer's handler.</p>
     ${groups.map((group) => html`<h3>${HEADINGS[group[0]?.name ?? ""] ?? "More"}</h3>${rows(group)}`)}

@@ -1,4 +1,4 @@
-// The dialog in which the visitor lets the client ask a node for something, with a value.
+// The dialog in which the user lets the client ask a node for something, with a value.
 
 import { errorText, sentence } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
@@ -11,7 +11,7 @@ import type { Bench } from "./layout.js";
 @customElement("sb-protocol-request")
 export class RequestDialog extends Dialog {
   protected readonly heading = "Make a request";
-  @property({ attribute: false }) bench!: Bench;
+  @property({ attribute: false }) layout!: Bench;
   @state() private node = 0;
   @state() private what = "";
   @state() private value = "";
@@ -39,7 +39,7 @@ export class RequestDialog extends Dialog {
   /** Selects the request named `what`, and fills in the value that the program's own `client(…)` call gives it, if there is one. */
   #choose(what: string) {
     this.what = what;
-    this.value = plannedValue(this.bench.workshop.working.code, what);
+    this.value = plannedValue(this.layout.workshop.working.code, what);
   }
 
   /** Draws the form for the node, the request and its value, or a hint if the protocol takes no requests. */

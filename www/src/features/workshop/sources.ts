@@ -1,22 +1,21 @@
-// What the editor can begin with: a protocol of the shelf, the starter, a challenge, a file, or the code of a run that came with a link.
-// A protocol is a program for the simulated nodes. The shelf is the example protocols, and a `Change` is a prepared edit that breaks one.
+// What the editor can begin with: an example, the starter, a challenge, a file, or the code of a run that came with a link.
 
 import { cut } from "@splitbrain/shared/format.js";
 import type { Challenge } from "./challenges.js";
 import { savedProtocol } from "./drafts.js";
-import { type Change, type Shelved, shelf } from "./examples.js";
+import { type Change, type Example, loadExamples } from "./examples.js";
 
 export interface Source {
-  /** Its name after `#protocol=`. The visitor's changes are kept under it. */
+  /** Its name after `#protocol=`. The user's changes are kept under it. */
   readonly key: string;
   readonly title: string;
-  /** The code before the visitor's changes. */
+  /** The code before the user's changes. */
   readonly code: string;
   readonly nodes: number;
   readonly changes: readonly Change[];
-  /** The protocol of the shelf that the code is a copy of, perhaps with changes. */
+  /** The example that the code is a copy of, perhaps with changes. */
   readonly example?: string | undefined;
-  /** The protocols of the shelf with this task take the same requests. */
+  /** The examples with this task take the same requests. */
   readonly task?: string | undefined;
   readonly challenge?: Challenge;
 }
@@ -69,8 +68,7 @@ export function draftKeyOf({ key, code }: Source, scope: string): string {
   return `${scope} ${hash.toString(36)}`;
 }
 
-/** Turns an example protocol that comes with the page (the “shelf”) into a source, with its name as the key. */
-const ofShelf = (shelved: Shelved): Source => ({ ...shelved, key: shelved.name });
+const ofExample = (example: Example): Source => ({ ...example, key: example.name });
 
 /** Returns the source with this key, such as `paxos`, `new` or `challenge/echo`. Throws if there is none. */
 export async function sourceNamed(key: string): Promise<Source> {
@@ -82,24 +80,24 @@ export async function sourceNamed(key: string): Promise<Source> {
   }
   const draft = key.startsWith(OWN) ? savedProtocol(key) : null;
   if (draft) return { ...(await ownSource(draft.original, draft.nodes, draft.title)), key };
-  const { protocols } = await shelf();
-  const shelved = protocols.find(({ name }) => name === key);
-  if (shelved) return ofShelf(shelved);
+  const { protocols } = await loadExamples();
+  const example = protocols.find(({ name }) => name === key);
+  if (example) return ofExample(example);
   const names = [...protocols.map(({ name }) => name), STARTER.key].join(", ");
   throw new Error(`There is no protocol “${cut(key, 60)}” in this browser. Choose from: ${names}.`);
 }
 
 /**
- * Returns the source for the code of a file or a link. It has a new key, so that it never takes the place of what the visitor has written.
- * Code that begins like a protocol of the shelf is offered the changes of that one.
+ * Returns the source for the code of a file or a link. It has a new key, so that it never takes the place of what the user has written.
+ * Code that begins like an example is offered the changes of that one.
  */
 export async function ownSource(code: string, nodes: number, title?: string): Promise<Source> {
   const firstLine = (text: string) => text.split("\n", 1)[0];
-  const listed = await shelf().catch(() => null);
+  const listed = await loadExamples().catch(() => null);
   const similarExample = listed?.protocols.find((one) => firstLine(one.code) === firstLine(code));
-  // A link with an unchanged example opens that example, unless the visitor has a stored edit (a draft) of it.
+  // A link with an unchanged example opens that example, unless the user has a stored edit (a draft) of it.
   if (similarExample?.code === code && title === undefined && !savedProtocol(similarExample.name))
-    return ofShelf(similarExample);
+    return ofExample(similarExample);
   return {
     key: OWN + Date.now().toString(36),
     title: title ?? (similarExample ? `${similarExample.title}, a copy` : "A shared protocol"),

@@ -1,9 +1,9 @@
-// The layout of the page while its nodes run a protocol: the editor, the stage with the claims below it, and a third column when something
+// The layout of the page while its nodes run a protocol: the editor, the stage with the properties below it, and a third column when something
 // is asked for. On a narrow page they stand below each other.
 
 import { css } from "lit";
 
-export const benchStyle = css`
+export const layoutStyle = css`
   .dialogs {
     position: absolute;
   }
@@ -61,7 +61,7 @@ export const benchStyle = css`
     align-self: end;
     margin: 8px 24px -14px;
   }
-  /* Two futures need the room, and each says whether its claims hold. */
+  /* Two runs need the space, and each says whether its properties hold. */
   .layout:has(sb-beside) sb-claims {
     display: none;
   }
@@ -108,7 +108,7 @@ export const benchStyle = css`
     :host(:not([embedded])) sb-desk ~ :is(.side, sb-narrator) {
       grid-column: 3;
     }
-    /* With all details a low window has no room for both the stage and the claims, so their column scrolls. */
+    /* With all details a low window has no room for both the stage and the properties, so their column scrolls. */
     :host(:not([small], [embedded])) sb-desk ~ .main {
       overflow-y: auto;
     }
@@ -125,7 +125,7 @@ export const benchStyle = css`
       grid-area: 2 / 3 / 4 / 4;
       border-left: 1px solid var(--line);
     }
-    /* What the visitor has asked for takes the place of the challenge for a while. */
+    /* What the user has asked for takes the place of the challenge for a while. */
     .layout:has(> .side) > .challenge {
       visibility: hidden;
     }

@@ -1,9 +1,9 @@
-// Tries a protocol, which is a user's JavaScript program for the nodes, before the page shows it. The trial runs in a worker of its own,
-// so that the run on the page goes on meanwhile.
+// Tries each version of a protocol in a few short runs before the stage shows it. Trials have their own worker, so the run on the stage
+// continues meanwhile.
 
 import { sentence } from "@splitbrain/shared/format.js";
 import type { Config } from "splitbrain";
-import type { ProtocolMistake, ProtocolTrial } from "splitbrain/extras";
+import type { ProtocolMistake, ProtocolTrial, Rerun } from "splitbrain/extras";
 import { ExtrasWorker } from "../../engine/extras.js";
 import { EngineLost } from "../../engine/watchdog.js";
 import type { Extras } from "../../engine/worker/contract.js";
@@ -13,13 +13,50 @@ const TIMEOUT_MS = 60_000;
 
 const worker = new ExtrasWorker(TIMEOUT_MS);
 
-/** Lets the trial worker run users' programs, and returns its remote interface (`Extras`), through which protocols are tried and run. */
-export async function interpreter(): Promise<Extras> {
+/** The trials of the text in one editor. */
+export class Trials {
+  /** Whether the text will be tried soon, or is being tried. */
+  isPending = false;
+  /** The names of a node's fields in the last version that loaded, such as `acceptor.promised`. */
+  fields: readonly string[] = [];
+
+  #last: (ProtocolTrial & { readonly text: string }) | null = null;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(private readonly onChange: () => void) {}
+
+  /** Returns the last trial, if it was of this text. */
+  of(text: string): ProtocolTrial | null {
+    return this.#last?.text === text ? this.#last : null;
+  }
+
+  /** Calls `start` after `pause` milliseconds, unless another trial is scheduled first. */
+  schedule(pause: number, start: () => void): void {
+    this.isPending = true;
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(start, pause);
+    this.onChange();
+  }
+
+  record(trial: ProtocolTrial, text: string): void {
+    this.#last = { ...trial, text };
+    if (trial.fields.length > 0) this.fields = trial.fields;
+    this.onChange();
+  }
+
+  reset(): void {
+    clearTimeout(this.#timer);
+    this.isPending = false;
+    this.#last = null;
+  }
+}
+
+async function interpreter(): Promise<Extras> {
   await worker.extras.allowPrograms();
   return worker.extras;
 }
 
-/** Loads a protocol and tries it in a few short runs. One that brings the engine down is refused too. */
+/** Loads a protocol and tries it in a few short runs. One that crashes the engine is refused too. */
 export async function tryProtocol(code: string, nodes: number): Promise<ProtocolTrial> {
   const extras = await interpreter();
   try {
@@ -31,7 +68,12 @@ export async function tryProtocol(code: string, nodes: number): Promise<Protocol
   }
 }
 
-/** Throws an error with the line and the mistake if a protocol cannot run. */
+export async function firstThatRuns(versions: readonly ({ code: string; nodes: number } | undefined)[]) {
+  for (const version of versions) if (version && (await tryProtocol(version.code, version.nodes)).runs) return version;
+  return null;
+}
+
+/** Throws an error with the line and the reason if a protocol cannot run. */
 export async function admit({ script, nodes }: NonNullable<Config["protocol"]>): Promise<void> {
   const { runs, mistake } = await tryProtocol(script.code, nodes);
   if (!runs) throw refusal(mistake);
@@ -39,10 +81,9 @@ export async function admit({ script, nodes }: NonNullable<Config["protocol"]>):
 
 /** The error for a protocol that cannot run. */
 export const refusal = (mistake: ProtocolMistake | null): Error =>
-  new Error(`This protocol cannot run. ${mistake ? told(mistake) : ""}`.trim());
+  new Error(`This protocol cannot run. ${mistake ? describe(mistake) : ""}`.trim());
 
-/** A mistake as a sentence, with its line. */
-export const told = ({ line, message }: ProtocolMistake): string =>
+const describe = ({ line, message }: ProtocolMistake): string =>
   sentence(line === null ? message : `line ${line}: ${message}`);
 
 /** Returns the configuration of a run in which `nodes` nodes run the protocol `code`, without Raft servers, clients or workers. */
@@ -54,10 +95,14 @@ export const configOf = (code: string, nodes: number): Partial<Config> => ({
   protocol: { nodes, script: { code } },
 });
 
-/** Returns the script (the saved form, as JSON) of a new run of a protocol, without any faults. */
+/** Returns a new saved run of a protocol, without faults. */
 export async function freshRun(code: string, nodes: number): Promise<string> {
   const run = await (await interpreter()).Playground.open(configOf(code, nodes));
   const script = await run.script();
   await run.free();
   return script;
 }
+
+/** Replays a saved run with another version of its protocol. */
+export const withProtocol = async (script: string, code: string, nodes: number): Promise<Rerun> =>
+  (await interpreter()).withProtocol(script, code, nodes);

@@ -36,7 +36,7 @@ const told = (one: Way) =>
 test("a way is told stage by stage, its place where it is first said or is another", () => {
   expect(told(way)).toEqual([
     ["called", "C1"],
-    ["asked", "S2 sent on, S1"],
+    ["asked", "S2 redirected, S1"],
     ["in the log of", "S1 4, term 2, S3, S2 5, term 3"],
     ["committed", "S1"],
     ["applied", "S1"],

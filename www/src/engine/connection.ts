@@ -244,12 +244,4 @@ export class Connection {
     const save = (run: Run) => (branch === undefined ? run.script() : run.scriptOf(branch));
     return this.#queue.query("saving the run", (host) => save(host.run), LONG_CALL_MS);
   }
-
-  // Only `Companion` uses these, and should call `seekWithin`.
-  protected readonly exclusive: CallQueue["exclusive"] = (label, task) => this.#queue.exclusive(label, task);
-  protected readonly ask: ViewStore["ask"] = (...all) => this.#store.ask(...all);
-  protected readonly take: ViewStore["take"] = (...all) => this.#store.take(...all);
-  protected get engine() {
-    return this.#queue.engine;
-  }
 }

@@ -275,4 +275,3 @@ export class Player {
     return true;
   }
 }
-export { LONG_CALL_MS };

@@ -1,6 +1,4 @@
 //! The properties that are checked during a run, with their present state.
-//!
-//! The timeline's *subject*, also called the *watch*, holds the checkers and records that observe the run. Its *roster* names the nodes.
 
 use crate::frame::watched;
 use crate::moment::Micros;
@@ -22,19 +20,19 @@ pub struct Check {
     pub holds: bool,
     /// The first violation, if there was one.
     pub violation: Option<Violation>,
-    /// For a claim of a user's protocol, what else is known of it. Its citation is `always` or `eventually`.
+    /// For a property of a user's protocol, what else is known of it. Its citation is `always` or `eventually`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
     pub claim: Option<Claim>,
 }
 
-/// A claim of a user's protocol.
+/// A property of a user's protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct Claim {
     /// The line in which it is made.
     pub line: u32,
-    /// For an `eventually` claim, whether it is true at this moment. It has to be only ten seconds after the last fault and request.
+    /// For an `eventually` property, whether it is true at this moment. It has to be only ten seconds after the last fault and request.
     pub so_now: Option<bool>,
 }
 
@@ -52,11 +50,11 @@ pub struct Violation {
 }
 
 /// Returns each property that is checked in this run, with its first violation so far. If the nodes run a user's protocol, returns its
-/// claims instead, which are the properties that it states itself, and the check that no handler fails.
+/// own properties instead, and the check that no handler fails.
 pub(crate) fn checks(run: &Run) -> Vec<Check> {
     let watch = run.timeline().subject();
     let roster = watch.roster();
-    // Builds the entry of one property or claim, and looks up its violation by its name.
+    // Builds the entry of one property, and looks up its violation by its name.
     let check = |name, sentence, citation, claim| {
         let violation = watch.verdicts().named(name).map(|violation| {
             let names: Vec<String> = violation.nodes.iter().map(|&node| roster.name(node)).collect();
@@ -76,7 +74,7 @@ pub(crate) fn checks(run: &Run) -> Vec<Check> {
             .collect();
     };
     let program = claims.program();
-    // The outline has each claim's line and kind, and `program.claims()` has its name. A claim's name is also its sentence.
+    // The outline has each property's line and kind, and `program.claims()` has its name. That name is also its sentence.
     let claim_checks =
         (0..=u8::MAX).zip(&program.outline().claims).zip(program.claims()).map(|((index, claim), &name)| {
             let so_now = (!claim.is_always).then(|| claims.is_true(index));

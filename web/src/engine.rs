@@ -1,6 +1,7 @@
 //! The interpreter of user code. It is another WebAssembly module, which the page loads only if there is user code. The page
 //! passes it to this module as a function from a request to an answer, both in JSON.
 
+use crate::error::Code;
 use js_sys::Function;
 use serde::{Deserialize, Serialize};
 use splitbrain::base::json;
@@ -28,7 +29,7 @@ pub fn engine() -> Engine {
 pub fn set_interpreter(
     #[wasm_bindgen(unchecked_param_type = "(request: string) => string")] run: JsValue,
 ) -> Result<(), JsError> {
-    let run: Function = run.dyn_into().map_err(|_| JsError::new("an interpreter must be a function"))?;
+    let run: Function = run.dyn_into().map_err(|_| Code::InvalidArgument.error("an interpreter must be a function"))?;
     INTERPRETER.set(Some(run));
     Ok(())
 }

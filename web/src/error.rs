@@ -1,27 +1,78 @@
-//! Mistakes of a caller. JavaScript gets an `Error` with a sentence that says what to do instead.
+//! The errors that JavaScript gets. A program reads their `code` and fields; the message is for people, and may be reworded.
 
-use wasm_bindgen::JsError;
+use js_sys::Reflect;
+use splitbrain::sim::timeline::ScriptError;
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsError, JsValue};
 
-/// A mistake of a caller. The playground is not changed.
+#[wasm_bindgen(typescript_custom_section)]
+const TYPES: &str = r#"
+/** What a call throws if it cannot use its arguments. The call has then changed nothing. */
+export interface EngineError extends Error {
+    code: "invalid-argument" | "invalid-saved-run" | "invalid-story" | "invalid-file" | "refused";
+    /** For `invalid-story`: the line, from 1, and the message without it. */
+    line?: number;
+    reason?: string;
+}
+"#;
+
+/// Why a call has failed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Code {
+    /// An argument has the wrong type or value.
+    InvalidArgument,
+    /// A text is not a saved run, or is one that cannot be replayed.
+    InvalidSavedRun,
+    /// A story has a syntax error, or its run does not meet an expectation.
+    InvalidStory,
+    /// A history, a log or a file of log patterns cannot be read.
+    InvalidFile,
+    /// The arguments are well-formed, but the request is not possible or not allowed in this state.
+    Refused,
+}
+
+impl Code {
+    /// Creates the JavaScript `Error` with this code.
+    pub fn error(self, message: impl AsRef<str>) -> JsError {
+        let name = match self {
+            Code::InvalidArgument => "invalid-argument",
+            Code::InvalidSavedRun => "invalid-saved-run",
+            Code::InvalidStory => "invalid-story",
+            Code::InvalidFile => "invalid-file",
+            Code::Refused => "refused",
+        };
+        with_field(JsError::new(message.as_ref()), "code", name.into())
+    }
+
+    /// Like [`Code::error`], but without JavaScript, so that it also works in native tests.
+    pub(crate) fn because(self, message: impl Into<String>) -> CallError {
+        CallError { code: self, message: message.into() }
+    }
+}
+
+/// Sets a property of the error's JavaScript object.
+pub fn with_field(error: JsError, name: &str, value: JsValue) -> JsError {
+    // The clone refers to the same object, and a new `Error` accepts any property.
+    let _ = Reflect::set(&error.clone().into(), &name.into(), &value);
+    error
+}
+
+/// A failed call of a [`Run`](crate::run::Run). The run is not changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mistake(pub String);
+pub struct CallError {
+    pub(crate) code: Code,
+    pub(crate) message: String,
+}
 
-impl From<String> for Mistake {
-    fn from(sentence: String) -> Mistake {
-        Mistake(sentence)
+impl From<ScriptError> for CallError {
+    fn from(error: ScriptError) -> CallError {
+        Code::InvalidSavedRun.because(error.0)
     }
 }
 
-impl From<&str> for Mistake {
-    fn from(sentence: &str) -> Mistake {
-        Mistake(sentence.to_owned())
-    }
-}
-
-impl From<Mistake> for JsError {
-    /// Converts a mistake to the `Error` that JavaScript gets, with its sentence shortened.
-    fn from(mistake: Mistake) -> JsError {
-        JsError::new(&shorten(&mistake.0))
+impl From<CallError> for JsError {
+    fn from(error: CallError) -> JsError {
+        error.code.error(shorten(&error.message))
     }
 }
 

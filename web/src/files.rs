@@ -1,7 +1,7 @@
 //! The files that users bring: their decoding and their size limits.
 
-use crate::crossing::give;
-use crate::error::Mistake;
+use crate::convert::give;
+use crate::error::Code;
 use crate::playground::Answer;
 use serde::Serialize;
 use splitbrain::base::text;
@@ -33,7 +33,7 @@ struct SizeLimits {
 // The name `decodeText` is taken by a function in the code that wasm-bindgen generates.
 #[wasm_bindgen(js_name = decodeTextFile, unchecked_return_type = "DecodedText")]
 pub fn decode_text_file(bytes: &[u8]) -> Answer {
-    let decoded = text::decode(bytes).map_err(|why| Mistake(why.to_string()))?;
+    let decoded = text::decode(bytes).map_err(|why| Code::InvalidFile.because(why.to_string()))?;
     let text = decoded.text.replace("\r\n", "\n").replace('\r', "\n");
     Ok(give(&DecodedText { text, note: decoded.note })?)
 }

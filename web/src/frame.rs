@@ -1,6 +1,4 @@
 //! The state of the cluster at one moment, as the page draws it. With a frame, the page can draw any time until the next step.
-//!
-//! The *world* is the simulated cluster, and the *watch* holds the checkers that observe it.
 
 use crate::flight::{self, Flight};
 use crate::job::{self, Job};
@@ -131,7 +129,7 @@ pub(crate) fn frame(run: &Run) -> Frame {
     let (world, watch) = (timeline.world(), timeline.subject());
     let latest_event = headline(world, watch);
     let broken = watch.verdicts().violations().len() as u32;
-    // A user's protocol has its own properties (claims), and one more: that no node fails.
+    // A user's protocol has its own properties, and one more: that no node fails.
     let checked =
         watch.claims().map_or(watched(watch).count(), |claims| claims.program().claims().len() + 1) as u32;
     Frame {

@@ -59,7 +59,7 @@ export interface Config {
     leaseDrift?: number;
     /** How often a leader looks whether its lease has ended; null if it looks at every read. */
     leaseLook?: Micros | null;
-    /** The properties of progress that are judged in this run: `leader-in-time`, `followers-in-time`, `hand-over-in-time`, `leader-stays`. */
+    /** The properties of progress that are checked in this run: `leader-in-time`, `followers-in-time`, `hand-over-in-time`, `leader-stays`. */
     judged?: string[];
     /** The guest, a user's own Raft program, that all servers run: see `setGuestProgram`. */
     program?: { name: string; hash: string };

@@ -49,7 +49,7 @@ pub struct Text {
     pub name: String,
     /// Its text.
     pub text: String,
-    /// True if this text is bundled with the page. A script then contains only its hash.
+    /// True if this text is bundled with the page. A saved run then contains only its hash.
     #[serde(default)]
     #[tsify(optional)]
     pub bundled: bool,

@@ -1,10 +1,8 @@
 //! The methods of [`Playground`] for MapReduce jobs.
-//!
-//! The timeline's *subject*, also called the *watch*, holds the checkers and records that observe the run. Its *roster* names the nodes.
 
-use crate::crossing::{give, take, text, whole};
+use crate::convert::{give, take, text, whole};
 use crate::engine::engine;
-use crate::error::Mistake;
+use crate::error::Code;
 use crate::job::{self, latest_job};
 use crate::moment::Micros;
 use crate::playground::{Answer, Playground};
@@ -35,7 +33,7 @@ impl Playground {
         }
     }
 
-    /// Tries a job sequentially, without a cluster, to find mistakes before it is submitted. Returns the problem of its program, or
+    /// Tries a job sequentially, without a cluster, to find errors before it is submitted. Returns the problem of its program, or
     /// undefined if there is none. A failure on a single record is not reported if the job skips bad records. Throws if the job's size is
     /// not allowed.
     #[wasm_bindgen(js_name = tryJob, unchecked_return_type = "ScriptProblem | undefined")]
@@ -46,7 +44,7 @@ impl Playground {
         // The default engine has no interpreter, so this check does not run the program. The two errors are a wrong number of reduce tasks,
         // and too many intermediate files.
         if let Err(size @ (JobError::ReduceTasks(_) | JobError::Files(_))) = job.check(&Engine::default()) {
-            return Err(Mistake(size.to_string()).into());
+            return Err(Code::InvalidArgument.because(size.to_string()).into());
         }
         match local::run(&job, &engine()) {
             Err(Failure { kind, message, line, column, .. })
@@ -65,8 +63,8 @@ impl Playground {
     ) -> Result<String, JsError> {
         let input: job::JobInput = take("a job", job)?;
         let (job, engine) = (input.job(), engine());
-        job.check(&engine).map_err(|error| Mistake(error.to_string()))?;
-        let local = local::run(&job, &engine).map_err(|failure| Mistake(failure.to_string()))?;
+        job.check(&engine).map_err(|error| Code::InvalidArgument.because(error.to_string()))?;
+        let local = local::run(&job, &engine).map_err(|failure| Code::InvalidArgument.because(failure.to_string()))?;
         Ok(local.outputs.iter().map(|file| file.text().into_owned()).collect())
     }
 

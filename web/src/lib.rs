@@ -18,19 +18,19 @@ pub mod flight;
 pub mod job;
 pub mod shards;
 pub mod logs;
-pub mod told;
+pub mod steps;
 pub mod checks;
-pub mod feats;
+pub mod achievements;
 pub mod marks;
 pub mod rules;
 pub mod files;
 mod input;
-mod crossing;
+mod convert;
 mod engine;
 mod guest;
 pub mod protocol;
 pub mod jobs;
-mod error;
+pub mod error;
 mod clock;
 mod memory;
 mod trap;
@@ -41,7 +41,7 @@ pub use playground::{Playground, fresh_seed};
 
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// Returns the version of the engine, which is also written into scripts and links.
+/// Returns the version of the engine, which is also written into saved runs and links.
 #[wasm_bindgen]
 #[must_use]
 pub fn version() -> String {

@@ -1,6 +1,4 @@
 //! A section of every server's log. The entries of all servers are aligned by index.
-//!
-//! The timeline's *subject*, also called the *watch*, holds the checkers and records that observe the run. Its *roster* names the nodes.
 
 use crate::moment::Micros;
 use crate::run::Run;
@@ -16,7 +14,7 @@ use splitbrain::protocols::raft::{Content, HardState, Link, Log};
 use tsify::Tsify;
 
 /// The largest number of entries of a log that are shown at once.
-const MOST: u64 = 1_000;
+const MAX_ENTRIES: u64 = 1_000;
 
 /// The section of one server's log. If the server is down, this is the log on its disk.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
@@ -69,12 +67,12 @@ pub struct Entry {
     pub number: Option<u64>,
 }
 
-/// Returns up to `count` entries of each server's log, starting with index `from`. `count` is limited to `MOST`.
+/// Returns up to `count` entries of each server's log, starting with index `from`. `count` is limited to `MAX_ENTRIES`.
 pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
     let (world, roster) = (run.timeline().world(), run.timeline().subject().roster());
     // The section has the entries whose index is above `after` and at most `upto`.
     let after = from.saturating_sub(1);
-    let upto = after.saturating_add(count.min(MOST));
+    let upto = after.saturating_add(count.min(MAX_ENTRIES));
     let losses = run.timeline().subject().losses();
     let empty_log = Log::new();
     let name = |node| roster.name(node);

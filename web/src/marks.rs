@@ -1,12 +1,12 @@
 //! The marks on the timeline: events that users may want to find.
-//!
-//! The timeline's *subject*, also called the *watch*, holds the checkers and records that observe the run. Its *roster* names the nodes.
 
 use crate::moment::Micros;
 use crate::run::Run;
 use serde::Serialize;
 use splitbrain::base::time::Time;
-use splitbrain::cluster::Kind;
+use splitbrain::base::tagged::Tagged;
+use splitbrain::cluster::{Act, Kind};
+use splitbrain::sim::Fault;
 use splitbrain::cluster::watch::Lane;
 use splitbrain::cluster::{Mark as CoreMark, MarkKind, Roster};
 use splitbrain::node::NodeId;
@@ -35,6 +35,10 @@ pub struct Mark {
     pub role: Option<Lane>,
     /// The event in a few words.
     pub text: String,
+    /// Its subject and verb only, for a place with little room: `S2 crashed`.
+    pub label: String,
+    /// For the kind `fault`, the `do` of the action that caused it, such as `crash` or `rule`.
+    pub action: Option<&'static str>,
 }
 
 /// A forecast of the run, which holds if the user does not act.
@@ -50,29 +54,34 @@ pub struct Ahead {
 pub(crate) fn ahead(run: &Run, at: Time, mut keep_going: impl FnMut() -> bool) -> Ahead {
     // `LATEST` is the time limit of all runs.
     let (until, marks) = run.timeline().ahead(at.min(LATEST), &mut keep_going);
-    let roster = run.timeline().subject().roster();
-    Ahead { until: until.0, marks: marks.iter().map(|event| mark(event, roster)).collect() }
+    Ahead { until: until.0, marks: marks.iter().map(|event| mark_in(run, event)).collect() }
 }
 
 /// Returns the timeline's marks on the current branch of the run, without the first `since`, so that the page can fetch only new ones.
 pub(crate) fn marks(run: &Run, since: u64) -> Vec<Mark> {
-    let roster = run.timeline().subject().roster();
     let since = usize::try_from(since).unwrap_or(usize::MAX);
-    run.timeline().marks().skip(since).map(|event| mark(event, roster)).collect()
+    run.timeline().marks().skip(since).map(|event| mark_in(run, event)).collect()
 }
 
-/// Converts a mark for the page, and adds its text.
-fn mark(event: &CoreMark, roster: Roster) -> Mark {
+fn mark_in(run: &Run, event: &CoreMark) -> Mark {
+    let timeline = run.timeline();
+    mark(event, timeline.action_before(event.step, event.at), timeline.subject().roster())
+}
+
+/// Converts a mark for the page, and adds its text. `action` is the latest one before the event.
+fn mark(event: &CoreMark, action: Option<&Act>, roster: Roster) -> Mark {
     let name = event.node.map_or_else(String::new, |node| roster.name(node));
     // Builds this event's mark without a term and a role.
-    let basic_mark = |kind, text| Mark {
+    let basic_mark = |kind, text: String| Mark {
         at: event.at.0,
         step: event.step,
         kind,
         node: event.node,
         term: None,
         role: None,
+        label: first_clause(&text),
         text,
+        action: None,
     };
     let runs_user_protocol = roster.all(Kind::Scripted).next().is_some();
     match &event.kind {
@@ -94,7 +103,15 @@ fn mark(event: &CoreMark, roster: Roster) -> Mark {
             Mark { term, role: Some(*role), ..basic_mark(kind, text) }
         }
         MarkKind::Commit(index) => basic_mark("commit", format!("{name} committed up to entry {index}")),
-        MarkKind::Act(description) => basic_mark("fault", description.clone()),
+        MarkKind::Act(description) => {
+            let mut mark = basic_mark("fault", description.clone());
+            mark.action = action.map(Tagged::name);
+            // Between a leader's name and the verb, the description has its title.
+            if let Some(Act::Fault(fault @ Fault::Crash { .. })) = action {
+                mark.label = first_clause(&fault.describe(&|node| roster.name(node)));
+            }
+            mark
+        }
         MarkKind::Violation(property) => {
             basic_mark("violation", format!("{} is broken", property.replace('-', " ")))
         }
@@ -112,18 +129,46 @@ fn mark(event: &CoreMark, roster: Roster) -> Mark {
     }
 }
 
+/// Cuts a text at the first punctuation mark that ends a word.
+fn first_clause(text: &str) -> String {
+    let ends_word = |&(at, _): &(usize, &str)| text[at + 1..].chars().next().is_none_or(char::is_whitespace);
+    text[..text.match_indices([',', ':', '.']).find(ends_word).map_or(text.len(), |(at, _)| at)].into()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
     use splitbrain::cluster::Config;
+    use splitbrain::sim::timeline::Target;
 
     #[test]
     fn the_end_of_a_job_says_whether_it_failed() {
         let text = |stage| {
             let event = CoreMark { at: Time(1), step: 1, node: None, kind: MarkKind::Job(stage) };
-            mark(&event, Config::default().roster()).text
+            mark(&event, None, Config::default().roster()).text
         };
         assert_eq!(text(Stage::Done), "the job is done");
         assert_eq!(text(Stage::Failed), "the job failed");
+    }
+
+    #[test]
+    fn a_fault_has_the_code_of_its_action_and_a_short_label_also_before_it_is_replayed() {
+        let mut run = Run::open(Config::default()).unwrap();
+        run.run_until(Time(3_000_000), || true).unwrap();
+        let node = marks(&run, 0).iter().rfind(|mark| mark.kind == "leader").unwrap().node.unwrap();
+        for fault in [Fault::Pause { node }, Fault::Resume { node }, Fault::Isolate { node }, Fault::Crash { node }] {
+            run.act(fault.into()).unwrap();
+        }
+        run.seek(Target { at: Time(1), step: None }, || true).unwrap();
+        let forecast = ahead(&run, Time(4_000_000), || true).marks;
+        for marks in [marks(&run, 0), forecast] {
+            let faults: Vec<_> = marks.iter().filter(|mark| mark.kind == "fault").collect();
+            let actions: Vec<_> = faults.iter().filter_map(|mark| mark.action).collect();
+            assert_eq!(actions, ["pause", "resume", "isolate", "crash"]);
+            let name = format!("S{}", node.0 + 1);
+            assert!(faults[3].text.contains("the leader of term"));
+            assert_eq!(faults[3].label, format!("{name} crashed"));
+            assert!(faults.iter().all(|mark| mark.label.starts_with(&format!("{name} "))), "{faults:?}");
+        }
     }
 }

@@ -39,7 +39,7 @@ pub struct Progress {
     pub thousandths: u32,
 }
 
-/// A branch of a run. A new branch begins when a user acts in the past.
+/// A branch of a run. A new branch begins when a user actions in the past.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct Branch {

@@ -1,12 +1,10 @@
 //! The latest operations of clients, each with its path through the cluster. The page draws that path.
-//!
-//! The timeline's *subject*, also called the *watch*, holds the checkers and records that observe the run. Its *roster* names the nodes.
 
 use crate::moment::Micros;
 use crate::run::Run;
 use crate::server::reply;
 use serde::Serialize;
-use splitbrain::cluster::member::client::op;
+use splitbrain::cluster::member::client::{op, short};
 use splitbrain::cluster::operations;
 use splitbrain::node::NodeId;
 use tsify::Tsify;
@@ -22,6 +20,8 @@ pub struct Way {
     pub number: u64,
     /// The operation as users type it, for example `put x 1`.
     pub text: String,
+    /// Its key; null if `text` has it only shortened.
+    pub key: Option<String>,
     /// The moment at which the client called it.
     pub called: When,
     /// The servers to which the client sent it.
@@ -153,6 +153,7 @@ fn operation_with_path(operation: &operations::Operation) -> Way {
         life: operation.session.incarnation,
         number: operation.number,
         text: op(&operation.op),
+        key: Some(operation.op.key().as_str()).filter(|key| short(key) == *key).map(String::from),
         called: When { at: operation.called.at.0, step: operation.called.step },
         attempts: operation.attempts.iter().map(station).collect(),
         logged: operation.logged.iter().map(logged).collect(),

@@ -3,18 +3,12 @@
 //!
 //! No argument can make the engine trap or damage the instance. Arguments of any type are accepted and checked here. A wrong
 //! one causes an `Error`, and the playground stays as it was.
-//!
-//! A *step* is one event of the simulation. A *script* is a recorded run as JSON, and its `saved` is the moment at which it was recorded. A
-//! *branch* is one course of the run; acting in the past begins a new one.
-//!
-//! `take`, `text`, `whole` and `budget` read and check an argument; a text before the argument names it in the error. `give` converts a
-//! result to a JavaScript value.
 
 use crate::clock::Deadline;
-use crate::crossing::{budget, give, take, text, whole, whole_if_any};
-use crate::error::Mistake;
+use crate::convert::{budget, give, take, text, whole, whole_if_any};
+use crate::error::Code;
 use crate::run::Run;
-use crate::{checks, feats, frame, logs, marks, moment, operations, rules, told};
+use crate::{achievements, checks, frame, logs, marks, moment, operations, rules, steps};
 use serde::Deserialize;
 use splitbrain::base::time::Time;
 use splitbrain::cluster::Config;
@@ -41,13 +35,13 @@ impl Playground {
     }
 }
 
-/// A text that a script may refer to by its hash.
+/// A text that a saved run may refer to by its hash.
 #[derive(Deserialize)]
 struct KnownText {
     text: String,
 }
 
-/// Reads the list of job inputs that a script may refer to by their hashes; `undefined` gives an empty list.
+/// Reads the list of job inputs that a saved run may refer to by their hashes; `undefined` gives an empty list.
 fn known_texts(texts: &JsValue) -> Result<Vec<String>, JsError> {
     if texts.is_undefined() {
         return Ok(Vec::new());
@@ -66,8 +60,8 @@ impl Playground {
         Ok(Playground { run: Run::open(config)? })
     }
 
-    /// Opens a run from its script, which is JSON text. The run is at its beginning; call `seek` with the script's `saved`
-    /// next. If the script contains only the hash of a text, the text is taken from `texts`. Programs in the script run only
+    /// Opens a run from its saved run, which is JSON text. The run is at its beginning; call `seek` with the saved run's `saved`
+    /// next. If the saved run contains only the hash of a text, the text is taken from `texts`. Programs in the saved run run only
     /// if `programs` is true.
     #[wasm_bindgen(js_name = fromScript)]
     pub fn from_script(
@@ -75,7 +69,7 @@ impl Playground {
         #[wasm_bindgen(unchecked_param_type = "{ name: string; text: string }[]")] texts: &JsValue,
         programs: bool,
     ) -> Result<Playground, JsError> {
-        let json = text("a script", json)?;
+        let json = text("a saved run", json)?;
         Ok(Playground { run: Run::from_script(&json, known_texts(texts)?, programs)? })
     }
 
@@ -137,8 +131,8 @@ impl Playground {
         Ok(give(&self.run.act(act)?)?)
     }
 
-    /// Creates a branch named `label` with the acts of a script, and goes to the moment at which it leaves the present branch. Call
-    /// `seek` next. The script must have the same config as this run. `texts` are as in `fromScript`.
+    /// Creates a branch named `label` with the actions of a saved run, and goes to the moment at which it leaves the present branch. Call
+    /// `seek` next. The saved run must have the same config as this run. `texts` are as in `fromScript`.
     #[wasm_bindgen(js_name = branchAs, unchecked_return_type = "Moment")]
     pub fn branch_as(
         &mut self,
@@ -146,7 +140,7 @@ impl Playground {
         #[wasm_bindgen(unchecked_param_type = "{ name: string; text: string }[]")] texts: &JsValue,
         #[wasm_bindgen(unchecked_param_type = "string")] label: &JsValue,
     ) -> Answer {
-        let (json, label) = (text("a script", json)?, text("a label", label)?);
+        let (json, label) = (text("a saved run", json)?, text("a label", label)?);
         Ok(give(&self.run.branch(&json, known_texts(texts)?, label)?)?)
     }
 
@@ -207,7 +201,7 @@ impl Playground {
         #[wasm_bindgen(unchecked_param_type = "number")] limit: &JsValue,
     ) -> Answer {
         let (step, limit) = (whole("a step", step)?, whole("a number of steps", limit)?);
-        Ok(give(&told::since(&self.run, step, limit))?)
+        Ok(give(&steps::since(&self.run, step, limit))?)
     }
 
     /// Returns a step, then the step that caused it, then the cause of that one, and so on: at most 64 steps.
@@ -215,7 +209,7 @@ impl Playground {
     pub fn why(&self, #[wasm_bindgen(unchecked_param_type = "number")] step: &JsValue) -> Answer {
         let step = whole("a step", step)?;
         let deadline = Deadline::after(WHY_BUDGET_MS);
-        Ok(give(&told::why(&self.run, step, || deadline.is_ahead())?)?)
+        Ok(give(&steps::why(&self.run, step, || deadline.is_ahead())?)?)
     }
 
     /// Returns all checked properties with their present state.
@@ -224,10 +218,10 @@ impl Playground {
         Ok(give(&checks::checks(&self.run))?)
     }
 
-    /// Returns all feats, the instructive events that a user can cause in free play, with their occurrences in this run.
+    /// Returns all achievements, the instructive events that a user can cause in free play, with their occurrences in this run.
     #[wasm_bindgen(unchecked_return_type = "Feat[]")]
     pub fn feats(&self) -> Answer {
-        Ok(give(&feats::feats(&self.run))?)
+        Ok(give(&achievements::achievements(&self.run))?)
     }
 
     /// Returns the timeline marks of this branch, starting with number `since` (the first number is 0). The list of a branch
@@ -257,12 +251,12 @@ impl Playground {
         Ok(give(&rules::rules(&self.run))?)
     }
 
-    /// Returns this branch of the run as a script: versioned JSON with the present moment as `saved`.
+    /// Returns this branch of the run as a saved run: versioned JSON with the present moment as `saved`.
     pub fn script(&self) -> Result<String, JsError> {
         Ok(self.run.script()?)
     }
 
-    /// Returns any branch of the run as a script, with the furthest moment of the branch as `saved`.
+    /// Returns any branch of the run as a saved run, with the furthest moment of the branch as `saved`.
     #[wasm_bindgen(js_name = scriptOf)]
     pub fn script_of(&self, branch: u32) -> Result<String, JsError> {
         Ok(self.run.script_of(branch)?)
@@ -286,7 +280,7 @@ impl Playground {
 pub fn fresh_seed() -> Result<f64, JsError> {
     match random() {
         Some(bits) => Ok((bits >> 11) as f64),
-        None => Err(Mistake::from("this browser gives no random numbers: type a seed").into()),
+        None => Err(Code::Refused.because("this browser gives no random numbers: type a seed").into()),
     }
 }
 

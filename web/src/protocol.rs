@@ -31,7 +31,7 @@ pub fn runtime() -> Runtime {
 pub struct ProtocolFrame {
     /// The line of the handler that the last step called; null if it called none.
     pub line: Option<u32>,
-    /// The first mistake with which a node has crashed so far.
+    /// The first error with which a node has crashed so far.
     pub failure: Option<ProtocolMistake>,
     /// The names of the fields that a node keeps on its disk. The other fields of `Shown` are in its memory.
     pub on_disk: Vec<String>,
@@ -41,7 +41,7 @@ pub struct ProtocolFrame {
     pub median: Option<Micros>,
 }
 
-/// A mistake in a user's protocol.
+/// An error in a user's protocol.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct ProtocolMistake {
     /// The line, from 1; null if no line is to blame.

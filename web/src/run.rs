@@ -1,11 +1,7 @@
 //! A run as the page uses it. [`crate::Playground`] adds the conversion from and to JavaScript.
-//!
-//! The timeline's *subject*, also called the *watch*, holds the checkers and records that observe the run. Its *roster* names the nodes.
-//! The *timeline* holds the simulated cluster and its past. An *act* is something done to the cluster, such as a crash, and a *script* is a
-//! recorded run as JSON. A *branch* is one course of the run; acting in the past begins a new one.
 
 use crate::engine::engine;
-use crate::error::Mistake;
+use crate::error::{CallError, Code};
 use crate::files::read_saved_run;
 use crate::guest::current_guest;
 use crate::job::JobInput;
@@ -19,14 +15,14 @@ use splitbrain::sim::timeline::{LATEST, Script, Target, Timeline};
 use std::collections::BTreeSet;
 
 /// If nothing happens for this long, the run has no next step.
-const LONGEST_IDLE: Span = Span::secs(3_600);
+const MAX_IDLE: Span = Span::secs(3_600);
 
 /// A run, with some data for the page that the timeline does not keep.
 pub struct Run {
     timeline: Timeline<Watch>,
     /// The action with which each branch began, except for the first branch.
     labels: Vec<String>,
-    /// The hashes of the texts that are bundled with the page. A script contains only the hashes of these texts.
+    /// The hashes of the texts that are bundled with the page. A saved run contains only the hashes of these texts.
     bundled: BTreeSet<Hash>,
     seeking: Option<Seek>,
 }
@@ -41,18 +37,18 @@ struct Seek {
 impl Run {
     /// Creates a new run. It gives `config` what runs users' code: the interpreter of MapReduce programs (`engine`), a user's own Raft
     /// (`guests`) and the interpreter of protocols (`runtime`). Fails if the config is invalid.
-    pub fn open(mut config: Config) -> Result<Run, Mistake> {
+    pub fn open(mut config: Config) -> Result<Run, CallError> {
         config.engine = engine();
         config.guests = current_guest();
         config.runtime = runtime();
-        Ok(Run::from_timeline(Timeline::open(config)?, BTreeSet::new()))
+        Ok(Run::from_timeline(Timeline::open(config).map_err(|why| Code::InvalidArgument.because(why))?, BTreeSet::new()))
     }
 
-    /// Opens a recorded run at its beginning. If the script contains only the hash of a text, the text is taken from `texts`. If the script
+    /// Opens a saved run at its beginning. If the saved run contains only the hash of a text, the text is taken from `texts`. If the saved run
     /// contains a user's MapReduce program and `programs` is false, no user's MapReduce program runs in this run, not even one that is
     /// submitted later.
-    pub fn from_script(json: &str, texts: Vec<String>, programs: bool) -> Result<Run, Mistake> {
-        let mut script = read_saved_run(json).map_err(|error| Mistake(error.0))?;
+    pub fn from_script(json: &str, texts: Vec<String>, programs: bool) -> Result<Run, CallError> {
+        let mut script = read_saved_run(json)?;
         // A job has `code` only if a user wrote its program. Unless they are set below, `engine` and `runtime` have no interpreter.
         let holds_program = |act: &Act| matches!(act, Act::Submit { job } if job.spec().app.code().is_some());
         if programs || !script.acts.iter().any(|recorded| holds_program(&recorded.act)) {
@@ -63,20 +59,21 @@ impl Run {
         }
         script.config.guests = current_guest();
         let bundled = resolve_texts(&mut script, texts)?;
-        Ok(Run::from_timeline(Timeline::from_script(script)?, bundled))
+        let timeline = Timeline::from_script(script).map_err(|why| Code::InvalidSavedRun.because(why))?;
+        Ok(Run::from_timeline(timeline, bundled))
     }
 
-    /// Creates a branch named `label` with the acts of a script, and goes to the moment at which it leaves the present branch. The
-    /// script must have the same config as this run.
-    pub fn branch(&mut self, json: &str, texts: Vec<String>, label: String) -> Result<Moment, Mistake> {
-        let mut script = read_saved_run(json).map_err(|error| Mistake(error.0))?;
-        // JSON cannot hold what runs users' code (see `open`), so the script gets that from this run.
+    /// Creates a branch named `label` with the actions of a saved run, and goes to the moment at which it leaves the present branch. The
+    /// saved run must have the same config as this run.
+    pub fn branch(&mut self, json: &str, texts: Vec<String>, label: String) -> Result<Moment, CallError> {
+        let mut script = read_saved_run(json)?;
+        // JSON cannot hold what runs users' code (see `open`), so the saved run gets that from this run.
         let config = self.timeline.config();
         (script.config.engine, script.config.guests) = (config.engine.clone(), config.guests.clone());
         script.config.runtime = config.runtime.clone();
         self.bundled.extend(resolve_texts(&mut script, texts)?);
         self.seeking = None;
-        self.timeline.branch(script)?;
+        self.timeline.branch(script).map_err(|why| Code::InvalidSavedRun.because(why))?;
         self.labels.push(label);
         Ok(self.now())
     }
@@ -104,12 +101,12 @@ impl Run {
     /// Takes one step. Does nothing if no step will ever follow.
     pub fn step(&mut self) -> Moment {
         let (now, end) = (self.timeline.now(), self.timeline.end());
-        // A copy of the cluster finds the time of its next event. Recorded acts may come up to the end of the branch, so the limit covers
+        // A copy of the cluster finds the time of its next event. Recorded actions may come up to the end of the branch, so the limit covers
         // both.
         let next =
-            self.timeline.world().clone().step_until(LATEST.min(now.at + LONGEST_IDLE)).map(|step| step.at);
+            self.timeline.world().clone().step_until(LATEST.min(now.at + MAX_IDLE)).map(|step| step.at);
         let limit = next.unwrap_or(now.at).max(end.at);
-        // A recorded act that is no longer possible is passed over without a step.
+        // A recorded action that is no longer possible is passed over without a step.
         while self.timeline.step(limit) && self.timeline.now().step == now.step {}
         self.now()
     }
@@ -121,16 +118,16 @@ impl Run {
     }
 
     /// Runs forward to a time, for as long as `keep_going` returns true. A time in the past counts as the present.
-    pub fn run_until(&mut self, at: Time, keep_going: impl FnMut() -> bool) -> Result<Progress, Mistake> {
+    pub fn run_until(&mut self, at: Time, keep_going: impl FnMut() -> bool) -> Result<Progress, CallError> {
         let at = at.max(self.timeline.now().at);
         self.seek(Target { at, step: None }, keep_going)
     }
 
     /// Moves towards any moment of this branch for as long as `keep_going` returns true, and returns how far it came. Fails if the time is
     /// after `LATEST`, the limit of all runs.
-    pub fn seek(&mut self, to: Target, mut keep_going: impl FnMut() -> bool) -> Result<Progress, Mistake> {
+    pub fn seek(&mut self, to: Target, mut keep_going: impl FnMut() -> bool) -> Result<Progress, CallError> {
         if to.at > LATEST {
-            return Err(Mistake(format!(
+            return Err(Code::InvalidArgument.because(format!(
                 "{} is too late: a run goes on for a day at most, until {LATEST}",
                 to.at
             )));
@@ -162,8 +159,8 @@ impl Run {
     }
 
     /// Does an action at the present moment. In the past, this creates a new branch.
-    pub fn act(&mut self, act: Act) -> Result<Moment, Mistake> {
-        self.timeline.act(act)?;
+    pub fn act(&mut self, act: Act) -> Result<Moment, CallError> {
+        self.timeline.act(act).map_err(|why| Code::Refused.because(why))?;
         self.seeking = None;
         let branch = self.timeline.now().branch as usize;
         // A branch without a label is new: it is labelled with the description of this action and its time.
@@ -177,8 +174,8 @@ impl Run {
         Ok(self.now())
     }
 
-    /// Submits a MapReduce job, and notes which of its texts come with the page, so that a script can name them by hash.
-    pub fn submit(&mut self, input: &JobInput) -> Result<Moment, Mistake> {
+    /// Submits a MapReduce job, and notes which of its texts come with the page, so that a saved run can name them by hash.
+    pub fn submit(&mut self, input: &JobInput) -> Result<Moment, CallError> {
         let job = input.job();
         let moment = self.act(Act::Submit { job })?;
         self.bundled.extend(input.bundled());
@@ -194,42 +191,42 @@ impl Run {
     }
 
     /// Switches to the beginning of another branch.
-    pub fn switch(&mut self, branch: u64) -> Result<(), Mistake> {
+    pub fn switch(&mut self, branch: u64) -> Result<(), CallError> {
         self.seeking = None;
         let known = self.timeline.branches().count();
         match u32::try_from(branch) {
-            Ok(branch) => Ok(self.timeline.switch(branch)?),
+            Ok(branch) => self.timeline.switch(branch).map_err(|why| Code::InvalidArgument.because(why)),
             Err(_) => {
-                Err(Mistake(format!("there is no branch {branch}: this run has {known}, numbered from 0")))
+                Err(Code::InvalidArgument.because(format!("there is no branch {branch}: this run has {known}, numbered from 0")))
             }
         }
     }
 
-    /// Returns the current branch as a script, the JSON from which a run is replayed. Its field `saved` is the present moment.
-    pub fn script(&self) -> Result<String, Mistake> {
+    /// Returns the current branch as a saved run, the JSON from which a run is replayed. Its field `saved` is the present moment.
+    pub fn script(&self) -> Result<String, CallError> {
         self.script_to_json(self.timeline.script())
     }
 
-    /// Returns any branch as a script, with its furthest moment as `saved`.
-    pub fn script_of(&self, branch: u32) -> Result<String, Mistake> {
+    /// Returns any branch as a saved run, with its furthest moment as `saved`.
+    pub fn script_of(&self, branch: u32) -> Result<String, CallError> {
         let script = self.timeline.script_of(branch);
-        self.script_to_json(script.ok_or_else(|| Mistake(format!("there is no branch {branch}")))?)
+        self.script_to_json(script.ok_or_else(|| Code::InvalidArgument.because(format!("there is no branch {branch}")))?)
     }
 
-    /// Writes a script as JSON, with hashes in place of the bundled texts.
-    fn script_to_json(&self, mut script: Script<Watch>) -> Result<String, Mistake> {
+    /// Writes a saved run as JSON, with hashes in place of the bundled texts.
+    fn script_to_json(&self, mut script: Script<Watch>) -> Result<String, CallError> {
         for recorded in &mut script.acts {
             if let Act::Submit { job } = &mut recorded.act {
                 // The closure says which texts to keep. The other inputs keep only their hash.
                 *job = job.without_texts(|input| !self.bundled.contains(&input.hash));
             }
         }
-        script.to_json().map_err(|error| Mistake(error.0))
+        Ok(script.to_json()?)
     }
 }
 
-/// Adds to the jobs of a script those of `texts` that it names only by their hashes, and returns these hashes. Fails if a text is missing.
-fn resolve_texts(script: &mut Script<Watch>, texts: Vec<String>) -> Result<BTreeSet<Hash>, Mistake> {
+/// Adds to the jobs of a saved run those of `texts` that it names only by their hashes, and returns these hashes. Fails if a text is missing.
+fn resolve_texts(script: &mut Script<Watch>, texts: Vec<String>) -> Result<BTreeSet<Hash>, CallError> {
     let texts: Vec<Bytes> = texts.iter().map(|text| Bytes::from(text.as_str())).collect();
     let mut bundled = BTreeSet::new();
     for recorded in &mut script.acts {
@@ -240,7 +237,7 @@ fn resolve_texts(script: &mut Script<Watch>, texts: Vec<String>) -> Result<BTree
                 texts.iter().find(|text| text.hash() == hash).cloned()
             });
             if let Err(JobError::MissingText(name)) = job.check(&script.config.engine) {
-                return Err(Mistake(format!(
+                return Err(Code::InvalidSavedRun.because(format!(
                     "this run names the text of `{name}` without holding it, and it is not among the texts that are here: add it"
                 )));
             }

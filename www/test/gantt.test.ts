@@ -10,7 +10,6 @@ import {
   titleOf,
   told,
 } from "../src/features/mapreduce/gantt.js";
-import { isCrash } from "../src/model/lanes.js";
 
 const attempt = (worker: number, from: number, to: number | null, more: Partial<Attempt> = {}): Attempt => ({
   phase: "map",
@@ -84,11 +83,4 @@ describe("an attempt in words and signs", () => {
       /^Map 0, attempt 3, on W1: .*, failed\. Line 3 threw\.$/,
     );
   });
-});
-
-test("the mark of a lying disk is no crash, although its text has that word", () => {
-  const marksCrash = (text: string) => isCrash({ kind: "fault", text });
-  expect(marksCrash("W1 crashed.")).toBe(true);
-  expect(marksCrash("S2, the leader of term 1, crashed.")).toBe(true);
-  expect(marksCrash("W1's disk lies from now on: what it calls durable is lost in a crash.")).toBe(false);
 });

@@ -1,6 +1,4 @@
 //! The space-time diagram of a run for the page. The events cross as columns of numbers: there can be two hundred thousand of them.
-//!
-//! A *script* is a recorded run as JSON. `give` converts a Rust value to a JavaScript value.
 
 use crate::give;
 use js_sys::{Array, Float64Array, Object, Uint8Array, Uint16Array, Uint32Array};
@@ -95,11 +93,11 @@ struct DiagramOutage {
 
 #[wasm_bindgen]
 impl Diagram {
-    /// Opens the diagram of a run from its script, with no events yet: `goOn` adds them. `texts` are the job inputs that the script names
+    /// Opens the diagram of a run from its saved run, with no events yet: `goOn` adds them. `texts` are the job inputs that the saved run names
     /// by their hashes. Programs that users have written run only if `programs` is true.
     ///
     /// # Errors
-    /// If the text is not a script.
+    /// If the text is not a saved run.
     pub fn open(script: &str, texts: Vec<String>, programs: bool) -> Result<Diagram, JsError> {
         let run = Run::from_script(script, texts, programs)?.into_timeline();
         Ok(Diagram { diagram: CoreDiagram::new(run) })
@@ -110,7 +108,7 @@ impl Diagram {
     /// `texts` and `programs` are as in `open`.
     ///
     /// # Errors
-    /// If the text is not a script.
+    /// If the text is not a saved run.
     pub fn follow(&mut self, script: &str, texts: Vec<String>, programs: bool) -> Result<(), JsError> {
         self.diagram.follow(Run::from_script(script, texts, programs)?.into_timeline());
         Ok(())

@@ -1,11 +1,10 @@
 //! The first difference between two branches of a run.
-//!
-//! A *script* is a recorded run as JSON. An *act* is something done to the cluster, such as a crash.
 
 use crate::give;
 use crate::guest::guests;
 use crate::run::read;
 use splitbrain::cluster::difference::difference as first_difference;
+use splitbrain_web::error::Code;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
@@ -19,9 +18,9 @@ export interface Difference {
 
 /** One run's part in a difference. */
 export interface DifferentSide {
-    /** The first act that the other run does not have. */
+    /** The first action that the other run does not have. */
     act: DifferentStep | null;
-    /** The first step that differs and is no act. If the acts made no difference, neither run has one. */
+    /** The first step that differs and is no action. If the actions made no difference, neither run has one. */
     step: DifferentStep | null;
 }
 
@@ -33,12 +32,12 @@ export interface DifferentStep {
 }
 "#;
 
-/// Returns the first difference between the runs in the scripts `here` and `there`; null if they are equal. Both are
-/// followed for a minute beyond the moments at which they were saved. `texts` are the job inputs that the scripts name by
+/// Returns the first difference between the runs in the saved runs `here` and `there`; null if they are equal. Both are
+/// followed for a minute beyond the moments at which they were saved. `texts` are the job inputs that the saved runs name by
 /// hash. Programs that users have written run only if `programs` is true.
 ///
 /// # Errors
-/// If a text is not a script, or if the runs began with different configurations.
+/// If a text is not a saved run, or if the runs began with different configurations.
 #[wasm_bindgen(unchecked_return_type = "Difference | null")]
 pub fn difference(here: &str, there: &str, texts: Vec<String>, programs: bool) -> Result<JsValue, JsError> {
     let (mut here, mut there) = (read(here, &texts, programs)?, read(there, &texts, programs)?);
@@ -46,5 +45,5 @@ pub fn difference(here: &str, there: &str, texts: Vec<String>, programs: bool) -
     let rewinds = true;
     here.config.guests = here.config.program.as_ref().and_then(|_| guests(rewinds));
     (there.config.engine, there.config.guests) = (here.config.engine.clone(), here.config.guests.clone());
-    give(&first_difference(here, there).map_err(|why| JsError::new(&why))?)
+    give(&first_difference(here, there).map_err(|why| Code::InvalidSavedRun.error(why))?)
 }

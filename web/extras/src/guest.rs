@@ -9,6 +9,7 @@ use splitbrain::protocols::raft::guest::{GuestOptions, Program};
 use splitbrain_mit::own_service::ServiceVariant;
 use std::cell::RefCell;
 use std::rc::Rc;
+use splitbrain_web::error::Code;
 use wasm_bindgen::JsError;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -16,7 +17,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 const TYPES: &str = r#"
 /** A user's program that can run as a server. */
 export interface GuestProgram {
-    /** Creates a process in which nothing has happened yet. All its chance comes from the seed. */
+    /** Creates a process in which nothing has happened yet. All its randomness comes from the seed. */
     boot(seed: number): GuestInstance;
     /** Creates a process that goes on where another one was saved. */
     restore(saved: GuestSaved): GuestInstance;
@@ -56,7 +57,7 @@ extern "C" {
     #[wasm_bindgen(method)]
     fn restore(this: &GuestProgram, saved: &GuestSaved) -> GuestInstance;
 
-    /// Returns the form of the key/value service that the program is; none if it is only a Raft.
+    /// Returns the variant of the key/value service that the program is; none if it is only a Raft.
     #[wasm_bindgen(method, getter)]
     fn service(this: &GuestProgram) -> Option<String>;
 
@@ -68,7 +69,7 @@ extern "C" {
     /// Copies the memory of the process, so that it can be restored later.
     #[wasm_bindgen(method)]
     fn save(this: &GuestInstance) -> GuestSaved;
-    /// Tells the page that this process is no longer needed.
+    /// Notifies the page that this process is no longer needed.
     #[wasm_bindgen(method)]
     fn release(this: &GuestInstance);
 
@@ -84,7 +85,7 @@ thread_local! {
     static PROGRAM: RefCell<Option<(String, GuestProgram)>> = const { RefCell::new(None) };
 }
 
-/// Registers the user's Raft program for later runs. `hash` is the hash of its file, by which scripts refer to it.
+/// Registers the user's Raft program for later runs. `hash` is the hash of its file, by which saved runs refer to it.
 #[wasm_bindgen(js_name = setGuestProgram)]
 pub fn set_guest_program(hash: String, program: GuestProgram) {
     PROGRAM.set(Some((hash, program)));
@@ -106,13 +107,13 @@ pub(crate) fn guests(rewinds: bool) -> Option<Guests> {
 /// # Errors
 /// If no program is set.
 pub(crate) fn named_guest(name: String) -> Result<(config::Program, Guests), JsError> {
-    let guests = guests(false).ok_or_else(|| JsError::new("no program was opened here yet"))?;
+    let guests = guests(false).ok_or_else(|| Code::Refused.error("no program was opened here yet"))?;
     let guests =
         if service_form().is_some() { guests.with_seating(GuestOptions::of_service()) } else { guests };
     Ok((config::Program { name, hash: guests.program().to_owned() }, guests))
 }
 
-/// Returns the form of the key/value service that the registered program is; none if it is only a Raft, or if there is no program.
+/// Returns the variant of the key/value service that the registered program is; none if it is only a Raft, or if there is no program.
 pub(crate) fn service_form() -> Option<ServiceVariant> {
     match PROGRAM.with_borrow(Option::clone)?.1.service()?.as_str() {
         "sessions" => Some(ServiceVariant::Sessions),
@@ -149,7 +150,7 @@ impl Instance for JsProcess {
 }
 
 impl Drop for JsProcess {
-    /// Tells the page that this process is no longer needed.
+    /// Notifies the page that this process is no longer needed.
     fn drop(&mut self) {
         self.instance.release();
     }

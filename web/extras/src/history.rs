@@ -1,10 +1,5 @@
 //! Histories of operations, read from a file or taken from a run. They can be checked for linearizability and written in
 //! several formats.
-//!
-//! A history is *linearizable* if its operations can be put in one order that respects their times and explains every answer. The *model*
-//! says how the object behaves, such as a register or a queue. A *step* is one step of the search for that order, except in the origin of
-//! an operation, where it is a step of the run. The *judge* does this search, separately for each key; the operations of one key are a
-//! *part*. *Porcupine* is another checker, whose page can draw a history. `give` converts a Rust value to a JavaScript value.
 
 use crate::give;
 use crate::own_model::{OwnModel, Scripted};
@@ -16,6 +11,7 @@ use splitbrain::check::linearizable::{Failure, Judge, Model, Operation, Specific
 use splitbrain::protocols::kv::Session;
 use splitbrain_web::server::cut;
 use tsify::Tsify;
+use splitbrain_web::error::Code;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
@@ -33,7 +29,7 @@ const STEPS_PER_REPORT: u64 = 50_000;
 
 /// The usual and the largest limit for the states of a search, in MiB. WebAssembly has 4 GiB for everything.
 const MEMORY: u64 = 1024;
-const MOST_MEMORY: u64 = 3072;
+const MAX_MEMORY_MIB: u64 = 3072;
 
 /// The number of operations that a report lists beside the blamed one.
 const MAX_UNPLACED: usize = 20;
@@ -50,7 +46,7 @@ pub struct History {
     memory: u64,
 }
 
-/// How a history is read and judged.
+/// How a history is read and checked.
 #[derive(Default, Deserialize, Tsify)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 struct HistoryOptions {
@@ -110,7 +106,7 @@ pub(crate) struct OperationOrigin {
     returned_step: Option<u64>,
 }
 
-/// A history that was judged, as far as the steps allowed.
+/// A history that was checked, as far as the steps allowed.
 #[derive(Serialize, Tsify)]
 struct JudgedHistory {
     #[tsify(type = r#""yes" | "no" | "undecided""#)]
@@ -195,7 +191,7 @@ struct HistoryFailure {
 #[wasm_bindgen]
 impl History {
     /// Reads a history of a `model` in Jepsen's EDN format, as lines of JSON with one operation each, or from the HTML page that the tester
-    /// of MIT's course writes. Such a page tells its model itself.
+    /// of MIT's course writes. Such a page names its model itself.
     ///
     /// # Errors
     /// If the text is not a history. The error gives line, column, what was expected and what was found.
@@ -210,7 +206,7 @@ impl History {
         )
     }
 
-    /// Reads the bytes of a history file in any known form and encoding. With `own`, a user's model in JavaScript, it is judged by that
+    /// Reads the bytes of a history file in any known format and encoding. With `own`, a user's model in JavaScript, it is checked against that
     /// model.
     ///
     /// # Errors
@@ -222,7 +218,7 @@ impl History {
     ) -> Result<History, JsValue> {
         let json = js_sys::JSON::stringify(options)?.as_string().unwrap_or_else(|| "{}".into());
         let options = splitbrain::base::json::read(&json)
-            .map_err(|why| JsError::new(&format!("the options: {why}")))?;
+            .map_err(|why| Code::InvalidArgument.error(format!("the options: {why}")))?;
         Ok(History::parse_file(bytes, options, own)?)
     }
 
@@ -262,7 +258,7 @@ impl History {
         steps: f64,
         #[wasm_bindgen(unchecked_param_type = "HistoryProgress")] progress: &Function,
     ) -> Result<JsValue, JsValue> {
-        let judge = self.run_judge(steps, progress)?;
+        let judge = self.run_checker(steps, progress)?;
         let answer = JudgedHistory {
             verdict: verdict_word(&judge),
             steps: judge.steps(),
@@ -275,11 +271,11 @@ impl History {
         Ok(give(&answer)?)
     }
 
-    /// Judges the history in at most `steps` steps, and tells the verdict as text.
+    /// Checks the history in at most `steps` steps, and returns the verdict as text.
     /// With `draws`, the result also has the data for Porcupine's visualization.
     ///
     /// # Errors
-    /// If there is no history to judge, or any exception that `progress` throws.
+    /// If there is no history to check, or any exception that `progress` throws.
     #[wasm_bindgen(unchecked_return_type = "HistoryReport")]
     pub fn report(
         &self,
@@ -287,7 +283,7 @@ impl History {
         draws: bool,
         #[wasm_bindgen(unchecked_param_type = "HistoryProgress")] progress: &Function,
     ) -> Result<JsValue, JsValue> {
-        let (file, judge) = (&self.file, self.run_judge(steps, progress)?);
+        let (file, judge) = (&self.file, self.run_checker(steps, progress)?);
         let drawing = draws.then(|| porcupine::write(&file.history.operations, &judge));
         Ok(give(&HistoryReport {
             verdict: verdict_word(&judge),
@@ -304,7 +300,7 @@ impl History {
         })?)
     }
 
-    /// Returns the history as Jepsen's EDN, as lines of JSON, or as the data for Porcupine's visualization. The last form
+    /// Returns the history as Jepsen's EDN, as lines of JSON, or as the data for Porcupine's visualization. The last format
     /// includes the result of a check in at most `steps` steps.
     ///
     /// # Errors
@@ -319,9 +315,9 @@ impl History {
             "edn" => Ok(jepsen::write(&self.file.history.operations)),
             "lines" => Ok(lines::write(&self.file.history.operations)),
             "porcupine" => {
-                Ok(porcupine::write(&self.file.history.operations, &self.run_judge(steps, progress)?))
+                Ok(porcupine::write(&self.file.history.operations, &self.run_checker(steps, progress)?))
             }
-            _ => Err(JsError::new("a history is written as edn, lines or porcupine").into()),
+            _ => Err(Code::InvalidArgument.error("a history is written as edn, lines or porcupine").into()),
         }
     }
 }
@@ -336,25 +332,25 @@ impl History {
     /// Parses a history file with the user's `options`. A user's model `own` replaces the model that the options name.
     fn parse_file(bytes: &[u8], options: HistoryOptions, own: Option<OwnModel>) -> Result<History, JsError> {
         let HistoryOptions { model, initial, nil_is_unknown, key, memory } = options;
-        if memory > Some(MOST_MEMORY) {
-            return Err(JsError::new(&format!(
-                "a search can have at most {MOST_MEMORY} MiB here; the program check-history takes more"
+        if memory > Some(MAX_MEMORY_MIB) {
+            return Err(Code::InvalidArgument.error(format!(
+                "a search can have at most {MAX_MEMORY_MIB} MiB here; the program check-history takes more"
             )));
         }
         let model =
             if own.is_some() { Some(Model::Own) } else { model.as_deref().map(model_named).transpose()? };
         let file = File::open(bytes, &Options { model, initial, nil_is_unknown, key })
-            .map_err(|why| JsError::new(&why))?;
+            .map_err(|why| Code::InvalidFile.error(why))?;
         Ok(History { file, origins: None, own: own.map(Scripted::new), memory: memory.unwrap_or(MEMORY) })
     }
 
-    /// Checks the history for linearizability in at most `steps` steps, and returns the judge, which holds the verdict. Calls `progress`
-    /// after each slice of steps. Fails if the file cannot be judged, or if `progress` or the user's model throws. To stop the check early,
+    /// Checks the history for linearizability in at most `steps` steps, and returns the checker, which holds the verdict. Calls `progress`
+    /// after each slice of steps. Fails if the file cannot be checked, or if `progress` or the user's model throws. To stop the check early,
     /// the page terminates the worker that runs it.
-    fn run_judge(&self, steps: f64, progress: &Function) -> Result<Judge<'_>, JsValue> {
+    fn run_checker(&self, steps: f64, progress: &Function) -> Result<Judge<'_>, JsValue> {
         // An obstacle is that a file is empty or has operations that are not understood. The history of a run comes from no file.
         if let Some(why) = self.file.obstacle().filter(|_| self.origins.is_none()) {
-            return Err(JsError::new(&why).into());
+            return Err(Code::InvalidFile.error(why).into());
         }
         let judge = self
             .own
@@ -432,11 +428,11 @@ fn shortage(judge: &Judge<'_>) -> Option<MemoryShortage> {
 /// Returns the built-in model with this name. The error lists the valid names.
 fn model_named(name: &str) -> Result<Model, JsError> {
     let unknown =
-        || JsError::new(&format!("there is no model `{name}`: there are {}", history::model_names()));
+        || Code::InvalidArgument.error(format!("there is no model `{name}`: there are {}", history::model_names()));
     history::model_named(name).ok_or_else(unknown)
 }
 
-/// Returns the judge's verdict as the word that the page expects: `yes` (linearizable), `no` or `undecided`.
+/// Returns the checker's verdict as the word that the page expects: `yes` (linearizable), `no` or `undecided`.
 fn verdict_word(judge: &Judge<'_>) -> &'static str {
     match judge.is_linearizable() {
         Some(true) => "yes",

@@ -24,6 +24,7 @@ pub mod diagram;
 pub mod difference;
 
 use serde::Serialize;
+use splitbrain_web::error::Code;
 use wasm_bindgen::{JsError, JsValue};
 
 /// Converts a value into a JavaScript value. `None` becomes `null`, and a map becomes a `Map`.
@@ -36,7 +37,7 @@ fn give<T: Serialize + ?Sized>(value: &T) -> Result<JsValue, JsError> {
 fn seed_of(seed: f64) -> Result<u64, JsError> {
     const SAFE: f64 = 9_007_199_254_740_991.0;
     if !(0.0..=SAFE).contains(&seed) || seed.trunc() != seed {
-        return Err(JsError::new("a seed is a whole number from 0 to 2^53 - 1"));
+        return Err(Code::InvalidArgument.error("a seed is a whole number from 0 to 2^53 - 1"));
     }
     Ok(seed as u64)
 }

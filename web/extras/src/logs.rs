@@ -1,12 +1,11 @@
-//! The logs of other people's Raft servers: read, put in order, judged and taught. The facts cross as columns of numbers.
-//!
-//! `give` converts a Rust value to a JavaScript value.
+//! The logs of other people's Raft servers: read, put in order, checked, and matched against log patterns. The facts cross as columns of numbers.
 
 use crate::give;
 use js_sys::{Float64Array, Int32Array, Object, Reflect, Uint8Array, Uint32Array};
 use serde::Serialize;
 use splitbrain_logs::{Fact, Kind, Logs, Message, meanings};
 use tsify::Tsify;
+use splitbrain_web::error::Code;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
@@ -23,9 +22,9 @@ export interface LogFacts {
     server: Uint32Array;
     /** The place of what happened in `kinds`. */
     kind: Uint8Array;
-    /** -1 if it is not told. */
+    /** -1 if it is not logged. */
     term: Float64Array;
-    /** 0 if it is not told, 1 for a follower, 2 for a candidate, 3 for a leader. */
+    /** 0 if it is not logged, 1 for a follower, 2 for a candidate, 3 for a leader. */
     role: Uint8Array;
     /** The other server, or -1. */
     other: Int32Array;
@@ -35,9 +34,9 @@ export interface LogFacts {
     message: Int32Array;
     kinds: string[];
     messages: LogMessage[];
-    /** The time of the first fact in microseconds since 1970, to be printed as UTC. Null if the lines tell no time of day. */
+    /** The time of the first fact in microseconds since 1970, to be printed as UTC. Null if the lines have no time of day. */
     origin: number | null;
-    /** False if the lines tell no time. The facts are then a millisecond apart. */
+    /** False if the lines have no time. The facts are then a millisecond apart. */
     hasClock: boolean;
 }
 "#;
@@ -70,18 +69,18 @@ impl ServerLogs {
     /// # Errors
     /// If it is no text. Nothing changes then.
     pub fn add(&mut self, name: &str, bytes: &[u8]) -> Result<(), JsError> {
-        self.logs.add(name, bytes).map_err(|why| JsError::new(&why))
+        self.logs.add(name, bytes).map_err(|why| Code::InvalidFile.error(why))
     }
 
-    /// Sets the whole lesson, or none with an empty text. Reading begins anew.
+    /// Sets the log patterns, or none with an empty text. Reading begins anew.
     ///
     /// # Errors
-    /// If a line of the lesson is wrong. Nothing changes then.
+    /// If a line of the patterns is invalid. Nothing changes then.
     pub fn teach(&mut self, lesson: &str) -> Result<(), JsError> {
-        self.logs.set_patterns(lesson).map_err(|why| JsError::new(&why))
+        self.logs.set_patterns(lesson).map_err(|why| Code::InvalidFile.error(why))
     }
 
-    /// Reads about so many bytes more. Returns the share that is done, which is 1 only when all is read and judged.
+    /// Reads about so many bytes more. Returns the share that is done, which is 1 only when all is read and checked.
     #[expect(clippy::float_arithmetic, reason = "the share only moves a progress bar")]
     pub fn advance(&mut self, bytes: f64) -> f64 {
         if !self.logs.advance(bytes as usize) {
@@ -96,7 +95,7 @@ impl ServerLogs {
     /// # Errors
     /// If there is no such part.
     pub fn choose(&mut self, part: usize) -> Result<(), JsError> {
-        self.logs.choose(part).map_err(|why| JsError::new(&why))
+        self.logs.choose(part).map_err(|why| Code::InvalidArgument.error(why))
     }
 
     /// Returns the verdicts and what happened. Until all is read it has no parts and no verdicts.
@@ -152,7 +151,7 @@ impl ServerLogs {
         Ok(object)
     }
 
-    /// Tells a fact of the chosen part in one sentence. Returns an empty text if there is no such fact.
+    /// Describes a fact of the chosen part in one sentence. Returns an empty text if there is no such fact.
     pub fn tell(&self, fact: usize) -> String {
         self.logs.part().describe(fact)
     }
@@ -162,7 +161,7 @@ impl ServerLogs {
         self.logs.lines(file, from as u32, count as u32).into_iter().map(String::from).collect()
     }
 
-    /// Returns the different sentences of the logs, for teaching. Their order does not depend on the lesson.
+    /// Returns the different sentences of the logs, from which patterns can be made. Their order does not depend on the patterns.
     ///
     /// # Errors
     /// None that a caller could cause.
@@ -180,7 +179,7 @@ impl ServerLogs {
         give(&meanings())
     }
 
-    /// Returns the line of a lesson that gives a sentence a meaning. `fields` names what each of its slots is.
+    /// Returns the log pattern that gives a sentence a meaning. `fields` names what each of its slots is.
     ///
     /// # Errors
     /// If there is no such sentence, meaning or field, or if the fields do not fit the meaning.
@@ -192,7 +191,7 @@ impl ServerLogs {
         #[wasm_bindgen(unchecked_param_type = "(string | null)[]")] fields: Vec<JsValue>,
     ) -> Result<String, JsError> {
         let fields: Vec<Option<String>> = fields.iter().map(JsValue::as_string).collect();
-        self.logs.pattern_line(sentence, meaning, &fields).map_err(|why| JsError::new(&why))
+        self.logs.pattern_line(sentence, meaning, &fields).map_err(|why| Code::InvalidArgument.error(why))
     }
 }
 

@@ -4,6 +4,7 @@ use crate::give;
 use crate::logs::ServerLogs;
 use splitbrain::cluster::scenario::Scenario;
 use splitbrain_logs::play::play;
+use splitbrain_web::error::Code;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
@@ -16,9 +17,9 @@ impl ServerLogs {
     /// If the logs name more servers than a cluster can have.
     #[wasm_bindgen(unchecked_return_type = "LogPlay")]
     pub fn play(&self) -> Result<JsValue, JsError> {
-        let played = play(self.logs.part(), &self.logs.report()).map_err(|why| JsError::new(&why))?;
+        let played = play(self.logs.part(), &self.logs.report()).map_err(|why| Code::Refused.error(why))?;
         let ours = |why: String| {
-            JsError::new(&format!(
+            Code::Refused.error(format!(
                 "The story of these logs does not run. That is a mistake of Splitbrain, not of your servers ({why})."
             ))
         };

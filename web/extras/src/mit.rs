@@ -1,12 +1,11 @@
 //! The tests of MIT's course on distributed systems: the list of all tests, and running one of them.
-//!
-//! A *script* is a recorded run as JSON. `give` converts a Rust value to a JavaScript value.
 
 use crate::guest::named_guest;
 use crate::{give, seed_of};
 use serde::Serialize;
 use splitbrain_mit::{self as mit, Figures, Options, Outcome, Report, Verdict};
 use tsify::Tsify;
+use splitbrain_web::error::Code;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
@@ -58,11 +57,14 @@ struct LabTest {
     handout: Option<Figures>,
 }
 
-/// A test that was run: what is said of it, and the run as a script that a `Playground` opens.
+/// A test that was run: what is said of it, and the run as a saved run that a `Playground` opens.
 #[derive(Serialize, Tsify)]
 struct LabOutcome {
     #[tsify(type = "LabReport")]
     report: Report,
+    /// The name of the property that a failed test violated, such as `election-safety` or `linearizability`; null if another condition of
+    /// the test did not hold.
+    property: Option<&'static str>,
     script: String,
 }
 
@@ -75,7 +77,7 @@ pub fn tests() -> Result<JsValue, JsError> {
     list(mit::all())
 }
 
-/// Returns the tests that judge the key/value service that was passed to `setGuestProgram`; none if that program is only a Raft.
+/// Returns the tests for the key/value service that was passed to `setGuestProgram`; none if that program is only a Raft.
 ///
 /// # Errors
 /// None that a caller could cause.
@@ -113,18 +115,18 @@ pub fn run(
     let seed = seed_of(seed)?;
     let test = mit::all()
         .find(|test| test.name == name)
-        .ok_or_else(|| JsError::new(&format!("there is no test called {name}")))?;
+        .ok_or_else(|| Code::InvalidArgument.error(format!("there is no test called {name}")))?;
     let options = Options { without, chapters, ..Options::default() };
     let outcome = match program {
         Some(name) => test.run_program(seed, &options, &named_guest(name)?),
         None => test.run(seed, &options),
     };
-    let outcome = outcome.map_err(|why| JsError::new(&why))?;
+    let outcome = outcome.map_err(|why| Code::InvalidArgument.error(why))?;
     let script = script_of(&outcome)?;
-    give(&LabOutcome { report: outcome.report, script })
+    give(&LabOutcome { property: outcome.violated_property(), report: outcome.report, script })
 }
 
-/// Returns the run of a test as a JSON script. If a user's program failed the test, the script also has the reason and the trace.
+/// Returns the run of a test as a saved run. If a user's program failed the test, the saved run also has the reason and the trace.
 pub(crate) fn script_of(Outcome { report, script, trace, .. }: &Outcome) -> Result<String, JsError> {
     Ok(match &report.verdict {
         Verdict::Failed(failure) if script.config.program.is_some() => {

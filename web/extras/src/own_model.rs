@@ -1,7 +1,4 @@
-//! A user's model in JavaScript, as the judge of histories calls it.
-//!
-//! A *model* says how an object such as a queue behaves: which answers are possible in a state, and which state follows. The judge uses it
-//! to check that a history of operations is linearizable.
+//! A user's model in JavaScript, as the history checker calls it.
 
 use splitbrain::check::linearizable::{Call, Operation, Reply, Specification};
 use splitbrain_web::server::cut;

@@ -12,6 +12,7 @@ use splitbrain::search::shrink::rerun;
 use splitbrain_web::protocol::{ProtocolMistake, runtime, set_runtime};
 use std::rc::Rc;
 use tsify::Tsify;
+use splitbrain_web::error::Code;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast as _, JsError, JsValue};
 
@@ -45,7 +46,7 @@ impl Interpreter for RunProtocol {
 pub fn set_protocol_interpreter(
     #[wasm_bindgen(unchecked_param_type = "(request: Uint8Array) => Uint8Array")] run: JsValue,
 ) -> Result<(), JsError> {
-    let run: Function = run.dyn_into().map_err(|_| JsError::new("an interpreter must be a function"))?;
+    let run: Function = run.dyn_into().map_err(|_| Code::InvalidArgument.error("an interpreter must be a function"))?;
     set_runtime(Runtime::new(Rc::new(run.unchecked_into::<RunProtocol>())));
     Ok(())
 }
@@ -55,7 +56,7 @@ pub fn set_protocol_interpreter(
 struct ProtocolTrial {
     /// False if the protocol cannot run: it does not load, or it keeps state where the engine cannot see it.
     runs: bool,
-    /// Why it cannot run, or else the first mistake of a handler or a claim in the trial.
+    /// Why it cannot run, or else the first error of a handler or a property in the trial.
     mistake: Option<ProtocolMistake>,
     /// The fields of a node, such as `acceptor.promised`.
     fields: Vec<String>,
@@ -63,7 +64,7 @@ struct ProtocolTrial {
     planned: u64,
 }
 
-/// Loads the protocol `code` for so many nodes, and tries it in a few short runs. Returns whether it can run, its first mistake and its
+/// Loads the protocol `code` for so many nodes, and tries it in a few short runs. Returns whether it can run, its first error and its
 /// fields. Do this before you open a run with it.
 ///
 /// # Errors
@@ -93,24 +94,24 @@ pub fn try_protocol(code: &str, nodes: u16) -> Result<JsValue, JsError> {
 struct Rerun {
     /// The run, saved at the same time as the one before.
     script: String,
-    /// The number of acts that are left out, because the message, the timer or the node that they need is not there.
+    /// The number of actions that are left out, because the message, the timer or the node that they need is not there.
     left_out: u32,
 }
 
-/// Repeats the recorded run in `script` with the protocol `code` on so many nodes, to show what an edit changes. The seed is the same, and
-/// so are the acts (faults and requests) and their times.
+/// Repeats the saved run `script` with the protocol `code` on so many nodes, to show what an edit changes. The seed is the same, and
+/// so are the actions (faults and requests) and their times.
 ///
 /// # Errors
-/// If the text is not the script of a protocol, or the new protocol does not load.
+/// If the text is not the saved run of a protocol, or the new protocol does not load.
 #[wasm_bindgen(js_name = withProtocol, unchecked_return_type = "Rerun")]
 pub fn with_protocol(script: &str, code: &str, nodes: u16) -> Result<JsValue, JsError> {
     // No input texts of jobs are passed, and `true` allows the user's code to run.
     let script = read(script, &[], true)?;
     // With `quiet`, a run leaves out the requests that the protocol plans. The new run keeps this setting.
     let quiet =
-        script.config.protocol.as_ref().ok_or_else(|| JsError::new("this run has no protocol"))?.quiet;
+        script.config.protocol.as_ref().ok_or_else(|| Code::InvalidSavedRun.error("this run has no protocol"))?.quiet;
     let config =
         Config { protocol: Some(Protocol { quiet, ..Protocol::new(code, nodes) }), ..script.config.clone() };
-    let (script, left_out) = rerun(&script, config).map_err(|why| JsError::new(&why))?;
+    let (script, left_out) = rerun(&script, config).map_err(|why| Code::InvalidArgument.error(why))?;
     give(&Rerun { script: script.to_json()?, left_out })
 }

@@ -1,6 +1,4 @@
 //! The record of a test for the page: its operations with their times, and what the tester and the student wrote into it.
-//!
-//! The *record* is what the tester of MIT's course writes about one test. A *bar* is one operation in it.
 
 use crate::history::HistoryOperation;
 use serde::Serialize;
@@ -27,7 +25,7 @@ export interface TestNote {
 }
 "#;
 
-/// What the record of a test tells besides its operations.
+/// What the record of a test has besides its operations.
 #[derive(Serialize, Tsify)]
 pub(crate) struct TestRecord<'a> {
     /// The test's function in the course's code, such as `TestReElection3A`; null if the record does not name it.
@@ -38,7 +36,7 @@ pub(crate) struct TestRecord<'a> {
     #[tsify(type = "TestNote[]")]
     notes: Vec<Note>,
     /// `exact`: microseconds since the earliest moment. `estimated`: the same, but those of notes are estimated from the operations
-    /// before and after them. `order`: they only tell the order.
+    /// before and after them. `order`: they only give the order.
     #[tsify(type = r#""exact" | "estimated" | "order""#)]
     times: Times,
     #[tsify(type = "HistoryModel")]

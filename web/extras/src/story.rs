@@ -1,15 +1,11 @@
-//! A story: a scenario that was run, with its texts and questions and the moment of each. If it ends with a goal, the person goes on
-//! from there, and the judge says how far that run has come.
-//!
-//! A *scenario* is a text that says line by line what is done to a cluster and what is expected; its *head* is the settings at its top. A
-//! *script* is a recorded run as JSON, and an *act* is something done to the cluster in it. The *shelf* is the set of protocols in
-//! JavaScript that come with Splitbrain; these are *ours*.
+//! A story: a scenario that was run, with its texts and questions and the moment of each. If it ends with a goal, the user goes on
+//! from there, and the checker says how far that run has come.
 
 use crate::give;
 use serde::Serialize;
 use splitbrain::cluster::Watch;
 use splitbrain::cluster::scenario::{
-    self, Answered, Goal as ScenarioGoal, Judge, Played, Scenario, Source, Standing,
+    self, Answered, Failure, ScenarioError, Goal as ScenarioGoal, Judge, Played, Scenario, Source, Standing,
 };
 use splitbrain::protocols::scripted::Protocol;
 use splitbrain::search::story::trial_of_story;
@@ -18,6 +14,7 @@ use splitbrain_web::files::read_saved_run;
 use splitbrain_web::protocol::runtime;
 use std::cell::RefCell;
 use tsify::Tsify;
+use splitbrain_web::error::{Code, with_field};
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
@@ -63,11 +60,11 @@ struct Question {
 struct Choice {
     text: String,
     right: bool,
-    /// Why it is right, or why a person would choose it and what is wrong with that.
+    /// Why it is right, or why a user would choose it and what is wrong with that.
     why: Option<String>,
 }
 
-/// What the person is to do from the end of a story.
+/// What the user is to do from the end of a story.
 #[derive(Serialize, Tsify)]
 struct Goal {
     at: u64,
@@ -75,21 +72,21 @@ struct Goal {
     task: String,
     /// What helps, from little to much.
     hints: Vec<String>,
-    /// The number of acts that the solution needs.
+    /// The number of actions that the solution needs.
     par: u32,
-    /// The virtual time that the person has, in microseconds.
+    /// The virtual time that the user has, in microseconds.
     within: u64,
-    /// The acts that are allowed, by the name of the act in a script. Some acts have several names: `cut`, `open` and `hold` for a link,
+    /// The actions that are allowed, by the name of the action in a saved run. Some actions have several names: `cut`, `open` and `hold` for a link,
     /// `links` for the quality of links, `drop`, `duplicate`, `corrupt`, `deliver`, `hold`, `release` and `delay` for a message. `anything`
-    /// stands for each act that the list does not name. If `most` is null, there is no limit, and the act is not counted.
+    /// stands for each action that the list does not name. If `most` is null, there is no limit, and the action is not counted.
     allowance: Vec<Allowed>,
     /// A run that reaches the goal, as a `Playground` opens it.
     solution: String,
-    /// What is done in it, in words: a sentence for each act.
+    /// What is done in it, in words: a sentence for each action.
     deeds: Vec<String>,
 }
 
-/// An act that a goal allows, and how often.
+/// An action that a goal allows, and how often.
 #[derive(Serialize, Tsify)]
 struct Allowed {
     what: String,
@@ -107,9 +104,9 @@ struct StoryEnd {
 #[derive(Serialize, Tsify)]
 struct Story {
     title: String,
-    /// Where in the papers its claim stands.
+    /// Where in the papers its subject is described.
     paper: String,
-    /// The address of the bug report that it tells. It begins with `https://`.
+    /// The address of the bug report that it reproduces. It begins with `https://`.
     report: Option<String>,
     /// The panel that opens beside it, such as `logs`.
     panel: Option<&'static str>,
@@ -121,11 +118,11 @@ struct Story {
     /// The sentence to take along.
     take: Option<String>,
     goal: Option<Goal>,
-    /// What goes another way than in an earlier release because a mistake was corrected, as a sentence.
+    /// What runs differently than in an earlier release because a bug was fixed, as a sentence.
     corrected: Option<String>,
 }
 
-/// How far a person has come with the goal of a story.
+/// How far a user has come with the goal of a story.
 #[derive(Serialize, Tsify)]
 struct Judged {
     #[tsify(type = r#""open" | "solved" | "failed""#)]
@@ -133,7 +130,7 @@ struct Judged {
     /// When this was decided; the run's end while the goal is open.
     at: u64,
     step: u64,
-    /// The number of acts that count until then.
+    /// The number of actions that count until then.
     spent: u32,
     /// How many of them belong to each item of the allowance.
     done: Vec<u32>,
@@ -150,9 +147,9 @@ struct StoryProgram {
     /// Its text, after the story's changes.
     code: String,
     nodes: u16,
-    /// The name on the shelf that the story's head gives; null if it gives none.
+    /// The name of the example protocol that the story's head gives; null if it gives none.
     shelf: Option<&'static str>,
-    /// True if the text is that of a protocol on the shelf. Any other text runs only with `programs`.
+    /// True if the text is that of an example protocol. Any other text runs only with `programs`.
     is_ours: bool,
 }
 
@@ -162,12 +159,22 @@ struct StoryProgram {
 /// If a line of the head that describes the protocol is wrong.
 #[wasm_bindgen(js_name = storyProgram, unchecked_return_type = "StoryProgram | null")]
 pub fn story_program(text: &str, code: Option<String>, nodes: Option<u16>) -> Result<JsValue, JsError> {
-    give(&Source::read(text, supplied_protocol(code, nodes).as_ref())?.map(|source| StoryProgram {
+    let source = Source::read(text, supplied_protocol(code, nodes).as_ref()).map_err(syntax_error)?;
+    give(&source.map(|source| StoryProgram {
         code: source.protocol.script.code.to_string(),
         nodes: source.protocol.nodes,
         shelf: source.shelved.map(|shelved| shelved.name),
         is_ours: source.is_ours(),
     }))
+}
+
+fn syntax_error(error: ScenarioError) -> JsError {
+    let thrown = with_field(Code::InvalidStory.error(error.to_string()), "line", error.line.into());
+    with_field(thrown, "reason", error.why.into())
+}
+
+fn run_error(Failure { line, why }: Failure) -> JsError {
+    syntax_error(ScenarioError { line, why })
 }
 
 /// Builds the protocol that a caller supplies for a story, on `nodes` nodes or the usual number; none if the caller gave no `code`.
@@ -178,25 +185,25 @@ fn supplied_protocol(code: Option<String>, nodes: Option<u16>) -> Option<Protoco
 /// Parses a scenario, and checks in short trial runs that its protocol hides no state. `supplied` is a protocol that the caller supplies. A
 /// protocol that is not ours is refused unless `programs` is true.
 fn parse(text: &str, programs: Option<bool>, supplied: Option<&Protocol>) -> Result<Scenario, JsError> {
-    if programs != Some(true) && Source::read(text, supplied)?.is_some_and(|source| !source.is_ours()) {
-        return Err(JsError::new("this story has a program of its own, which was not allowed to run"));
+    if programs != Some(true) && Source::read(text, supplied).map_err(syntax_error)?.is_some_and(|source| !source.is_ours()) {
+        return Err(Code::Refused.error("this story has a program of its own, which was not allowed to run"));
     }
-    let scenario = Scenario::parse_with(text, &runtime(), supplied)?;
-    trial_of_story(&scenario)?;
+    let scenario = Scenario::parse_with(text, &runtime(), supplied).map_err(syntax_error)?;
+    trial_of_story(&scenario).map_err(syntax_error)?;
     Ok(scenario)
 }
 
-/// Parses the script of a run that the page already has open, and attaches the interpreter of protocols. It asks for no permission: a
+/// Parses the saved run of a run that the page already has open, and attaches the interpreter of protocols. It asks for no permission: a
 /// protocol was allowed to run when the run was opened.
 fn parse_script(script: &str) -> Result<Script<Watch>, JsError> {
-    let mut script = read_saved_run(script)?;
+    let mut script = read_saved_run(script).map_err(|error| Code::InvalidSavedRun.error(error.0))?;
     script.config.runtime = runtime();
     Ok(script)
 }
 
 /// Runs the scenario in `text`, and returns the story for the page: its texts, questions and goal, and the recorded run.
 ///
-/// A story whose nodes run a protocol needs `setProtocolInterpreter` first. Unless that protocol is on the shelf as it is, it runs only
+/// A story whose nodes run a protocol needs `setProtocolInterpreter` first. Unless that protocol is an unchanged example, it runs only
 /// if `programs` is true. `code` is a program from outside: for a story without one, or in the place of the story's own with its changes.
 /// `nodes` run it, unless the story says how many.
 ///
@@ -213,7 +220,7 @@ pub fn story(
     let scenario = parse(text, programs, supplied_protocol(code, nodes).as_ref())?;
     // `telling` has the finished run, and the texts and questions with their moments. Its method `told` replaces names
     // such as `OLD` in a text by the nodes that they stand for.
-    let telling = scenario.run()?;
+    let telling = scenario.run().map_err(run_error)?;
     let Moment { at, step, .. } = telling.timeline.now();
     // Converts one text of the story, with the moment at which it is said, for the page.
     let beat = |(moment, text): (Moment, String)| Beat { at: moment.at.0, step: moment.step, text };
@@ -245,22 +252,22 @@ pub fn story(
 /// Converts the run in `script` to the text of a scenario with this title, to which an author can add explanations.
 ///
 /// # Errors
-/// If the script is not a run, or if the run cannot be written as a scenario that leads to the same state.
+/// If the saved run is not a run, or if the run cannot be written as a scenario that leads to the same state.
 #[wasm_bindgen(js_name = writeStory)]
 pub fn write_story(script: &str, title: &str) -> Result<String, JsError> {
-    scenario::write(&parse_script(script)?, title).map_err(|why| JsError::new(&why))
+    scenario::write(&parse_script(script)?, title).map_err(|why| Code::Refused.error(why))
 }
 
-/// Translates one line of a scenario, such as `crash leader`, to acts for the moment at which `script` was saved.
+/// Translates one line of a scenario, such as `crash leader`, to actions for the moment at which `script` was saved.
 ///
 /// # Errors
-/// If the script is not a run, or the line is not a deed that can be done at that moment.
+/// If the saved run is not a run, or the line is not an action that can be done at that moment.
 #[wasm_bindgen(unchecked_return_type = "Action[]")]
 pub fn acts(script: &str, line: &str) -> Result<JsValue, JsError> {
-    give(&scenario::acts(parse_script(script)?, line).map_err(|why| JsError::new(&why))?)
+    give(&scenario::acts(parse_script(script)?, line).map_err(|why| Code::Refused.error(why))?)
 }
 
-/// Returns every form of line that a scenario can have, with examples, as a reference for authors.
+/// Returns every kind of line that a scenario can have, with examples, as a reference for authors.
 #[wasm_bindgen(unchecked_return_type = "Forms[]")]
 pub fn language() -> Result<JsValue, JsError> {
     give(&scenario::language())
@@ -298,28 +305,28 @@ fn goal_for_page(
         step,
         task: asked.task,
         hints: asked.hints,
-        // `spent` has the number of acts for each item of the allowance.
+        // `spent` has the number of actions for each item of the allowance.
         par: played.judged.spent.iter().sum(),
         within: asked.within.0,
         allowance: allowance.map(|one| Allowed { what: one.what, most: one.most }).collect(),
         solution: played.timeline.script().to_json()?,
-        deeds: played.deeds(step).map_err(|why| JsError::new(&why))?,
+        deeds: played.deeds(step).map_err(|why| Code::Refused.error(why))?,
     })
 }
 
-/// The arguments that decide which scenario is judged: its text, whether programs may run, and the protocol from outside.
+/// The arguments that decide which scenario is checked: its text, whether programs may run, and the protocol from outside.
 type JudgeKey = (String, Option<bool>, Option<Protocol>);
 
 thread_local! {
-    /// The judge of the scenario that was asked about last. A run that has only grown since then costs it only the new steps.
+    /// The goal checker of the scenario that was asked about last. A run that has only grown since then costs it only the new steps.
     static JUDGE: RefCell<Option<(JudgeKey, Judge)>> = const { RefCell::new(None) };
 }
 
-/// Judges how far a run has come with the goal of a scenario. `text` is the scenario, and `script` the run, which must begin as the
+/// Checks how far a run has come with the goal of a scenario. `text` is the scenario, and `script` the run, which must begin as the
 /// scenario's own does. The other arguments are those that `story` got.
 ///
 /// # Errors
-/// If the text is not a scenario with a goal, or the script is not a run.
+/// If the text is not a scenario with a goal, or the saved run is not a run.
 #[wasm_bindgen(unchecked_return_type = "Judged")]
 pub fn judge(
     text: &str,
@@ -329,13 +336,13 @@ pub fn judge(
     nodes: Option<u16>,
 ) -> Result<JsValue, JsError> {
     let key: JudgeKey = (text.into(), programs, supplied_protocol(code, nodes));
-    let script = read_saved_run(script)?;
+    let script = read_saved_run(script).map_err(|error| Code::InvalidSavedRun.error(error.0))?;
     JUDGE.with_borrow_mut(|cached| {
         if cached.as_ref().is_none_or(|(cached_key, _)| *cached_key != key) {
-            let judge = Judge::new(&parse(text, programs, key.2.as_ref())?)?;
+            let judge = Judge::new(&parse(text, programs, key.2.as_ref())?).map_err(run_error)?;
             *cached = Some((key, judge));
         }
-        let Some((_, judge)) = cached else { return Err(JsError::new("there is no judge")) };
+        let Some((_, judge)) = cached else { return Err(JsError::new("the goal checker is missing")) };
         let judged = judge.judge(&script);
         let Place { at, step } = judged.at;
         let state = match judged.standing {

@@ -11,6 +11,7 @@ use splitbrain::swarm::profile::{LATE_SNAPSHOTS, RAFT, VOTES};
 use splitbrain::swarm::{Kind, Plan, Profile, Run};
 use splitbrain_mit::{Failure, Options, Test, Verdict, drills};
 use tsify::Tsify;
+use splitbrain_web::error::Code;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
@@ -21,7 +22,7 @@ const LATE_VOTES: Profile = Profile {
     ..VOTES
 };
 
-/// Like [`RAFT`], but the faults always stop, so that progress is judged.
+/// Like [`RAFT`], but the faults always stop, so that progress is checked.
 const CALMS: Profile = Profile { name: "calms", calm: 1_000, ..RAFT };
 
 /// What a run tests: random faults drawn from a profile, or a *drill*, a scripted test of a situation that random faults rarely reach.
@@ -64,6 +65,8 @@ struct Trial {
 struct TrialFailure {
     /// The property that was broken; null if a condition of a test did not hold.
     rule: Option<BrokenRule>,
+    /// The name of that property, or `linearizability` for a wrong answer of a key/value service.
+    property: Option<&'static str>,
     why: String,
     at: u64,
     step: u64,
@@ -83,7 +86,7 @@ impl TrialFailure {
         let Violation { property, moment, why, .. } = violation;
         let (name, sentence, citation) = (property.name(), property.sentence(), property.citation());
         let rule = Some(BrokenRule { name, sentence, citation });
-        TrialFailure { rule, why: why.clone(), at: moment.at.0, step: moment.step }
+        TrialFailure { rule, property: Some(name), why: why.clone(), at: moment.at.0, step: moment.step }
     }
 }
 
@@ -117,12 +120,13 @@ pub fn trial(seed: f64, program: String, seconds: u32) -> Result<JsValue, JsErro
 
 /// Runs a drill, a scripted test of one rare situation, on the user's program. Returns the run and its failure, if any.
 fn run_drill(test: &Test, seed: u64, program: &(Program, Guests)) -> Result<JsValue, JsError> {
-    let outcome = test.run_program(seed, &Options::default(), program).map_err(|why| JsError::new(&why))?;
+    let outcome = test.run_program(seed, &Options::default(), program).map_err(|why| Code::InvalidArgument.error(why))?;
     let script = script_of(&outcome)?;
+    let property = outcome.violated_property();
     let broken = match outcome.report.verdict {
         Verdict::Failed(Failure { violation: Some(violation), .. }) => Some(TrialFailure::of(&violation)),
         Verdict::Failed(Failure { why, at, step, .. }) => {
-            Some(TrialFailure { rule: None, why, at: at.0, step })
+            Some(TrialFailure { rule: None, property, why, at: at.0, step })
         }
         // An unlucky failure can happen to a correct Raft too, so it is not reported.
         Verdict::Passed | Verdict::Unlucky(_) => None,

@@ -1,5 +1,4 @@
-// Computes the timeline's *lanes*: the role and the term of every server over time. They are made from *marks*, the notable events of a
-// run.
+// Computes the timeline's lanes from its marks: the role and the term of every server over time.
 
 import type { Mark } from "splitbrain";
 
@@ -56,10 +55,3 @@ export function jump(marks: readonly Mark[], goal: Goal, step: number, direction
   const fits = (mark: Mark) => mark.kind === goal && (direction > 0 ? mark.step > step : mark.step < step);
   return direction > 0 ? marks.find(fits) : marks.findLast(fits);
 }
-
-/** Returns true if a mark is the crash of a node. A crash has no kind of its own: it is a fault with a text such as “W1 crashed.” */
-export const isCrash = ({ kind, text }: Pick<Mark, "kind" | "text">): boolean =>
-  kind === "fault" && / crashed\b/.test(text);
-
-/** Shortens the text of a mark: “S2, the leader of term 1, crashed.” becomes “S2 crashed”. */
-export const shortMark = (text: string) => text.replace(/, the leader of .*?,/, "").replace(/[,:.](\s.*)?$/, "");

@@ -47,22 +47,19 @@ export function perform({ test, seed }: Run, program: Program, file: string, has
 /** Runs our version of the MIT test `name` on the program whose file name is `file`. */
 function runCourseTest(name: string, seed: number, file: string): Result {
   // The empty lists: no rule is switched off, and no MapReduce input is needed.
-  const { report, script } = run(name, seed, [], [], file);
+  const { report, property, script } = run(name, seed, [], [], file);
   const { took, rpcs, bytes, commits } = report.figures;
   const { servers } = JSON.parse(script).config;
   const figures = [took / SECOND, servers, rpcs, bytes ?? 0, commits];
   if (report.verdict.kind === "passed") return { verdict: "passed", figures, failure: null };
   const { why, at } = report.verdict.failure;
-  const rule = ruleIn(why);
+  const rule = propertyName(property);
   const failure: Failure = { why, rule, at: at / SECOND, kept: { ending: "json", text: script } };
   return { verdict: report.verdict.kind, figures, failure };
 }
 
-/** Returns the property that the engine's sentence about a failure is about; undefined if it is about another condition of a test. */
-function ruleIn(why: string): string | undefined {
-  // A wrong answer of a service is told as “At 1.245 s C1's “get k” returns …”.
-  return /^At [\d.]+ s C\d+'s /.test(why) ? "linearizability" : /^the property “(.+?)” broke/.exec(why)?.[1];
-}
+/** Formats the name of a property for the table of violations. */
+const propertyName = (name: string | null): string | undefined => name?.replaceAll("-", " ");
 
 /** Runs the test of MapReduce that has this title. The file of a failure names the program's `file`, and lets the page run the test again. */
 function runJob(title: string, seed: number, program: Program, file: { name: string; hash: string }): Result {
@@ -85,7 +82,7 @@ function runUnderFaults(seed: number, file: string): Result {
     figures,
     failure: {
       why,
-      rule: rule ? inWords(rule.name) : ruleIn(why),
+      rule: rule ? inWords(rule.name) : propertyName(broken.property),
       at: broken.at / SECOND,
       kept: { ending: "json", text: script },
     },

@@ -5,7 +5,7 @@
 // between two lanes.
 
 import { bisect } from "../../model/bisect.js";
-import { lanesOf, type Stretch, shortMark } from "../../model/lanes.js";
+import { lanesOf, type Stretch } from "../../model/lanes.js";
 import { edge, fill, plain } from "../../ui/style/palette.js";
 import type { Ink } from "./ink.js";
 import {
@@ -159,8 +159,8 @@ export function drawMarks(ink: Ink, picture: Picture): void {
             scale.down ? "center" : "left",
             scale.down,
           );
-      } else if (scale.down) drawLabel(shortMark(mark.text), across(scale, -0.5) + 4, t - 7, "left", true);
-      else drawLabel(shortMark(mark.text), t + 4, 9, "left", true);
+      } else if (scale.down) drawLabel(mark.label, across(scale, -0.5) + 4, t - 7, "left", true);
+      else drawLabel(mark.label, t + 4, 9, "left", true);
     }
   }
 }

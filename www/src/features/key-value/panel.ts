@@ -222,9 +222,8 @@ export class KeyValue extends Panel {
   /** The keys that the console offers for completion: those in the stores and in recent operations. */
   get #keys(): string[] {
     const stored = this.view.frame.nodes.flatMap((node) => node.server?.store.map(([key]) => key) ?? []);
-    // An operation's text is as users type it, such as `put x 1`, so its second word is the key.
-    const asked = this.view.operations.map((way) => way.text.split(" ")[1] ?? "");
-    // The engine shortens a long key and ends it with “…”. That is not the real key, so it is not offered.
+    const asked = this.view.operations.flatMap(({ key }) => key ?? []);
+    // The frame has a long key of a store only shortened, so it cannot be offered.
     return [...new Set([...stored, ...asked])].filter((key) => key !== "" && !key.endsWith("…")).sort();
   }
 

@@ -1,7 +1,7 @@
 // The story that the visitor writes. There is one, and this browser keeps it.
 
 import { errorText, sentence } from "@splitbrain/shared/format.js";
-import type { ScriptProblem } from "splitbrain";
+import type { EngineError, ScriptProblem } from "splitbrain";
 import { type Connection, Handled } from "../../engine/connection.js";
 import { extras } from "../../engine/extras.js";
 import { listing } from "../../engine/stories.js";
@@ -89,17 +89,17 @@ class OwnStory {
     try {
       await work();
     } catch (error) {
-      if (!(error instanceof Handled)) this.fail(errorText(error));
+      if (!(error instanceof Handled)) this.fail(error);
     } finally {
       this.busy = false;
       this.changed();
     }
   }
 
-  /** Stores an error message in `problem`. A prefix such as `line 4: ` becomes the problem's line. */
-  fail(message: string): void {
-    const found = /^line (\d+): (.*)$/s.exec(message);
-    this.problem = { line: found ? Number(found[1]) : null, column: null, message: sentence(found?.[2] ?? message) };
+  /** Stores an error in `problem`, with its line if it has one. */
+  fail(error: unknown): void {
+    const { line = null, reason = errorText(error) }: Partial<EngineError> = error instanceof Error ? error : {};
+    this.problem = { line, column: null, message: sentence(reason) };
     this.changed();
   }
 }

@@ -10,7 +10,6 @@ import { download, fileOf, textOf } from "../../ui/dom/dom.js";
 import { withCode } from "../../ui/dom/inline-code.js";
 import { drawFileButton } from "../../ui/files/button.js";
 import "../../ui/drafts/status.js";
-import { errorText } from "@splitbrain/shared/format.js";
 import { encode, STORY } from "@splitbrain/shared/link.js";
 import { LIMITS } from "../../ui/files/limits.js";
 import { readText } from "../../ui/files/read.js";
@@ -167,7 +166,7 @@ export class OwnStory extends Panel {
       ownStory.begin(text);
       if (note) this.connection.say(note);
     } catch (error) {
-      ownStory.fail(errorText(error));
+      ownStory.fail(error);
     }
   }
 }

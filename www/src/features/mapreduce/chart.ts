@@ -6,7 +6,6 @@ import { customElement, property, state } from "lit/decorators.js";
 import type { Attempt, Job } from "splitbrain";
 import type { Connection } from "../../engine/connection.js";
 import { keyOf } from "../../model/jobs.js";
-import { isCrash } from "../../model/lanes.js";
 import { nameIn, type View } from "../../model/view.js";
 import { BarChart, chartStyle } from "../../ui/bar-chart/bar-chart.js";
 import type { Scale } from "../../ui/bar-chart/draw.js";
@@ -94,7 +93,7 @@ export class JobChart extends BarChart {
     const kinds = new Map(this.view.frame.nodes.map(({ id, kind }) => [id, kind]));
     // `marks` are the events on the timeline.
     return this.view.marks
-      .filter((mark) => isCrash(mark) && mark.at >= this.job.submittedAt)
+      .filter((mark) => mark.action === "crash" && mark.at >= this.job.submittedAt)
       .flatMap(({ node, at }): Crash[] => {
         const kind = kinds.get(node ?? -1);
         return kind === "worker" || kind === "coordinator" ? [{ at, worker: kind === "worker" ? node : null }] : [];

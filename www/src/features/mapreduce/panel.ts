@@ -4,7 +4,6 @@ import { css, html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { Job, JobInput } from "splitbrain";
 import { fractionDone, keyOf } from "../../model/jobs.js";
-import { isCrash } from "../../model/lanes.js";
 import { isClaiming, isInCharge, type View } from "../../model/view.js";
 import type { Theme } from "../../ui/style/palette.js";
 import { fieldsOf } from "./fields.js";
@@ -127,7 +126,7 @@ export class MapReduce extends Panel {
     const down = !replicated && coordinators.some(({ status }) => status === "down");
     if (!died && !down) return nothing;
     // `marks` are the events on the timeline.
-    const crash = marks.findLast((mark) => isCrash(mark) && coordinators.some(({ id }) => id === mark.node));
+    const crash = marks.findLast((mark) => mark.action === "crash" && coordinators.some(({ id }) => id === mark.node));
     // If the form has submitted a job, the crash is taken to have lost it.
     const { last } = fieldsOf(this.connection);
     return diedView(died || last !== null, replicated, crash?.at ?? null, this.#actions.resubmit);

@@ -5,7 +5,7 @@
 
 import { seconds, tickLabel, ticks } from "@splitbrain/shared/format.js";
 import type { Branch, Mark } from "splitbrain";
-import { lanesOf, shortMark } from "../../model/lanes.js";
+import { lanesOf } from "../../model/lanes.js";
 import { blank, FONT } from "../../ui/dom/canvas.js";
 import { edge, fill, type PLAIN, plain, type Theme } from "../../ui/style/palette.js";
 import { type Scale, type Track, xOf } from "./scale.js";
@@ -143,7 +143,7 @@ function drawMarks(ink: CanvasRenderingContext2D, picture: Picture, marks: reado
     // The text of a mark is drawn only if it fits before the next mark and the edge.
     const next = marks[i + 1];
     const room = (next ? Math.min(xOf(scale, next.at) - 6, scale.edge) : scale.edge) - (x + 8);
-    const words = shortMark(mark.text);
+    const words = mark.label;
     if (ink.measureText(words).width < room) ink.fillText(words, x + 8, y + 0.5);
   });
 }

@@ -1,6 +1,4 @@
-//! Feats: instructive events that a user can cause in free play, and which of them have happened in a run.
-//!
-//! The timeline's *subject*, also called the *watch*, holds the checkers and records that observe the run. Its *roster* names the nodes.
+//! Achievements: instructive events that a user can cause in free play, and which of them have happened in a run.
 
 use crate::run::Run;
 use serde::Serialize;
@@ -9,19 +7,19 @@ use tsify::Tsify;
 /// An instructive event that a user can cause, such as a split vote.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct Feat {
-    /// The name of the feat.
+    /// The name of the achievement.
     pub name: &'static str,
     /// The section of the paper that explains it.
     pub section: &'static str,
-    /// The sentence that announces the feat to the user.
+    /// The sentence that announces the achievement to the user.
     pub sentence: &'static str,
-    /// Instructions for causing the feat.
+    /// Instructions for causing the achievement.
     pub hint: &'static str,
     /// Its occurrence in this run, up to the present moment; null if it has not happened.
     pub managed: Option<Managed>,
 }
 
-/// The occurrence of a feat.
+/// The occurrence of an achievement.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
 pub struct Managed {
     /// The number of the step.
@@ -30,8 +28,8 @@ pub struct Managed {
     pub text: String,
 }
 
-/// Returns all feats, each with its occurrence in this run, if any.
-pub(crate) fn feats(run: &Run) -> Vec<Feat> {
+/// Returns all achievements, each with its occurrence in this run, if any.
+pub(crate) fn achievements(run: &Run) -> Vec<Feat> {
     let all = run.timeline().subject().feats().iter();
     all.map(|(feat, occurrence)| Feat {
         name: feat.name,

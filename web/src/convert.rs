@@ -4,7 +4,7 @@
 //! playground borrowed for ever. So JavaScript's own `structuredClone` makes plain data of the value first, and its exception is
 //! caught. The copy may still be a cycle or a million levels deep: it is read as plain data within limits, and then as its type.
 
-use crate::error::Mistake;
+use crate::error::{CallError, Code};
 use js_sys::JsString;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -13,13 +13,13 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 
 /// The longest incoming value that is read, in UTF-16 units.
-const LONGEST: u32 = 64 << 20;
+const MAX_LENGTH: u32 = 64 << 20;
 
 /// The largest number of values in an incoming value, including nested ones.
-const MOST: u32 = 1_000_000;
+const MAX_VALUES: u32 = 1_000_000;
 
 /// The most levels of nesting.
-const DEEPEST: u32 = 64;
+const MAX_DEPTH: u32 = 64;
 
 /// The largest integer up to which JavaScript numbers are exact.
 const SAFE: f64 = 9_007_199_254_740_991.0;
@@ -33,31 +33,31 @@ extern "C" {
 
 /// Converts a JavaScript value to a `T`. Fails if it is not plain data of that type, or is too large or too deeply nested. `what` names the
 /// value in the error, for example "an action".
-pub(crate) fn take<T: DeserializeOwned>(what: &str, value: &JsValue) -> Result<T, Mistake> {
-    let mistake = |why: String| Mistake(format!("this is not {what}: {why}"));
-    let copy = structured_clone(value).map_err(|_| mistake("it cannot be copied as plain data".into()))?;
+pub(crate) fn take<T: DeserializeOwned>(what: &str, value: &JsValue) -> Result<T, CallError> {
+    let invalid = |why: String| Code::InvalidArgument.because(format!("this is not {what}: {why}"));
+    let copy = structured_clone(value).map_err(|_| invalid("it cannot be copied as plain data".into()))?;
     // TypeScript's optional fields may be `undefined` or `null`: both are taken as left out.
-    let limits = Limits { levels: DEEPEST, values: MOST, nulls: false };
+    let limits = Limits { levels: MAX_DEPTH, values: MAX_VALUES, nulls: false };
     let value = json::plain(serde_wasm_bindgen::Deserializer::from(copy), limits)
-        .map_err(|error| mistake(error.to_string().trim_start_matches("Error: ").into()))?;
-    json::understand(value).map_err(|error| mistake(error.to_string()))
+        .map_err(|error| invalid(error.to_string().trim_start_matches("Error: ").into()))?;
+    json::understand(value).map_err(|error| invalid(error.to_string()))
 }
 
 /// Converts a value into a JavaScript value. `None` becomes `null`. A map becomes a `Map`, because a key such as `__proto__` would do
 /// harm in an object.
-pub(crate) fn give<T: Serialize + ?Sized>(value: &T) -> Result<JsValue, Mistake> {
+pub(crate) fn give<T: Serialize + ?Sized>(value: &T) -> Result<JsValue, CallError> {
     let serializer = serde_wasm_bindgen::Serializer::new().serialize_missing_as_null(true);
-    value.serialize(&serializer).map_err(|error| Mistake(format!("this cannot be shown: {error}")))
+    value.serialize(&serializer).map_err(|error| Code::InvalidArgument.because(format!("this cannot be shown: {error}")))
 }
 
-/// Reads a string from JavaScript. Fails for another type, or if it is longer than `LONGEST`. `what` names the value in the error.
-pub(crate) fn text(what: &str, value: &JsValue) -> Result<String, Mistake> {
+/// Reads a string from JavaScript. Fails for another type, or if it is longer than `MAX_LENGTH`. `what` names the value in the error.
+pub(crate) fn text(what: &str, value: &JsValue) -> Result<String, CallError> {
     let text: &JsString = value
         .dyn_ref()
-        .ok_or_else(|| Mistake(format!("{what} must be a string, and is {}", describe_value(value))))?;
-    if text.length() > LONGEST {
-        return Err(Mistake(format!(
-            "{what} is {} characters long: at most {LONGEST} are read",
+        .ok_or_else(|| Code::InvalidArgument.because(format!("{what} must be a string, and is {}", describe_value(value))))?;
+    if text.length() > MAX_LENGTH {
+        return Err(Code::InvalidArgument.because(format!(
+            "{what} is {} characters long: at most {MAX_LENGTH} are read",
             text.length()
         )));
     }
@@ -65,10 +65,10 @@ pub(crate) fn text(what: &str, value: &JsValue) -> Result<String, Mistake> {
 }
 
 /// Reads a whole number from 0 to 2^53 - 1, such as a time or a step number. Fails for any other value, which the error calls `what`.
-pub(crate) fn whole(what: &str, value: &JsValue) -> Result<u64, Mistake> {
+pub(crate) fn whole(what: &str, value: &JsValue) -> Result<u64, CallError> {
     match value.as_f64() {
         Some(number) if (0.0..=SAFE).contains(&number) && number.trunc() == number => Ok(number as u64),
-        _ => Err(Mistake(format!(
+        _ => Err(Code::InvalidArgument.because(format!(
             "{what} must be a whole number from 0 to 2^53 - 1, and is {}",
             describe_value(value)
         ))),
@@ -76,15 +76,15 @@ pub(crate) fn whole(what: &str, value: &JsValue) -> Result<u64, Mistake> {
 }
 
 /// Like `whole`, but returns none for `undefined` and `null`.
-pub(crate) fn whole_if_any(what: &str, value: &JsValue) -> Result<Option<u64>, Mistake> {
+pub(crate) fn whole_if_any(what: &str, value: &JsValue) -> Result<Option<u64>, CallError> {
     if value.is_undefined() || value.is_null() { Ok(None) } else { whole(what, value).map(Some) }
 }
 
 /// Reads how long a call may work, in milliseconds of real time. Fails unless it is a number from 0 to ten minutes.
-pub(crate) fn budget(value: &JsValue) -> Result<f64, Mistake> {
+pub(crate) fn budget(value: &JsValue) -> Result<f64, CallError> {
     match value.as_f64() {
         Some(ms) if (0.0..=600_000.0).contains(&ms) => Ok(ms),
-        _ => Err(Mistake(format!(
+        _ => Err(Code::InvalidArgument.because(format!(
             "a budget must be from 0 to 600000 milliseconds, and is {}",
             describe_value(value)
         ))),

@@ -1,8 +1,6 @@
 //! Steps as sentences, and the search for the causes of a step.
-//!
-//! The timeline's *subject*, also called the *watch*, holds the checkers and records that observe the run. Its *roster* names the nodes.
 
-use crate::error::Mistake;
+use crate::error::{CallError, Code};
 use crate::moment::Micros;
 use crate::run::Run;
 use serde::Serialize;
@@ -13,7 +11,7 @@ use splitbrain::sim::Step;
 use tsify::Tsify;
 
 /// The largest number of steps that are returned at once.
-const MOST: u64 = 500;
+const MAX_STEPS: u64 = 500;
 
 /// The largest number of steps in a chain of causes.
 const CAUSES: usize = 64;
@@ -47,7 +45,7 @@ pub struct ToldStep {
 /// Returns the steps after step `step`, oldest first. If there are more than `limit`, returns only the newest.
 pub(crate) fn since(run: &Run, step: u64, limit: u64) -> Vec<ToldStep> {
     let roster = run.timeline().subject().roster();
-    let limit = limit.min(MOST) as usize;
+    let limit = limit.min(MAX_STEPS) as usize;
     let newest = run.timeline().trace().rev().take_while(|traced| traced.number > step).take(limit);
     let mut steps: Vec<ToldStep> = newest.map(|step| describe_step(step, roster)).collect();
     steps.reverse();
@@ -60,11 +58,11 @@ pub(crate) fn why(
     run: &Run,
     step: u64,
     mut keep_going: impl FnMut() -> bool,
-) -> Result<Vec<ToldStep>, Mistake> {
+) -> Result<Vec<ToldStep>, CallError> {
     let timeline = run.timeline();
     let roster = timeline.subject().roster();
     let first = timeline.step_at(step).ok_or_else(|| {
-        Mistake(format!("there is no step {step} in this branch: it has 1 to {}", timeline.end().step))
+        Code::InvalidArgument.because(format!("there is no step {step} in this branch: it has 1 to {}", timeline.end().step))
     })?;
     let mut steps = vec![describe_step(&first, roster)];
     let mut cause = first.caused_by();

@@ -47,19 +47,19 @@ pub(crate) fn take<T: DeserializeOwned>(what: &str, value: &JsValue) -> Result<T
 /// harm in an object.
 pub(crate) fn give<T: Serialize + ?Sized>(value: &T) -> Result<JsValue, CallError> {
     let serializer = serde_wasm_bindgen::Serializer::new().serialize_missing_as_null(true);
-    value.serialize(&serializer).map_err(|error| Code::InvalidArgument.because(format!("this cannot be shown: {error}")))
+    value
+        .serialize(&serializer)
+        .map_err(|error| Code::InvalidArgument.because(format!("this cannot be shown: {error}")))
 }
 
 /// Reads a string from JavaScript. Fails for another type, or if it is longer than `MAX_LENGTH`. `what` names the value in the error.
 pub(crate) fn text(what: &str, value: &JsValue) -> Result<String, CallError> {
-    let text: &JsString = value
-        .dyn_ref()
-        .ok_or_else(|| Code::InvalidArgument.because(format!("{what} must be a string, and is {}", describe_value(value))))?;
+    let text: &JsString = value.dyn_ref().ok_or_else(|| {
+        Code::InvalidArgument.because(format!("{what} must be a string, and is {}", describe_value(value)))
+    })?;
     if text.length() > MAX_LENGTH {
-        return Err(Code::InvalidArgument.because(format!(
-            "{what} is {} characters long: at most {MAX_LENGTH} are read",
-            text.length()
-        )));
+        return Err(Code::InvalidArgument
+            .because(format!("{what} is {} characters long: at most {MAX_LENGTH} are read", text.length())));
     }
     Ok(String::from(text))
 }

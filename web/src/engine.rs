@@ -29,7 +29,8 @@ pub fn engine() -> Engine {
 pub fn set_interpreter(
     #[wasm_bindgen(unchecked_param_type = "(request: string) => string")] run: JsValue,
 ) -> Result<(), JsError> {
-    let run: Function = run.dyn_into().map_err(|_| Code::InvalidArgument.error("an interpreter must be a function"))?;
+    let run: Function =
+        run.dyn_into().map_err(|_| Code::InvalidArgument.error("an interpreter must be a function"))?;
     INTERPRETER.set(Some(run));
     Ok(())
 }

@@ -64,7 +64,8 @@ impl Playground {
         let input: job::JobInput = take("a job", job)?;
         let (job, engine) = (input.job(), engine());
         job.check(&engine).map_err(|error| Code::InvalidArgument.because(error.to_string()))?;
-        let local = local::run(&job, &engine).map_err(|failure| Code::InvalidArgument.because(failure.to_string()))?;
+        let local = local::run(&job, &engine)
+            .map_err(|failure| Code::InvalidArgument.because(failure.to_string()))?;
         Ok(local.outputs.iter().map(|file| file.text().into_owned()).collect())
     }
 

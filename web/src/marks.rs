@@ -3,14 +3,14 @@
 use crate::moment::Micros;
 use crate::run::Run;
 use serde::Serialize;
-use splitbrain::base::time::Time;
 use splitbrain::base::tagged::Tagged;
-use splitbrain::cluster::{Act, Kind};
-use splitbrain::sim::Fault;
+use splitbrain::base::time::Time;
 use splitbrain::cluster::watch::Lane;
+use splitbrain::cluster::{Act, Kind};
 use splitbrain::cluster::{Mark as CoreMark, MarkKind, Roster};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::mapreduce::Stage;
+use splitbrain::sim::Fault;
 use splitbrain::sim::timeline::LATEST;
 use tsify::Tsify;
 
@@ -156,7 +156,9 @@ mod tests {
         let mut run = Run::open(Config::default()).unwrap();
         run.run_until(Time(3_000_000), || true).unwrap();
         let node = marks(&run, 0).iter().rfind(|mark| mark.kind == "leader").unwrap().node.unwrap();
-        for fault in [Fault::Pause { node }, Fault::Resume { node }, Fault::Isolate { node }, Fault::Crash { node }] {
+        for fault in
+            [Fault::Pause { node }, Fault::Resume { node }, Fault::Isolate { node }, Fault::Crash { node }]
+        {
             run.act(fault.into()).unwrap();
         }
         run.seek(Target { at: Time(1), step: None }, || true).unwrap();

@@ -41,7 +41,10 @@ impl Run {
         config.engine = engine();
         config.guests = current_guest();
         config.runtime = runtime();
-        Ok(Run::from_timeline(Timeline::open(config).map_err(|why| Code::InvalidArgument.because(why))?, BTreeSet::new()))
+        Ok(Run::from_timeline(
+            Timeline::open(config).map_err(|why| Code::InvalidArgument.because(why))?,
+            BTreeSet::new(),
+        ))
     }
 
     /// Opens a saved run at its beginning. If the saved run contains only the hash of a text, the text is taken from `texts`. If the saved run
@@ -127,10 +130,8 @@ impl Run {
     /// after `LATEST`, the limit of all runs.
     pub fn seek(&mut self, to: Target, mut keep_going: impl FnMut() -> bool) -> Result<Progress, CallError> {
         if to.at > LATEST {
-            return Err(Code::InvalidArgument.because(format!(
-                "{} is too late: a run goes on for a day at most, until {LATEST}",
-                to.at
-            )));
+            return Err(Code::InvalidArgument
+                .because(format!("{} is too late: a run goes on for a day at most, until {LATEST}", to.at)));
         }
         let now = self.timeline.now();
         let is_in_the_past = to.at < now.at || to.step.is_some_and(|step| step < now.step);
@@ -196,9 +197,8 @@ impl Run {
         let known = self.timeline.branches().count();
         match u32::try_from(branch) {
             Ok(branch) => self.timeline.switch(branch).map_err(|why| Code::InvalidArgument.because(why)),
-            Err(_) => {
-                Err(Code::InvalidArgument.because(format!("there is no branch {branch}: this run has {known}, numbered from 0")))
-            }
+            Err(_) => Err(Code::InvalidArgument
+                .because(format!("there is no branch {branch}: this run has {known}, numbered from 0"))),
         }
     }
 
@@ -210,7 +210,9 @@ impl Run {
     /// Returns any branch as a saved run, with its furthest moment as `saved`.
     pub fn script_of(&self, branch: u32) -> Result<String, CallError> {
         let script = self.timeline.script_of(branch);
-        self.script_to_json(script.ok_or_else(|| Code::InvalidArgument.because(format!("there is no branch {branch}")))?)
+        self.script_to_json(
+            script.ok_or_else(|| Code::InvalidArgument.because(format!("there is no branch {branch}")))?,
+        )
     }
 
     /// Writes a saved run as JSON, with hashes in place of the bundled texts.

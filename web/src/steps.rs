@@ -62,7 +62,8 @@ pub(crate) fn why(
     let timeline = run.timeline();
     let roster = timeline.subject().roster();
     let first = timeline.step_at(step).ok_or_else(|| {
-        Code::InvalidArgument.because(format!("there is no step {step} in this branch: it has 1 to {}", timeline.end().step))
+        Code::InvalidArgument
+            .because(format!("there is no step {step} in this branch: it has 1 to {}", timeline.end().step))
     })?;
     let mut steps = vec![describe_step(&first, roster)];
     let mut cause = first.caused_by();

@@ -7,9 +7,9 @@ use splitbrain::protocols::kv::Guests;
 use splitbrain::protocols::raft::guest::machines::{Instance, Machine, Saved};
 use splitbrain::protocols::raft::guest::{GuestOptions, Program};
 use splitbrain_mit::own_service::ServiceVariant;
+use splitbrain_web::error::Code;
 use std::cell::RefCell;
 use std::rc::Rc;
-use splitbrain_web::error::Code;
 use wasm_bindgen::JsError;
 use wasm_bindgen::prelude::wasm_bindgen;
 

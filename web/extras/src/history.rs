@@ -9,9 +9,9 @@ use serde::{Deserialize, Serialize};
 use splitbrain::check::history::{self, File, Options, jepsen, lines, porcupine};
 use splitbrain::check::linearizable::{Failure, Judge, Model, Operation, Specification, Value, Verdict};
 use splitbrain::protocols::kv::Session;
+use splitbrain_web::error::Code;
 use splitbrain_web::server::cut;
 use tsify::Tsify;
-use splitbrain_web::error::Code;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
@@ -427,8 +427,10 @@ fn shortage(judge: &Judge<'_>) -> Option<MemoryShortage> {
 
 /// Returns the built-in model with this name. The error lists the valid names.
 fn model_named(name: &str) -> Result<Model, JsError> {
-    let unknown =
-        || Code::InvalidArgument.error(format!("there is no model `{name}`: there are {}", history::model_names()));
+    let unknown = || {
+        Code::InvalidArgument
+            .error(format!("there is no model `{name}`: there are {}", history::model_names()))
+    };
     history::model_named(name).ok_or_else(unknown)
 }
 

@@ -4,8 +4,8 @@ use crate::give;
 use js_sys::{Float64Array, Int32Array, Object, Reflect, Uint8Array, Uint32Array};
 use serde::Serialize;
 use splitbrain_logs::{Fact, Kind, Logs, Message, meanings};
-use tsify::Tsify;
 use splitbrain_web::error::Code;
+use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 

@@ -4,8 +4,8 @@ use crate::guest::named_guest;
 use crate::{give, seed_of};
 use serde::Serialize;
 use splitbrain_mit::{self as mit, Figures, Options, Outcome, Report, Verdict};
-use tsify::Tsify;
 use splitbrain_web::error::Code;
+use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 

@@ -9,10 +9,10 @@ use splitbrain::protocols::scripted::interpreter::{Answer, Task};
 use splitbrain::protocols::scripted::{Interpreter, Mistake, Protocol, Runtime};
 use splitbrain::search::protocol::trial;
 use splitbrain::search::shrink::rerun;
+use splitbrain_web::error::Code;
 use splitbrain_web::protocol::{ProtocolMistake, runtime, set_runtime};
 use std::rc::Rc;
 use tsify::Tsify;
-use splitbrain_web::error::Code;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast as _, JsError, JsValue};
 
@@ -46,7 +46,8 @@ impl Interpreter for RunProtocol {
 pub fn set_protocol_interpreter(
     #[wasm_bindgen(unchecked_param_type = "(request: Uint8Array) => Uint8Array")] run: JsValue,
 ) -> Result<(), JsError> {
-    let run: Function = run.dyn_into().map_err(|_| Code::InvalidArgument.error("an interpreter must be a function"))?;
+    let run: Function =
+        run.dyn_into().map_err(|_| Code::InvalidArgument.error("an interpreter must be a function"))?;
     set_runtime(Runtime::new(Rc::new(run.unchecked_into::<RunProtocol>())));
     Ok(())
 }
@@ -108,8 +109,12 @@ pub fn with_protocol(script: &str, code: &str, nodes: u16) -> Result<JsValue, Js
     // No input texts of jobs are passed, and `true` allows the user's code to run.
     let script = read(script, &[], true)?;
     // With `quiet`, a run leaves out the requests that the protocol plans. The new run keeps this setting.
-    let quiet =
-        script.config.protocol.as_ref().ok_or_else(|| Code::InvalidSavedRun.error("this run has no protocol"))?.quiet;
+    let quiet = script
+        .config
+        .protocol
+        .as_ref()
+        .ok_or_else(|| Code::InvalidSavedRun.error("this run has no protocol"))?
+        .quiet;
     let config =
         Config { protocol: Some(Protocol { quiet, ..Protocol::new(code, nodes) }), ..script.config.clone() };
     let (script, left_out) = rerun(&script, config).map_err(|why| Code::InvalidArgument.error(why))?;

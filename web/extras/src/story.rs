@@ -5,16 +5,16 @@ use crate::give;
 use serde::Serialize;
 use splitbrain::cluster::Watch;
 use splitbrain::cluster::scenario::{
-    self, Answered, Failure, ScenarioError, Goal as ScenarioGoal, Judge, Played, Scenario, Source, Standing,
+    self, Answered, Failure, Goal as ScenarioGoal, Judge, Played, Scenario, ScenarioError, Source, Standing,
 };
 use splitbrain::protocols::scripted::Protocol;
 use splitbrain::search::story::trial_of_story;
 use splitbrain::sim::timeline::{Moment, Place, Script};
+use splitbrain_web::error::{Code, with_field};
 use splitbrain_web::files::read_saved_run;
 use splitbrain_web::protocol::runtime;
 use std::cell::RefCell;
 use tsify::Tsify;
-use splitbrain_web::error::{Code, with_field};
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
@@ -185,7 +185,9 @@ fn supplied_protocol(code: Option<String>, nodes: Option<u16>) -> Option<Protoco
 /// Parses a scenario, and checks in short trial runs that its protocol hides no state. `supplied` is a protocol that the caller supplies. A
 /// protocol that is not ours is refused unless `programs` is true.
 fn parse(text: &str, programs: Option<bool>, supplied: Option<&Protocol>) -> Result<Scenario, JsError> {
-    if programs != Some(true) && Source::read(text, supplied).map_err(syntax_error)?.is_some_and(|source| !source.is_ours()) {
+    if programs != Some(true)
+        && Source::read(text, supplied).map_err(syntax_error)?.is_some_and(|source| !source.is_ours())
+    {
         return Err(Code::Refused.error("this story has a program of its own, which was not allowed to run"));
     }
     let scenario = Scenario::parse_with(text, &runtime(), supplied).map_err(syntax_error)?;

@@ -10,8 +10,8 @@ use splitbrain::protocols::kv::Guests;
 use splitbrain::swarm::profile::{LATE_SNAPSHOTS, RAFT, VOTES};
 use splitbrain::swarm::{Kind, Plan, Profile, Run};
 use splitbrain_mit::{Failure, Options, Test, Verdict, drills};
-use tsify::Tsify;
 use splitbrain_web::error::Code;
+use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
@@ -120,7 +120,9 @@ pub fn trial(seed: f64, program: String, seconds: u32) -> Result<JsValue, JsErro
 
 /// Runs a drill, a scripted test of one rare situation, on the user's program. Returns the run and its failure, if any.
 fn run_drill(test: &Test, seed: u64, program: &(Program, Guests)) -> Result<JsValue, JsError> {
-    let outcome = test.run_program(seed, &Options::default(), program).map_err(|why| Code::InvalidArgument.error(why))?;
+    let outcome = test
+        .run_program(seed, &Options::default(), program)
+        .map_err(|why| Code::InvalidArgument.error(why))?;
     let script = script_of(&outcome)?;
     let property = outcome.violated_property();
     let broken = match outcome.report.verdict {

@@ -8,6 +8,7 @@ const way: Way = {
   life: 1,
   number: 7,
   text: "put x 1",
+  key: "x",
   called: at(10),
   attempts: [
     { node: 1, ...at(10) },

@@ -2,7 +2,17 @@ import type { Job, Mark } from "splitbrain";
 import { describe, expect, test } from "vitest";
 import { basePace, nearby, paceAt, paced, QUICK, SLOW, slowStretches } from "../src/model/pace.js";
 
-const mark = (kind: Mark["kind"], at: number): Mark => ({ kind, at, step: 0, node: 0, term: 1, role: null, text: "" });
+const mark = (kind: Mark["kind"], at: number): Mark => ({
+  kind,
+  at,
+  step: 0,
+  node: 0,
+  term: 1,
+  role: null,
+  text: "",
+  label: "",
+  action: null,
+});
 
 /** The real seconds until each of some moments, in frames of so many milliseconds. */
 function clock(marks: readonly Mark[], moments: readonly number[], { frame = 16, calm = 0.1 } = {}): number[] {

@@ -188,6 +188,8 @@ const mark = (change: Partial<Mark>): Mark => ({
   term: null,
   role: null,
   text: "",
+  label: "",
+  action: null,
   ...change,
 });
 

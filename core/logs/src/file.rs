@@ -75,9 +75,9 @@ impl File {
             Some(format) => Some(format!(
                 "{}{}",
                 FORMATS[format].name,
-                if has_user_patterns { " and your lesson" } else { "" }
+                if has_user_patterns { " and your patterns" } else { "" }
             )),
-            None => has_user_patterns.then(|| "your lesson".into()),
+            None => has_user_patterns.then(|| "your patterns".into()),
         }
     }
 }

@@ -145,8 +145,8 @@ export function drawMarks(ink: Ink, picture: Picture): void {
       const [x, y] = point(scale, t, lane ?? across(scale, -0.5) - 8);
       if (kind === "remark") {
         // It stands below its place, or else above it.
-        if (size > 0.7 && !drawLabel(mark.text, x, y + 16, "center", true))
-          drawLabel(mark.text, x, y - 16, "center", true);
+        if (size > 0.7 && !drawLabel(mark.label, x, y + 16, "center", true))
+          drawLabel(mark.label, x, y - 16, "center", true);
       } else if (isOnLane) {
         drawElectionCircle(ink, picture, mark, [x, y], 7 * size);
         ink.fillStyle = plain("ink", theme);

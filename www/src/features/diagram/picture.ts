@@ -23,7 +23,7 @@ export interface Scale extends TimeWindow {
 export const NARROW = 560;
 
 /** A notable event. A `remark` is a few words at a place on a lane. */
-export type Sign = Pick<Mark, "at" | "node" | "term" | "role" | "text"> & { readonly kind: Mark["kind"] | "remark" };
+export type Sign = Pick<Mark, "at" | "node" | "term" | "role" | "label"> & { readonly kind: Mark["kind"] | "remark" };
 
 /** A time axis that is not even, because idle time is squeezed. All other times of the picture are then places on this axis. */
 export interface Axis {

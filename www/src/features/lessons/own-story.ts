@@ -98,8 +98,8 @@ class OwnStory {
 
   /** Stores an error in `problem`, with its line if it has one. */
   fail(error: unknown): void {
-    const { line = null, reason = errorText(error) }: Partial<EngineError> = error instanceof Error ? error : {};
-    this.problem = { line, column: null, message: sentence(reason) };
+    const { line, reason = errorText(error) }: Partial<EngineError> = error instanceof Error ? error : {};
+    this.problem = { line: line ?? null, column: null, message: sentence(reason) };
     this.changed();
   }
 }

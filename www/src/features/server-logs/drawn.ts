@@ -139,9 +139,9 @@ function marksOf(facts: LogFacts, places: Float64Array, report: LogsReport): Sig
   const terms = report.servers.map((): Sign["term"] => null);
   const marks: Sign[] = [];
   /** Adds a mark at a fact, with its server's present role and term. */
-  const mark = (fact: number, kind: Sign["kind"], text = "") => {
+  const mark = (fact: number, kind: Sign["kind"], label = "") => {
     const node = facts.server[fact] as number;
-    marks.push({ at: places[fact] as number, node, kind, text, role: roles[node] ?? null, term: terms[node] ?? null });
+    marks.push({ at: places[fact] as number, node, kind, label, role: roles[node] ?? null, term: terms[node] ?? null });
   };
   for (let fact = 0; fact < places.length; fact++) {
     const node = facts.server[fact] as number;

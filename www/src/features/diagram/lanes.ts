@@ -1,8 +1,5 @@
 // Draws a lane for each node: who leads, who is down, and what matters whether the diagram shows a millisecond or an hour: elections,
 // commits, faults and broken properties.
-// A mark is such a notable event. `along` converts a time to a pixel on the time axis, and `across` a lane's index to a pixel across it
-// (-0.5 is the first lane's outer edge). `point` turns two such pixels into x and y, because time may run down. `gap` is the distance
-// between two lanes.
 
 import { bisect } from "../../model/bisect.js";
 import { lanesOf, type Stretch } from "../../model/lanes.js";

@@ -1,5 +1,4 @@
 // The key/value panel: a console for each client, its operations with their replies, and the store and the sessions of every server.
-// A `Way` is an operation with its path through the cluster. The engine reports only the latest `connection.operations` of them.
 
 import { cut, seconds, span } from "@splitbrain/shared/format.js";
 import { css, html, nothing, type PropertyValues } from "lit";
@@ -85,7 +84,7 @@ export class KeyValue extends Panel {
     `,
   ];
 
-  /** The operation whose way through the cluster is shown. */
+  /** The operation whose trace through the cluster is shown. */
   @property({ attribute: false }) followed: OperationRef | null = null;
   /** The id of the selected client. */
   @state() private chosenClient: number | null = null;
@@ -122,7 +121,6 @@ export class KeyValue extends Panel {
     this.renderRoot.querySelector(".follows")?.scrollIntoView({ block: "nearest" });
   }
 
-  /** Puts the focus into the console. */
   override focus() {
     void this.updateComplete.then(() => this.renderRoot.querySelector<Console>("sb-console")?.focus());
   }
@@ -235,14 +233,14 @@ export class KeyValue extends Panel {
       const hasOnlyOlderOperations = (node.client?.next ?? 1) > 1 && !this.#isLoading;
       return html`<section><div class="empty"><p>${
         hasOnlyOlderOperations
-          ? `${node.name}'s operations lie further back than the last ${this.#operationsWanted} of all clients. The History panel has them.`
+          ? `${node.name}'s operations are older than the last ${this.#operationsWanted} of all clients. The History panel has them.`
           : html`${node.name} has not sent an operation yet.
               Type <span class="mono">${this.#service === "versions" ? "put x 1 at 0" : "put x 1"}</span> and press Enter,
               then <span class="mono">get x</span>.`
       }</p></div></section>`;
     }
     return html`<section>
-      <h2>${node.name}'s operations, newest first: choose one to follow its way</h2>
+      <h2>${node.name}'s operations, newest first: choose one to trace it</h2>
       <div class="scroll"><table aria-label="Operations of ${node.name}">
         <thead><tr>
           <th scope="col">#</th>
@@ -272,12 +270,11 @@ export class KeyValue extends Panel {
     const index = (way.logged.find((one) => one.node === way.committed?.node) ?? way.logged[0])?.index;
     /** Highlights this operation's nodes and entries while its row has the mouse or the focus. */
     const highlightRow = () => this.#setHighlight(highlightOf(way));
-    /** Goes back to the highlight of the selected operation, or to none. */
     const restoreHighlight = () => this.#setHighlight(this.#selectedHighlight);
     return html`<tr class=${open ? "open" : ""} @pointerenter=${highlightRow} @pointerleave=${restoreHighlight} @focusin=${highlightRow}
       @focusout=${restoreHighlight}>
         <td class="mono soft" title="called at ${seconds(way.called.at)}">${way.number}</td>
-        <td class="mono"><button class="link" aria-expanded=${open} title="Follow its way"
+        <td class="mono"><button class="link" aria-expanded=${open} title="Trace it"
           @click=${() => this.#toggleFollowed(way)}>${cut(way.text, 80)}</button></td>
         <td class="mono">${
           reply === undefined
@@ -314,7 +311,7 @@ export class KeyValue extends Panel {
   /** Draws a card for each server, with its keys and values and its session table. */
   #stores() {
     if (this.view.config.seating?.service)
-      return html`<section><p class="soft">Each store is inside your program. Click a server, and open “Where it stands in your code”.</p></section>`;
+      return html`<section><p class="soft">Each store is inside your program. Click a server, and open “Stack traces in your code”.</p></section>`;
     const servers = this.view.frame.nodes.filter((node) => node.kind === "server");
     return html`<section>
       <h2>${
@@ -359,7 +356,7 @@ export class KeyValue extends Panel {
   #operationLink(client: number, number: number) {
     const detail: OperationRef = { client, number };
     if (!this.view.operations.some((way) => isOperation(way, detail))) return `operation ${number}`;
-    return html`<button class="link" title="Follow its way" @click=${() => send(this, "sb-follow", detail)}>operation ${number}</button>`;
+    return html`<button class="link" title="Trace it" @click=${() => send(this, "sb-follow", detail)}>operation ${number}</button>`;
   }
 }
 

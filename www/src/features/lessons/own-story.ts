@@ -19,7 +19,6 @@ class OwnStory {
   busy = false;
   /** True until a text that was just written has been brought into view. */
   isNew = false;
-  /** Called whenever any of this changed. */
   changed: () => void = () => {};
 
   get draft(): Draft {
@@ -78,7 +77,7 @@ class OwnStory {
   }
 
   /**
-   * Runs `work` with `busy` set, and stores its error in `problem`, unless the user was already told of it (`Handled`). Does nothing if
+   * Runs `work` with `busy` set, and stores its error in `problem`, unless the user was already notified of it (`Handled`). Does nothing if
    * other work is under way.
    */
   async working(work: () => Promise<void>): Promise<void> {

@@ -56,7 +56,6 @@ export class JobChart extends BarChart {
   @state() protected chosen: number | null = null;
   /** The attempt under the mouse. */
   @state() private hovered: number | null = null;
-  /** Whether the table is open. */
   @state() private isTableOpen = false;
 
   /** For each attempt, its number among the attempts at its task, from 1. */
@@ -85,13 +84,11 @@ export class JobChart extends BarChart {
     return this.#drawn?.attempts ?? [];
   }
 
-  /** Returns the display name of the worker with this node id. */
   readonly #workerName = (worker: number) => nameIn(this.view.frame, worker);
 
   /** The crashes of workers and coordinators since the job was submitted. */
   get #crashes(): Crash[] {
     const kinds = new Map(this.view.frame.nodes.map(({ id, kind }) => [id, kind]));
-    // `marks` are the events on the timeline.
     return this.view.marks
       .filter((mark) => mark.action === "crash" && mark.at >= this.job.submittedAt)
       .flatMap(({ node, at }): Crash[] => {
@@ -100,7 +97,6 @@ export class JobChart extends BarChart {
       });
   }
 
-  /** Paints the attempts and crashes on the canvas. The base class calls it with the size and the time range to show. */
   protected override draw(canvas: HTMLCanvasElement, scale: Scale) {
     drawAttempts(canvas, {
       ...scale,
@@ -127,8 +123,8 @@ export class JobChart extends BarChart {
           ? gantt.told(shown, this.#ordinals[place] ?? 1, this.#workerName)
           : html`<span class="soft">${
               this.#attempts.length === 0
-                ? "No task has been handed out yet: first the inputs are stored."
-                : "Point at a bar, or walk from one to the next with ← and →, to read what it is."
+                ? "No task has been assigned yet: the inputs are stored first."
+                : "Point at a bar, or move between bars with ← and →, to see its details."
             }</span>`
       }</p>
       <div class="row">${this.gestures.zoomButtons("The whole job")}

@@ -115,7 +115,7 @@ export class MapReduce extends Panel {
       <section><sb-job-files .connection=${connection} .view=${view}></sb-job-files></section>`;
   }
 
-  /** Explains that the coordinator is down, or that its crash lost the job. A replica whose role (“seat”) is standby is ignored. */
+  /** Explains that the coordinator is down, or that its crash lost the job. A standby is ignored. */
   #drawLostJob() {
     const { config, frame, marks } = this.view;
     const coordinators = frame.nodes.filter((node) => node.kind === "coordinator");
@@ -125,7 +125,6 @@ export class MapReduce extends Panel {
     // A coordinator that is down cannot report whether it had a job.
     const down = !replicated && coordinators.some(({ status }) => status === "down");
     if (!died && !down) return nothing;
-    // `marks` are the events on the timeline.
     const crash = marks.findLast((mark) => mark.action === "crash" && coordinators.some(({ id }) => id === mark.node));
     // If the form has submitted a job, the crash is taken to have lost it.
     const { last } = fieldsOf(this.connection);

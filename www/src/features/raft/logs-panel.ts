@@ -23,7 +23,7 @@ const ROW_HEIGHT = 30;
 const ENTRY_HEIGHT = 21;
 const HEAD_HEIGHT = 16;
 /** The least width of an entry. It has room for a term and an operation such as `x=1`. */
-const NARROWEST = 46;
+const MIN_ENTRY_WIDTH = 46;
 /** The width of an entry that was lost. */
 const LOST_WIDTH = 13;
 
@@ -299,7 +299,7 @@ export class Logs extends Panel {
     const { logs } = this.view;
     // The commands of a user's service are long.
     const [most, widest] = this.view.config.seating?.service ? [4, 140] : [WINDOW, 60];
-    const columns = Math.max(4, Math.min(most, Math.floor((this.width - LABEL_WIDTH) / NARROWEST)));
+    const columns = Math.max(4, Math.min(most, Math.floor((this.width - LABEL_WIDTH) / MIN_ENTRY_WIDTH)));
     // There is one column more than entries, for the mark of nextIndex.
     const first =
       this.connection.logsFrom === "latest" ? Math.max(logs.from, latest(logs.longest + 1, columns)) : logs.from;

@@ -1,7 +1,4 @@
 // Draws the timeline: the role and term of each server, commits, faults, violations, branches, and the time that the page shows.
-//
-// A *lane* is the row of one server, a *mark* is a notable event, and a *feat* is an achievement of the visitor. A *branch* is an
-// alternative course of the run. `ink` is the canvas's 2D context.
 
 import { seconds, tickLabel, ticks } from "@splitbrain/shared/format.js";
 import type { Branch, Mark } from "splitbrain";
@@ -23,7 +20,7 @@ export interface Picture {
   readonly known: number;
   /** Why the rest of the axis is hidden; null if it is not. */
   readonly hidden: string | null;
-  /** Whether it marks what the visitor has managed. */
+  /** Whether it marks achievements. */
   readonly feats: boolean;
   readonly theme: Theme;
 }

@@ -5,12 +5,12 @@ import { css, html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { Search } from "../../engine/search.js";
 import { showStage } from "../../ui/dom/dom.js";
+import { withCode } from "../../ui/dom/inline-code.js";
 import { statusOf } from "../../ui/search-panel.js";
 import { controls } from "../../ui/style/controls.js";
 import { goalsOf, passes, refusal, scriptOf, testLevel, type Verdict } from "./challenge-checker.js";
 import { hasPassed, levelsPassed, rememberPass } from "./challenge-progress.js";
 import { type Challenge, credit, type Figure, type Level } from "./challenges.js";
-import { withCode } from "./reference.js";
 
 /** The events of `<sb-challenge>`, with their details. */
 export interface ChallengeEvents {

@@ -11,8 +11,8 @@ import { syntaxTree } from "@codemirror/language";
 import type { Extension } from "@codemirror/state";
 import { type EditorView, hoverTooltip, type Tooltip } from "@codemirror/view";
 import { html, render, type TemplateResult } from "lit";
+import { withCode } from "../../ui/dom/inline-code.js";
 import { type Api, type Builtin, namesAfter } from "./api.js";
-import { withCode } from "./reference.js";
 
 /** What the editor knows besides the text. */
 export interface Knowledge {

@@ -1,6 +1,7 @@
 // The reference below the editor: the structure of a protocol in a few sentences, and the API.
 
 import { html } from "lit";
+import { withCode } from "../../ui/dom/inline-code.js";
 import type { Api, Builtin } from "./api.js";
 
 /** The heading of each group of built-ins, by its first entry. */
@@ -11,9 +12,6 @@ const HEADINGS: Readonly<Record<string, string>> = {
   send: "In a handler",
   always: "Properties",
 };
-
-/** Draws a text whose code stands between backquotes. */
-export const withCode = (text: string) => text.split("`").map((part, i) => (i % 2 ? html`<code>${part}</code>` : part));
 
 const rows = (builtins: readonly Builtin[]) =>
   html`<dl>${builtins.map(({ usage, about }) => html`<dt>${usage}</dt><dd>${withCode(about)}</dd>`)}</dl>`;

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { buildSync } from "esbuild";
 import { build } from "./build.mjs";
-import { mistakes } from "./mapreduce-versions.mjs";
+import { bugs } from "./mapreduce-versions.mjs";
 
 const { outputFiles } = buildSync({
   stdin: {
@@ -31,12 +31,12 @@ export function assertPasses(program, seeds, tests = MAPREDUCE_TESTS.map(({ name
     }
 }
 
-/** In how many seeds each mistake must be found. */
+/** In how many seeds each bug must be found. */
 const SEEDS = 20;
 
-/** Throws unless the first failure of a version with a mistake has the right sentence. Returns that failure. */
+/** Throws unless the first failure of a version with a bug has the right sentence. Returns that failure. */
 export function assertFound(name) {
-  const { test, says } = mistakes[name];
+  const { test, says } = bugs[name];
   const program = read(name);
   for (let seed = 1; seed <= SEEDS; seed++) {
     const result = runMapReduceTest(program, test, seed);

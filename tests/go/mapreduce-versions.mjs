@@ -35,12 +35,12 @@ export const correct = {
 
 const LATE = "\t\treturn nil // The report is late.\n";
 
-/** Versions with a mistake. `test` must find it, with a sentence that matches `says`. */
-export const mistakes = {
+/** Versions with a bug. `test` must find it, with a sentence that matches `says`. */
+export const bugs = {
   "mr-no-timeout": {
     edits: [["coordinator.go", "time.Since(task.givenAt) > patience", "task.givenAt.IsZero()"]],
     test: "crash",
-    says: /W\d+ crashed at [\d.]+ s .*the map of \S+, and that task was never given out again/,
+    says: /W\d+ crashed at [\d.]+ s .*the map of \S+, and that task was never reassigned/,
   },
   "mr-in-place": {
     edits: [

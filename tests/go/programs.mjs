@@ -40,7 +40,7 @@ const rafts = Object.entries({
 }).map(([name, version]) => [name, { folder: "raft", file: "raft/raft.go", ...version }]);
 
 /** Our MapReduce and its versions. */
-const jobs = Object.entries({ ...mapreduce.correct, ...mapreduce.mistakes }).map(([name, { edits }]) => [
+const jobs = Object.entries({ ...mapreduce.correct, ...mapreduce.bugs }).map(([name, { edits }]) => [
   name,
   { folder: "mr", edits },
 ]);

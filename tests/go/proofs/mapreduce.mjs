@@ -1,14 +1,14 @@
-// What is claimed of the tests of lab 1: they find each planted mistake and name its cause, and they pass a correct MapReduce.
+// What is claimed of the tests of lab 1: they find each planted bug and name its cause, and they pass a correct MapReduce.
 
 import assert from "node:assert/strict";
 import { assertFound, assertPasses, MAPREDUCE_TESTS, read, runMapReduceTest } from "../mapreduce-support.mjs";
-import { correct, mistakes } from "../mapreduce-versions.mjs";
+import { bugs, correct } from "../mapreduce-versions.mjs";
 
 const SHORT_TESTS = ["map-parallelism", "reduce-parallelism", "job-count", "early-exit"];
 
 export default [
-  ...Object.keys(mistakes).map((name) => ({
-    claim: `lab 1: the mistake of ${name} is found, and its cause is named`,
+  ...Object.keys(bugs).map((name) => ({
+    claim: `lab 1: the bug of ${name} is found, and its cause is named`,
     run: () => void assertFound(name),
   })),
   ...MAPREDUCE_TESTS.map(({ name, title }) => {

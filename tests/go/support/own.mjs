@@ -7,7 +7,7 @@ import { build } from "esbuild";
 const contents = 'export { Program } from "./program.js"; export * from "./suite.js";';
 const resolveDir = fileURLToPath(new URL("../../../web/go-host/src/runtime", import.meta.url));
 const { outputFiles } = await build({ stdin: { contents, resolveDir }, bundle: true, format: "esm", write: false });
-const { Program, Suite, reasonIn, testsIn } = await import(
+const { Program, runGoTest, testsIn } = await import(
   `data:text/javascript;base64,${Buffer.from(outputFiles[0].contents).toString("base64")}`
 );
 
@@ -25,10 +25,5 @@ function read(name) {
 /** Returns the names of a program's tests. */
 export const testsOf = (name) => testsIn(read(name));
 
-/** Runs one test of a program. Returns its result, and the reason if it has not passed. */
-export function run(name, test, seed = 1) {
-  const suite = new Suite(read(name), { seed, tests: [test] });
-  while (!suite.step(1000));
-  const [result] = suite.results;
-  return { ...result, reason: result.outcome === "passed" ? "" : reasonIn(result.output) };
-}
+/** Runs one test of a program, and returns its result. */
+export const run = (name, test, seed = 1) => runGoTest(read(name), test, seed);

@@ -2,7 +2,7 @@
 
 import type { LabTest, ServiceForm } from "splitbrain/extras";
 
-/** The compiled program of a guest, which is a user's own Raft. */
+/** The compiled program of a guest. */
 export interface GuestFile {
   readonly name: string;
   /** The hash of the file. Runs name their program by it. */
@@ -22,7 +22,7 @@ export interface Abilities {
   readonly lacksSnapshots?: boolean;
   /** Set if it is a MapReduce: the titles of our tests of it. */
   readonly jobs?: readonly string[];
-  /** Set if it is a whole key/value service: its form, and the course's tests for that form. */
+  /** Set if it is a whole key/value service: its variant, and the course's tests for that variant. */
   readonly service?: { readonly form: ServiceForm; readonly tests: readonly LabTest[] };
 }
 

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import type { Instance } from "../src/runtime/instance.js";
 import { Program } from "../src/runtime/program.js";
 import { RECORD } from "../src/runtime/records.js";
-import { Suite, testsIn } from "../src/runtime/suite.js";
+import { runGoTest, testsIn } from "../src/runtime/suite.js";
 
 const program = Program.read(new Uint8Array(readFileSync(new URL("../../../target/go/raft.wasm", import.meta.url))));
 
@@ -117,11 +117,7 @@ test("the same seed gives the same bytes, although the servers are saved, replac
 test("the tests in the program run in virtual time, and the same seed gives the same output", () => {
   const tests = testsIn(program).slice(0, 1);
   expect(tests).toHaveLength(1);
-  const outputs = [1, 1].map((seed) => {
-    const suite = new Suite(program, { seed, tests });
-    while (!suite.step(10));
-    return suite.results;
-  });
+  const outputs = [1, 1].map((seed) => tests.map((name) => runGoTest(program, name, seed)));
   expect(outputs[0]).toMatchObject([{ name: tests[0], outcome: "passed" }]);
   expect(outputs[1]).toEqual(outputs[0]);
 });
@@ -134,4 +130,12 @@ test("a program whose tests start processes says so", { timeout: 60_000 }, () =>
   const bytes = readFileSync(new URL("../../../target/go/raft.wasm", import.meta.url));
   expect(program.startsProcesses).toBe(false);
   expect(Program.read(new Uint8Array(Buffer.concat([bytes, section]))).startsProcesses).toBe(true);
+});
+
+test("a refusal of our Go file is reported once, as a field", { timeout: 60_000 }, () => {
+  const unsuitable = Program.read(readFileSync(new URL("../../../target/go/unsuitable.wasm", import.meta.url)));
+  unsuitable.boot(1).feed(0, Object.assign(new Uint8Array(HEADER), { 0: EVENT.boot, 9: SERVERS }));
+  expect(unsuitable.takeRefusal()).toMatch(/^Splitbrain cannot run this Raft: your Make .*\.$/);
+  expect(unsuitable.takeRefusal()).toBeNull();
+  expect(program.takeRefusal()).toBeNull();
 });

@@ -17,6 +17,16 @@ export interface Limit {
   readonly bytes: number;
 }
 
+/** A file that cannot be read or is too large. `problem` is the message without the file's name. */
+export class InputError extends UsageError {
+  constructor(
+    name: string,
+    readonly problem: string,
+  ) {
+    super(`${name} ${problem}`);
+  }
+}
+
 const MIB = 1 << 20;
 export const MAX_PROGRAM: Limit = { of: "a program", bytes: 256 * MIB };
 /** For stories, rubrics, log patterns, models and protocols. */
@@ -40,7 +50,7 @@ export function sizeOf(file: string): number {
 
 /** Throws `UsageError` if `size` is beyond the limit. */
 export function refuseOversized(name: string, size: number, { of, bytes }: Limit): void {
-  if (size > bytes) throw new UsageError(`${name} is too large: ${of} can have at most ${bytes / MIB} MiB.`);
+  if (size > bytes) throw new InputError(name, `is too large: ${of} can have at most ${bytes / MIB} MiB.`);
 }
 
 /** Reads a whole file. Throws `UsageError` if it cannot be read or is too large. A pipe is read only up to the limit. */
@@ -143,6 +153,6 @@ function orUsageError<Value>(file: string, read: () => Value): Value {
   } catch (error) {
     if (!(error as NodeJS.ErrnoException).syscall) throw error;
     const why = /[*?]/.test(file) && !existsSync(file) ? "no file matches this pattern" : reasonOf(error);
-    throw new UsageError(`${nameOf(file)} cannot be read: ${why}.`);
+    throw new InputError(nameOf(file), `cannot be read: ${why}.`);
   }
 }

@@ -1,4 +1,4 @@
-// Finds out by which tests a program can be judged: its *offer*. That starts the student's code, so only a worker does it.
+// Finds the tests that a program can take. That starts the student's code, so only a worker does it.
 
 import { MAPREDUCE_TESTS } from "@splitbrain/go-host/mapreduce/tests.js";
 import { probe } from "@splitbrain/go-host/runtime/probe.js";
@@ -26,7 +26,7 @@ function goTestNames(program: Program): string[] {
   if (!program.tests) throw new UnsuitableProgram("This program has no Go tests. Build it with “go test -c”.");
   if (program.startsProcesses)
     throw new UnsuitableProgram(
-      "The course's own tests start each server as a process since 2026, which is not possible here. Without --own, our tests judge your MapReduce, Raft or key/value service.",
+      "The course's own tests start each server as a process since 2026, which is not possible here. Without --own, our tests check your MapReduce, Raft or key/value service.",
     );
   return testsIn(program);
 }
@@ -45,7 +45,7 @@ function ourTests(program: Program): Omit<AvailableTests, "own"> {
   return { ours: testsOfSuites(RAFT.suites), lacks: snapshots ? null : { suite: "2D", why: WITHOUT_SNAPSHOTS } };
 }
 
-/** Lists a test of MapReduce, which the engine does not run, in the same form as the engine's tests. */
+/** Lists a test of MapReduce, which the engine does not run, in the same shape as the engine's tests. */
 const asLabTest = ({ name, title }: (typeof MAPREDUCE_TESTS)[number]): LabTest => ({
   suite: "1",
   name: title,

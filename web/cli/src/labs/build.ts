@@ -1,5 +1,4 @@
-// Builds the folder of a lab into a program for WebAssembly. An *overlay* tells Go to read some files from elsewhere, so nothing is
-// written into the student's folder.
+// Builds the folder of a lab for WebAssembly. It uses Go's `-overlay`, so nothing is written into the student's folder.
 
 import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -20,14 +19,17 @@ export interface Recipe {
   readonly replaced?: Readonly<Record<string, string>>;
 }
 
-/** A build that gave no program. The message is what Go printed, or a sentence. */
-export class BuildError extends Error {
-  /** `isInCode` is true if the student's code is wrong for certain, and false if the cause may be this computer or our host file. */
+/** A build that gave no program. */
+export class BuildError extends UsageError {
+  /**
+   * The lines are what Go printed, or a sentence. `isInCode` is true if the student's code is wrong for certain, and false if the cause may
+   * be this computer or our host file.
+   */
   constructor(
-    message: string,
-    readonly isInCode: boolean,
+    [first = "", ...more]: readonly string[],
+    readonly isInCode = false,
   ) {
-    super(message);
+    super(first, more);
   }
 }
 
@@ -54,7 +56,7 @@ export const build = (recipe: Recipe, signal: AbortSignal): Promise<Uint8Array<A
     const args = ["test", "-c", "-p=1", "-trimpath", "-vet=off", ...flags, "-o", program, "."];
     const { succeeded, output } = await go(args, { folder, settings, signal });
     if (!succeeded) throw errorOf(withRepositoryPaths(output, recipe, prepared), recipe);
-    if (!existsSync(program)) throw new BuildError(`The folder ${basename(folder)} has no Go tests to run.`, false);
+    if (!existsSync(program)) throw new BuildError([`The folder ${basename(folder)} has no Go tests to run.`]);
     return new Uint8Array(readFileSync(program));
   });
 
@@ -102,7 +104,7 @@ function layoutOf({ folder, repository }: Recipe): Record<string, string> {
   return { GO111MODULE: "off", GOPATH: dirname(dirname(folder)) };
 }
 
-/** Returns the files that the build reads in a form of ours, by their paths in the repository: sources of 2020, and the host files. */
+/** Returns the files that the build reads from our copies, by their paths in the repository: sources of 2020, and the host files. */
 function textsOf({ folder, repository, hostFiles, replaced = {} }: Recipe): Map<string, string> {
   const isModule = moduleOf(folder, repository) !== undefined;
   const texts = isModule ? new Map<string, string>() : withoutLocalImports(folder, replaced);
@@ -130,14 +132,18 @@ function withRepositoryPaths(output: string, { folder, repository }: Recipe, { o
 
 /** Turns the output of a build that failed into an error, which says whether the student's code is the cause. */
 function errorOf(output: string, { folder, hostFiles, replaced = {} }: Recipe): BuildError {
-  if (goFilesIn(folder).length === 0) return new BuildError(`The folder ${basename(folder)} has no Go files.`, false);
+  if (goFilesIn(folder).length === 0) return new BuildError([`The folder ${basename(folder)} has no Go files.`]);
+  const lines = (output || "Go failed, and printed nothing.").split(/\r?\n/);
   if (MISSING_MODULE.test(output))
-    return new BuildError(`${output}\nSplitbrain fetches nothing. Type “go mod download” beside go.mod, once.`, false);
-  // An error begins with a place, as in `./raft.go:12:3: undefined: x`.
+    return new BuildError([
+      ...lines,
+      "Splitbrain downloads nothing. Run “go mod download” once in the folder of go.mod.",
+    ]);
+  // An error begins with a location, as in `./raft.go:12:3: undefined: x`.
   const files = [...output.matchAll(/^\s*(\S+\.(?:go|mod)):\d+/gm)].map(([, path = ""]) => basename(path));
   // An error in our host file or in one of the staff's files is not the student's for certain.
   const ofStaff = Object.keys(replaced).filter((path) => replaced[path] !== "");
   const foreign = [...Object.keys(hostFiles), ...ofStaff.map((path) => basename(path))];
   const isInCode = !LACKING.test(output) && files.some((name) => !foreign.includes(name));
-  return new BuildError(output || "Go ended without a word.", isInCode);
+  return new BuildError(lines, isInCode);
 }

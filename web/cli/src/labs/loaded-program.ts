@@ -1,4 +1,4 @@
-// A *candidate* is a program that is ready to be judged: a first worker has read it, and has said which tests it can take.
+// Loads a program in a first worker, which reports the tests that it can take.
 
 import { Worker } from "node:worker_threads";
 import type { GuestFile } from "@splitbrain/go-host/guest-file.js";
@@ -20,12 +20,12 @@ export interface LoadOptions {
 
 export interface LoadedProgram {
   readonly available: AvailableTests;
-  /** All that a crew for this program needs, except its size. */
+  /** All that a pool for this program needs, except its size. */
   readonly pool: Omit<WorkerPool, "size">;
 }
 
 /**
- * Reads the program `file`, and passes it to `use` as a candidate. Throws `UnsuitableProgram` if it cannot be judged, and the signal's reason
+ * Reads the program `file`, and passes it to `use`. Throws `UnsuitableProgram` if it cannot be tested, and the signal's reason
  * if that aborts before `use` begins.
  */
 export async function withLoadedProgram<Value>(
@@ -41,7 +41,7 @@ export async function withLoadedProgram<Value>(
     const available = await ask<AvailableTests>(first, { own }, timeout, signal);
     signal.throwIfAborted();
     if ("unfinished" in available) throw new UnsuitableProgram(available.why);
-    // Reading a program takes about a second, so the crew gets the worker that has done it.
+    // Reading a program takes about a second, so the pool gets the worker that has done it.
     const ready = [first];
     return await use({ available, pool: { timeout, signal, startWorker: () => ready.pop() ?? start() } });
   } finally {

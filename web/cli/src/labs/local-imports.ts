@@ -1,4 +1,4 @@
-// The labs of 2020 have *local imports*, such as "../labrpc". Go refuses these inside a GOPATH, and outside one it writes the path of the
+// The labs of 2020 have local imports, such as "../labrpc". Go refuses these inside a GOPATH, and outside one it writes the path of the
 // repository into the program, whose bytes then differ between computers. So the build reads copies that import "labrpc" instead.
 
 import { readFileSync } from "node:fs";

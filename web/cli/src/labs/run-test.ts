@@ -1,8 +1,8 @@
-// Runs one test with one seed on a student's program, and returns the result. A *script* is a saved run, as JSON.
+// Runs one test with one seed on a student's program, and returns the result.
 
 import { runMapReduceTest } from "@splitbrain/go-host/mapreduce/tests.js";
 import type { Program } from "@splitbrain/go-host/runtime/program.js";
-import { reasonIn, Suite } from "@splitbrain/go-host/runtime/suite.js";
+import { runGoTest } from "@splitbrain/go-host/runtime/suite.js";
 import { inWords } from "@splitbrain/shared/format.js";
 import { run, trial } from "splitbrain/extras";
 import type { Run, Test } from "./tests.js";
@@ -13,7 +13,7 @@ export interface Failure {
   readonly at: number | null;
   /** What is kept of the run, with the ending of the file's name: a run that the page opens, or the program's output. */
   readonly kept: { readonly ending: "json" | "txt"; readonly text: string } | null;
-  /** The property that broke, in words, if it was one. */
+  /** The violated property, in words, if it was one. */
   readonly rule?: string | undefined;
   /** Why the run has no verdict: it reached the limit of real time, or its worker died. */
   readonly unfinished?: "timeout" | "crash";
@@ -27,6 +27,10 @@ export interface Result {
   readonly failure: Failure | null;
   /** Why a skipped test has no verdict. */
   readonly whySkipped?: string;
+  /** Whether it was skipped at a limit of memory or work. */
+  readonly reachedLimit?: boolean;
+  /** Why our Go file has refused to run the program, if that is the cause of the failure. */
+  readonly refusal?: string;
 }
 
 /** Simulated seconds under faults. Most broken programs fail much earlier. */
@@ -34,14 +38,16 @@ const UNDER_FAULTS = 20;
 const SECOND = 1_000_000;
 
 /** Runs one test with one seed on the student's program. `file` is the program's file name, and `hash` that file's hash. */
-export function perform({ test, seed }: Run, program: Program, file: string, hash: string): Result {
+export function runTest({ test, seed }: Run, program: Program, file: string, hash: string): Result {
   const runners: Record<Test["kind"], () => Result> = {
     course: () => runCourseTest(test.name, seed, file),
     job: () => runJob(test.name, seed, program, { name: file, hash }),
     faults: () => runUnderFaults(seed, file),
     own: () => runOwnTest(test.name, seed, program),
   };
-  return runners[test.kind]();
+  const result = runners[test.kind]();
+  const refusal = program.takeRefusal();
+  return refusal !== null && result.failure ? { ...result, refusal } : result;
 }
 
 /** Runs our version of the MIT test `name` on the program whose file name is `file`. */
@@ -74,9 +80,9 @@ function runUnderFaults(seed: number, file: string): Result {
   const { broken, took, script } = trial(seed, file, UNDER_FAULTS);
   const figures = [took / SECOND];
   if (broken === null) return { verdict: "passed", figures, failure: null };
-  // `rule` is the property that broke, with its place in the paper, if the failure has one.
+  // `rule` is the violated property, with its section of the paper, if the failure has one.
   const { rule } = broken;
-  const why = rule ? `${inWords(rule.name)} is broken (${rule.citation}): ${broken.why}` : broken.why;
+  const why = rule ? `${inWords(rule.name)} is violated (${rule.citation}): ${broken.why}` : broken.why;
   return {
     verdict: "failed",
     figures,
@@ -91,14 +97,9 @@ function runUnderFaults(seed: number, file: string): Result {
 
 /** Runs the Go test `name` that is compiled into the student's program. */
 function runOwnTest(name: string, seed: number, program: Program): Result {
-  const suite = new Suite(program, { seed, tests: [name] });
-  // Each call runs for about 1000 real milliseconds, and returns true when the test is done.
-  while (!suite.step(1000));
-  const [result] = suite.results;
-  if (result === undefined) throw new Error("a suite that is done has a result");
-  const { outcome, seconds, output } = result;
-  if (outcome === "skipped") return { verdict: outcome, figures: [], failure: null, whySkipped: reasonIn(output) };
+  const { outcome, seconds, output, reason, reachedLimit } = runGoTest(program, name, seed);
+  if (outcome === "skipped") return { verdict: outcome, figures: [], failure: null, whySkipped: reason, reachedLimit };
   const kept = { ending: "txt", text: `${output}\n` } as const;
-  const failure = outcome === "failed" ? { why: reasonIn(output), at: seconds, kept } : null;
+  const failure = outcome === "failed" ? { why: reason, at: seconds, kept } : null;
   return { verdict: outcome, figures: [seconds], failure };
 }

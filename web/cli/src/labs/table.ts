@@ -1,6 +1,4 @@
-// The table of the labs of MIT's course 6.5840. A *lab* is an assignment, which a student solves in one folder of their repository.
-// A *part* is a section of a lab under the name that students know, such as 3A. That name depends on the year. A *suite* is the engine's
-// name for our tests of a part, which is the same in all years.
+// The labs of MIT's course 6.5840. Students know a part by a name that depends on the year, such as 3A; the engine's suite for it does not.
 
 import { labsOf, type Years, yearsWith } from "@splitbrain/shared/course-years.js";
 import { serviceFile } from "../../../go-host/go/compose.mjs";
@@ -19,7 +17,7 @@ export interface Lab {
   readonly numbers: Partial<Record<Years, string>>;
   /** The Go files through which our tests run the student's code, by their names. The build adds them to the folder. */
   readonly hostFiles: Readonly<Record<string, string>>;
-  /** Our tests of it. A lab without any is judged by the Go tests in its folder, as with `--own`. */
+  /** Our tests of it. A lab without any is checked by the Go tests in its folder, as with `--own`. */
   readonly suites: readonly string[];
 }
 
@@ -81,7 +79,6 @@ export const LABS: readonly Lab[] = [
   },
 ];
 
-/** The suites of all labs. */
 export const SUITES: readonly string[] = LABS.flatMap(({ suites }) => suites);
 
 /** Returns the span of years, with the same numbers of labs, that `year` belongs to. */

@@ -1,4 +1,4 @@
-// What came of the runs of one test.
+// Counts the results of one test over all seeds.
 
 import type { Failure, Result } from "./run-test.js";
 import type { Test } from "./tests.js";

@@ -42,7 +42,7 @@ export function courseTests(known: readonly LabTest[], { labs, run, year, advers
     .map(({ name, suite, function: code }) => ({ name, suite, title: inYear(name, suite), code: inYear(code, suite) }))
     .filter(({ title, code }) => run.test(title) || run.test(code))
     // Lab 1, MapReduce, has its faults at the worst moments among its tests.
-    .filter(({ title }) => adversary || title.toLowerCase() !== FAULTS.title.toLowerCase())
+    .filter(({ code }) => adversary || code !== "worst-moments")
     .map(({ name, suite, title }): Test => ({ kind: suite === "1" ? "job" : "course", name, title }));
   const includesFaults = adversary && chosen.some(({ suite }) => SURVIVE_CRASHES.includes(suite));
   return includesFaults && run.test(FAULTS.title) ? [...tests, FAULTS] : tests;

@@ -1,4 +1,4 @@
-// A pool of worker threads (a “crew”) that share the test runs. A run is one test with one seed.
+// Distributes test runs among worker threads, and replaces a worker that crashes or hangs.
 
 import { once } from "node:events";
 import type { Worker } from "node:worker_threads";
@@ -11,14 +11,12 @@ import type { Request } from "./worker.js";
 /** The exit code of a worker that gets no memory for WebAssembly. */
 export const EXIT_NO_MEMORY = 12;
 
-/** Why a worker gave no answer. */
 export type NoAnswer = Required<Pick<Failure, "why" | "unfinished">>;
 
 export interface WorkerPool {
   readonly size: number;
   /** The seconds after which a worker that does not answer is replaced. */
   readonly timeout: number;
-  /** Starts a new worker thread. */
   readonly startWorker: () => Worker;
   /** Ends all workers when it aborts. */
   readonly signal?: AbortSignal;

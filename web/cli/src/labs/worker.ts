@@ -8,7 +8,7 @@ import { errorText } from "@splitbrain/shared/format.js";
 import { setGuestProgram } from "splitbrain/extras";
 import { loadEngine } from "../engine.js";
 import { availableTests } from "./available-tests.js";
-import { perform } from "./run-test.js";
+import { runTest } from "./run-test.js";
 import type { Run } from "./tests.js";
 import { EXIT_NO_MEMORY } from "./worker-pool.js";
 
@@ -43,7 +43,7 @@ setGuestProgram(hash, program);
 parentPort?.on("message", (request: Request) => {
   try {
     parentPort?.postMessage(
-      "own" in request ? availableTests(program, request.own) : perform(request, program, name, hash),
+      "own" in request ? availableTests(program, request.own) : runTest(request, program, name, hash),
     );
   } catch (error) {
     // The engine cannot go on after that, so the worker ends with this error.

@@ -1,5 +1,4 @@
-// Says why a job has gone wrong. Each function looks for one kind of cause, and returns sentences about what was seen, or undefined.
-// An “attempt” is one worker's go at one task. It is “finished” when the worker sends its next message after map or reduce.
+// Explains why a job has failed. Each function looks for one kind of cause, and returns sentences about what was seen, or undefined.
 
 import { seconds } from "@splitbrain/shared/format.js";
 import { mapSequentially } from "./applications.js";
@@ -21,7 +20,7 @@ export function endOf({ name, ending }: JobProcess): string {
   return `${`${who} ${ending.verb} at ${seconds(ending.at)} ${ending.details}`.trimEnd()}.`;
 }
 
-/** Explains a flaw of the output; empty if no cause was seen. */
+/** Explains a mismatch in the output; empty if no cause was seen. */
 export function whyWrong(job: Job, mismatch: Mismatch, files: ReadonlyMap<string, Entry>): string {
   const { key } = mismatch;
   if (key === null) return "";
@@ -184,9 +183,9 @@ function failedWorker(job: Job): Cause {
 /** Finds goroutines that wait for a lock. Code takes no time here, so a lock is only found taken if its holder waits too. */
 function deadlock(job: Job): Cause {
   for (const process of job.processes) {
-    const places = process.waiting().flatMap(({ reason, place }) => (reason === "a lock" ? [place] : []));
+    const locations = process.waiting().flatMap(({ on, location }) => (on === "lock" ? [`in ${location}`] : []));
     // The goroutine with the deepest calls is the likeliest to hold the lock itself.
-    const distinct = [...new Set(places)].sort((a, b) => b.length - a.length).slice(0, 3);
+    const distinct = [...new Set(locations)].sort((a, b) => b.length - a.length).slice(0, 3);
     const who = process === job.coordinator ? "The coordinator" : process.name;
     if (distinct.length > 0)
       return [`${who} waits for a lock ${distinct.join("; and ")}.`, blocked(job)].join(" ").trimEnd();
@@ -208,7 +207,7 @@ function lostTask(job: Job): Cause {
   const worker = job.workers.find(({ name }) => name === lost?.worker);
   if (!lost || !worker || job.events.now - lost.to < 20 * SECOND) return undefined;
   const task = taskOf(lost.phase, lost.subjects[0]);
-  return `${endOf(worker)} It had ${task}, and that task was never given out again. ${blocked(job) ?? "Give a task to another worker after ten seconds."}`;
+  return `${endOf(worker)} It had ${task}, and that task was never reassigned. ${blocked(job) ?? "Give a task to another worker after ten seconds."}`;
 }
 
 function noWorkers(job: Job): Cause {
@@ -235,9 +234,10 @@ function blocked(job: Job): Cause {
   const [wait] = processes.flatMap((process) =>
     process
       .waiting()
-      .filter(({ reason }) => reason !== "a lock")
+      .filter(({ on }) => on !== "lock")
       .map(
-        ({ reason, place }) => `A goroutine of ${call ? "the coordinator" : process.name} waits on ${reason} ${place}.`,
+        ({ on, location }) =>
+          `A goroutine of ${call ? "the coordinator" : process.name} waits on ${on === "channel" ? "a channel" : "a condition or a WaitGroup"} in ${location}.`,
       ),
   );
   if (call === undefined) return wait;

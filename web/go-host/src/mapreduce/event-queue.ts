@@ -1,4 +1,4 @@
-// Virtual time and chance, which all processes of a job share. Times are whole microseconds since the coordinator's start.
+// The event queue and the random numbers, which all processes of a job share. Times are whole microseconds since the coordinator's start.
 
 export const MILLISECOND = 1_000;
 export const SECOND = 1_000_000;
@@ -6,12 +6,12 @@ export const SECOND = 1_000_000;
 /** What is going to happen, in order of time. */
 export class EventQueue {
   now = 0;
-  /** The number of things that have happened. */
+  /** The number of events that have happened. */
   steps = 0;
-  /** The next thing is the last in this list. */
+  /** The next event is the last in this list. */
   readonly #planned: { readonly at: number; readonly action: () => void }[] = [];
 
-  /** Plans `action` for a time. Things with the same time happen in the order in which they were planned. */
+  /** Plans `action` for a time. Events with the same time happen in the order in which they were planned. */
   at(time: number, action: () => void): void {
     const at = Math.max(time, this.now);
     let index = this.#planned.length;
@@ -23,7 +23,7 @@ export class EventQueue {
     this.at(this.now + delay, action);
   }
 
-  /** Does the next thing. If there is none until `limit`, moves the time there and returns false. */
+  /** Does the next event. If there is none until `limit`, moves the time there and returns false. */
   step(limit: number): boolean {
     const next = this.#planned.at(-1);
     if (next === undefined || next.at > limit) {

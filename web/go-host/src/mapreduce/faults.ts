@@ -1,4 +1,4 @@
-// What goes wrong with workers, and when. A job asks its `Faults` at each moment of a worker's task. The number of faults is limited, so
+// The faults that are injected into workers. A job asks its `Faults` at each `FaultPoint` of a task. The number of faults is limited, so
 // that bad luck alone never takes a correct solution past a test's time limit.
 
 import { type Rng, SECOND } from "./event-queue.js";
@@ -52,7 +52,7 @@ interface FaultPlan {
   readonly crashesAt?: { readonly kind: FaultPoint["kind"]; readonly count: number };
 }
 
-/** A task that begins this long after the first one of its phase is taken to be one that was given out again. */
+/** A task that begins this long after the first one of its phase is taken to be one that was reassigned. */
 const AGAIN_AFTER = 9 * SECOND;
 
 /** Crashes in the middle of writing and before reports, and stalls past the ten seconds: in each phase three, and up to two more. */
@@ -71,7 +71,7 @@ export function worstMoments(rng: Rng): Faults {
   };
 }
 
-/** Returns a function that gives each task of one phase its fate. It is called with the time at which the task begins. */
+/** Returns a function that gives each task of one phase its faults. It is called with the time at which the task begins. */
 function plansOfPhase(rng: Rng): (at: number) => FaultPlan {
   const crash = (kind: FaultPoint["kind"]): FaultPlan => ({ crashesAt: { kind, count: rng.between(1, 3) } });
   const anyCrash = () => crash(rng.pick(["write", "rename", "report"]));

@@ -1,5 +1,5 @@
 // One MapReduce job: a coordinator and its workers, started as the course's tests start them, with one folder, one network and one clock.
-// The processes are `JobProcess`s. Each emits “records” from our file mapreduce_test.go and asks for file operations, and the job answers.
+// The job answers each process's records (from mapreduce_test.go) and file operations.
 
 import { seconds } from "@splitbrain/shared/format.js";
 import { resolve } from "../runtime/files.js";
@@ -24,7 +24,7 @@ export interface Setup {
   readonly faults?: (rng: Rng) => Faults;
 }
 
-/** The socket that is offered to a program in the form of 2026. */
+/** The socket that is offered to a program with the API of 2026. */
 const SOCKET = "/tmp/5840-mr-socket";
 /** Where the course's skeletons listen. Any other socket is found because the program removes its file before it listens. */
 const DEFAULT_SOCKETS = [
@@ -34,7 +34,7 @@ const DEFAULT_SOCKETS = [
   ["tcp", "127.0.0.1:1234"],
 ] as const;
 
-/** How each moment of a fault is worded. */
+/** How each fault point is worded. */
 const FAULT_POINTS: Readonly<Record<FaultPoint["kind"], string>> = {
   start: "at the start of its task",
   call: "in a call of the application",
@@ -62,12 +62,10 @@ export class Job implements JobContext {
   readonly calls: { readonly worker: string; readonly phase: Phase; readonly from: number; readonly to: number }[] = [];
   /** When `Done()` returned true; null while it has not. */
   doneAt: number | null = null;
-  /** Whether the program has the form of 2026, in which its functions take the name of a socket. */
+  /** Whether the program has the API of 2026, in which its functions take the name of a socket. */
   takesSocket = false;
   /** Whether the coordinator was seen to listen on a socket. */
   hasListened = false;
-  /** Why our file cannot call the user's functions; null if it can. */
-  refusal: string | null = null;
   /** The names that the coordinator has removed. Before the workers start, it is asked again whether it listens at one of them. */
   readonly #removed = new Set<string>();
   readonly #rng: Rng;
@@ -102,15 +100,11 @@ export class Job implements JobContext {
     for (const process of this.processes) process.release();
   }
 
-  note(process: JobProcess, text: string): void {
-    this.history.note(process.name, text);
-  }
-
   onRecord(process: JobProcess, kind: string, fields: readonly Uint8Array[]): void {
     const [first, second] = [textOf(fields[0]), kind === "data" ? "" : textOf(fields[1])];
     if (kind === "ready") this.#welcome(process);
     else if (kind === "takes socket") this.takesSocket = true;
-    else if (kind === "unsuitable") this.refusal = first;
+    else if (kind === "unsuitable") this.program.refusal = `Splitbrain cannot run this MapReduce: ${first}`;
     else if (kind === "listens") this.#publish(process, first, second);
     else if (kind === "dialed") this.network.dial(process, first, second);
     else if (kind === "data") this.#write(process, first, fields[1] ?? new Uint8Array());
@@ -118,7 +112,7 @@ export class Job implements JobContext {
     else if (kind === "map" || kind === "reduce") this.#call(process, kind, first, second, fields.slice(2).map(textOf));
     else if (kind === "done") {
       this.doneAt = this.events.now;
-      this.note(process, "says that the job is done: Done() returns true");
+      process.note("says that the job is done: Done() returns true");
     }
   }
 
@@ -140,7 +134,7 @@ export class Job implements JobContext {
   }
 
   onEnd(process: JobProcess, ending: Ending): void {
-    this.note(process, `${ending.verb} ${ending.details}`.trimEnd());
+    process.note(`${ending.verb} ${ending.details}`.trimEnd());
     this.history.finish(process.name, ending);
     this.network.leave(process);
     if (process === this.coordinator || this.#faults === null) return;
@@ -158,7 +152,7 @@ export class Job implements JobContext {
 
   /** Gives a process its role when it is ready for events. */
   #welcome(process: JobProcess): void {
-    this.note(process, `starts as process ${process.pid}`);
+    process.note(`starts as process ${process.pid}`);
     this.network.join(process);
     if (process === this.coordinator) process.send("coordinate", SOCKET, String(REDUCE_TASKS), ...this.inputs.keys());
     else process.send("work", SOCKET);
@@ -183,7 +177,7 @@ export class Job implements JobContext {
   #publish(process: JobProcess, kind: string, address: string): void {
     if (this.network.sockets.has(address)) return;
     this.hasListened ||= process === this.coordinator;
-    this.note(process, `listens on ${address}`);
+    process.note(`listens on ${address}`);
     this.network.publish(process, kind, address);
     // A socket has a file, which some workers look for.
     const path = resolve(address.startsWith("/") ? address : `${WORKING_DIRECTORY}/${address}`);
@@ -214,7 +208,7 @@ export class Job implements JobContext {
     attempt.subjects.push(subject);
     if (phase === "reduce") this.history.reductions.push({ attempt, key: subject, values: rest });
     const given = phase === "map" ? `${rest[0]?.length} bytes` : `${rest.length} value${rest.length === 1 ? "" : "s"}`;
-    this.note(worker, `calls ${phase} for ${JSON.stringify(subject)} with ${given}`);
+    worker.note(`calls ${phase} for ${JSON.stringify(subject)} with ${given}`);
     const result = phase === "map" ? application.map(subject, rest[0] ?? "").flat() : [application.reduce(rest)];
     const count = (change: number) => this.#openCalls.set(worker, (this.#openCalls.get(worker) ?? 0) + change);
     count(1);
@@ -229,7 +223,7 @@ export class Job implements JobContext {
     this.#pass(worker, "call", phase, answer, subject);
   }
 
-  /** Takes a worker through a moment at which a fault may strike. Unless it crashes, it goes on with `proceed`, which is told any delay. */
+  /** Takes a worker through a fault point. Unless it crashes, it goes on with `proceed`, which gets any delay. */
   #pass(
     worker: JobProcess,
     kind: FaultPoint["kind"],
@@ -242,13 +236,13 @@ export class Job implements JobContext {
     if (!fault) proceed(0);
     else if (fault.kind === "crash") worker.crash(FAULT_POINTS[kind]);
     else if (fault.kind === "delay") {
-      this.note(worker, `is slow: that call takes ${seconds(fault.duration)} longer`);
+      worker.note(`is slow: that call takes ${seconds(fault.duration)} longer`);
       proceed(fault.duration);
     } else {
-      this.note(worker, `stalls for ${seconds(fault.duration)} ${FAULT_POINTS[kind]}`);
+      worker.note(`stalls for ${seconds(fault.duration)} ${FAULT_POINTS[kind]}`);
       this.history.current(worker.name)?.stalls.push({ from: at, to: at + fault.duration });
       worker.stall(fault.duration, () => {
-        this.note(worker, "goes on");
+        worker.note("goes on");
         proceed(0);
       });
     }

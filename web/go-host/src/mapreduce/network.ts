@@ -42,7 +42,7 @@ export class Network {
   readonly sockets = new Map<string, { readonly kind: string; readonly owner: JobProcess }>();
   readonly #connections = new Map<string, Connection>();
   readonly #processes = new Set<JobProcess>();
-  /** Each member's last answered call, and how often it has been repeated in quick succession. */
+  /** Each process's last answered call, and how often it has been repeated in quick succession. */
   readonly #polls = new Map<JobProcess, { readonly text: string; readonly at: number; readonly repeats: number }>();
   readonly #events: EventQueue;
   readonly #rng: Rng;

@@ -29,7 +29,7 @@ export function outputFiles({ folder }: Job, exactNames: boolean): Map<string, E
   return new Map(chosen.map((name) => [name, folder.find(`${WORKING_DIRECTORY}/${name}`)]));
 }
 
-/** Returns the first flaw of the output, in the order of the keys; null if the output is right. */
+/** Returns the first mismatch in the output, in the order of the keys; null if the output is right. */
 export function firstMismatch(job: Job, files: ReadonlyMap<string, Entry>): Mismatch | null {
   const { application } = job.setup;
   const lines = linesByKey(files);

@@ -1,18 +1,18 @@
-// One process of a job: the coordinator or a worker. It exchanges messages with our file mapreduce_test.go in the program: it is sent
-// “events” and emits “records”. All that the process does goes through one queue, so a stall holds back all of it, in order.
+// One process of a job: the coordinator or a worker. It exchanges events and records with mapreduce_test.go in the program. All that the
+// process does goes through one queue, so a stall holds back all of it, in order.
 
 import { crashOf } from "../runtime/crash.js";
+import { MAX_CALL_WORK } from "../runtime/instance.js";
 import { Process } from "../runtime/process.js";
 import type { Program } from "../runtime/program.js";
 import { GoFunction, type JsObject } from "../runtime/values.js";
 import type { EventQueue } from "./event-queue.js";
 import type { Folder } from "./folder.js";
-import { placeIn, traceOfExit, type Waiting, waitingIn } from "./source-lines.js";
+import { locationIn, traceOfExit, type Waiting, waitingIn } from "./source-lines.js";
 import { type Operation, type Owner, SystemCalls } from "./system-calls.js";
+import type { JobHistory } from "./trace.js";
 
-/** How many bytes of code a process may go through in loops without a pause. An endless loop takes about a second for that. */
-const MAX_CALL_WORK = 2_000_000_000;
-/** The place of the global object among a process's references, as `syscall/js` has fixed it. */
+/** The index of the global object among a process's references, as `syscall/js` has fixed it. */
 const GLOBAL_OBJECT = 5;
 /** How many of the last printed lines are kept, to explain the end of a process. */
 const KEPT_LINES = 400;
@@ -26,15 +26,15 @@ export interface Ending {
   readonly details: string;
 }
 
-/** What a member needs of its job. */
+/** What a process needs of its job. */
 export interface JobContext {
   readonly program: Program;
   readonly events: EventQueue;
   readonly folder: Folder;
-  note(member: JobProcess, text: string): void;
-  onRecord(member: JobProcess, kind: string, fields: readonly Uint8Array[]): void;
-  onOperation(member: JobProcess, operation: Operation): void;
-  onEnd(member: JobProcess, ending: Ending): void;
+  readonly history: JobHistory;
+  onRecord(process: JobProcess, kind: string, fields: readonly Uint8Array[]): void;
+  onOperation(process: JobProcess, operation: Operation): void;
+  onEnd(process: JobProcess, ending: Ending): void;
 }
 
 const utf8 = new TextDecoder("utf-8", { ignoreBOM: true });
@@ -52,7 +52,7 @@ export class JobProcess implements Owner {
   #isStalled = false;
   /** Whether the Go code has stopped for good. The records that it has emitted before may still be in the queue. */
   #hasStopped = false;
-  /** The time of the process's time-out that is on the agenda. */
+  /** The time of the process's time-out that is in the event queue. */
   #due: number | null = null;
   /** The path of our file in the program's stack traces. */
   #ourFile = "";
@@ -114,12 +114,12 @@ export class JobProcess implements Owner {
     });
   }
 
-  /** Kills the process. `point` says what it was doing, such as “in the middle of writing”. */
-  crash(point: string): void {
-    this.#end({ kind: "crashed", at: this.#job.events.now, verb: "crashed", details: point });
+  /** Kills the process. `when` says what it was doing, such as “in the middle of writing”. */
+  crash(when: string): void {
+    this.#end({ kind: "crashed", at: this.#job.events.now, verb: "crashed", details: when });
   }
 
-  /** Asks the process which of the user's goroutines wait for another one. A stalled or ended process tells none. */
+  /** Asks the process which of the user's goroutines wait for another one. A stalled or ended process reports none. */
   waiting(): Waiting[] {
     this.#stacks = "";
     this.send("stacks");
@@ -148,7 +148,7 @@ export class JobProcess implements Owner {
     this.#printedAt = this.#job.events.now;
     for (const line of lines) {
       if (this.#printed.push(line) > KEPT_LINES) this.#printed.shift();
-      this.note(`prints: ${line}`);
+      this.#job.history.notePrint(this.name, line);
     }
   }
 
@@ -157,7 +157,7 @@ export class JobProcess implements Owner {
   }
 
   note(text: string): void {
-    this.#job.note(this, text);
+    this.#job.history.note(this.name, text);
   }
 
   // ── Running ────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -197,9 +197,9 @@ export class JobProcess implements Owner {
       const { names, lines } = this.#job.program;
       const { isSpent, reason } = crashOf(error, process, names);
       if (!isSpent) return { kind: "panicked", at, verb: "broke down", details: `(${reason})` };
-      const place = placeIn(lines?.trace(process.machine) ?? "", this.#ourFile);
+      const location = locationIn(lines?.trace(process.machine) ?? "", this.#ourFile);
       // The compiler may give a loop's jump the line of a statement beside it.
-      const near = place.replace(/^in /, ", near ");
+      const near = location && `, near ${location}`;
       return { kind: "looped", at, verb: "was stopped", details: `in a loop that never waits${near}` };
     }
     return process.exitCode === null ? null : this.#explainExit(process.exitCode, at);
@@ -212,19 +212,17 @@ export class JobProcess implements Owner {
     const trace = lines ? traceOfExit(this.#process.machine, lines) : "";
     const printed = this.#printed.join("\n");
     const panic = trace === "" ? /^(?:panic|fatal error): (.*)/m.exec(printed) : null;
-    if (panic) {
-      const place = placeIn(printed.slice(panic.index), this.#ourFile);
-      return { kind: "panicked", at, verb: "panicked", details: `${place}: ${panic[1]}` };
-    }
-    const place = placeIn(trace, this.#ourFile);
+    const location = locationIn(panic ? printed.slice(panic.index) : trace, this.#ourFile);
+    const where = location && `in ${location}`;
+    if (panic) return { kind: "panicked", at, verb: "panicked", details: `${where}: ${panic[1]}` };
     if (!/^log\.(\(\*Logger\)\.)?Fatal/m.test(trace))
-      return { kind: "gave up", at, verb: `exited with code ${code}`, details: place };
+      return { kind: "gave up", at, verb: `exited with code ${code}`, details: where };
     // A log that goes elsewhere has printed nothing, and an older line would mislead.
     const message = this.#printedAt === at ? this.#printed.at(-1)?.replace(/^[\d/]{10} [\d:.]+ /, "") : undefined;
-    return { kind: "gave up", at, verb: "called log.Fatal", details: message ? `${place}: “${message}”` : place };
+    return { kind: "gave up", at, verb: "called log.Fatal", details: message ? `${where}: “${message}”` : where };
   }
 
-  /** Puts the process's time-out on the agenda, if it is a new one. */
+  /** Puts the process's time-out into the event queue, if it is a new one. */
   #planTimeout(): void {
     const { due } = this.#process;
     if (due === this.#due) return;
@@ -240,7 +238,7 @@ export class JobProcess implements Owner {
   }
 
   #end(ending: Ending): void {
-    if (this.#partialLine !== "") this.note(`prints: ${this.#partialLine}`);
+    if (this.#partialLine !== "") this.#job.history.notePrint(this.name, this.#partialLine);
     this.ending = ending;
     this.release();
     this.#job.onEnd(this, ending);

@@ -1,5 +1,5 @@
 // What one process of a job sees of its computer: Node's `fs`, `path` and `process`, which Go's standard library calls. A file operation
-// is answered later, through its callback, so other processes run between two operations. A `JsObject` is our stand-in for an object.
+// is answered later, through its callback, so other processes run between two operations.
 
 import { OPEN_FLAGS } from "../runtime/environment.js";
 import { OPEN, resolve } from "../runtime/files.js";

@@ -1,5 +1,5 @@
 // The tests of lab 1 for a user's MapReduce in Go: the course's, with its numbers of workers and its time limits, and one with worse
-// faults. A test is one job. As in the course, the output is judged when the coordinator exits, and a worker that ends with an error
+// faults. A test is one job. As in the course, the output is checked when the coordinator exits, and a worker that ends with an error
 // fails no test by that alone.
 
 import { seconds } from "@splitbrain/shared/format.js";
@@ -35,7 +35,7 @@ interface Test extends Setup {
   readonly watchesExits?: true;
   /** Whether the output must still be right after the last worker has exited. */
   readonly watchesAfterwards?: true;
-  /** Whether temporary files whose names begin with mr-out are no part of the output, in any year's form. */
+  /** Whether temporary files whose names begin with mr-out are no part of the output, in any year. */
   readonly exactNames?: true;
   /** What else must hold at the end. Returns a sentence if it does not. */
   readonly check?: (job: Job) => string | null;
@@ -122,11 +122,12 @@ const MAX_STEPS = 1_000_000;
 /** How long, and for how many steps, workers may go on after the coordinator's exit. It is longer than any stall. */
 const AFTERWARDS = { time: 30 * SECOND, steps: 20_000 };
 
-/** Runs one of `MAPREDUCE_TESTS`, by its name or title, on a program built with mapreduce_test.go. All chance comes from the 32-bit `seed`. */
+/** Runs one of `MAPREDUCE_TESTS`, by its name or title, on a program built with mapreduce_test.go. All random numbers come from the 32-bit `seed`. */
 export function runMapReduceTest(program: Program, name: string, seed: number): MapReduceResult {
   const test = TESTS.find((test) => test.name === name || test.title === name);
   if (test === undefined)
     throw new RangeError(`Lab 1 has no test “${name}”. Its tests are ${TESTS.map(({ name }) => name).join(", ")}.`);
+  program.refusal = null;
   const job = new Job(program, test, seed);
   try {
     const why = check(job, test);
@@ -163,10 +164,10 @@ function run(job: Job, time: number, steps: number, isOver: () => boolean): void
 }
 
 function cannotGoOn(job: Job): string | null {
-  if (job.refusal !== null) return `Splitbrain cannot run this MapReduce: ${job.refusal}`;
+  if (job.program.refusal !== null) return job.program.refusal;
   const looping = job.doneAt === null ? job.processes.find(({ ending }) => ending?.kind === "looped") : undefined;
   if (looping === undefined) return null;
-  return `${endOf(looping)} At home such a loop takes a whole core, and here it stops its process. If it waits for something, put a time.Sleep in it.`;
+  return `${endOf(looping)} On a real computer such a loop takes a whole core, and here it stops its process. If it waits for something, put a time.Sleep in it.`;
 }
 
 const filesOf = (job: Job, test: Test) => outputFiles(job, test.exactNames ?? job.takesSocket);
@@ -195,7 +196,7 @@ function notEnded(job: Job, test: Test): string | null {
   return `The job was not done after ${test.limit} s. ${whyUnfinished(job, firstMismatch(job, filesOf(job, test)) === null)}`.trimEnd();
 }
 
-/** Judges the coordinator's exit, and the output at that moment. The course looks at the exit code since 2026. */
+/** Checks the coordinator's exit, and the output at that moment. The course looks at the exit code since 2026. */
 function wrongEnd(job: Job, test: Test): string | null {
   const kind = job.coordinator.ending?.kind;
   const wrong = wrongOutput(job, test);

@@ -8,7 +8,7 @@ import type { Phase } from "./faults.js";
 import type { Call } from "./network.js";
 import type { Ending } from "./process.js";
 
-/** One worker's go at one task. Times are virtual microseconds. */
+/** One worker's attempt at one task. Times are virtual microseconds. */
 export interface Attempt {
   readonly worker: string;
   readonly phase: Phase;
@@ -97,13 +97,15 @@ export class JobHistory {
 
   /** Adds a line to the trace. `text` continues a sentence that begins with `who`. */
   note(who: string, text: string): void {
-    if (!text.startsWith("prints: ")) {
-      this.#lastLines.set(who, this.#add(who, text));
-      return;
-    }
+    this.#lastLines.set(who, this.#add(who, text));
+  }
+
+  /** Adds a line that a process has printed. It does not separate equal calls. */
+  notePrint(who: string, line: string): void {
     const count = (this.#printed.get(who) ?? 0) + 1;
     this.#printed.set(who, count);
-    if (count <= MAX_PRINTED_LINES) this.#add(who, count < MAX_PRINTED_LINES ? text : "prints more, which is left out");
+    if (count <= MAX_PRINTED_LINES)
+      this.#add(who, count < MAX_PRINTED_LINES ? `prints: ${line}` : "prints more, which is left out");
   }
 
   /** Adds a call to the trace when it is made, and its reply to the same line when that comes. */

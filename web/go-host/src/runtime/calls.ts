@@ -12,7 +12,6 @@ const toUtf8 = new TextEncoder();
 
 /** The imports of a machine's WebAssembly instance. They act on whichever process uses the machine at the time. */
 export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab: WebAssembly.ModuleImports } {
-  // The process that runs on the machine now.
   const process = (): Process => {
     if (machine.user === null) throw new Error("a program must not run without a process");
     return machine.user;
@@ -25,7 +24,6 @@ export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab
     const view = memory();
     return view.getUint32(at, true) + view.getInt32(at + 4, true) * 2 ** 32;
   };
-  // Writes a 64-bit integer at address `at`.
   const writeInteger = (at: number, value: number): void => {
     const view = memory();
     view.setUint32(at, value, true);
@@ -36,19 +34,16 @@ export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab
     const from = readInteger(at);
     return machine.bytes.subarray(from, from + readInteger(at + 8));
   };
-  // Decodes the Go string whose address and length are stored at `at`.
   const readString = (at: number): string => {
     const encoded = readSlice(at);
     return shortText(encoded) ?? utf8.decode(encoded);
   };
-  /** The value whose reference is stored at `at`. */
   const readValue = (at: number): Value => process().references.read(memory(), at);
   /** The values in the Go slice of references that is stored at `at`. */
   const readValues = (at: number): Value[] => {
     const from = readInteger(at);
     return Array.from({ length: readInteger(at + 8) }, (_, i) => readValue(from + 8 * i));
   };
-  // Stores a reference to `result` at address `at`.
   const writeValue = (at: number, result: Value): void => process().references.write(memory(), at, result);
 
   /**
@@ -85,7 +80,7 @@ export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab
   };
 
   // These follow Go's own `wasm_exec.js`. Each number added to `stack` is the offset of an argument or a result: a number or a reference
-  // takes 8 bytes, a string 16, and a slice 24. A `JsObject` is our stand-in for a JavaScript object.
+  // takes 8 bytes, a string 16, and a slice 24.
   const gojs: Calls = {
     "runtime.wasmExit": (stack) => process().exit(memory().getInt32(stack + 8, true)),
     "runtime.wasmWrite": (stack) => {
@@ -109,7 +104,7 @@ export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab
     "syscall/js.valueGet": (stack) => writeValue(stack + 32, memberOf(readValue(stack + 8), readString(stack + 16))),
     "syscall/js.valueSet": (stack) => {
       const object = readValue(stack + 8);
-      // A fixed thing is shared by all programs, so no program may change it.
+      // A fixed object is shared by all programs, so no program may change it.
       if (object instanceof JsObject && !object.isFixed)
         object.members.set(readString(stack + 16), readValue(stack + 32));
     },

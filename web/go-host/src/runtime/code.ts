@@ -23,7 +23,7 @@ export interface Additions {
   readonly pages: Uint8Array;
   /** The function that grows the memory. */
   readonly grow: Uint8Array;
-  /** The function that decides whether a program without work left stops at a place. */
+  /** The function that decides whether a program without work left stops at a code position. */
   readonly stops: Uint8Array;
   /** Returns the function that is called in place of `callee` in the function being rewritten; undefined if the call stays as it is. */
   readonly detour: (callee: number, functionIndex: number) => Uint8Array | undefined;

@@ -1,5 +1,4 @@
-// The JavaScript world that Go's standard library asks for: files, a process, a time zone. Everything is answered at once and in memory.
-// `JsObject` is our stand-in for a JavaScript object. A parameter `values` holds the arguments that Go passes to a function.
+// The JavaScript globals that Go's standard library uses: files, a process, a time zone. Everything is answered at once and in memory.
 
 import { type Files, OPEN, resolve, type Status } from "./files.js";
 import { GoFunction, HostError, HostFunction, JsObject, type Value } from "./values.js";
@@ -19,14 +18,10 @@ type Call = (caller: Caller, values: readonly Value[]) => Value;
 
 /** Creates an object with these members that Go programs cannot change, so that all of them can share it. */
 const frozenObject = (members: Readonly<Record<string, Value>>): JsObject => new JsObject(members, true);
-/** Wraps `call` as a function that Go can call. */
 const hostFunction = (call: Call): HostFunction => new HostFunction(call);
-/** Creates a function for Go that always returns `value`. */
 const returning = (value: Value): HostFunction => hostFunction(() => value);
 
-/** Reads an argument from Go as a string; empty if it has another type. */
 const asString = (value: Value): string => (typeof value === "string" ? value : "");
-/** Reads an argument from Go as a number; 0 if it has another type. */
 const asNumber = (value: Value): number => (typeof value === "number" ? value : 0);
 /** Reads an argument from Go that identifies a file: a file descriptor if it is a number, else a path. */
 const asPathOrDescriptor = (value: Value): string | number => (typeof value === "number" ? value : asString(value));
@@ -89,7 +84,6 @@ const truncate = fsProcedure(({ files }, [file, length]) => files.truncate(asPat
 const remove = fsProcedure(({ files }, [path]) => files.remove(asString(path)));
 /** An `fs` function that succeeds without doing anything, for calls such as `fsync` and `chmod`. */
 const doNothing = fsProcedure(() => {});
-/** An `fs` function that always fails with “not implemented”, for the calls about links. */
 const notImplemented = fsFunction(() => {
   throw new HostError("ENOSYS");
 });

@@ -120,7 +120,6 @@ export class Instance {
 
   /** Frees the memory for another instance. This one must not be used any more. */
   release(): void {
-    // `user` is the process that runs on the machine now. `giveBack` clears it, and puts the machine into the program's pool.
     if (this.#process.machine.user !== this.#process) throw new Error("an instance is released once only");
     this.#program.giveBack(this.#process.machine);
   }

@@ -1,15 +1,15 @@
 // The lines of the source code in which a stopped program stands. Go keeps a table of them in every program's memory, for its own traces
-// (`pcHeader` and `_func` in its runtime; the form is that of Go 1.20 and later).
+// (`pcHeader` and `_func` in its runtime; the format is that of Go 1.20 and later).
 //
-// A place in the code is the number of a function in the upper 16 bits, and the number of a block within it in the lower ones.
+// A code position is the number of a function in the upper 16 bits, and the number of a block within it in the lower ones.
 
 import { Reader } from "./binary.js";
 import type { Machine } from "./machine.js";
 
 /** The first bytes of the table: its version, and the sizes of an instruction and of an address. */
 const MAGIC = 0x0801_0000_ffff_fff1n;
-/** Go counts its functions from this place on, in the table and in the return addresses on its stacks. */
-const FIRST_POSITION = 0x1000 << 16;
+/** Go counts its functions from this position on, in the table and in the return addresses on its stacks. */
+export const FIRST_POSITION = 0x1000 << 16;
 const MAX_FRAMES = 20;
 
 /** Where the header has the number of functions and the start of each part. */
@@ -20,14 +20,14 @@ const FUNCTION = { name: 4, frameSize: 16, file: 20, line: 24, unit: 32 };
 const folderOf = (file: string) => file.slice(0, file.lastIndexOf("/"));
 
 export class LineTable {
-  /** The places of the user's own package. Go puts the functions of a package together. */
+  /** The code positions of the user's own package. Go puts the functions of a package together. */
   readonly own: { readonly from: number; readonly to: number };
   readonly #bytes: Uint8Array;
   readonly #view: DataView;
   /** The address of each function's record, by the function's number. */
   readonly #records = new Map<number, number>();
 
-  /** Reads the table from a machine in which the program has not started; null if it has none of a known form. */
+  /** Reads the table from a machine in which the program has not started; null if it has none of a known format. */
   static of({ bytes, view, size }: Machine): LineTable | null {
     for (let at = 0; at + 8 <= size; at += 8)
       if (bytes[at] === 0xf1 && view.getBigUint64(at, true) === MAGIC)
@@ -44,7 +44,7 @@ export class LineTable {
     this.#bytes = bytes;
     this.#view = new DataView(bytes.buffer);
     const [count, table] = [this.#uint32At(HEADER.count), this.#uint32At(HEADER.functions)];
-    // Older versions of Go list places here, and newer ones the numbers of functions.
+    // Older versions of Go list positions here, and newer ones the numbers of functions.
     const shift = this.#uint32At(table + 8 * (count - 1)) > 0xffff ? 16 : 0;
     // Each entry of the list has 8 bytes: the function, then the offset of its record.
     for (let at = table; at < table + 8 * count; at += 8)
@@ -59,7 +59,7 @@ export class LineTable {
   }
 
   /**
-   * Returns the stack trace of the goroutine that was stopped in a loop, in Go's own format. It starts at the place `stoppedAt`, and
+   * Returns the stack trace of the goroutine that was stopped in a loop, in Go's own format. It starts at the position `stoppedAt`, and
    * follows the return addresses on Go's stack for at most `maxFrames` frames.
    */
   trace({ view, size, stoppedAt, stackPointer }: Machine, maxFrames = MAX_FRAMES): string {
@@ -119,8 +119,6 @@ export class LineTable {
     return value;
   }
 
-  /** Reads the unsigned 32-bit number at byte offset `at` of the table. */
   #uint32At = (at: number): number => this.#view.getUint32(at, true);
-  /** Reads the zero-terminated string at byte offset `at` of the table. */
   #stringAt = (at: number): string => new TextDecoder().decode(this.#bytes.subarray(at, this.#bytes.indexOf(0, at)));
 }

@@ -39,9 +39,7 @@ export class Machine {
    * host reads and sets.
    */
   constructor(module: WebAssembly.Module, { globals, named }: Omit<Rewritten, "bytes">) {
-    // `callsFor` builds the functions that the Go program imports from its host.
     const { exports } = new WebAssembly.Instance(module, callsFor(this));
-    // Returns the export `name`. Throws if it is missing or `hasType` refuses its type.
     const exported = <T>(name: string, hasType: (value: unknown) => value is T): T => {
       const value: unknown = exports[name];
       if (!hasType(value)) throw new TypeError(`the program exports no ${name}`);

@@ -1,23 +1,22 @@
-// Starts a program as a server once before it is judged, so that an unsuitable one is refused once and not by every run.
+// Boots a program as a server before its tests, so that an unsuitable one is refused once and not by every run.
 
 import type { ServiceForm } from "splitbrain/extras";
-import { refusalIn } from "../unsuitable.js";
 import type { Program } from "./program.js";
 import { HEADER } from "./records.js";
 import { UnsuitableProgram } from "./refusal.js";
 
 /** The event “start as the first of three servers, with an empty disk”. */
 const BOOT = Object.assign(new Uint8Array(HEADER), { 0: 1, 9: 3 });
-/** What splitbrain_test.go tells at its start if the Raft is of a year without the lab on snapshots. */
+/** What splitbrain_test.go reports at its start if the Raft is of a year without the lab on snapshots. */
 const NO_SNAPSHOTS = "no method Snapshot";
 
-/** What it tells at its start if the program is a whole key/value service. */
+/** What it reports at its start if the program is a whole key/value service. */
 const SERVICE = /service with (sessions|versions|single)/;
 
 export interface Probed {
   /** Whether the Raft can take snapshots. */
   readonly snapshots: boolean;
-  /** The form of the key/value service that the program is; undefined if it is only a Raft. */
+  /** The variant of the key/value service that the program is; undefined if it is only a Raft. */
   readonly service: ServiceForm | undefined;
 }
 
@@ -27,8 +26,7 @@ export function probe(program: Program): Probed {
   const instance = program.boot(1);
   const output = new TextDecoder().decode(instance.feed(0, BOOT));
   instance.release();
-  // Our file splitbrain_test.go, which is built into the program, writes a sentence if it cannot run this Raft.
-  const refusal = refusalIn(output);
+  const refusal = program.takeRefusal();
   if (refusal) throw new UnsuitableProgram(refusal);
   return { snapshots: !output.includes(NO_SNAPSHOTS), service: SERVICE.exec(output)?.[1] as ServiceForm | undefined };
 }

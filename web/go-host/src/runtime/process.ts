@@ -1,7 +1,5 @@
-// A running Go program: its machine, its clock, its random generator, and what it holds of the host. It runs only when it is called,
+// A running Go program: its machine, its clock, its random generator, and its references to host values. It runs only when it is called,
 // until all of its goroutines wait. Its clock and its random numbers depend only on the seed and the calls, so it can be repeated exactly.
-// A `Machine` is a WebAssembly instance with its memory. “Work” counts the bytes of code executed in loops. A `JsObject` is our stand-in for a
-// JavaScript object. A function is “handed out” when Go passes it to the host with `js.FuncOf`.
 
 import { type Caller, globalObject, goObject } from "./environment.js";
 import { Files } from "./files.js";
@@ -48,7 +46,7 @@ export interface SavedProcess {
   readonly files: Files;
 }
 
-/** The place of `syscall/js`'s own object among the references. */
+/** The index of `syscall/js`'s own object among the references. */
 const GO = 6;
 
 /** The event for the first function that a program hands out. It has no arguments, and is the same one always, which saves references. */
@@ -70,7 +68,7 @@ export class Process implements Caller {
   /** Creates a process on a machine that holds the program's initial memory. */
   static create(machine: Machine, seed: number, listener: Listener, workClock: WorkClock | null = null): Process {
     const state = { now: 0, skew: 0, randomState: seed, timer: null, timers: 0, exitCode: null };
-    // The places of these values are part of `syscall/js`.
+    // The indexes of these values are part of `syscall/js`.
     const references = new References([Number.NaN, 0, null, true, false, globalObject(), goObject()]);
     const process = new Process(machine, state, references, new Files(), listener);
     process.#workClock = workClock;
@@ -186,7 +184,7 @@ export class Process implements Caller {
   /** Calls a function that the program has handed out, and returns its result. */
   callGo({ id }: GoFunction, args: readonly Value[]): Value {
     const event = new JsObject({ id, this: null, args: [...args], result: undefined });
-    // The goroutines of a process with a pace may never all wait.
+    // The goroutines of a process with a work clock may never all wait.
     this.#sendEvent(event, this.#workClock ? "answerCaller" : "resume");
     return event.members.get("result");
   }
@@ -228,7 +226,6 @@ export class Process implements Caller {
     if (this.#state.timer?.id === id) this.#state.timer = null;
   }
 
-  /** Records that the program has exited with `code`, and cancels its time-out. */
   exit(code: number): void {
     this.#state.exitCode = code;
     this.#state.timer = null;
@@ -242,12 +239,10 @@ export class Process implements Caller {
     }
   }
 
-  /** Passes on text that the program has printed. */
   print(bytes: Uint8Array): void {
     this.#listener.print(bytes);
   }
 
-  /** Passes on a record that the program has written for the engine. */
   emit(bytes: Uint8Array): void {
     this.#listener.emit(bytes);
   }

@@ -71,7 +71,6 @@ export class Program {
 
   /** Checks the file, rewrites it so that its work and memory can be limited, compiles it, and saves its initial memory as `initialMemory`. */
   private constructor(bytes: Uint8Array) {
-    // `refuseOthers` throws for a file that is not WebAssembly, and `refuseForeign` for one that is not from Go 1.21+ with GOOS=js.
     refuseOthers(bytes);
     const sections = sectionsOf(bytes);
     const modules = new Set(importsOf(sections).map(({ module }) => module));
@@ -96,7 +95,7 @@ export class Program {
     this.giveBack(first);
   }
 
-  /** The form of the key/value service that the program is; undefined for a Raft alone. Throws `UnsuitableProgram` if it cannot be a server. */
+  /** The variant of the key/value service that the program is; undefined for a Raft alone. Throws `UnsuitableProgram` if it cannot be a server. */
   get service(): ServiceForm | undefined {
     if (this.#hasClerk) this.#service ??= probe(this).service;
     return this.#service;

@@ -51,7 +51,6 @@ export class Records implements Listener {
     return taken;
   }
 
-  /** Turns the collected text, if there is any, into a record. */
   #flushText(): void {
     if (this.#text.length > 0) this.#appendRecord(RECORD.text, 0, this.#text.written);
     this.#text.length = 0;

@@ -1,5 +1,5 @@
 // The table of values that a Go program holds. In Go's memory, a reference to a value takes 8 bytes that are read as a floating-point number:
-// a number other than zero stands for itself, zero for `undefined`, and a NaN holds the value's place in the table and its kind.
+// a number other than zero stands for itself, zero for `undefined`, and a NaN holds the value's index in the table and its kind.
 
 import { copyValues, GoFunction, HostFunction, type Value } from "./values.js";
 
@@ -16,7 +16,7 @@ export class References {
   readonly #values: Value[];
   /** How many references the program holds to each value. */
   readonly #counts: number[];
-  /** Places that are free again. The last one is used first. */
+  /** Indexes that are free again. The last one is used first. */
   readonly #free: number[];
   readonly #indexes: Map<Value, number>;
 
@@ -38,7 +38,6 @@ export class References {
     return new References(copyValues(this.#values), this.#counts, this.#free);
   }
 
-  /** Returns the value with the index `index` in the table. */
   at(index: number): Value {
     return this.#values[index];
   }
@@ -62,7 +61,7 @@ export class References {
     memory.setUint32(address + 4, NAN | kindOf(value), true);
   }
 
-  /** Releases one reference to a value. After the last one, its place is free again. */
+  /** Releases one reference to a value. After the last one, its index is free again. */
   drop(index: number): void {
     const count = (this.#counts[index] ?? 0) - 1;
     this.#counts[index] = count;

@@ -1,4 +1,4 @@
-// What a file is that is no program for us, and what to do about it.
+// Recognises files that are not suitable programs, and says what to do instead.
 
 /** The file cannot be used. The message says in plain sentences what is wrong and what to do. */
 export class UnsuitableProgram extends Error {}
@@ -42,11 +42,11 @@ export function refuseOthers(bytes: Uint8Array): void {
   if (startsWith(bytes, WASM)) {
     if (startsWith(bytes.subarray(4), [1, 0, 0, 0])) return;
     if (bytes.length < 8) throw damagedFile();
-    throw new UnsuitableProgram(`This is a form of WebAssembly that Go does not make. ${BUILD_IT}.`);
+    throw new UnsuitableProgram(`Go does not produce this version of WebAssembly. ${BUILD_IT}.`);
   }
   const kind = KINDS.find(([start]) => startsWith(bytes, start));
   throw new UnsuitableProgram(
-    `This file is ${kind?.[1] ?? describeText(bytes) ?? `no WebAssembly program. ${BUILD_IT}.`}`,
+    `This file is ${kind?.[1] ?? describeText(bytes) ?? `not a WebAssembly program. ${BUILD_IT}.`}`,
   );
 }
 
@@ -62,7 +62,6 @@ function describeText(bytes: Uint8Array): string | undefined {
   return `a text, not a program. ${BUILD_IT}.`;
 }
 
-/** Creates the error for a file that is damaged or incomplete. The caller throws it. */
 export const damagedFile = (): UnsuitableProgram =>
   new UnsuitableProgram("This file is damaged or incomplete. Build it again, or copy it again.");
 

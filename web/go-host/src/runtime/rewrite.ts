@@ -1,10 +1,9 @@
 // Rewrites a Go program's WebAssembly module, so that the host can save it, bound it and use its memory again:
 // - all its mutable globals are exported. With the memory, they are all that an idle Go program consists of;
 // - it counts its work (see `code.ts`), and the memory has an upper limit;
-// - its goroutines can be made to take turns (see `turns.ts`);
+// - its goroutines can be made to take turns (see `preemption.ts`);
 // - it sees a memory size of its own. A WebAssembly memory cannot shrink, so a memory that served another process before may be larger than a
 //   new one. The program must not notice, since Go's behaviour depends on the size.
-// “Work” is the program's measure of executed code, by which an endless loop is stopped. A “place” is a code position where it can stop.
 
 import { MalformedModule, Reader, SECTION, type Section, sectionsOf, Writer } from "./binary.js";
 import { type Additions, rewriteBody, signed } from "./code.js";
@@ -23,7 +22,7 @@ const GLOBAL = 3;
 
 /**
  * The globals that are added to a program, with their types. `pages` is the size of the memory as the program sees it. The program is stopped at
- * once in `positions` places from the place `from` on, and `at` says where it was stopped. `TurnGlobals` explains the others.
+ * once in the `positions` code positions from `from` on, and `at` says where it was stopped. `TurnGlobals` explains the others.
  */
 const ADDED = {
   pages: I32,
@@ -56,7 +55,6 @@ export interface Rewritten {
 /** The name under which a global is exported. Go has no names with a space, so it is free. */
 export const exportName = (global: number): string => `global ${global}`;
 
-/** Encodes a number as unsigned LEB128. */
 const leb128 = (value: number): Uint8Array => new Writer().number(value).written;
 
 /** Lists the module's imports, each with the name of the module that it comes from. The list ends at the first that is no function. */
@@ -205,7 +203,7 @@ function stopsFunction(globals: Added): readonly number[] {
     ...[0, ...nextTurn(globals)],
     // at = position
     ...[OP.localGet, 0, ...set(at)],
-    // position - from < places, unsigned
+    // position - from < positions, unsigned
     ...[OP.localGet, 0, ...get(from), OP.i32Sub, ...get(positions), OP.i32LtU],
     // or work < -EXTRA_WORK
     ...[...get(work), OP.i64Const, 0, OP.i64Const, ...signed(EXTRA_WORK), OP.i64Sub, OP.i64LtS, OP.i32Or, OP.end],
@@ -226,7 +224,7 @@ function growFunction(pages: Uint8Array): readonly number[] {
     ...[1, 1, I32],
     // More than the limit is refused before the addition, which could overflow.
     ...[OP.localGet, wanted, ...max, OP.i32GtU, ...refuse],
-    // before = pages; wanted += before; refuse if wanted > MOST_PAGES
+    // before = pages; wanted += before; refuse if wanted > MAX_PAGES
     ...[OP.globalGet, ...pages, OP.localTee, before, OP.localGet, wanted, OP.i32Add, OP.localTee, wanted],
     ...[...max, OP.i32GtU, ...refuse],
     // If wanted > memory.size, grow by the difference, and refuse if that fails.

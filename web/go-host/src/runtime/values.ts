@@ -6,7 +6,7 @@ import type { Caller } from "./environment.js";
 /** Our stand-in for a JavaScript object: named members that a Go program can read and, unless it is fixed, set. */
 export class JsObject {
   readonly members: Map<string, Value>;
-  /** A fixed thing is the same for all programs, so a program cannot change it. */
+  /** A fixed object is the same for all programs, so a program cannot change it. */
   readonly isFixed: boolean;
 
   constructor(members: Readonly<Record<string, Value>> = {}, isFixed = false) {

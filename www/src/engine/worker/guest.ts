@@ -1,4 +1,4 @@
-// The guest, a user's own Raft, inside a worker. Its file is read when it is first needed there, and what runs it is fetched then.
+// The guest inside a worker. Its file is read when it is first needed there, and the Go host is downloaded then.
 
 import type { Abilities, GuestFile } from "@splitbrain/go-host/guest-file.js";
 import type { Program } from "@splitbrain/go-host/runtime/program.js";
@@ -43,11 +43,8 @@ export const takeGuestRefusal = async (): Promise<string | null> => (await readP
 
 /** Runs the Go test named `test` that is compiled into the guest, in virtual time. Returns its result. */
 export async function runGuestTest(test: string, seed: number) {
-  const { Suite } = await import("@splitbrain/go-host/runtime/suite.js");
-  const suite = new Suite(await readProgram(), { seed, tests: [test] });
-  // `step` takes a budget of real time, and returns true when the test is done.
-  while (!suite.step(Number.POSITIVE_INFINITY));
-  return suite.results[0];
+  const { runGoTest } = await import("@splitbrain/go-host/runtime/suite.js");
+  return runGoTest(await readProgram(), test, seed);
 }
 
 /** Runs the test of MapReduce that has this title on the guest. Returns its result. */

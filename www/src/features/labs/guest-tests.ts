@@ -1,8 +1,6 @@
-// Tests the guest, a user's own Raft, on many seeds: with MIT's tests, with its own tests, and under faults. The guest is also stored
-// here, so that a reload of the page does not ask for its file again.
+// Tests the guest on many seeds: with MIT's tests, with its own tests, and under faults. The guest is also stored here, so that a reload of
+// the page does not ask for its file again.
 
-import { reasonIn } from "@splitbrain/go-host/runtime/reason.js";
-import { refusalIn } from "@splitbrain/go-host/unsuitable.js";
 import { inYears } from "@splitbrain/shared/course-years.js";
 import { count } from "@splitbrain/shared/format.js";
 import { del, get, set } from "idb-keyval";
@@ -76,8 +74,8 @@ class GuestTests extends Search {
         showProgress(task);
         const result = await runTask(extras, program, task);
         const finding = result && "why" in result ? result : null;
-        // A refusal is the sentence `Splitbrain cannot run this Raft: …`. Every other run would fail in the same way.
-        const refusal = refusalIn(finding?.why ?? "");
+        // After a refusal every other run would fail in the same way.
+        const refusal = finding && (await extras.takeGuestRefusal());
         if (refusal) throw new Error(refusal);
         if (finding && this.findings.length === 0) onFirstFailure(finding);
         this.#record(task, result);
@@ -127,10 +125,9 @@ async function runTask(extras: Extras, program: string, task: Task): Promise<Fin
         return why === null ? null : { task, why, output: trace.join("\n") };
       }
       case "own": {
-        const result = await extras.runGuestTest(name, seed);
-        if (result === undefined || result.outcome === "passed") return null;
-        const why = reasonIn(result.output);
-        return result.outcome === "skipped" ? { skipped: why } : { task, why, output: result.output };
+        const { outcome, reason, output } = await extras.runGuestTest(name, seed);
+        if (outcome === "passed") return null;
+        return outcome === "skipped" ? { skipped: reason } : { task, why: reason, output };
       }
     }
   } catch (error) {

@@ -1,11 +1,10 @@
-// Grades one submission: builds it for each lab in the rubric, runs the tests of each item with each seed, and returns the marks.
-// A *mark* is the verdict of one test over all seeds. It does not depend on the order in which the runs end.
+// Grades one submission: builds it for each lab in the rubric, and runs the tests of each item with each seed. The marks do not depend on
+// the order in which the runs end.
 
 import { basename } from "node:path";
 import { guestFile } from "@splitbrain/go-host/guest-file.js";
 import { UnsuitableProgram } from "@splitbrain/go-host/runtime/refusal.js";
-import { isLimit } from "@splitbrain/go-host/runtime/suite.js";
-import { refusalIn } from "@splitbrain/go-host/unsuitable.js";
+import { errorLines } from "../../command.js";
 import type { OutputFolder } from "../../io/output.js";
 import type { AvailableTests } from "../../labs/available-tests.js";
 import { BuildError } from "../../labs/build.js";
@@ -111,8 +110,9 @@ async function gradeProgram(
 function markOfError(error: unknown): Mark {
   if (error instanceof UnsuitableProgram) return noVerdict("Start", error.message);
   if (!(error instanceof BuildError)) throw error;
-  if (!error.isInCode) return noVerdict("Build", error.message);
-  return { test: "Build", verdict: "failed", why: `It does not compile.\n${error.message}`, rule: "does not compile" };
+  const why = errorLines(error).join("\n");
+  if (!error.isInCode) return noVerdict("Build", why);
+  return { test: "Build", verdict: "failed", why: `It does not compile.\n${why}`, rule: "does not compile" };
 }
 
 /** Runs each test with one seed after another until it does not pass, and returns the marks by the tests' names. */
@@ -153,7 +153,7 @@ function markOfTest(
   if (runs.filter(({ seed }) => seed <= last).length < last - from + 1)
     return noVerdict(test.title, outOfTime(options));
   // A limit of ours must not take a test out of the count: a program that reaches it in every hard test would get all points.
-  const stopped = runs.find(({ result }) => isLimit(result.whySkipped ?? ""))?.result.whySkipped;
+  const stopped = runs.find(({ result }) => result.reachedLimit)?.result.whySkipped;
   if (!first && stopped) return noVerdict(test.title, stopped);
   if (!first || !failure)
     return {
@@ -161,7 +161,8 @@ function markOfTest(
       verdict: runs.every(({ result }) => result.verdict === "skipped") ? "skipped" : "passed",
     };
   const { why, rule = OTHER_RULE, unfinished } = failure;
-  if (unfinished || refusalIn(why)) return { ...noVerdict(test.title, refusalIn(why) ?? why), seed: first.seed };
+  const { refusal } = first.result;
+  if (unfinished || refusal) return { ...noVerdict(test.title, refusal ?? why), seed: first.seed };
   // Two labs can have tests of one name.
   const file = saveFailure(
     { test: { ...test, title: `${labName} ${fileNameOf(test.title)}` }, seed: first.seed },
@@ -193,9 +194,7 @@ function marksOfItem({ selection }: RubricItem, available: AvailableTests, marks
   ];
 }
 
-/** Returns the mark of a test or a step that has no verdict, for the reason `why`. */
 const noVerdict = (test: string, why: string): Mark => ({ test, verdict: "not judged", why });
 
-/** Returns the sentence for a submission that has reached its limit of time. */
 const outOfTime = ({ limit }: GradingOptions): string =>
   `The submission was stopped after ${limit} seconds of real time.`;

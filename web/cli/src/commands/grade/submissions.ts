@@ -1,10 +1,9 @@
-// The submissions of a class, and how each becomes a program. A *submission* is a subfolder, which is a student's repository, or a
-// .wasm file that is built already.
+// Lists the submissions of a class (students' repositories and built .wasm files), and turns each into a program.
 
 import { readdirSync, realpathSync } from "node:fs";
 import { join } from "node:path";
 import { UsageError } from "../../command.js";
-import { MAX_PROGRAM, readBytes } from "../../io/input.js";
+import { InputError, MAX_PROGRAM, readBytes } from "../../io/input.js";
 import { BuildError, build } from "../../labs/build.js";
 import { digestOf, goFilesIn, isFolder, type LabLocation, locateLab, sourcesIn } from "../../labs/repository.js";
 import { LABS, type Lab } from "../../labs/table.js";
@@ -41,7 +40,7 @@ export interface Target {
 /** Lists the submissions and the other entries of a folder, sorted by name. Throws `UsageError` if there is no submission, or two of one name. */
 export function classIn(folder: string): { submissions: Submission[]; skipped: Skipped[] } {
   if (!isFolder(folder))
-    throw new UsageError(`${folder} is no folder. Name the one that has a subfolder for each student.`);
+    throw new UsageError(`${folder} is not a folder. Name the one that has a subfolder for each student.`);
   const submissions: Submission[] = [];
   const skipped: Skipped[] = [];
   for (const name of readdirSync(folder).sort()) {
@@ -103,17 +102,17 @@ export async function programOf(
 ): Promise<Uint8Array<ArrayBuffer>> {
   try {
     if (!isRepository && own && staffTests !== undefined)
-      throw new BuildError("This program is built already, so the staff's tests cannot be put into it.", false);
+      throw new BuildError(["This program is built already, so the staff's tests cannot be put into it."]);
     if (!isRepository) return readProgram(path);
     const repository = realpathSync(path);
     const location = locateLab(lab, repository, year);
-    if (!location) throw new BuildError(`There are no Go files in src/${lab.folders.join(" or src/")}.`, false);
+    if (!location) throw new BuildError([`There are no Go files in src/${lab.folders.join(" or src/")}.`]);
     const replaced = staffTests === undefined ? {} : replacements(location, staffTests);
     return await build({ folder: location.folder, repository, hostFiles: own ? {} : lab.hostFiles, replaced }, signal);
   } catch (error) {
     const { syscall, code } = error as NodeJS.ErrnoException;
     // The system's own message has a path of this computer.
-    throw syscall ? new BuildError(`A file cannot be read or written (${code}).`, false) : error;
+    throw syscall ? new BuildError([`A file cannot be read or written (${code}).`]) : error;
   }
 }
 
@@ -123,7 +122,7 @@ function readProgram(path: string): Uint8Array<ArrayBuffer> {
     return readBytes(path, MAX_PROGRAM);
   } catch (error) {
     // The results hold no path of this computer.
-    throw error instanceof UsageError ? new BuildError(error.message.replace(path, "The file"), false) : error;
+    throw error instanceof InputError ? new BuildError([`The file ${error.problem}`]) : error;
   }
 }
 

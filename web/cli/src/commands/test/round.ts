@@ -1,18 +1,16 @@
-// A *round* of `splitbrain test`: it builds or reads a program, performs all runs of it, and sums them up. A run is one test with one seed.
+// One round of `splitbrain test`: builds or reads a program, runs each test with each seed, and counts the results.
 
 import { existsSync, realpathSync } from "node:fs";
 import { basename, join } from "node:path";
-import type { GuestFile } from "@splitbrain/go-host/guest-file.js";
-import { guestFile } from "@splitbrain/go-host/guest-file.js";
+import { type GuestFile, guestFile } from "@splitbrain/go-host/guest-file.js";
 import { UnsuitableProgram } from "@splitbrain/go-host/runtime/refusal.js";
-import { refusalIn } from "@splitbrain/go-host/unsuitable.js";
 import { UsageError } from "../../command.js";
 import { MAX_PROGRAM, readBytes, STANDARD_INPUT } from "../../io/input.js";
 import { OutputFolder } from "../../io/output.js";
 import { Progress, progressLine } from "../../io/progress.js";
 import { isTestOutput } from "../../io/recognisers.js";
 import { printNote } from "../../io/terminal.js";
-import { BuildError, build, type Recipe } from "../../labs/build.js";
+import { build, type Recipe } from "../../labs/build.js";
 import { type LoadedProgram, withLoadedProgram } from "../../labs/loaded-program.js";
 import type { Result } from "../../labs/run-test.js";
 import { Tally } from "../../labs/tally.js";
@@ -24,7 +22,7 @@ import { failureNamed, fileNameOf, saveFailure } from "./save-failures.js";
 
 export interface Round {
   readonly program: GuestFile;
-  /** The program's file, as the user is to be told. That of a folder is written beside the first failure that needs it. */
+  /** The program's file, as it is shown to the user. That of a folder is written beside the first failure that needs it. */
   readonly path: string;
   readonly tallies: readonly Tally[];
 }
@@ -33,7 +31,7 @@ export interface Round {
 export type Linker = (program: GuestFile, file: string) => string;
 
 /**
- * Performs a round. Throws `UsageError` if there is nothing to judge. When `signal` aborts, it returns the results so far, or
+ * Runs a round. Throws `UsageError` if there is nothing to test. When `signal` aborts, it returns the results so far, or
  * throws the signal's reason if no run has begun.
  */
 export async function runRound(options: Options, signal: AbortSignal, link?: Linker): Promise<Round> {
@@ -68,18 +66,10 @@ export function recipeOf({ file, lab, own }: Options): Recipe {
   return { folder, hostFiles: Object.fromEntries(hosts.filter(([name]) => !existsSync(join(folder, name)))) };
 }
 
-/** Builds the folder that the options name. Throws `UsageError` with Go's output if it does not compile. */
-async function built(options: Options, signal: AbortSignal): Promise<GuestFile> {
-  try {
-    return await guestFile(programName(options), await build(recipeOf(options), signal));
-  } catch (error) {
-    if (!(error instanceof BuildError)) throw error;
-    const [first = "", ...more] = error.message.split(/\r?\n/);
-    throw new UsageError(first, more);
-  }
-}
+const built = async (options: Options, signal: AbortSignal): Promise<GuestFile> =>
+  guestFile(programName(options), await build(recipeOf(options), signal));
 
-/** Performs the runs that the options select, keeps those that fail, and tells the first failure of each test at once. */
+/** Runs the selected tests, saves the runs that fail, and prints the first failure of each test at once. */
 async function runTests(
   { available, pool }: LoadedProgram,
   program: GuestFile,
@@ -101,8 +91,7 @@ async function runTests(
   let [done, failed, isProgramKept] = [0, 0, !isFolder];
   const onResult = (run: Run, result: Result) => {
     // If the program cannot run here at all, every other run would fail in the same way.
-    const refusal = refusalIn(result.failure?.why ?? "");
-    if (refusal) throw new UsageError(refusal);
+    if (result.refusal) throw new UsageError(result.refusal);
     if (result.failure?.unfinished === "crash")
       throw new UsageError(
         `The worker thread of “${run.test.title}” with seed ${run.seed} died: ${result.failure.why}`,

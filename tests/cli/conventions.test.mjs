@@ -40,7 +40,7 @@ test("--json reads a file that is both a history and a log as the log, unless an
   assert.match(stderr, /both.log is read as the log.*--nil absent/);
 });
 
-test("a typo gets a suggestion and the exit code for wrong use", () => {
+test("a typo gets a suggestion and the exit code for a usage error", () => {
   folder.refuses("splitbrain chek good.jsonl", 2, /Did you mean check\?/);
   folder.refuses("splitbrain check good.jsonl --modle kv", 3, /Did you mean --model\?/);
   folder.refuses("splitbrain grade class --seed 3", 2, /Did you mean --seeds\?/);
@@ -62,12 +62,18 @@ test("bash completes commands, options and their values", () => {
 
 test("- is the standard input", () => {
   assert.match(out("cat stale.jsonl | splitbrain check -", 1), /^not linearizable/);
-  assert.match(out("splitbrain check - --lesson lesson-right.txt <lesson.log", 1), /stdin:4: /);
-  assert.match(out("cat lesson-right.txt | splitbrain check lesson.log --lesson -", 1), /BROKEN/);
+  assert.match(out("splitbrain check - --patterns lesson-right.txt <lesson.log", 1), /stdin:4: /);
+  assert.match(out("cat lesson-right.txt | splitbrain check lesson.log --patterns -", 1), /VIOLATED/);
   assert.match(out("cat blank-a.txt | splitbrain story -"), /The story holds/);
   assert.match(out("splitbrain grade class --rubric - --out piped <rubric-a.json", 1), /Prüfung/);
-  folder.refuses("splitbrain check - --lesson - <lesson.log", 3, /only once/);
+  folder.refuses("splitbrain check - --patterns - <lesson.log", 3, /only once/);
   folder.refuses("splitbrain story - --watch <blank-a.txt", 2, /--watch needs files/);
+});
+
+test("--lesson is an alias of --patterns that the help leaves out", () => {
+  const report = out("splitbrain check lesson.log --patterns lesson-right.txt", 1);
+  assert.equal(out("splitbrain check lesson.log --lesson lesson-right.txt", 1), report);
+  assert.doesNotMatch(out("splitbrain check --help"), /lesson/);
 });
 
 test("patterns are expanded where the shell has not done it, and a literal name wins", () => {
@@ -80,7 +86,7 @@ test("patterns are expanded where the shell has not done it, and a literal name 
     "odd/s1.log",
   ])
     folder.write(name, folder.read("lesson.log"));
-  const files = (pattern) => json(`check '${pattern}' --lesson lesson-right.txt`, 1).files.map(({ name }) => name);
+  const files = (pattern) => json(`check '${pattern}' --patterns lesson-right.txt`, 1).files.map(({ name }) => name);
   assert.deepEqual(files("run (?)/*.log"), ["run (1)/s1.log", "run (1)/s2.log"]);
   assert.deepEqual(files(folder.at("odd/s?.log")), [folder.at("odd/s?.log")]);
   folder.refuses("splitbrain check 'none/*.log'", 3, /no file matches/);

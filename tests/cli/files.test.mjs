@@ -59,11 +59,11 @@ for (const [words, exitCode, ...expected] of [
   ["check cell-a.csv", 0, /^linearizable/],
   ["check cell-b.csv", 0, /^linearizable/],
   ["check cell-c.csv", 0, /^linearizable .*keys: 2/],
-  ["check lesson.log --lesson lesson-a.txt", 0, /Line 3 of the log pattern fits no line/],
-  ["check lesson.log --lesson lesson-b.txt", 1, /Line 2 of the log pattern fits no line/],
-  ["check lesson.log --lesson lesson-none.txt", 3, /Line 1 of the log pattern fits no line/],
-  ["check lesson.log --lesson lesson-right.txt", 1, /BROKEN/],
-  ["check lesson.log --lesson lesson-16.txt", 1, /BROKEN/],
+  ["check lesson.log --patterns lesson-a.txt", 0, /Line 3 of the log patterns matches no line/],
+  ["check lesson.log --patterns lesson-b.txt", 1, /Line 2 of the log patterns matches no line/],
+  ["check lesson.log --patterns lesson-none.txt", 3, /Line 1 of the log patterns matches no line/],
+  ["check lesson.log --patterns lesson-right.txt", 1, /VIOLATED/],
+  ["check lesson.log --patterns lesson-16.txt", 1, /VIOLATED/],
   ["check good.jsonl --model model.js", 0, /^linearizable/],
   ["grade class --rubric rubric-a.json --seeds 1 --jobs 1 --out a", 0, /^student +Prüfung +total\nann +20 +20\n/],
   ["grade text --rubric rubric-b.json --out b", 1, /^student +Prüfung/, /rubric-b\.json: .*Windows-1252/],
@@ -104,7 +104,7 @@ test("an oversized file is refused by its size, and an endless input at the limi
   assert.match(said("splitbrain check small.log server.log", 3), /^server\.log is too large: a log .* 1024 MiB/);
   assert.match(said("splitbrain test class/ann.wasm", 2), /is too large: a program/);
   assert.match(said("splitbrain grade class --rubric zeros.edn", 2), /^zeros\.edn is too large/);
-  assert.match(said("splitbrain grade class", 1), /ann is not judged\. Build: The file is too large/);
+  assert.match(said("splitbrain grade class", 1), /ann has no verdict\. Build: The file is too large/);
   assert.match(said("splitbrain story - < <(yes)", 2), /^stdin is too large/);
 });
 

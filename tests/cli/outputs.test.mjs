@@ -10,7 +10,7 @@ import { Folder, NO_PROGRAM, program } from "./support.mjs";
 const FOREIGN = /was not written by Splitbrain, or was changed since/;
 const LINK = /is a symbolic link/;
 const RELEASED = ours("tests/released/86b51139");
-const LOGS = "lesson.log --lesson lesson-right.txt";
+const LOGS = "lesson.log --patterns lesson-right.txt";
 
 /** Removes the manifests below a folder, which leaves what release 86b51139 wrote. */
 const dropManifests = (folder, name) => folder.run(`find ${name} -name .splitbrain-files -delete`, 0);
@@ -57,11 +57,11 @@ test("grade and merge refuse a folder that serves another purpose", () => {
     "tables/class.csv": "student,total\r\nann,100\r\n",
     "logged/grade.log": "mine",
   });
-  folder.refuses("splitbrain grade class --out course", 2, /is no folder of grades/);
+  folder.refuses("splitbrain grade class --out course", 2, /is not a folder of grades/);
   folder.refuses("splitbrain grade class --out tables", 2, FOREIGN);
   folder.run("splitbrain grade class --shard 1/1 --out logged", 0);
   assert.equal(folder.read("logged/grade.log"), "mine");
-  folder.refuses("splitbrain merge logged --out course", 2, /is no folder of grades/);
+  folder.refuses("splitbrain merge logged --out course", 2, /is not a folder of grades/);
   folder.refuses("splitbrain merge logged --out tables", 2, FOREIGN);
   folder.link("linked/students", "course/students");
   folder.refuses("splitbrain grade class --out linked", 2, LINK);

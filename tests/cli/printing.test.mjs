@@ -1,4 +1,4 @@
-// Text from users' files stays text, and a failure of the environment is one sentence with the exit code for wrong use.
+// Text from users' files stays text, and a failure of the environment is one sentence with the exit code for a usage error.
 
 import assert from "node:assert/strict";
 import { chmodSync, existsSync, mkdirSync } from "node:fs";
@@ -32,7 +32,7 @@ for (const [words, exitCode] of [
   ["check key.jsonl", 1],
   ["check call.jsonl", 3],
   ["check good.jsonl --model model.js", 3],
-  ["check lesson.log --lesson pattern.txt", 3],
+  ["check lesson.log --patterns pattern.txt", 3],
   ["check '*.name'", 3],
   ["story story.txt", 0],
   ["story wrong.txt", 1],
@@ -105,7 +105,7 @@ test("an output that takes nothing is an error, and a closed pipe is none", { sk
 test("too little memory is no verdict", { skip: LINUX.skip || process.arch !== "x64" }, () => {
   for (const [gigabytes, words, exitCode] of [
     [8, "check good.jsonl", 3],
-    [8, "check lesson.log --lesson lesson-right.txt", 3],
+    [8, "check lesson.log --patterns lesson-right.txt", 3],
     [8, "story blank-a.txt", 2],
     [8, TEST, 2],
     [8, "grade class --out limited", 2],

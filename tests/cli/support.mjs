@@ -10,7 +10,7 @@ import { COMMAND, contentsOf, env, ours } from "../go/support/class.mjs";
 /** The milliseconds after which a command is taken to hang. */
 const HANG = 300_000;
 
-/** A submission that is not judged. It gets all the files of a student, and takes no time. */
+/** A submission that gets no verdict. It gets all the files of a student, and takes no time. */
 export const NO_PROGRAM = "my homework";
 
 /**

@@ -9,7 +9,7 @@ import { bugs, habits } from "./bugs.mjs";
 import { fingerprintsInChromium } from "./support/browser.mjs";
 import { failures, open, programs, seat, seek, trial } from "./support/cluster.mjs";
 
-/** In how many seeds each mistake must be found. */
+/** In how many seeds each bug must be found. */
 const SEEDS = 40;
 
 const fingerprints = (seeds, seconds) => seeds.map((seed) => JSON.parse(trial(seed, seconds).script).fingerprint);
@@ -57,7 +57,7 @@ test("an act in the past starts another future, and the first one stays", () => 
 });
 
 for (const name of ["raft", "2026"])
-  test(`${name} has no mistake in a seed of each kind`, () => {
+  test(`${name} has no bug in a seed of each kind`, () => {
     seat(name);
     for (let seed = 1; seed <= 12; seed++) assert.equal(trial(seed, 20).broken, null, `seed ${seed}`);
   });

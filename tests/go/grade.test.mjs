@@ -23,7 +23,7 @@ writeFileSync(at("class/di.wasm"), "my homework");
 const submitted = contentsOf(at("class"));
 const whole = splitbrain(`grade class ${OPTIONS} --out whole`);
 
-test("a class gets its tables, and what cannot be judged gets no points and no zero", () => {
+test("a class gets its tables, and what has no verdict gets no points and no zero", () => {
   assert.equal(whole.status, 1, whole.stderr);
   assert.equal(
     read("whole/class.csv"),
@@ -32,7 +32,7 @@ test("a class gets its tables, and what cannot be judged gets no points and no z
   assert.match(read("whole/rules.csv"), /^rule,students,tests\r\n(.*,1,1\r\n){2}$/);
   assert.match(
     whole.stdout,
-    /does not compile +1 +1\n.*4 submissions, 1 not judged\.\ndi is not judged\. Start: This file is a text/s,
+    /does not compile +1 +1\n.*4 submissions, 1 without a verdict\.\ndi has no verdict\. Start: This file is a text/s,
   );
   assert.deepEqual(contentsOf(at("class")), submitted);
 });
@@ -45,7 +45,7 @@ test("a student gets the reason in three forms, and only the staff gets the seed
   for (const text of [gradescope.tests[0].output, classroom.tests[0].message, read("whole/students/bob/feedback.txt")])
     assert.match(text, /basic agreement: failed\. .*nil map/);
   assert.match(read("whole/students/cy/feedback.txt"), /\n {2}\.\/raft\.go:\d+:\d+: rf\.lag undefined/);
-  assert.match(JSON.parse(read("whole/students/di/results.json")).output, /NOT JUDGED/);
+  assert.match(JSON.parse(read("whole/students/di/results.json")).output, /NO VERDICT/);
   for (const path of Object.keys(contentsOf(at("whole/students"))))
     for (const secret of [String(SEED), folder])
       assert.ok(!(path + read(`whole/students/${path}`)).includes(secret), path);
@@ -83,7 +83,7 @@ test("a grading goes on where it was cut off, and a limit of time is no failure"
   const words = "grade slow --rubric rubric.json --seeds 9999999 --jobs 1 --out cut";
   const first = splitbrain(`${words} --limit 1 --shard 2/2`);
   assert.equal(first.status, 0, first.stderr);
-  assert.match(read("cut/students/bob/feedback.txt"), /not judged\. The submission was stopped after 1 seconds/);
+  assert.match(read("cut/students/bob/feedback.txt"), /no verdict\. The submission was stopped after 1 seconds/);
   assert.equal(splitbrain(`${words} --shard 1/2`).status, 0);
   const running = started(folder, words);
   await running.next(/Done before, and unchanged: 1 of 2 submissions/);
@@ -112,20 +112,20 @@ test("the staff's tests take the place of a student's", () => {
   );
 });
 
-test("a built program cannot be given the staff's tests, so it is not judged by its own", () => {
+test("a built program cannot be given the staff's tests, so it is not graded by its own", () => {
   submit(at("built"), "gil", "kvraft");
   splitbrain("grade built --lab shardkv --tests staff --seeds 1 --jobs 1 --out refused");
-  assert.match(read("refused/students/gil/feedback.txt"), /not judged\. This program is built already/);
+  assert.match(read("refused/students/gil/feedback.txt"), /no verdict\. This program is built already/);
 });
 
-test("a test that reaches a limit of ours is not judged, and does not drop out of the count", () => {
+test("a test that reaches a limit of ours has no verdict, and does not drop out of the count", () => {
   const greedy = "var all [][]byte; for len(all) < 1024 { all = append(all, make([]byte, 1<<20)) }";
   const tests = `func TestEasy5A(t *testing.T) {}\n\nfunc TestHard5A(t *testing.T) { ${greedy} }\n`;
   mkdirSync(at("greedy/fay/src/shardkv"), { recursive: true });
   writeFileSync(at("greedy/fay/src/shardkv/test_test.go"), `package shardkv\n\nimport "testing"\n\n${tests}`);
   splitbrain("grade greedy --lab shardkv --seeds 1 --jobs 1 --out limited");
   assert.match(read("limited/class.csv"), /\nfay,not judged,not judged/);
-  assert.match(read("limited/students/fay/feedback.txt"), /TestHard5A: not judged\. the test needs more memory/i);
+  assert.match(read("limited/students/fay/feedback.txt"), /TestHard5A: no verdict\. the test needs more memory/i);
 });
 
 test("a wrong use is refused with a sentence, before anything is written", () => {
@@ -136,7 +136,7 @@ test("a wrong use is refused with a sentence, before anything is written", () =>
     ["class --shard 0/3", /i from 1 to n/],
     ["class --tests class/cy", /would replace each student's own work/],
     ["class --out class/grades", /would mix with the submissions/],
-    ["nowhere", /is no folder/],
+    ["nowhere", /is not a folder/],
   ]) {
     const { status, stderr } = splitbrain(`grade ${words}`);
     assert.deepEqual([status, existsSync(at("splitbrain-grades"))], [2, false]);

@@ -1,4 +1,4 @@
-// Subtle mistakes under names that give nothing away, for trying whether a person finds the cause with Splitbrain alone.
+// Subtle bugs under names that give nothing away, for trying whether a person finds the cause with Splitbrain alone.
 // Do not read on if you want to try. programs.mjs says what the fields of a version mean.
 
 /** @type {Record<string, import("./programs.mjs").Version>} */

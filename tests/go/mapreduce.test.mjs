@@ -31,4 +31,4 @@ test("an unknown test is refused with the names of the tests", () => {
 });
 
 for (const name of ["mr-in-place", "mr-fatal"])
-  test(`the mistake of ${name} is found and named`, () => void assertFound(name));
+  test(`the bug of ${name} is found and named`, () => void assertFound(name));

@@ -39,7 +39,7 @@ test("clients that never pause pass, the same way each time", () => {
   assert.deepEqual(run("kvraft", "TestBusyClients4A"), first);
 });
 
-test("a service's own test finds its mistake", () => {
+test("a service's own test finds its bug", () => {
   assert.match(run("no-sessions", "TestFaults4B").reason, /Get\("[ab]"\) returned/);
   assert.match(run("no-maybe", "TestFaults4C").reason, /returned ErrVersion/);
 });

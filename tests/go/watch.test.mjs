@@ -13,7 +13,7 @@ const folder = scratch();
 const raft = repository(join(folder, "lab"));
 edit(raft, bugs.panic);
 
-test("a folder is built and judged, and stays as it was", () => {
+test("a folder is built and tested, and stays as it was", () => {
   const before = contentsOf(join(folder, "lab"));
   const { status, stdout } = commandIn(folder)("test lab/src/raft --run basic.agreement --seeds 77-77");
   assert.equal(status, 1, stdout);

@@ -73,7 +73,7 @@ function examplesWork() {
   shell(example("slurm.sh"), { SLURM_ARRAY_TASK_ID: "2", SLURM_CPUS_PER_TASK: "1" });
   shell(lineWith("splitbrain grade", "github-matrix.yml"), { SHARD: "3" });
   shell(lineWith("splitbrain grade", "kubernetes.yml"), { JOB_COMPLETION_INDEX: "3" });
-  assert.match(shell(lineWith("splitbrain merge", "github-matrix.yml")), /\n4 submissions, 0 not judged/);
+  assert.match(shell(lineWith("splitbrain merge", "github-matrix.yml")), /\n4 submissions, 0 without a verdict/);
 }
 
 export default [

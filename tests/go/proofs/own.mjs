@@ -20,9 +20,9 @@ const passes = (name, first, last) => ({
   },
 });
 
-/** Returns the proof that a test finds a mistake on one of the first three seeds. */
+/** Returns the proof that a test finds a bug on one of the first three seeds. */
 const isFound = ([name, { test, says }]) => ({
-  claim: `the mistake ${name} fails ${test}`,
+  claim: `the bug ${name} fails ${test}`,
   run() {
     build(name);
     const reasons = [1, 2, 3].map((seed) => run(name, test, seed).reason);

@@ -1,4 +1,4 @@
-// What is claimed of the tests of a key/value service in the seats: they find each planted mistake, and they pass a correct service.
+// What is claimed of the tests of a key/value service as the guest: they find each planted bug, and they pass a correct service.
 
 import { serviceTests } from "splitbrain/extras";
 import * as hidden from "../hidden-bugs.mjs";
@@ -16,7 +16,7 @@ const passes = (name, from, to = from) => ({
 
 export default [
   ...Object.entries({ ...bugs, ...hidden.bugs }).map(([name, bug]) => ({
-    claim: `service: the mistake of ${name} is found`,
+    claim: `service: the bug of ${name} is found`,
     // A run of Raft alone takes a tenth of the time.
     run: () => assertFound(name, bug, bug.folder === "raft" ? 100 : 10),
   })),

@@ -70,7 +70,7 @@ export function assertSurvives(name, seeds) {
 }
 
 /**
- * Asserts that the faults of the first `seeds` seeds find a planted mistake with a sentence that matches `says`, and that names the line of
+ * Asserts that the faults of the first `seeds` seeds find a planted bug with a sentence that matches `says`, and that names the line of
  * the edited file which contains `line`. Returns the saved run.
  */
 export function assertFound(name, { says, file, line }, seeds) {

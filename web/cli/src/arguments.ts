@@ -1,4 +1,4 @@
-// Parses the command line and formats the help, with Commander, from the table in commands.ts.
+// Parses the command line and formats the help, with Commander, from commands/table.ts.
 
 import { sentence } from "@splitbrain/shared/format.js";
 import { Command, CommanderError, Help, Option } from "commander";
@@ -28,18 +28,20 @@ export function parseArguments<Name extends CommandName>(name: Name, words: read
   const command = commandOf(name);
   refuseOptionAsValue(command, words);
   parse(command, words, `“splitbrain ${name} --help” lists the options.`);
-  const options = command.options.map((option) => ({
-    name: option.name(),
-    isGiven: command.getOptionValueSource(option.attributeName()) === "cli",
-    option,
-  }));
-  const values = options.map(({ name, isGiven, option }) => [
-    name,
-    option.required ? command.getOptionValue(option.attributeName()) : isGiven,
-  ]);
+  const { options } = declarationOf(name);
+  const values: Record<string, unknown> = {};
+  const given: string[] = [];
+  for (const [long, { value, alias }] of Object.entries(options)) {
+    const keys = command.options
+      .filter((option) => [long, alias].includes(option.name()))
+      .map((option) => option.attributeName());
+    const typed = keys.find((key) => command.getOptionValueSource(key) === "cli");
+    if (typed) given.push(long);
+    values[long] = value ? command.getOptionValue(typed ?? keys[0] ?? long) : typed !== undefined;
+  }
   return {
-    values: Object.fromEntries(values),
-    given: options.filter(({ isGiven }) => isGiven).map(({ name }) => name),
+    values: values as Arguments<Name>["values"],
+    given,
     operands: command.args.flatMap(expandPattern),
   };
 }
@@ -74,7 +76,7 @@ export function overview(): string[] {
     row("<command> --help", "the options of a command"),
     row("--version", "the version of Splitbrain"),
     "",
-    "In the place of a file to read, - is the standard input.",
+    "To read a file from the standard input, write - as its name.",
     "The npm package is a library too: see its README.",
   ];
 }
@@ -87,10 +89,12 @@ function commandOf(name: CommandName): Command {
     .helpOption("-h, --help", "print this help")
     .allowExcessArguments();
   command.parent = new Command("splitbrain");
-  for (const [long, { value, about, group, default: defaultValue }] of Object.entries(options)) {
-    const option = new Option(value ? `--${long} <${value}>` : `--${long}`, about);
+  for (const [long, { value, about, group, alias, default: defaultValue }] of Object.entries(options)) {
+    const flags = (name: string) => (value ? `--${name} <${value}>` : `--${name}`);
+    const option = new Option(flags(long), about);
     if (defaultValue !== undefined) option.default(defaultValue, defaultValue);
     command.addOption(group ? option.helpGroup(group) : option);
+    if (alias) command.addOption(new Option(flags(alias)).hideHelp());
   }
   return command;
 }

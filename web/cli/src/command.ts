@@ -13,7 +13,7 @@ export interface Outcome {
   readonly exitCode: number;
 }
 
-/** A wrong use of the command, or a failure of its environment. The message says in one line what is wrong, and what to do. */
+/** A usage error, or a failure of its environment. The message says in one line what is wrong, and what to do. */
 export class UsageError extends Error {
   /** `more` has the lines that follow the message, such as the rest of a compiler's output. */
   constructor(
@@ -30,7 +30,7 @@ export const NO_MEMORY =
 const REASONS: Readonly<Record<string, string>> = {
   ENOENT: "there is no such file or folder",
   EISDIR: "it is a folder",
-  ENOTDIR: "a part of its path is no folder",
+  ENOTDIR: "a part of its path is not a folder",
 };
 
 /** Returns why a call of the system failed, to follow a colon: `no space left on device`. */
@@ -39,7 +39,7 @@ export function reasonOf(error: unknown): string {
   return REASONS[code] ?? getSystemErrorMap().get(errno)?.[1] ?? errorText(error);
 }
 
-/** Returns the lines that tell the user of any error. */
+/** Returns the lines that report any error. */
 export function errorLines(error: unknown): string[] {
   if (error instanceof UsageError) return [error.message, ...error.more];
   // JavaScript throws this if it cannot allocate a buffer, a string or the memory of a WebAssembly module.
@@ -88,6 +88,5 @@ export async function interruptible(work: (signal: AbortSignal) => Promise<Outco
   return { ...outcome, json: { ...outcome.json, interrupted: true }, exitCode: await exitCode };
 }
 
-/** Reads the version number from the npm package's package.json. */
 export const version = (): string =>
   JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8")).version;

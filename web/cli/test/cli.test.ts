@@ -47,9 +47,14 @@ test.each([
   [["a.wasm", "--jobs", "none"], /--jobs is a whole number/],
   [["a.wasm", "--suite", "5A"], /Choose from 1, 2, 3A, 3B, 3C, 3D, 4A, 4B, 4C/],
   [["a.wasm", "--suite", "3C", "--year", "2022"], /Choose from 1, 2, 2A, 2B, 2C, 2D, 3A, 3B/],
-  [["a.wasm", "--run", "("], /no regular expression/],
+  [["a.wasm", "--run", "("], /not a regular expression/],
 ])("%j is refused with the reason", (words, reason) => {
   expect(() => optionsOf(parseArguments("test", words))).toThrow(reason);
+});
+
+test.each(["--patterns", "--lesson"])("%s names the file of log patterns", (flag) => {
+  const { values, given } = parseArguments("check", ["s1.log", flag, "patterns.txt"]);
+  expect([values.patterns, given]).toEqual(["patterns.txt", ["patterns"]]);
 });
 
 const known = [
@@ -108,7 +113,7 @@ test("a link to a failure names only files beside the page", () => {
 test.each([
   ["    a_test.go:9: no leader\n--- FAIL: TestA (5.00s)\nFAIL\n", "a_test.go:9: no leader"],
   ["hello\npanic: index out of range\n\ngoroutine 1 [running]:\n", "panic: index out of range"],
-  ["", "The test failed without a word."],
+  ["", "The test failed, and printed nothing."],
 ])("the reason in %j is found", (output, reason) => {
   expect(reasonIn(output)).toBe(reason);
 });

@@ -22,7 +22,7 @@ const COMMANDS = COMMAND_NAMES.map((name) => {
 });
 
 /**
- * The offers by a pattern for “command, previous word, current word”, with blanks between them. The first pattern that matches counts. On
+ * The completions by a pattern for “command, previous word, current word”, with blanks between them. The first pattern that matches counts. On
  * the first word, the command is empty.
  */
 const RULES: readonly (readonly [pattern: string, completions: Completions])[] = [

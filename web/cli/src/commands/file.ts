@@ -19,7 +19,7 @@ export function run({ operands }: Arguments<"file">): Outcome {
   const { name, hostFiles } = labIn(".") ?? RAFT;
   const text = hostFiles[HOST_FILE];
   if (text === undefined)
-    throw new UsageError(`The lab ${name} needs no file: its own tests judge it. Type “splitbrain test .”.`);
+    throw new UsageError(`The lab ${name} needs no file: it is checked by its own tests. Type “splitbrain test .”.`);
   outputFile(HOST_FILE, () => false)(text);
   const { posix, powerShell } = buildCommands(`${name}.wasm`);
   return {

@@ -1,5 +1,4 @@
-// `splitbrain story`: runs a story, and prints its narration and its link. A *story* is a text file that scripts a run and narrates it.
-// Its *beats* are the paragraphs of the narration. A story *holds* if it has no mistake and the run goes as it says.
+// `splitbrain story`: runs a story, and prints its narration and its link.
 
 import { watchFile } from "node:fs";
 import { count, errorText, seconds } from "@splitbrain/shared/format.js";
@@ -25,10 +24,8 @@ export async function run({ values, operands }: Arguments<"story">): Promise<Out
   if (!values.watch) return first;
 
   const exitCode = interruption();
-  // Prints a result, and says that the command now waits for a change.
   const show = (lines: readonly string[]) =>
     print([...lines, "", `Waiting for ${files.join(" or ")} to change. Ctrl+C ends it.`, ""]);
-  // Runs the story again after a change, and prints its result or error.
   const rerun = async () => show(await runStory(file, base, values.protocol).then(({ lines }) => lines, errorLines));
   // The path is watched, not the file, because many editors save by putting a new file in the place of the old one.
   for (const path of files) watchFile(path, { interval: 200 }, rerun);
@@ -50,7 +47,7 @@ async function loadInterpreter(): Promise<void> {
   setProtocolInterpreter(script.runProtocol);
 }
 
-/** Returns what the engine returns, or its sentence about a mistake in the story. A trap of the engine is no such mistake. */
+/** Returns what the engine returns, or its message about an error in the story. A trap of the engine is thrown. */
 function orError<Value>(work: () => Value): { value: Value } | { error: string } {
   try {
     return { value: work() };
@@ -62,7 +59,7 @@ function orError<Value>(work: () => Value): { value: Value } | { error: string }
 
 /**
  * Runs a story file, with the program in the file `protocol` if one is named. Returns its narration and its link to the
- * page at `base`, or its mistake with exit code 1.
+ * page at `base`, or its error with exit code 1.
  */
 async function runStory(path: string, base: string, protocol: string | undefined): Promise<Outcome> {
   const file = nameOf(path);
@@ -104,7 +101,6 @@ const linkTo = (text: string, base: string): Promise<string | null> =>
 
 /** Returns the lines to print for a story: the title, the paragraphs and questions in order of time, then the task. */
 function narrationLines({ title, beats, questions, take, goal, corrected }: Story): string[] {
-  // Formats a line with a right-aligned label, such as a time, before its text.
   const row = (label: string, text: string) => `${label.padStart(10)}  ${text}`;
   const moments = [...beats.map((beat) => ({ ...beat, choices: [] })), ...questions];
   // `take` is the sentence to remember, and `goal.par` is the number of actions in the task's solution.
@@ -116,8 +112,8 @@ function narrationLines({ title, beats, questions, take, goal, corrected }: Stor
         row(seconds(at), text),
         ...choices.map(({ text, right }) => row("", `${right ? "✓" : "✗"} ${text}`)),
       ]),
-    ...(take ? [row("Take", take)] : []),
-    ...(goal ? [row("Task", `${goal.task} The solution needs ${count(goal.par, "act")}.`)] : []),
+    ...(take ? [row("Takeaway", take)] : []),
+    ...(goal ? [row("Task", `${goal.task} The solution needs ${count(goal.par, "action")}.`)] : []),
     ...(corrected ? [row("Note", corrected)] : []),
   ];
 }

@@ -12,6 +12,8 @@ export interface OptionDeclaration {
   readonly choices?: readonly string[];
   /** Its heading in the help. */
   readonly group?: string;
+  /** The name that it had in an earlier release. Parsing accepts it, but the help and the completions leave it out. */
+  readonly alias?: string;
 }
 
 export interface Declaration {
@@ -24,7 +26,7 @@ export interface Declaration {
   readonly options: Readonly<Record<string, OptionDeclaration>>;
   /** The operands that shells offer. Without this, they are paths. */
   readonly choices?: readonly string[];
-  /** The exit code for wrong use and for a failure of the environment, if it is not `EXIT_USAGE`. */
+  /** The exit code for a usage error and for a failure of the environment, if it is not `EXIT_USAGE`. */
   readonly usageExitCode?: number;
 }
 
@@ -46,7 +48,7 @@ const year = {
   group: WHAT,
   about: "the year of the course, which names the labs: Raft is 3A to 3D since 2024, 2A to 2D before",
 };
-const timeout = { value: "s", default: "300", about: "stop a run after so many seconds of real time" };
+const timeout = { value: "s", default: "300", about: "stop a run after this many seconds of real time" };
 const grades = { value: "folder", default: "splitbrain-grades", about: "where the results go" };
 
 export const COMMANDS = {
@@ -59,7 +61,7 @@ export const COMMANDS = {
       host: { value: "address", default: "127.0.0.1", about: "with 0.0.0.0, other machines can open the page too" },
     },
     choices: [],
-    notes: "Exit codes: 2 wrong use or a port that is taken, 130 or 143 interrupted.",
+    notes: "Exit codes: 2 usage error or the port is in use, 130 or 143 interrupted.",
   },
 
   test: {
@@ -88,7 +90,7 @@ The labs until 2020 have no go.mod: set GO111MODULE=off GOFLAGS=-vet=off GOPATH=
         about:
           "such as 3A,3B: 3A election, 3B log, 3C persistence, 3D snapshots; 1, 2, 4B and 4C likewise (default: all)",
       },
-      run: { value: "regex", group: WHAT, about: "only the tests whose name matches, in upper or lower case" },
+      run: { value: "regex", group: WHAT, about: "only the tests whose name matches, ignoring case" },
       seeds: { value: "n", default: "10", group: WHAT, about: "seeds 1 to n, or a range: 501-1000; 7-7 is seed 7" },
       "no-adversary": {
         group: WHAT,
@@ -98,31 +100,31 @@ The labs until 2020 have no go.mod: set GO111MODULE=off GOFLAGS=-vet=off GOPATH=
       year,
       watch: { about: "build and check the folder again whenever a Go file that it depends on is saved" },
       port: { value: "n", default: "0", about: "where --watch serves the page, on 127.0.0.1; 0 takes any free port" },
-      jobs: { value: "n", about: "runs at the same time, each with about 300 MB (default: one for each core)" },
+      jobs: { value: "n", about: "the number of parallel runs, each with about 300 MB (default: one per core)" },
       timeout,
-      out: { value: "folder", default: "splitbrain-failures", about: "where the runs that failed are kept" },
+      out: { value: "folder", default: "splitbrain-failures", about: "where failed runs are saved" },
       json,
     },
-    notes: `To see a failure, type “splitbrain play”, and drop your program and the file of the failure on the page. A file .log beside it has what the servers printed last, and the whole trace of a panic, a loop or a deadlock.
+    notes: `To see a failure, type “splitbrain play”, and drop your program and the file of the failure on the page. The .log file beside it has the servers' last output, and the full stack trace of a panic, a loop or a deadlock.
 
-Exit codes: 0 all passed, 1 something failed, 2 wrong use, a compile error or not a suitable program, 130 or 143 interrupted.`,
+Exit codes: 0 all passed, 1 something failed, 2 usage error, compile error or unsuitable program, 130 or 143 interrupted.`,
   },
 
   file: {
-    examples: [["", "write splitbrain_test.go, which your lab needs for that"]],
+    examples: [["", "write splitbrain_test.go, which you need to build a lab yourself"]],
     usage: "",
     description:
       "Writes splitbrain_test.go into this folder, which should be that of your lab: mr, kvsrv1, raft, raft1, kvraft or kvraft1. Your normal tests never see the file.",
     options: {},
     choices: [],
-    notes: "Exit codes: 0 it is written, 2 wrong use or the file exists.",
+    notes: "Exit codes: 0 it is written, 2 usage error or the file exists.",
   },
 
   grade: {
     examples: [["class/", "grade the labs of a whole class"]],
     usage: "<folder> [options]",
     description:
-      "Grades a class. Each subfolder (a student's repository) and each .wasm file in the folder is a submission; all else is listed as skipped. The same submissions, options and Go give the same bytes. After an interruption, the same command goes on where it was cut off.",
+      "Grades a class. Each subfolder (a student's repository) and each .wasm file in the folder is a submission; all else is listed as skipped. The same submissions, options and Go version give identical files. After an interruption, run the same command to resume.",
     options: {
       lab: {
         value: "names",
@@ -134,7 +136,7 @@ Exit codes: 0 all passed, 1 something failed, 2 wrong use, a compile error or no
         value: "file",
         group: WHAT,
         about:
-          'your own points instead: [{ "name": "Election", "lab": "raft", "suite": "3A", "points": 20 }, …]. An item can also have "run": "<regex>", "own": true and "adversary": false, as “splitbrain test” has. Its points are shared equally among its tests. A test must fail with none of the seeds',
+          'your own points instead: [{ "name": "Election", "lab": "raft", "suite": "3A", "points": 20 }, …]. An item can also have "run": "<regex>", "own": true and "adversary": false, as “splitbrain test” has. Its points are shared equally among its tests. A test earns its share only if no seed fails',
       },
       seeds: {
         value: "n",
@@ -149,9 +151,9 @@ Exit codes: 0 all passed, 1 something failed, 2 wrong use, a compile error or no
       },
       year,
       shard: { value: "i/n", about: "grade only the ith of n shares, from 1/n to n/n; “splitbrain merge” joins them" },
-      jobs: { value: "n", about: "runs at the same time (default: one for each core)" },
+      jobs: { value: "n", about: "the number of parallel runs (default: one per core)" },
       timeout,
-      limit: { value: "s", default: "3600", about: "the real seconds for one submission, with its build" },
+      limit: { value: "s", default: "3600", about: "the time limit for one submission, including its build" },
       memory: {
         value: "MiB",
         default: "1024",
@@ -160,22 +162,22 @@ Exit codes: 0 all passed, 1 something failed, 2 wrong use, a compile error or no
       out: grades,
       json,
     },
-    notes: `What reaches --timeout, --limit or --memory is “not judged”, which is no failure. The results are:
+    notes: `A test that reaches --timeout, --limit or --memory has no verdict, which is not a failure. CSV and JSON call it “not judged”. The results are:
 
-  class.txt, class.csv, rules.csv   the points of each student, and which rule broke how often
+  class.txt, class.csv, rules.csv   the points of each student, and how often each rule was violated
   students/<name>/                  feedback.txt, results.json for Gradescope, classroom.json
   staff/<name>/                     sheet.json with the seeds, each failure's file, the program
 
-Exit codes: 0 all are judged or the shard is done, 1 a submission is not judged, 2 wrong use, 130 or 143 interrupted.`,
+Exit codes: 0 all are graded or the shard is done, 1 a submission has no verdict, 2 usage error, 130 or 143 interrupted.`,
   },
 
   merge: {
-    examples: [["shards/*", "join the shards of such a grading"]],
+    examples: [["shards/*", "join the results of “grade --shard”"]],
     usage: "<folder>... [options]",
     description:
       "Joins the folders that “splitbrain grade --shard” wrote. The result has the same bytes as one grading of the whole class. It refuses if a shard is missing, is there twice, or had other submissions, options or versions.",
     options: { out: { ...grades, about: "where the results go; it can be the folder of the shards" }, json },
-    notes: "Exit codes: 0 all are judged, 1 a submission is not judged, 2 wrong use or shards that do not fit.",
+    notes: "Exit codes: 0 all are graded, 1 a submission has no verdict, 2 usage error or shards that do not match.",
   },
 
   check: {
@@ -186,7 +188,7 @@ Exit codes: 0 all are judged or the shard is done, 1 a submission is not judged,
     usage: "<history> [options]\n       splitbrain check <log>... [options]",
     description: `Checks whether a history is linearizable: Jepsen's events (EDN, JSON, CSV or its log), a line of JSON for each operation, etcd's operations.json or the folder of its report, or the page porcupine-*.html that a failed test of MIT 6.5840 writes.
 
-Given the logs of Raft servers, it tells what happened, and whether terms, votes and leaders keep the rules of Raft. It knows etcd, TiKV and raft-rs, hashicorp/raft (Consul, Nomad, Vault), Zeebe, traces of etcd/raft and CCF, and dslogs. For any other format it prints a guess at a log pattern.`,
+Given the logs of Raft servers, it reports what happened, and whether terms, votes and leaders follow the rules of Raft. It reads the log formats of etcd, TiKV and raft-rs, hashicorp/raft (Consul, Nomad, Vault), Zeebe, traces of etcd/raft and CCF, and dslogs. For an unknown log format, it prints a draft pattern file for you to edit.`,
     options: {
       model: {
         value: "file",
@@ -197,14 +199,14 @@ Given the logs of Raft servers, it tells what happened, and whether terms, votes
       initial: {
         value: "value",
         group: OF_HISTORIES,
-        about: "what a register, or each key of a store, holds at first (default: nil)",
+        about: "the initial value of a register, or of each key of a store (default: nil)",
       },
       nil: {
         value: "meaning",
         default: "absent",
         choices: ["absent", "unknown"],
         group: OF_HISTORIES,
-        about: "what a read of nil says: absent (there was no value), or unknown as in Jepsen",
+        about: "what a read of nil means: absent (there was no value), or unknown as in Jepsen",
       },
       key: {
         value: "field",
@@ -221,19 +223,23 @@ Given the logs of Raft servers, it tells what happened, and whether terms, votes
         value: "n",
         default: "100000000",
         group: OF_HISTORIES,
-        about: "give up after so many steps; each tries one operation in one place",
+        about: "give up after this many steps; each tries one operation at one position",
       },
-      porcupine: { value: "file", group: OF_HISTORIES, about: "write what Porcupine's page draws to this file" },
-      lesson: {
+      porcupine: {
+        value: "file",
+        group: OF_HISTORIES,
+        about: "write the data for Porcupine's visualization to this file",
+      },
+      patterns: {
+        alias: "lesson",
         value: "file",
         group: OF_LOGS,
-        about: "a log pattern: example lines of your own format, such as: leads: S{who=1} won term {term=3}",
+        about: "a log pattern file: example lines of your own log format, such as: leads: S{who=1} won term {term=3}",
       },
       part: {
         value: "n",
         group: OF_LOGS,
-        about:
-          "the group or the test whose events are told; all are checked (default: the first in which something is broken)",
+        about: "the group or the test whose events are shown; all are checked (default: the first with a violation)",
       },
       story: {
         value: "file",
@@ -243,25 +249,25 @@ Given the logs of Raft servers, it tells what happened, and whether terms, votes
       json,
     },
     notes:
-      "Exit codes: 0 linearizable, or what the logs tell holds; 1 not linearizable, or broken; 2 undecided, or the logs cannot tell; 3 wrong use, or neither a history nor logs in a known format; 130 or 143 interrupted.",
+      "Exit codes: 0 linearizable, or the logs show no violation; 1 not linearizable, or a property is violated; 2 undecided, or the logs cannot tell; 3 usage error, or neither a history nor logs in a known format; 130 or 143 interrupted.",
     usageExitCode: 3,
   },
 
   story: {
-    examples: [["lesson.txt", "run a story, and print its beats and its link"]],
+    examples: [["story.txt", "run a story, and print its narration and its link"]],
     usage: "<file> [options]",
     description:
-      "Runs a story, and prints what its reader is told and its link. The tab Stories of the page has the language.",
+      "Runs a story, and prints its narration and its link. The Stories tab of the page describes the language.",
     options: {
       base: {
         value: "address",
         about: "the address of the page, to get a whole link; without it, the part from # is printed",
       },
-      protocol: { value: "file", about: "the program that the nodes run, also in the place of the story's own" },
+      protocol: { value: "file", about: "the protocol that the nodes run; it replaces the story's own" },
       watch: { about: "run it again whenever the file is saved" },
       json,
     },
-    notes: "Exit codes: 0 the story holds, 1 it has a mistake or the run goes another way, 2 wrong use.",
+    notes: "Exit codes: 0 the story holds, 1 it has an error or the run differs from it, 2 usage error.",
   },
 
   completion: {
@@ -275,7 +281,7 @@ Given the logs of Raft servers, it tells what happened, and whether terms, votes
   powershell   splitbrain completion powershell | Out-String | Invoke-Expression`,
     options: {},
     choices: SHELLS,
-    notes: "Exit codes: 0 it is printed, 2 wrong use.",
+    notes: "Exit codes: 0 it is printed, 2 usage error.",
   },
 } as const satisfies Record<string, Declaration>;
 

@@ -1,7 +1,7 @@
 // The one place that writes and removes files outside our temporary folders. It touches only what Splitbrain wrote and nobody has changed:
 // never an input, and nothing through a symbolic link. A file is written whole or not at all, also if the process is killed.
 //
-// A folder of results has a *manifest*, a hidden file with the hash of each file that was written there. A single file is recognised by
+// A folder of results has a manifest, a hidden file with the hash of each file that was written there. A single file is recognised by
 // its contents.
 
 import { createHash, randomBytes } from "node:crypto";
@@ -221,7 +221,7 @@ function obstacleAt(path: string, isOurs: (contents: Buffer) => boolean): string
   const entry = entryAt(path);
   if (entry === undefined) return null;
   if (entry.isSymbolicLink()) return "is a symbolic link";
-  if (!entry.isFile()) return entry.isDirectory() ? "is a folder" : "is no regular file";
+  if (!entry.isFile()) return entry.isDirectory() ? "is a folder" : "is not a regular file";
   if (holds(() => isInput(path))) return "is an input of this command";
   if (!holds(() => isOurs(readFileSync(path)))) return "was not written by Splitbrain, or was changed since";
   return holds(() => accessSync(path, constants.W_OK) === undefined) ? null : "is read-only";
@@ -236,7 +236,7 @@ function holds(condition: () => boolean): boolean {
   }
 }
 
-/** Writes a byte into a folder, and removes it. Permissions alone do not tell of a full disk, nor of anything on Windows. */
+/** Writes a byte into a folder, and removes it. Permissions alone do not reveal a full disk, nor of anything on Windows. */
 function probe(folder: string): void {
   withTemporary(folder, "\n", () => {});
 }

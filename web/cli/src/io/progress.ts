@@ -1,4 +1,4 @@
-// How far a command is, on the standard error.
+// Reports progress on the standard error.
 
 import { count } from "@splitbrain/shared/format.js";
 import { printNote, showStatus } from "./terminal.js";

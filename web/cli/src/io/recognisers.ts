@@ -4,7 +4,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { failureIn, raftIn } from "@splitbrain/shared/saved-run.js";
-import { TABLES } from "../commands/grade/class-table.js";
+import { MAX_NOTE_LENGTH, TABLES } from "../commands/grade/class-table.js";
 import { asJson, feedbackFiles } from "../commands/grade/feedback.js";
 import type { Sheet } from "../commands/grade/marks.js";
 import { namesIn } from "../labs/repository.js";
@@ -37,11 +37,23 @@ export const isGradingOutput: Recogniser = (contents, path) => {
   const [name, folder] = [basename(path), dirname(path)];
   if (name === "sheet.json") return isJsonWith(["student", "basis", "items"], contents);
   if (/^shard-\d+-of-\d+\.json$/.test(name)) return isJsonWith(["shard", "settings", "entrants"], contents);
+  const texts: unknown[] = [String(contents), reworded(String(contents))];
   if (Object.hasOwn(TABLES, name))
-    return classesIn(folder).some((sheets) => TABLES[name]?.(sheets, []) === String(contents));
+    return classesIn(folder).some((sheets) => texts.includes(TABLES[name]?.(sheets, [])));
   if (basename(dirname(folder)) !== "students") return isOfFailure(contents, path);
-  return feedbackFiles(sheetIn(dirname(dirname(folder)), basename(folder)))[name] === String(contents);
+  return texts.includes(feedbackFiles(sheetIn(dirname(dirname(folder)), basename(folder)))[name]);
 };
+
+/** Translates class.txt or a feedback file of release 86b51139 into today's wording. */
+const reworded = (text: string): string =>
+  text
+    .replace(/^(.*?) is not judged\. (.*)/gm, (_, student, why) =>
+      `${student} has no verdict. ${why}`.slice(0, MAX_NOTE_LENGTH),
+    )
+    .replace(/^(.* submissions?, \d+) not judged\.$/m, "$1 without a verdict.")
+    .replace(/^No rule broke\.$/m, "No rule was violated.")
+    .replace("NOT JUDGED in full", "Some tests have NO VERDICT")
+    .replaceAll(/(?<=: | {2})not judged/g, "no verdict");
 
 /** Recognises a failed run, its trace, the output of a failed Go test, and the program that a failed run beside it names. */
 function isOfFailure(contents: Buffer, path: string): boolean {

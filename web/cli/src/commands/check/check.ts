@@ -1,5 +1,5 @@
 // `splitbrain check`: checks whether a history is linearizable, or hands files that are no history to the checker of logs. A worker
-// searches, so that this thread can tell the progress and take a signal.
+// searches, so that this thread can show the progress and take a signal.
 
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -150,7 +150,6 @@ async function checkHistory(file: string, bytes: Uint8Array<ArrayBuffer>, values
   const writeDrawing = porcupine === undefined ? undefined : outputFile(porcupine, isDrawing);
 
   const progress = new Progress(`reading ${file}`);
-  // `interruption` resolves to an exit code at Ctrl+C or SIGTERM.
   const reportOrExitCode = await Promise.race([checkInWorker(task, progress), interruption()]).finally(() =>
     progress.end(),
   );
@@ -168,7 +167,6 @@ async function checkHistory(file: string, bytes: Uint8Array<ArrayBuffer>, values
   return { lines, json: { kind: "history", file, ...fields }, exitCode: EXIT_CODES[fields.verdict] };
 }
 
-/** Checks the history in a worker thread, shows the progress, and resolves to the final report. */
 const checkInWorker = (task: Task, progress: Progress): Promise<HistoryReport | Refusal> =>
   new Promise((resolve, reject) => {
     // With `stderr`, what the engine prints when it fails does not reach the terminal.

@@ -1,9 +1,9 @@
-// What `splitbrain check` prints about logs. Every place is written as file:line, which editors and terminals can open.
+// What `splitbrain check` prints about logs. Every location is written as file:line, which editors and terminals can open.
 
 import { count, cut } from "@splitbrain/shared/format.js";
 import type { LogFinding, LogPlace, LogPlay, LogsReport, ServerLogs } from "splitbrain/extras";
 
-const OUTCOMES = { holds: "holds", broken: "BROKEN", unknown: "cannot tell" };
+const OUTCOMES = { holds: "holds", broken: "VIOLATED", unknown: "cannot tell" };
 /** How many of each are printed. `--json` has all. */
 const MAX_PRINTED = { events: 40, parts: 20, findings: 5, sentences: 20 };
 const MAX_LINE_LENGTH = 300;
@@ -23,7 +23,7 @@ function some<T>(items: readonly T[], max: number, lines: (item: T, index: numbe
   const others = items.length - max;
   return [
     ...items.slice(0, max).flatMap(lines),
-    ...(others > 0 ? [`… and ${others.toLocaleString("en")} more, which --json has`] : []),
+    ...(others > 0 ? [`… and ${others.toLocaleString("en")} more; --json lists all`] : []),
   ];
 }
 
@@ -33,12 +33,12 @@ export function reportLines(logs: ServerLogs, report: LogsReport, events: readon
   const partLines = some(
     parts,
     MAX_PRINTED.parts,
-    ({ name, facts, broken }, i) => `${i + 1}. ${name}: ${count(facts, "fact")}${broken ? ", BROKEN" : ""}`,
+    ({ name, facts, broken }, i) => `${i + 1}. ${name}: ${count(facts, "fact")}${broken ? ", VIOLATED" : ""}`,
   );
   return [
     ...files.map(
       ({ name, form, lines, facts }) =>
-        `${name}: ${form ?? "no known form"}, ${count(lines, "line")}, ${facts.toLocaleString("en")} with facts`,
+        `${name}: ${form ?? "unknown format"}, ${count(lines, "line")}, ${facts.toLocaleString("en")} with facts`,
     ),
     ...section("Parts (--part chooses one)", parts.length > 1 ? partLines : []),
     ...section("Servers", [servers.join(", ")]),
@@ -85,14 +85,14 @@ function findingLines(logs: ServerLogs, report: LogsReport, finding: LogFinding)
 /** Returns what came of playing the elections, whose story is in `file`. */
 export const playLines = (report: LogsReport, { elections, stop, remarks }: LogPlay, file: string): string[] =>
   section("Played by our Raft", [
-    `${file} has ${count(elections, "election")}. “splitbrain story ${file}” tells them, and prints a link for the page.`,
+    `${file} has ${count(elections, "election")}. “splitbrain story ${file}” runs them, and prints a link for the page.`,
     stop
       ? `It stops at ${where(report, stop.place)}: ${stop.why}`
-      : "It found no line at which the servers did what it would not.",
+      : "The servers did nothing that our Raft would not do.",
     ...remarks,
   ]);
 
-/** Returns the lines of a lesson for the sentences whose meaning can be guessed. A guess that lacks a field is a comment. */
+/** Returns a draft pattern file for the sentences whose meaning can be guessed. A guess that lacks a field is a comment. */
 export function draftPatterns(logs: ServerLogs): string[] {
   const report = logs.report();
   const guessed = [...logs.sentences().entries()].filter(([, { guess }]) => guess.meaning !== null);

@@ -17,7 +17,7 @@ const EXIT_CODES = { holds: 0, broken: 1, unknown: 2, unread: 3 };
 const SLICE = 1 << 20;
 
 interface Options {
-  readonly lesson?: string | undefined;
+  readonly patterns?: string | undefined;
   readonly part?: string | undefined;
   readonly story?: string | undefined;
 }
@@ -27,20 +27,20 @@ export interface LogFile {
   readonly bytes: Uint8Array;
 }
 
-/** Judges logs. `otherwise` says why the files are not judged as a history: it is the error if they are no logs either. */
+/** Checks logs. `otherwise` says why the files are not checked as a history: it is the error if they are not logs either. */
 export async function checkLogs(files: readonly LogFile[], options: Options, otherwise: string): Promise<Outcome> {
   const logs = new ServerLogs();
-  const { lesson, part, story } = options;
-  if (lesson !== undefined) {
-    const text = readText(lesson);
+  const { patterns, part, story } = options;
+  if (patterns !== undefined) {
+    const text = readText(patterns);
     orUsageError(
       () => logs.teach(text),
-      (why) => `${nameOf(lesson)}: ${why}`,
+      (why) => `${nameOf(patterns)}: ${why}`,
     );
   }
   const writeStory = story === undefined ? undefined : outputFile(story, isStory);
   // A single file without options was meant as a history as likely as not.
-  const mayBeHistory = files.length === 1 && (lesson ?? part ?? story) === undefined;
+  const mayBeHistory = files.length === 1 && (patterns ?? part ?? story) === undefined;
   for (const { name, bytes } of files)
     orUsageError(
       () => logs.add(name, bytes),
@@ -113,27 +113,27 @@ function choosePart(logs: ServerLogs, given: string | undefined): void {
   logs.choose(chosen);
 }
 
-/** Sums the verdicts up. Hardly any log tells of every property, so the logs hold if one property holds and nothing looks like a breach. */
+/** Combines the verdicts. Hardly any log has evidence for every property, so the logs hold if one property holds and nothing looks like a violation. */
 function overall({ verdicts }: LogsReport): "holds" | "broken" | "unknown" {
   if (verdicts.some(({ outcome }) => outcome === "broken")) return "broken";
   const isInDoubt = verdicts.some(({ findings }) => findings.length > 0);
   return !isInDoubt && verdicts.some(({ outcome }) => outcome === "holds") ? "holds" : "unknown";
 }
 
-/** The outcome for files without facts: the beginning of a lesson, if some of their sentences sound like Raft. */
-function unread(logs: ServerLogs, { lesson }: Options, otherwise: string): Outcome {
+/** The outcome for files without facts: a draft pattern file, if some of their sentences sound like Raft. */
+function unread(logs: ServerLogs, { patterns }: Options, otherwise: string): Outcome {
   const draft = draftPatterns(logs);
-  const why = lesson === undefined ? otherwise : `No line of the logs fits an example in ${nameOf(lesson)}.`;
+  const why = patterns === undefined ? otherwise : `No line of the logs matches a pattern in ${nameOf(patterns)}.`;
   const { files, remarks } = logs.report();
   if (draft.length === 0)
     throw new UsageError(
-      files.length > 1 && lesson === undefined ? `${why} As logs, the files tell nothing of Raft.` : why,
-      lesson === undefined ? [] : remarks,
+      files.length > 1 && patterns === undefined ? `${why} Read as logs, the files contain no Raft events.` : why,
+      patterns === undefined ? [] : remarks,
     );
   const head = [
-    lesson === undefined ? "# These logs are in no known form, and are no history." : `# ${why}`,
-    "# Below is a guess at a lesson. Save it, correct it, and give it with --lesson FILE.",
-    ...(lesson === undefined && files.length === 1 ? [`# (${otherwise})`] : []),
+    patterns === undefined ? "# These files are neither a history nor logs in a known format." : `# ${why}`,
+    "# Below is a draft pattern file. Save it, correct it, and pass it with --patterns FILE.",
+    ...(patterns === undefined && files.length === 1 ? [`# (${otherwise})`] : []),
     ...remarks.map((remark) => `# ${remark}`),
   ];
   const lines = [...head, "", ...draft];

@@ -1,4 +1,4 @@
-// The worker of `splitbrain check`: it judges one history.
+// The worker of `splitbrain check`: it checks one history.
 
 import { parentPort, workerData } from "node:worker_threads";
 import { errorText } from "@splitbrain/shared/format.js";
@@ -15,7 +15,7 @@ export interface Task {
   readonly draws: boolean;
 }
 
-/** Why the file cannot be judged as a history. Its bytes come back, because they may be logs, and a pipe cannot be read twice. */
+/** Why the file cannot be checked as a history. Its bytes come back, because they may be logs, and a pipe cannot be read twice. */
 export interface Refusal {
   readonly refusal: string;
   readonly bytes: Uint8Array<ArrayBuffer>;
@@ -27,7 +27,6 @@ export type WorkerMessage =
   | HistoryReport
   | Refusal;
 
-/** Sends the progress or the result to the main thread. */
 const postToMain = (message: WorkerMessage) => parentPort?.postMessage(message);
 const task: Task = workerData;
 

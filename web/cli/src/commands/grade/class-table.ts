@@ -1,13 +1,13 @@
-// The tables of a class: the points of each student, and which rule broke how often. A *sheet* has the marks of one student.
+// The tables of a class: the points of each student, and how often each rule was violated.
 
 import { count } from "@splitbrain/shared/format.js";
 import { escapeLine } from "../../io/terminal.js";
 import { earned, hasVerdict, rounded, type Sheet, totalOf } from "./marks.js";
 import type { Skipped } from "./submissions.js";
 
-type Row = readonly (string | number)[];
+export const MAX_NOTE_LENGTH = 400;
 
-const NOT_JUDGED = "not judged";
+type Row = readonly (string | number)[];
 
 const WHY_SKIPPED: Readonly<Record<Skipped["reason"], string>> = {
   archive: "it is an archive. Unpack it into a folder",
@@ -21,11 +21,11 @@ type Table = (sheets: readonly Sheet[], skipped: readonly Skipped[]) => string;
 /** The files of the tables, by their names. Each function gets the sheets of all students, in the order of their names. */
 export const TABLES: Readonly<Record<string, Table>> = {
   "class.txt": (sheets, skipped) => `${classLines(sheets, skipped).map(escapeLine).join("\n")}\n`,
-  "class.csv": (sheets) => asCsv(pointRows(sheets)),
+  "class.csv": (sheets) => asCsv(pointRows(sheets, "not judged")),
   "rules.csv": (sheets) => asCsv(ruleRows(sheets)),
 };
 
-/** Returns the results for `--json`. As in the tables, what is not judged has no number. */
+/** Returns the results for `--json`. As in the tables, an item without a verdict has no points. */
 export const resultsJson = (sheets: readonly Sheet[], skipped: readonly Skipped[]) => ({
   submissions: sheets.map((sheet) => ({
     student: sheet.student,
@@ -44,31 +44,31 @@ export const resultsJson = (sheets: readonly Sheet[], skipped: readonly Skipped[
 export const skippedLines = (skipped: readonly Skipped[]): string[] =>
   skipped.map(({ name, reason }) => `${name} is skipped: ${WHY_SKIPPED[reason]}.`);
 
-/** Returns both tables, the first reason of each submission that is not judged, and what was skipped. */
+/** Returns both tables, the first reason of each submission without a verdict, and what was skipped. */
 export function classLines(sheets: readonly Sheet[], skipped: readonly Skipped[]): string[] {
   const rules = ruleRows(sheets);
   const open = sheets.flatMap(({ student, items }) => {
-    const mark = items.flatMap(({ marks }) => marks).find(({ verdict }) => verdict === NOT_JUDGED);
-    return mark ? [oneLine(`${student} is not judged. ${mark.test}: ${mark.why}`).slice(0, 400)] : [];
+    const mark = items.flatMap(({ marks }) => marks).find(({ verdict }) => verdict === "not judged");
+    return mark ? [oneLine(`${student} has no verdict. ${mark.test}: ${mark.why}`).slice(0, MAX_NOTE_LENGTH)] : [];
   });
   return [
-    ...aligned(pointRows(sheets)),
+    ...aligned(pointRows(sheets, "no verdict")),
     "",
-    ...(rules.length > 1 ? aligned(rules) : ["No rule broke."]),
+    ...(rules.length > 1 ? aligned(rules) : ["No rule was violated."]),
     "",
-    `${count(sheets.length, "submission")}, ${open.length} not judged.`,
+    `${count(sheets.length, "submission")}, ${open.length} without a verdict.`,
     ...open,
     ...skippedLines(skipped),
   ];
 }
 
-/** Returns a heading, and for each student the points of each item and the total. What is not judged has no number. */
-const pointRows = (sheets: readonly Sheet[]): Row[] => [
+/** Returns a heading, and for each student the points of each item and the total. `missing` replaces points without a verdict. */
+const pointRows = (sheets: readonly Sheet[], missing: string): Row[] => [
   ["student", ...(sheets[0]?.items ?? []).map(({ name }) => name), "total"],
   ...sheets.map((sheet) => [
     sheet.student,
-    ...sheet.items.map((item) => (hasVerdict(item) ? earned(item) : NOT_JUDGED)),
-    sheet.items.every(hasVerdict) ? totalOf(sheet).score : NOT_JUDGED,
+    ...sheet.items.map((item) => (hasVerdict(item) ? earned(item) : missing)),
+    sheet.items.every(hasVerdict) ? totalOf(sheet).score : missing,
   ]),
 ];
 

@@ -1,5 +1,5 @@
-// What a student is told about their marks: as plain text, for Gradescope, and for GitHub Classroom. None of it has a seed or the name of a
-// failure's file, so the same seeds can judge the next submission.
+// The feedback for a student: as plain text, for Gradescope, and for GitHub Classroom. It names no seed and no failure's file, so the staff
+// can use the same seeds for the next submission.
 
 import { count, sentence } from "@splitbrain/shared/format.js";
 import { escapeLine } from "../../io/terminal.js";
@@ -7,7 +7,7 @@ import { earned, hasVerdict, type Mark, type MarkedItem, rounded, type Sheet, to
 
 /** A longer reason is cut. A compiler's errors take a few lines. */
 const MAX_REASON_LENGTH = 2000;
-const NOT_JUDGED = "NOT JUDGED in full, so these points are only a lower bound. Ask the staff.";
+const INCOMPLETE = "Some tests have NO VERDICT, so these points are only a lower bound. Ask the staff.";
 
 const FORMATS: Readonly<Record<string, (sheet: Sheet) => string>> = {
   "feedback.txt": asText,
@@ -21,7 +21,6 @@ export const FEEDBACK_FILES: readonly string[] = Object.keys(FORMATS);
 export const feedbackFiles = (sheet: Sheet): Record<string, string> =>
   Object.fromEntries(Object.entries(FORMATS).map(([name, format]) => [name, format(sheet)]));
 
-/** Formats a value as the text of a JSON file. */
 export const asJson = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`;
 
 /** Returns the total and each item's points and failures, as text. */
@@ -68,14 +67,17 @@ function statusOf(marks: readonly Mark[]): "pass" | "fail" | "error" {
 /** Returns the first sentence of the feedback: the total, and whether it is final. */
 function headline(sheet: Sheet): string {
   const { score, max } = totalOf(sheet);
-  return `${score} of ${count(max, "point")}.${sheet.items.every(hasVerdict) ? "" : ` ${NOT_JUDGED}`}`;
+  return `${score} of ${count(max, "point")}.${sheet.items.every(hasVerdict) ? "" : ` ${INCOMPLETE}`}`;
 }
 
 /** Returns a sentence for each test of the item that did not pass, or one that says that all passed. */
 function messageOf({ marks }: MarkedItem): string {
   const lines = marks
     .filter(({ why }) => why !== undefined)
-    .map(({ test, verdict, why = "" }) => `${test}: ${verdict}. ${reasonForStudent(why)}`);
+    .map(
+      ({ test, verdict, why = "" }) =>
+        `${test}: ${verdict === "not judged" ? "no verdict" : verdict}. ${reasonForStudent(why)}`,
+    );
   const passed = marks.filter(({ verdict }) => verdict === "passed");
   return lines.length > 0 ? lines.join("\n") : `${count(passed.length, "test")} passed.`;
 }

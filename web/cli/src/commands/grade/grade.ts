@@ -1,5 +1,5 @@
-// `splitbrain grade`: grades the submissions of a class, or one shard of them. A submission that is done in the gradebook (the folder of
-// results) and has not changed is not graded again, so the same command goes on where it was cut off.
+// `splitbrain grade`: grades the submissions of a class, or one shard of them. An unchanged submission that has results is not graded again,
+// so the same command resumes after an interruption.
 
 import { existsSync, realpathSync } from "node:fs";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
@@ -51,7 +51,7 @@ export async function run({ values, operands }: Arguments<"grade">): Promise<Out
       json: { out: values.out, shard, ...resultsJson(sheets, skipped) },
       exitCode: 0,
     });
-    if (!shard || signal.aborted) return outcome(`Interrupted after ${done}. The same command goes on from there.`);
+    if (!shard || signal.aborted) return outcome(`Interrupted after ${done}. Run the same command to resume.`);
     const entrants = all.map(({ student, digest }) => ({ student, digest }));
     gradebook.sign({ shard, settings, entrants, ...(skipped.length > 0 ? { skipped } : {}) });
     return outcome(`Shard ${values.shard} is done: ${done}. “splitbrain merge” joins the shards.`);
@@ -100,7 +100,7 @@ const realPathOf = (path: string): string =>
       ? path
       : join(realPathOf(dirname(path)), basename(path));
 
-/** Returns all that decides marks except the submissions. The limits do not: a submission that reaches one is not judged. */
+/** Returns all that decides marks except the submissions. The limits do not: a submission that reaches one has no verdict. */
 async function settingsOf(
   { rubric, seeds, staffTests }: GradingOptions,
   all: readonly Submission[],

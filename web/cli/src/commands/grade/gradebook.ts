@@ -1,9 +1,9 @@
-// The *gradebook* is the folder that `splitbrain grade` and `splitbrain merge` write:
+// The gradebook is the folder that `splitbrain grade` and `splitbrain merge` write:
 //
 //   class.txt, class.csv, rules.csv   the tables of the class
 //   students/<name>/                  what that student may see
 //   staff/<name>/                     sheet.json, which has their marks with the seeds, and the files of the failures
-//   shard-2-of-3.json                 a *receipt*: it says that a shard is complete, and of which grading
+//   shard-2-of-3.json                 a receipt: it says that a shard is complete, and of which grading
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -52,7 +52,7 @@ const RECEIPT = /^shard-\d+-of-\d+\.json$/;
 export const shareOf = <One>(all: readonly One[], { index, of }: Shard): One[] =>
   all.filter((_, i) => i % of === index - 1);
 
-/** Returns the hash of all that decides an entrant's marks. */
+/** Returns the hash of all that decides a student's marks. */
 export const basisOf = (settings: Receipt["settings"], { digest }: SubmissionId): string =>
   hashOf(JSON.stringify([settings, digest]));
 
@@ -126,7 +126,7 @@ export class Gradebook {
     this.enter(sheet);
   }
 
-  /** Writes the tables of the class. Returns their text, with exit code 1 if a submission is not judged. */
+  /** Writes the tables of the class. Returns their text, with exit code 1 if a submission has no verdict. */
   close(sheets: readonly Sheet[], skipped: readonly Skipped[]): Outcome {
     for (const [name, table] of Object.entries(TABLES)) this.#top.write(name, table(sheets, skipped));
     this.#top.compact();
@@ -172,11 +172,10 @@ export class Gradebook {
       .filter((path) => !isFolder(path));
     const isOurs = (path: string) => basename(path) === SHEET || /-\d+\.(json|log|txt)$/.test(path);
     if (files.length > 0 && !files.some(isOurs) && !folders.some((folder) => folder.hasManifest()))
-      throw new UsageError(`${this.folder} has ${files[0]}, and is no folder of grades: give --out another one.`);
+      throw new UsageError(`${this.folder} has ${files[0]}, and is not a folder of grades: give --out another one.`);
   }
 }
 
-/** Returns the name of the file of a shard's receipt. */
 const receiptName = ({ index, of }: Shard): string => `shard-${index}-of-${of}.json`;
 
 /** Reads the receipt `name` in a folder. Throws `UsageError` if it is damaged. */

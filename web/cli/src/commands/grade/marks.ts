@@ -1,10 +1,10 @@
-// What grading finds out about one submission. A *mark* is the verdict of one test over all seeds, and a *sheet* has all marks of a
-// submission, by the items of the rubric. A sheet holds nothing that depends on the computer or on the time of day.
+// The results of one submission, as stored in sheet.json. They hold nothing that depends on the computer or on the time of day.
 
+/** The verdict of one test over all seeds. */
 export interface Mark {
   /** The test's title, or the step before the tests that went wrong. */
   readonly test: string;
-  /** “Not judged” is no statement about the student's code: a limit of this computer struck, or the program could not be run here. */
+  /** "not judged" means no verdict: the run reached a limit of this computer, or the program could not be run here. */
   readonly verdict: "passed" | "failed" | "skipped" | "not judged";
   readonly why?: string;
   /** What broke, for the table of the class. */

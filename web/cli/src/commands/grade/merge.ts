@@ -1,5 +1,4 @@
-// `splitbrain merge`: joins the shards of `splitbrain grade --shard` into the gradebook (the folder of results) that one grading of the
-// whole class would have written. A *receipt* is the file that a shard writes when it is complete.
+// `splitbrain merge`: joins the shards of `splitbrain grade --shard` into the results that one grading of the whole class would write.
 
 import { existsSync, realpathSync } from "node:fs";
 import { list } from "@splitbrain/shared/format.js";
@@ -50,12 +49,13 @@ export function run({ values, operands }: Arguments<"merge">): Outcome {
 
 /** Returns the complete shards in a folder. Throws `UsageError` if there are none. */
 function shardsIn(folder: string): FoundShard[] {
-  if (!isFolder(folder)) throw new UsageError(`${folder} ${existsSync(folder) ? "is no folder" : "does not exist"}.`);
+  if (!isFolder(folder))
+    throw new UsageError(`${folder} ${existsSync(folder) ? "is not a folder" : "does not exist"}.`);
   const gradebook = new Gradebook(folder);
   const receipts = gradebook.receipts();
   if (receipts.length === 0)
     throw new UsageError(
-      `${folder} has no complete shard. If its “splitbrain grade --shard” was cut off, run that again.`,
+      `${folder} has no complete shard. If its “splitbrain grade --shard” was interrupted, run it again.`,
     );
   return receipts.map((receipt) => ({ ...receipt, gradebook }));
 }
@@ -87,7 +87,7 @@ function refuseMissingOrDoubled(shards: readonly FoundShard[], of: number): void
   }
 }
 
-/** Reads an entrant's sheet from a shard. Throws `UsageError` if it is missing, or of another grading. */
+/** Reads a student's sheet from a shard. Throws `UsageError` if it is missing, or of another grading. */
 function sheetIn(found: FoundShard, submission: SubmissionId): Sheet {
   const sheet = found.gradebook.sheetOf(submission.student, basisOf(found.settings, submission));
   if (sheet) return sheet;

@@ -1,5 +1,4 @@
-// The *rubric* of `splitbrain grade`: which tests give how many points. It is a list of *items*. The points of an item are shared equally
-// among its tests, and a test gives its share if it fails with none of the seeds.
+// The rubric of `splitbrain grade`. The tests of an item share its points equally, and a test earns its share if no seed fails.
 
 import { errorText } from "@splitbrain/shared/format.js";
 import { UsageError } from "../../command.js";
@@ -53,7 +52,7 @@ export function defaultRubric(labNames: readonly string[], year: number): Rubric
   return written.map((item) => itemOf(item, year));
 }
 
-/** Parses the JSON `text` of a rubric's file. Throws `UsageError` with the place of the first mistake. */
+/** Parses the JSON `text` of a rubric's file. Throws `UsageError` with the location of the first error. */
 export function parseRubric(text: string, file: string, year: number): RubricItem[] {
   let place = file;
   try {
@@ -95,13 +94,12 @@ function itemOf(
   const lab = labNamed(labName);
   const selection = selectionOf({ own: own || lab.suites.length === 0, year, suite, run, adversary });
   if (!selection.own && !selection.labs.some((chosen) => lab.suites.includes(chosen)))
-    throw new UsageError(`“${suite}” is no part of the lab ${lab.name} in ${year}.`);
+    throw new UsageError(`“${suite}” is not a part of the lab ${lab.name} in ${year}.`);
   // A program of another lab must not earn this item's points with the tests of its own lab.
   const labs = selection.labs.filter((chosen) => lab.suites.includes(chosen));
   return { name, lab, points, selection: { ...selection, labs } };
 }
 
-/** Returns the lab with this name. Throws `UsageError` if there is none. */
 function labNamed(name: string): Lab {
   const lab = LABS.find((known) => known.name === name);
   if (lab) return lab;

@@ -1,4 +1,4 @@
-// Remembers in a file which runs of a lab failed last time, so that they run first after the next change. A run is a test with a seed.
+// Remembers in a file which runs of a lab failed last time, so that they run first after the next change.
 
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -48,7 +48,7 @@ export class LastFailures {
 
 /**
  * Yields each run of these tests and seeds once: those in `failed`, then the other seeds of their tests, then the rest. After an edit, the
- * same mistake often shows with another seed.
+ * same bug often shows with another seed.
  */
 export function* failedFirst(failed: readonly Run[], tests: readonly Test[], seeds: Seeds): Generator<Run, undefined> {
   yield* failed;

@@ -1,5 +1,4 @@
-// Checks the command-line arguments of `splitbrain test`. A *lab* is an assignment in MIT's course 6.5840, a *part* is a section of one as
-// students call it (3A), and a *suite* is the engine's name for our tests of a part.
+// Validates the arguments of `splitbrain test`. `splitbrain grade` shares some of them.
 
 import { availableParallelism } from "node:os";
 import { errorText } from "@splitbrain/shared/format.js";
@@ -43,7 +42,6 @@ export interface Options extends TestSelection {
   readonly out: string;
 }
 
-/** Checks the command-line arguments of `splitbrain test`. Throws a usage error for a wrong one. */
 export function optionsOf({ values, operands }: Arguments<"test">): Options {
   const file = oneFile(operands, "program", "test raft.wasm");
   const isBuilt = isFolder(file);
@@ -95,7 +93,7 @@ function pattern(given: string): RegExp {
   try {
     return new RegExp(given, "i");
   } catch (error) {
-    throw new UsageError(`--run is no regular expression: ${errorText(error)}.`);
+    throw new UsageError(`--run is not a regular expression: ${errorText(error)}.`);
   }
 }
 
@@ -103,7 +101,6 @@ function pattern(given: string): RegExp {
 export const jobsOf = (given: string | undefined): number =>
   given === undefined ? availableParallelism() : positiveInteger("jobs", given);
 
-/** Parses the value of `--port`. */
 function portOf(given: string): number {
   if (!/^\d{1,5}$/.test(given) || Number(given) > 65535)
     throw new UsageError(`--port is a number from 0 to 65535, not “${given}”.`);

@@ -1,4 +1,4 @@
-// Keeps the runs that failed, as files.
+// Saves failed runs as files.
 
 import { failureIn } from "@splitbrain/shared/saved-run.js";
 import type { OutputFolder } from "../../io/output.js";

@@ -1,9 +1,9 @@
-// The summary at the end, in the form in which the course's tester prints its own.
+// The summary at the end, in the format of the course's tester.
 
 import { count } from "@splitbrain/shared/format.js";
 import type { Reported, Tally } from "../../labs/tally.js";
 
-/** So many failures of a test are told in full, and so many more seeds are named. */
+/** This many failures of a test are printed in full, and this many more seeds are listed. */
 const MAX_DETAILED_FAILURES = 3;
 const MAX_LISTED_SEEDS = 20;
 
@@ -19,7 +19,6 @@ const COLUMNS = [
 /** Formats the results of all tests. `program` is the tested file's name; `isInterrupted` is true if runs were left undone. */
 export function summary(tallies: readonly Tally[], program: string, isInterrupted: boolean): string[] {
   const begun = tallies.filter(({ runs }) => runs > 0);
-  // Adds up one number of each test that has begun.
   const sum = (of: (tally: Tally) => number) => begun.reduce((total, tally) => total + of(tally), 0);
   const runs = sum((tally) => tally.runs);
   const failed = sum(({ failures }) => failures.length);
@@ -72,7 +71,6 @@ function verdictLine({ passed, skipped, whySkipped, unlucky, figures }: Tally): 
 const listSeeds = (seeds: readonly number[]): string =>
   `seed${seeds.length > 1 ? "s" : ""} ${seeds.slice(0, MAX_LISTED_SEEDS).join(", ")}${seeds.length > MAX_LISTED_SEEDS ? ", …" : ""}`;
 
-/** Returns the lines for one failed run: its seed, time and reason, then the file in which it was saved. */
 const failureLines = ({ seed, at, why, file }: Reported): string[] => [
   `      seed ${seed}${at === null ? "" : `, at ${at.toFixed(3)} s`}: ${why}`,
   ...(file === null ? [] : [`        ${file}`]),

@@ -1,4 +1,4 @@
-// `splitbrain test --watch`: builds and judges a lab's folder again whenever a Go file that it depends on is saved.
+// `splitbrain test --watch`: builds and tests a lab's folder again whenever a Go file that it depends on is saved.
 
 import { statSync } from "node:fs";
 import { join } from "node:path";
@@ -15,7 +15,7 @@ import { summary } from "./summary.js";
 /** The milliseconds between two looks at the files. Events of the file system are not used: shared and network folders send none. */
 const PAUSE = 150;
 
-/** Judges the folder that the options name after each change, until the process is interrupted. */
+/** Tests the folder that the options name after each change, until the process is interrupted. */
 export const watch = (options: Options): Promise<Outcome> =>
   interruptible(async (interrupted) => {
     outputOf(options);
@@ -39,7 +39,7 @@ export const watch = (options: Options): Promise<Outcome> =>
     return { lines: [], exitCode: 0 };
   });
 
-/** Builds and judges the folder once, and prints the summary or the compiler's errors. It ends silently when `outdated` aborts. */
+/** Builds and tests the folder once, and prints the summary or the compiler's errors. It ends silently when `outdated` aborts. */
 async function testOnce(options: Options, server: FailureServer, outdated: AbortSignal): Promise<void> {
   await print(["", `Building ${options.file} …`]);
   const lines = await runRound(options, outdated, (program, file) => server.add(program, file)).then(

@@ -106,7 +106,7 @@ test.each([
   ["a program for Windows", new Uint8Array([0x4d, 0x5a, 0x90, 0]), /for this computer/],
   ["an archive", new Uint8Array([0x50, 0x4b, 3, 4]), /zip archive/],
   ["a package that is not main", utf8("!<arch>\n__.PKGDEF"), /compiled Go package/],
-  ["other bytes", new Uint8Array([1, 2, 3, 4]), /no WebAssembly/],
+  ["other bytes", new Uint8Array([1, 2, 3, 4]), /not a WebAssembly/],
   ["the start of a program", made({}).slice(0, 40), /incomplete/],
   ["a program of an old Go", made({ modules: ["go"] }), /older than 1\.21/],
   ["a program for WASI", made({ modules: ["wasi_snapshot_preview1"] }), /WASI/],

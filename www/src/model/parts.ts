@@ -23,7 +23,7 @@ export const CONTROLS = {
   checks: "how many properties hold",
   timeline: "the run over time, to go back in",
   editor: "the code of a protocol",
-  claims: "what a protocol claims",
+  claims: "the properties of a protocol",
 } as const;
 export type Control = keyof typeof CONTROLS;
 

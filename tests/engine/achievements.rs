@@ -129,7 +129,7 @@ fn step_of(name: &str, run: &Timeline<Watch>) -> u64 {
 }
 
 #[test]
-fn each_feat_is_told_once_in_the_step_in_which_it_happens() {
+fn each_achievement_is_told_once_in_the_step_in_which_it_happens() {
     for (case, achievement) in CASES.iter().zip(&ACHIEVEMENTS) {
         assert_eq!(case.0, achievement.name);
         let run = run(case);
@@ -142,7 +142,7 @@ fn each_feat_is_told_once_in_the_step_in_which_it_happens() {
 }
 
 #[test]
-fn a_seek_a_step_back_and_a_branch_know_the_feats_of_their_moment() {
+fn a_seek_a_step_back_and_a_branch_know_the_achievements_of_their_moment() {
     for case in &CASES {
         let mut run = run(case);
         let (end, all, step) = (run.now(), managed(&run), step_of(case.0, &run));
@@ -162,7 +162,7 @@ fn a_seek_a_step_back_and_a_branch_know_the_feats_of_their_moment() {
 }
 
 #[test]
-fn what_happens_by_itself_is_nobodys_feat() {
+fn what_happens_by_itself_is_nobodys_achievement() {
     let mut elections = 0;
     for seed in 0..100 {
         let lossy = Config { loss: 250, backup_after: Some(Span::millis(200)), seed, ..Config::default() };
@@ -180,7 +180,7 @@ fn what_happens_by_itself_is_nobodys_feat() {
 }
 
 #[test]
-fn a_run_in_which_a_rule_was_off_has_no_feats() {
+fn a_run_in_which_a_rule_was_off_has_no_achievements() {
     let Case(name, head, script, _) = CASES[0];
     let script = format!("rule fast-backup off\nrule fast-backup on\n{script}");
     let text = format!("title {name}\npaper §5\n{head}\n{script}\n");

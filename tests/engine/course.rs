@@ -128,7 +128,7 @@ fn a_lesson_asks_and_leaves_a_sentence_and_a_challenge_has_hints() {
 }
 
 #[test]
-fn each_protocol_on_the_shelf_has_one_lesson_with_a_challenge() {
+fn each_example_protocol_has_one_lesson_with_a_challenge() {
     let lessons = course().into_iter().filter_map(|Listed { name, lesson, scenario }| {
         let shelved = scenario.source?.shelved?;
         assert!(lesson && scenario.goal.is_some(), "{name} is no lesson with a challenge");
@@ -166,7 +166,7 @@ fn no_goal_is_reached_without_the_person() {
         let mut script = telling.timeline.saved_run();
         let begin = script.saved.at;
         script.saved = SavedPosition { at: begin + goal.within, step: u64::MAX };
-        let judged = judge.judge(&script);
+        let judged = judge.check(&script);
         assert_eq!(judged.standing, Standing::Failed, "{} solves itself at {}", listed.name, judged.at.at);
         assert!(judged.why.contains("are over"), "{}: {}", listed.name, judged.why);
     }
@@ -195,7 +195,7 @@ fn what_a_solution_begins_with_is_possible_when_the_task_begins() {
 }
 
 #[test]
-fn each_solution_is_told_act_by_act() {
+fn each_solution_is_told_action_by_action() {
     for listed in course() {
         let telling = run(&listed);
         let Some(played) = &telling.solution else { continue };

@@ -59,7 +59,7 @@ fn a_crash_is_named_with_what_happened_instead() {
 }
 
 #[test]
-fn a_branch_differs_from_its_run_by_the_act_that_began_it() {
+fn a_branch_differs_from_its_run_by_the_action_that_began_it() {
     for seed in 0..24 {
         let mut run = lively(seed);
         let old = run.saved_run();
@@ -101,7 +101,7 @@ fn equal_runs_have_no_difference() {
 }
 
 #[test]
-fn an_act_without_consequences_is_the_only_difference() {
+fn an_action_without_consequences_is_the_only_difference() {
     for seed in 0..5 {
         let mut run = lively(seed);
         let old = run.saved_run();

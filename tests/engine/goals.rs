@@ -80,7 +80,7 @@ fn a_goal_is_reached_once_its_facts_have_been_true_for_long_enough() {
 }
 
 #[test]
-fn an_act_that_is_not_allowed_ends_the_attempt_until_it_is_taken_back() {
+fn an_action_that_is_not_allowed_ends_the_attempt_until_it_is_taken_back() {
     let [s1, s2, s3] = SERVERS;
     let mut run = begin(TEXT);
     let judged = run.act(crash(s1)).wait(Span::millis(10)).act(Fault::Isolate { node: s2 }).judged();
@@ -158,7 +158,7 @@ fn a_run_that_begins_in_another_way_is_refused_with_a_reason() {
 }
 
 #[test]
-fn a_run_that_grows_or_goes_back_is_judged_like_one_that_is_read_anew() {
+fn a_run_that_grows_or_goes_back_is_checked_like_one_that_is_read_anew() {
     let text = TEXT.replace("allow crash 2, cut 2, restart", "allow wipe 1, anything");
     let mut seen = [0; 3];
     for seed in 0..60 {

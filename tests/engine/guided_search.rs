@@ -96,7 +96,7 @@ fn assert_breaks(property: Property, text: &str) {
 }
 
 #[test]
-fn every_mistake_is_found_and_its_small_run_is_a_test_that_finds_it_again() {
+fn every_bug_is_found_and_its_counterexample_is_a_test_that_finds_it_again() {
     let mut acts: Vec<usize> = (RULES.iter())
         .map(|&(rule, seed)| {
             let (property, text, acts) = small(rule, seed);
@@ -109,7 +109,7 @@ fn every_mistake_is_found_and_its_small_run_is_a_test_that_finds_it_again() {
 }
 
 #[test]
-fn figure_8_is_found_and_told_in_a_few_acts() {
+fn figure_8_is_found_and_told_in_a_few_actions() {
     let (property, text, acts) = small("current-term-commit", 8);
     assert!(acts <= 12, "{text}");
     // A leader commits an entry of an earlier term. A later leader does not have it, so that it is overwritten.

@@ -20,15 +20,15 @@ const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/scenarios.md");
 const BEGINNING: &str = "\
 # Write a story
 
-A story is a text that says how a cluster begins, what is done to it, and what must then be true. The page tells it to a reader, and a test
-runs it, so what it says stays right. All stories of the course are written like this: see [core/scenarios](../core/scenarios).
+A story is a text file that says how a cluster starts, what is done to it, and what must then be true. The page plays it for a reader, and a test
+runs it, so the narration stays correct. All stories of the course are written in this scenario language: see [core/scenarios](../core/scenarios).
 
 ```text
 title A crashed leader is replaced
 paper §5.2
 servers 5
 
-> Whose election timer runs out first asks the others for their votes.
+> The server whose election timer runs out first asks the others for their votes.
 until a leader
 name OLD the leader
 crash OLD
@@ -37,7 +37,7 @@ until a leader other than OLD within 5 s
 expect all properties hold
 ```
 
-A story can also ask, and end with a task. `because` says why an answer is right, or what is wrong with it:
+A story can also ask questions, and end with a task. `because` says why an answer is right, or what is wrong with it:
 
 ```text
 title Who can still elect a leader?
@@ -61,7 +61,7 @@ goal Keep the cluster without a leader for five seconds.
 reach no leader for 5 s
 allow crash 2
 within 30 s
-hint Two servers are no majority of five.
+hint Two servers are not a majority of five.
 solution
 name NEW the leader
 crash NEW
@@ -72,7 +72,7 @@ wait 5 s
 
 Lines are read in order. A line that begins with `#` is a comment. Times are written `50 us`, `300 ms` or `2 s`, and servers, clients and
 workers are called `S1`, `C1` and `W1`. `leader` is the server that leads at that moment.
-Tabs and no-break spaces count as spaces between words. In told texts and in values they are kept.
+Tabs and no-break spaces count as spaces between words. They are kept in narration and in values.
 
 The nodes can also run [a protocol](#a-protocol) in JavaScript. A story then uses that program's own names:
 
@@ -94,11 +94,11 @@ expect N1 state.count is 0 and \"no count is negative\" holds
 > Its count was in memory, so N1 begins again at zero.
 ```
 
-`splitbrain story FILE` runs a story, prints its beats and its link, and ends with 1 if it does not hold. With `--watch` it does so at each save, and
-`--base URL` puts the address of your page before the link. `--protocol FILE` gives the nodes this program, also in the place of the story's own: a story
-that shows a mistake then tells whether your program still has it. [install.md](install.md) says how to get the command.
+`splitbrain story FILE` runs a story, prints its beats and its link, and exits with 1 if the story fails. `--watch` repeats this at each save, and
+`--base URL` puts the address of your page before the link. `--protocol FILE` gives the nodes this program, and replaces the story's own: a story that
+reproduces a bug then tests whether your program still has it. [install.md](install.md) says how to get the command.
 
-[museum.md](museum.md) says how to tell a bug report as a story, and when a run judges progress.
+[museum.md](museum.md) explains how to write a bug report as a story, and when a run checks liveness.
 ";
 
 fn reference() -> String {
@@ -249,7 +249,7 @@ fn a_run_is_written_as_a_story_that_waits_for_facts() {
 }
 
 #[test]
-fn a_deed_means_what_it_says_at_the_moment_of_a_run() {
+fn an_action_means_what_it_says_at_the_moment_of_a_run() {
     let mut run: Timeline<Watch> = Timeline::open(Config { workers: 0, ..Config::default() }).unwrap();
     let no_leader = acts(run.saved_run(), "crash leader").unwrap_err();
     assert_eq!(no_leader, "no server leads at this moment");
@@ -261,7 +261,7 @@ fn a_deed_means_what_it_says_at_the_moment_of_a_run() {
     let restarted = acts(run.saved_run(), &format!("restart S{}", leader.0 + 1)).unwrap();
     assert_eq!(restarted, [Fault::Restart { node: leader }.into()]);
     let waits = acts(run.saved_run(), "until a leader").unwrap_err();
-    assert!(waits.contains("write a deed"), "{waits}");
+    assert!(waits.contains("write an action"), "{waits}");
 }
 
 #[test]

@@ -72,7 +72,7 @@ fn broken_in(config: Config, story: &Scenario) -> Vec<Property> {
 }
 
 #[test]
-fn each_mistake_breaks_its_property_and_the_same_acts_break_nothing_once_it_is_mended() {
+fn each_bug_breaks_its_property_and_the_same_actions_break_nothing_once_it_is_fixed() {
     for (name, property) in MISTAKES {
         let story = story(name);
         assert!(story.breaks.contains(&property) && story.report.is_some(), "{name}");
@@ -166,7 +166,7 @@ fn assert_is_a_true_find(name: &str, hunt: &GuidedSearch) {
 
 /// With `PROOFS=1` this searches as the page does with one worker: with seed 1, for up to a million tries.
 #[test]
-fn the_search_finds_the_mistakes_from_a_healthy_cluster() {
+fn the_search_finds_the_bugs_from_a_healthy_cluster() {
     let is_proof = crate::is_proof();
     for (name, settings, quick_seed) in SEARCHES.into_iter().chain(is_proof.then_some(SLOW_SEARCH)) {
         let (seed, most) = if is_proof { (1, 1_000_000) } else { (quick_seed, 20_000) };

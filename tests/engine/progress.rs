@@ -37,7 +37,7 @@ fn the_time_limit_runs_only_while_a_majority_is_up_and_connected_and_nothing_is_
 fn only_a_property_of_progress_can_be_asked_for() {
     let error = Scenario::parse("title A\njudge fresh-reads\n").expect_err("it is always judged").to_string();
     assert!(
-        error.contains("line 2: `fresh-reads` is no property of progress")
+        error.contains("line 2: `fresh-reads` is not a liveness property")
             && error.contains("leader-in-time"),
         "{error}"
     );

@@ -131,14 +131,14 @@ fn planned_requests_are_made_only_if_the_head_says_so() {
 }
 
 #[test]
-fn a_story_breaks_exactly_the_claims_that_it_names() {
+fn a_story_breaks_exactly_the_properties_that_it_names() {
     let (claim, bad) = ("\"one: two and three within 5 s\"", "ask N1 put \"bad\"\nwait 1 s");
     assert_eq!(verdict(&with_box(&format!("breaks {claim}\n{bad}"))), "");
     assert!(verdict(&with_box(bad)).contains("the property “one: two and three within 5 s” was violated"));
     let other = verdict(&with_box(&format!("breaks \"all have heard\"\n{bad}")));
     assert!(other.contains("the property “one: two"), "{other}");
     let both = format!("breaks {claim} \"all have heard\"\n{bad}");
-    assert!(verdict(&with_box(&both)).contains("`all have heard` should have been broken"));
+    assert!(verdict(&with_box(&both)).contains("`all have heard` should be violated"));
     assert_eq!(verdict(&with_box(&format!("{both}\nuntil \"all have heard\" is broken within 12 s"))), "");
 }
 
@@ -165,7 +165,7 @@ fn an_error_names_its_line_and_what_exists() {
         ("breaks claim", "`claim` is not a property of this protocol"),
         ("protocol paxos", "line 2 has named it already"),
         ("protocol pixies", "use paxos, multi-paxos"),
-        ("change \"kept.value\" to \"x\"", "stands 2 times"),
+        ("change \"kept.value\" to \"x\"", "occurs 2 times"),
         ("change \"nowhere\" to \"x\"", "does not occur in the program"),
         ("change count to sum", "`change` is written like this"),
         ("change 'seen.count++' to 'seen.count+++'", "in line 10 of the program"),
@@ -184,14 +184,14 @@ fn an_error_names_its_line_and_what_exists() {
         ("title A\nprotocol paxos\nnodes 99", "99 nodes cannot run a protocol"),
         ("title A\nprotocol paxos\nservers 3", "a cluster with a protocol has no other nodes"),
         ("title A\nprotocol paxos\nheal\nnodes 4", "line 4: `nodes 4` belongs to the beginning"),
-        ("title A\nbreaks claim", "line 2: `claim` is no property"),
+        ("title A\nbreaks claim", "line 2: `claim` is not a property"),
     ] {
         assert!(verdict(text).contains(why), "{text}: {}", verdict(text));
     }
 }
 
 #[test]
-fn a_mistake_in_a_program_stands_at_its_line_of_the_story() {
+fn an_error_in_a_program_stands_at_its_line_of_the_story() {
     // The change before the mistake adds two lines to the program, and none to the story.
     let text = "title A\n\nprogram END\n// one\n\nnonsense(;\nEND\nchange \"// one\" to \"// one\\n// two\\n// three\"";
     assert!(verdict(text).starts_with("line 6: in line 5 of the program: "), "{}", verdict(text));
@@ -233,7 +233,7 @@ fn a_program_from_outside_is_changed_by_a_story_that_has_none_and_replaces_any_o
 }
 
 #[test]
-fn a_question_and_a_goal_speak_of_claims_and_values() {
+fn a_question_and_a_goal_speak_of_properties_and_values() {
     let text = with_box(
         "breaks \"one: two and three within 5 s\"\nask N1 put {a: 1}\nquestion What does N2 see?\n\
          answer Nothing: it's too far: N2 seen.value is null\nanswer This: N2 seen.value is {a: 1}\nwait 1 s\nanswered\n\
@@ -246,14 +246,14 @@ fn a_question_and_a_goal_speak_of_claims_and_values() {
     assert_eq!(telling.solution.unwrap().judged.spent, [1]);
     let (mut judge, mut run) = (GoalChecker::new(&story).unwrap(), telling.timeline);
     assert_eq!(
-        judge.judge(&run.saved_run()).why,
+        judge.check(&run.saved_run()).why,
         "Still to do: the property “one: two and three within 5 s” must be violated; seen.count of N3 must be at least 2."
     );
     for line in ["ask N2 put 2", "ask N2 put \"bad\""] {
         let [act] = &acts(run.saved_run(), line).unwrap()[..] else { panic!("{line} is one act") };
         run.act(act.clone()).unwrap();
     }
-    let judged = judge.judge(&run.saved_run());
+    let judged = judge.check(&run.saved_run());
     assert_eq!(judged.standing, Standing::Failed);
     assert_eq!(judged.why, "That was too many actions. Allowed: ask a node for something once.");
 }
@@ -300,7 +300,7 @@ fn requests_are_written_as_lines_whatever_their_values() {
 }
 
 #[test]
-fn an_act_that_goes_before_a_step_of_the_same_time_stays_before_it_in_the_story() {
+fn an_action_that_goes_before_a_step_of_the_same_time_stays_before_it_in_the_story() {
     // The planned request is due at exactly 100 ms, and the client's first tick at 1 s.
     let lines = "planned-requests on\nwait up to 100 ms\nexpect not client waits\nisolate N1\nwait 0 s\nexpect client waits\n\
         wait up to 900 ms\nact {\"do\":\"fire\",\"node\":3,\"timer\":\"retry\"}\nwait 1 s";
@@ -349,7 +349,7 @@ fn a_shrunk_run_is_a_test_that_fails_once_the_program_is_mended() {
 }
 
 #[test]
-fn a_lesson_is_true_of_the_program_on_the_shelf_and_its_challenge_needs_the_change() {
+fn a_lesson_is_true_of_the_example_protocol_and_its_challenge_needs_the_change() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../core/scenarios/protocols");
     for shelved in EXAMPLES {
         let text = std::fs::read_to_string(format!("{folder}/{}.txt", shelved.name)).unwrap();

@@ -20,7 +20,7 @@ fn without(rule: &str) -> Config {
 }
 
 #[test]
-fn a_future_that_breaks_a_property_opens_as_a_branch_and_breaks_it_there() {
+fn a_random_run_that_breaks_a_property_opens_as_a_branch_and_breaks_it_there() {
     let terms = Options { lasts: Span::secs(5), troubles: FaultCategory::ALL.to_vec(), busy: true };
     for rule in ["majority-to-win", "log-consistency-check", "duplicate-detection", "reads-through-the-log"] {
         let mut run = run(without(rule), 2_000);
@@ -40,7 +40,7 @@ fn a_future_that_breaks_a_property_opens_as_a_branch_and_breaks_it_there() {
 }
 
 #[test]
-fn a_correct_cluster_breaks_nothing_in_any_future() {
+fn a_correct_cluster_breaks_nothing_in_any_random_run() {
     let terms = Options { lasts: Span::secs(3), troubles: FaultCategory::ALL.to_vec(), busy: true };
     let here = StartState::at(&run(Config { max_raft_state: Some(1_000), ..Config::default() }, 1_000));
     for seed in 1..=200 {
@@ -49,7 +49,7 @@ fn a_correct_cluster_breaks_nothing_in_any_future() {
 }
 
 #[test]
-fn clients_of_either_service_are_busy_in_every_future() {
+fn clients_of_either_service_are_busy_in_every_random_run() {
     let terms = Options { lasts: Span::secs(3), troubles: Vec::new(), busy: true };
     for service in [Service::Sessions, Service::Versions] {
         let here = StartState::at(&run(Config { service, ..Config::default() }, 1_000));

@@ -121,7 +121,7 @@ fn the_headline_follows_a_change_whose_controller_crashes() {
 }
 
 #[test]
-fn settings_and_acts_that_do_not_fit_are_refused_with_a_reason() {
+fn settings_and_actions_that_do_not_fit_are_refused_with_a_reason() {
     let sharded = || Config::sharded(2, 1, 1);
     let with = |kind: &str, count| {
         let mut config = sharded();
@@ -140,7 +140,7 @@ fn settings_and_acts_that_do_not_fit_are_refused_with_a_reason() {
     let (controller, client) = (lab.node("K1"), lab.node("U1"));
     for (act, why) in [
         (Act::Join { node: controller, group: 3 }, "there is no group 3: use 1 to 2"),
-        (Act::Leave { node: client, group: 1 }, "U1 is no controller"),
+        (Act::Leave { node: client, group: 1 }, "U1 is not a controller"),
         (Act::Lock { client, key: "l".into() }, "have no locks"),
     ] {
         assert!(lab.0.act(act).is_err_and(|error| error.to_string().contains(why)), "{why}");

@@ -184,9 +184,9 @@ fn a_line_that_cannot_be_read_is_named_with_what_would_be_right() {
         ("title A\nhost motel\n", "line 2: `motel` does not fit here: use service, tester"),
         ("title A\nwithout manners\n", "line 2: there is no rule `manners`"),
         ("title A\nbreaks hearts\n", "line 2: `hearts` is not a property: use election-safety"),
-        ("title A\nexpect S1 noted nothing\n", "line 2: `nothing` is no note"),
+        ("title A\nexpect S1 noted nothing\n", "line 2: `nothing` is not a note"),
         ("title A\nexpect S1 noted no-quorum often\n", "line 2: `often` is not how often: write `once`"),
-        ("title A\nexpect hearts is broken\n", "line 2: `hearts` is no property"),
+        ("title A\nexpect hearts is broken\n", "line 2: `hearts` is not a property"),
         ("title A\nrule be-nice off\n", "there is no rule `be-nice`"),
         ("title A\nrule fast-backup maybe\n", "switched `on` or `off`"),
         (

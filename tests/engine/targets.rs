@@ -13,7 +13,7 @@ const SECONDS: u32 = 10;
 
 /// Compares with a file beside the browser's tests, or writes it.
 fn holds(file: &str, native: &str) {
-    let path = format!("{}/browser/{file}", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/wasm/{file}", env!("CARGO_MANIFEST_DIR"));
     if std::env::var_os("UPDATE_GOLDEN").is_some() {
         fs::write(&path, native).expect("the file can be written");
     }

@@ -59,7 +59,7 @@ fn told(run: &Timeline<Watch>) -> Vec<String> {
 }
 
 #[test]
-fn a_script_replays_to_the_same_fingerprint_and_verifies_itself() {
+fn a_saved_run_replays_to_the_same_fingerprint_and_verifies_itself() {
     for seed in 0..10 {
         let mut run = lively(seed);
         let json = run.saved_run().to_json().expect("a run can be written down");
@@ -77,7 +77,7 @@ fn a_script_replays_to_the_same_fingerprint_and_verifies_itself() {
 }
 
 #[test]
-fn a_script_from_another_engine_is_caught_by_its_fingerprint() {
+fn a_saved_run_from_another_engine_is_caught_by_its_fingerprint() {
     let mut script = lively(1).saved_run();
     script.fingerprint = script.fingerprint.map(|fingerprint| fingerprint ^ 1);
     let mut again = Timeline::from_saved_run(script).expect("it opens all the same");
@@ -221,7 +221,7 @@ fn acting_at_the_end_starts_no_branch() {
 }
 
 #[test]
-fn an_act_that_cannot_be_done_changes_nothing_and_says_why() {
+fn an_action_that_cannot_be_done_changes_nothing_and_says_why() {
     let mut run = lively(7);
     let before = run.world().clone();
     let refused = [
@@ -270,7 +270,7 @@ fn a_rule_switched_off_and_on_again_travels_with_the_run() {
 }
 
 #[test]
-fn malformed_scripts_are_refused_with_the_place_and_the_reason() {
+fn malformed_saved_runs_are_refused_with_the_place_and_the_reason() {
     let good = lively(1).saved_run().to_json().expect("written");
     let (open, close) = ("[".repeat(100_000), "]".repeat(100_000));
     let deep = format!(
@@ -287,8 +287,8 @@ fn malformed_scripts_are_refused_with_the_place_and_the_reason() {
         (good.replace(r#""do":"crash""#, r#""do":"tickle""#), "unknown variant `tickle`"),
         (good.replace(r#""servers":5"#, r#""servers":-5"#), "`config.servers`: invalid value: integer `-5`"),
         (good.replace(r#""servers":5"#, r#""servers":5,"servers":5"#), "duplicate field"),
-        (good.replace(r#""at":5000000"#, r#""at":1"#), "acts must be in order of time"),
-(r#"{"splitbrain":2,"config":{},"acts":[{"at":1,"after":9,"act":{"do":"heal"}},{"at":2,"after":8,"act":{"do":"heal"}}]}"#.into(), "act 2 is after step 8, but the one ahead of it is after step 9"),
+        (good.replace(r#""at":5000000"#, r#""at":1"#), "actions must be in order of time"),
+(r#"{"splitbrain":2,"config":{},"acts":[{"at":1,"after":9,"act":{"do":"heal"}},{"at":2,"after":8,"act":{"do":"heal"}}]}"#.into(), "action 2 is after step 8, but the previous one is after step 9"),
         (good.replace(r#""at":8000000"#, r#""at":99999999999999"#), "at most"),
         ("[".repeat(100_000), "recursion limit exceeded"),
         (deep, "recursion limit exceeded"),
@@ -303,7 +303,7 @@ fn malformed_scripts_are_refused_with_the_place_and_the_reason() {
 }
 
 #[test]
-fn more_acts_within_a_millisecond_than_can_be_replayed_at_once_are_refused() {
+fn more_actions_within_a_millisecond_than_can_be_replayed_at_once_are_refused() {
     let script = |times: &[(u32, usize)]| {
         let act = |&(at, many): &(u32, usize)| {
             vec![format!(r#"{{"at":{at},"after":0,"act":{{"do":"heal"}}}}"#); many]
@@ -313,7 +313,10 @@ fn more_acts_within_a_millisecond_than_can_be_replayed_at_once_are_refused() {
     };
     for crowd in [vec![(1, 9), (5_000, 2_001)], (1..=28).map(|at| (at, 100)).collect()] {
         let crowded = SavedRun::<Watch>::from_json(&script(&crowd)).expect_err("too many at once");
-        assert!(crowded.to_string().contains("more than 2000 acts of this run are within 1 ms"), "{crowded}");
+        assert!(
+            crowded.to_string().contains("more than 2000 actions of this run are within 1 ms"),
+            "{crowded}"
+        );
     }
     // A run with the largest possible number of acts can also be saved and opened again.
     let full = SavedRun::<Watch>::from_json(&script(&[(1, 9), (5_000, 2_000)])).expect("just few enough");
@@ -412,7 +415,7 @@ fn what_a_run_exports_can_be_opened_and_goes_on_in_the_same_way() {
 }
 
 #[test]
-fn a_run_takes_no_more_acts_than_a_script_may_have() {
+fn a_run_takes_no_more_actions_than_a_saved_run_may_have() {
     let impossible =
         |place: u64| Recorded { at: Time(place), after: 0, act: Fault::Crash { node: NodeId(99) }.into() };
     let acts = (0..99_999).map(impossible).collect();
@@ -420,6 +423,6 @@ fn a_run_takes_no_more_acts_than_a_script_may_have() {
     let mut run = Timeline::<Watch>::from_saved_run(script).expect("it opens");
     to(&mut run, 101);
     act(&mut run, Fault::Heal);
-    assert!(run.act(Fault::Heal).expect_err("one more is too many").contains("100000 acts"));
+    assert!(run.act(Fault::Heal).expect_err("one more is too many").contains("100000 actions"));
     assert!(SavedRun::<Watch>::from_json(&run.saved_run().to_json().expect("written")).is_ok());
 }

@@ -36,8 +36,7 @@ pub struct Achievement {
     pub sentence: &'static str,
     /// Instructions for causing the achievement.
     pub hint: &'static str,
-    /// Returns a description of the achievement if it happened in this step, and none otherwise. The functions that recognise achievements have this
-    /// type.
+    /// Returns a description of the achievement if it happened in this step.
     recognise: fn(&Scene<'_>) -> Option<String>,
 }
 
@@ -142,7 +141,6 @@ impl Achievements {
         first_mark: usize,
     ) {
         let step = world.last_step();
-        // `is_fault` is true for every action on the cluster but a request to a node.
         if is_fault(step) {
             self.last_act_at = Some(step.at);
         }
@@ -351,7 +349,6 @@ fn result_was_late(scene: &Scene<'_>) -> Option<String> {
 
 /// Recognises a backup attempt that completes its task. It misses those of replicated coordinators, which count a report in a later step.
 fn backup_won(scene: &Scene<'_>) -> Option<String> {
-    // `heard` returns the MapReduce message that arrived in this step.
     let mapreduce::Message::Report { task, attempt, ending: Ending::Completed(_), .. } = heard(scene.step)?
     else {
         return None;

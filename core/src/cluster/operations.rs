@@ -517,7 +517,7 @@ mod tests {
         assert_eq!(seen.len(), 10);
         // One client's operations follow one another, though the next begins as soon as the last has returned.
         assert!(seen.windows(2).all(|two| two[0].returned_at() < two[1].called));
-        let judge = linearizable::judge(&seen, linearizable::Model::KeyValue, 10_000);
+        let judge = linearizable::check(&seen, linearizable::Model::KeyValue, 10_000);
         assert_eq!(judge.is_linearizable(), Some(true));
     }
 }

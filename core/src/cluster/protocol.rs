@@ -118,7 +118,7 @@ pub(super) fn check(
             if from != to && !matches!(fate, Fate::Copy(_)))
     };
     claims.saw_messages(step.deeds.iter().filter(is_between_nodes).count() as u64);
-    // An action is something that the user does to the cluster. Each one counts as a fault.
+    // Every action counts as a fault.
     let is_act = matches!(step.cause, Cause::Action(_));
     if is_act {
         claims.saw_fault(step.at);

@@ -95,7 +95,7 @@ pub struct Overview<'a> {
     pub replicas: Vec<NodeId>,
     /// The replica that is not down and leads the highest term, if any.
     pub leader: Option<NodeId>,
-    /// Its front.
+    /// Its shards, after the most commands that any of its replicas has applied.
     pub shards: &'a Shards,
 }
 

@@ -129,7 +129,7 @@ sentences! {
 sentences! {
     /// The hints by priority: necessary repairs, then what will happen by itself, then suggestions.
     HINTS(now) {
-        "This property was violated: {claim}."
+        "This property of the protocol was violated: {claim}."
             when (let Some(claim) = now.last_violation().and_then(|violation| violation.claim));
         "This property was violated: {property}"
             when (let Some(violation) = now.last_violation())

@@ -344,7 +344,7 @@ impl Scene<'_> {
     /// Describes the cluster's actual state, for the error about the fact `instead_of`, which does not hold. The members are listed only if
     /// that fact is about them.
     pub(super) fn describe_state(&self, instead_of: &Fact) -> String {
-        // A cluster has properties only if it runs a user's own protocol. It then has no Raft servers to list.
+        // A cluster has this checker only if it runs a user's own protocol. It then has no Raft servers to list.
         if let Some(claims) = self.watch.claims() {
             return self.describe_protocol(claims, instead_of);
         }

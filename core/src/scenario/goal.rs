@@ -121,7 +121,7 @@ fn describe(what: &str) -> &str {
 
 /// Returns all words that `allow` can name.
 pub(super) fn words() -> impl Iterator<Item = &'static str> {
-    // `NAMES` are the names that acts and faults have in saved runs, which are saved runs.
+    // `NAMES` are the names that actions and faults have in saved runs.
     let plain = Act::NAMES.iter().chain(Fault::NAMES).copied().filter(|name| !SCRIPT_ONLY.contains(name));
     [ANYTHING].into_iter().chain(SCENARIO_ONLY).chain(plain)
 }
@@ -224,7 +224,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_act_that_can_be_allowed_is_told_in_words() {
+    fn every_action_that_can_be_allowed_is_told_in_words() {
         let missing: Vec<&str> =
             words().filter(|word| !DESCRIPTIONS.iter().any(|(known, _)| known == word)).collect();
         assert!(missing.is_empty(), "{missing:?}");

@@ -35,7 +35,7 @@ pub struct Chapter {
     pub entries: Vec<Entry>,
 }
 
-/// A syntax of line, a syntax of fact, or a name.
+/// The syntax of a line or of a fact, or a name.
 #[derive(Clone, Debug, Serialize)]
 pub struct Entry {
     /// An example of it.

@@ -120,7 +120,7 @@ pub(super) fn run(scenario: &Scenario) -> Result<Transcript, Failure> {
     })
 }
 
-/// Runs a scenario and the solution of its goal. Also checks that every property and property in `breaks` was broken.
+/// Runs a scenario and the solution of its goal. Also checks that every property in `breaks` was violated.
 fn play(scenario: &Scenario) -> Result<Transcript, Failure> {
     let mut runner = Runner::open(scenario)?;
     runner.run_lines(&scenario.lines, scenario)?;
@@ -148,7 +148,7 @@ pub(super) fn up_to_the_goal(scenario: &Scenario) -> Result<Stage, Failure> {
 }
 
 impl Scenario {
-    /// Returns the names of the properties and the properties that the scenario will break.
+    /// Returns the names of the built-in and declared properties that the scenario will violate.
     fn will_break(&self) -> impl Iterator<Item = &'static str> {
         self.breaks.iter().map(|property| property.name()).chain(self.breaks_claims.iter().copied())
     }

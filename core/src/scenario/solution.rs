@@ -14,7 +14,7 @@ impl Played {
     /// `after`. These sentences tell the user how to reach the goal.
     ///
     /// # Errors
-    /// If the run cannot be replayed, which would be an error of the engine.
+    /// If the run cannot be replayed, which would be a bug in the engine.
     pub fn describe_actions(&self, after: u64) -> Result<Vec<String>, String> {
         let script = self.timeline.saved_run();
         let saved = script.saved;

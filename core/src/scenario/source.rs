@@ -40,7 +40,7 @@ impl Source {
         examples::with_code(&self.protocol.script.code).is_some()
     }
 
-    /// Converts an error in the program into an error at the story's line from which the faulty code came. A
+    /// Converts an error in the program into an error at the story's line from which the faulty code came. An
     /// error without a line is reported at the line that names the program.
     pub fn blame(&self, ProtocolError { line, message, .. }: &ProtocolError) -> ScenarioError {
         let Some(line) = line else { return ScenarioError { line: self.line, why: message.clone() } };

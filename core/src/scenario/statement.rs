@@ -10,7 +10,7 @@ use alloc::format;
 use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;
 
-/// Returns the actions that a line means at the moment at which the saved run was saved. Fails if the line does not act on the cluster, if it is
+/// Returns the actions that a line means at the position of a saved run. Fails if the line does not act on the cluster, if it is
 /// not possible at that moment, or if the saved run cannot be replayed that far.
 pub fn acts(script: SavedRun<Watch>, line: &str) -> Result<Vec<Act>, String> {
     let program = script.config.loaded().map_err(|error| error.to_string())?;

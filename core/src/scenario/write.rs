@@ -54,7 +54,7 @@ pub fn write_test(
     write_named_test(script, title, said, broken.name())
 }
 
-/// The same as [`write_test`], for the property or the property with this name.
+/// The same as [`write_test`], for the built-in or declared property with this name.
 pub fn write_named_test(
     script: &SavedRun<Watch>,
     title: &str,
@@ -65,7 +65,7 @@ pub fn write_named_test(
     Ok(format!("{head}\n{text}"))
 }
 
-/// Writes a run as a scenario with the narration `said`, and returns its head and its body. If `expected` names a property or a property, the
+/// Writes a run as a scenario with the narration `said`, and returns its head and its body. If `expected` names a property, the
 /// body ends by asserting that it is broken. Fails if it is not, or if the scenario would not reproduce the run.
 fn write_lines(
     script: &SavedRun<Watch>,
@@ -82,7 +82,7 @@ fn write_lines(
         narration: said.iter(),
         awaited: Vec::new(),
     };
-    // A saved run also has the actions that follow the moment it was saved at.
+    // A saved run also has the actions that follow its position.
     for recorded in script.acts.iter().take_while(|recorded| recorded.after < script.saved.step) {
         // `after` is the number of the step that the action followed.
         writer.write_waits(SavedPosition { at: recorded.at, step: recorded.after })?;
@@ -115,7 +115,7 @@ fn write_lines(
     Ok((format!("title {title}\n{}{breaks}", head.concat()), text))
 }
 
-/// Returns what is broken as a scenario names it: a property by its name, a property in quotes.
+/// Returns what is broken as a scenario names it: a built-in property by its name, a protocol's property in quotes.
 fn name_in_scenario(broken: &Violation) -> String {
     broken.claim.map_or_else(|| broken.property.name().into(), |claim| format!("\"{claim}\""))
 }

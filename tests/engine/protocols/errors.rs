@@ -24,7 +24,7 @@ fn a_protocol_that_does_not_load_or_hides_state_is_refused() {
         ("\nconst blanks = / /g; //!", "remembers its place"),
         (
             "{ let calls = 0;\nstart(() => after(10, 'tick'));\ntimer('tick', () => { if (++calls === 20) throw 'now'; after(10, 'tick'); }); } //!",
-            "two runs part in timer(\"tick\", …)",
+            "two runs diverge in timer(\"tick\", …)",
         ),
         ("\nconst seen = new Set(); //!", "seen holds a Set"),
         ("\nconst box = { inner: [new Map()] }; //!", "box holds a Map"),
@@ -53,13 +53,13 @@ fn a_protocol_that_does_not_load_or_hides_state_is_refused() {
         (
             "const state = memory({ id: 0 });\nconst next = (() => { let n = 0; return () => ++n; })();\n\
              start(() => after(10, 'tick'));\ntimer('tick', () => { state.id = next(); }); //!",
-            "two runs part in timer(\"tick\", …)",
+            "two runs diverge in timer(\"tick\", …)",
         ),
         (
             // One handler writes and another reads, so a call that is only repeated at once gives the same answer.
             "const state = memory({ seen: null });\n{ let shared = 0;\nstart(() => { after(10, 'read'); after(20, 'write'); });\n\
              timer('read', () => { state.seen = shared; }); //!\ntimer('write', () => { shared = 1; }); }",
-            "two runs part in timer(\"read\", …)",
+            "two runs diverge in timer(\"read\", …)",
         ),
     ] {
         assert_blames(code, words, trial(&cluster(code, 3)).err());
@@ -104,7 +104,7 @@ const IN_A_HANDLER: &[(&str, &str)] = &[
 ];
 
 #[test]
-fn a_handler_with_a_mistake_crashes_its_node_and_the_others_go_on() {
+fn a_handler_with_an_error_crashes_its_node_and_the_others_go_on() {
     for (line, words) in IN_A_HANDLER {
         let code = format!(
             "const state = memory({{ a: 0, b: 0 }}), shared = [], helper = () => 1;\non('ping', () => {{}});\nstart(() => after(10, 'tick'));\n\
@@ -123,7 +123,7 @@ fn a_handler_with_a_mistake_crashes_its_node_and_the_others_go_on() {
 }
 
 #[test]
-fn a_mistake_without_a_line_of_its_own_has_that_of_its_handler_or_claim() {
+fn an_error_without_a_line_of_its_own_has_that_of_its_handler_or_property() {
     for (code, words) in [
         ("\neventually('a list', () => everywhere(() => true)); //!", "add .every(Boolean)"),
         ("\nstart(() => { //!\nthrow 'only a text';\n});", "only a text"),

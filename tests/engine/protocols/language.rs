@@ -167,7 +167,7 @@ fn a_key_may_have_a_name_that_every_object_inherits_and_a_field_may_hold_a_copy_
 }
 
 #[test]
-fn the_example_of_the_manual_keeps_its_claim() {
+fn the_example_of_the_manual_keeps_its_property() {
     let code =
         include_str!("../../../docs/protocols.md").split("```").nth(1).unwrap().trim_start_matches("js");
     assert_eq!(Run::of(code).wait(12_000).field(N3, "heard.numbers"), "[7]");

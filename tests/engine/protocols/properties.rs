@@ -15,7 +15,7 @@ fn with(claim: &str) -> Run {
 }
 
 #[test]
-fn a_claim_breaks_in_the_step_that_makes_it_false_and_says_what_it_read() {
+fn a_property_breaks_in_the_step_that_makes_it_false_and_says_what_it_read() {
     let mut run = with("always('all agree', () => new Set(everywhere(() => state.a)).size === 1);");
     run.ask(N2, "b", "1").wait(100).ask(N2, "a", "5");
     while run.field(N2, "state.a") == "0" {
@@ -23,11 +23,14 @@ fn a_claim_breaks_in_the_step_that_makes_it_false_and_says_what_it_read() {
         run.0.step(Time(1_000_000));
     }
     assert_eq!(run.broken(), ["all agree: state.a is 0 at N1 and N3, 5 at N2"]);
-    assert_eq!(headline(run.0.world(), run.0.subject()).hint, "This property was violated: all agree.");
+    assert_eq!(
+        headline(run.0.world(), run.0.subject()).hint,
+        "This property of the protocol was violated: all agree."
+    );
 }
 
 #[test]
-fn a_claim_is_judged_for_a_field_that_it_reads_only_since_another_has_changed() {
+fn a_property_is_checked_for_a_field_that_it_reads_only_since_another_has_changed() {
     let mut run = with(
         "always('b only without a', () => everywhere(() => state.a === 0 || state.b === 0).every(Boolean));",
     );
@@ -36,7 +39,7 @@ fn a_claim_is_judged_for_a_field_that_it_reads_only_since_another_has_changed() 
 }
 
 #[test]
-fn a_claim_sees_the_steps_of_acts_and_a_node_that_is_down_as_it_would_start() {
+fn a_property_sees_the_steps_of_actions_and_a_node_that_is_down_as_it_would_start() {
     let mut run = with(
         "always('nothing is lost', () => asked.every((one) => !one.answered || everywhere(() => state.a).includes(one.value)));",
     );
@@ -48,7 +51,7 @@ fn a_claim_sees_the_steps_of_acts_and_a_node_that_is_down_as_it_would_start() {
 }
 
 #[test]
-fn each_claim_breaks_by_itself_and_one_with_a_mistake_does_not_hold() {
+fn each_property_breaks_by_itself_and_one_with_an_error_does_not_hold() {
     let mut run = with(
         "always('a list', () => everywhere(() => true));
         always('whose', () => state.a === 0);
@@ -73,7 +76,7 @@ fn each_claim_breaks_by_itself_and_one_with_a_mistake_does_not_hold() {
 }
 
 #[test]
-fn a_claim_that_never_ends_is_broken_and_takes_no_other_with_it() {
+fn a_property_that_never_ends_is_broken_and_takes_no_other_with_it() {
     let mut run = with(
         "always('fine', () => true);\nalways('endless', () => { for (;;); });\nalways('fine too', () => true);",
     );
@@ -82,7 +85,7 @@ fn a_claim_that_never_ends_is_broken_and_takes_no_other_with_it() {
 }
 
 #[test]
-fn a_claim_cannot_change_the_run() {
+fn a_property_cannot_change_the_run() {
     let code = "const state = memory({ list: [3, 1, 2] }); always('sorts', () => everywhere(() => state.list.sort().pop() === 3).every(Boolean));";
     let mut run = Run::of(code);
     assert_eq!(run.wait(100).field(N1, "state.list"), "[3, 1, 2]");
@@ -90,7 +93,7 @@ fn a_claim_cannot_change_the_run() {
 }
 
 #[test]
-fn eventually_is_judged_ten_seconds_after_the_last_fault_or_request_and_not_while_a_fault_lasts() {
+fn eventually_is_checked_ten_seconds_after_the_last_fault_or_request_and_not_while_a_fault_lasts() {
     let faults: [(Fault, Fault); 5] = [
         (Fault::Crash { node: N1 }, Fault::Restart { node: N1 }),
         (Fault::Pause { node: N1 }, Fault::Resume { node: N1 }),
@@ -116,7 +119,7 @@ fn eventually_waits_for_a_request_that_is_planned_for_late() {
 }
 
 #[test]
-fn a_search_goes_on_through_the_calm_also_without_an_eventually_claim() {
+fn a_search_goes_on_through_the_recovery_phase_also_without_a_liveness_property() {
     let code = "const state = memory({ late: false }); start(() => after(8000, 'late')); timer('late', () => { state.late = true; });
         always('never late', () => !everywhere(() => state.late).includes(true));";
     assert!(

@@ -56,7 +56,7 @@ fn replayed(script: SavedRun<Watch>) -> Run {
 }
 
 #[test]
-fn every_program_of_the_shelf_is_short_and_keeps_its_claims_under_faults() {
+fn every_example_protocol_is_short_and_keeps_its_properties_under_faults() {
     for Entry { name, nodes, .. } in shelf() {
         assert!(code(&name).lines().count() <= 150, "{name}");
         let config = cluster(&code(&name), nodes);
@@ -71,7 +71,7 @@ fn every_program_of_the_shelf_is_short_and_keeps_its_claims_under_faults() {
 }
 
 #[test]
-fn each_change_on_the_shelf_breaks_its_claim_in_a_run_of_a_few_acts() {
+fn each_change_to_an_example_breaks_its_property_in_a_run_of_a_few_actions() {
     for Entry { name, nodes, changes } in shelf() {
         assert!(!changes.is_empty(), "{name}");
         for (place, Change { from, to, claim }) in changes.into_iter().enumerate() {
@@ -94,7 +94,7 @@ fn each_change_on_the_shelf_breaks_its_claim_in_a_run_of_a_few_acts() {
 }
 
 #[test]
-fn a_small_run_keeps_the_requests_that_its_claim_counts_on_and_tells_of_retries() {
+fn a_counterexample_keeps_the_requests_that_its_property_counts_on_and_tells_of_retries() {
     let story = |code: &str| {
         let (script, claim) = hunt(cluster(code, 3), 1);
         let mut shrink = Shrink::named(&script, claim).unwrap();
@@ -130,7 +130,7 @@ fn the_faults_that_broke_a_protocol_are_repeated_on_the_mended_one() {
 }
 
 #[test]
-fn an_act_on_a_message_follows_it_into_another_program_or_is_counted_as_left_out() {
+fn an_action_on_a_message_follows_it_into_another_program_or_is_counted_as_left_out() {
     let code = "const got = memory({ a: 0 }); on('a', () => got.a++); on('b', () => {}); start(() => { if (me === 'N1') { send('N2', 'a'); } });";
     let mut run = Run::of(code);
     let flight = run.wait(1).0.world().flights().next().unwrap().id;
@@ -142,7 +142,7 @@ fn an_act_on_a_message_follows_it_into_another_program_or_is_counted_as_left_out
 }
 
 #[test]
-fn a_future_counts_what_the_protocol_has_spent_and_is_the_same_each_time() {
+fn a_random_run_counts_what_the_protocol_has_spent_and_is_the_same_each_time() {
     let code = "on('a', () => {}); ask('go', (_, r) => { send(nodes, 'a'); answer(r); }); client(10, 'N1', 'go'); client(20, 'N2', 'go');";
     let terms = Options { lasts: Span::secs(1), troubles: Vec::new(), busy: true };
     let future = StartState::at(&Run::of(code).0).random_run(&terms, 1);

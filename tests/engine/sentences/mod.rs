@@ -20,7 +20,7 @@ use steps::{Event, STEPS};
 const SHORT: [&str; 3] = [
     "The members change: {leader} can decide only with {old}, and with {new}.",
     "The store is loading the job's input files: it has {loaded} of {all}.",
-    "This property was violated: {claim}.",
+    "This property of the protocol was violated: {claim}.",
 ];
 
 /// The texts in the gaps of a sentence, if this is that sentence.

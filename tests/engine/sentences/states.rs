@@ -180,7 +180,9 @@ fn will_commit(now: &Reading<'_>, acts: &[Fault]) -> bool {
 }
 
 pub(crate) const HINTS: &[Judgement] = &[
-    ("This property was violated: {claim}.", |now, gaps| now.watch.verdicts().named(gaps.0[0]).is_some()),
+    ("This property of the protocol was violated: {claim}.", |now, gaps| {
+        now.watch.verdicts().named(gaps.0[0]).is_some()
+    }),
     ("This property was violated: {property}", |now, gaps| {
         now.watch.verdicts().violations().iter().any(|violation| violation.property.sentence() == gaps.0[0])
     }),

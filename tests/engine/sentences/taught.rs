@@ -63,7 +63,7 @@ fn after_all_servers_restarted_what_was_committed_is_said_to_be() {
 }
 
 #[test]
-fn an_act_without_effect_says_why() {
+fn an_action_without_effect_says_why() {
     let (mut lab, leader) = Lab::open(Config { reads: Reads::Lease, ..Config::default() });
     let node = NodeId((leader.0 + 1) % 5);
     lab.act(Fault::Fire { node, timer: "election".into() });

@@ -125,7 +125,7 @@ impl Watch {
 
     /// Returns true if this property is checked in this run. A guest (a user's own Raft) is checked for other properties than our Raft.
     pub fn checks(&self, property: Property) -> bool {
-        // A user's protocol is checked only for its properties, and a guest only for the properties in `JUDGED`. `KeepsRunning` says that a
+        // A user's protocol is checked only for its properties, and a guest only for the properties in `CHECKED`. `KeepsRunning` says that a
         // guest does not end by itself, so our Raft is checked for all but that one.
         match self.config.program {
             _ if self.checkers.claims.is_some() || property == Property::Claim => {

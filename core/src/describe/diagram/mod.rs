@@ -84,7 +84,7 @@ impl Diagram {
     /// if the runs differ only after the last moment that the diagram covers. Otherwise the diagram begins again.
     pub fn follow(&mut self, changed: Timeline<Watch>) {
         let mut script = changed.saved_run();
-        // `changed` stands at its beginning, so the moment at which its saved run was saved is put back. `go_on_as` refuses a saved run that ends
+        // `changed` stands at its beginning, so its saved position is put back. `go_on_as` refuses a saved run that ends
         // before the diagram's last moment; if it accepts, the diagram's run takes over the saved run's future actions.
         if let Some(saved) = changed.saved() {
             script.saved = SavedPosition { at: saved.at, step: saved.step };

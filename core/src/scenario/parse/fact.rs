@@ -16,14 +16,14 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// A syntax of fact. Its reader returns none for a text of another syntax.
+/// The syntax of a fact. Its reader returns none for a text of another syntax.
 pub(in crate::scenario) struct FactForm<F = fn(&str) -> Option<Read<Fact>>> {
     pub(in crate::scenario) example: &'static str,
     pub(in crate::scenario) means: &'static str,
     pub(super) read: F,
 }
 
-/// Creates a syntax of fact from an example, the example's meaning, and the function that parses it.
+/// Creates the syntax of a fact from an example, the example's meaning, and the function that parses it.
 pub(super) const fn syntax<F>(example: &'static str, means: &'static str, read: F) -> FactForm<F> {
     FactForm { example, means, read }
 }
@@ -227,7 +227,7 @@ fn singular(text: &str, program: Loaded<'_>) -> Option<String> {
     })
 }
 
-/// Parses the fact that a node has left a *note*, its reason for refusing or ignoring an input. `node` is the
+/// Parses the fact that a node has left a note. `node` is the
 /// text before the word `noted`. `reason` is the text after it: the note's name, optionally with `once` or
 /// `4 times`.
 fn note_fact(node: &str, reason: &str) -> Read<Fact> {

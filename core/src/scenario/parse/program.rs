@@ -131,7 +131,7 @@ pub(super) fn is_protocol_setting(word: &str) -> bool {
 }
 
 /// Returns the protocol that a story names, with its `change` lines applied; none if there is no protocol. `given` is a protocol from
-/// outside. It replaces a program that the story has or takes among the examples, and the `change` lines are then ignored.
+/// outside. It replaces a program that the story has or takes from the examples, and the `change` lines are then ignored.
 pub(super) fn source(
     lines: &[StoryLine<'_>],
     given: Option<&Protocol>,
@@ -195,12 +195,11 @@ impl Head {
     }
 }
 
-/// Parses the name after `protocol`, which is `given` or one among the examples, and stores it in the head.
+/// Parses the name after `protocol`, which is `given` or an example's name, and stores it in the head.
 fn protocol(name: &str, line: &StoryLine<'_>, head: &mut Head) -> Result<(), LineError> {
     let named = examples::named(name)
         .map(ProgramOrigin::Example)
         .or((name == "given").then_some(ProgramOrigin::Given));
-    // The names among the examples, for the error message.
     let known = || EXAMPLES.iter().map(|shelved| shelved.name).collect::<Vec<_>>().join(", ");
     head.set_program(
         line,

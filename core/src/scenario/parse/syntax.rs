@@ -9,7 +9,7 @@ use alloc::vec::Vec;
 /// Parses what follows the first word of a line, with the names of the story's protocol if it has one.
 pub(in crate::scenario) type Reader<T> = fn(&str, Loaded<'_>) -> Result<T, LineError>;
 
-/// A syntax of line.
+/// The syntax of a line.
 pub(in crate::scenario) struct Syntax<F> {
     /// An example of it. Its first word is the one by which the syntax is found.
     pub(in crate::scenario) example: &'static str,

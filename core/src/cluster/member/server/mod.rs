@@ -57,7 +57,7 @@ impl Part for Server {
         config.raft.rules.names_off().chain(config.rules.names_off()).collect()
     }
 
-    /// Describes a disk write: the term, the vote and the end of the log. A *hosted* state was saved by a user's own Raft program, and only
+    /// Describes a disk write: the term, the vote and the end of the log. A hosted state was saved by a user's own Raft program, and only
     /// that program can read it.
     fn written(write: &FileOp<File, HardState<Command>>, names: Names<'_>) -> String {
         let FileOp::Put(_, state) = write else { return "its state".into() };

@@ -35,13 +35,13 @@ declare function disk<State extends object>(initial: State): State;
 declare function memory<State extends object>(initial: State): State;
 
 /** Sets the handler that runs when a node starts, and again after every crash. */
-declare function start(act: () => void): void;
+declare function start(handler: () => void): void;
 /** Sets the handler for messages of this name. */
-declare function on(name: string, act: (body: any, from: NodeName) => void): void;
+declare function on(name: string, handler: (body: any, from: NodeName) => void): void;
 /** Sets the handler that runs when this timer expires. `after` starts the timer. */
-declare function timer(name: string, act: () => void): void;
+declare function timer(name: string, handler: () => void): void;
 /** Sets the handler for the client's requests of this name. Without an answer within a second, the client asks the next node. */
-declare function ask(name: string, act: (value: any, request: RequestName) => void): void;
+declare function ask(name: string, handler: (value: any, request: RequestName) => void): void;
 /** Plans a request: after so many milliseconds the client asks this node. Write it outside of all handlers. A search may move it, or leave it out. */
 declare function client(at: number, node: NodeName, name: string, value?: unknown): void;
 /** The label under each node, and a whole number, or true or false, that gives the node its colour. */
@@ -76,9 +76,9 @@ declare function note(...parts: unknown[]): void;
 declare function structuredClone<Value>(value: Value): Value;
 
 /** Declares an invariant: it must be true after every step. */
-declare function always(claim: string, holds: () => boolean): void;
+declare function always(name: string, holds: () => boolean): void;
 /** Declares a liveness property: it must be true ten seconds after the last fault and the last request. */
-declare function eventually(claim: string, holds: () => boolean): void;
+declare function eventually(name: string, holds: () => boolean): void;
 /** In a property: the value of an expression at each node. A node that is down has the state with which it would restart. */
 declare function everywhere<Seen>(look: () => Seen): Seen[];
 /** In a property: all requests of the client so far, with their answers. */

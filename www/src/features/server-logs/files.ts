@@ -17,7 +17,7 @@ export const MAX_LOG_BYTES = 400_000_000;
 const TOO_LARGE = `logs of more than ${bytes(MAX_LOG_BYTES)} together do not fit into a tab. Keep only the hours that matter`;
 
 /** A log pattern file has a name that ends with `lesson` or `lesson.txt`. */
-export const isPatternFile = ({ name }: File): boolean => /\blesson(\.txt)?$/i.test(name);
+export const isPatternFile = ({ name }: File): boolean => /\b(patterns|lesson)(\.txt)?$/i.test(name);
 
 /** Copies a file, unpacked if it is packed with gzip. Throws if it cannot be read, is empty, is a history, or has more than `room` bytes. */
 export async function logIn(file: File, room: number): Promise<LogFile> {

@@ -162,7 +162,7 @@ Exit codes: 0 all passed, 1 something failed, 2 usage error, compile error or un
       out: grades,
       json,
     },
-    notes: `A test that reaches --timeout, --limit or --memory has no verdict, which is not a failure. CSV and JSON call it “not judged”. The results are:
+    notes: `A test that reaches --timeout, --limit or --memory has no verdict, which is not a failure. The results are:
 
   class.txt, class.csv, rules.csv   the points of each student, and how often each rule was violated
   students/<name>/                  feedback.txt, results.json for Gradescope, classroom.json
@@ -249,7 +249,7 @@ Given the logs of Raft servers, it reports what happened, and whether terms, vot
       json,
     },
     notes:
-      "Exit codes: 0 linearizable, or the logs show no violation; 1 not linearizable, or a property is violated; 2 undecided, or the logs cannot tell; 3 usage error, or neither a history nor logs in a known format; 130 or 143 interrupted.",
+      "Exit codes: 0 linearizable, or all checked properties hold; 1 not linearizable, or a property is violated; 2 undecided, or the logs cannot tell; 3 usage error, or neither a history nor logs in a known format; 130 or 143 interrupted.",
     usageExitCode: 3,
   },
 

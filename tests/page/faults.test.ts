@@ -47,7 +47,7 @@ const HANDS: readonly (Hand & { visitor: object })[] = [
 ];
 
 /** A deed: what is done, and the sentence it is known by. */
-type Deed = readonly [name: string, told: RegExp, act: (at: Place) => Promise<void>];
+type ActionButton = readonly [name: string, told: RegExp, act: (at: Place) => Promise<void>];
 
 interface Place {
   readonly page: Page;
@@ -59,7 +59,7 @@ interface Place {
 }
 
 /** Done in the inspector of S1, which follows; the links and the message come after. */
-const TO_A_NODE: readonly Deed[] = [
+const TO_A_NODE: readonly ActionButton[] = [
   ["a crash", /S1.* crashed/, (at) => at.hand.press(at.button("Crash"))],
   ["a restart", /S1 was restarted/, (at) => at.hand.press(at.button("Restart"))],
   ["a pause", /S1 was paused/, (at) => at.hand.press(at.button("Pause S1"))],
@@ -150,7 +150,7 @@ const TO_A_NODE: readonly Deed[] = [
   ],
 ];
 
-const TO_A_MESSAGE: readonly Deed[] = [
+const TO_A_MESSAGE: readonly ActionButton[] = [
   ["a message doubled", / from .* to .* (was|were) copied/, (at) => at.hand.press(at.button("Duplicate"))],
   ["a message held", / from .* to .* (was|were) held back/, (at) => at.hand.press(at.button("Hold"))],
   ["a message released", / from .* to .* (was|were) released/, (at) => at.hand.press(at.button("Release"))],
@@ -165,7 +165,7 @@ const fromTheMenu = (item: string) => async (at: Place) => {
   await at.hand.press(at.page.getByRole("menuitem", { name: new RegExp(`^${item}`) }));
 };
 
-const TO_THE_CLUSTER: readonly Deed[] = [
+const TO_THE_CLUSTER: readonly ActionButton[] = [
   ["loss everywhere", /The quality of every link was changed/, fromTheMenu("Lose one message in five")],
   ["doubling everywhere", /The quality of every link was changed/, fromTheMenu("Deliver one message in five twice")],
   ["reordering everywhere", /The quality of every link was changed/, fromTheMenu("Overtake one message in five")],
@@ -216,7 +216,7 @@ for (const hand of HANDS) {
       select: (name) => inspector.getByRole("combobox", { name, exact: true }),
     };
     const all = page.getByRole("list", { name: "What just happened" });
-    const does = async ([name, told, act]: Deed) => {
+    const does = async ([name, told, act]: ActionButton) => {
       await act(at);
       await until(
         async () => (await all.getByRole("listitem").allTextContents()).slice(0, 3).join(" "),

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import type { Action, Frame, Node } from "splitbrain";
 import { describe, expect, test } from "vitest";
 import { Allowed, kindOf } from "../src/features/lessons/allowed-actions.js";
-import { deedsTo } from "../src/model/action-buttons.js";
+import { nodeButtons } from "../src/model/action-buttons.js";
 import { toggles, whyNothing } from "../src/model/toggles.js";
 
 const node = (id: number, more: object = {}) =>
@@ -33,7 +33,7 @@ describe("a key that does nothing", () => {
     expect(whyNothing(all, 2, "crash")).toBeNull();
   });
   test("belongs to a button that is there all the same, with that reason", () => {
-    const [waiting] = deedsTo(all, all.nodes[1] as Node).filter(({ name }) => name.includes("timer"));
+    const [waiting] = nodeButtons(all, all.nodes[1] as Node).filter(({ name }) => name.includes("timer"));
     expect(waiting).toMatchObject({ name: "Let its election timer run out", why: whyNothing(all, 1, "fire") });
   });
   test("is the election timer's, even if another one stands first", () => {

@@ -1,6 +1,6 @@
 import type { LogRow } from "splitbrain";
 import { describe, expect, it } from "vitest";
-import { tellLosses } from "../src/model/lost.js";
+import { describeLosses } from "../src/model/lost.js";
 
 const entry = (index: number, term: number) => ({ index, term, text: "put x 1", client: null, number: null });
 const entries = (terms: readonly number[], from = 1) => terms.map((term, i) => entry(from + i, term));
@@ -20,7 +20,7 @@ function row(server: number, terms: number[], lost: { from: number; terms: numbe
   };
 }
 
-const tell = (rows: readonly LogRow[], now = 2_000) => tellLosses(rows, now, (node) => `S${node + 1}`);
+const tell = (rows: readonly LogRow[], now = 2_000) => describeLosses(rows, now, (node) => `S${node + 1}`);
 
 describe("what logs have lost", () => {
   it("is one sentence for all servers that lost the same", () => {

@@ -5,7 +5,7 @@ import type { Listed } from "../src/engine/stories.js";
 import { firstUnfinished, isChallenge, type Lesson, lessons, minutes } from "../src/features/lessons/contents.js";
 import { OpenStory } from "../src/features/lessons/open-story.js";
 import { parse } from "../src/features/lessons/progress.js";
-import { nextPlace, sceneAt, scenes } from "../src/model/narration.js";
+import { nextPosition, sceneAt, scenes } from "../src/model/narration.js";
 import type { View } from "../src/model/view.js";
 
 const listed = (name: string, more: Partial<Listed> = {}): Listed => ({
@@ -39,8 +39,8 @@ describe("the scenes of a story", () => {
     ]);
   });
   test("the next place is the nearest one in the future", () => {
-    expect(nextPlace([...all].reverse(), { at: 5, step: 3 })).toMatchObject({ at: 5, step: 4 });
-    expect(nextPlace(all, { at: 9, step: 7 })).toBeNull();
+    expect(nextPosition([...all].reverse(), { at: 5, step: 3 })).toMatchObject({ at: 5, step: 4 });
+    expect(nextPosition(all, { at: 9, step: 7 })).toBeNull();
   });
 });
 

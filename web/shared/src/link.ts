@@ -12,7 +12,7 @@ export const MAX_CODE_LENGTH = 64_000;
 export const MAX_INFLATED_BYTES = 4_000_000;
 
 /** The longest address that a QR code can hold. */
-export const LONGEST_ADDRESS = 2_953;
+export const MAX_QR_LENGTH = 2_953;
 
 const TOO_LONG = "This run is too long for a link. Save it as a file and send that instead.";
 const TOO_LARGE = "This run is larger than this page opens from a link (4 MB). Ask for it as a file.";

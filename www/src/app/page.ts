@@ -10,7 +10,7 @@ import { ALL, NONE, type Parts, partsOf, SIMPLE_VIEW, type Tab } from "../model/
 import type { Selection } from "../model/selection.js";
 import type { Dialog } from "../ui/dialog.js";
 import { takeFocusBack } from "../ui/dom/focus.js";
-import { NOT_FETCHED } from "../ui/panel.js";
+import { DOWNLOAD_FAILED } from "../ui/panel.js";
 import type { Theme } from "../ui/style/palette.js";
 import type { DialogName } from "../ui/top-bar.js";
 import { keepDetails, wantsDetails } from "../ui/visitor.js";
@@ -104,7 +104,7 @@ export class Page extends LitElement {
       this.parts = partsOf(host.getAttribute("controls"), host.getAttribute("panel"));
     } catch (error) {
       this.parts = NONE;
-      this.connection.tellError(error);
+      this.connection.showError(error);
     }
     if (this.#started && !tabsOf(this.parts, this.panels.tab).length) this.panels.tab = this.parts.panels[0] ?? null;
   }
@@ -169,7 +169,7 @@ export class Page extends LitElement {
     const dialog = this.renderRoot.querySelector<Dialog | BreakMenu>(name);
     // The element has the method `show` only if its code has arrived.
     if (dialog && "show" in dialog) dialog.show();
-    else this.connection.say(NOT_FETCHED, "error");
+    else this.connection.say(DOWNLOAD_FAILED, "error");
   }
 
   /** Switches to the simple view or to all details, and closes the welcome screen. `remember` saves the choice for the next visit. */
@@ -184,7 +184,7 @@ export class Page extends LitElement {
   /** Switches how the cluster is pictured, after downloading that picture's code. */
   async setScene(scene: Scene) {
     if (await loadScene(scene)) this.scene = scene;
-    else this.connection.say(NOT_FETCHED, "error");
+    else this.connection.say(DOWNLOAD_FAILED, "error");
   }
 
   protected override willUpdate() {
@@ -237,12 +237,12 @@ export class Page extends LitElement {
         @sb-share=${() => this.openDialog("sb-share")}
         @sb-told=${(event: CustomEvent<string>) => this.#announcer.say(event.detail)}
       >
-        ${workshop && all ? workshop.header(bar) : header(bar)} ${workshop?.desk(panels.view)}
+        ${workshop && all ? workshop.header(bar) : header(bar)} ${workshop?.editorPane(panels.view)}
         <div class="main" part="stage" role=${all ? "main" : "group"} aria-label=${all ? nothing : "Cluster"}>
           ${welcome.isShown ? welcome.draw(view) : (workshop?.headline(view) ?? this.#drawHeadline())}
           ${all && (!small || workshop) && view ? sceneButtons(this.scene, (scene) => void this.setScene(scene)) : nothing}
           ${this.scene === "ring" ? this.#drawStage(theme) : drawScene(this.scene, connection, panels.view, theme)}
-          ${workshop?.claims(panels.view, theme)}
+          ${workshop?.properties(panels.view, theme)}
         </div>
         ${view ? card(connection, view, this.parts, workshop ? null : welcome.offeredLesson, welcome.openNextLesson, welcome.declineLesson) : nothing}
         ${panels.draw(theme)}

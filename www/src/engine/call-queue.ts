@@ -3,7 +3,7 @@
 import { errorText, sentence } from "@splitbrain/shared/format.js";
 import type { Remote } from "comlink";
 import { Handled, type Notices } from "./notices.js";
-import { Engine, EngineLost, GivenUp } from "./watchdog.js";
+import { Cancelled, Engine, EngineLost } from "./watchdog.js";
 import type { Answer, Ask, WorkerHost } from "./worker/contract.js";
 
 /** The run in the engine's worker. */
@@ -82,7 +82,7 @@ export class CallQueue {
       this.engine.discard();
       this.engine = old;
       if (!(error instanceof EngineLost)) throw error;
-      const why = error instanceof GivenUp ? "Cancelled" : `The engine stopped (${error.message})`;
+      const why = error instanceof Cancelled ? "Cancelled" : `The engine stopped (${error.message})`;
       throw new Error(`${why} before the run was open. The previous run is still open.`);
     } finally {
       this.#isOpening = false;

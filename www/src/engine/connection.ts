@@ -2,7 +2,7 @@
 // them. The engine alone decides what happens next.
 
 import type { Action, Config, JobInput, Micros, NodeId } from "splitbrain";
-import type { Place } from "../model/narration.js";
+import type { RunPosition } from "../model/narration.js";
 import type { SlowStretch } from "../model/pace.js";
 import type { Notice, View } from "../model/view.js";
 import { CallQueue, LONG_CALL_MS, type Run } from "./call-queue.js";
@@ -106,16 +106,16 @@ export class Connection {
   get busy() {
     return this.#notices.busy;
   }
-  get foreign() {
+  get awaitingConsent() {
     return this.#consent.pending;
   }
   get story(): ActiveStory | null {
     return this.#stories.story;
   }
-  get left() {
+  get replacedRuns() {
     return this.#loader.left;
   }
-  get featsAfter() {
+  get achievementsAfter() {
     return this.#editor.achievementsAfter;
   }
 
@@ -123,7 +123,7 @@ export class Connection {
 
   readonly say = (text: string, kind?: Notice["kind"]) => this.#notices.say(text, kind);
   readonly remark = (note: string) => this.#notices.append(note);
-  readonly tellError = (error: unknown) => this.#notices.showError(error);
+  readonly showError = (error: unknown) => this.#notices.showError(error);
   readonly dismiss = () => this.#notices.dismiss();
   readonly cancel = () => this.#queue.cancel();
 
@@ -171,15 +171,16 @@ export class Connection {
   readonly openScript = (json: string, how?: "run" | "refuse" | null) => this.#loader.openScript(json, how);
   readonly openFound = (json: string, how?: "run" | null) => this.#loader.openFound(json, how);
   readonly openProtocol = (json: string, to: { at: Micros; step?: number }) => this.#loader.openProtocol(json, to);
-  readonly openStory = (story: ActiveStory, json: string, from: Place) => this.#loader.openStory(story, json, from);
+  readonly openStory = (story: ActiveStory, json: string, from: RunPosition) =>
+    this.#loader.openStory(story, json, from);
   readonly takeBack = () => this.#loader.takeBack();
   readonly restore = (run: SuspendedRun) => this.#loader.restore(run);
   readonly restoreLeft = (left: readonly SuspendedRun[]) => this.#loader.restoreLeft(left);
-  readonly askFirst = (run: PendingRun | null) => this.#consent.ask(run);
-  readonly dismissForeign = (run: PendingRun | null) => this.#consent.dismiss(run);
+  readonly askConsent = (run: PendingRun | null) => this.#consent.ask(run);
+  readonly dismissConsent = (run: PendingRun | null) => this.#consent.dismiss(run);
 
   /** Makes `story` the open story, and keeps the current run. */
-  tell(story: ActiveStory): void {
+  setStory(story: ActiveStory): void {
     this.#stories.story = story;
     this.#changed();
   }
@@ -208,7 +209,7 @@ export class Connection {
   readonly branchAs = (json: string, label: string) => this.#editor.branchAs(json, label);
 
   /** Hides the visitor's achievements up to this step. Later ones are still announced. */
-  tellFeatsAfter(step: number): void {
+  hideAchievementsUpTo(step: number): void {
     this.#editor.achievementsAfter = step;
     this.#changed();
   }

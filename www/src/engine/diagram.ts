@@ -1,7 +1,7 @@
 // The events of the space-time diagram, from a worker that goes through the run again.
 
 import type { Diagram, DiagramTold } from "splitbrain/extras";
-import type { Place } from "../model/narration.js";
+import type { RunPosition } from "../model/narration.js";
 import { ExtrasWorker, prepare, type SavedRun } from "./extras.js";
 import type { Remote } from "./worker/contract.js";
 
@@ -15,7 +15,7 @@ export class DiagramWorker {
    * In the result, `seen` has the events between `from` and `until` (microseconds), `reached` is the time replayed so far, `outages` are
    * the times when nodes were down, and `words` are the names of the kinds of event.
    */
-  async look({ run, to, from, until }: { run: SavedRun | null; to: Place; from: number; until: number }) {
+  async look({ run, to, from, until }: { run: SavedRun | null; to: RunPosition; from: number; until: number }) {
     const { extras } = this.#worker;
     if (run) {
       // The replay needs the user's own Raft (the guest), if there is one, and the input texts of the run's jobs.

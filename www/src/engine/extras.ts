@@ -5,9 +5,9 @@
 
 import { proxy } from "comlink";
 import type { Difference, Playground } from "splitbrain/extras";
-import type { Place } from "../model/narration.js";
+import type { RunPosition } from "../model/narration.js";
 import { textsIn } from "./texts.js";
-import { Engine, EngineLost, GivenUp } from "./watchdog.js";
+import { Cancelled, Engine, EngineLost } from "./watchdog.js";
 import { type Call, type Extras, type Handle, isHandle, type Remote } from "./worker/contract.js";
 
 /** The handle behind each remote object, and the number of handles so far. */
@@ -56,8 +56,8 @@ export class ExtrasWorker {
       handles.set(object, answer);
       return object;
     } catch (error) {
-      // `GivenUp` means that the call was cancelled. The worker is not at fault then, and may have been replaced already.
-      if (error instanceof EngineLost && !(error instanceof GivenUp)) this.engine.discard();
+      // `Cancelled` means that the call was cancelled. The worker is not at fault then, and may have been replaced already.
+      if (error instanceof EngineLost && !(error instanceof Cancelled)) this.engine.discard();
       throw error;
     } finally {
       hasAnswered = true;
@@ -81,7 +81,7 @@ export interface SavedRun {
 
 /** A run, and the moment in it from which a search starts. */
 export interface Start extends SavedRun {
-  readonly place: Place;
+  readonly place: RunPosition;
 }
 
 /** Loads the user's lab in Go into the worker, and the interpreter if the run's user programs may run. Returns the bundled input texts that the run's jobs read. */
@@ -101,7 +101,7 @@ export async function openRun(extras: Extras, { script, programs, place }: Start
 }
 
 /** Takes a run in a worker to a moment. */
-export async function seek(run: Remote<Playground>, { at, step }: Place): Promise<void> {
+export async function seek(run: Remote<Playground>, { at, step }: RunPosition): Promise<void> {
   // Each call works for at most 1000 ms of real time.
   while (!(await run.seek(at, step, 1000)).done);
 }

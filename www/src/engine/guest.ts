@@ -4,11 +4,11 @@ import type { Abilities, GuestFile } from "@splitbrain/go-host/guest-file.js";
 import type { Config } from "splitbrain";
 
 /** How a program is run in a new run. */
-export const SEATING = { datesApart: true, snapshotsBetween: true };
+export const DEFAULT_GUEST_OPTIONS = { datesApart: true, snapshotsBetween: true };
 
 /** Returns the settings of a new run in which a program with these abilities runs as the servers. */
-export function seatsFor({ service }: Abilities, servers: number): Partial<Config> {
-  if (!service) return { servers, seating: SEATING };
+export function guestConfig({ service }: Abilities, servers: number): Partial<Config> {
+  if (!service) return { servers, seating: DEFAULT_GUEST_OPTIONS };
   return {
     servers: service.form === "single" ? 1 : servers,
     service: service.form === "sessions" ? "sessions" : "versions",

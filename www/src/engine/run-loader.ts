@@ -4,7 +4,7 @@
 import { errorText, sentence, span } from "@splitbrain/shared/format.js";
 import { failureIn, programsIn, protocolIn, savedMoment } from "@splitbrain/shared/saved-run.js";
 import type { Config, Micros } from "splitbrain";
-import type { Place } from "../model/narration.js";
+import type { RunPosition } from "../model/narration.js";
 import { type CallQueue, LONG_CALL_MS } from "./call-queue.js";
 import type { Consent, ConsentPrompt } from "./consent.js";
 import type { Notices } from "./notices.js";
@@ -13,7 +13,7 @@ import type { SuspendedRun } from "./session-run.js";
 import type { ActiveStory, StoryGuard } from "./story-guard.js";
 import { textsIn } from "./texts.js";
 import type { ViewStore } from "./view-store.js";
-import { type EngineLost, GivenUp } from "./watchdog.js";
+import { Cancelled, type EngineLost } from "./watchdog.js";
 import type { Answer } from "./worker/contract.js";
 
 /** The real time that a newly opened protocol may replay before anything of it is shown. */
@@ -197,7 +197,7 @@ export class RunLoader {
    * Opens a story's run (`script`), paused at the moment `from`. Later steps are not run yet, so the page cannot reveal answers. A protocol
    * in the script runs without the user's consent, because it ran already when the story was loaded.
    */
-  openStory(story: ActiveStory, script: string, from: Place): Promise<void> {
+  openStory(story: ActiveStory, script: string, from: RunPosition): Promise<void> {
     return this.queue.exclusive("opening a story", async () => {
       const previous = this.#savedOwnRun();
       const consent = protocolIn(script) ? "run" : null;
@@ -245,7 +245,7 @@ export class RunLoader {
       }
       this.store.keep(await this.#load(this.store.restorable.script, this.store.restorable.programs));
       if (moment) await this.player.seekNow(moment.at, moment.step, "Restoring the run");
-      if (lost instanceof GivenUp) {
+      if (lost instanceof Cancelled) {
         this.notices.say(`Cancelled. The run is as it was at ${span(moment?.at ?? 0)}, paused.`);
         return;
       }

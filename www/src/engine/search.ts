@@ -24,9 +24,9 @@ export abstract class Search {
   problem: string | null = null;
 
   /** The maximum number of workers. There are never more than cores. */
-  protected readonly mostWorkers: number = 1;
+  protected readonly maxWorkers: number = 1;
   /** The time-out of a call in milliseconds. It is long, because a user's Raft is much slower than the built-in one. */
-  protected readonly patience: number = 120_000;
+  protected readonly timeoutMs: number = 120_000;
   /** Whether the workers and their objects stay for the next work. Otherwise they end, which frees all their memory. */
   protected readonly keepsWorkers: boolean = false;
 
@@ -57,8 +57,8 @@ export abstract class Search {
    */
   protected async work<T>(task: (workers: WorkerPool) => Promise<T>): Promise<T | undefined> {
     if (this.isRunning) this.#endWorkers();
-    const length = Math.min(this.mostWorkers, navigator.hardwareConcurrency || 2);
-    const workers = this.#workers ?? Array.from({ length }, () => new ExtrasWorker(this.patience));
+    const length = Math.min(this.maxWorkers, navigator.hardwareConcurrency || 2);
+    const workers = this.#workers ?? Array.from({ length }, () => new ExtrasWorker(this.timeoutMs));
     this.#workers = workers;
     this.problem = null;
     this.report({ words: "Starting…" });

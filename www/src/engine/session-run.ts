@@ -11,7 +11,7 @@ export interface SuspendedRun {
   readonly step: number;
 }
 
-export interface Kept {
+export interface SavedSession {
   readonly run: SuspendedRun;
   /** The runs that the visitor can go back to. */
   readonly left: readonly SuspendedRun[];
@@ -24,7 +24,7 @@ export interface Kept {
 const KEY = "splitbrain.run";
 
 /** Saves the open run, its story and the earlier runs in `sessionStorage` for the next reload. If that fails, saves "too large" instead. */
-export function saveSession(session: Kept): void {
+export function saveSession(session: SavedSession): void {
   try {
     sessionStorage.setItem(KEY, JSON.stringify(session));
   } catch {
@@ -37,11 +37,11 @@ export function saveSession(session: Kept): void {
 }
 
 /** Returns what `saveSession` saved for the URL fragment `hash`; "too large" if the run did not fit; null if nothing readable was saved for it. */
-export function savedSession(hash: string): Kept | "too large" | null {
+export function savedSession(hash: string): SavedSession | "too large" | null {
   try {
     const text = sessionStorage.getItem(KEY);
     if (text === "too large") return text;
-    const read = JSON.parse(text ?? "null") as Kept | null;
+    const read = JSON.parse(text ?? "null") as SavedSession | null;
     return read?.hash === hash && typeof read.run.script === "string" ? read : null;
   } catch {
     return null;

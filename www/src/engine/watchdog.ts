@@ -13,7 +13,7 @@ export class EngineLost extends Error {}
 export class Trapped extends EngineLost {}
 
 /** The user cancelled a call, and the engine was stopped for that. */
-export class GivenUp extends EngineLost {}
+export class Cancelled extends EngineLost {}
 
 /** The time-out of an ordinary call. Most calls have a budget of about a hundredth of this. */
 const DEFAULT_TIMEOUT_MS = 8_000;
@@ -36,7 +36,7 @@ export class Engine {
    * (the guest) if that has changed. Rejects with `EngineLost` if the worker must be replaced, else with the engine's own error.
    */
   async call<T>(useWorker: (host: Remote<WorkerHost>) => Promise<T>, timeout: number = DEFAULT_TIMEOUT_MS): Promise<T> {
-    if (this.isOver) throw new GivenUp("the cluster was removed");
+    if (this.isOver) throw new Cancelled("the cluster was removed");
     const { signal } = this.#abortController;
     signal.throwIfAborted();
     this.#started ??= this.#start().catch((error: unknown) => {
@@ -81,16 +81,16 @@ export class Engine {
 
   /** Rejects the current call and all later ones, until the worker is replaced. */
   giveUp(): void {
-    this.#abortController.abort(new GivenUp("it was cancelled"));
+    this.#abortController.abort(new Cancelled("it was cancelled"));
   }
 
-  /** Terminates the worker. All later calls throw `GivenUp`. */
+  /** Terminates the worker. All later calls throw `Cancelled`. */
   end(): void {
     this.discard();
     this.isOver = true;
   }
 
-  /** Terminates the worker, and rejects any call under way with `GivenUp`. The next call starts another worker. */
+  /** Terminates the worker, and rejects any call under way with `Cancelled`. The next call starts another worker. */
   discard(): void {
     this.giveUp();
     void this.#started?.then(({ worker }) => worker.terminate());

@@ -7,7 +7,7 @@ import { HOLD_PART, retimed } from "./pull.js";
 import { isolated, timersOf, toggles, whyNothing } from "./toggles.js";
 import { nameIn } from "./view.js";
 
-export interface Deed {
+export interface ActionButton {
   readonly name: string;
   readonly title: string;
   readonly key?: string;
@@ -22,7 +22,7 @@ const POSTPONE_BY = 200_000;
 const crashedReason = (name: string) => `${name} has crashed. Restart it first.`;
 
 /** Returns the main buttons for a node: its own requests, crash or restart, fire a timer, isolate, and pause. */
-export function deedsTo(frame: Frame, node: Node): Deed[] {
+export function nodeButtons(frame: Frame, node: Node): ActionButton[] {
   const { id, name, status } = node;
   // The actions of the keys c and i: crash or restart, and isolate or reconnect, as the node's state requires.
   const keyActions = toggles(frame, id);
@@ -30,7 +30,7 @@ export function deedsTo(frame: Frame, node: Node): Deed[] {
   const timers = timersOf(node);
   const whyNoTimer = whyNothing(frame, id, "fire");
   /** Returns the button that fires the timer with this name at once. `key` is its keyboard shortcut, if it has one. */
-  const fire = (timer: string, key?: string): Deed => ({
+  const fire = (timer: string, key?: string): ActionButton => ({
     name: `Let its ${timer} timer run out`,
     title: timer === "election" && node.server ? "It then asks the others for their votes" : "The timer fires now",
     ...(key ? { key } : {}),
@@ -74,7 +74,7 @@ export function deedsTo(frame: Frame, node: Node): Deed[] {
 }
 
 /** Returns the less common buttons for a node: postpone a timer, and stop or resume its disk. */
-export function moreDeedsTo(node: Node): Deed[] {
+export function moreNodeButtons(node: Node): ActionButton[] {
   const { id, kind, stalled, status, name } = node;
   const timers = timersOf(node).map((timer) => ({
     name: `Postpone its ${timer.name} timer by ${span(POSTPONE_BY)}`,
@@ -100,10 +100,10 @@ export function moreDeedsTo(node: Node): Deed[] {
 }
 
 /** Returns the buttons for a message in flight, such as deliver, drop and delay. `now` is the time shown, in microseconds. */
-export function deedsToFlight(frame: Frame, now: number, flight: Flight): Deed[] {
+export function flightButtons(frame: Frame, now: number, flight: Flight): ActionButton[] {
   type Fate = Extract<Action, { do: "flight" }>["fate"];
   /** Returns a button that does each of `fates` to the message, in order. */
-  const button = (name: string, title: string, ...fates: Fate[]): Deed => ({
+  const button = (name: string, title: string, ...fates: Fate[]): ActionButton => ({
     name,
     title,
     actions: fates.map((fate) => ({ do: "flight", flight: flight.id, fate })),

@@ -11,7 +11,7 @@ export const lostBy = (row: LogRow, now: number): Lost | null =>
   row.lost && now - row.lost.at <= SHOWN_FOR ? row.lost : null;
 
 /** Says which entries are gone, from which servers, and why. What several servers lost in the same way is one sentence. */
-export function tellLosses(rows: readonly LogRow[], now: number, name: (node: NodeId) => string): string[] {
+export function describeLosses(rows: readonly LogRow[], now: number, name: (node: NodeId) => string): string[] {
   const serversBySentence = new Map<string, string[]>();
   for (const row of rows) {
     const lost = lostBy(row, now);

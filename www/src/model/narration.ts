@@ -3,14 +3,14 @@
 import type { Beat, Question, Story } from "splitbrain/extras";
 
 /** A moment of a run, without its branch. */
-export interface Place {
+export interface RunPosition {
   readonly at: number;
   /** The last step before it; 0 if only the time matters. */
   readonly step: number;
 }
 
 /** The paragraphs of a story that are told at one moment. */
-export interface Scene extends Place {
+export interface Scene extends RunPosition {
   readonly paragraphs: readonly string[];
 }
 
@@ -28,24 +28,27 @@ export function scenes(story: Pick<Story, "beats" | "end">): Scene[] {
 }
 
 /** Whether a moment is at or after a place of the same run. */
-export const isReached = (moment: Place, place: Place): boolean =>
+export const isReached = (moment: RunPosition, place: RunPosition): boolean =>
   moment.at > place.at || (moment.at === place.at && moment.step >= place.step);
 
 /** Returns the index of the last scene that has begun at a moment; 0 if none has. */
-export function sceneAt(all: readonly Scene[], moment: Place): number {
+export function sceneAt(all: readonly Scene[], moment: RunPosition): number {
   return Math.max(
     0,
     all.findLastIndex((scene) => isReached(moment, scene)),
   );
 }
 
-export const askedAt = ({ at, step }: Question): Place => ({ at, step });
+export const askedAt = ({ at, step }: Question): RunPosition => ({ at, step });
 /** Returns the moment at which the run itself shows the answer to this question. */
-export const answeredAt = ({ answeredAt, answeredStep }: Question): Place => ({ at: answeredAt, step: answeredStep });
+export const answeredAt = ({ answeredAt, answeredStep }: Question): RunPosition => ({
+  at: answeredAt,
+  step: answeredStep,
+});
 
 /** Returns the earliest of `places` that comes after `moment`; null if none does. */
-export function nextPlace(places: readonly Place[], moment: Place): Place | null {
-  let next: Place | null = null;
+export function nextPosition(places: readonly RunPosition[], moment: RunPosition): RunPosition | null {
+  let next: RunPosition | null = null;
   for (const place of places) if (!isReached(moment, place) && (next === null || isReached(next, place))) next = place;
   return next;
 }

@@ -100,7 +100,7 @@ export const shortName = ({ kind, name }: Node): string =>
   kind === "coordinator" ? (name === "standby" ? "J2" : "J") : kind === "store" ? "D" : name;
 
 /** Describes a coordinator's role among its replicas: alone, standing by, taking over or in charge. */
-export const seatOf = ({ coordinator }: Node): string => {
+export const coordinatorRole = ({ coordinator }: Node): string => {
   const seat = coordinator?.seat ?? "alone";
   return seat === "alone" ? "coordinator" : seat === "standby" ? "stands by" : seat.replace("-", " ");
 };

@@ -1,6 +1,6 @@
 // An address as a QR code, for phones that point at the screen. A click makes it as large as the window, and again small.
 
-import { LONGEST_ADDRESS } from "@splitbrain/shared/link.js";
+import { MAX_QR_LENGTH } from "@splitbrain/shared/link.js";
 import { css, html, LitElement, nothing, svg } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import encodeQR from "qr";
@@ -17,7 +17,7 @@ export interface Code {
 
 /** Encodes a URL as a QR code; null if it is too long for one. */
 export function codeOf(address: string): Code | null {
-  if (address.length > LONGEST_ADDRESS) return null;
+  if (address.length > MAX_QR_LENGTH) return null;
   const rows = encodeQR(address, "raw", { ecc: "low", border: BORDER });
   // Turns row `y` of the code into SVG rectangles, one for each stretch of dark squares.
   const rowRectangles = (row: readonly boolean[], y: number) => {

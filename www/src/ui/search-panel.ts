@@ -54,7 +54,7 @@ export abstract class SearchPanel extends Panel {
     try {
       await this.connection.branchAs(await script, name);
     } catch (error) {
-      this.connection.tellError(error);
+      this.connection.showError(error);
     }
   }
 }

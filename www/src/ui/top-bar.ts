@@ -9,7 +9,7 @@ import type { View } from "../model/view.js";
 export type DialogName = "sb-new-run" | "sb-members" | "sb-partition" | "sb-share" | "sb-keys" | "sb-break-menu";
 
 /** What the buttons need of the page. */
-export interface Bar {
+export interface TopBar {
   readonly connection: Connection;
   readonly view: View | null;
   readonly parts: Parts;
@@ -18,7 +18,7 @@ export interface Bar {
   setSmall(small: boolean): void;
 }
 
-export const breakSomething = ({ connection, view, parts, open }: Bar) =>
+export const breakSomething = ({ connection, view, parts, open }: TopBar) =>
   html`<span class="break"><button
     aria-haspopup="menu"
     aria-expanded="false"
@@ -33,8 +33,8 @@ export const breakSomething = ({ connection, view, parts, open }: Bar) =>
     ></sb-break-menu></span>`;
 
 /** Draws the button that returns to the visitor's own run, if a story or another run has replaced that run. */
-export function wayBack(connection: Connection) {
-  const run = connection.left.at(-1);
+export function backButton(connection: Connection) {
+  const run = connection.replacedRuns.at(-1);
   return run
     ? html`<button
         class="back"
@@ -44,14 +44,14 @@ export function wayBack(connection: Connection) {
     : nothing;
 }
 
-export const shareButton = ({ view, open }: Bar) =>
+export const shareButton = ({ view, open }: TopBar) =>
   html`<button title="Share, save or open a run (s)" ?disabled=${!view} @click=${() => open("sb-share")}>Share <kbd aria-hidden="true">s</kbd></button>`;
 
-export const keysButton = ({ open }: Bar) =>
+export const keysButton = ({ open }: TopBar) =>
   html`<button class="icon" aria-label="Keys" title="All keys (?)" @click=${() => open("sb-keys")}>?</button>`;
 
 /** Draws the button that switches between the simple view (`small`) and the view with all details. */
-export const detailsButton = ({ parts: { small }, setSmall }: Bar) =>
+export const detailsButton = ({ parts: { small }, setSmall }: TopBar) =>
   html`<button
     title=${small ? "Show the logs, the checks, the rules, the workers and every control (x)" : "Show only the cluster (x)"}
     @click=${() => setSmall(!small)}

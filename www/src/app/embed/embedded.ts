@@ -3,7 +3,7 @@
 import type { ClusterEvents } from "splitbrain/element";
 import type { Connection } from "../../engine/connection.js";
 import { nameIn } from "../../model/view.js";
-import { NOT_FETCHED } from "../../ui/panel.js";
+import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import type { Page } from "../page.js";
 import { loadLater } from "../shell/load-later.js";
 import { embeddedStyle } from "../style/embedded.js";
@@ -57,7 +57,7 @@ export class Embedded {
     return this.#enqueue(async () => {
       // The code for commands is fetched when it is first needed.
       const commands = await loadLater();
-      if (!commands) throw new Error(NOT_FETCHED);
+      if (!commands) throw new Error(DOWNLOAD_FAILED);
       await commands.command(this.#host, command);
     });
   }
@@ -76,7 +76,7 @@ export class Embedded {
     try {
       await work();
     } catch (error) {
-      connection.tellError(error);
+      connection.showError(error);
       if (wasPlaying) connection.play();
       throw error;
     }

@@ -2,7 +2,7 @@
 
 import { STORY } from "@splitbrain/shared/link.js";
 import type { Connection } from "../../engine/connection.js";
-import { NOT_FETCHED } from "../../ui/panel.js";
+import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import type { Page } from "../page.js";
 import { openLink } from "../shell/address.js";
 import { loadLater } from "../shell/load-later.js";
@@ -31,7 +31,7 @@ export function chooseControls(page: Page, element: Element): void {
 }
 
 /** Imports the module that opens a protocol and runs its commands. Rejects with a sentence for the reader if it cannot be fetched. */
-export const loadProtocol = () => import("./protocol.js").catch(() => Promise.reject(new Error(NOT_FETCHED)));
+export const loadProtocol = () => import("./protocol.js").catch(() => Promise.reject(new Error(DOWNLOAD_FAILED)));
 
 /** Opens the run or the story in the URL fragment `link`, which may be empty, with the element's protocol. Throws if that fails. */
 export async function open(host: Host, link: string): Promise<void> {
@@ -44,7 +44,7 @@ export async function open(host: Host, link: string): Promise<void> {
     return (await loadProtocol()).openProtocol(host, link);
   if (!isStory) return;
   const storyModule = await loadLater();
-  if (!storyModule) throw new Error(NOT_FETCHED);
+  if (!storyModule) throw new Error(DOWNLOAD_FAILED);
   // With a third argument, even an empty one, the story's code runs without the reader's consent.
   await storyModule.openLinked(connection, link, needsConsent(element) ? undefined : {});
 }

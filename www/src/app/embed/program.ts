@@ -2,7 +2,7 @@
 
 import { cut } from "@splitbrain/shared/format.js";
 import type { ReactiveController } from "lit";
-import type { Desk } from "../../features/workshop/editor-pane.js";
+import type { EditorPane } from "../../features/workshop/editor-pane.js";
 import { lineAt, toggled } from "../../features/workshop/edits.js";
 import { refusal } from "../../features/workshop/trial.js";
 import { type Workshop, workshopOf } from "../../features/workshop/workshop.js";
@@ -26,7 +26,7 @@ export async function steerProgram(host: Host, word: string, rest: string): Prom
   const { source, text } = workshop;
   if (!source) return;
   // Shows a line in the editor, if the page has one.
-  const reveal = (line: number) => page.renderRoot.querySelector<Desk>("sb-desk")?.editor?.reveal(line);
+  const reveal = (line: number) => page.renderRoot.querySelector<EditorPane>("sb-desk")?.editor?.reveal(line);
   switch (word) {
     case "find":
       // This searches for a counterexample, and shows it.

@@ -4,7 +4,7 @@ import { cut, errorText } from "@splitbrain/shared/format.js";
 import { extras } from "../../engine/extras.js";
 import { authorsFile, linkedText, openLinked } from "../../features/lessons/linked.js";
 import { savedProtocol } from "../../features/workshop/drafts.js";
-import { shelf } from "../../features/workshop/examples.js";
+import { loadExamples } from "../../features/workshop/examples.js";
 import type { Source } from "../../features/workshop/sources.js";
 import { configOf } from "../../features/workshop/trial.js";
 import { workshopOf } from "../../features/workshop/workshop.js";
@@ -91,7 +91,7 @@ async function withConsent(
   if (isOurs || !needsConsent(element)) return run();
   // The dialog reads `json` only to find the protocol. `times` says when MapReduce jobs are submitted, so it is empty here.
   const json = JSON.stringify({ config: configOf(code, nodes) });
-  connection.askFirst({ json, programs: [{ code, times: [] }], open: run });
+  connection.askConsent({ json, programs: [{ code, times: [] }], open: run });
 }
 
 /**
@@ -108,7 +108,7 @@ async function loadNamedProtocol(element: Element): Promise<NamedProtocol | null
     const { text, note } = await authorsFile(named, "protocol");
     return { ...own, title: cut(named, 80), code: text, note };
   }
-  const { protocols } = await shelf();
+  const { protocols } = await loadExamples();
   const shelved = protocols.find(({ name }) => name === named);
   if (shelved) return { ...shelved, nodes: nodes ?? shelved.nodes, isOurs: true };
   const names = protocols.map(({ name }) => name).join(", ");

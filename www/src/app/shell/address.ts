@@ -4,7 +4,7 @@ import { FAILURE } from "@splitbrain/shared/failure-link.js";
 import { decode, PREFIX, STORY } from "@splitbrain/shared/link.js";
 import type { Connection } from "../../engine/connection.js";
 import { PROTOCOL } from "../../model/fragments.js";
-import { NOT_FETCHED } from "../../ui/panel.js";
+import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import { loadLater, loadWorkshop } from "./load-later.js";
 
 /** Whether a fragment names or holds a run, a story, a protocol or a failure. */
@@ -34,6 +34,6 @@ export async function openLink(connection: Connection, hash: string): Promise<vo
   if (hash.startsWith(FAILURE)) return (await import("./served-failure.js")).openServedFailure(hash);
   // The code for stories is in the part of the page that is imported on demand.
   const later = await loadLater();
-  if (!later) throw new Error(NOT_FETCHED);
+  if (!later) throw new Error(DOWNLOAD_FAILED);
   await later.openLinked(connection, hash);
 }

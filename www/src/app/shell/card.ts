@@ -21,7 +21,7 @@ export function card(
   if (connection.story)
     return html`<sb-narrator part="story" .connection=${connection} .view=${view} ?embedded=${!isFullApp}></sb-narrator>`;
   if (!isFullApp) return nothing;
-  const achievements = doneAfter(view.feats, connection.featsAfter);
+  const achievements = doneAfter(view.feats, connection.achievementsAfter);
   if (achievements.length > 0)
     return html`<sb-feat .connection=${connection} .view=${view} .done=${achievements}></sb-feat>`;
   if (lesson === null) return nothing;

@@ -5,13 +5,13 @@ import type { Connection } from "../../engine/connection.js";
 import type { Tab } from "../../model/parts.js";
 import { shape, type View } from "../../model/view.js";
 import { LOGO } from "../../ui/logo.js";
-import { type Bar, breakSomething, detailsButton, keysButton, shareButton, wayBack } from "../../ui/top-bar.js";
+import { backButton, breakSomething, detailsButton, keysButton, shareButton, type TopBar } from "../../ui/top-bar.js";
 import type { LogsLauncher } from "./logs-launcher.js";
 import { type ThemeChoice, themeAfter } from "./theme.js";
 import { timeControls } from "./time-controls.js";
 
 /** What the page does for its bar. */
-export interface HeaderBar extends Bar {
+export interface HeaderBar extends TopBar {
   readonly theme: ThemeChoice;
   readonly isWelcomeScreen: boolean;
   readonly logs: LogsLauncher;
@@ -32,7 +32,7 @@ export function header(bar: HeaderBar) {
     ${timeControls(connection, bar.parts)}
     ${controls.has("crash") && view ? crashButtons(connection, view) : nothing}
     <span class="space"></span>
-    ${all ? wayBack(connection) : nothing} ${bar.logs.wasOpen ? logsButton(bar) : nothing}
+    ${all ? backButton(connection) : nothing} ${bar.logs.wasOpen ? logsButton(bar) : nothing}
     <span class="facts">${all && view ? runSummary(view) : nothing} ${controls.has("checks") && view ? verdictButton(bar, view) : nothing}</span>
     ${controls.has("break") ? breakSomething(bar) : nothing}
     ${
@@ -70,7 +70,7 @@ function simpleHeader(bar: HeaderBar) {
     >Run a job</button>`;
   return html`<header>${LOGO} ${connection.story ? nothing : clusterButtons} ${breakSomething(bar)}
     <span class="space"></span>
-    ${wayBack(connection)} ${bar.logs.wasOpen || !connection.story ? logsButton(bar) : nothing}
+    ${backButton(connection)} ${bar.logs.wasOpen || !connection.story ? logsButton(bar) : nothing}
     ${
       connection.story
         ? nothing

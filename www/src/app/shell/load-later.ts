@@ -1,7 +1,7 @@
 // Loads the panels, dialogs and menus that the first picture does not need. They work as soon as their code is there.
 
 import type { View } from "../../model/view.js";
-import { NOT_FETCHED } from "../../ui/panel.js";
+import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import type { Page } from "../page.js";
 
 /** Imports the panels, dialogs and menus. Resolves to null if they cannot be fetched. */
@@ -9,7 +9,7 @@ export const loadLater = () => import("./later.js").catch(() => null);
 
 /** Imports the workshop. Rejects with a message for the user if it cannot be downloaded. */
 export const loadWorkshop = () =>
-  import("../../features/workshop/layout.js").catch(() => Promise.reject(new Error(NOT_FETCHED)));
+  import("../../features/workshop/layout.js").catch(() => Promise.reject(new Error(DOWNLOAD_FAILED)));
 
 /** Milliseconds after the first picture until the remaining panels are loaded, so that they are there without a network. */
 const LOAD_REST_AFTER_MS = 4_000;
@@ -30,7 +30,9 @@ export function panelsLoader({ connection, panels, selection }: Page) {
   return () => {
     // The logs panel is not part of that code: `logsLoader` imports it.
     const hasLazyPanel = panels.tab !== null && panels.tab !== "logs";
-    const shown = [hasLazyPanel, selection.selected, connection.foreign, connection.story].filter(Boolean).length;
+    const shown = [hasLazyPanel, selection.selected, connection.awaitingConsent, connection.story].filter(
+      Boolean,
+    ).length;
     // Once for each thing that opens: without a network every attempt is an error in the console.
     if (shown > shownBefore) void loadLater();
     shownBefore = shown;

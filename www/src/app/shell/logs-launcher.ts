@@ -2,7 +2,7 @@
 
 import { html, nothing } from "lit";
 import { isLogs, LOGS } from "../../model/fragments.js";
-import { NOT_FETCHED } from "../../ui/panel.js";
+import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import type { Theme } from "../../ui/style/palette.js";
 import { Controller } from "./controller.js";
 
@@ -25,7 +25,7 @@ export class LogsLauncher extends Controller {
   async open(files: readonly File[] = []): Promise<void> {
     const { hash } = location;
     const view = await this.prepare();
-    if (!view) return this.page.connection.say(NOT_FETCHED, "error");
+    if (!view) return this.page.connection.say(DOWNLOAD_FAILED, "error");
     if (!this.isOpen) this.#before = { hash: isLogs(hash) ? "" : hash, played: false };
     // With an entry of its own, the browser's Back leads to the cluster.
     if (!isLogs(location.hash)) history.pushState(null, "", LOGS);

@@ -27,7 +27,7 @@ export function busy(connection: Connection) {
 
 /** Draws the elements of all dialogs, whose code is loaded later. A dialog opens a panel by `openTab`, the protocol editor by `write`. */
 export function dialogs(connection: Connection, view: View | null, openTab: (tab: Tab) => void, write: () => void) {
-  const { foreign } = connection;
+  const { awaitingConsent } = connection;
   return html`<sb-new-run .connection=${connection} .view=${view} @sb-write=${write}></sb-new-run>
     <sb-members .connection=${connection} .view=${view}></sb-members>
     <sb-partition .connection=${connection} .view=${view}></sb-partition>
@@ -35,6 +35,8 @@ export function dialogs(connection: Connection, view: View | null, openTab: (tab
     <sb-keys .connection=${connection}></sb-keys>
     ${
       // Each run with programs has a dialog of its own: if another link opens meanwhile, a click must not accept that one's programs.
-      foreign ? keyed(foreign, html`<sb-foreign .connection=${connection} .run=${foreign}></sb-foreign>`) : nothing
+      awaitingConsent
+        ? keyed(awaitingConsent, html`<sb-foreign .connection=${connection} .run=${awaitingConsent}></sb-foreign>`)
+        : nothing
     }`;
 }

@@ -2,12 +2,12 @@
 
 import type { Connection } from "../../engine/connection.js";
 import { savedSession, saveSession } from "../../engine/session-run.js";
-import { NOT_FETCHED } from "../../ui/panel.js";
+import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import { loadLater } from "./load-later.js";
 
 /** Saves the run in this tab's session storage, so that a reload restores it. `hash` is the URL fragment that was last opened. */
 export function saveRun(connection: Connection, hash: string): void {
-  const { view, recorded: script, programs, left, story } = connection;
+  const { view, recorded: script, programs, replacedRuns: left, story } = connection;
   if (!view || script === null) return;
   const { at, step } = view.frame.moment;
   saveSession({
@@ -33,13 +33,13 @@ export async function restoreRun(connection: Connection): Promise<boolean> {
     if (isPlainRun) await connection.restore(saved.run);
     else {
       const later = await loadLater();
-      if (!later) throw new Error(NOT_FETCHED);
+      if (!later) throw new Error(DOWNLOAD_FAILED);
       await later.reopen(connection, saved);
     }
     connection.restoreLeft(saved.left);
     return true;
   } catch (error) {
-    connection.tellError(error);
+    connection.showError(error);
     return false;
   }
 }

@@ -25,7 +25,7 @@ export class Router extends Controller {
       if (page.first) await page.first(connection);
       else if (!isRestored && isLink(page.link)) await openLink(connection, page.link);
     } catch (error) {
-      connection.tellError(error);
+      connection.showError(error);
     }
     // If a link does not open, the page still shows a running cluster.
     if (!connection.view)
@@ -39,7 +39,7 @@ export class Router extends Controller {
   /** Opens the story or the run that `story` names, in the syntax of the attribute `story`. A notice shows any error. */
   async open(story: string): Promise<void> {
     const { connection } = this.page;
-    await openLink(connection, linkOf(story)).catch((error: unknown) => connection.tellError(error));
+    await openLink(connection, linkOf(story)).catch((error: unknown) => connection.showError(error));
     this.hash = location.hash;
   }
 

@@ -4,7 +4,7 @@ import type { Highlight, OperationRef } from "../../model/operation-trace.js";
 import type { Selection } from "../../model/selection.js";
 import { toggles, whyNothing } from "../../model/toggles.js";
 import type { View } from "../../model/view.js";
-import { NOT_FETCHED } from "../../ui/panel.js";
+import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import { Controller, redraws } from "./controller.js";
 import { loadLater } from "./load-later.js";
 
@@ -19,7 +19,7 @@ export class SelectionState extends Controller {
     this.selected = selection;
     if (!selection) return;
     if (welcome.isShown) welcome.leave();
-    void loadLater().then((later) => later ?? connection.say(NOT_FETCHED, "error"));
+    void loadLater().then((later) => later ?? connection.say(DOWNLOAD_FAILED, "error"));
     // A message in flight would arrive and disappear if the run played on.
     if ("flight" in selection) connection.pause();
   }

@@ -39,7 +39,7 @@ export class Welcome extends Controller {
       await (await import("./later.js")).goOn(this.page.connection);
       this.offeredLesson = null;
     } catch (error) {
-      this.page.connection.tellError(error);
+      this.page.connection.showError(error);
     }
   };
 

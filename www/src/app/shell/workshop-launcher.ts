@@ -1,6 +1,6 @@
 // Shows the workshop while the run has a protocol. Its code is downloaded with the first such run.
 
-import type { Bench } from "../../features/workshop/layout.js";
+import type { WorkshopLayout } from "../../features/workshop/layout.js";
 import { PROTOCOL } from "../../model/fragments.js";
 import type { View } from "../../model/view.js";
 import { wantsDetails } from "../../ui/visitor.js";
@@ -9,8 +9,8 @@ import { loadWorkshop } from "./load-later.js";
 
 export class WorkshopLauncher extends Controller {
   /** What is shown around the stage; null while the run has no protocol. */
-  @redraws layout: Bench | null = null;
-  #loaded: Promise<Bench> | null = null;
+  @redraws layout: WorkshopLayout | null = null;
+  #loaded: Promise<WorkshopLayout> | null = null;
   #hasProtocol = false;
 
   /** Opens the workshop, with Paxos as the example to begin with. */
@@ -22,13 +22,13 @@ export class WorkshopLauncher extends Controller {
     const { page } = this;
     this.#hasProtocol = !this.#hasProtocol;
     try {
-      this.#loaded ??= loadWorkshop().then(({ Bench }) => new Bench(page, page.connection));
+      this.#loaded ??= loadWorkshop().then(({ WorkshopLayout }) => new WorkshopLayout(page, page.connection));
       const layout = await this.#loaded;
       this.layout = this.#hasProtocol ? layout : null;
       if (page.parts.all) page.setSmall(this.#hasProtocol || !wantsDetails(), { remember: false });
     } catch (error) {
       this.#loaded = null;
-      page.connection.tellError(error);
+      page.connection.showError(error);
     }
   }
 }

@@ -5,7 +5,7 @@ import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Check } from "splitbrain";
 import { ExtrasWorker } from "../../engine/extras.js";
-import { GivenUp } from "../../engine/watchdog.js";
+import { Cancelled } from "../../engine/watchdog.js";
 import type { View } from "../../model/view.js";
 import { Panel } from "../../ui/panel.js";
 import type { Theme } from "../../ui/style/palette.js";
@@ -137,8 +137,8 @@ export class TwoProtocols extends Panel {
         if ((await companion.follow(here, -1)) && companion.view) this.pair = { here, there: companion.view };
       }
     } catch (error) {
-      // `GivenUp` only says that a call was cancelled or that its worker was ended.
-      if (this.#engines && !(error instanceof GivenUp)) this.problem = sentence(errorText(error));
+      // `Cancelled` only says that a call was cancelled or that its worker was ended.
+      if (this.#engines && !(error instanceof Cancelled)) this.problem = sentence(errorText(error));
     } finally {
       this.#isFollowing = false;
     }

@@ -2,7 +2,7 @@
 
 import { protocolIn } from "@splitbrain/shared/saved-run.js";
 import type { Listed } from "../../engine/stories.js";
-import { isReached, type Place, type Scene, scenes } from "../../model/narration.js";
+import { isReached, type RunPosition, type Scene, scenes } from "../../model/narration.js";
 import type { View } from "../../model/view.js";
 import { run as runStory } from "../lessons/program.js";
 import type { Companion } from "./companion.js";
@@ -33,7 +33,7 @@ export async function openComparedStory(companion: Companion, listed: Listed, no
 }
 
 /** Returns the story's next (1) or previous (-1) scene, seen from this run's time `now` in microseconds. */
-export function beatBeside({ scenes, ahead }: ComparedStory, now: number, by: 1 | -1): Place | undefined {
+export function beatBeside({ scenes, ahead }: ComparedStory, now: number, by: 1 | -1): RunPosition | undefined {
   const at = now + ahead;
   return by > 0 ? scenes.find((scene) => scene.at > at) : scenes.findLast((scene) => scene.at < at);
 }

@@ -336,6 +336,6 @@ export class Diagram extends LitElement {
 
   /** Downloads what is in view, in the format that the user chose in the list “Save as”. */
   readonly #export = (format: ExportFormat) => {
-    save(format, this.#picture).catch((error: unknown) => this.connection.tellError(error));
+    save(format, this.#picture).catch((error: unknown) => this.connection.showError(error));
   };
 }

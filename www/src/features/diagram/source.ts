@@ -4,7 +4,7 @@ import { errorText, sentence } from "@splitbrain/shared/format.js";
 import type { DiagramCounts, DiagramOutage, DiagramTold } from "splitbrain/extras";
 import type { Connection } from "../../engine/connection.js";
 import { DiagramWorker } from "../../engine/diagram.js";
-import { GivenUp } from "../../engine/watchdog.js";
+import { Cancelled } from "../../engine/watchdog.js";
 import type { View } from "../../model/view.js";
 import type { TimeWindow } from "../../ui/bar-chart/window.js";
 import { Events } from "./events.js";
@@ -71,7 +71,7 @@ export class Source {
       }
     } catch (error) {
       // The engine is given up when the diagram is no longer shown.
-      if (error instanceof GivenUp) return;
+      if (error instanceof Cancelled) return;
       this.problem = sentence(errorText(error));
       this.end();
       this.#failedScript = run;

@@ -36,7 +36,7 @@ class Histories extends Search {
   /** Whether the user stopped the search. */
   stopped = false;
 
-  protected override readonly patience = Number.POSITIVE_INFINITY;
+  protected override readonly timeoutMs = Number.POSITIVE_INFINITY;
   protected override readonly keepsWorkers = true;
   #maxSteps = FIRST_STEPS;
   /** The history that was read last, with its source and the worker that has it. */

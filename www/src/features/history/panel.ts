@@ -6,7 +6,7 @@ import { customElement, property, query, state } from "lit/decorators.js";
 import type { Way } from "splitbrain";
 import type { JudgedKey, TestNote } from "splitbrain/extras";
 import { type Standings, standingsOf } from "../../model/history.js";
-import { toggled, USUAL } from "../../model/load.js";
+import { DEFAULT_MIX, toggled } from "../../model/load.js";
 import { highlightOf, isOperation } from "../../model/operation-trace.js";
 import { nameIn } from "../../model/view.js";
 import { download, send, textOf } from "../../ui/dom/dom.js";
@@ -317,7 +317,7 @@ export class HistoryPanel extends Panel {
     const clients = this.view.frame.nodes.filter((node) => node.client);
     /** Toggles the usual steady load on every client, which starts it on an idle one, and plays the run. */
     const startClients = () => {
-      void this.connection.act(...clients.map((node) => toggled(node, USUAL)));
+      void this.connection.act(...clients.map((node) => toggled(node, DEFAULT_MIX)));
       this.connection.play();
     };
     return html`<section><div class="empty"><p>No client has asked the servers for anything yet.

@@ -4,14 +4,14 @@ import { span } from "@splitbrain/shared/format.js";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Action, Flight, Frame, Node, NodeId } from "splitbrain";
-import { type Deed, deedsTo, deedsToFlight, moreDeedsTo } from "../../model/action-buttons.js";
+import { type ActionButton, flightButtons, moreNodeButtons, nodeButtons } from "../../model/action-buttons.js";
 import { DISKS, DRIFTS, driftName, rangeName, SLOWNESS } from "../../model/faults.js";
 import { toggled, whyNoChange } from "../../model/members.js";
 import { stateOf } from "../../model/network.js";
 import type { Selection } from "../../model/selection.js";
 import { nameIn, nodeOf } from "../../model/view.js";
 import { isNarrow, send } from "../../ui/dom/dom.js";
-import { NOT_FETCHED } from "../../ui/panel.js";
+import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import { crashInWrite } from "../faults/break-menu.js";
 import { choiceList, linkTable, linkTableStyle } from "../faults/link-table.js";
 import type { Allowed } from "../lessons/allowed-actions.js";
@@ -113,7 +113,7 @@ export class Inspector extends Panel {
   }
 
   /** Draws the button for an action. If the action is impossible or the lesson forbids it, the button is disabled and says why. */
-  #actionButton({ name, title, key, actions, why }: Deed) {
+  #actionButton({ name, title, key, actions, why }: ActionButton) {
     const disabledReason = why ?? this.#allowed?.refusal(actions) ?? null;
     /** Applies the button's actions. During a task in a narrow window, also closes the inspector. */
     const act = () => {
@@ -130,12 +130,12 @@ export class Inspector extends Panel {
   }
 
   /** Draws a row of action buttons for the node or message named `targetName`. The buttons of a task are larger. */
-  #actionRow(targetName: string, buttons: readonly Deed[], look: "small" | "task" = "small") {
+  #actionRow(targetName: string, buttons: readonly ActionButton[], look: "small" | "task" = "small") {
     return html`<div class="row ${look}" role="group" aria-label="Do to ${targetName}">${buttons.map((button) => this.#actionButton(button))}</div>`;
   }
 
   /** Draws the buttons that the lesson's task allows, or why there are none. `targetName` names the node or message. */
-  #drawAllowedButtons(targetName: string, buttons: readonly Deed[], allowed: Allowed) {
+  #drawAllowedButtons(targetName: string, buttons: readonly ActionButton[], allowed: Allowed) {
     const allowedButtons = buttons.filter(({ actions }) => allowed.has(actions));
     // The requests to a protocol's nodes have a form, and no button here.
     const hasRequestForm = this.view.frame.protocol && this.selected && "node" in this.selected && allowed.some("ask");
@@ -161,7 +161,7 @@ export class Inspector extends Panel {
     const hasRoom = allowed === null && !isNarrow() && innerHeight >= MIN_HEIGHT_FOR_STATE;
     return this.#drawWithHeading(
       title,
-      html`${allowed ? this.#drawAllowedButtons(node.name, [...deedsTo(this.view.frame, node), ...moreDeedsTo(node)], allowed) : this.#freePlayButtons(node)}
+      html`${allowed ? this.#drawAllowedButtons(node.name, [...nodeButtons(this.view.frame, node), ...moreNodeButtons(node)], allowed) : this.#freePlayButtons(node)}
         ${protocol ? this.#drawProtocolNode(node, isAllowed("ask")) : this.#lostEntries(node)}
         ${allowed ? this.#drawSpeedSettings(node, allowed) : nothing}
         ${allowed?.some("wipe") ? this.#wipe(node) : nothing}
@@ -181,7 +181,9 @@ export class Inspector extends Panel {
    * element's code.
    */
   #drawProtocolNode(node: Node, asks: boolean) {
-    this.#protocolNodeImport ??= import("./protocol-node.js").catch(() => this.connection.say(NOT_FETCHED, "error"));
+    this.#protocolNodeImport ??= import("./protocol-node.js").catch(() =>
+      this.connection.say(DOWNLOAD_FAILED, "error"),
+    );
     return html`<sb-protocol-node .connection=${this.connection} .view=${this.view} .node=${node} ?playing=${this.playing} ?asks=${asks}></sb-protocol-node>
       ${this.#facts(node)}`;
   }
@@ -199,7 +201,7 @@ export class Inspector extends Panel {
 
   /** Draws all action buttons for a node, when no lesson's task limits them. */
   #freePlayButtons(node: Node) {
-    return html`${this.#actionRow(node.name, deedsTo(this.view.frame, node))}
+    return html`${this.#actionRow(node.name, nodeButtons(this.view.frame, node))}
       <details><summary>More to do to ${node.name}</summary>${this.#drawMoreActions(node)}</details>`;
   }
 
@@ -207,7 +209,7 @@ export class Inspector extends Panel {
   #drawMoreActions(node: Node) {
     const { id, name, kind } = node;
     return html`<div class="row small" role="group" aria-label="More to do to ${name}">
-        ${moreDeedsTo(node).map((button) => this.#actionButton(button))}
+        ${moreNodeButtons(node).map((button) => this.#actionButton(button))}
         ${
           hasNoDisk(node)
             ? nothing
@@ -345,7 +347,7 @@ export class Inspector extends Panel {
   /** Draws the inspector of a message in flight: its actions, its content, and when it arrives. */
   #flight(flight: Flight) {
     const { frame, now } = this.view;
-    const buttons = deedsToFlight(frame, now, flight);
+    const buttons = flightButtons(frame, now, flight);
     const allowed = this.#allowed;
     return this.#drawWithHeading(
       `Message from ${nameIn(frame, flight.from)} to ${nameIn(frame, flight.to)}`,

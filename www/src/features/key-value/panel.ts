@@ -6,7 +6,7 @@ import { customElement, property, query, state } from "lit/decorators.js";
 import { keyed } from "lit/directives/keyed.js";
 import { live } from "lit/directives/live.js";
 import type { Node, Way } from "splitbrain";
-import { toggled, USUAL } from "../../model/load.js";
+import { DEFAULT_MIX, toggled } from "../../model/load.js";
 import { type Highlight, highlightOf, isOperation, type OperationRef } from "../../model/operation-trace.js";
 import { nameIn } from "../../model/view.js";
 import { send } from "../../ui/dom/dom.js";
@@ -179,7 +179,7 @@ export class KeyValue extends Panel {
           .checked=${live(loaded !== null)}
           ?disabled=${!node.client}
           aria-label="Steady load by ${node.name}"
-          @change=${() => void this.connection.act(toggled(node, this.load?.mix ?? USUAL))}
+          @change=${() => void this.connection.act(toggled(node, this.load?.mix ?? DEFAULT_MIX))}
         />
           steady load</label>
         <span class="soft">${node.client ? describePending(node.client) : "crashed: operations are lost until it is restarted"}</span>

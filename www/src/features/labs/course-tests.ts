@@ -31,7 +31,7 @@ class MitTests extends Search {
   /** The name of a test that the panel Labs brings into view when it opens. */
   wanted: string | null = null;
 
-  protected override readonly patience = 60_000;
+  protected override readonly timeoutMs = 60_000;
   protected override readonly keepsWorkers = true;
 
   /** Fetches the list of tests into `tests`, unless that was done before. An error is stored in `problem`. */

@@ -6,7 +6,7 @@ import { count } from "@splitbrain/shared/format.js";
 import { del, get, set } from "idb-keyval";
 import { guest } from "../../engine/guest.js";
 import { Search } from "../../engine/search.js";
-import { EngineLost, GivenUp, Trapped } from "../../engine/watchdog.js";
+import { Cancelled, EngineLost, Trapped } from "../../engine/watchdog.js";
 import type { Extras } from "../../engine/worker/contract.js";
 import { mit } from "./course-tests.js";
 
@@ -48,9 +48,9 @@ class GuestTests extends Search {
   readonly tallies = new Map<string, Tally>();
 
   /** Each worker has a cluster of its own, which takes about 200 MB. */
-  protected override readonly mostWorkers = 6;
+  protected override readonly maxWorkers = 6;
   /** The slowest tests take half a minute. */
-  protected override readonly patience = 240_000;
+  protected override readonly timeoutMs = 240_000;
 
   /** All failures so far. */
   get findings(): Finding[] {
@@ -132,7 +132,7 @@ async function runTask(extras: Extras, program: string, task: Task): Promise<Fin
     }
   } catch (error) {
     // A run that does not answer counts against the guest. A trap of our engine does not.
-    if (!(error instanceof EngineLost) || error instanceof GivenUp || error instanceof Trapped) throw error;
+    if (!(error instanceof EngineLost) || error instanceof Cancelled || error instanceof Trapped) throw error;
     return { task, why: `The run was stopped: ${error.message}.` };
   }
 }

@@ -12,7 +12,7 @@ import { customElement, property, state } from "lit/decorators.js";
 import type { LabTest } from "splitbrain/extras";
 import type { Connection } from "../../engine/connection.js";
 import { ExtrasWorker } from "../../engine/extras.js";
-import { guest, seatsFor } from "../../engine/guest.js";
+import { guest, guestConfig } from "../../engine/guest.js";
 import { showStage, textOf } from "../../ui/dom/dom.js";
 import { chosenFiles, dropped } from "../../ui/files/drops.js";
 import { LIMITS } from "../../ui/files/limits.js";
@@ -325,7 +325,7 @@ export class GuestView extends LitElement {
       ...(await this.connection.defaults()),
       workers: 0,
       program: { name, hash },
-      ...seatsFor(guest.can, this.servers),
+      ...guestConfig(guest.can, this.servers),
     };
     await this.connection.open(config).catch(() => {});
   };

@@ -56,6 +56,6 @@ export class AchievementCard extends Panel {
         <button class="link" title="Show the chain of causes" @click=${() => send(this, "sb-why", step)}>Why?</button>
         <span class="soft">· ${last.section} ·</span>
         <button class="link" title="Show the other achievements" @click=${() => send(this, "sb-tab", "stories")}>More ideas</button></p>
-      <button class="icon" aria-label="Dismiss the achievement" title="Dismiss" @click=${() => this.connection.tellFeatsAfter(step)}>✕</button></div>`;
+      <button class="icon" aria-label="Dismiss the achievement" title="Dismiss" @click=${() => this.connection.hideAchievementsUpTo(step)}>✕</button></div>`;
   }
 }

@@ -66,7 +66,7 @@ export async function openStory(
   if (needsConsent) {
     const { code, nodes } = program;
     // Shows the code in the consent dialog. If the user agrees, `open` calls this function again with the code marked as allowed.
-    connection.askFirst({
+    connection.askConsent({
       json: JSON.stringify({ config: { protocol: { nodes, script: { code } } } }),
       programs: [{ code, times: [] }],
       open: () => openStory(connection, { ...listed, program: {} }, from),

@@ -4,7 +4,7 @@
 import { bytes, errorText, sentence } from "@splitbrain/shared/format.js";
 import { decode, readLimited, STORY } from "@splitbrain/shared/link.js";
 import type { Connection } from "../../engine/connection.js";
-import type { Kept } from "../../engine/session-run.js";
+import type { SavedSession } from "../../engine/session-run.js";
 import { type Listed, listing } from "../../engine/stories.js";
 import { LIMITS } from "../../ui/files/limits.js";
 import { checkSize, type FileText, readText } from "../../ui/files/read.js";
@@ -70,7 +70,10 @@ async function findBuiltIn(reference: string): Promise<Listed> {
 }
 
 /** Reopens a run after a reload of the page, together with its story and the user's own Raft, if it had them. */
-export async function reopen(connection: Connection, { run, story: text }: Pick<Kept, "run" | "story">): Promise<void> {
+export async function reopen(
+  connection: Connection,
+  { run, story: text }: Pick<SavedSession, "run" | "story">,
+): Promise<void> {
   await restoreGuest();
   if (text === null) return connection.restore(run);
   const { stories } = await listing();

@@ -9,8 +9,8 @@ import {
   answeredAt,
   askedAt,
   isReached,
-  nextPlace,
-  type Place,
+  nextPosition,
+  type RunPosition,
   type Scene,
   sceneAt,
   scenes,
@@ -60,7 +60,7 @@ export class OpenStory {
   readonly take: string | null;
   /** The task at the end, in which the user acts. */
   readonly goal: Goal | null;
-  readonly end: Place;
+  readonly end: RunPosition;
   /** The panel that the story is about, which opens with it. */
   readonly panel: Tab | null;
   readonly context: StoryContext;
@@ -82,7 +82,7 @@ export class OpenStory {
   /** The answers that were given, as places in the list of choices; null if a question was skipped. */
   readonly #answers = new Map<Question, number | null>();
   /** The beginning of the scene in which the user changed the run; null if it was not changed. */
-  #divergedAt: Place | null = null;
+  #divergedAt: RunPosition | null = null;
   #isChecking = false;
   #isFastForwarding = false;
 
@@ -226,14 +226,14 @@ export class OpenStory {
    * Returns the moment at which playing stops next: a scene, a question, the moment that reveals a wrong or skipped answer, or the end.
    * Returns null after the end.
    */
-  next(view: View): Place | null {
+  next(view: View): RunPosition | null {
     const stops = this.questions.flatMap((question) => {
       const answer = this.#answers.get(question);
       if (answer === undefined) return [askedAt(question), answeredAt(question)];
       const isRight = answer !== null && question.choices[answer]?.right;
       return isRight || isReached(view.frame.end, answeredAt(question)) ? [] : [answeredAt(question)];
     });
-    return nextPlace([...this.scenes, ...stops, this.end], view.frame.moment);
+    return nextPosition([...this.scenes, ...stops, this.end], view.frame.moment);
   }
 
   /** Goes to the beginning of this scene, or of the one before. */
@@ -311,7 +311,7 @@ export class OpenStory {
   }
 
   /** Opens the run `script` (the story's own, or the solution) at the moment `from`. The run then counts as following the story again. */
-  async #open(script: string, from: Place): Promise<void> {
+  async #open(script: string, from: RunPosition): Promise<void> {
     this.#divergedAt = null;
     this.branch = 0;
     await this.#connection.openStory(this, script, from);

@@ -3,7 +3,7 @@
 import type { Action, Ahead, NodeId } from "splitbrain";
 import type { Question } from "splitbrain/extras";
 import type { Connection } from "../../engine/connection.js";
-import type { Place } from "../../model/narration.js";
+import type { RunPosition } from "../../model/narration.js";
 import type { View } from "../../model/view.js";
 import { OpenStory } from "./open-story.js";
 import { progress } from "./progress.js";
@@ -64,7 +64,7 @@ async function openQuestion(connection: Connection, occasion: Occasion, actions:
   if (!connection.view || connection.playing || connection.story) return;
   const asked = askWhoLeads ? whoLeads(connection.view, ahead, leader) : canCommit(connection.view, ahead, client.name);
   // `tell` shows the question's card, and keeps the current run.
-  connection.tell(OpenStory.quiz(connection, asked));
+  connection.setStory(OpenStory.quiz(connection, asked));
 }
 
 /** Builds the question “Who will lead next?”. `ahead` is the simulated future, and `leader` the last elected server. */
@@ -123,10 +123,10 @@ function canCommit(view: View, ahead: Ahead, client: string): Question {
 }
 
 /** The last moment of the simulated future. A question is answered there if no event answers it earlier. */
-const endOfLookAhead = ({ until }: Ahead): Place => ({ at: until, step: 0 });
+const endOfLookAhead = ({ until }: Ahead): RunPosition => ({ at: until, step: 0 });
 
 /** Builds a question that is asked at the moment shown. `answer` is the later moment at which the run reveals the answer. */
-function buildQuestion(view: View, text: string, answer: Place, choices: Question["choices"]): Question {
+function buildQuestion(view: View, text: string, answer: RunPosition, choices: Question["choices"]): Question {
   const { at, step } = view.frame.moment;
   return {
     at,

@@ -4,7 +4,7 @@ import { css, html, nothing, type TemplateResult } from "lit";
 import type { Node } from "splitbrain";
 import type { Connection } from "../../engine/connection.js";
 import { doneBy } from "../../model/jobs.js";
-import { nth, seatOf, shortName, type View } from "../../model/view.js";
+import { coordinatorRole, nth, shortName, type View } from "../../model/view.js";
 import { textOf } from "../../ui/dom/dom.js";
 
 /** The speeds offered, in percent of the usual one and in words. */
@@ -36,7 +36,7 @@ export function workersView(view: View, connection: Connection): TemplateResult 
 }
 
 const coordinatorState = (node: Node) =>
-  html`${seatOf(node)}${node.coordinator?.seat === "in-charge" ? html`<div class="fine">keeps its state in the servers' log</div>` : nothing}`;
+  html`${coordinatorRole(node)}${node.coordinator?.seat === "in-charge" ? html`<div class="fine">keeps its state in the servers' log</div>` : nothing}`;
 
 /** Draws a worker's current task, such as `map 3, retry`, and what the worker is doing. */
 function workerState(node: Node) {

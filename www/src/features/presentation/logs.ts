@@ -4,7 +4,7 @@ import { cut } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
 import type { LogRow } from "splitbrain";
 import { divergent, shorthand } from "../../model/log-window.js";
-import { lostBy, tellLosses } from "../../model/lost.js";
+import { describeLosses, lostBy } from "../../model/lost.js";
 import { nameIn, type View } from "../../model/view.js";
 import { hue } from "../../ui/style/palette.js";
 
@@ -20,7 +20,7 @@ export const haveNews = ({ logs: { rows } }: View): boolean =>
 export function drawLogs({ logs, frame, now }: View) {
   const last = Math.max(COLUMNS, logs.longest);
   const indexes = Array.from({ length: COLUMNS }, (_, i) => last - COLUMNS + 1 + i);
-  const gone = tellLosses(logs.rows, now, (node) => nameIn(frame, node));
+  const gone = describeLosses(logs.rows, now, (node) => nameIn(frame, node));
   return html`<div class="logs"><table aria-label="Logs: the term and the operation of each entry">
     <thead><tr><td></td>${indexes.map((index) => html`<th scope="col">${index}</th>`)}</tr></thead>
     <tbody>${logs.rows.map(

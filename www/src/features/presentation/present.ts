@@ -1,7 +1,7 @@
 // A run on a projector: the cluster fills the window, the story or the headline is its subtitle, and the arrow keys lead through it.
 
 import { inWords, seconds } from "@splitbrain/shared/format.js";
-import { encode, isReachable, LONGEST_ADDRESS, PREFIX } from "@splitbrain/shared/link.js";
+import { encode, isReachable, MAX_QR_LENGTH, PREFIX } from "@splitbrain/shared/link.js";
 import { css, html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import { answeredAt, askedAt, isReached } from "../../model/narration.js";
@@ -301,7 +301,7 @@ export class Present extends Panel {
   /** The reason why there is no QR code; empty if there is one. */
   get #whyNoQrCode(): string {
     if (!isReachable(location)) return "No QR code: this page runs on this computer only, and phones cannot reach it.";
-    if (this.link.length > LONGEST_ADDRESS)
+    if (this.link.length > MAX_QR_LENGTH)
       return "No QR code: the run is too long for one. Press s, and share it as a file.";
     return "";
   }
@@ -329,7 +329,7 @@ export class Present extends Panel {
   async #makeLink(moment: string) {
     const script = await this.connection.script().catch(() => null);
     // A run that is too long for a link is too long for a code as well.
-    const code = script === null ? "" : await encode(script).catch(() => "-".repeat(LONGEST_ADDRESS));
+    const code = script === null ? "" : await encode(script).catch(() => "-".repeat(MAX_QR_LENGTH));
     if (moment === this.#linkedMoment) this.link = code && `${location.origin}${location.pathname}${PREFIX}${code}`;
   }
 

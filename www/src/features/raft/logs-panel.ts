@@ -6,7 +6,7 @@ import { css, html, nothing, svg } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Entry, LogRow } from "splitbrain";
 import { divergent, latest, shorthand, WINDOW } from "../../model/log-window.js";
-import { lostBy, tellLosses } from "../../model/lost.js";
+import { describeLosses, lostBy } from "../../model/lost.js";
 import type { Highlight, OperationRef } from "../../model/operation-trace.js";
 import { nameIn, nodeOf } from "../../model/view.js";
 import { send } from "../../ui/dom/dom.js";
@@ -237,7 +237,7 @@ export class Logs extends Panel {
     if (this.view.frame.protocol) return onlyRaft("the logs of Raft's servers");
     const { frame, logs, now, steps } = this.view;
     const commit = this.#commitIndex;
-    const lossSentences = tellLosses(logs.rows, now, (node) => nameIn(frame, node));
+    const lossSentences = describeLosses(logs.rows, now, (node) => nameIn(frame, node));
     // A step of the kind `quiet` is routine, such as a heartbeat.
     const notableSteps = steps
       .filter((step) => step.kind !== "quiet")

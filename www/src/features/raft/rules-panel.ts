@@ -5,7 +5,7 @@ import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { Rule } from "splitbrain";
 import { isChecked, textOf } from "../../ui/dom/dom.js";
-import type { HuntView } from "../search/guided.js";
+import type { GuidedSearchPanel } from "../search/guided.js";
 import "../search/guided.js";
 import { onlyRaft } from "../../ui/only-raft.js";
 import { drawEmpty, Panel } from "../../ui/panel.js";
@@ -144,7 +144,7 @@ export class Rules extends Panel {
 
   /** Starts the search for a run that breaks a property, and scrolls to its progress. */
   readonly #searchForFailingRun = () => {
-    const hunt = this.renderRoot.querySelector<HuntView>("sb-hunt");
+    const hunt = this.renderRoot.querySelector<GuidedSearchPanel>("sb-hunt");
     void hunt?.begin();
     hunt?.scrollIntoView({ block: "center" });
   };

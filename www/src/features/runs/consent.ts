@@ -25,7 +25,7 @@ export class ConsentDialog extends Dialog {
   `;
 
   protected readonly heading = "This run contains code";
-  @property({ attribute: false }) run!: NonNullable<Connection["foreign"]>;
+  @property({ attribute: false }) run!: NonNullable<Connection["awaitingConsent"]>;
   /** Whether the user can agree. This comes late, so that a click on something that was here before does not count as consent. */
   @state() private ready = false;
   @state() private editor = hasEditor();
@@ -105,12 +105,12 @@ export class ConsentDialog extends Dialog {
       // A story, or the protocol of an embedded cluster, brings its own function that opens it.
       await (open ? open() : connection.openScript(json, how));
     } catch (error) {
-      connection.tellError(error);
+      connection.showError(error);
     }
   }
 
   /** Discards the run that waits for consent when the dialog is closed, in whatever way. */
   protected override updated(changed: PropertyValues) {
-    if (changed.get("open") === true && !this.open) this.connection.dismissForeign(this.run);
+    if (changed.get("open") === true && !this.open) this.connection.dismissConsent(this.run);
   }
 }

@@ -3,7 +3,7 @@
 import { html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { Config } from "splitbrain";
-import { SEATING } from "../../engine/guest.js";
+import { DEFAULT_GUEST_OPTIONS } from "../../engine/guest.js";
 import { Dialog } from "../../ui/dialog.js";
 import { send, textOf } from "../../ui/dom/dom.js";
 
@@ -154,7 +154,7 @@ function initialConfig(defaults: Config, last: Config | null): Config {
   });
   // `program` names the user's Raft, and `seating` has the options with which a new run runs it.
   const ownRaft = last.program
-    ? { program: last.program, host: last.host, seating: last.seating?.service ? last.seating : SEATING }
+    ? { program: last.program, host: last.host, seating: last.seating?.service ? last.seating : DEFAULT_GUEST_OPTIONS }
     : {};
   return { ...base, ...Object.fromEntries(copied.map(([name]) => [name, last[name as keyof Config]])), ...ownRaft };
 }

@@ -1,7 +1,7 @@
 // The dialog that shares a run as a link, a QR code or a file, and opens files.
 
 import { bytes, errorText, inWords, seconds } from "@splitbrain/shared/format.js";
-import { encode, isReachable, LONGEST_ADDRESS, PREFIX, ShareError } from "@splitbrain/shared/link.js";
+import { encode, isReachable, MAX_QR_LENGTH, PREFIX, ShareError } from "@splitbrain/shared/link.js";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import { Dialog } from "../../ui/dialog.js";
@@ -98,7 +98,7 @@ export class Share extends Dialog {
   #drawLink() {
     const { link } = this;
     return html`<div class="link">
-      ${link && link.length > LONGEST_ADDRESS ? nothing : html`<sb-qr .address=${link ?? ""}></sb-qr>`}
+      ${link && link.length > MAX_QR_LENGTH ? nothing : html`<sb-qr .address=${link ?? ""}></sb-qr>`}
       <div><label class="field">Link
         <input
           readonly
@@ -152,8 +152,8 @@ export class Share extends Dialog {
 
 /** Returns the hint beside the QR code: how to use the code, or why this link has none. */
 function qrHint(link: string): string {
-  const [most, length] = [LONGEST_ADDRESS, link.length].map((one) => one.toLocaleString("en"));
-  if (link.length > LONGEST_ADDRESS)
+  const [most, length] = [MAX_QR_LENGTH, link.length].map((one) => one.toLocaleString("en"));
+  if (link.length > MAX_QR_LENGTH)
     return `A QR code holds ${most} characters, and this link has ${length}. Send the link, or save the run as a file.`;
   // Other devices cannot open the page if its address is a local file or a loopback address.
   if (!isReachable(location))

@@ -14,7 +14,7 @@ const MAX_RUNS = 1_000_000;
 
 class GuidedSearch extends RunSearch<GuidedTotals & { readonly start: Start }> {
   /** Each worker needs up to 300 MB. */
-  protected override readonly mostWorkers = 4;
+  protected override readonly maxWorkers = 4;
 
   begin(start: Start): Promise<void> {
     const totals = { start, tried: 0, givenUp: 0, found: null };
@@ -29,7 +29,7 @@ class GuidedSearch extends RunSearch<GuidedTotals & { readonly start: Start }> {
 const search = new GuidedSearch();
 
 @customElement("sb-hunt")
-export class HuntView extends SearchPanel {
+export class GuidedSearchPanel extends SearchPanel {
   static override styles = css`
     :host([brief]) section {
       padding: 0;

@@ -7,7 +7,7 @@ import type { Future, Share, Terms } from "splitbrain/extras";
 import { ExtrasWorker, openRun, type SavedRun, type Start, seek } from "../../engine/extras.js";
 import { RunSearch } from "../../engine/run-search.js";
 import type { Extras } from "../../engine/worker/contract.js";
-import type { Place } from "../../model/narration.js";
+import type { RunPosition } from "../../model/narration.js";
 import {
   decisive,
   type Outcome,
@@ -58,7 +58,7 @@ interface Result {
 }
 
 /** A violation in an open run. */
-interface Failure extends Place {
+interface Failure extends RunPosition {
   readonly property: string;
   /** The number of the run. */
   readonly opened: number;
@@ -66,10 +66,10 @@ interface Failure extends Place {
 
 class RandomSearch extends RunSearch<Result> {
   /** The shares of failing runs from some moments before the failure `traced`, in order of time. */
-  samples: readonly Estimated<Place>[] = [];
+  samples: readonly Estimated<RunPosition>[] = [];
   traced: Failure | null = null;
 
-  protected override readonly mostWorkers = 8;
+  protected override readonly maxWorkers = 8;
 
   /** Simulates one random run for each seed from 1 to `seeds`. */
   begin(start: Start, options: Terms, seeds: number): Promise<void> {
@@ -138,7 +138,7 @@ class RandomSearch extends RunSearch<Result> {
 
   /** Simulates the run of one seed again, and returns it as a saved run. It uses another worker, so a running search is not disturbed. */
   async script({ start, options }: Result, seed: number): Promise<string> {
-    const { extras, engine } = new ExtrasWorker(this.patience);
+    const { extras, engine } = new ExtrasWorker(this.timeoutMs);
     try {
       return await extras.future(await openRun(extras, start), options, seed);
     } finally {

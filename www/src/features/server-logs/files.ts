@@ -16,7 +16,7 @@ export interface LogFile {
 export const MAX_LOG_BYTES = 400_000_000;
 const TOO_LARGE = `logs of more than ${bytes(MAX_LOG_BYTES)} together do not fit into a tab. Keep only the hours that matter`;
 
-/** A log pattern file has a name that ends with `lesson` or `lesson.txt`. */
+/** A log pattern file has a name that ends with `patterns` or `lesson`, with or without `.txt`. */
 export const isPatternFile = ({ name }: File): boolean => /\b(patterns|lesson)(\.txt)?$/i.test(name);
 
 /** Copies a file, unpacked if it is packed with gzip. Throws if it cannot be read, is empty, is a history, or has more than `room` bytes. */

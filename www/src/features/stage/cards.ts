@@ -5,7 +5,7 @@ import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Node } from "splitbrain";
 import { between, distance, n } from "../../model/geometry/geometry.js";
 import type { Box } from "../../model/geometry/layout.js";
-import { seatOf as coordinatorRole, isClaiming, nth, shortName } from "../../model/view.js";
+import { coordinatorRole, isClaiming, nth, shortName } from "../../model/view.js";
 import { consume } from "../../ui/dom/focus.js";
 import { type Context, drawCardBox, drawText, nodeButton } from "./context.js";
 import { serverInWords } from "./server.js";

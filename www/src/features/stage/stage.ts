@@ -15,7 +15,7 @@ import { isClaiming, nameIn, ringOf, type View } from "../../model/view.js";
 import { send } from "../../ui/dom/dom.js";
 import { consume, indexAfterKey } from "../../ui/dom/focus.js";
 import { Resized } from "../../ui/dom/resized.js";
-import { NOT_FETCHED } from "../../ui/panel.js";
+import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import { controls, hues } from "../../ui/style/controls.js";
 import type { Theme } from "../../ui/style/palette.js";
 import { drawCard, drawClient, drawStart, drawWaiting } from "./cards.js";
@@ -173,7 +173,7 @@ export class Stage extends LitElement {
     const key = `${name} ${this.view?.opened}`;
     if (this.#requestedImports.has(key)) return;
     this.#requestedImports.add(key);
-    const drawings = await load().catch(() => this.connection.say(NOT_FETCHED, "error"));
+    const drawings = await load().catch(() => this.connection.say(DOWNLOAD_FAILED, "error"));
     if (drawings) Object.assign(this, { [name]: drawings });
   }
 
@@ -411,7 +411,7 @@ export class Stage extends LitElement {
     this.#skipClick = true;
     await this.#loadStrokes();
     const meaning = this.#strokes?.meaning(context, stroke);
-    if (!meaning) this.connection.say(NOT_FETCHED, "error");
+    if (!meaning) this.connection.say(DOWNLOAD_FAILED, "error");
     else if (meaning.actions.length > 0) {
       void this.connection.act(...meaning.actions);
       // The page announces this sentence to screen readers.

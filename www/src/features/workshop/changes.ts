@@ -5,7 +5,7 @@ import { customElement, property } from "lit/decorators.js";
 import { Dialog } from "../../ui/dialog.js";
 import { toggled } from "./edits.js";
 import type { Change } from "./examples.js";
-import type { Bench } from "./layout.js";
+import type { WorkshopLayout } from "./layout.js";
 import { originalOf } from "./sources.js";
 
 @customElement("sb-protocol-changes")
@@ -38,7 +38,7 @@ export class Changes extends Dialog {
   ];
 
   protected readonly heading = "Change one thing";
-  @property({ attribute: false }) layout!: Bench;
+  @property({ attribute: false }) layout!: WorkshopLayout;
 
   /** Does nothing on Enter, because none of the edits is a default choice. */
   protected override enter() {}

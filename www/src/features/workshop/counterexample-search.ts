@@ -17,7 +17,7 @@ export interface SearchResult extends Readonly<Omit<GuidedTotals, "found">> {
 }
 
 export class CounterexampleSearch extends RunSearch<SearchResult> {
-  protected override readonly mostWorkers = 4;
+  protected override readonly maxWorkers = 4;
 
   /** Searches the protocol `code` on `nodes` nodes, in place of any running search. Returns undefined if it is cancelled or fails. */
   begin(code: string, nodes: number): Promise<SearchResult | undefined> {

@@ -9,7 +9,7 @@ import "../../ui/drafts/status.js";
 import { count, cut, sentence } from "@splitbrain/shared/format.js";
 import type { View } from "../../model/view.js";
 import { beatsStyle, drawBeats } from "../../ui/counterexample.js";
-import { NOT_FETCHED } from "../../ui/panel.js";
+import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import { controls } from "../../ui/style/controls.js";
 import { type Api, parseApi } from "./api.js";
 import type { Knowledge } from "./completion.js";
@@ -17,7 +17,7 @@ import type { SearchResult } from "./counterexample-search.js";
 import type { ProtocolCode } from "./editor.js";
 import { difference } from "./edits.js";
 import { loadExamples } from "./examples.js";
-import type { Bench } from "./layout.js";
+import type { WorkshopLayout } from "./layout.js";
 import { drawReference } from "./reference.js";
 import { fileNameOf, originalOf, STARTER } from "./sources.js";
 
@@ -29,7 +29,7 @@ const CONSEQUENCES = {
 };
 
 @customElement("sb-desk")
-export class Desk extends LitElement {
+export class EditorPane extends LitElement {
   static override styles = [
     controls,
     beatsStyle,
@@ -108,7 +108,7 @@ export class Desk extends LitElement {
     `,
   ];
 
-  @property({ attribute: false }) layout!: Bench;
+  @property({ attribute: false }) layout!: WorkshopLayout;
   @property({ attribute: false }) view: View | null = null;
   @property({ type: Boolean }) playing = false;
   /** Null until the API and the editor are downloaded. */
@@ -177,7 +177,7 @@ export class Desk extends LitElement {
     const { workshop, isLaboratory } = this.layout;
     const { source, draft, text, isCurrent } = workshop.document;
     if (!source || !draft || !this.api)
-      return html`<p class="waiting soft" role="status">${this.hasFailed ? NOT_FETCHED : "Downloading the editor…"}</p>`;
+      return html`<p class="waiting soft" role="status">${this.hasFailed ? DOWNLOAD_FAILED : "Downloading the editor…"}</p>`;
     const found = isLaboratory ? workshop.searchResult?.found : null;
     const isExample = source.changes.length > 0;
     const editor = html`<sb-protocol-code
@@ -227,7 +227,7 @@ export class Desk extends LitElement {
   /** Opens the user's own protocol, which begins as the starter. */
   readonly #startOwn = () => {
     const { workshop } = this.layout;
-    workshop.open(STARTER).catch((error: unknown) => workshop.connection.tellError(error));
+    workshop.open(STARTER).catch((error: unknown) => workshop.connection.showError(error));
   };
 
   /** Draws the status line: an error in the text, a warning that actions were left out, or whether it runs. */

@@ -38,5 +38,3 @@ export const loadExamples = once(async () => {
   if (!response?.ok) throw new Error("Could not download the example protocols. Check the connection and try again.");
   return (await response.json()) as Examples;
 });
-
-export { loadExamples as shelf };

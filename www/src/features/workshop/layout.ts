@@ -12,14 +12,14 @@ import type { Dialog } from "../../ui/dialog.js";
 import { send, textOf } from "../../ui/dom/dom.js";
 import { consume, keys } from "../../ui/dom/focus.js";
 import { LOGO } from "../../ui/logo.js";
-import { NOT_FETCHED } from "../../ui/panel.js";
+import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import type { Theme } from "../../ui/style/palette.js";
-import { type Bar, breakSomething, detailsButton, keysButton, shareButton, wayBack } from "../../ui/top-bar.js";
+import { backButton, breakSomething, detailsButton, keysButton, shareButton, type TopBar } from "../../ui/top-bar.js";
 import type { ChallengeView } from "./challenge-view.js";
 import "./changes.js";
 import "./properties.js";
 import "./editor-pane.js";
-import type { Desk } from "./editor-pane.js";
+import type { EditorPane } from "./editor-pane.js";
 import { toggled } from "./edits.js";
 import "./menu.js";
 import "./request.js";
@@ -39,7 +39,7 @@ interface Host extends LitElement {
   setAddress(hash: string): void;
 }
 
-export class Bench {
+export class WorkshopLayout {
   readonly workshop: Workshop;
   /** The parts of the laboratory with all details. The other panels are about Raft. */
   readonly details: Parts = { ...ALL, panels: ["steps", "checks"] };
@@ -81,7 +81,7 @@ export class Bench {
     if (key === this.#sourceKey) return;
     this.#sourceKey = key;
     this.#rival = null;
-    if (source?.challenge) import("./challenge-view.js").catch(() => workshop.connection.say(NOT_FETCHED, "error"));
+    if (source?.challenge) import("./challenge-view.js").catch(() => workshop.connection.say(DOWNLOAD_FAILED, "error"));
     // The address of a link or a story stays, because it holds more than the name of a protocol.
     const mayReplaceAddress = location.hash === "" || location.hash.startsWith(PROTOCOL);
     // A key that begins with `OWN` belongs to a file or a link, which no name in the URL can reopen.
@@ -93,7 +93,7 @@ export class Bench {
   // ── Drawing ────────────────────────────────────────────────────────────────────────────────────────────────────
 
   /** Draws the page's top bar for a protocol: the menu of protocols, the number of nodes, and the buttons for requests and faults. */
-  header(bar: Bar) {
+  header(bar: TopBar) {
     const { source, connection } = this.workshop;
     const { nodes } = this.workshop.document;
     const sizes = [...new Set([...SIZES, nodes])].sort((a, b) => a - b);
@@ -107,7 +107,7 @@ export class Bench {
       ${this.requestButton()} ${breakSomething(bar)}
       <button class="to-code" title="Go to the editor below (g)" @click=${() => this.#element("sb-desk")?.scrollIntoView()}>Code ↓</button>
       <span class="space"></span>
-      ${wayBack(connection)} ${source?.changes.length ? this.changeButton() : nothing} ${this.findButton()}
+      ${backButton(connection)} ${source?.changes.length ? this.changeButton() : nothing} ${this.findButton()}
       ${shareButton(bar)} ${detailsButton(bar)} ${keysButton(bar)}</header>`;
   }
 
@@ -139,7 +139,7 @@ export class Bench {
   }
 
   /** Draws the editor, the challenge if one is open, and the dialogs. */
-  desk(view: View | null) {
+  editorPane(view: View | null) {
     const { connection, source, text } = this.workshop;
     const { all, controls } = this.#page.parts;
     const role = all ? "region" : "group";
@@ -188,7 +188,7 @@ export class Bench {
   }
 
   /** Draws the card of properties below the cluster. During a comparison it draws the two protocols instead, which hide the cluster. */
-  claims(view: View | null, theme: Theme) {
+  properties(view: View | null, theme: Theme) {
     const { all, controls } = this.#page.parts;
     const { connection, source } = this.workshop;
     if (this.#rival && connection.view?.config.protocol)
@@ -220,7 +220,7 @@ export class Bench {
 
   /** Scrolls the editor to a line. */
   reveal(line: number): void {
-    this.#element<Desk>("sb-desk")?.editor?.reveal(line);
+    this.#element<EditorPane>("sb-desk")?.editor?.reveal(line);
   }
 
   /** Tests the code: runs the tests of an open challenge, or else searches for a counterexample if the properties are shown. */
@@ -237,20 +237,20 @@ export class Bench {
       this.#rival = rival;
       this.#page.requestUpdate();
     } catch {
-      this.workshop.connection.say(NOT_FETCHED, "error");
+      this.workshop.connection.say(DOWNLOAD_FAILED, "error");
     }
   }
 
   /** Goes back to the user's Raft cluster, or to a new one. */
   readonly leave = () => {
     const { connection } = this.workshop;
-    // `connection.left` lists the user's runs that others have replaced, the latest last. `takeBack` reopens that one.
-    const previousRun = connection.left.at(-1);
+    // `connection.replacedRuns` lists the user's runs that others have replaced, the latest last. `takeBack` reopens that one.
+    const previousRun = connection.replacedRuns.at(-1);
     const opening =
       previousRun && !protocolIn(previousRun.script)
         ? connection.takeBack()
         : connection.defaults().then((config) => connection.open(config));
-    opening.catch((error: unknown) => connection.tellError(error));
+    opening.catch((error: unknown) => connection.showError(error));
   };
 
   /** Handles the shortcuts that the full application gains while it runs a protocol. The help dialog lists them. */
@@ -262,8 +262,8 @@ export class Bench {
     r: () => this.workshop.replay(),
     // Plays the requests of the protocol's `client(…)` lines from the start.
     z: () => this.workshop.plan(),
-    k: () => this.#element<Desk>("sb-desk")?.toggleReference(),
-    g: (event) => consume(event, () => this.#element<Desk>("sb-desk")?.editor?.focus()),
+    k: () => this.#element<EditorPane>("sb-desk")?.toggleReference(),
+    g: (event) => consume(event, () => this.#element<EditorPane>("sb-desk")?.editor?.focus()),
     // These keys open Raft's members, logs, keys, history, jobs and rules. A protocol has none of them, so the keys do nothing.
     ...Object.fromEntries([..."m12347"].map((key) => [key, consume])),
   });

@@ -9,7 +9,7 @@ import { LIMITS } from "../../ui/files/limits.js";
 import { readText } from "../../ui/files/read.js";
 import { protocolDraft, savedProtocol, savedUnder } from "./drafts.js";
 import { loadExamples } from "./examples.js";
-import type { Bench } from "./layout.js";
+import type { WorkshopLayout } from "./layout.js";
 import { CHALLENGE, fileNameOf, OWN, ownSource, STARTER, sourceNamed } from "./sources.js";
 
 interface Entry {
@@ -56,7 +56,7 @@ export class ProtocolMenu extends Dialog {
   ];
 
   protected readonly heading = "Choose a protocol";
-  @property({ attribute: false }) layout!: Bench;
+  @property({ attribute: false }) layout!: WorkshopLayout;
   @state() private examples: readonly Entry[] = [];
   @state() private challenges: readonly Entry[] = [];
   @state() private credit = "";
@@ -147,7 +147,7 @@ export class ProtocolMenu extends Dialog {
       // The stage runs `STARTER` if no version of the chosen protocol can run.
       await this.layout.workshop.open(await sourceNamed(key), STARTER);
     } catch (error) {
-      this.connection.tellError(error);
+      this.connection.showError(error);
     }
   }
 

@@ -13,7 +13,7 @@ import { statusOf } from "../../ui/search-panel.js";
 import { controls } from "../../ui/style/controls.js";
 import type { SearchResult } from "./counterexample-search.js";
 import { difference } from "./edits.js";
-import type { Bench } from "./layout.js";
+import type { WorkshopLayout } from "./layout.js";
 import { originalOf } from "./sources.js";
 
 /** The property that every protocol has. It is listed once it is violated, or if there is no other. */
@@ -79,7 +79,7 @@ export class PropertiesCard extends LitElement {
     `,
   ];
 
-  @property({ attribute: false }) layout!: Bench;
+  @property({ attribute: false }) layout!: WorkshopLayout;
   @property({ attribute: false }) view: View | null = null;
   @state() private copyStatus: CopyStatus = "";
 

@@ -6,12 +6,12 @@ import { customElement, property, state } from "lit/decorators.js";
 import { Dialog } from "../../ui/dialog.js";
 import { textOf } from "../../ui/dom/dom.js";
 import { plannedValue } from "./api.js";
-import type { Bench } from "./layout.js";
+import type { WorkshopLayout } from "./layout.js";
 
 @customElement("sb-protocol-request")
 export class RequestDialog extends Dialog {
   protected readonly heading = "Make a request";
-  @property({ attribute: false }) layout!: Bench;
+  @property({ attribute: false }) layout!: WorkshopLayout;
   @state() private node = 0;
   @state() private what = "";
   @state() private value = "";

@@ -231,6 +231,6 @@ export class Workshop {
   }
 
   #reportErrors(work: Promise<void>): void {
-    work.catch((error: unknown) => this.connection.tellError(error));
+    work.catch((error: unknown) => this.connection.showError(error));
   }
 }

@@ -38,7 +38,7 @@ test("several logs are recognised, told and judged", () => {
 test("a mistake is printed with its lines, and its story can be run", () => {
   assert.match(
     splitbrain("check two-votes.log", 1),
-    /BROKEN: .*\(single-vote\).*two-votes\.log:\d+: [^\n]*term=72, candidate=1.*one-vote-a-term/s,
+    /VIOLATED: .*\(single-vote\).*two-votes\.log:\d+: [^\n]*term=72, candidate=1.*one-vote-a-term/s,
   );
   assert.match(splitbrain("check late-votes.log --story story.txt", 1), /It stops at late-votes\.log:23: /);
   assert.match(splitbrain("story story.txt", 0), /our S3 has ignored them.*The story holds/s);

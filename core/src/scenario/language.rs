@@ -167,7 +167,7 @@ pub fn language() -> Vec<Chapter> {
             PROTOCOL_FACTS.iter().map(|syntax| entry(syntax.example, syntax.means)).collect(),
         ),
         chapter(
-            "The shelf",
+            "Example protocols",
             EntryKind::Names,
             "For `protocol`.",
             EXAMPLES.iter().map(|shelved| entry(shelved.name, "")).collect(),

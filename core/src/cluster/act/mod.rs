@@ -78,7 +78,7 @@ tagged! {
             #[serde(default, skip_serializing_if = "is_default")]
             single: bool,
         }
-        /// A node gets a request that is specific to its kind. `what` is a name from [`Kind::asks`].
+        /// A node gets a request that is specific to its kind. `what` is a name from [`Kind::asks`](super::Kind::asks).
         Ask "ask" { node: NodeId, what: String }
         /// The client of a user's protocol asks a node for `what`. `value` is written as in JavaScript: `"red"`, `{key: 1}`.
         Request "request" { node: NodeId, what: String, value: String }

@@ -221,7 +221,6 @@ fn leads(view: &raft::View<Command>) -> bool {
     matches!(view.role, Role::Leader { .. })
 }
 
-/// Recognises a leader that learns of a higher term.
 fn leader_stepped_down(scene: &Scene<'_>) -> Option<String> {
     let (node, before, after) = scene.step.raft_change()?;
     let (old, new) = (before.current_term, after.current_term);
@@ -246,7 +245,6 @@ fn two_lead(scene: &Scene<'_>) -> Option<String> {
     Some(format!("{other} still leads term {old}, and {node} leads term {new}."))
 }
 
-/// Recognises five seconds without a leader.
 fn nobody_led(scene: &Scene<'_>) -> Option<String> {
     let since = scene.history.leaderless_since?;
     (scene.step.at.since(since) >= Span::secs(5)).then(|| {
@@ -270,7 +268,6 @@ fn vote_was_split(scene: &Scene<'_>) -> Option<String> {
     if !quorum.is_split(&votes) {
         return None;
     }
-    // The number of votes for a candidate.
     let count = |candidate| votes.iter().filter(|&&(_, voted)| voted == candidate).count();
     let candidates = scene.roster.servers().map(|node| (node, count(node))).filter(|&(_, votes)| votes > 0);
     let each: Vec<String> =
@@ -297,7 +294,6 @@ fn waiting_was_committed(scene: &Scene<'_>) -> Option<String> {
     Some(format!("{client} sent a command while no majority could answer. Now it is committed."))
 }
 
-/// Recognises a server whose last log entry is replaced.
 fn entry_was_overwritten(scene: &Scene<'_>) -> Option<String> {
     let (node, before, after) = scene.step.raft_change()?;
     let (index, term) = (before.log.last_index(), before.log.last_term());
@@ -309,7 +305,6 @@ fn entry_was_overwritten(scene: &Scene<'_>) -> Option<String> {
     })
 }
 
-/// Recognises a follower that installs its leader's snapshot.
 fn snapshot_was_installed(scene: &Scene<'_>) -> Option<String> {
     let (from, raft::Message::InstallSnapshot { .. }) = scene.step.raft_arrival()? else { return None };
     let (node, before, after) = scene.step.raft_change()?;
@@ -320,9 +315,7 @@ fn snapshot_was_installed(scene: &Scene<'_>) -> Option<String> {
     })
 }
 
-/// Recognises a server that does not execute a command a second time.
 fn repeated_command_was_skipped(scene: &Scene<'_>) -> Option<String> {
-    // True for a server's note that it had executed the command before.
     let is_skipped =
         |note: &Note| matches!(note, Note::Kv(kv::Note::SkippedDuplicate | kv::Note::AnsweredBefore));
     scene.step.notes().any(is_skipped).then(|| {
@@ -331,7 +324,6 @@ fn repeated_command_was_skipped(scene: &Scene<'_>) -> Option<String> {
     })
 }
 
-/// Recognises the end of a job in which a busy worker crashed.
 fn job_survived(scene: &Scene<'_>) -> Option<String> {
     let (worker, job) = scene.history.crashed_worker?;
     let (before, after) = scene.job()?;
@@ -363,7 +355,6 @@ fn backup_won(scene: &Scene<'_>) -> Option<String> {
     })
 }
 
-/// Recognises the violation of a property.
 fn property_was_broken(scene: &Scene<'_>) -> Option<String> {
     let broken = scene.marks.iter().find_map(|mark| match mark.kind {
         MarkKind::Violation(property) => Some(property),

@@ -188,7 +188,6 @@ impl Operations {
         }
     }
 
-    /// Records a request or an answer that was sent.
     fn record_message(&mut self, now: StepTime, from: NodeId, to: NodeId, message: &kv::Message) {
         match message {
             kv::Message::Request { session, number, .. } => {
@@ -343,7 +342,6 @@ fn entries_between<'a>(
     (from + 1..=upto).filter_map(|index| after.link(index).or_else(|| before.link(index)))
 }
 
-/// Appends to a list of an operation, unless the list is full.
 fn push_capped<T>(list: &mut Vec<T>, item: T) {
     if list.is_empty() {
         // Room for the servers of a usual cluster, so that the list need not grow.

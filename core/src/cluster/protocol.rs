@@ -40,7 +40,6 @@ pub(super) fn request(
         return Err("only a node that runs a protocol can be asked with a value".into());
     };
     let program = &config.program;
-    // The names of the requests for which the program has a handler.
     let requests = || program.handlers(Event::Request).map(|(_, name)| name);
     let name = requests().find(|name| name.0 == what).ok_or_else(|| {
         match requests().map(|name| name.0).collect::<Vec<_>>().join(", ").as_str() {

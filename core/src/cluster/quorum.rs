@@ -24,7 +24,6 @@ impl<'a> Quorum<'a> {
     /// Finds the current members: those in the leader's log or, without a leader, those in the most up-to-date log on any disk.
     pub fn of(world: &'a World<Member>, roster: Roster) -> Quorum<'a> {
         let leader_log = leader(world).and_then(|node| Some(&server(world, node)?.raft.log));
-        // The log on each server's disk.
         let saved_logs = || roster.servers().map(|node| durable(world, node).log);
         let log = leader_log.or_else(|| saved_logs().max_by_key(|log| (log.last_term(), log.last_index())));
         // A log names members only after they have changed. Until then the members are those that the run began with.
@@ -48,7 +47,6 @@ impl<'a> Quorum<'a> {
         world.status(node) == Status::Up && world.disk(node).is_some_and(|disk| !disk.stalled)
     }
 
-    /// Returns true if messages pass in this direction.
     fn is_open(&self, from: NodeId, to: NodeId) -> bool {
         from == to || self.world.gate(from, to) == Gate::Open
     }
@@ -102,7 +100,6 @@ impl<'a> Quorum<'a> {
         // True if this member does not lead, hears no leader, and could get a majority of the votes.
         let can_win = |&node: &NodeId| {
             let members = self.roster.members_in(server(world, node).map(|view| &view.raft.log));
-            // True if `other` would vote for `node`.
             let votes = |&other: &NodeId| {
                 self.could_get_vote(node, other) && !(keeps_leader(other) && self.sticks_to_leader(other))
             };
@@ -131,7 +128,6 @@ impl<'a> Quorum<'a> {
         let votes = self.votes(term);
         // True if the votes that the candidate has, and those that it could still get, are a majority.
         let can_win = |candidate| {
-            // The candidate that this server voted for, if any.
             let voted = |node| votes.iter().find(|&&(voter, _)| voter == node).map(|&(_, voted)| voted);
             // True if this server has voted for the candidate, or has not voted and still could.
             let may_vote_for_it = |&node: &NodeId| {
@@ -159,7 +155,6 @@ impl<'a> Quorum<'a> {
 
     /// Returns true if a majority has voted, but no candidate has a majority. Each vote is a pair of voter and candidate.
     pub fn is_split(&self, votes: &[(NodeId, NodeId)]) -> bool {
-        // The servers that voted for this candidate.
         let voters_for =
             |candidate| votes.iter().filter(move |(_, voted)| *voted == candidate).map(|&(voter, _)| voter);
         self.members.decide(&mut votes.iter().map(|&(voter, _)| voter))

@@ -157,7 +157,6 @@ impl Config {
     /// member of the Raft cluster.
     pub fn members(&self, rules: &AllRules) -> Vec<MemberConfig> {
         let roster = self.roster();
-        // The nodes of the kind that has this naming scheme.
         let nodes = |called| -> Rc<[NodeId]> {
             let kind = Kind::ALL.iter().find(|kind| kind.called() == called);
             kind.map_or_else(|| Rc::from([]), |&kind| roster.all(kind).collect())
@@ -223,7 +222,6 @@ pub fn in_charge(world: &World<Member>, roster: Roster) -> Option<NodeId> {
         matches!(view.seat, CoordinatorRole::Alone | CoordinatorRole::InCharge).then_some(view.epoch)
     };
     let leading = roster.coordinators().filter(|node| epoch(node).is_some());
-    // The first coordinator that is running.
     let up = || roster.coordinators().find(|&node| world.view(node).is_some());
     leading.max_by_key(epoch).or_else(up).or_else(|| roster.coordinators().next())
 }

@@ -149,7 +149,6 @@ impl Sharding {
     /// Returns all groups, in order.
     pub fn groups(&self, world: &World<Member>) -> Vec<Overview<'_>> {
         let all: Vec<NodeId> = self.roster.all(Kind::Replica).collect();
-        // The term of a replica, with the replica, if it leads.
         let leads = |&node: &NodeId| {
             let raft = &world.view(node).and_then(View::of::<Replica>)?.raft;
             matches!(raft.role, Role::Leader { .. }).then_some((raft.current_term, node))

@@ -99,7 +99,6 @@ impl<'a> ClusterState<'a> {
         Some(Event { text, section, step: step.number })
     }
 
-    /// Returns the latest violation of a property.
     pub(super) fn last_violation(&self) -> Option<&Violation> {
         self.watch.verdicts().violations().last().map(|violation| &**violation)
     }
@@ -124,7 +123,6 @@ impl<'a> ClusterState<'a> {
         self.world.status(node) != Status::Down
     }
 
-    /// Returns the number of members that are not down.
     pub(super) fn members_up(&self) -> usize {
         self.members.iter().filter(|&&node| self.is_up(node)).count()
     }
@@ -141,7 +139,6 @@ impl<'a> ClusterState<'a> {
         self.quorum.reached(node).len()
     }
 
-    /// Returns true if no member reaches a majority.
     pub(super) fn none_reaches_majority(&self) -> bool {
         !self.members.iter().any(|&node| self.quorum.reaches(node))
     }
@@ -184,7 +181,6 @@ impl<'a> ClusterState<'a> {
         !self.leader_can_commit && self.leader.is_some_and(|leader| self.quorum.reaches(leader))
     }
 
-    /// Returns the member with the highest term, if that term is later than the leader's.
     pub(super) fn member_in_later_term(&self) -> Option<NodeId> {
         let term = self.term(self.leader?);
         self.members
@@ -194,7 +190,6 @@ impl<'a> ClusterState<'a> {
             .max_by_key(|&node| self.term(node))
     }
 
-    /// Returns the running members that do not receive the leader's heartbeats.
     pub(super) fn missing_heartbeats(&self) -> Vec<NodeId> {
         // True for the leader itself, and for a server that receives its heartbeats.
         let hears =
@@ -212,7 +207,6 @@ impl<'a> ClusterState<'a> {
     /// leader, or a candidate can still win.
     pub(super) fn split_vote(&self) -> Option<(Term, String)> {
         let (term, votes) = if self.leader.is_some() { return None } else { self.quorum.split_vote()? };
-        // The number of votes for a candidate.
         let count = |candidate| votes.iter().filter(|&&(_, voted)| voted == candidate).count();
         let candidates = self.members.iter().map(|&node| (node, count(node))).filter(|&(_, votes)| votes > 0);
         let each: Vec<String> =
@@ -277,7 +271,6 @@ impl<'a> ClusterState<'a> {
         self.quorum.members().decide(&mut others)
     }
 
-    /// Returns the number of workers that are not down.
     pub(super) fn workers_up(&self) -> usize {
         self.roster.workers().filter(|&node| self.is_up(node)).count()
     }

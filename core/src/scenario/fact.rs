@@ -170,7 +170,6 @@ pub enum Fact {
 }
 
 impl Fact {
-    /// Returns true if this fact, or a fact inside it, is about the voting members.
     fn is_about_members(&self) -> bool {
         match self {
             Fact::Not(fact) => fact.is_about_members(),
@@ -464,7 +463,6 @@ impl Scene<'_> {
     }
 }
 
-/// Returns the terms of the entries in a server's log.
 fn terms_of(view: &ServerView) -> impl Iterator<Item = u64> + '_ {
     let log = &view.raft.log;
     (log.base_index() + 1..=log.last_index()).filter_map(|index| log.term_at(index)).map(|term| term.0)
@@ -474,12 +472,10 @@ fn leads(view: &ServerView) -> bool {
     matches!(view.raft.role, Role::Leader { .. })
 }
 
-/// Returns the first running server that does not lead.
 pub(super) fn follower(world: &World<Member>) -> Option<NodeId> {
     world.ids().find(|&node| server(world, node).is_some_and(|view| !leads(view)))
 }
 
-/// Returns the first worker that has a task.
 pub(super) fn busy_worker(world: &World<Member>) -> Option<NodeId> {
     world.ids().find(|&node| matches!(world.view(node), Some(View::Worker(view)) if view.attempt.is_some()))
 }

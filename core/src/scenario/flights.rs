@@ -105,7 +105,6 @@ impl fmt::Display for Flights {
     }
 }
 
-/// Lists all messages in flight, for an error message.
 pub(super) fn in_flight(world: &World<Member>, roster: Roster) -> String {
     // Describes one message: `vote from S3 to S1`.
     let describe = |flight: &Flight<Member>| {

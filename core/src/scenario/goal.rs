@@ -180,7 +180,6 @@ impl Goal {
             }
             previous = Some(act);
             let what = word(&act.act);
-            // The index of the item of the allowance that has this word.
             let position_of = |name: &str| self.allowance.iter().position(|allowed| allowed.what == name);
             let item = position_of(what).or_else(|| position_of(ANYTHING));
             let refused = match item.map(|item| (self.allowance[item].most, &mut used[item])) {

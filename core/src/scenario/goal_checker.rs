@@ -67,14 +67,12 @@ impl GoalChecker {
         Ok(GoalChecker::starting_at(goal, run::up_to_the_goal(scenario)?))
     }
 
-    /// Creates the checker of a goal that begins at the stage's present moment.
     pub(super) fn starting_at(goal: Goal, stage: Stage) -> GoalChecker {
         let start = Progress { stage, true_since: None, reached: None };
         let scenario_acts = start.stage.timeline.saved_run().acts.len();
         GoalChecker { goal, scenario_acts, last: start.clone(), start }
     }
 
-    /// Returns the moment at which the goal begins.
     fn goal_start(&self) -> SavedPosition {
         let begin = self.start.stage.timeline.now();
         SavedPosition { at: begin.at, step: begin.step }
@@ -156,7 +154,6 @@ impl Progress {
         self.reached
     }
 
-    /// Returns a sentence that says what the goal still needs at this moment.
     fn describe_missing(&self, goal: &Goal, now: Time) -> String {
         if let Some(since) = self.true_since {
             return match now.since(since) {
@@ -165,7 +162,6 @@ impl Progress {
             };
         }
         let missing = goal.reach.iter().filter(|wanted| !self.stage.holds(&wanted.fact).unwrap_or(false));
-        // The name by which the user knows a node.
         let name = |word: &NodeName| self.stage.display_name(word);
         // `demand` words a fact as `S3 must lead`. Facts about notes and properties have no wording and are left out.
         let missing: Vec<_> = missing.filter_map(|wanted| demand(&wanted.fact, &name)).collect();

@@ -243,12 +243,10 @@ fn equals_ignoring_key_order(expected: &str, value: &Data) -> bool {
     expected == text || expected.len() == text.len() && with_sorted_keys(expected) == with_sorted_keys(text)
 }
 
-/// Returns the text of a value, cut off for use in a sentence.
 fn shorten(value: &str) -> String {
     Data::new(value.into()).short(MAX_SHOWN_BYTES)
 }
 
-/// Returns the text of a value with the keys of each object in alphabetical order.
 fn with_sorted_keys(value: &str) -> String {
     // The comma-separated items between these brackets; none if the value is not enclosed in them.
     let inside =

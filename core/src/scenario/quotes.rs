@@ -39,12 +39,10 @@ pub(super) struct Nesting {
 }
 
 impl Nesting {
-    /// Returns true if no quote and no bracket is open.
     pub(super) fn is_outside(&self) -> bool {
         self.quote.is_none() && self.brackets == 0
     }
 
-    /// Updates the open quotes and brackets for the next character of the text.
     pub(super) fn advance(&mut self, letter: char) {
         match (self.quote, letter) {
             _ if self.is_escaped => self.is_escaped = false,

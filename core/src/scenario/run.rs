@@ -140,7 +140,6 @@ fn play(scenario: &Scenario) -> Result<Transcript, Failure> {
     Ok(Transcript { text, said, questions, timeline, solution, notes, rules_off, corrected, names })
 }
 
-/// Runs a scenario up to its goal, without the solution.
 pub(super) fn up_to_the_goal(scenario: &Scenario) -> Result<Stage, Failure> {
     let mut runner = Runner::open(scenario)?;
     runner.run_lines(&scenario.lines, scenario)?;

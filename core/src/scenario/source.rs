@@ -71,7 +71,6 @@ pub(super) fn head(Protocol { nodes, script, quiet }: &Protocol) -> Vec<String> 
 /// Returns the short change that turns `old` into `new`: whole lines that occur once in `old`, and what replaces them. Returns none if
 /// there is no such change within `MAX_CHANGE_BYTES` bytes.
 fn short_change<'a>(old: &'a str, new: &'a str) -> Option<(&'a str, &'a str)> {
-    // Returns the byte offset at which the line of `old` with the offset `offset` begins.
     let line_start = |offset: usize| {
         old.as_bytes()[..offset].iter().rposition(|&byte| byte == b'\n').map_or(0, |end| end + 1)
     };

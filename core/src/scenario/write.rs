@@ -128,7 +128,6 @@ fn head_lines(config: &Config) -> Vec<String> {
     setting_lines(config).into_iter().filter(is_needed).map(|line| line + "\n").collect()
 }
 
-/// Returns the line for each setting that has a value.
 fn setting_lines(config: &Config) -> Vec<String> {
     // `protocol` is a user's JavaScript, whose nodes take the place of the servers and clients.
     let mut lines = match &config.protocol {

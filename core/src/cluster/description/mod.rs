@@ -61,7 +61,6 @@ fn sentence(step: &Step<Member>, roster: Roster, names: Names<'_>) -> Sentence {
     if let Some((node, error)) = step.node().zip(protocol::failure(step)) {
         return Sentence::plain(Topic::Fault, format!("{} crashed: {error}.", names.of(node)));
     }
-    // The sentence that the node's own kind has for this step, if any.
     let by_node = |node| roster.kind(node).and_then(|kind| kind.describe(step, node, names));
     // `Topic::Quiet` marks routine, such as heartbeats. An `Alarm` is a timer that ran out.
     let description = match &step.cause {

@@ -108,7 +108,6 @@ impl Part for Clerk {
         "its incarnation number".into()
     }
 
-    /// Describes in one sentence what the client did with its input.
     fn tell(turn: &Turn<'_, Clerk>, names: Names<'_>) -> Sentence {
         match &turn.input {
             Input::Message { from, body: Message::Reply { number, outcome, .. } } => {
@@ -152,7 +151,6 @@ impl Part for Clerk {
             }
         }
         if pending(before) != pending(after) {
-            // The operation that the client waits for, in words.
             let describe_pending = |view: &ClerkView| {
                 view.pending.as_ref().map_or_else(
                     || "nothing".into(),
@@ -187,9 +185,7 @@ fn explain_refusal(answer: &Reply) -> String {
     }
 }
 
-/// Returns the key of the lock that the client acquired in this step, if any.
 fn acquired_lock<'a>(turn: &'a Turn<'_, Clerk>) -> Option<&'a Text> {
-    // The keys of the locks that the client holds in this view.
     let held = |view: Option<&'a ClerkView>| {
         view.into_iter().flat_map(|view| &view.locks).filter(|lock| lock.is_held()).map(|lock| &lock.key)
     };
@@ -223,12 +219,10 @@ fn describe_request(name: &str, request: &Request) -> String {
     }
 }
 
-/// Describes what a client did when a timer ran out.
 fn describe_timer(turn: &Turn<'_, Clerk>, names: Names<'_>, timer: Timer) -> Sentence {
     let name = names.of(turn.node);
     let waiting_for = turn.after.and_then(|view| view.pending.as_ref());
     let before = turn.before.and_then(|view| view.pending.as_ref());
-    // True if the client began this operation in this step.
     let is_new = |pending: &Pending| before.is_none_or(|before| before.number != pending.number);
     match (timer, waiting_for) {
         // `Retry` ends a request's time-out, or a pause. The client is `pausing` after it has asked every server without success.

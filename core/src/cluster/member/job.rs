@@ -47,7 +47,6 @@ impl Phrase for Message {
     }
 }
 
-/// Returns the sentence for a node that repeats a request after a time-out.
 pub(super) fn describe_retry(name: &str) -> Sentence {
     Sentence::quiet(format!("{name} had no answer and asks again."))
 }

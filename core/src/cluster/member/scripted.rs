@@ -63,7 +63,6 @@ impl Message {
         if is_short { format!("{name} {}", first.trim_matches('"')) } else { name.into() }
     }
 
-    /// Returns the message's name and its value.
     fn name_and_value(&self) -> (&'static str, &Data) {
         match self {
             Message::Own { kind, body } => (kind.name, body),

@@ -46,7 +46,6 @@ impl Part for Store {
     }
 }
 
-/// Describes a write to a chunk of a file in a few words.
 pub(super) fn written(write: &FileOp<Chunk, Bytes>) -> String {
     match write {
         FileOp::Put(chunk, bytes) => {

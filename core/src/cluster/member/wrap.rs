@@ -18,7 +18,6 @@ use crate::sim::{Action, Cause, Step};
 pub trait Wrapped: Part<Note: TryFrom<Note>, Message: TryFrom<super::Message>> {
     /// Unwraps an input; none if it is meant for another kind of node.
     fn input(input: Input<Member>) -> Option<Input<Self>>;
-    /// Wraps an effect of this kind of node for the world.
     fn effect(effect: Effect<Self>) -> Effect<Member>;
     /// Unwraps a file operation; none if it belongs to another kind of node.
     fn operation(operation: &FileOp<File, Content>) -> Option<FileOp<Self::File, Self::Content>>;
@@ -185,7 +184,6 @@ macro_rules! kinds {
                 matches!((config, message), (MemberConfig::Server(config), Message::Kv(message)) if kv::Server::leaves_early(config, message))
             }
 
-            /// Boots a node of the kind that the configuration is for.
             fn boot(config: &MemberConfig, durable: &Files<Member>) -> Member {
                 match config {
                     $(MemberConfig::$kind(config) => Member::$kind(wrap::boot(config, durable)),)+

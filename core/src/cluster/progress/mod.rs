@@ -91,7 +91,6 @@ impl Progress {
         })
     }
 
-    /// Checks the world's last step.
     pub(super) fn observe(&mut self, config: &Config, world: &World<Member>, verdicts: &mut Verdicts) {
         if let Some(hand_overs) = &mut self.hand_overs {
             hand_overs.see(world, verdicts);

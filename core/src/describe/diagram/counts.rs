@@ -23,7 +23,6 @@ pub struct Counts {
 }
 
 impl Counts {
-    /// Creates the counts for a cluster with this number of nodes. All counts are 0.
     pub(super) fn new(nodes: u16) -> Counts {
         Counts { length: Span(FIRST_LENGTH), nodes, counts: Vec::new() }
     }
@@ -55,7 +54,6 @@ impl Counts {
     /// Returns the number of events of all nodes, from the period of `from` to that of `to`.
     pub(super) fn between(&self, from: Time, to: Time) -> u64 {
         let nodes = usize::from(self.nodes);
-        // The number of the period that contains this time.
         let period_of = |at: Time| usize::try_from(at.0 / self.length.0).unwrap_or(usize::MAX);
         let end = period_of(to).saturating_add(1).saturating_mul(nodes).min(self.counts.len());
         let start = period_of(from).saturating_mul(nodes).min(end);

@@ -253,9 +253,7 @@ pub(in crate::scenario) fn properties() -> impl Iterator<Item = Property> {
     Property::ALL.iter().copied().filter(|&property| property != Property::Claim)
 }
 
-/// Parses the name of a property.
 pub(super) fn property(name: &str) -> Read<Property> {
-    // The names of all properties, for the error message.
     let known = || properties().map(|property| property.name()).collect::<Vec<_>>().join(", ");
     let found = properties().find(|property| property.name() == name.trim());
     found.ok_or_else(|| format!("`{name}` is not a property: use {}", known()))

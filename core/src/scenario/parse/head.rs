@@ -188,7 +188,6 @@ pub(super) fn apply_setting(word: &str, rest: &str, scenario: &mut Scenario) -> 
     Ok(kind.is_some())
 }
 
-/// Returns the error for an unknown word in the head, with a list of the known words.
 pub(super) fn unknown(word: &str) -> String {
     // `PROGRAM` has the other lines of the head: those that name a user's protocol.
     let mut head: Vec<_> = HEAD.iter().map(Syntax::word).chain(PROGRAM.iter().map(Syntax::word)).collect();

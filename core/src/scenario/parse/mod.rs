@@ -39,7 +39,6 @@ type Read<T> = Result<T, String>;
 /// The protocol that the nodes of a story run, if they run one. It has the names of messages, fields and properties.
 type Loaded<'a> = Option<&'a Program>;
 
-/// Returns the configuration of a scenario whose head sets nothing.
 pub(super) fn default_config() -> Config {
     Config { workers: 0, clients: 1, ..Config::default() }
 }
@@ -256,7 +255,6 @@ pub(super) const BEATS: &[Syntax<Reader<Beat>>] = &[
     }),
 ];
 
-/// Parses one line of a story or a solution.
 pub(super) fn beat(line: &str, program: Loaded<'_>) -> Read<Beat> {
     let line = &blanks::plain_line(line, program.is_some());
     try_beat(line, program).unwrap_or_else(|| Err(unknown(split(line).0)))
@@ -316,7 +314,6 @@ fn node_to_name(text: &str) -> Read<NodeSelector> {
     }
 }
 
-/// Parses the name of a topic.
 fn topic(text: &str) -> Read<Topic> {
     Topic::ALL.into_iter().find(|topic| topic.name() == text).ok_or_else(|| {
         let known = Topic::ALL.map(Topic::name).join(", ");

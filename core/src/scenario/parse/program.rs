@@ -125,7 +125,6 @@ pub(super) fn lines(text: &str) -> Result<Vec<StoryLine<'_>>, ScenarioError> {
     Ok(lines)
 }
 
-/// Returns true if a line that begins with this word describes the protocol.
 pub(super) fn is_protocol_setting(word: &str) -> bool {
     PROGRAM.iter().any(|syntax| syntax.word() == word)
 }

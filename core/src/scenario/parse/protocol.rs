@@ -107,7 +107,6 @@ fn about_claim(text: &str, program: &Program) -> Option<Read<Fact>> {
     })
 }
 
-/// Parses a fact about the client or one of its requests.
 fn about_request(text: &str, program: &Program) -> Option<Read<Fact>> {
     let (who, predicate) = text.split_once(' ')?;
     // `r2` is the client's second request. `client` has no number: it means the latest request, or any request for `waits`.
@@ -151,7 +150,6 @@ fn about_field(text: &str, program: &Program) -> Option<Read<Fact>> {
 fn field(text: &str, program: &Program) -> Read<(String, Vec<String>)> {
     // A field's full name is its object and its key, as in `acceptor.promised`. The path may also use brackets: `accepts[0]`.
     let keys: Vec<&str> = text.split(['.', '[', ']', '"']).filter(|key| !key.is_empty()).collect();
-    // The full names of the program's fields.
     let all = || program.outline().fields.iter().map(|field| field.name.as_str());
     // Finds the fields whose names, without their first `skipped` parts, begin the text. Each comes with the
     // keys that are left. Full names are tried first (0), then names without their object (1).

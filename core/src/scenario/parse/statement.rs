@@ -372,7 +372,6 @@ fn submit(text: &str, _: Loaded<'_>) -> StatementResult {
     let (job_words, reduces) = text.split_once(" into ").ok_or(LineError::Syntax)?;
     let mut words = job_words.split_whitespace();
     let name = words.next().unwrap_or_default();
-    // The names of the built-in MapReduce programs, for the error message.
     let known = || Program::PLAIN.iter().map(Program::name).collect::<Vec<_>>().join(", ");
     let app = Program::PLAIN.into_iter().find(|program| program.name() == name);
     let app = app.ok_or_else(|| format!("there is no program `{name}`; there are: {}", known()))?;

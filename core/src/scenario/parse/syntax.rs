@@ -24,7 +24,6 @@ impl<F> Syntax<F> {
         Syntax { example, means, read }
     }
 
-    /// Returns the word with which lines of this syntax begin.
     pub(super) fn word(&self) -> &'static str {
         split(self.example).0
     }

@@ -17,7 +17,6 @@ pub(super) fn word(text: &str) -> Read<NodeName> {
     }
 }
 
-/// Parses the names of one or more nodes.
 pub(super) fn nodes(text: &str) -> Read<Vec<NodeName>> {
     if text.trim().is_empty() {
         // This always fails, with the message of `word` for a missing node.

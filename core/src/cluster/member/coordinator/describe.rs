@@ -57,7 +57,6 @@ impl Part for Coordinator {
         }
     }
 
-    /// Describes in one sentence what the coordinator did with its input.
     fn tell(turn: &Turn<'_, Coordinator>, names: Names<'_>) -> Sentence {
         let name = names.of(turn.node);
         match &turn.input {

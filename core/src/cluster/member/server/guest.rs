@@ -65,13 +65,11 @@ fn describe_delivered(before: u64, after: u64) -> Option<String> {
     (after > before).then(|| entries(before + 1, after))
 }
 
-/// Describes what a guest did when one of its own timers was due.
 pub(super) fn describe_wake_up(turn: &Turn<'_, Server>, names: Names<'_>) -> Sentence {
     let name = names.of(turn.node);
     describe_change(turn, &name).unwrap_or_else(|| Sentence::quiet(format!("{name}'s program woke up.")))
 }
 
-/// Describes what a guest did with a call or a reply from another server.
 pub(super) fn describe_call(
     turn: &Turn<'_, Server>,
     names: Names<'_>,

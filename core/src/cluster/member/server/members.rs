@@ -89,7 +89,6 @@ pub(super) fn holders(
         *server == turn.node
             || progress.iter().any(|(peer, known)| peer == server && known.match_index >= index)
     };
-    // The number of these servers that hold the entry.
     let count = |servers: &[NodeId]| servers.iter().filter(|&server| holds(server)).count();
     Some(match before.raft.log.members().map(|members| (&members.voters, &members.next)) {
         Some((old, Some(new))) => {

@@ -69,7 +69,6 @@ impl Part for Server {
         format!("term {}, {vote}, log to {}", state.current_term, state.log.last_index())
     }
 
-    /// Describes in one sentence what the server did with its input.
     fn tell(turn: &Turn<'_, Server>, names: Names<'_>) -> Sentence {
         match &turn.input {
             Input::Message { from, body: Message::Raft(message) } => {

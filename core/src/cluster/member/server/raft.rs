@@ -69,7 +69,6 @@ pub fn describe(message: &Message<Command>) -> String {
     }
 }
 
-/// Describes what a server did when a timer ran out.
 pub(super) fn describe_timer(turn: &Turn<'_, Server>, names: Names, timer: Timer) -> Sentence {
     let name = names.of(turn.node);
     match (timer, turn.after) {
@@ -235,7 +234,6 @@ fn describe_vote_request(turn: &Turn<'_, Server>, from: &str, to: &str, term: u6
     Sentence::new(Topic::Election, section, format!("{to} refused {from} its vote for term {term}: {why}."))
 }
 
-/// Describes what a server did with the reply to its RequestVote.
 fn describe_vote_reply(turn: &Turn<'_, Server>, from: &str, to: &str, granted: bool) -> Sentence {
     if note(turn) == Some(Note::VoteReplyOfOtherTerm) {
         let text = format!("{from}'s answer belongs to an earlier election, so {to} does not count it.");
@@ -276,7 +274,6 @@ fn describe_vote_reply(turn: &Turn<'_, Server>, from: &str, to: &str, granted: b
     Sentence::new(Topic::Election, "§5.2", text)
 }
 
-/// Describes what a server did with an AppendEntries.
 fn describe_append_entries(turn: &Turn<'_, Server>, from: &str, to: &str) -> Sentence {
     let refused = match note(turn) {
         Some(Note::EntriesRefusedTooShort) => Some(("its log ends before them", "§5.3")),
@@ -384,7 +381,6 @@ fn describe_ignored_reply(from: &str, to: &str) -> Sentence {
     Sentence::new(Topic::Quiet, "§5.1", format!("{to} did not use what {from} answered."))
 }
 
-/// Describes what a leader learned from the reply to its AppendEntries.
 fn describe_append_reply(turn: &Turn<'_, Server>, from: &str, to: &str, outcome: &Appended) -> Sentence {
     match note(turn) {
         Some(Note::RefusalSettled) => {

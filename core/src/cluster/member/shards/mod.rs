@@ -80,7 +80,6 @@ pub(crate) fn counted(count: u64, noun: &str) -> String {
     format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
-/// Returns the configuration of a user or a controller.
 fn courier_config(id: NodeId, setup: &Setup<'_>) -> Rc<Config> {
     let mut clerk = <Clerk as Part>::config(id, setup);
     // A change takes dozens of requests in a row, so each waits only half as long as a client of the plain service.
@@ -88,7 +87,6 @@ fn courier_config(id: NodeId, setup: &Setup<'_>) -> Rc<Config> {
     Rc::new(Config { clerk, replicas: setup.all::<Replica>(), rules: setup.rules() })
 }
 
-/// Returns the names of the rules that are off for a user or a controller.
 fn courier_rules_off(config: &Config) -> Vec<&'static str> {
     config.clerk.rules.names_off().chain(config.rules.names_off()).collect()
 }

@@ -33,7 +33,6 @@ pub(crate) fn departed(
     }
 }
 
-/// Returns true if the manager's saved ledger holds what its message says.
 fn is_in_ledger(message: Message, ledger: &Ledger) -> bool {
     // A transaction that has begun and is not open has ended everywhere.
     let is_decided = match message {
@@ -45,7 +44,6 @@ fn is_in_ledger(message: Message, ledger: &Ledger) -> bool {
     message.transaction() <= ledger.begun && is_decided
 }
 
-/// Returns true if a participant's saved records hold what its message says.
 fn is_in_records(message: Message, records: &Records) -> bool {
     match (message, records.get(&message.transaction())) {
         (Message::Vote(_, false), Some(&state)) => state == State::Aborted,

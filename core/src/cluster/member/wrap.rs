@@ -18,6 +18,7 @@ use crate::sim::{Action, Cause, Step};
 pub trait Wrapped: Part<Note: TryFrom<Note>, Message: TryFrom<super::Message>> {
     /// Unwraps an input; none if it is meant for another kind of node.
     fn input(input: Input<Member>) -> Option<Input<Self>>;
+    /// Wraps an effect of this kind of node for the world.
     fn effect(effect: Effect<Self>) -> Effect<Member>;
     /// Unwraps a file operation; none if it belongs to another kind of node.
     fn operation(operation: &FileOp<File, Content>) -> Option<FileOp<Self::File, Self::Content>>;

@@ -53,7 +53,6 @@ export async function decode(code: string): Promise<string> {
 export const isReachable = ({ protocol, hostname }: Pick<Location, "protocol" | "hostname">): boolean =>
   /^https?:$/.test(protocol) && !/^(localhost|.*\.localhost|127(\.\d+){3}|\[::1\]|0\.0\.0\.0)$/.test(hostname);
 
-/** Returns the error for a link that cannot be decoded. */
 const damaged = () => new ShareError("This link is damaged: part of it is missing or changed. Copy it again, whole.");
 
 /** Reads a whole stream. Throws the message `tooLargeMessage` after `maxBytes` bytes, because a short code can inflate to gigabytes. */

@@ -47,7 +47,6 @@ export interface Program {
 
 /** The most programs that a run may have. A person must be able to read all of them before running them. */
 const MAX_PROGRAMS = 20;
-/** The number of submissions whose times are listed. */
 const TIMES_LISTED = 3;
 
 /**

@@ -27,10 +27,8 @@ window.addEventListener("hashchange", applyFragment);
 
 const EVENTS: readonly (keyof ClusterEvents)[] = ["beat", "leader", "commit", "violation", "solved"];
 
-/** Posts a message to the page that contains this iframe. */
 const postToParent = (message: FromFrame) => window.parent.postMessage(message, "*");
 
-/** Starts to report the cluster's height and its events to the page that contains this iframe. */
 function startReporting() {
   // Without a fixed height in the URL, the parent page sizes the iframe to fit the cluster.
   document.documentElement.classList.toggle("follows", !document.documentElement.style.getPropertyValue("--height"));

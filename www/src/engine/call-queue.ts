@@ -6,7 +6,6 @@ import { Handled, type Notices } from "./notices.js";
 import { Cancelled, Engine, EngineLost } from "./watchdog.js";
 import type { Answer, Ask, WorkerHost } from "./worker/contract.js";
 
-/** The run in the engine's worker. */
 export type Run = Remote<WorkerHost>["run"];
 
 /** After this many milliseconds a call that runs user programs can be cancelled. */
@@ -16,7 +15,6 @@ export const LONG_CALL_MS = 60_000;
 
 export class CallQueue {
   engine = new Engine();
-  /** The number of tasks that are queued or running. */
   waiting = 0;
   /** Whether the user has cancelled. A task that makes many calls resets this, and checks it between calls. */
   cancelled = false;

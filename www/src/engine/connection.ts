@@ -157,7 +157,6 @@ export class Connection {
   readonly seekWithin: Player["seekWithin"] = (...all) => this.#player.seekWithin(...all);
   readonly runUntil: Player["runUntil"] = (...all) => this.#player.runUntil(...all);
 
-  /** Scrolls the servers' logs to begin at index `from`. */
   showLogs(from: number | "latest"): void {
     this.logsFrom = from;
     void this.refresh();
@@ -224,7 +223,6 @@ export class Connection {
   /** Returns the console output of a guest. */
   readonly printed = (node: NodeId) =>
     this.#queue.query("reading what a program printed", (host) => host.printed(node));
-  /** Lists the MapReduce files on the nodes' disks. */
   readonly files = () => this.#queue.query("listing files", (host) => host.run.files());
   /** Reads up to `count` bytes of a file on the disk of node `at`, starting at byte `from`. */
   readonly file = (at: number, name: string, from: number, count: number) =>

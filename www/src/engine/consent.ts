@@ -26,7 +26,6 @@ export class ConsentPrompt {
     this.changed();
   }
 
-  /** Discards `run`, unless another run has taken its place. */
   dismiss(run: PendingRun | null): void {
     if (this.pending !== run) return;
     this.pending = null;

@@ -70,7 +70,6 @@ const shared = new ExtrasWorker();
 /** The extras for short calls, such as those of stories. Long work belongs in a `Search`. */
 export const { extras } = shared;
 
-/** Cancels all calls of `extras` that are under way. */
 export const cancelExtras = (): void => shared.engine.discard();
 
 /** A run as a script. `programs` is true if the user programs in it may run. */

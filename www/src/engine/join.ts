@@ -4,7 +4,6 @@ import type { ToldStep } from "splitbrain";
 import type { View } from "../model/view.js";
 import type { Answer } from "./worker/contract.js";
 
-/** The number of steps that the page keeps. */
 export const MAX_STEPS = 1500;
 
 /** Appends new steps to those of the old view, and returns the last `MAX_STEPS`. Old steps of another branch, or before a gap, are dropped. */

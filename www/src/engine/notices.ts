@@ -18,7 +18,6 @@ export class Notices {
 
   constructor(private readonly changed: () => void) {}
 
-  /** Shows a notice in place of any earlier one. */
   say(text: string, kind: Notice["kind"] = "info"): void {
     this.notice = { kind, text };
     this.changed();
@@ -29,7 +28,6 @@ export class Notices {
     if (note) this.say(this.notice ? `${this.notice.text} ${note}` : note, this.notice?.kind);
   }
 
-  /** Shows an error, unless a notice has shown it already. */
   showError(error: unknown): void {
     if (!(error instanceof Handled)) this.say(sentence(errorText(error)), "error");
   }

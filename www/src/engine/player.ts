@@ -90,7 +90,6 @@ export class Player {
     cancelAnimationFrame(this.#animationFrame);
   }
 
-  /** Switches to a fixed speed. */
   setSpeed(notch: number): void {
     this.auto = false;
     this.notch = notch;
@@ -150,7 +149,6 @@ export class Player {
     });
   };
 
-  /** Pauses, and runs the next event of the simulation. */
   step(): Promise<void> {
     this.pause();
     return this.queue.exclusive("stepping", async () => {
@@ -164,7 +162,6 @@ export class Player {
     });
   }
 
-  /** Pauses, and goes back by one event of the simulation. */
   stepBack(): Promise<void> {
     this.pause();
     return this.queue.exclusive("stepping back", async () => {
@@ -172,7 +169,6 @@ export class Player {
     });
   }
 
-  /** Pauses and goes to a moment of this branch. */
   goTo(at: Micros, step?: number): void {
     this.pause();
     void this.seek(at, step);

@@ -23,7 +23,6 @@ const FIRST_SEEK_BUDGET_MS = 100;
 const MAX_REPLACED_RUNS = 8;
 
 export class RunLoader {
-  /** The visitor's runs that other runs have replaced, the latest last. */
   left: readonly SuspendedRun[] = [];
   /** Whether the run is the visitor's own: begun or brought by them, or changed in free play. */
   isOwnRun = false;

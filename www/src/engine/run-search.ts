@@ -44,7 +44,6 @@ export abstract class RunSearch<Result> extends Search {
     this.forget();
   }
 
-  /** Stops at once, and drops the result. */
   forget(): void {
     this.#isShrinking = this.isStopping = false;
     this.result = this.problem = null;

@@ -6,7 +6,6 @@ import { ExtrasWorker } from "./extras.js";
 import { EngineLost } from "./watchdog.js";
 import type { Extras } from "./worker/contract.js";
 
-/** The extras in each worker of a search. */
 export type WorkerPool = readonly [Extras, ...Extras[]];
 
 /** How far a search has come: as text, and as numbers if its end is known. */
@@ -87,7 +86,6 @@ export abstract class Search {
     for (const element of this.#elements) element.requestUpdate();
   }
 
-  /** Puts an error into a sentence for the user. */
   protected explain(error: unknown): string {
     const why = errorText(error);
     return error instanceof EngineLost ? `The engine stopped: ${why}. Try again.` : sentence(why);

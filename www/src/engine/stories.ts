@@ -3,7 +3,6 @@
 import { address } from "virtual:files";
 import { once } from "../model/once.js";
 
-/** A story of the list. */
 export interface Listed {
   /** The name of its file, such as `raft/election`. */
   readonly name: string;
@@ -12,7 +11,6 @@ export interface Listed {
   readonly paper: string;
   /** Its first paragraph. */
   readonly claim: string;
-  /** The number of questions that it asks. */
   readonly questions: number;
   /** The task at its end; empty if it has none. With a task and no question, it is a challenge. */
   readonly goal: string;
@@ -22,7 +20,6 @@ export interface Listed {
   readonly program?: { readonly code?: string; readonly nodes?: number };
 }
 
-/** A chapter of our lessons. */
 export interface Chapter {
   readonly title: string;
   readonly about: string;

@@ -61,7 +61,6 @@ export class StoryGuard {
     return why === null;
   }
 
-  /** Records actions that were just applied. */
   record(actions: readonly Action[]): void {
     this.#lastAction = { json: JSON.stringify(actions), step: this.store.view?.frame.moment.step ?? 0 };
   }

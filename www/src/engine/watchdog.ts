@@ -100,7 +100,6 @@ export class Engine {
     this.#abortController = new AbortController();
   }
 
-  /** Starts the Web Worker, and sends it the URLs of the WebAssembly modules. */
   async #start() {
     const abortController = this.#abortController;
     const code = await address("worker");

@@ -1,6 +1,5 @@
 // The URL fragments that name a place in the page.
 
-/** The fragment that shows where a visitor can bring their own Raft. */
 export const OWN_RAFT = "#your-raft";
 
 /** The fragment of the view of a user's server logs. After `#logs=` comes a lesson, which says how to read them. */

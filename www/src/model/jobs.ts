@@ -92,7 +92,6 @@ export const doneBy = (job: Job | null, worker: number): number =>
 export const fractionDone = (job: Job | null): number =>
   job ? (countDone(job.maps) + countDone(job.reduces)) / Math.max(1, job.maps.length + job.reduces.length) : 0;
 
-/** Returns true if the job is done or has failed, or if there is no job. */
 export const isOver = (job: Job | null): boolean => job === null || job.phase === "done" || job.phase === "failed";
 
 const AGAIN = "and run it again";
@@ -111,7 +110,6 @@ const ADVICE: Record<NonNullable<Job["failure"]>["kind"], string> = {
 
 /** Returns advice on what to change after a job has failed. `refused` is true if the run was opened without running its code. */
 export function whatNext({ code, failure }: Job, refused: boolean): string {
-  // `code` is null if the job runs a built-in application.
   if (code === null || failure === null) return "Change the job below and run it again.";
   if (failure.kind === "unavailable" && refused)
     return "The program was not run, because this run was opened without running its code. Open it again to choose otherwise.";
@@ -127,7 +125,6 @@ export function tileClasses(task: Task): string {
   return task.failures > 0 ? `idle failed${again}` : `idle${again}`;
 }
 
-/** The state of a task in words. */
 export function taskInWords(task: Task, name: (node: number) => string): string {
   const by = task.worker !== null && task.state !== "idle" ? ` by ${name(task.worker)}` : "";
   const backup = task.backup !== null ? `, backup on ${name(task.backup)}` : "";

@@ -31,7 +31,6 @@ export function changed(mix: Mix, change: Partial<Mix>): Mix {
   return change.cas === undefined ? { ...next, cas: 1000 - next.deletes } : { ...next, deletes: 1000 - next.cas };
 }
 
-/** Returns the action that puts a client under a steady load with these settings. */
 const startLoad = (node: Node, { every, keys, hot, writes, cas, deletes, locks }: Mix): Action => ({
   do: "load",
   client: node.id,
@@ -44,7 +43,6 @@ const startLoad = (node: Node, { every, keys, hot, writes, cas, deletes, locks }
   locks,
 });
 
-/** Returns the actions that give the settings `mix` to all clients that are under load. */
 export const renewed = (clients: readonly Node[], mix: Mix): Action[] =>
   clients.filter((node) => node.client?.load).map((node) => startLoad(node, mix));
 
@@ -58,7 +56,6 @@ export function loaded(clients: readonly Node[], wanted: number, mix: Mix): Acti
   return busy.slice(wanted).map((node) => ({ do: "quiet", client: node.id }));
 }
 
-/** Returns the action that ends a client's load, or starts it if the client has none. */
 export const toggled = (node: Node, mix: Mix): Action =>
   node.client?.load ? { do: "quiet", client: node.id } : startLoad(node, mix);
 

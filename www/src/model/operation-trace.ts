@@ -2,7 +2,6 @@
 
 import type { Logged, NodeId, Way } from "splitbrain";
 
-/** What is highlighted on the stage and in the logs. */
 export interface Highlight {
   readonly nodes: readonly NodeId[];
   readonly entries: readonly Pick<Logged, "node" | "index" | "term">[];
@@ -88,7 +87,6 @@ function indexAndTerm(logged: readonly Logged[], i: number): string {
   return `${one.index}, term ${one.term}`;
 }
 
-/** The nodes that took part in an operation, and its log entries. */
 export function highlightOf(way: Way): Highlight {
   const events = [
     ...way.attempts,

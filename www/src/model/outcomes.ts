@@ -13,7 +13,6 @@ export interface Outcome {
   readonly seed: number;
 }
 
-/** A property that was violated in some runs. */
 export interface ViolatedProperty {
   readonly property: string;
   readonly sentence: string;

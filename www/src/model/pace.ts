@@ -54,7 +54,6 @@ export function slowStretches(marks: readonly Mark[]): SlowStretch[] {
 
 /** Returns the marks of the last `RECENT` microseconds up to `now`. `marks` must be sorted by time. */
 export function nearby(marks: readonly Mark[], now: number): Mark[] {
-  /** Returns the index of the first mark later than `time`. */
   const firstAfter = (time: number) => bisect(marks, ({ at }) => at > time);
   return marks.slice(firstAfter(now - RECENT), firstAfter(now));
 }

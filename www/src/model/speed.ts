@@ -31,7 +31,6 @@ export const speedLabel = (n: number): string => notch(n)[1];
 
 /** Returns the slider position that is nearest to `speed`, in virtual seconds for each real second. */
 export const nearestNotch = (speed: number): number => {
-  /** Returns how far the speed at position `n` is from the wanted one, on a logarithmic scale. */
   const far = (n: number) => Math.abs(Math.log(speedOf(n) / speed));
   return NOTCHES.reduce((best, _, n) => (far(n) < far(best) ? n : best), 0);
 };

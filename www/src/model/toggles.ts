@@ -52,7 +52,6 @@ export function isolated(frame: Frame, id: NodeId): boolean {
   );
 }
 
-/** Returns the actions that open all blocked links to and from a node. */
 const openAround = (frame: Frame, id: NodeId): Action[] =>
   frame.links
     .filter((link) => link.from === id || link.to === id)

@@ -116,7 +116,6 @@ export const isClaiming = ({ nodes }: Frame): boolean => {
   return nodes.some(({ coordinator }) => coordinator?.claiming && !isReplaced(coordinator.epoch));
 };
 
-/** Whether there is a coordinator that hands out tasks. */
 export const isInCharge = ({ nodes }: Frame): boolean =>
   nodes.some(({ coordinator }) => coordinator?.seat === "alone" || coordinator?.seat === "in-charge");
 

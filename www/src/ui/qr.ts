@@ -74,7 +74,6 @@ export class Qr extends LitElement {
   @property({ type: Boolean, reflect: true }) large = false;
   @state() private code: Code | null = null;
 
-  /** Encodes the address only when it has changed. */
   protected override willUpdate(changed: Map<PropertyKey, unknown>) {
     if (changed.has("address")) this.code = this.address ? codeOf(this.address) : null;
   }
@@ -92,7 +91,6 @@ export class Qr extends LitElement {
     >${svg`<svg viewBox="0 0 ${code.size} ${code.size}" aria-hidden="true"><path d=${code.path} /></svg>`}</button>`;
   }
 
-  /** Switches the QR code between its small size and the size of the window. */
   readonly #toggleSize = () => {
     this.large = !this.large;
   };

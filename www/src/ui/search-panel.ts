@@ -6,7 +6,6 @@ import type { RunSearch } from "../engine/run-search.js";
 import type { Search } from "../engine/search.js";
 import { Panel } from "./panel.js";
 
-/** The box around what a search has found. */
 export const findingStyle = css`
   .finding {
     border-left: 3px solid var(--broken);
@@ -16,7 +15,6 @@ export const findingStyle = css`
   }
 `;
 
-/** The panel of a search from the moment shown. */
 export abstract class SearchPanel extends Panel {
   static override styles = findingStyle;
 
@@ -41,7 +39,6 @@ export abstract class SearchPanel extends Panel {
     this.#wasRunning = isRunning;
   }
 
-  /** Pauses the run, and returns it with the moment shown. */
   protected async startHere(): Promise<Start> {
     this.connection.pause();
     const script = await this.connection.script();

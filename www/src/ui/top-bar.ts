@@ -14,7 +14,6 @@ export interface TopBar {
   readonly view: View | null;
   readonly parts: Parts;
   open(dialog: DialogName): void;
-  /** Switches to the simple view, or with false to the view with all details. */
   setSmall(small: boolean): void;
 }
 
@@ -50,7 +49,6 @@ export const shareButton = ({ view, open }: TopBar) =>
 export const keysButton = ({ open }: TopBar) =>
   html`<button class="icon" aria-label="Keys" title="All keys (?)" @click=${() => open("sb-keys")}>?</button>`;
 
-/** Draws the button that switches between the simple view (`small`) and the view with all details. */
 export const detailsButton = ({ parts: { small }, setSmall }: TopBar) =>
   html`<button
     title=${small ? "Show the logs, the checks, the rules, the workers and every control (x)" : "Show only the cluster (x)"}

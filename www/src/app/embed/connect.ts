@@ -42,7 +42,6 @@ class Frame extends EventTarget implements Cluster {
     if (error !== null) throw new Error(error);
   }
 
-  /** Returns a new promise that resolves at the iframe's next message "ready". */
   #untilReady(): Promise<void> {
     return new Promise((ready) => {
       this.#resolveReady = ready;

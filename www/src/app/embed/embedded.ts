@@ -15,7 +15,6 @@ export function prepare(page: Page, element: Element): void {
   page.first = (connection) => open({ element, page, connection }, page.link);
 }
 
-/** Adds the styles and the scrolling that a cluster needs inside an author's page. */
 export function applyEmbeddedLayout({ shadowRoot }: Element): void {
   const { styleSheet } = embeddedStyle;
   if (shadowRoot && styleSheet) shadowRoot.adoptedStyleSheets = [...shadowRoot.adoptedStyleSheets, styleSheet];
@@ -28,7 +27,6 @@ export class Embedded {
   readonly #report: () => void;
   /** Ends when all earlier commands are done. */
   #queue: Promise<unknown>;
-  /** Whether the cluster is far from the window. */
   #isOffScreen = false;
   /** Whether it was paused for that. */
   #isPausedOffScreen = false;
@@ -92,7 +90,6 @@ export class Embedded {
     void this.#queue.then(() => this.#pauseOrResume());
   }
 
-  /** Pauses a cluster that was scrolled out of view, and resumes it when it is back. */
   #pauseOrResume(): void {
     const { connection } = this.#host;
     if (this.#isOffScreen && connection.playing) {

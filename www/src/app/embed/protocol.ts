@@ -13,7 +13,6 @@ import { protocolStyle } from "./protocol-style.js";
 
 export { steerProgram } from "./program.js";
 
-/** So many nodes run an author's program, unless the element says how many. */
 const DEFAULT_NODES = 3;
 const MAX_NODES = 25;
 /** The title of a program that has no file. */
@@ -51,7 +50,6 @@ export async function openProtocol(host: Host, link: string): Promise<void> {
   });
 }
 
-/** Adds the styles for a protocol to the element's page, unless it has them already. */
 function addStyle({ page: { shadowRoot } }: Host): void {
   const { styleSheet } = protocolStyle;
   if (shadowRoot && styleSheet && !shadowRoot.adoptedStyleSheets.includes(styleSheet))

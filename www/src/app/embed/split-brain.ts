@@ -122,7 +122,6 @@ export class SplitBrain extends HTMLElement implements Cluster {
     return this.#loading;
   }
 
-  /** Whether this element is the full application, and not a cluster that is embedded in an author's page. */
   get #isFullApplication(): boolean {
     return this.getAttribute("controls") === "all";
   }

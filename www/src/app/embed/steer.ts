@@ -33,7 +33,6 @@ export function steer(root: ParentNode): void {
   for (const frame of root.querySelectorAll<HTMLIFrameElement>(FRAMES)) connect(frame);
 }
 
-/** Starts to listen for clicks on elements with a command, anywhere in the document, and to watch slides. */
 export function listen(): void {
   reading.followSlides();
   document.addEventListener("click", (event) => {

@@ -83,7 +83,6 @@ function simpleHeader(bar: HeaderBar) {
     ${shareButton(bar)} ${detailsButton(bar)} ${keysButton(bar)}</header>`;
 }
 
-/** Draws a button that crashes the leader and, if a server is down, a button that restarts it. */
 function crashButtons(connection: Connection, { frame }: View) {
   const leader = frame.nodes.find(({ id }) => id === frame.leader);
   const down = frame.nodes.find(({ kind, status }) => kind === "server" && status === "down");

@@ -37,7 +37,6 @@ export class LogsLauncher extends Controller {
     await view.receive(files, isLogs(hash) ? hash.slice(LOGS.length + 1) : "");
   }
 
-  /** Pauses the run, as soon as there is one. */
   async #pauseRun(): Promise<void> {
     await this.page.started;
     if (!this.isOpen) return;
@@ -55,7 +54,6 @@ export class LogsLauncher extends Controller {
     this.page.focus({ preventScroll: true });
   }
 
-  /** Draws the view, once it has been opened. */
   draw(theme: Theme) {
     if (!this.wasOpen) return nothing;
     return html`<sb-server-logs ?hidden=${!this.isOpen} .connection=${this.page.connection} .theme=${theme} @sb-close=${() => this.close()}></sb-server-logs>`;

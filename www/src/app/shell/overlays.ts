@@ -6,7 +6,6 @@ import type { Connection } from "../../engine/connection.js";
 import type { Tab } from "../../model/parts.js";
 import type { View } from "../../model/view.js";
 
-/** Draws the current message or error for the user, if there is one, with a button that dismisses it. */
 export function notice(connection: Connection) {
   if (!connection.notice || connection.notice.kind === "failure") return nothing;
   const { kind, text } = connection.notice;
@@ -14,7 +13,6 @@ export function notice(connection: Connection) {
     <p>${text}</p><button aria-label="Dismiss" title="Dismiss (Escape)" @click=${() => connection.dismiss()}>✕</button></div>`;
 }
 
-/** Draws the progress of a long operation, if one is under way, with a button that cancels it. */
 export function busy(connection: Connection) {
   if (!connection.busy) return nothing;
   const { label, fraction } = connection.busy;

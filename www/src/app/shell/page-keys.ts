@@ -36,7 +36,6 @@ export function keyListener(page: Page) {
 function laboratoryKeys(page: Page) {
   const { connection, panels, selection } = page;
   const opens = (dialog: DialogName) => (event: KeyboardEvent) => consume(event, () => void page.openDialog(dialog));
-  /** Returns a key handler that goes to the next (1) or the previous (-1) election, if there is one. */
   const toElection = (direction: 1 | -1) => () => {
     const { view } = connection;
     const mark = view && jump(view.marks, "election", view.frame.moment.step, direction);

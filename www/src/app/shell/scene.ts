@@ -34,7 +34,6 @@ export async function loadScene(scene: Scene): Promise<boolean> {
   }
 }
 
-/** Draws a scene other than the ring. */
 export function drawScene(scene: Scene, connection: Connection, view: View | null, theme: Theme) {
   if (!view) return nothing;
   return scene === "diagram"

@@ -18,7 +18,6 @@ export async function openServedFailure(fragment: string): Promise<void> {
   void showLabs();
 }
 
-/** Fetches the file `name` of the program with this hash. */
 async function fetchFile(hash: string, name: string): Promise<File> {
   const response = await fetch(`${FAILURES}/${hash}/${name}`, { mode: "same-origin" }).catch(() => null);
   if (!response?.ok) throw new Error(GONE);

@@ -13,7 +13,6 @@ interface Side {
   readonly parts: Parts;
   readonly tab: Tab | null;
   readonly panel: TemplateResult | typeof nothing;
-  /** What is selected, if anything is. */
   readonly inspector: TemplateResult | null;
   /** Whether there is room for one of the two only. */
   readonly one: boolean;

@@ -16,7 +16,6 @@ function themeAround(element: Element): Theme {
   return isDark ? "dark" : "light";
 }
 
-/** Follows the theme of the page around. */
 export class SurroundingTheme extends Controller {
   @redraws value: Theme = "light";
   readonly #dark = matchMedia(DARK);

@@ -9,7 +9,6 @@ import { drawWelcome } from "./headline.js";
 
 export class Welcome extends Controller {
   @redraws isShown = false;
-  /** The title of the lesson that is offered. */
   @redraws offeredLesson: string | null = null;
 
   draw(view: View | null) {

@@ -108,7 +108,6 @@ export class Host {
     return this.#playground;
   }
 
-  /** Makes `next` the open run, and frees the WebAssembly memory of the previous one. */
   #replaceRun(next: Playground): void {
     this.#playground?.free();
     this.#playground = next;

@@ -16,10 +16,8 @@ export function locate(all: typeof addresses): void {
   addresses = all;
 }
 
-/** Returns the options that make a module's `init` load the module from its URL. */
 const initOptions = (engine: Engine) => ({ module_or_path: addresses[engine] });
 
-/** Resolves when the engine can be called. */
 export const loadEngine = once(() => init(initOptions("splitbrain")));
 
 /** Loads the extras once, and resolves to that module: MIT's tests, the stories, the searches and the history checker. */

@@ -71,7 +71,6 @@ export class Beside extends Panel {
   #comparedKey = "";
   #comparedConfig: View["config"] | null = null;
 
-  /** Keeps `width`, the room for the table of logs, up to date when the element is resized. */
   constructor() {
     super();
     new Resized(this, (width) => {
@@ -105,7 +104,6 @@ export class Beside extends Panel {
     this.#companion = null;
   }
 
-  /** The story that is chosen for the other side. */
   get #story(): Listed | undefined {
     // Without a choice, a run of two-phase commit gets Raft's election beside it, and any other run gets no story.
     const name = this.chosen ?? defaultStoryBeside(this.view);
@@ -129,7 +127,6 @@ export class Beside extends Panel {
   protected override willUpdate() {
     const story = this.#story;
     if (story) {
-      // `opened` counts the runs that the page has opened, so the other side is opened again for each new run.
       const name = `${this.view.opened} ${story.name}`;
       if (name !== this.#otherRun.name)
         void this.#openOtherSide(name, (companion) => this.#openStory(companion, story));
@@ -152,12 +149,10 @@ export class Beside extends Panel {
 
   /** Opens a branch of this run in the second engine, `companion`. Returns null, because a branch has no story. */
   async #openBranch(companion: Companion, branch: number) {
-    // `programs` is the user's consent to run the code in this run. It holds for the other branch too.
     await companion.openScript(await this.connection.script(branch), this.connection.programs);
     return null;
   }
 
-  /** Pauses this run, and opens a story in the second engine, `companion`. */
   #openStory(companion: Companion, story: Listed): Promise<ComparedStory> {
     this.connection.pause();
     return openComparedStory(companion, story, this.view.now);
@@ -332,7 +327,6 @@ export class Beside extends Panel {
       }</div>`;
   }
 
-  /** Draws this run beside a story, each below its headline. */
   #drawWithStory({ title }: Listed) {
     const { pair, comparedStory } = this;
     const [here, there] = [pair?.here ?? this.view, pair?.there ?? null];
@@ -361,7 +355,6 @@ export class Beside extends Panel {
       </div>`;
   }
 
-  /** Draws the drop-down list of the branches and stories that can be shown beside this run. */
   #drawChoice() {
     const shown = this.#story?.name ?? String(this.#otherBranch?.id ?? "");
     const option = (value: string, text: string) =>

@@ -56,14 +56,12 @@ export interface Cell {
   readonly state: "same" | "differs" | "missing" | "saved" | "none";
 }
 
-/** One server's log in both runs. */
 export interface Compared {
   readonly server: NodeId;
   readonly here: readonly Cell[];
   readonly there: readonly Cell[];
 }
 
-/** Compares each server's log in the two runs, for `count` entries from index `from` on. */
 export function compareLogs(
   here: readonly LogRow[],
   there: readonly LogRow[],
@@ -102,7 +100,6 @@ function stateAt(index: number, entry: Entry | null, other: LogRow): Cell["state
 /** Returns the entry with this log index; null if `row` does not hold it. */
 const entryAt = (row: LogRow, index: number) => row.entries.find((entry) => entry.index === index) ?? null;
 
-/** Returns true if two log entries have the same term and the same command of the same client. */
 const isSame = (a: Entry, b: Entry) =>
   a.term === b.term && a.text === b.text && a.client === b.client && a.number === b.number;
 

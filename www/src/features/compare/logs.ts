@@ -21,7 +21,6 @@ export function drawLogs(here: View, there: View, width: number) {
   const columnWidth = (width - NAMES_WIDTH) / columns;
   // A cell has 6 pixels of padding, and a character is 6.4 pixels wide.
   const maxChars = Math.floor((columnWidth - 6) / 6.4);
-  // `logs.longest` is the highest last index among the logs of a run.
   const longest = Math.max(here.logs.longest, there.logs.longest);
   if (longest === 0) return html`<p class="soft quiet">Every log is empty in both runs.</p>`;
   // A view has only `WINDOW` entries of each log, from the index `logs.from` on. The table shows the last ones that both views have.

@@ -18,7 +18,6 @@ export interface OtherProtocol {
   readonly code: string;
 }
 
-/** The number of requests whose answers are compared. */
 const REQUESTS = 6;
 
 /** Returns what the client shows: a summary (`role`), and its requests with their answers (`fields`). Undefined without a client. */
@@ -137,7 +136,6 @@ export class TwoProtocols extends Panel {
         if ((await companion.follow(here, -1)) && companion.view) this.pair = { here, there: companion.view };
       }
     } catch (error) {
-      // `Cancelled` only says that a call was cancelled or that its worker was ended.
       if (this.#engines && !(error instanceof Cancelled)) this.problem = sentence(errorText(error));
     } finally {
       this.#isFollowing = false;
@@ -151,7 +149,6 @@ export class TwoProtocols extends Panel {
     if (code !== this.#otherRunSource?.code) this.pair = null;
     this.#otherRunSource = { config, code };
     this.problem = null;
-    // `allowPrograms` loads the JavaScript interpreter into the worker, which needs it to run the other protocol.
     const [script] = await Promise.all([this.connection.script(frame.moment.branch), extras.allowPrograms()]);
     // This repeats the run with the other code: the same seed, and the same actions at the same times.
     const rerun = await extras.withProtocol(script, code, config.protocol?.nodes ?? 0);
@@ -159,7 +156,6 @@ export class TwoProtocols extends Panel {
     this.leftOut = rerun.leftOut;
   }
 
-  /** Draws both clusters side by side, and below them the answers that each gave to the same requests. */
   override render() {
     const { pair, leftOut, other } = this;
     const here = (this.problem ? null : pair?.here) ?? this.view;
@@ -190,7 +186,6 @@ export class TwoProtocols extends Panel {
     </section>`;
   }
 
-  /** Draws the latest requests of both runs, with the answer that each run gave. */
   #drawAnswers(here: View, there: View) {
     const answers = [here, there].map((view) => new Map(clientOf(view)?.fields));
     // Reads the number that follows the first character of a request's label, to sort the newest first.

@@ -13,7 +13,6 @@ const MAX_RARE_MESSAGES = 120;
 const BAR_WIDTH = 2;
 /** The number of shades. The bars of one shade are drawn at once. */
 const SHADES = 6;
-/** The number of possible kinds of message. */
 const KINDS = 256;
 
 /**

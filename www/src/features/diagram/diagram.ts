@@ -62,7 +62,6 @@ export class Diagram extends LitElement {
   #opened = 0;
   #animationFrame = 0;
 
-  /** Measures the drawing area again whenever the element is resized. */
   constructor() {
     super();
     new Resized(this, () => this.#measure());
@@ -76,7 +75,6 @@ export class Diagram extends LitElement {
     this.#source.end();
   }
 
-  /** Stores the size of the drawing area in pixels, unless the area is hidden. */
   #measure() {
     const box = this.box?.getBoundingClientRect();
     if (!box || box.width === 0) return;
@@ -85,7 +83,6 @@ export class Diagram extends LitElement {
 
   /** When another run has been opened, clears the selection and resets the time window, with the moment shown near its end. */
   protected override willUpdate() {
-    // `opened` counts the runs that the page has opened.
     if (this.view.opened === this.#opened || this.size.width === 0) return;
     this.#opened = this.view.opened;
     const length = this.size.width < NARROW ? FIRST_SPAN.down : FIRST_SPAN.across;
@@ -115,7 +112,6 @@ export class Diagram extends LitElement {
     return { width, height, from, to, down: width < NARROW, lanes: this.#lanes.length };
   }
 
-  /** Collects all data that one drawing of the diagram needs. */
   get #picture(): Picture {
     const { events, counts, outages } = this.#source;
     const view = this.connection.view ?? this.view;
@@ -170,7 +166,6 @@ export class Diagram extends LitElement {
     return this.timeWindow !== timeWindow;
   }
 
-  /** Paints the diagram on the canvas, once its size and its time window are known. */
   #draw() {
     const { canvas } = this;
     if (!canvas || !this.timeWindow || this.size.width === 0) return;
@@ -178,7 +173,6 @@ export class Diagram extends LitElement {
     if (ink) drawDiagram(ink, this.#picture);
   }
 
-  /** Draws the toolbar, the box of the canvas, and below it the selected event's description with its buttons. */
   override render() {
     // The source has `counts` in place of events if the time window holds too many events.
     const { problem, progress, counts } = this.#source;
@@ -260,7 +254,6 @@ export class Diagram extends LitElement {
     else this.#choose(next(events, row, nodes) ?? row, "key");
   }
 
-  /** Selects the cause (-1) or the first effect (1) of the selected event. */
   #chooseCauseOrEffect(by: 1 | -1): void {
     const { events } = this.#source;
     const row = this.#chosenRow;
@@ -310,18 +303,15 @@ export class Diagram extends LitElement {
     return this.timeWindow !== null;
   }
 
-  /** Zooms to the whole run. */
   #fit(): void {
     const end = Math.max(this.#now, this.view.marks.at(-1)?.at ?? 0, 1_000);
     this.timeWindow = { from: -end / 50, to: end * 1.05 };
   }
 
-  /** Scrolls the moment that the page shows into view. */
   #scrollToNow(): void {
     if (this.timeWindow) this.timeWindow = revealed(this.timeWindow, this.#now);
   }
 
-  /** Returns the diagram's keyboard handlers by key name. */
   #keys(event: KeyboardEvent) {
     const handlers: Record<string, () => void> = {
       ...arrowKeys(event, this.#scale.down, (move) => this.#chooseNeighbour(move)),
@@ -334,7 +324,6 @@ export class Diagram extends LitElement {
     return handlers;
   }
 
-  /** Downloads what is in view, in the format that the user chose in the list “Save as”. */
   readonly #export = (format: ExportFormat) => {
     save(format, this.#picture).catch((error: unknown) => this.connection.showError(error));
   };

@@ -57,7 +57,6 @@ export class Events {
     return this.columns.at.length;
   }
 
-  /** Returns the kind of the event in row `place`, such as "receive" or "crash". */
   what(place: number): What {
     return this.words.whats[this.columns.what[place] ?? 0] ?? "fault";
   }
@@ -68,7 +67,6 @@ export class Events {
     return what === "lose" || what === "fly";
   }
 
-  /** Reads row `place` of all columns as one object. */
   event(place: number): Event {
     const { columns, words } = this;
     const what = this.what(place);

@@ -24,7 +24,6 @@ const TEXT_FORMATS = {
   trace: { write: trace, ending: "json", type: "application/json" },
 } as const;
 
-/** Draws the list “Save as”, which calls `choose` with a file format. */
 export function formatChoice(choose: (format: ExportFormat) => void) {
   const onChange = (event: InputEvent) => {
     const select = event.target as HTMLSelectElement;
@@ -64,7 +63,6 @@ function eventsInView({ events, scale, lanes }: Picture): Excerpt {
   return { events: found, nodes: lanes };
 }
 
-/** Returns the diagram as the text of an SVG file. */
 function svg(picture: Picture): string {
   const measure = document.createElement("canvas").getContext("2d");
   const ink = new SvgInk((text, font) => {

@@ -74,7 +74,6 @@ export function drawMessages(ink: Ink, picture: Picture, events: Events, kinds: 
   else drawLetters(ink, picture, labelled);
 }
 
-/** Draws the letter of each message on its arrow, unless it would cover an earlier letter. */
 function drawLetters(ink: Ink, picture: Picture, labelled: readonly { arrow: Arrow; event: Event }[]): void {
   const taken: Pixel[] = [];
   for (const { arrow, event } of labelled) {
@@ -123,7 +122,6 @@ function arrowOf({ scale, now }: Pick<Picture, "scale" | "now">, places: LanePix
   };
 }
 
-/** Draws the lines of the arrows, without their heads. */
 function drawShafts(ink: Ink, arrows: readonly Arrow[], colour: string, width: number): void {
   const shafts = arrows.map(({ from, to }): Line => [from, to]);
   drawLines(ink, shafts, colour, width);
@@ -149,7 +147,6 @@ function drawHeads(ink: Ink, arrows: readonly Arrow[], colour: string, size: num
   ink.fill();
 }
 
-/** Draws a cross at the end of each arrow whose message was lost. */
 function drawCrosses(ink: Ink, { theme }: Picture, arrows: readonly Arrow[]): void {
   const crosses = arrows.flatMap(({ to, lost }) => (lost ? cross(to, 4) : []));
   drawLines(ink, crosses, plain("hold", theme), 1.8);
@@ -296,7 +293,6 @@ export function drawLit(
   drawDot(ink, chosen, 3);
 }
 
-/** Draws a filled circle of radius `r` in the current stroke colour. */
 function drawDot(ink: Ink, [x, y]: Pixel, r: number): void {
   ink.fillStyle = ink.strokeStyle;
   ink.beginPath();

@@ -11,9 +11,7 @@ import type { Line, Pixel } from "./shapes.js";
 export interface Scale extends TimeWindow {
   readonly width: number;
   readonly height: number;
-  /** Whether time runs down. */
   readonly down: boolean;
-  /** The number of lanes. */
   readonly lanes: number;
   /** The room at the left for the names of lanes or, if time runs down, for the times, in pixels. The usual room suits a run. */
   readonly left?: number;
@@ -27,7 +25,6 @@ export type Sign = Pick<Mark, "at" | "node" | "term" | "role" | "label"> & { rea
 
 /** A time axis that is not even, because idle time is squeezed. All other times of the picture are then places on this axis. */
 export interface Axis {
-  /** Returns the ticks in view with their labels. */
   ticks(scale: Scale): readonly { readonly at: number; readonly label: string }[];
   /** Returns the squeezed stretches in view, each with its real length as a label. */
   gaps(scale: Scale): readonly (TimeWindow & { readonly label: string })[];
@@ -40,7 +37,6 @@ export interface Lane {
   readonly name: string;
 }
 
-/** All that one drawing of the diagram shows. */
 export interface Picture {
   readonly scale: Scale;
   readonly theme: Theme;
@@ -104,7 +100,6 @@ export function laneAt(scale: Scale, pixel: number): number | null {
   return lane >= 0 && lane < scale.lanes ? lane : null;
 }
 
-/** Converts pixel positions along the time axis (`time`) and across the lanes (`lane`) to x and y. */
 export const point = (scale: Scale, time: number, lane: number): Pixel => (scale.down ? [lane, time] : [time, lane]);
 
 /** Returns x, y, width and height of the rectangle that begins at the pixels `time` and `lane`, and is `size` long along the time axis. */

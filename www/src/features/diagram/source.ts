@@ -59,7 +59,6 @@ export class Source {
   /** Serves the newest request until none is left, with a pause after each. An error is stored in `problem`. */
   async #serveRequests(): Promise<void> {
     this.#isFetching = true;
-    // `recorded` is the run's script: the JSON from which the worker replays it.
     const run = this.#wanted?.connection.recorded ?? null;
     try {
       while (this.#wanted) {
@@ -116,7 +115,6 @@ export class Source {
   }
 }
 
-/** Returns the furthest moment that the current branch has reached. */
 export function endOf({ branches, frame }: View): { at: number; step: number } {
   const end = branches.find(({ current }) => current)?.end;
   const { at, step } = frame.moment;

@@ -20,7 +20,6 @@ interface Item {
   readonly actions: (frame: Frame) => Effect | null;
 }
 
-/** Whether a node is a Raft server, or runs a user's protocol. */
 const isServer = ({ kind }: Node) => kind === "server" || kind === "node";
 
 /** Returns a function that gives a menu item's actions: `action` on the leader, or null without a leader. */
@@ -347,7 +346,6 @@ export class BreakMenu extends Connected {
   @property({ attribute: false }) view: View | null = null;
   @state() private open = false;
 
-  /** Opens the menu, or closes it if it is open. */
   show() {
     if (this.open) {
       this.#close();
@@ -417,7 +415,6 @@ export class BreakMenu extends Connected {
     </div>`;
   }
 
-  /** Closes the menu, and carries out the chosen item. */
   #carryOut(actions: Effect) {
     this.#close();
     // The page opens the partition dialog when it gets the event `sb-partition`.

@@ -46,7 +46,6 @@ export class PartitionDialog extends Dialog {
   /** Opens the dialog with the current partition or, if there is none, with the leader in a minority. */
   override show() {
     const frame = this.view?.frame;
-    // `groups` puts two servers on different sides only if their link is cut in both directions.
     const currentSides = frame ? groups(frame) : [];
     if (currentSides.length > 1) this.#setSides(currentSides);
     else this.#suggestMinority();
@@ -77,7 +76,6 @@ export class PartitionDialog extends Dialog {
     return [...ids.slice(at), ...ids.slice(0, at)];
   }
 
-  /** Fills in two sides, with the leader on the smaller one. */
   #suggestMinority() {
     const ids = this.#fromLeader;
     const minoritySize = Math.floor((ids.length - 1) / 2);
@@ -91,7 +89,6 @@ export class PartitionDialog extends Dialog {
     this.#setSides([ids.slice(0, half), ids.slice(half + 1)]);
   }
 
-  /** Draws the buttons for common partitions, and the table in which the user puts each node on a side. */
   protected body() {
     const nodes = this.#nodes;
     const letters = [...LETTERS.slice(0, this.count)];
@@ -151,7 +148,6 @@ export class PartitionDialog extends Dialog {
     return groups.filter((group) => group.length > 0).map((group) => group.sort((a, b) => a - b));
   }
 
-  /** Closes the dialog, and partitions the network into the chosen sides. */
   #applyPartition() {
     this.close();
     // A partition does not change the links of nodes on no side, so links that an earlier partition cut are opened first.

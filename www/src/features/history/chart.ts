@@ -74,7 +74,6 @@ export class HistoryChart extends BarChart {
       this.#points = pointsOf(this.order, this.operations, this.extent[1]);
   }
 
-  /** Tells the parent element that the user selected the operation or note with the index `place`. */
   protected override choose(place: number) {
     this.dispatchEvent(new CustomEvent("choose", { detail: place }));
   }

@@ -33,7 +33,6 @@ class Histories extends Search {
   /** MIT's tests as we have them, if there is a record. */
   tests: readonly LabTest[] = [];
   judged: JudgedHistory | null = null;
-  /** Whether the user stopped the search. */
   stopped = false;
 
   protected override readonly timeoutMs = Number.POSITIVE_INFINITY;

@@ -208,13 +208,11 @@ export class HistoryPanel extends Panel {
     return historiesOf(this.connection);
   }
 
-  /** Whether any client of the run has sent an operation or has restarted. */
   get #hasOperations(): boolean {
     // The number of the next operation (`next`) and the count of the client's starts (`life`) both begin at 1.
     return this.view.frame.nodes.some((node) => node.client && (node.client.next > 1 || node.client.life > 1));
   }
 
-  /** Whether the open history comes from the simulated run, and not from a file. */
   get #isFromRun(): boolean {
     return this.#histories.source?.kind === "run";
   }
@@ -343,7 +341,6 @@ export class HistoryPanel extends Panel {
 
   // ── The chart ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Draws the chart with its legend, the details of the selection, and the tables of notes and operations. */
   #drawChartAndTables() {
     const { operations, judged, record } = this.#histories;
     const notes = record?.notes ?? NO_NOTES;

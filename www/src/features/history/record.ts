@@ -90,7 +90,6 @@ export class HistoryNotes extends Styled {
   @property({ attribute: false }) chosen: number | null = null;
   @state() private page = 0;
 
-  /** Turns to the first page for new notes, and to the page of a newly selected note. */
   protected override willUpdate(changed: Map<string, unknown>) {
     if (changed.has("notes")) this.page = 0;
     // The chart can choose a note on another page.
@@ -122,7 +121,6 @@ export class HistoryNotes extends Styled {
       }`;
   }
 
-  /** Draws the note with the index `place` as a table row, in the tester's column or the student's. */
   #row(note: TestNote, place: number) {
     const own = note.kind === "own";
     const text = html`<td class=${note.kind}>${own ? html`<span class="soft">${cut(note.tag, 24)}: </span>` : nothing}<button

@@ -68,7 +68,6 @@ export class HistorySource extends Styled {
 
   @property({ attribute: false }) source: Source | null = null;
   @property({ attribute: false }) record: TestRecord | null = null;
-  /** Whether a client of this run has sent anything. */
   @property({ attribute: false }) hasOperations = false;
   @state() private model = lastChoice;
   @state() private options: HistoryOptions = {};
@@ -150,7 +149,6 @@ export class HistorySource extends Styled {
     </section>`;
   }
 
-  /** Draws the text field for the user's own model in JavaScript, and the button that applies it. */
   #editor() {
     return html`<textarea class="mono" aria-label="Your model in JavaScript" title="It runs in this tab, deterministic and sandboxed"
       rows="14" wrap="off" spellcheck="false" .value=${live(this.#ownModel.text)}
@@ -205,19 +203,16 @@ export class HistorySource extends Styled {
     this.#open(name, [text]);
   }
 
-  /** Updates the options, and checks the open file again with them. */
   readonly #changeOptions = (change: HistoryOptions) => {
     this.options = { ...this.options, ...change };
     if (this.source?.kind === "text") this.#open(this.source.name, [this.source.file]);
   };
 
-  /** Switches to the model that the user chose in the list, and checks the open file again. */
   #onModelChosen(event: Event) {
     this.model = textOf(event) as Choice;
     this.#changeOptions({});
   }
 
-  /** Opens the history in the text field, or shows an error if the field is empty. */
   #openPasted() {
     const text = this.pasted?.value ?? "";
     if (text.trim() === "") this.error = "Paste a history first: Jepsen's EDN, or a line of JSON for each operation.";

@@ -110,7 +110,6 @@ interface Tabled extends Shown {
   readonly choose: (place: number) => void;
 }
 
-/** Draws one page of the table of operations, in the order of their calls, with buttons that turn the page. */
 export function tableOf({ operations, standings, page, chosen, name, when, turn, choose }: Tabled) {
   const first = page * ROWS;
   return html`<div class="scroll"><table aria-label="Operations of the history">

@@ -73,7 +73,6 @@ export class InsideView extends Connected {
     </details>${this.#drawGoroutinesSection()}`;
   }
 
-  /** Draws the server's output, the newest first, with links to the steps that printed it. */
   #drawOutput() {
     if (this.printed.length === 0) return html`<p class="soft">Nothing until this step.</p>`;
     const drawPrinted = ({ at, step, text }: Printed) =>
@@ -91,7 +90,6 @@ export class InsideView extends Connected {
     </details>`;
   }
 
-  /** Draws each goroutine's stack, and Go's own dumps of the goroutines and of the state. */
   #drawGoroutines({ state, goroutines, stacks: all }: Inside) {
     return html`
       <ul aria-label="Goroutines">${all.map(

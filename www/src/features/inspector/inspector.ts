@@ -23,7 +23,6 @@ import { Panel } from "../../ui/panel.js";
 /** In a lower window the tables of state are folded. */
 const MIN_HEIGHT_FOR_STATE = 800;
 
-/** Whether one direction of a link differs from the run's configuration. */
 const isLinkChanged = (frame: Frame, from: NodeId, to: NodeId) =>
   // `frame.qualities` lists only the links whose quality differs from the configuration.
   stateOf(frame, from, to) !== "open" || frame.qualities.some((link) => link.from === from && link.to === to);
@@ -102,7 +101,6 @@ export class Inspector extends Panel {
     send(this, "sb-select", selection);
   }
 
-  /** Applies the actions to the run, without waiting for the engine's answer. */
   #act(...actions: readonly Action[]) {
     void this.connection.act(...actions);
   }
@@ -188,7 +186,6 @@ export class Inspector extends Panel {
       ${this.#facts(node)}`;
   }
 
-  /** Draws the output and the goroutines of a server that runs the user's own Raft. */
   #drawGoDetails({ id, status }: Node) {
     return html`<sb-inside
       .connection=${this.connection}
@@ -271,7 +268,6 @@ export class Inspector extends Panel {
   /** Draws the buttons that add or remove a server as a voting member. The user's own Raft has none. */
   #membership({ id }: Node) {
     const { frame, config } = this.view;
-    // `config.program` is set if the servers run the user's own Raft in Go.
     if (config.program) return nothing;
     const { voters } = frame.members;
     const isMember = voters.includes(id);
@@ -300,7 +296,6 @@ export class Inspector extends Panel {
       and sends only later entries, so ${node.name} stays behind until another server leads. Raft assumes that disks keep what was written (Figure 2).</p>`;
   }
 
-  /** Draws a button for each of the node's peers, and the settings of the link to the chosen peer. */
   #links(node: Node) {
     const { frame, config } = this.view;
     const peers = frame.nodes.filter(({ id }) => node.peers.includes(id));

@@ -223,11 +223,9 @@ export class Facts extends Panel {
       ${node.incarnation > 1 ? html`<dt>restarts</dt><dd>${node.incarnation - 1}</dd>` : nothing}`;
   }
 
-  /** Draws a leader's table of nextIndex, matchIndex and sending mode for each follower. */
   #progress(node: Node, server: Server) {
     const { frame } = this.view;
     const before = this.view.before?.find((one) => one.id === node.id)?.server?.progress;
-    /** Draws the table row `name`, with the number that `read` takes from each follower's progress. */
     const row = (name: string, read: (one: (typeof server.progress)[number]) => number) =>
       html`<tr><th scope="row">${name}</th>${server.progress.map(
         (one) =>

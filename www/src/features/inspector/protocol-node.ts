@@ -105,7 +105,6 @@ export class ProtocolNode extends Panel {
       ${this.#fields("In memory", isDown ? "" : "a crash loses this", memory, noMemory)}`;
   }
 
-  /** Draws the client's latest requests with their answers. */
   #requests() {
     const { role = "", fields = [] } = this.node.shown ?? {};
     return this.#fields("Requests", fields.length > 0 ? `${role}, newest first` : "", fields, "None so far.");
@@ -115,7 +114,6 @@ export class ProtocolNode extends Panel {
   #fields(heading: string, remark: string, fields: readonly Field[], none: string) {
     // `view.before` has the nodes as they were before the last step, by id.
     const before = new Map(this.playing ? [] : this.view.before?.[this.node.id]?.shown?.fields);
-    /** Draws a field, with its value before the last step if that differs. */
     const row = ([name, value]: Field) => {
       const was = before.get(name) ?? value;
       return html`<dt>${name}</dt><dd>${value}${was === value ? nothing : html` <span class="was">was ${cut(was, MAX_OLD_VALUE_LENGTH)}</span>`}</dd>`;

@@ -86,13 +86,10 @@ export class KeyValue extends Panel {
 
   /** The operation whose trace through the cluster is shown. */
   @property({ attribute: false }) followed: OperationRef | null = null;
-  /** The id of the selected client. */
   @state() private chosenClient: number | null = null;
-  /** Whether the user has asked for older operations too. */
   @state() private showsOlder = false;
   @query("sb-load") private load!: LoadSliders | null;
 
-  /** The operation that was last scrolled into view. */
   #scrolledTo: OperationRef | null = null;
 
   /** Stops asking the engine for operations, since this panel no longer shows them. */
@@ -145,12 +142,10 @@ export class KeyValue extends Panel {
     return this.view.frame.nodes.filter((node) => node.kind === "client");
   }
 
-  /** The selected client, or else the first one. */
   get #client(): Node | undefined {
     return this.#clients.find((node) => node.id === this.chosenClient) ?? this.#clients[0];
   }
 
-  /** Draws the selected client's console and operations, and then the store of every server. */
   override render() {
     // Nodes that run a user's own protocol have no key/value service.
     if (this.view.frame.protocol) return onlyRaft("Raft's key/value service");
@@ -160,7 +155,6 @@ export class KeyValue extends Panel {
     return html`${this.#console(node)}${this.#history(node)}${this.#stores()}`;
   }
 
-  /** Draws the choice of client, and the locks, the command line and the load settings of the client `node`. */
   #console(node: Node) {
     // `node.client` is missing while the client is crashed. Its `load` is set while it sends operations by itself; `toggled` starts or ends
     // that.
@@ -225,11 +219,9 @@ export class KeyValue extends Panel {
     return [...new Set([...stored, ...asked])].filter((key) => key !== "" && !key.endsWith("…")).sort();
   }
 
-  /** Draws the table of a client's recent operations, the newest first. */
   #history(node: Node) {
     const operations = this.view.operations.filter((way) => way.client === node.id);
     if (operations.length === 0) {
-      // `next` is the number of the client's next operation, from 1.
       const hasOnlyOlderOperations = (node.client?.next ?? 1) > 1 && !this.#isLoading;
       return html`<section><div class="empty"><p>${
         hasOnlyOlderOperations
@@ -295,7 +287,6 @@ export class KeyValue extends Panel {
     return way ? highlightOf(way) : null;
   }
 
-  /** Shows an operation's path through the cluster, or hides the path if it is shown already. */
   #toggleFollowed(way: Way) {
     const { client, number, life } = way;
     const detail = this.followed && isOperation(way, this.followed) ? null : { client, number, life };
@@ -303,12 +294,10 @@ export class KeyValue extends Panel {
     send(this, "sb-follow", detail);
   }
 
-  /** Whether the engine has not reported the operations yet. */
   get #isLoading(): boolean {
     return this.connection.operations === 0 || this.view.operations.length === 0;
   }
 
-  /** Draws a card for each server, with its keys and values and its session table. */
   #stores() {
     if (this.view.config.seating?.service)
       return html`<section><p class="soft">Each store is inside your program. Click a server, and open “Stack traces in your code”.</p></section>`;

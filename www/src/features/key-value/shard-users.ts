@@ -10,10 +10,8 @@ export function drawShardUsers(frame: Frame, act: (action: Action) => void) {
     ${users.map((user) => drawUser(user, act))}`;
 }
 
-/** Draws what a user does and its last reply, its form for a get or a put, and the buttons for its load. */
 function drawUser(user: Node, act: (action: Action) => void) {
   const { id, name, shown, asks = [] } = user;
-  /** Sends the form as a get or as a put, by the button that was pressed. */
   const submit = (event: SubmitEvent) => {
     event.preventDefault();
     const form = new FormData(event.target as HTMLFormElement, event.submitter);

@@ -19,7 +19,6 @@ import { Search } from "../../engine/search.js";
 import { bundledTexts } from "../../engine/texts.js";
 
 class MitTests extends Search {
-  /** The results of the tests that have run, by name. */
   readonly outcomes = new Map<string, LabOutcome>();
   /** The seed of all `outcomes`. It is kept with them, because they outlive the panel. */
   seed = 1;
@@ -49,7 +48,6 @@ class MitTests extends Search {
     this.report(this.progress);
   }
 
-  /** Clears the results, after a change of what they depend on. */
   forget(): void {
     this.outcomes.clear();
     this.redraw();

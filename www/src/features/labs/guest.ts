@@ -169,7 +169,6 @@ export class GuestView extends LitElement {
   @state() private reading = false;
   /** The files that were chosen together, such as the test programs of all labs. */
   @state() private files: readonly File[] = [];
-  /** The lab whose instructions are shown. */
   @state() private lab = RAFT_LAB;
   @state() private exampleUrl: string | undefined;
   /** The JSON of a saved run that waits until the user opens its program. */
@@ -202,7 +201,6 @@ export class GuestView extends LitElement {
     dropped.arrived = () => {};
   }
 
-  /** Draws the instructions while no program is open, and otherwise the open program's tests and results. */
   override render() {
     // A program that is being read is shown when its servers run.
     if (!guest.raft) return this.#drawInstructions();
@@ -227,7 +225,6 @@ export class GuestView extends LitElement {
     );
   }
 
-  /** Draws the file chooser with the label `choose`, and the content `beside` next to it. */
   #fileChoice(choose: string, beside: unknown = nothing) {
     return html`<div class="drop">
       <div class="row"><label>${choose}<input class="hidden-text" type="file" accept=".wasm,.json" multiple
@@ -295,7 +292,6 @@ export class GuestView extends LitElement {
     const before = guest.raft;
     this.reading = true;
     this.problem = null;
-    // A temporary worker loads the program and finds out what it can do. `serves` means that it can run as a server.
     const { extras, engine } = new ExtrasWorker();
     try {
       guest.raft = await guestFile(name, await load());
@@ -385,7 +381,6 @@ export class GuestView extends LitElement {
       </section>`;
   }
 
-  /** Returns a test's name with the lab number of the visitor's course year. */
   #nameInCourseYear(name: string) {
     return inYears(name, this.years);
   }
@@ -408,12 +403,10 @@ export class GuestView extends LitElement {
     this.#runTasks(tasks);
   }
 
-  /** Runs the tasks, and opens the first run that fails. */
   #runTasks(tasks: readonly Task[]) {
     void guestTests.run(tasks, (finding) => void this.#openFailedRun(finding));
   }
 
-  /** Draws the first three failures, and a table of the passes and failed seeds of each test. */
   #results(tests: readonly LabTest[]) {
     if (guestTests.tallies.size === 0) return nothing;
     const { findings } = guestTests;
@@ -480,7 +473,6 @@ export class GuestView extends LitElement {
     if (script) await this.connection.openFound(script);
   }
 
-  /** Forgets the program, its stored copy and its test results. */
   readonly #close = () => {
     guest.raft = null;
     void storeGuest();

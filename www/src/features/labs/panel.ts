@@ -1,5 +1,4 @@
 // The panel Labs: runs MIT's tests and compares their figures with the handout's. Each test opens as a run.
-// A suite is the engine's name for a lab. The course has numbered its labs differently over the years.
 
 import { labsOf, YEARS, type Years, yearsWith } from "@splitbrain/shared/course-years.js";
 import { bytes, count, inWords, list, sentence } from "@splitbrain/shared/format.js";
@@ -168,7 +167,6 @@ export class MitPanel extends Panel {
     if (!isEmbedded && guest && guest.getBoundingClientRect().top > innerHeight / 2) guest.scrollIntoView();
   }
 
-  /** Draws the section for the user's own Raft, and below it the tests on the built-in Raft. */
   override render() {
     return html`<sb-own-raft .connection=${this.connection} .years=${mit.years ?? "since-2025"}></sb-own-raft>${this.#drawBuiltInTests()}`;
   }
@@ -225,7 +223,6 @@ export class MitPanel extends Panel {
       )}`;
   }
 
-  /** If the run shown has rules switched off, draws a checkbox that runs the tests without those rules too. */
   #drawRulesOffCheckbox() {
     const off = this.view.frame.rulesOff;
     if (off.length === 0) return nothing;
@@ -294,7 +291,6 @@ export class MitPanel extends Panel {
       }</td></tr>`;
   }
 
-  /** Scrolls to the table of the lab `suite`, and focuses it. */
   #goTo(suite: string) {
     const section = this.renderRoot.querySelector<HTMLElement>(`#lab-${suite}`);
     section?.scrollIntoView();
@@ -316,20 +312,17 @@ export class MitPanel extends Panel {
     mit.forget();
   }
 
-  /** Clears the error, and fetches the list of tests if it is still missing. */
   #retryFetch() {
     mit.problem = null;
     mit.cancel();
     void mit.list();
   }
 
-  /** Runs these tests on the chosen seed, in place of their earlier results. */
   #run(tests: readonly LabTest[]) {
     for (const test of tests) mit.outcomes.delete(test.name);
     void mit.run(tests, mit.usesRulesOff ? this.view.frame.rulesOff : []);
   }
 
-  /** Opens the recorded run of a finished test in the simulator. */
   async #open({ report, script }: LabOutcome) {
     await this.connection.openFound(script);
     showStage(this);

@@ -13,7 +13,6 @@ export function managed(): ReadonlySet<string> {
   return known;
 }
 
-/** Adds achievements, by name, to those that are saved in local storage. */
 export function remember(names: readonly string[]): void {
   if (names.every((name) => managed().has(name))) return;
   known = new Set([...managed(), ...names]);

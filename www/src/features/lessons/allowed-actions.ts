@@ -126,7 +126,6 @@ export class Allowed {
     return item ? (item.most ?? Number.POSITIVE_INFINITY) : 0;
   }
 
-  /** Returns how many more times the action with the keyword `word` is allowed. */
   left(word: string): number {
     return this.most(word) - (this.#done[this.#indexOf(word)] ?? 0);
   }
@@ -162,7 +161,6 @@ export class Allowed {
     return null;
   }
 
-  /** Returns a sentence that lists the actions that the visitor may still do. */
   may(): string {
     const possible = this.#allowance.filter(({ what }) => this.left(what) > 0);
     if (possible.length === 0) return "You have used all allowed actions. Press Play, or start again.";

@@ -3,7 +3,6 @@
 export interface FaqEntry {
   readonly question: string;
   readonly answer: string;
-  /** The name of the story. */
   readonly story: string;
 }
 

@@ -75,7 +75,6 @@ export async function openStory(
   }
   const story = await runStory(listed);
   const all = lessons(list);
-  // Only the full application (the “laboratory”) has lessons. A story that is embedded in another page stands alone.
   const lessonIndex = isLaboratory() ? all.findIndex((lesson) => lesson.story.name === listed.name) : -1;
   const open = new OpenStory(connection, story, {
     listed,

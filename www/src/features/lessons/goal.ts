@@ -126,7 +126,6 @@ export class Goal extends Connected {
     return html`<p class="state soft">${judged?.spent ? judged.why : `${where}${partitionHint}${menuHint} You have ${span(goal.within)} of the cluster's time.`}</p>`;
   }
 
-  /** Draws the list of allowed actions, each with how many uses are left, and then the forbidden ones. */
   #drawAllowedActions() {
     const { allowance } = this.goal;
     const forbidden = allowance.filter(({ most }) => most === 0).map(({ what }) => what);

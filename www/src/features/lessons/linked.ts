@@ -35,7 +35,6 @@ export function listedAs(text: string): Listed {
 export async function openLinked(connection: Connection, hash: string, program?: Listed["program"]): Promise<void> {
   const reference = hash.slice(STORY.length);
   const custom = await customStory(reference);
-  /** Opens this story, with the caller's `program` if there is one. */
   const open = (listed: Listed) => openStory(connection, program ? { ...listed, program } : listed);
   if (custom === null) return open(await findBuiltIn(reference));
   await open(listedAs(custom.text)).catch((error: unknown) => {

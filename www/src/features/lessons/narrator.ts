@@ -297,7 +297,6 @@ export class Narrator extends Panel {
       <button title="Keep the run, and play with it as you like" @click=${() => this.connection.endStory()}>Free play</button></header>`;
   }
 
-  /** Draws Back, Next and Skip, which move between the story's scenes. */
   #beatButtons(story: OpenStory, sceneIndex: number) {
     const { view, connection } = this;
     if (!story.isFollowed(view))
@@ -373,7 +372,6 @@ export class Narrator extends Panel {
     if (isFreeEnter && !awaitsAnswer) {
       if (this.connection.playing) return;
       const { next } = story.context;
-      // `goOn` plays to the next scene or question, and returns false if there is none.
       if (!story.goOn() && next && story.isOver(this.view)) void openStory(this.connection, next.story);
     } else if (asked?.choices[Number(event.key) - 1]) story.pick(Number(event.key) - 1);
     else return;
@@ -395,7 +393,6 @@ export function nextExperiment(frame: Frame): Experiment | null {
   if (busy && !isOver(frame.job))
     return { text: `Crash ${busy.name}, which is running a task`, actions: [crash(busy.id)] };
   const whatToWatch = frame.protocol ? "what the nodes do" : "who follows whom";
-  // `frame.links` lists only the links that are not open.
   if (frame.links.length > 0) return { text: `Heal the network and see ${whatToWatch}`, actions: [{ do: "heal" }] };
   if (frame.leader !== null && down.length === 0)
     return {

@@ -65,11 +65,9 @@ export class OpenStory {
   readonly panel: Tab | null;
   readonly context: StoryContext;
   branch = 0;
-  /** The number of hints that the user has asked for. */
   hints = 0;
   /** The index of the choice that is selected but not yet submitted; null if none is selected. */
   picked: number | null = null;
-  /** Whether a solution is shown. */
   shown = false;
   /** The latest verdict on the user's run; null before the task begins. */
   judged: Judged | null = null;
@@ -123,7 +121,6 @@ export class OpenStory {
     return quiz;
   }
 
-  /** True if this is a single question in free play, made by `quiz`, and no written story. */
   get isQuiz(): boolean {
     return this.context.listed === null;
   }
@@ -216,7 +213,6 @@ export class OpenStory {
     return next !== null;
   }
 
-  /** Plays on without answering the open question. */
   skip(): void {
     this.picked = null;
     this.goOn();
@@ -321,7 +317,6 @@ export class OpenStory {
   /** Plays quickly to the time `due` (microseconds), at which waiting solves the task. With null it returns to the usual speed. */
   #fastForward(due: number | null): void {
     const connection = this.#connection;
-    // `playsOn` is true while the run plays without a target moment. Pausing and playing again drops the target and its speed.
     if (due !== null && connection.playsOn) connection.playTo(due, undefined, HEAD_START_MS);
     else if (due === null && this.#isFastForwarding && connection.playing) {
       connection.pause();

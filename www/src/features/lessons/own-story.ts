@@ -29,7 +29,6 @@ class OwnStory {
     return this.draft.text;
   }
 
-  /** Takes what the user has typed, and clears the error. */
   edit(text: string): void {
     this.draft.edit(text);
     this.problem = null;
@@ -53,7 +52,6 @@ class OwnStory {
   async write(connection: Connection): Promise<void> {
     connection.pause();
     await this.working(async () => {
-      // `extras` is the worker that writes stories. For a run whose nodes run a user's JavaScript protocol, it needs the interpreter.
       if (connection.view?.config.protocol) await extras.allowPrograms();
       const text = await extras.writeStory(await connection.script(), TITLE);
       this.isNew = true;
@@ -95,7 +93,6 @@ class OwnStory {
     }
   }
 
-  /** Stores an error in `problem`, with its line if it has one. */
   fail(error: unknown): void {
     const { line, reason = errorText(error) }: Partial<EngineError> = error instanceof Error ? error : {};
     this.problem = { line: line ?? null, column: null, message: sentence(reason) };

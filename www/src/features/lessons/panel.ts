@@ -225,7 +225,6 @@ export class Stories extends Panel {
       <p class="soft read more">More to read: ${TUTORIALS.map(({ file, title }) => html`<a href="learn/${file}.html">${title}</a> `)}</p></section>`;
   }
 
-  /** Draws the button that opens a lesson, with its state and its duration or best score. */
   #lesson(story: Listed, isOpen: boolean) {
     const { done } = progress();
     // `done` has each finished story, with the fewest actions that solved its task; null if no task was solved.
@@ -308,7 +307,6 @@ export class Stories extends Panel {
       })}`;
   }
 
-  /** Draws the button that opens a story in the list “More stories”. */
   #drawStoryButton(story: Listed) {
     const isOpen = this.connection.story?.context.listed === story;
     const content = html`<span class="mark good">${isOpen ? "▸" : ""}</span><span>${story.title}</span>

@@ -6,7 +6,6 @@ import { LESSONS_KEY } from "../../ui/visitor.js";
 export interface Progress {
   /** The finished stories by name. For a story with a goal, the fewest actions with which it was solved. */
   readonly done: ReadonlyMap<string, number | null>;
-  /** The story that was opened last. */
   readonly last: string | null;
   /** Whether the page asks questions in free play. */
   readonly quiz: boolean;

@@ -51,7 +51,6 @@ export class OwnStory extends Panel {
     ownStory.changed = () => this.requestUpdate();
   }
 
-  /** Scrolls to the editor once after a story has been made from the run. */
   protected override updated() {
     if (!ownStory.isNew) return;
     ownStory.isNew = false;
@@ -86,7 +85,6 @@ export class OwnStory extends Panel {
       }</section>`;
   }
 
-  /** Draws the story's editor, its buttons, and the reference of the story language. */
   #drawDraft() {
     const { busy } = ownStory;
     return html`${this.#editor()}
@@ -114,7 +112,6 @@ export class OwnStory extends Panel {
       <dl>${entries.map(({ example, means }) => html`<dt>${example}</dt>${means ? html`<dd>${withCode(means)}</dd>` : nothing}`)}</dl>`;
   }
 
-  /** Draws the code editor for the story, or a placeholder while the editor loads. */
   #editor() {
     if (this.editorState === "loaded" && this.forms)
       return html`<sb-code
@@ -141,7 +138,6 @@ export class OwnStory extends Panel {
     this.editorState = isLoaded && this.forms ? "loaded" : "failed";
   }
 
-  /** Copies a link that opens the page with the story, or a snippet that shows it in another page. */
   async #copy(what: "link" | "snippet") {
     await ownStory.working(async () => {
       // The URL fragment `#story=` followed by the whole text, encoded.

@@ -13,7 +13,6 @@ import { controls } from "../../ui/style/controls.js";
 import { type Crash, drawAttempts } from "./chart-draw.js";
 import * as gantt from "./gantt.js";
 
-/** The table lists at most this many, the newest first. */
 const MAX_TABLE_ROWS = 200;
 
 @customElement("sb-job-chart")
@@ -54,7 +53,6 @@ export class JobChart extends BarChart {
   @property({ attribute: false }) view!: View;
   @property({ attribute: false }) job!: Job;
   @state() protected chosen: number | null = null;
-  /** The attempt under the mouse. */
   @state() private hovered: number | null = null;
   @state() private isTableOpen = false;
 
@@ -86,7 +84,6 @@ export class JobChart extends BarChart {
 
   readonly #workerName = (worker: number) => nameIn(this.view.frame, worker);
 
-  /** The crashes of workers and coordinators since the job was submitted. */
   get #crashes(): Crash[] {
     const kinds = new Map(this.view.frame.nodes.map(({ id, kind }) => [id, kind]));
     return this.view.marks

@@ -105,7 +105,6 @@ export class JobForm extends LitElement {
     this.dispatchEvent(new Event("submitted"));
   }
 
-  /** Starts loading the code editor once the user has chosen to write a program. */
   protected override willUpdate() {
     if (this.#fields.app === "script") void this.#fetchEditor();
   }
@@ -239,7 +238,6 @@ export class JobForm extends LitElement {
       }`;
   }
 
-  /** Draws the code editor with `problem` marked in it, or a placeholder while the editor loads. */
   #editor(problem: ScriptProblem | null) {
     if (this.editorState === "loaded")
       return html`<sb-code label="Program" .code=${this.#fields.program.text} .problem=${problem}
@@ -271,7 +269,6 @@ export class JobForm extends LitElement {
 
   // ── Doing ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Updates fields of the form, clears its error message, and redraws it. */
   #change(change: Partial<JobFields>) {
     Object.assign(this.#fields, change);
     this.error = "";
@@ -327,7 +324,6 @@ export class JobForm extends LitElement {
     return !problem;
   }
 
-  /** Submits the job although its program failed on the sample input. */
   readonly #runAnyway = async () => {
     const job = this.failedCheck?.job;
     this.failedCheck = null;

@@ -48,7 +48,6 @@ const ENDS: Record<Attempt["end"], readonly [sign: string, words: string]> = {
   lost: ["∅", "its input or output was lost"],
 };
 
-/** The signs that the legend explains. */
 export const LEGEND: readonly (readonly [sign: string, words: string])[] = [
   ["▸", "running"],
   ["L", "late"],
@@ -60,10 +59,8 @@ export const LEGEND: readonly (readonly [sign: string, words: string])[] = [
   ["J", "coordinator crashed"],
 ];
 
-/** The symbol for how an attempt ended, such as ✓. */
 export const signOf = (attempt: Attempt): string => ENDS[attempt.end][0];
 
-/** How an attempt ended, in words. */
 export const endOf = (attempt: Attempt): string => ENDS[attempt.end][1];
 
 /** The symbol for why a task got attempt number `ordinal` (from 1): `B` for a backup, `↻` for a retry, empty for the first. */

@@ -90,7 +90,6 @@ export class MapReduce extends Panel {
     void this.connection.refresh();
   }
 
-  /** Draws the job, or what it waits for, or why it was lost, and then the form for a new job. */
   override render() {
     if (this.view.frame.protocol) return onlyRaft("MapReduce jobs");
     const { connection, view } = this;
@@ -131,7 +130,6 @@ export class MapReduce extends Panel {
     return diedView(died || last !== null, replicated, crash?.at ?? null, this.#actions.resubmit);
   }
 
-  /** The callbacks for the buttons in the job's progress view. */
   get #actions(): JobActions {
     const { last } = fieldsOf(this.connection);
     return {
@@ -176,7 +174,6 @@ export class MapReduce extends Panel {
 
   // ── The output ─────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Draws the output of a finished job, and fetches it first if needed. */
   #output(job: Job) {
     if (job.phase !== "done") return nothing;
     if (this.output?.jobKey !== keyOf(this.view)) {

@@ -12,7 +12,6 @@ export interface JobActions {
   readonly refused: boolean;
   /** Simulates as fast as possible until the job is over. */
   runToEnd(): void;
-  /** Opens the job's program in the editor. */
   edit(code: string): void;
   /** Submits the same job again; null if that is not possible. */
   resubmit: (() => void) | null;
@@ -67,7 +66,6 @@ function durationText(view: View, job: Job): string {
   return job.doneAt === null ? `, running for ${took}` : `, done in ${took}`;
 }
 
-/** Draws the progress of storing the job's inputs, while that is under way. */
 const drawLoadingBar = (job: Job) =>
   job.phase === "loading" ? progressBar("loading", "inputs stored", job.loaded, job.maps.length) : nothing;
 
@@ -83,7 +81,6 @@ function progressBar(name: string, label: string, done: number, all: number) {
   </div>`;
 }
 
-/** Draws the error of a failed job, with advice and buttons to edit or resubmit the job. */
 function failure(job: Job, actions: JobActions) {
   // `code` is the user's own program; null for a built-in application, which cannot be edited.
   const { failure, code } = job;
@@ -98,7 +95,6 @@ function failure(job: Job, actions: JobActions) {
     ${actions.resubmit ? html`<button title="The same job once more" @click=${actions.resubmit}>Submit again</button>` : nothing}</div></div>`;
 }
 
-/** Draws whether the job's output equals that of a sequential run, once that is known. */
 const drawOutputCheck = (job: Job) =>
   job.equal === null
     ? nothing
@@ -126,7 +122,6 @@ const WAITS = {
   ],
 } as const;
 
-/** Draws what a job waits for while no coordinator hands out its tasks. */
 export function waitingView(wait: Wait, actions: JobActions): TemplateResult {
   const [title, words] = WAITS[wait];
   return html`<section><h2>${title}</h2><p role="status">${words}</p>${wait === "restart" ? nothing : runToEndButton(actions)}</section>`;

@@ -38,7 +38,6 @@ export function workersView(view: View, connection: Connection): TemplateResult 
 const coordinatorState = (node: Node) =>
   html`${coordinatorRole(node)}${node.coordinator?.seat === "in-charge" ? html`<div class="fine">keeps its state in the servers' log</div>` : nothing}`;
 
-/** Draws a worker's current task, such as `map 3, retry`, and what the worker is doing. */
 function workerState(node: Node) {
   const task = node.worker?.task;
   const doing = node.worker?.doing ?? "";

@@ -19,7 +19,6 @@ import {
 const CLUSTER = { width: 400, height: 264 };
 const JOB = { width: 640, height: 264 };
 const MARGIN = 16;
-/** The largest radius of a server. */
 const MAX_SERVER_RADIUS = 40;
 /** The room for the fields beside a node of a kind that the page has no drawing for. */
 const FIELDS_WIDTH = 185;

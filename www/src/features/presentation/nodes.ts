@@ -13,7 +13,6 @@ import { drawLogTail, drawServer, serverButton, stateOf, type TileStyle } from "
 
 const TILE: TileStyle = { size: 15, corner: 3.5, fontSize: 10, baseline: 11.2, shows: "index" };
 
-/** Draws a server with its name, its role, its term and, if `withLog` is true, the end of its log. */
 export function drawLargeServer(context: Context, node: Node, withLog = true): SVGTemplateResult {
   // A narrow window has no room for the large drawing, and gets the page's usual one.
   if (context.layout.narrow) return drawServer(context, node);

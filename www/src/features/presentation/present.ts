@@ -162,7 +162,6 @@ export class Present extends Panel {
 
   /** The link to the moment shown; empty until it is made. */
   @state() private link = "";
-  /** Whether the user has asked for the QR code, and there is none. */
   @state() private wantsQrCode = false;
   /** The place of the slide that is shown among those of this moment. */
   @state() private slide = 0;
@@ -306,7 +305,6 @@ export class Present extends Panel {
     return "";
   }
 
-  /** Goes back to the first slide whenever the run has moved to another moment. */
   protected override willUpdate() {
     const { at, step } = this.view.frame.moment;
     const moment = `${at} ${step}`;
@@ -358,13 +356,11 @@ export class Present extends Panel {
     }
   }
 
-  /** Shrinks the QR code if it is enlarged, and otherwise ends the presentation. */
   readonly #leave = () => {
     if (this.qr?.large) this.qr.large = false;
     else this.dispatchEvent(new CustomEvent("sb-close"));
   };
 
-  /** Handles the presentation's keys, and blocks the page's shortcuts that are not in `PAGE_KEYS`. */
   readonly #onKeyDown = (event: KeyboardEvent) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     // A dialog above the presentation has its keys for itself.

@@ -32,14 +32,12 @@ const termWidth = ({ term }: Entry) => 6 + 7 * String(term).length;
 
 /** What all rows of the grid share. */
 interface Grid {
-  /** The first visible log index. */
   readonly first: number;
   readonly columns: number;
   /** The width of a column in pixels. */
   readonly pitch: number;
   /** The entries that conflict with another log, as `server:index`. */
   readonly differing: Set<string>;
-  /** The cluster's commit index. */
   readonly commit: number;
 }
 
@@ -215,13 +213,11 @@ export class Logs extends Panel {
     `,
   ];
 
-  /** The entries that are highlighted. */
   @property({ attribute: false }) highlight: Highlight | null = null;
   /** The entry that the arrow keys have reached. */
   @state() private cursor: Cursor | null = null;
   @state() private width = 480;
 
-  /** Keeps `width`, the drawing's width in pixels, in step with the panel's width less its padding. */
   constructor() {
     super();
     new Resized(this, (width) => {
@@ -277,7 +273,6 @@ export class Logs extends Panel {
     return leader?.server?.commitIndex ?? Math.max(0, ...logs.rows.map((row) => row.commitIndex));
   }
 
-  /** Draws the placeholder for when no log has an entry. */
   #empty() {
     if (this.view.logs.rows.length === 0)
       return html`<div class="empty"><p>No server of this cluster runs Raft, so there are no logs.</p></div>`;
@@ -294,7 +289,6 @@ export class Logs extends Panel {
     this.connection.showLogs(from >= latest(longest) ? "latest" : from);
   }
 
-  /** Draws the visible part of all logs as an SVG grid, with the commit line and the legend. */
   #table() {
     const { logs } = this.view;
     // The commands of a user's service are long.
@@ -370,7 +364,6 @@ export class Logs extends Panel {
     const missingFrom = Math.max(first, row.lastIndex + 1);
     const missingTo = Math.min(grid.commit, first + columns - 1);
     const progress = nodeOf(frame, frame.leader)?.server?.progress.find((one) => one.peer === row.server);
-    /** Returns true if this log index is among the visible columns. */
     const shown = (index: number) => index >= first && index < first + columns;
     return svg`<g class=${down ? "down" : ""}>
       <text class="server" x="0" y=${y + 10}>${nameIn(frame, row.server)}</text>
@@ -470,7 +463,6 @@ export class Logs extends Panel {
     return `index ${entry.index}, term ${entry.term}: ${entry.text}${asked}`;
   }
 
-  /** Opens a client's operation in the key/value panel. */
   #follow(operation: OperationRef) {
     send(this, "sb-follow", operation);
   }
@@ -480,7 +472,6 @@ export class Logs extends Panel {
     return this.view.logs.rows[row]?.entries.find((one) => one.index === index);
   }
 
-  /** The description of the entry at the keyboard cursor, for screen readers. */
   get #underCursor(): string | undefined {
     const row = this.cursor && this.view.logs.rows[this.cursor.row];
     const entry = this.cursor && this.#entry(this.cursor.row, this.cursor.index);
@@ -527,7 +518,6 @@ export class Logs extends Panel {
     return { row, index: Math.max(first.index, Math.min(last.index, cursor.index + right)) };
   }
 
-  /** Draws the last index on a server's disk, and the progress of its current write, in the row at pixel `y`. */
   #drawDiskState(row: LogRow, y: number) {
     const write = nodeOf(this.view.frame, row.server)?.writes[0];
     const barWidth = LABEL_WIDTH - 10;
@@ -556,7 +546,6 @@ export class Logs extends Panel {
       }`;
   }
 
-  /** Draws the visible entries that a snapshot has replaced as one block, in the row at pixel `y`. */
   #snapshotBlock(row: LogRow, y: number, { first, columns, pitch }: Grid) {
     // `row.first` is the first index that the log still has, so `base` is the last index in the snapshot.
     const base = row.first - 1;
@@ -570,7 +559,6 @@ export class Logs extends Panel {
       <text x=${x + width / 2} y=${y + 14.5}>${words}</text></g>`;
   }
 
-  /** Describes each server's log for screen readers, with up to `columns` entries from index `first` on. */
   #describeLogs(first: number, columns: number): string {
     const rows = this.view.logs.rows.map((row) => {
       const entries = row.entries

@@ -118,7 +118,6 @@ export class Rules extends Panel {
     return (this.kind === null || rule.kind === this.kind) && words.includes(this.searchText.trim().toLowerCase());
   }
 
-  /** Draws the rules of one kind, such as Safety, under their heading. */
   #group({ name, consequence }: (typeof KINDS)[number], rules: readonly Rule[]) {
     if (rules.length === 0) return nothing;
     return html`<h3 class="fine" title=${consequence}>${name} <span>· ${count(rules.length, "rule")}</span></h3>${rules.map((rule) => this.#rule(rule))}`;
@@ -142,7 +141,6 @@ export class Rules extends Panel {
     }`;
   }
 
-  /** Starts the search for a run that breaks a property, and scrolls to its progress. */
   readonly #searchForFailingRun = () => {
     const hunt = this.renderRoot.querySelector<GuidedSearchPanel>("sb-hunt");
     void hunt?.begin();

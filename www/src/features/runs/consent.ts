@@ -45,7 +45,6 @@ export class ConsentDialog extends Dialog {
   /** Ignores Enter, so that the user cannot agree to run the code by accident. */
   protected override enter() {}
 
-  /** Draws the run's programs for reading, and the buttons that run them or refuse to. */
   protected body() {
     const { programs, json } = this.run;
     // The nodes of a protocol are its code, so such a run does not exist without it.
@@ -99,7 +98,6 @@ export class ConsentDialog extends Dialog {
       const protocol = how === "run" && protocolIn(json);
       if (protocol) {
         connection.say("Trying the protocol…");
-        // `admit` throws an error with the line and the cause if the protocol cannot run.
         await (await import("../workshop/trial.js")).admit(protocol);
       }
       // A story, or the protocol of an embedded cluster, brings its own function that opens it.

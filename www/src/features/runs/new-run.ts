@@ -152,7 +152,6 @@ function initialConfig(defaults: Config, last: Config | null): Config {
     const value = last[name as keyof Config];
     return value !== undefined && !(typeof value === "number" && max !== undefined && value > max);
   });
-  // `program` names the user's Raft, and `seating` has the options with which a new run runs it.
   const ownRaft = last.program
     ? { program: last.program, host: last.host, seating: last.seating?.service ? last.seating : DEFAULT_GUEST_OPTIONS }
     : {};
@@ -164,7 +163,6 @@ export class NewRun extends Dialog {
   protected readonly heading = "New run";
   @state() private config: Config | null = null;
 
-  /** Opens the dialog with the default settings. */
   override show() {
     super.show();
     void this.#fillForm(null);
@@ -243,7 +241,6 @@ export class NewRun extends Dialog {
     if (this.config) this.config = { ...this.config, ...change };
   }
 
-  /** Closes the dialog, and asks the page to open the editor for protocols. */
   #openProtocolEditor() {
     this.close();
     send(this, "sb-write", null);

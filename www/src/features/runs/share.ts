@@ -94,7 +94,6 @@ export class Share extends Dialog {
       }</p>`;
   }
 
-  /** Draws the link as a text field and, if it is short enough, as a QR code. */
   #drawLink() {
     const { link } = this;
     return html`<div class="link">
@@ -109,12 +108,10 @@ export class Share extends Dialog {
       ${link ? html`<p class="soft">${qrHint(link)}</p>` : nothing}</div></div>`;
   }
 
-  /** Copies the HTML that embeds this run in another page. */
   async #copySnippet() {
     this.status = await copyOrShow(snippet(new URL(this.link ?? "").hash, "A cluster to break"), "Snippet");
   }
 
-  /** Closes the dialog, and opens this run as an editable text in the Stories panel. */
   #makeStory() {
     this.close();
     send(this, "sb-tab", "stories");

@@ -50,7 +50,6 @@ export class Checks extends Panel {
     }
   `;
 
-  /** Whether the searches are shown, and not the properties of the run. */
   @state() private showsSearches = shown.searches;
 
   override render() {
@@ -96,7 +95,6 @@ export class Checks extends Panel {
     const row = (check: Check) => {
       const { name, holds, citation, sentence, claim } = check;
       if (!claim) return this.#row(check, name, sentence);
-      // `soNow` says whether a liveness property is true at this moment. It is null for an invariant.
       const isNotTrueYet = holds && claim.soNow === false;
       const due = `${isNotTrueYet ? "Not true yet" : "True now"}. It must be true ten seconds after the last fault and request.`;
       const about = html`<code>${citation}</code>, line ${claim.line}. ${holds && claim.soNow !== null ? due : nothing}`;

@@ -89,7 +89,6 @@ export class GuidedSearchPanel extends SearchPanel {
     </div>`;
   }
 
-  /** Searches from the moment shown, then shrinks any counterexample. */
   readonly begin = async () => {
     await search.begin(await this.startHere());
     const found = search.result?.found;

@@ -252,7 +252,6 @@ export class RandomSearchPanel extends SearchPanel {
     ${this.#turningPointSection()}`;
   }
 
-  /** After a violation, draws the share of runs that violate the property from each sampled earlier step. */
   #turningPointSection() {
     const { isRunning, samples, traced } = search;
     const broken = this.view.checks.find((check) => check.violation !== null);
@@ -292,7 +291,6 @@ export class RandomSearchPanel extends SearchPanel {
       most runs violated it${this.decisiveStepText ? html`: ${this.decisiveStepText}` : "."}`;
   }
 
-  /** Looks up the time of a step, and moves the run there. */
   async #goTo(step: number) {
     // `why` returns the step itself, and then its causes. Step 0 is the start of the run.
     const [described] = step > 0 ? await this.connection.why(step) : [];

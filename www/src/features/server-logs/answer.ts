@@ -27,7 +27,6 @@ export interface FindingLinks {
 
 export const isUnderstood = ({ files }: LogsReport): boolean => files.some(({ facts }) => facts > 0);
 
-/** Draws the answer in a sentence, how much it rests on, and the choice of the part. */
 export function drawHeadline({ report }: Drawn) {
   const violation = firstViolation(report, report.part) ?? firstViolation(report);
   const place = violation?.places.at(-1);

@@ -13,7 +13,6 @@ const ROLES = [null, "follower", "candidate", "leader"] as const;
 /** Fewer facts than this are prepared at once. */
 const MANY_FACTS = 50_000;
 
-/** The chosen part of the logs, ready to be drawn. */
 export class Drawn {
   /** For each file and line, its first fact; -1 if it has none in this part. */
   readonly #factOfLine: readonly Int32Array[];

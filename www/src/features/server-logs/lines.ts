@@ -204,7 +204,6 @@ export class LogLines extends ReadingElement {
     void this.#fetch();
   }
 
-  /** Returns the first row in view at a scroll position. */
   #topAt(scrollTop: number): number {
     return Math.round((scrollTop / Math.max(1, this.list.scrollHeight - this.list.clientHeight)) * this.#lastTop);
   }

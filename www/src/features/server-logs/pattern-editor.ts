@@ -151,7 +151,6 @@ export class PatternEditor extends ReadingElement {
     )}</ul></details>`;
   }
 
-  /** Draws the patterns as a text that can be edited, saved and sent. */
   #drawPatterns() {
     const { draft, isEdited, size } = reading.patterns;
     const edit = (event: Event) => {

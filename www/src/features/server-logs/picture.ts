@@ -118,7 +118,6 @@ export class LogsPicture extends ReadingElement {
     void this.#fetchDescription();
   }
 
-  /** The fact that the sentence below the picture describes. */
   get #describedFact(): number | null {
     return this.pointed ?? reading.chosen?.fact ?? null;
   }

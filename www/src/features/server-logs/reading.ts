@@ -105,7 +105,6 @@ class Reading extends Search {
     return this.#arrivals;
   }
 
-  /** Reads an example in place of the files that are there. */
   async tryExample(example: Example): Promise<void> {
     try {
       const [files] = await Promise.all([exampleFiles(example), this.#arrivals]);
@@ -116,7 +115,6 @@ class Reading extends Search {
     }
   }
 
-  /** Reads these files in place of those that are there. */
   async setFiles(files: readonly LogFile[]): Promise<void> {
     this.#forgetMessages();
     this.files = files;
@@ -255,7 +253,6 @@ class Reading extends Search {
     return true;
   }
 
-  /** Shows another group or test. */
   async showPart(part: number): Promise<void> {
     const logs = this.#engine?.logs;
     if (!logs || this.isRunning || part === this.drawn?.report.part) return;

@@ -50,7 +50,6 @@ export const drawWelcome = () => html`<div class="welcome">
   )}</div>
 </div>`;
 
-/** Draws the files, each with what was read in it and a button that removes it. */
 export function drawFiles() {
   const { files, drawn } = reading;
   const row = ({ name, content }: (typeof files)[number], i: number) => {

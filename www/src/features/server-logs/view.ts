@@ -165,7 +165,6 @@ export class ServerLogsView extends ReadingElement {
     return html`${this.played?.of === drawn ? drawPlayed(this.played.play) : nothing} ${drawVerdicts(drawn, links)}`;
   }
 
-  /** Draws the progress with its button “Cancel”, and what is said of the last things that the user brought. */
   #drawMessages() {
     const { progress, problem, refusals, note, older, files } = reading;
     if (progress)
@@ -258,7 +257,6 @@ const playedToTheEnd = ({ elections }: LogPlay) =>
     ? "These logs contain no election that can be replayed."
     : `The built-in Raft replays the ${count(elections, "election")} in your logs as this story.`;
 
-/** Draws what came of playing the logs. */
 function drawPlayed(play: LogPlay) {
   const { stop, remarks } = play;
   return html`<section class="played" aria-label="Played here"><h2>Played here</h2>

@@ -43,7 +43,6 @@ export function drawClient(context: Context, node: Node): SVGTemplateResult {
   return nodeButton(context, node, "client", title, drawing);
 }
 
-/** Draws a dashed line from a client to the server whose answer it waits for, if there is one. */
 export function drawWaiting(context: Context, node: Node): SVGTemplateResult | typeof nothing {
   const to = node.client?.pending?.to;
   if (to === undefined) return nothing;

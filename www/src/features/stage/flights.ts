@@ -76,7 +76,6 @@ function draw(ink: CanvasRenderingContext2D, flight: Flight, spot: Spot, context
     ink.arc(x, y, 15, 0, 2 * Math.PI);
     ink.stroke();
   }
-  // `still` is true while the run is paused.
   if (context.still) arrow(ink, spot, isHeartbeat ? 6 : 12, outline);
   if (isHeartbeat) {
     ink.beginPath();

@@ -10,12 +10,10 @@ import { textWidth } from "../../ui/dom/measure.js";
 /** A node with a smaller radius has room only for its name. */
 export const ROOMY = 26;
 
-/** Returns the text of a node's label, its font size and width, and the middle of its baseline. */
 export function labelFor(layout: Layout, node: Node) {
   const { x, y, from, to } = labelOf(layout, node.id);
   const isSmall = layout.nodeR < ROOMY;
   const size = isSmall || layout.width < 420 ? 11.5 : 13;
-  // `shown.role` is the text that the protocol gives with `show`. A larger node shows its fault inside its circle.
   const text = fitted([isSmall && faultOf(node), node.shown?.role].filter(Boolean).join(" · "), to - from, size);
   const width = widthOf(text, size);
   // A long label moves away from the edge of the stage.

@@ -16,7 +16,6 @@ import { arrow, place } from "./flights.js";
 import { labelFor } from "./label.js";
 
 const TEXT = `12px ${FONT}`;
-/** The most characters in a pill. */
 const MAX_LABEL_LENGTH = 22;
 const DOT = 8;
 /** A mouse this near to the edge of a pill takes it, in pixels. */
@@ -81,7 +80,6 @@ function pillsOf(context: Context): Pill[] {
     wanted.length > 0 ? labelAreas(context) : [],
   );
   return wanted.map((pill, i) => {
-    // `pulled` is the message that the pointer drags.
     const at = context.pulled?.flight === pill.flight.id ? context.pulled.to : places[i];
     return at ? { ...pill, at } : { ...pill, text: "", width: DOT, height: DOT };
   });

@@ -35,7 +35,6 @@ export const PRESENTED_PROTOCOL: Look = {
   },
 };
 
-/** Draws a node as a circle with its name, its timers as arcs around it, and its label. */
 function drawNode(context: Context, node: Node): SVGTemplateResult {
   const { layout } = context;
   const { nodeR: r, timerR } = layout;
@@ -79,7 +78,6 @@ function drawTimer(
   return svg`<path class=${kind} d=${arc(at, timerR + 5 * index, fractionLeft)} />`;
 }
 
-/** Draws the card of the client, with the number of its requests that are answered. */
 function drawClient(context: Context, node: Node): SVGTemplateResult {
   const box = context.layout.cards.get(node.id) as Box;
   // For the client, the engine puts that number into `role`, as “2 of 3 answered”, and lists its requests in `fields`.

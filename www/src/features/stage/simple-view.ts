@@ -36,7 +36,6 @@ function layout(room: number, height: number, shape: Shape): Layout {
   // With an odd number of servers the ring reaches less far down than up.
   const depthBelowCentre = depthOf(onRing);
   const beside = narrow ? 4 : BESIDE;
-  /** Returns the largest radius of the ring that fits if each server has the radius `size`. */
   const radiusFor = (size: number) =>
     Math.min(
       (ringHeight - LABEL - MARGIN - 2 * (size + TIMER_GAP)) / (1 + depthBelowCentre),
@@ -72,7 +71,6 @@ function layout(room: number, height: number, shape: Shape): Layout {
   return { width: room, height: total, narrow, ring: { centre, r }, nodeR, timerR, at, inset, cards, ground: null };
 }
 
-/** Draws a large server with its name, its role and its last log entries, and its term beside it. */
 function drawServer(context: Context, node: Node): SVGTemplateResult {
   const state = stateOf(node);
   const at = context.layout.at.get(node.id) as Point;
@@ -120,13 +118,11 @@ function drawTerm(
     : svg`${termLine}${drawLabelLine(besideX, y + LABEL, anchor, copiesText, "counted")}`;
 }
 
-/** Draws a client's card, or nothing before the client's first operation. */
 const drawActiveClient = (context: Context, node: Node): SVGTemplateResult =>
   isActive(node) ? drawClient(context, node) : svg``;
 
 /** Returns true if a client has sent an operation, is under load, or holds or awaits a lock. */
 const isActive = ({ client }: Node): boolean =>
-  // `next` is the number of the client's next operation, from 1.
   !!client && (client.next > 1 || client.pending !== null || !!client.load || client.locks.length > 0);
 
 export const SIMPLE_VIEW: Look = { layout, server: drawServer, client: drawActiveClient };

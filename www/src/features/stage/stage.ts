@@ -69,7 +69,6 @@ export class Stage extends LitElement {
   @state() private focusNode: NodeId = 0;
   @state() private focusLink = 0;
   @state() private stroke: Stroke | null = null;
-  /** The position of the mouse. */
   @state() private pointer: Point | null = null;
   @state() private menu: { pair: Pair; at: Point } | null = null;
 
@@ -240,7 +239,6 @@ export class Stage extends LitElement {
     const { at, cards } = context.layout;
     if (!at.has(node.id)) return nothing;
     if (context.frame.shards) return this.others?.drawShardNode(context, node);
-    // A `caller` is the client of a user's protocol.
     if (node.kind === "client" || node.kind === "caller") return this.#look.client(context, node);
     if (cards.has(node.id)) return drawCard(context, node);
     return node.kind === "server" || context.frame.protocol
@@ -258,7 +256,6 @@ export class Stage extends LitElement {
     this.#setHeight(context.layout.narrow && !this.fits ? context.layout.height : null);
   }
 
-  /** Moves the tooltip next to the pointer, within the stage. */
   #placeTip() {
     const tip = this.renderRoot.querySelector<HTMLElement>(".tip");
     if (!tip || !this.pointer) return;
@@ -278,10 +275,8 @@ export class Stage extends LitElement {
 
   // ── Links ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** While links are cut or hold messages, draws a summary of that and the button that opens all links. */
   #drawHealBanner() {
     const frame = this.view?.frame;
-    // `links` lists only the links that are not open.
     if (!frame || frame.links.length === 0) return nothing;
     return html`<div class="chip ${frame.protocol ? "right" : ""}"><span>${cutInWords(frame)}</span>
       <button title="Open all links (h)" @click=${() => void this.connection.act({ do: "heal" })}>Heal <kbd aria-hidden="true">h</kbd></button></div>`;
@@ -299,7 +294,6 @@ export class Stage extends LitElement {
     ></sb-link-menu>`;
   }
 
-  /** Closes the link menu, and gives the keyboard focus back to the links. */
   #closeMenu() {
     this.menu = null;
     this.renderRoot.querySelector<SVGElement>(`[data-link="${this.focusLink}"]`)?.focus();
@@ -336,7 +330,6 @@ export class Stage extends LitElement {
 
   // ── The mouse and fingers ──────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Converts a pointer's position to the coordinates of the drawing. */
   #pointerPosition(event: PointerEvent): Point {
     const box = this.drawing?.getBoundingClientRect();
     // An author's page may scale the whole element, as slides do.
@@ -381,7 +374,6 @@ export class Stage extends LitElement {
     this.#strokes ??= await import("./strokes.js").catch(() => null);
   };
 
-  /** Extends the drag gesture that is under way, or tracks the mouse for the tooltip. */
   #onPointerMove(event: PointerEvent) {
     const at = this.#pointerPosition(event);
     if (this.stroke) {
@@ -420,7 +412,6 @@ export class Stage extends LitElement {
     if (stroke.resumes) this.connection.toggle();
   }
 
-  /** Abandons the drag gesture, and resumes the run if the gesture paused it. */
   #cancelStroke() {
     if (this.stroke?.resumes) this.connection.toggle();
     this.stroke = null;
@@ -431,7 +422,6 @@ export class Stage extends LitElement {
     this.pointer = null;
   }
 
-  /** Draws the tooltip of the message under the mouse, if there is one. */
   #drawTooltip(context: Context) {
     const at = this.pointer;
     const flight = at && !this.stroke ? this.#messagePainter.at(context, at) : undefined;

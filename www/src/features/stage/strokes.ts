@@ -13,7 +13,6 @@ import { cutAngles, stretched } from "./cut-line.js";
 import { caught, isLasso } from "./lasso.js";
 
 export interface Stroke extends Line {
-  /** Every point of the stroke. */
   readonly path: readonly Point[];
   /** Whether it drags the line of a partition. */
   readonly line: boolean;
@@ -32,7 +31,6 @@ export interface StrokeEffect {
 
 /** Interprets a drag gesture: returns the actions that move a message or change the partition, and their description. */
 export function meaning(context: Context, stroke: Stroke): StrokeEffect {
-  // The kind `node` is a node of a user's protocol.
   const servers = context.frame.nodes
     .filter((node) => (node.kind === "server" || node.kind === "node") && context.layout.at.has(node.id))
     .map((node) => ({ id: node.id, at: context.layout.at.get(node.id) as Point }));
@@ -93,14 +91,12 @@ function pullMessage(context: Context, stroke: Stroke, id: number): StrokeEffect
 /** Interprets a drag of the partition's line: it separates other servers or, if all are on one side of it, heals the network. */
 function movePartition(context: Context, { from, to }: Stroke, servers: readonly Placed[]): StrokeEffect {
   const old = currentPartitionLine(context);
-  /** Moves a point by as much as the pointer was dragged. */
   const shift = (at: Point): Point => ({ x: at.x + to.x - from.x, y: at.y + to.y - from.y });
   const sides = old && split(shift(old.from), shift(old.to), servers);
   if (sides) return partition(context, sides);
   return { actions: [{ do: "heal" }], description: "The partition is removed: every link is open" };
 }
 
-/** Returns the action that separates two groups of servers, with its description. */
 function partition(context: Context, groups: [NodeId[], NodeId[]]): StrokeEffect {
   const names = groups.map((ids) => list(ids.map((id) => nameIn(context.frame, id))));
   return { actions: [{ do: "partition", groups }], description: `Partition: ${names.join(" apart from ")}` };
@@ -114,7 +110,6 @@ function currentPartitionLine(context: Context): Line | null {
   const angles = cutAngles(context);
   if (angles.length !== 2) return null;
   const { centre, r } = context.layout.ring;
-  /** Returns the point of the drawn ring at this angle. */
   const at = (angle: number) => stretched(context, polar(centre, r, angle));
   return { from: at(angles[0] as number), to: at(angles[1] as number) };
 }

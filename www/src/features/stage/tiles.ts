@@ -64,7 +64,6 @@ const faultSuffix = (job: Job) =>
     .map((one) => ` · ${one}`)
     .join("");
 
-/** A shorter summary for a narrow stage. */
 function shortSummary(job: Job): string {
   const fault = job.phase === "failed" ? " · failed" : job.reissued > 0 ? ` · ${job.reissued} reassigned` : "";
   return `${application(job.app).label} · ${tasksDone(job, "/")}${fault}`;

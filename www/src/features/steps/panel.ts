@@ -29,7 +29,6 @@ const PROTOCOL_KINDS: Kinds = [
   { kind: "quiet", name: "Routine" },
 ];
 
-/** The number of steps listed. */
 const SHOWN = 120;
 
 /** Whether a routine step has a note. A protocol's author wrote the note to be read, so the step is listed. */
@@ -109,7 +108,6 @@ export class Steps extends Panel {
       </section>`;
   }
 
-  /** Draws a chain of steps, in which each step was caused by the one below it. */
   #drawCauses(causes: readonly ToldStep[]) {
     const rows = causes.map((step) =>
       stepRow(step, { go: (one) => this.connection.goTo(one.at, one.number), detail: true }),

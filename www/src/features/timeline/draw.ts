@@ -32,7 +32,6 @@ const NAME = 9;
 /** The thickness of a lane in each role, as a part of the lane's height. */
 const THICKNESS = { leader: 0.6, candidate: 0.38, follower: 0.24 };
 
-/** Clears the canvas and paints the whole timeline, with a vertical line at the time shown. */
 export function drawTimeline(canvas: HTMLCanvasElement, picture: Picture): void {
   const { width, height, theme } = picture;
   const ink = blank(canvas, width, height);
@@ -145,7 +144,6 @@ function drawMarks(ink: CanvasRenderingContext2D, picture: Picture, marks: reado
   });
 }
 
-/** Draws the other branches as dashed lines that start where they forked. */
 function drawBranches(ink: CanvasRenderingContext2D, picture: Picture, y: number): void {
   const { scale, theme } = picture;
   ink.strokeStyle = plain("faint", theme);
@@ -180,7 +178,6 @@ function drawHidden(ink: CanvasRenderingContext2D, picture: Picture, bottom: num
     ink.fillText(hidden, (from + scale.right) / 2, bottom / 2);
 }
 
-/** Draws the time labels at pixel `y`, with the time shown in bold. */
 function drawAxis(ink: CanvasRenderingContext2D, picture: Picture, y: number): void {
   const { scale, theme, now } = picture;
   ink.fillStyle = plain("soft", theme);

@@ -148,7 +148,6 @@ export class FaultTrack extends LitElement {
     const { list: acts } = this.#actionCache;
     // A scripted lesson (a story) has actions that have not happened yet, even at the time of the last step.
     const { at: end, step } = frame.end;
-    // `after` is the number of the step that an action follows.
     const happened = acts.filter(({ at, after }) => at < end || (at === end && after < step)).length;
     if (acts !== this.#periodCache.acts || happened !== this.#periodCache.happened) {
       const nodes = frame.nodes.map(({ id }) => id);
@@ -183,7 +182,6 @@ export class FaultTrack extends LitElement {
       ${name ? html`<b>${period.text}</b>` : nothing}${canEnd ? html`<span class="grip"></span>` : nothing}</div>`;
   }
 
-  /** The index of the bar that Tab reaches, limited to the bars that exist. */
   get #focused(): number {
     return Math.min(this.focused, this.#periodCache.list.length - 1);
   }
@@ -253,7 +251,6 @@ export class FaultTrack extends LitElement {
     this.drag = { period, grabbed: isEnd ? "end" : "bar", x: event.clientX };
   }
 
-  /** Moves the preview of the dragged bar with the pointer. */
   readonly #onPointerMove = (event: PointerEvent) => {
     if (!this.drag) return;
     const { period, grabbed, x } = this.drag;
@@ -263,7 +260,6 @@ export class FaultTrack extends LitElement {
     this.#previewMove(period, grabbed, (by * this.scale.end) / (this.scale.right - this.scale.left));
   };
 
-  /** Ends a drag, and changes the run if the bar was moved. */
   readonly #onPointerUp = () => {
     this.#wasDragged = this.drag !== null && this.draft !== null;
     this.drag = null;
@@ -282,7 +278,6 @@ export class FaultTrack extends LitElement {
     if (!this.#wasDragged || event.detail === 0) this.#toggleMenu(index);
   }
 
-  /** Opens or closes the menu of the bar with the index `index`. */
   #toggleMenu(index: number) {
     this.focused = index;
     this.menu = !this.menu;
@@ -321,18 +316,15 @@ export class FaultTrack extends LitElement {
     if (event.key === "Escape") this.#closeMenu();
   };
 
-  /** Closes the menu when the focus leaves it. */
   readonly #closeOnFocusOut = (event: FocusEvent) => {
     if (!(event.currentTarget as Element).contains(event.relatedTarget as Element | null)) this.menu = false;
   };
 
-  /** Closes the menu, and returns the focus to its bar. */
   #closeMenu() {
     this.menu = false;
     this.#focusBar(this.#focused);
   }
 
-  /** Moves the keyboard focus to the bar with the index `index`, unless a menu is open. */
   #focusBar(index: number) {
     // The run may have taken a while to change. A menu that was opened meanwhile keeps the focus, without which it would close.
     if (this.menu) return;

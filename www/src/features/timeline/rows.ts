@@ -4,7 +4,6 @@ import type { Micros } from "splitbrain";
 import type { Period } from "./periods.js";
 import { type Scale, xOf } from "./scale.js";
 
-/** The most rows of bars. */
 const MAX_ROWS = 3;
 /** The width of the shortest bar, in pixels. */
 const MIN_BAR_WIDTH = 9;

@@ -24,5 +24,4 @@ export interface Track {
   readonly times: readonly (number | null)[];
 }
 
-/** Returns the furthest time that the current branch of the run has reached. */
 export const furthest = ({ frame, now }: View): number => Math.max(frame.end.at, now);

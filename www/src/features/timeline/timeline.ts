@@ -232,7 +232,6 @@ export class Timeline extends LitElement {
     }}></sb-fault-track>`;
   }
 
-  /** Shows or hides the chart of the clients' response times, and imports its code. */
   readonly #toggleClientsChart = () => {
     this.clients = !this.clients;
     void import("./clients.js").catch(() => {
@@ -249,7 +248,6 @@ export class Timeline extends LitElement {
     return view && this.#unfinishedStory ? { ...scale, edge: xOf(scale, furthest(view)) } : scale;
   }
 
-  /** Draws the buttons that go to the previous and the next event of the kind `goal`, such as an election. */
   #drawJumpButtons(view: View, goal: Goal) {
     // Achievements count only in free play.
     if (goal === "feat" && this.connection.story) return nothing;
@@ -274,7 +272,6 @@ export class Timeline extends LitElement {
     this.connection.goTo(this.dragging);
   }
 
-  /** Ends a drag of the slider, which then follows the run again. */
   #onSliderRelease() {
     this.dragging = null;
   }

@@ -7,7 +7,6 @@ import { type Challenge, examined, type Figure, type Level } from "./challenges.
 /** The exam's last check. It fails on purpose when all others have held, with the exam's figures as JSON in its reason: see proctor.js. */
 const OVER = "the exam is over";
 
-/** A rule that a run has broken. */
 export interface Violation {
   readonly seed: number;
   readonly rule: string;

@@ -12,7 +12,6 @@ export const hasPassed = (challenge: Challenge, level: Level): boolean => passed
 export const levelsPassed = (challenge: Challenge): number =>
   challenge.levels.filter((level) => hasPassed(challenge, level)).length;
 
-/** Records that the level is passed, both in memory and in local storage. */
 export function rememberPass(challenge: Challenge, level: Level): void {
   passedHere.add(idOf(challenge, level));
   store(KEY, [...passed()].join("\n"));

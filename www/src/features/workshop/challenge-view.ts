@@ -12,7 +12,6 @@ import { goalsOf, passes, refusal, scriptOf, testLevel, type Verdict } from "./c
 import { hasPassed, levelsPassed, rememberPass } from "./challenge-progress.js";
 import { type Challenge, credit, type Figure, type Level } from "./challenges.js";
 
-/** The events of `<sb-challenge>`, with their details. */
 export interface ChallengeEvents {
   /** Asks to open a run of the exam on the stage. */
   "sb-challenge-run": { readonly script: string; readonly name: string; readonly nodes: number };
@@ -70,7 +69,6 @@ class Tester extends Search {
       const of = challenge.levels.length;
       for (const [index, level] of challenge.levels.entries()) {
         let runs = 0;
-        /** Updates the progress bar, and counts one more run of this level. */
         const report = () =>
           this.report({ words: `Level ${index + 1} of ${of}: ${level.name}`, done: index + runs++ / level.runs, of });
         report();
@@ -158,9 +156,7 @@ export class ChallengeView extends LitElement {
   ];
 
   @property({ attribute: false }) challenge!: Challenge;
-  /** The text of the editor. */
   @property({ attribute: false }) code = "";
-  /** The number of hints that are shown. */
   @state() private hints = 0;
 
   constructor() {

@@ -54,7 +54,6 @@ export class Changes extends Dialog {
     const { workshop } = this.layout;
     // The text after making the edit, or after undoing it if it `isMade` already; null if its place is not found.
     const edited = toggled(workshop.source ? originalOf(workshop.source) : "", workshop.text, change);
-    /** Closes the dialog, makes or undoes the edit in the editor, and scrolls to its line. */
     const applyEdit = () => {
       if (!edited) return;
       this.close();

@@ -68,7 +68,6 @@ function explain({ api, fields, aboutField }: Knowledge, { state }: EditorView, 
   if (!range) return null;
   const { from, to } = range;
   const name = state.sliceDoc(from, to);
-  /** Builds a tooltip above the name, with `usage` in bold and the explanation below it. */
   const tooltip = (usage: string, about: unknown) => ({
     pos: from,
     end: to,

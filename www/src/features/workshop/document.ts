@@ -20,7 +20,6 @@ export class ProtocolDocument {
   draft: Draft | null = null;
   /** Whether the source was opened by its name or from a file, and did not come with a run. */
   isChosen = false;
-  /** The number of nodes that the user has chosen. */
   nodes = 3;
   /** The version on the stage. */
   working: Version = { code: "", whole: "", nodes: 0 };
@@ -40,7 +39,6 @@ export class ProtocolDocument {
     return savedProtocol(draftKeyOf(source, this.connection.draftScope));
   }
 
-  /** Opens a source with its draft. */
   load(source: Source, nodes: number): void {
     const { draftScope } = this.connection;
     const draft = protocolDraft(draftKeyOf(source, draftScope));

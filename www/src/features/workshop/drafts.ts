@@ -28,7 +28,6 @@ const PREFIX = "splitbrain.protocol/";
 const LAST = "splitbrain.protocol";
 const LAST_CODE = "splitbrain.protocol-code/";
 
-/** Returns the draft with this key, for an editor. */
 export const protocolDraft = (key: string): Draft => draftAt(PREFIX + key, (entry) => parse(entry)?.text ?? null);
 
 /** Returns what is saved under this key; null if there is nothing, or if it is damaged. */

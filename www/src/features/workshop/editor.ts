@@ -167,14 +167,11 @@ export class ProtocolCode extends Code {
 
   /** Returns the decorations for the edited lines, the running line, and the wrong line with its error message. */
   #marks(doc: Text): Range<Decoration>[] {
-    /** Whether the document has a line with this number. */
     const has = (line: number | null | undefined): line is number =>
       typeof line === "number" && line >= 1 && line <= doc.lines;
-    /** Returns decorations that give the CSS class `name` to those of the lines that exist. */
     const marked = (name: string, lines: readonly (number | null | undefined)[]) =>
       lines.filter(has).map((line) => Decoration.line({ class: name }).range(doc.line(line).from));
     const { problem, original } = this;
-    /** Returns a decoration that shows an error message below its line. */
     const sentence = (text: string) => Decoration.widget({ widget: new Sentence(text), block: true, side: 1 });
     return [
       ...marked("edited", original === null ? [] : changedLines(original, this.code)),
@@ -194,7 +191,6 @@ export class ProtocolCode extends Code {
       view.scrollDOM.scrollTop = top - clientHeight / 3;
   }
 
-  /** Puts the caret at the beginning of a line. */
   goTo(line: number): void {
     const { view } = this;
     if (!view) return;

@@ -30,7 +30,6 @@ import { type Workshop, workshopOf } from "./workshop.js";
 
 export { openNamed } from "./workshop.js";
 
-/** The numbers of nodes to choose from. */
 const SIZES = [1, 2, 3, 4, 5, 6, 7, 9, 12, 16, 25];
 
 /** What the layout needs of the page. */
@@ -44,7 +43,6 @@ export class WorkshopLayout {
   /** The parts of the laboratory with all details. The other panels are about Raft. */
   readonly details: Parts = { ...ALL, panels: ["steps", "checks"] };
   readonly #page: Host;
-  /** The key of the source that was shown last. */
   #sourceKey: string | null = null;
   #examples: readonly Example[] = [];
   /** The protocol that is shown beside this one. */
@@ -138,7 +136,6 @@ export class WorkshopLayout {
     return this.isLaboratory ? `${title} (${key})` : title;
   }
 
-  /** Draws the editor, the challenge if one is open, and the dialogs. */
   editorPane(view: View | null) {
     const { connection, source, text } = this.workshop;
     const { all, controls } = this.#page.parts;
@@ -212,13 +209,11 @@ export class WorkshopLayout {
     if (this.workshop.source?.changes.length) this.#element<Dialog>("sb-protocol-changes")?.show();
   };
 
-  /** Puts a challenge's solution or its starter into the editor. */
   #takeSolution(code: string): void {
     this.workshop.document.draft?.supplied.add(code);
     this.workshop.replace(code);
   }
 
-  /** Scrolls the editor to a line. */
   reveal(line: number): void {
     this.#element<EditorPane>("sb-desk")?.editor?.reveal(line);
   }

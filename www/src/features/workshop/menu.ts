@@ -61,10 +61,8 @@ export class ProtocolMenu extends Dialog {
   @state() private challenges: readonly Entry[] = [];
   @state() private credit = "";
   @state() private problem = "";
-  /** The key of the draft whose button “Delete” was pressed once. */
   @state() private keyToDelete: string | null = null;
 
-  /** Opens the dialog without the last error or a half-confirmed deletion, and fetches its entries. */
   override show() {
     this.problem = "";
     this.keyToDelete = null;
@@ -77,7 +75,6 @@ export class ProtocolMenu extends Dialog {
   /** Ignores the Enter key, which in other dialogs clicks the primary button. This dialog has no default choice. */
   protected override enter() {}
 
-  /** Fetches the entries for the examples and for the challenges, with the user's progress in each challenge. */
   async #fetchEntries() {
     const { protocols } = await loadExamples();
     this.examples = protocols.map(({ name, title, about }) => ({ key: name, title, about }));
@@ -166,7 +163,6 @@ export class ProtocolMenu extends Dialog {
     }
   }
 
-  /** Downloads the text in the editor as a `.js` file, named after the protocol's title. */
   #save() {
     const { source, text } = this.layout.workshop;
     if (source) download(fileNameOf(source), [text], "text/javascript");

@@ -162,7 +162,6 @@ export class PropertiesCard extends LitElement {
     return html`Line ${line} says <code>${is}</code>${was === "" ? "" : html` where <code>${was}</code> stood`}.`;
   }
 
-  /** If edited code still runs under the actions of a counterexample, draws a reminder to search again. */
   #drawSearchAgainReminder() {
     const { run, search } = this.layout.workshop;
     return run.isFound && !search.isRunning

@@ -22,7 +22,6 @@ export class RequestDialog extends Dialog {
     return this.connection.view?.frame.nodes.filter(({ kind }) => kind === "node") ?? [];
   }
 
-  /** The names of the requests that the protocol takes. */
   get #names(): string[] {
     const all = this.connection.view?.frame.nodes.flatMap(({ asks = [] }) => asks.map(({ name }) => name));
     return [...new Set(all)];
@@ -42,7 +41,6 @@ export class RequestDialog extends Dialog {
     this.value = plannedValue(this.layout.workshop.working.code, what);
   }
 
-  /** Draws the form for the node, the request and its value, or a hint if the protocol takes no requests. */
   protected body() {
     if (this.#names.length === 0)
       return html`<p>This protocol takes no requests yet. Write <span class="mono">ask("name", (value, request) => …)</span> for one.</p>`;

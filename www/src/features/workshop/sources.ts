@@ -52,7 +52,6 @@ eventually("all nodes agree", () =>
 /** Returns the code against which the editor marks lines as changed: the example that the source copies, or else its own first code. */
 export const originalOf = ({ example, code }: Source): string => example ?? code;
 
-/** Returns the name of the file in which a text of this source is saved. */
 export function fileNameOf({ title }: Source): string {
   const name = title.replace(/\.js$/, "").replace(/[^\p{L}\p{N}]+/gu, "-");
   return `${name.toLowerCase() || "protocol"}.js`;

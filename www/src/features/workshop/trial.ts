@@ -13,7 +13,6 @@ const TIMEOUT_MS = 60_000;
 
 const worker = new ExtrasWorker(TIMEOUT_MS);
 
-/** The trials of the text in one editor. */
 export class Trials {
   /** Whether the text will be tried soon, or is being tried. */
   isPending = false;
@@ -79,7 +78,6 @@ export async function admit({ script, nodes }: NonNullable<Config["protocol"]>):
   if (!runs) throw refusal(mistake);
 }
 
-/** The error for a protocol that cannot run. */
 export const refusal = (mistake: ProtocolMistake | null): Error =>
   new Error(`This protocol cannot run. ${mistake ? describe(mistake) : ""}`.trim());
 

@@ -139,7 +139,6 @@ export class Workshop {
 
   // ── Editing ────────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Takes what the user has typed, and runs it after a pause. */
   type(text: string): void {
     if (text === this.text) return;
     this.document.edit(text);
@@ -205,7 +204,6 @@ export class Workshop {
     if (found) await this.#enqueue(() => this.run.visit(found.script, true));
   }
 
-  /** Shows one of a challenge's test runs on the stage. */
   examine(script: string): void {
     this.search.forget();
     this.#reportErrors(this.#enqueue(() => this.run.visit(script, false)));

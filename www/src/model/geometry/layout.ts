@@ -55,7 +55,6 @@ export const NARROW = 700;
 /** The width assumed while the size of the page is unknown, and the smallest one. */
 const NARROWEST = 320;
 const TIMER_GAP = 12;
-/** The smallest radius of a server. */
 const SMALLEST = 8;
 const CLIENT = { width: 148, height: 56, gap: 16 };
 /** The gap between the cards of clients on a narrow stage. */
@@ -149,7 +148,6 @@ interface ClientArea {
   readonly columns: number;
   readonly clientWidth: number;
   readonly ringHeight: number;
-  /** The y of the ring's centre. */
   readonly ringY: number;
 }
 
@@ -219,7 +217,6 @@ function ring(width: number, height: number, servers: number, narrow: boolean) {
   // Labels stand beside the nodes on a wide stage, under them on a narrow one. With thousands of entries they are 165 pixels wide.
   const labelBeside = narrow ? 8 : Math.min(165, Math.max(130, width / 2 - 210));
   const labelBelow = narrow ? 20 : 0;
-  /** Returns the largest radius of the ring that fits if each server has the radius `size`. */
   const radiusFor = (size: number) =>
     Math.min(
       (height - 2 * (size + TIMER_GAP + 4) - labelAbove - labelBelow) / (1 + depthBelowCentre),

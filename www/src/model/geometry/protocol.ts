@@ -8,11 +8,9 @@ import { type Box, emptyPlaces, type Layout, NARROW } from "./layout.js";
 const MARGIN = 12;
 const MAX_NODE_RADIUS = 42;
 const MIN_NODE_RADIUS = 5;
-/** The height of a label. */
 export const LINE = 18;
 /** Up to this number of nodes each has its label below it. With more, the labels stand outside the ring. */
 const FEW_NODES = 8;
-/** The most that the ring is stretched. */
 const MAX_STRETCH = 1.6;
 const MAX_LABEL_WIDTH = 300;
 /** A higher stage leaves room for a message between the client and the nearest node. */
@@ -60,7 +58,6 @@ export function protocolLayout(width: number, fixedHeight: number, count: number
   };
 }
 
-/** The point of a box that is nearest to another point. */
 export const nearestIn = ({ x, y, width, height }: Box, to: Point): Point => ({
   x: Math.min(Math.max(to.x, x), x + width),
   y: Math.min(Math.max(to.y, y), y + height),

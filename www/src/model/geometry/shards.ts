@@ -64,7 +64,6 @@ function place(width: number, spare: number, cast: ShardNodes, sizes: Sizes): Sh
   const { r, margin } = sizes;
   const between = sizes.between + Math.min(spare / 4, 44);
   const top = (sizes === WIDE ? 26 : 6) + (spare - 2 * (between - sizes.between)) / 2;
-  /** Puts a server or a replica at a point. */
   const putCircle = (id: NodeId | undefined, x: number, y: number) => {
     if (id === undefined) return;
     at.set(id, { x, y });
@@ -127,10 +126,8 @@ function grid(
   });
 }
 
-/** Returns the y below the last of these boxes. */
 const bottomOf = (boxes: readonly Box[]): number => Math.max(...boxes.map(({ y, height }) => y + height));
 
-/** Returns the number of shards in a row of a group's box of this width. */
 const slotColumns = (width: number): number => (width < 170 ? 4 : 6);
 
 /** Returns the places of the shards in a group's box, in rows of the height `pitch` from `top` on. */

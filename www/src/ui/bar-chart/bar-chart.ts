@@ -69,7 +69,6 @@ export abstract class BarChart extends LitElement {
   /** Called with the index of the bar under the mouse, or null. It does nothing unless a subclass overrides it. */
   protected hover(_place: number | null): void {}
 
-  /** Fits the canvas's height to the lanes and redraws it, once the width is known. */
   protected override updated() {
     const { canvas } = this;
     if (!canvas || this.width === 0) return;
@@ -98,7 +97,6 @@ export abstract class BarChart extends LitElement {
     this.#scroll(upwards + downwards);
   }
 
-  /** The chart's size and scroll offset in pixels, and the time in view. */
   get #scale(): Scale {
     const { from, to } = this.window ?? limitsOf(this.extent);
     const height = Math.min(this.lanes.length, MAX_LANES) * LANE + AXIS;

@@ -44,7 +44,6 @@ export interface Painter {
   matters(bar: Bar): boolean;
   /** Draws a layer above the ordinary bars and below the important ones. */
   between?(ink: CanvasRenderingContext2D): void;
-  /** Draws what lies over all bars. */
   over?(ink: CanvasRenderingContext2D): void;
 }
 
@@ -53,11 +52,9 @@ type Range = Pick<Scale, "width" | "from" | "to">;
 /** Returns the width in pixels that is left for the bars, right of the lanes' names. */
 const plotWidth = (scale: Range) => Math.max(1, scale.width - LABELS - 8);
 
-/** Converts the time `at` to an x position in pixels. */
 export const xOf = (scale: Range, at: number): number =>
   LABELS + (plotWidth(scale) * (at - scale.from)) / Math.max(1e-9, scale.to - scale.from);
 
-/** Converts an x position in pixels to a time. */
 export const timeAt = (scale: Range, x: number): number =>
   scale.from + ((x - LABELS) * (scale.to - scale.from)) / plotWidth(scale);
 
@@ -104,7 +101,6 @@ export function drawChart(canvas: HTMLCanvasElement, chart: Chart, painter: Pain
   ink.restore();
 }
 
-/** Draws the selection outline around the bar with this rectangle and corner radius. */
 export function outline(
   ink: CanvasRenderingContext2D,
   theme: Theme,
@@ -121,7 +117,6 @@ export function outline(
   ink.stroke();
 }
 
-/** Limits further drawing to the pixels between `left` and `right`, from the top down to `height`. */
 function clip(ink: CanvasRenderingContext2D, left: number, right: number, height: number): void {
   ink.beginPath();
   ink.rect(left, 0, right - left, height);
@@ -143,7 +138,6 @@ function drawNames(ink: CanvasRenderingContext2D, chart: Chart, first: number, l
   }
 }
 
-/** Draws the time axis below the lanes, with its ticks and their labels. */
 function drawAxis(ink: CanvasRenderingContext2D, chart: Chart): void {
   const { from, to, width, height, theme, tick } = chart;
   const y = height - AXIS;

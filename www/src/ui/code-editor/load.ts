@@ -2,7 +2,6 @@
 
 import type { Connection } from "../../engine/connection.js";
 
-/** Whether the editor is there already. */
 export const hasEditor = (): boolean => customElements.get("sb-code") !== undefined;
 
 /** Loads the editor. If it cannot be fetched, a notice says so and the result is false. */

@@ -12,8 +12,13 @@ export async function copyOrShow(text: string, name: string): Promise<string | T
     await navigator.clipboard.writeText(text);
     return "Copied.";
   } catch {
-    // Selects the field's text a moment later, because that works only once the field is in the page.
-    const select = (field?: Element) => queueMicrotask(() => (field as HTMLTextAreaElement | undefined)?.select());
+    // A moment later, because the field is not in the page yet. `select` alone does not take the focus in every browser.
+    const select = (field?: Element) =>
+      queueMicrotask(() => {
+        if (!(field instanceof HTMLTextAreaElement)) return;
+        field.focus();
+        field.select();
+      });
     return html`<label class="field">The browser does not let this page copy. Press Ctrl C (⌘ C):
       <textarea readonly rows="2" aria-label=${name} .value=${text} ${ref(select)}></textarea></label>`;
   }

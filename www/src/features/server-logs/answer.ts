@@ -14,7 +14,7 @@ import { firstViolation, reading } from "./reading.js";
 export const OUTCOMES = {
   broken: { sign: "✕", words: "violated", style: "broken" },
   holds: { sign: "✓", words: "holds", style: "good" },
-  unknown: { sign: "?", words: "no verdict", style: "soft" },
+  unknown: { sign: "?", words: "cannot tell", style: "soft" },
 } as const;
 
 /** The findings of a property that are shown without a click. */

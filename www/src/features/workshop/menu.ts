@@ -5,12 +5,20 @@ import { type CSSResultGroup, css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { Dialog } from "../../ui/dialog.js";
 import { download, fileOf } from "../../ui/dom/dom.js";
+import { drawFileButton } from "../../ui/files/button.js";
 import { LIMITS } from "../../ui/files/limits.js";
 import { readText } from "../../ui/files/read.js";
 import { protocolDraft, savedProtocol, savedUnder } from "./drafts.js";
 import { loadExamples } from "./examples.js";
 import type { WorkshopLayout } from "./layout.js";
 import { CHALLENGE, fileNameOf, OWN, ownSource, STARTER, sourceNamed } from "./sources.js";
+
+const FILE_BUTTON = {
+  label: "Open a file…",
+  title: "Put a JavaScript file into the editor",
+  name: "Protocol file",
+  accept: ".js,text/javascript",
+};
 
 interface Entry {
   readonly key: string;
@@ -100,8 +108,7 @@ export class ProtocolMenu extends Dialog {
     }));
     return html`${this.problem ? html`<p class="hold" role="alert">${this.problem}</p>` : nothing}
       <div class="row">
-        <button title="Put a JavaScript file into the editor" @click=${() => this.renderRoot.querySelector("input")?.click()}>Open a file…</button>
-        <input type="file" accept=".js,text/javascript" hidden aria-label="Protocol file" @change=${this.#openFile} />
+        ${drawFileButton(FILE_BUTTON, (event) => this.#openFile(event))}
         <button title="Download the text in the editor" @click=${this.#save}>Save as a file</button>
         <button title="Leave the editor. Your text is kept" @click=${this.#leave}>Back to the Raft cluster</button>
       </div>

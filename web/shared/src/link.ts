@@ -8,7 +8,7 @@ export const STORY = "#story=";
 
 /** The longest code in a link. Some browsers and chat programs cannot handle much longer ones. */
 export const MAX_CODE_LENGTH = 64_000;
-/** The largest script in a link, in bytes of JSON. */
+/** The largest saved run in a link, in bytes of JSON. */
 export const MAX_INFLATED_BYTES = 4_000_000;
 
 /** The longest address that a QR code can hold. */
@@ -20,7 +20,7 @@ const TOO_LARGE = "This run is larger than this page opens from a link (4 MB). A
 /** A link that cannot be made or read. The message is shown to the user. */
 export class ShareError extends Error {}
 
-/** Compresses a script to the base64url text (the “code”) of a link. Throws `ShareError` if it is too long. */
+/** Compresses a saved run to the base64url text (the “code”) of a link. Throws `ShareError` if it is too long. */
 export async function encode(json: string): Promise<string> {
   const script = new Blob([json]);
   // A large script may still compress to a short code, but `decode` would refuse it.
@@ -35,7 +35,7 @@ export async function encode(json: string): Promise<string> {
   return code;
 }
 
-/** Decompresses the base64url text of a link to a script. Throws `ShareError` if the text is damaged or too large. */
+/** Decompresses the base64url text of a link to a saved run. Throws `ShareError` if the text is damaged or too large. */
 export async function decode(code: string): Promise<string> {
   if (code.length > MAX_CODE_LENGTH)
     throw new ShareError("This link is longer than any that this page makes. Ask for the run as a file.");

@@ -3,7 +3,7 @@
 import type { Config } from "splitbrain";
 import { count, list, seconds } from "./format.js";
 
-/** Parses a script's JSON. Returns an empty object if it is invalid; the engine reports that error later. */
+/** Parses a saved run's JSON. Returns an empty object if it is invalid; the engine reports that error later. */
 function fieldsOf(json: string): Record<string, Record<string, unknown> | null | undefined> {
   try {
     return JSON.parse(json) ?? {};
@@ -12,19 +12,19 @@ function fieldsOf(json: string): Record<string, Record<string, unknown> | null |
   }
 }
 
-/** The moment at which a script was saved; null if it names none. */
+/** The moment at which a run was saved; null if it names none. */
 export function savedMoment(json: string): { at: number; step: number } | null {
   const { at, step } = fieldsOf(json).saved ?? {};
   return typeof at === "number" && typeof step === "number" ? { at, step } : null;
 }
 
-/** Why a test of a user's Raft failed in this run, and what its servers printed; null if the script does not say. */
+/** Why a test of a user's Raft failed in this run, and what its servers printed; null if the saved run does not say. */
 export function failureIn(json: string): { why: string; trace: string[] } | null {
   const { why, trace } = fieldsOf(json).failure ?? {};
   return typeof why === "string" && Array.isArray(trace) ? { why, trace } : null;
 }
 
-/** The configuration in a script; an empty one if it is missing or the JSON is invalid. */
+/** The configuration in a saved run; an empty one if it is missing or the JSON is invalid. */
 export const configIn = (json: string) => (fieldsOf(json).config ?? {}) as Partial<Config>;
 
 /** The user's Raft that runs as the servers of this run, if there is one. */
@@ -101,7 +101,7 @@ const COLLECTIONS: readonly (readonly [Collection, RegExp])[] = [
   ["addresses", /^address-\d/],
 ];
 
-/** Returns the collections of bundled texts that a run's script names without including their content. */
+/** Returns the collections of bundled texts that a saved run names without including their content. */
 export function collectionsIn(json: string): Collection[] {
   const missing: string[] = [];
   try {

@@ -72,7 +72,7 @@ export const { extras } = shared;
 
 export const cancelExtras = (): void => shared.engine.discard();
 
-/** A run as a script. `programs` is true if the user programs in it may run. */
+/** A saved run. `programs` is true if the user programs in it may run. */
 export interface SavedRun {
   readonly script: string;
   readonly programs: boolean;

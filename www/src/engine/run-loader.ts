@@ -194,7 +194,7 @@ export class RunLoader {
 
   /**
    * Opens a story's run (`script`), paused at the moment `from`. Later steps are not run yet, so the page cannot reveal answers. A protocol
-   * in the script runs without the user's consent, because it ran already when the story was loaded.
+   * in the saved run runs without the user's consent, because it ran already when the story was loaded.
    */
   openStory(story: ActiveStory, script: string, from: RunPosition): Promise<void> {
     return this.queue.exclusive("opening a story", async () => {

@@ -18,7 +18,7 @@ export async function bundledTexts(collection: Collection): Promise<Text[]> {
   return collection === "chapters" ? chapters : joinIntoEighths(chapters);
 }
 
-/** Fetches and returns the bundled texts that the jobs in a script refer to by hash. */
+/** Fetches and returns the bundled texts that the jobs in a saved run refer to by hash. */
 export async function textsIn(script: string): Promise<Text[]> {
   return (await Promise.all(collectionsIn(script).map(bundledTexts))).flat();
 }

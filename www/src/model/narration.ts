@@ -9,7 +9,7 @@ export interface RunPosition {
   readonly step: number;
 }
 
-/** The paragraphs of a story that are told at one moment. */
+/** The paragraphs of a story that are shown at one moment. */
 export interface Scene extends RunPosition {
   readonly paragraphs: readonly string[];
 }

@@ -16,7 +16,7 @@ export const protocolStyle = css`
       flex: 1 0 210px;
       min-height: 210px;
     }
-    /* The run that a search has found is told in full, and pushes the editor down. */
+    /* A counterexample is listed in full, and pushes the editor down. */
     :host([embedded]) .layout.layout:has(> sb-desk) sb-claims {
       max-height: none;
     }

@@ -23,7 +23,7 @@ export function sceneButtons(shown: Scene, choose: (scene: Scene) => void) {
   )}</div>`;
 }
 
-/** Loads the code of a scene. Returns false if it could not be fetched. */
+/** Loads the code of a scene. Returns false if the download fails. */
 export async function loadScene(scene: Scene): Promise<boolean> {
   try {
     if (scene === "diagram") await import("../../features/diagram/diagram.js");

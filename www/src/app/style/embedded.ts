@@ -1,4 +1,4 @@
-// The layout in the page of an author: the stage, what is told about it beside or below, and the controls under both. It fills the height
+// The layout in the page of an author: the stage, its narration beside or below, and the controls under both. It fills the height
 // of the element. If that has none, `--stage` is the height of the stage, and the rest has what it needs.
 
 import { css } from "lit";

@@ -95,7 +95,7 @@ export class TwoProtocols extends Panel {
   #otherRunSource: { readonly config: View["config"]; readonly code: string } | null = null;
   #isFollowing = false;
 
-  /** Creates the companion, a second engine that holds the other run, and the worker that writes that run's script. */
+  /** Creates the companion, a second engine that holds the other run, and the worker that saves that run as JSON. */
   override connectedCallback() {
     super.connectedCallback();
     // Tells the user why a click on the other run does nothing.

@@ -95,7 +95,7 @@ export class Source {
     const programs = connection.programs === "run";
     const margin = Math.max(MARGIN, to - from);
     const withMargin = { from: Math.max(0, Math.floor(from - margin)), to: Math.ceil(to + margin) };
-    // Each call replays a part of the run. Only the first call passes the script, and only if it is new.
+    // Each call replays a part of the run. Only the first call passes the saved run, and only if it is new.
     for (let run = isNew ? { script, programs } : null; ; run = null) {
       const ask = { run, to: end, from: withMargin.from, until: withMargin.to };
       const answer = await this.#worker.look(ask);

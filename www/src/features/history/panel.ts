@@ -263,7 +263,7 @@ export class HistoryPanel extends Panel {
   async #openRun({ keepsOld = false } = {}) {
     const step = this.view.frame.moment.step;
     const script = await this.connection.script().catch(() => null);
-    // The checker replays the run's script. It may run the user programs in it only if the user has allowed them for this run.
+    // The checker replays the saved run. It may run the user programs in it only if the user has allowed them for this run.
     const programs = this.connection.programs === "run";
     if (script !== null) await this.#histories.open({ kind: "run", script, step, programs }, keepsOld);
   }

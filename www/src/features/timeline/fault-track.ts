@@ -139,7 +139,7 @@ export class FaultTrack extends LitElement {
   #lastTrackJson = "";
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** The faults that have begun by the furthest moment of this branch. The list is cached until the script or that moment changes it. */
+  /** The faults that have begun by the furthest moment of this branch. The list is cached until the saved run or that moment changes it. */
   get #periods(): Period[] {
     const { frame, config } = this.view;
     const script = this.connection.recorded;
@@ -377,7 +377,7 @@ export class FaultTrack extends LitElement {
     // The new end if only the end has moved, else the new start, or the old start of a removed fault.
     const moment = (to?.at === period.at ? to.until : to?.at) ?? period.at;
     try {
-      // `moved` rewrites the script. `from` is the time of the first difference; later actions on single messages are dropped.
+      // `moved` rewrites the saved run. `from` is the time of the first difference; later actions on single messages are dropped.
       const {
         json,
         from,

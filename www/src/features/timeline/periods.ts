@@ -13,7 +13,7 @@ export interface Recorded {
 
 /** A fault from its beginning to its end. */
 export interface Period {
-  /** The places in the script of the actions that began it, and of those that ended it. */
+  /** The places in the saved run of the actions that began it, and of those that ended it. */
   readonly begun: readonly number[];
   readonly ended: readonly number[];
   /** Whether no other fault ended by the same actions. */
@@ -40,14 +40,14 @@ interface Effect {
   readonly repair?: Action;
 }
 
-/** What is needed to understand a script. */
+/** What is needed to understand a saved run. */
 export interface Cluster {
   readonly config: Config;
   readonly nodes: readonly NodeId[];
   name(node: NodeId): string;
 }
 
-/** Finds the faults among the actions of a script, each with the actions that began and ended it. */
+/** Finds the faults among the actions of a saved run, each with the actions that began and ended it. */
 export function periods(acts: readonly Recorded[], cluster: Cluster): Period[] {
   const found: (Omit<Period, "isAlone"> & { begun: number[]; ended: number[]; parts: Set<string> })[] = [];
   acts.forEach(({ at, act }, index) => {
@@ -89,7 +89,7 @@ export function periods(acts: readonly Recorded[], cluster: Cluster): Period[] {
 }
 
 /**
- * Rewrites the script `json`, so that a fault has the times `to` (null removes it) and the run ends at `end`. Also returns
+ * Rewrites the saved run `json`, so that a fault has the times `to` (null removes it) and the run ends at `end`. Also returns
  * `from`, the time of the first difference, and `left`, the number of later actions on single messages. Those actions are dropped,
  * because messages have other numbers in the new run.
  */

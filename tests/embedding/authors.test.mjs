@@ -176,7 +176,7 @@ test("a story of an author's own is a file, stands between the tags, or comes as
   assert.match(await tell("open none.txt"), /There is no file “none\.txt” here: the site answered 404/);
   assert.match(await tell("open own.html"), /There is a web page and no story at \/own\.html/);
   assert.match(await tell("open https://example.org/a.txt"), /is not on the site of this page/);
-  assert.match(await tell("baet 3"), /“baet” is no command\. Use beat, play, pause, .*crash, /);
+  assert.match(await tell("baet 3"), /“baet” is not a command\. Use beat, play, pause, .*crash, /);
   await tab.close();
 });
 

@@ -105,19 +105,19 @@ test("text asks and crashes the nodes, changes their program, and is told what i
 
   for (const [command, error] of [
     ["change disk to memory", /^Write this command as in: change "/],
-    ["change 'value' to 'x'", /“value” stands more than once/],
-    ["change 'tape' to 'paper'", /“tape” does not stand in the program/],
-    ["show 'tape'", /“tape” does not stand in the program/],
+    ["change 'value' to 'x'", /“value” occurs more than once/],
+    ["change 'tape' to 'paper'", /“tape” is not in the program/],
+    ["show 'tape'", /“tape” is not in the program/],
     ["skip soon", /^Say how much time/],
     ["ask N1 get", /get/],
-    ["chnage", /“chnage” is no command\. Use beat, .*change, restore, .*ask/],
+    ["chnage", /“chnage” is not a command\. Use beat, .*change, restore, .*ask/],
     ["change 'disk(' to 'disk(('", /cannot run\. Line 1: /],
   ])
     assert.match(await tell(cluster, command), error);
   await tab.close();
 });
 
-test("the manual's program between the tags runs, and an author is told of each mistake", async () => {
+test("the manual's program between the tags runs, and an author is told of each error", async () => {
   const example = examples(join(ROOT, "docs/embedding.md"), "html").find((one) => one.includes("splitbrain-protocol"));
   const { tab } = await visit("tags.html", example);
   const cluster = tab.locator("split-brain");
@@ -143,7 +143,7 @@ test("the manual's program between the tags runs, and an author is told of each 
   await set("nodes", "5");
   await node(cluster, "N5, promised");
   await set("nodes", "many");
-  await cluster.getByRole("alert").getByText("“many” is no number of nodes").waitFor();
+  await cluster.getByRole("alert").getByText("“many” is not a valid number of nodes").waitFor();
   await tab.close();
 });
 
@@ -180,7 +180,7 @@ test("a story tells of the element's protocol, and comes back after the reader h
   await tab.close();
 });
 
-test("a program in the address of a frame waits for a click, but one of the shelf does not", async () => {
+test("a program in the address of a frame waits for a click, but an example does not", async () => {
   const frame = (fragment) => open(`${address}node_modules/splitbrain/page/embed.html#${fragment}`);
   const code = (story) => deflateRawSync(story).toString("base64url");
   const changed = "title Changed\nprotocol given\nchange '`promised ' to '`swore '\n\n> Told.\n";
@@ -229,7 +229,7 @@ test("the README's protocol prints what the README says", () => {
   assert.equal(printed, examples(readme, "text")[1]);
 });
 
-test("an editor finds the words of a protocol, and the one mistake in their use", () => {
+test("an editor finds the protocol API, and the one error in its use", () => {
   write("typed.js", `/// <reference types="splitbrain/protocol" />\n${REGISTER}after("soon", "retry");\n`);
   const options = "--noEmit --allowJs --checkJs --module nodenext typed.js".split(" ");
   const { stdout } = spawnSync(join(ROOT, "node_modules/.bin/tsc"), options, { cwd: folder, encoding: "utf8" });

@@ -105,10 +105,10 @@ test("story prints the beats and the question, however the file was saved, and s
 test("story runs a protocol, and --protocol puts another program in its place", () => {
   write("count.txt", COUNT_STORY);
   expect(run(COMMAND, "story", "count.txt").stdout).toMatch(/N1 has counted to five.*The story holds/s);
-  write("mended.js", COUNT_STORY.split("---\n")[1]?.replace("memory(", "disk(") ?? "");
-  expect(run(COMMAND, "story", "count.txt", "--protocol", "mended.js")).toMatchObject({
+  write("fixed.js", COUNT_STORY.split("---\n")[1]?.replace("memory(", "disk(") ?? "");
+  expect(run(COMMAND, "story", "count.txt", "--protocol", "fixed.js")).toMatchObject({
     status: 1,
-    stdout: expect.stringMatching(/^count.txt: line 14: this is not so.*N1 state.count is 5/),
+    stdout: expect.stringMatching(/^count.txt: line 14: this is not true.*N1 state.count is 5/),
   });
 });
 

@@ -11,7 +11,7 @@ const clocks = (page: Page) =>
 const haveBoth = ([here, there]: unknown[]) => here !== undefined && there !== undefined;
 
 for (const size of EVERY_SIZE) {
-  test(`another future is shown beside the run, with what differs (${size})`, async ({ arrive }) => {
+  test(`another branch is shown beside the run, with what differs (${size})`, async ({ arrive }) => {
     const lab = await Lab.at(await arrive({ size }));
     const { page } = lab;
     await lab.show("Key/value");
@@ -22,7 +22,7 @@ for (const size of EVERY_SIZE) {
     const { name } = await lab.leader();
     const forkedAt = await lab.now();
 
-    await page.getByRole("button", { name: "Two futures" }).click();
+    await page.getByRole("button", { name: "Side by side" }).click();
     await page.getByText("There is only one run so far.").waitFor();
     await page.getByRole("button", { name: `What if ${name} crashed now?` }).click();
     const [ours, theirs] = [
@@ -87,7 +87,7 @@ test("two-phase commit and Raft go on beside each other by one clock", async ({ 
   const lab = await Lab.at(await arrive());
   const { page } = lab;
   await lab.openStory("Participants that must wait for the manager");
-  await page.getByRole("button", { name: "Two futures" }).click();
+  await page.getByRole("button", { name: "Side by side" }).click();
   // Raft stands there where its leader has just crashed. A majority elects another one, and the participants still wait.
   const raft = page.getByRole("group", { name: "A crashed leader is replaced" });
   await raft.getByRole("button", { name: "S3, crashed" }).waitFor();

@@ -13,11 +13,11 @@ test("a starter fails with a reason and a run to look at, a solution passes, and
   const first = levels.getByRole("listitem", { name: "Three nodes" });
   const editor = page.getByRole("textbox", { name: "Program: Unique ids" });
 
-  await levels.getByRole("button", { name: "Judge" }).click();
+  await levels.getByRole("button", { name: "Run the tests" }).click();
   await levels.getByText("0 of 3 levels passed.").waitFor();
   expect(await first.innerText()).toMatch(/no id is given twice[\s\S]*N\d gave \d+ to r\d+, and N\d gave it to/);
   await first.getByRole("button", { name: "Open this run" }).click();
-  await page.getByRole("heading", { level: 1, name: "This breaks “no id is given twice”." }).waitFor();
+  await page.getByRole("heading", { level: 1, name: "This violates “no id is given twice”." }).waitFor();
   await page.getByText(/At \d+ ms: N\d gave \d+ to r\d+, and N\d gave it to/).waitFor();
   expect(await editor.innerText()).not.toContain("always = client");
   expect(await barriers(page)).toEqual([]);

@@ -69,7 +69,7 @@ for (const size of PHONE_IN_PROOFS) {
     await page.getByText("The value is “1 at 0”, because keys have no versions here.").waitFor();
   });
 
-  test(`a steady load is set by sliders, at once and as acts of the run (${size})`, async ({ arrive }) => {
+  test(`a steady load is set by sliders, at once and as actions of the run (${size})`, async ({ arrive }) => {
     const lab = await Lab.at(await arrive({ size }));
     const { page } = lab;
     await lab.pause();

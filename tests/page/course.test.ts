@@ -76,17 +76,17 @@ for (const size of ["desk", "laptop", "phone"] satisfies Size[]) {
 
     // What the task allows is the only thing to do to a server, and stands in sight.
     await lab.server("S3").click();
-    const deeds = page.getByRole("group", { name: "Do to S3" }).getByRole("button");
-    await deeds.first().waitFor();
-    expect(await deeds.allTextContents()).toEqual([expect.stringMatching(/^Let its election timer run out/)]);
-    await comesIntoSight(deeds, "the act that the task allows");
+    const actions = page.getByRole("group", { name: "Do to S3" }).getByRole("button");
+    await actions.first().waitFor();
+    expect(await actions.allTextContents()).toEqual([expect.stringMatching(/^Let its election timer run out/)]);
+    await comesIntoSight(actions, "the action that the task allows");
     // A key that would end the attempt does nothing, and the page says why.
     await page.keyboard.press("c");
-    await page.getByText("This task does not let you crash a node. You may let a timer run out.").waitFor();
-    await deeds.click();
+    await page.getByText("This task does not let you crash a node. You may fire a timer.").waitFor();
+    await actions.click();
     await lab.play();
     await task.getByText("Well done.").waitFor();
-    await comesIntoSight(story.locator("p.take"), "the sentence to take along");
+    await comesIntoSight(story.locator("p.take"), "the takeaway");
     await comesIntoSight(story.getByRole("button", { name: "Next: One vote a term" }), "the way on");
   });
 }
@@ -121,7 +121,7 @@ for (const size of EVERY_SIZE)
     if (size === "phone") await fire.waitFor({ state: "detached" }).then(() => lab.server("S5").click());
     await fire.click();
     await task.getByText("Well done.").waitFor();
-    await comesIntoSight(story.locator("p.take"), "the sentence to take along");
+    await comesIntoSight(story.locator("p.take"), "the takeaway");
   });
 
 test("a challenge fails with a reason, is solved at the next try, and stays solved after a reload", async ({
@@ -163,7 +163,7 @@ test("a challenge fails with a reason, is solved at the next try, and stays solv
   await lab.play();
   await task.getByText("Well done.").waitFor();
   expect((await said.jsonValue()).join()).toContain("You only need to wait, so time runs faster.");
-  await task.getByText(/^You needed 3 acts/).waitFor();
+  await task.getByText(/^Solved in 3 actions/).waitFor();
   await task.getByRole("button", { name: "Share your solution" }).click();
   await until(
     () => page.getByRole("textbox", { name: "Link to this run" }).inputValue(),
@@ -176,7 +176,7 @@ test("a challenge fails with a reason, is solved at the next try, and stays solv
   await task.getByText("Well done.").waitFor();
   await lab.show("Stories");
   const listed = page.getByRole("button", { name: /Nobody leads/ });
-  await listed.getByText("solved in 3 acts").waitFor({ state: "attached" });
+  await listed.getByText("solved in 3 actions").waitFor({ state: "attached" });
   // The course goes on with the first lesson that is not done, and not after the last one that was open.
   await page.getByRole("button", { name: "Go on: A crashed leader is replaced" }).waitFor();
   await page.getByRole("searchbox", { name: "Search the stories" }).fill("two-phase");
@@ -187,7 +187,7 @@ test("a rule that must stay on is called so in a task, and the rest of what is a
   arrive,
 }) => {
   const { story } = new Lab(await arrive({ hash: "#story=challenges/unbreakable" }));
-  const allowed = story.getByRole("list", { name: "Allowed acts" });
+  const allowed = story.getByRole("list", { name: "Allowed actions" });
   await allowed.getByText("Rules stay on").waitFor();
   expect(await allowed.getByText("switch a rule").count()).toBe(0);
 });

@@ -23,7 +23,7 @@ for (const size of EVERY_SIZE) {
     const told = page.locator("sb-diagram").getByRole("status");
     await told.getByText("timer ran out").waitFor();
     await until(
-      () => page.getByText(/^Going through the run again/).count(),
+      () => page.getByText(/^Replaying the run: /).count(),
       (count) => count === 0,
       "the diagram has reached the moment shown",
     );

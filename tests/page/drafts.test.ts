@@ -66,10 +66,10 @@ const PATTERN: Editor = {
   async open(page) {
     await field(page, "Pasted lines").fill("10:00:01 ship 1 has the helm in watch 4\n");
     await button(page, "Read these lines").click();
-    const summary = page.getByText(/^Your lesson (is still|has)/);
+    const summary = page.getByText(/^Your log patterns(: none yet| \(\d+\))/);
     await summary.waitFor();
-    if (!(await field(page, "Lesson").isVisible())) await summary.click();
-    return field(page, "Lesson");
+    if (!(await field(page, "Log patterns").isVisible())) await summary.click();
+    return field(page, "Log patterns");
   },
 };
 

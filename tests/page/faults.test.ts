@@ -63,7 +63,7 @@ const TO_A_NODE: readonly ActionButton[] = [
   ["a crash", /S1.* crashed/, (at) => at.hand.press(at.button("Crash"))],
   ["a restart", /S1 was restarted/, (at) => at.hand.press(at.button("Restart"))],
   ["a pause", /S1 was paused/, (at) => at.hand.press(at.button("Pause S1"))],
-  ["a resume", /S1 goes on after its pause/, (at) => at.hand.press(at.button("Let S1 go on"))],
+  ["a resume", /S1 goes on after its pause/, (at) => at.hand.press(at.button("Resume S1"))],
   [
     "a slow node",
     /S1 was slowed down by 100 ms/,
@@ -82,8 +82,8 @@ const TO_A_NODE: readonly ActionButton[] = [
     /S1's election timer was put off/,
     async (at) => {
       // A server that was just restarted has yet to take its first step.
-      for (let i = 0; i < 40 && (await at.button(/^Put its election timer off/).count()) === 0; i++) await step(at);
-      await at.hand.press(at.button(/^Put its election timer off/));
+      for (let i = 0; i < 40 && (await at.button(/^Postpone its election timer/).count()) === 0; i++) await step(at);
+      await at.hand.press(at.button(/^Postpone its election timer/));
     },
   ],
   [
@@ -92,8 +92,8 @@ const TO_A_NODE: readonly ActionButton[] = [
     (at) => at.hand.press(at.button(/^Let its election timer run out/)),
   ],
   ["a slow disk", /S1's writes now take 100 ms/, (at) => at.hand.choose(at.select("Disk of S1"), "100–200 ms")],
-  ["a stalled disk", /S1's disk was stopped/, (at) => at.hand.press(at.button("Stop its disk"))],
-  ["a disk that goes on", /S1's disk goes on/, (at) => at.hand.press(at.button("Let its disk go on"))],
+  ["a stalled disk", /S1's disk was stopped/, (at) => at.hand.press(at.button("Stall its disk"))],
+  ["a disk that goes on", /S1's disk goes on/, (at) => at.hand.press(at.button("Resume its disk"))],
   ["isolation", /S1 was cut off from all others/, (at) => at.hand.press(at.button(/^Isolate/))],
   ["reconnection", /The link from (.* to S1|S1 to .*) was opened/, (at) => at.hand.press(at.button(/^Reconnect/))],
   [
@@ -122,12 +122,12 @@ const TO_A_NODE: readonly ActionButton[] = [
   [
     "a link that doubles",
     /quality of the link from S1 to S2/,
-    (at) => at.hand.choose(at.select("Messages doubled, S1 to S2"), "half"),
+    (at) => at.hand.choose(at.select("Messages duplicated, S1 to S2"), "half"),
   ],
   [
     "a link that reorders",
     /quality of the link from S2 to S1/,
-    (at) => at.hand.choose(at.select("Messages overtaken, S2 to S1"), "1 in 20"),
+    (at) => at.hand.choose(at.select("Messages reordered, S2 to S1"), "1 in 20"),
   ],
   [
     "a link between a client and a server",
@@ -166,15 +166,15 @@ const fromTheMenu = (item: string) => async (at: Place) => {
 };
 
 const TO_THE_CLUSTER: readonly ActionButton[] = [
-  ["loss everywhere", /The quality of every link was changed/, fromTheMenu("Lose one message in five")],
-  ["doubling everywhere", /The quality of every link was changed/, fromTheMenu("Deliver one message in five twice")],
-  ["reordering everywhere", /The quality of every link was changed/, fromTheMenu("Overtake one message in five")],
+  ["loss everywhere", /The quality of every link was changed/, fromTheMenu("Drop 20% of messages")],
+  ["doubling everywhere", /The quality of every link was changed/, fromTheMenu("Duplicate 20% of messages")],
+  ["reordering everywhere", /The quality of every link was changed/, fromTheMenu("Reorder 20% of messages")],
   ["a slow network", /The quality of every link was changed/, fromTheMenu("Slow network")],
   ["a bridge", /The network was split: S1 S2 \| S4 S5\./, fromTheMenu("Build a bridge")],
-  ["healing", /Every link was opened/, fromTheMenu("Heal all links")],
+  ["healing", /The network healed/, fromTheMenu("Heal all links")],
   ["links cut one way", /The link from S\d to S\d was cut/, fromTheMenu("Deafen the leader")],
-  ["everything mended", /Every link was opened|The quality .* was changed/, fromTheMenu("Mend everything")],
-  ["another future", /Chance has a new seed/, fromTheMenu("Another future")],
+  ["everything repaired", /The network healed|The quality .* was changed/, fromTheMenu("Repair all")],
+  ["a new seed", /The run was reseeded with \d+/, fromTheMenu("Reseed from here")],
   [
     "three sets",
     /The network was split: S2 S3 \| S1 S4 \| S5 C1\./,
@@ -231,7 +231,7 @@ for (const hand of HANDS) {
     await inspector.waitFor();
     for (const deed of TO_A_NODE) await does(deed);
     // A link that holds its messages would hold the one that is taken.
-    await fromTheMenu("Mend everything")(at);
+    await fromTheMenu("Repair all")(at);
     for (const deed of TO_A_MESSAGE) {
       if ((await at.button("Drop").count()) === 0 || (await at.button("Drop").isDisabled())) await takeAMessage(at);
       await does(deed);

@@ -103,9 +103,9 @@ test("a line of a log pattern that fits nothing is named where it is typed, and 
   const page = await arrive({ hash: "#logs" });
   await page.getByRole("textbox", { name: "Pasted lines" }).fill("10:00:01 ship 1 has the helm in watch 4\n");
   await page.getByRole("button", { name: "Read these lines" }).click();
-  await page.getByText("Your lesson is still empty").click();
+  await page.getByText("Your log patterns: none yet").click();
   await page
-    .getByRole("textbox", { name: "Lesson" })
+    .getByRole("textbox", { name: "Log patterns" })
     .fill("# Ships\nleads: ship {who=1} has the wheel in watch {term=4}");
   await page.getByRole("button", { name: "Use this text" }).click();
   const remark = page.getByRole("region", { name: "Remarks" }).getByText(/line 2/i);

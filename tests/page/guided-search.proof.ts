@@ -2,11 +2,11 @@
 // The rules that came with the museum of real bugs are searched for in tests/engine/museum.rs.
 
 import { expect } from "vitest";
-import { hunt } from "./support/guided-search.js";
+import { searchWithout } from "./support/guided-search.js";
 import { Lab } from "./support/lab.js";
 import { test } from "./support/visit.js";
 
-const SNAPSHOTS = { "Snapshot near, bytes": "400" };
+const SNAPSHOTS = { "Snapshot threshold, bytes": "400" };
 const BUSY = { Clients: "6" };
 const MEMBERS = { Servers: "4", "Spare servers": "2" };
 
@@ -62,25 +62,25 @@ const RULES: readonly (readonly [rule: string, settings?: Record<string, string>
 ];
 
 /** How long a search may take, in milliseconds. */
-const PATIENCE_MS = 90_000;
+const TIMEOUT_MS = 90_000;
 
 for (const [rule, settings] of RULES) {
-  test(`without “${rule}” something breaks`, { timeout: 5 * PATIENCE_MS }, async ({ arrive }) => {
+  test(`without “${rule}” something breaks`, { timeout: 5 * TIMEOUT_MS }, async ({ arrive }) => {
     const lab = await Lab.at(await arrive());
     await lab.newRun({ "MapReduce workers": "0", ...settings });
     await lab.leader();
     const begun = performance.now();
     const seconds = () => `${((performance.now() - begun) / 1000).toFixed(1)} s`;
-    const region = await hunt(lab, rule);
-    await region.getByText(/ can break[:.] /).waitFor({ timeout: 2 * PATIENCE_MS });
+    const region = await searchWithout(lab, rule);
+    await region.getByText(/ can be violated[:.] /).waitFor({ timeout: 2 * TIMEOUT_MS });
     const first = seconds();
     // The search goes on after a broken promise, for a property that matters to others.
-    const again = region.getByRole("button", { name: "Find a run that breaks it" });
+    const again = region.getByRole("button", { name: "Find a counterexample" });
     await again
-      .waitFor({ timeout: PATIENCE_MS })
+      .waitFor({ timeout: TIMEOUT_MS })
       .catch(() => region.getByRole("button", { name: "Cancel" }).first().click());
     const found = seconds();
-    await region.getByRole("button", { name: "Copy as a test" }).waitFor({ timeout: PATIENCE_MS });
+    await region.getByRole("button", { name: "Copy as a test" }).waitFor({ timeout: TIMEOUT_MS });
     const [property, acts] = await region.locator(".finding strong").allTextContents();
     console.log(`| ${[rule, first, found, seconds(), property, acts].join(" | ")} |`);
     expect(Number.parseInt(acts ?? "", 10)).toBeLessThan(30);

@@ -1,19 +1,19 @@
-// The search for a run that breaks a property, in the panel Checks.
+// The guided search, in the panel Checks.
 
 import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
-import { hunt } from "./support/guided-search.js";
+import { searchWithout } from "./support/guided-search.js";
 import { Lab, until } from "./support/lab.js";
 import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
 for (const size of PHONE_IN_PROOFS) {
-  test(`a run that breaks a property is found, made small and opened (${size})`, async ({ arrive }) => {
+  test(`a counterexample is found, shrunk and opened (${size})`, async ({ arrive }) => {
     const lab = await Lab.at(await arrive({ size }));
     // Without workers some settings have no use. They stay in their places, so that “Start” does too.
     await lab.newRun({ "MapReduce workers": "0" });
     await lab.leader();
-    const region = await hunt(lab, "Log consistency check");
-    await region.getByText(/ can break[:.] /).waitFor();
+    const region = await searchWithout(lab, "Log consistency check");
+    await region.getByText(/ can be violated[:.] /).waitFor();
     await region.getByRole("button", { name: "Copy as a test" }).waitFor({ timeout: 120_000 });
     expect(await region.getByRole("listitem").count()).toBeGreaterThan(3);
     expect(await barriers(lab.page)).toEqual([]);
@@ -22,11 +22,11 @@ for (const size of PHONE_IN_PROOFS) {
       navigator.clipboard.writeText = () => Promise.reject(new DOMException("No.", "NotAllowedError"));
     });
     await region.getByRole("button", { name: "Copy the link" }).click();
-    const link = region.getByRole("textbox", { name: "To copy" });
+    const link = region.getByRole("textbox", { name: "Link to copy" });
     await link.waitFor();
     expect(await link.inputValue()).toMatch(/^http.*#run=/);
     await region.getByRole("button", { name: "Open it" }).click();
-    await lab.button(/\d+ propert(y|ies) broken/).waitFor();
+    await lab.button(/\d+ propert(y|ies) violated/).waitFor();
   });
 }
 
@@ -36,9 +36,9 @@ test("nothing breaks in the real protocol, the page answers meanwhile, and the s
   const lab = await Lab.paused(await arrive());
   await lab.leader();
   await lab.show("Checks");
-  await lab.button("Its futures").click();
-  const region = lab.page.getByRole("region", { name: "Break it" });
-  await region.getByRole("button", { name: "Find a run that breaks it" }).click();
+  await lab.button("Searches").click();
+  const region = lab.page.getByRole("region", { name: "Guided search" });
+  await region.getByRole("button", { name: "Find a counterexample" }).click();
   const progress = region.getByRole("progressbar", { name: "Runs tried" });
   await until(
     () => progress.evaluate((bar: HTMLProgressElement) => bar.value),
@@ -53,5 +53,5 @@ test("nothing breaks in the real protocol, the page answers meanwhile, and the s
     "the run goes on",
   );
   await region.getByRole("button", { name: "Cancel" }).click();
-  await region.getByText(/^Nothing broke in [\d,]+ runs/).waitFor();
+  await region.getByText(/^No violation in [\d,]+ runs/).waitFor();
 });

@@ -109,7 +109,7 @@ async function mark(lab: Lab, from: string, to: string): Promise<Point> {
 }
 
 for (const { by, visitor, hand } of HANDS) {
-  test(`a message is hurried, held back, kept at the door, handed over and thrown away by ${by}`, async ({
+  test(`a message is hurried, held back, held before arrival, handed over and thrown away by ${by}`, async ({
     arrive,
   }) => {
     const page = await arrive(visitor);
@@ -129,7 +129,7 @@ for (const { by, visitor, hand } of HANDS) {
     for (const [target, says, becomes] of [
       [part(at, door, 0.5), /arrives .* sooner/, /^arrives in (?!0)/],
       [part(at, a, 0.8), /arrives .* later/, /^arrives in/],
-      [door, /waits at S\d's door until you release it/, /^held$/],
+      [door, /waits just before S\d until you release it/, /^held$/],
       [b, /arrives now/, /^arrives in 0/],
       [aside, /is lost/, /^gone$/],
     ] as const) {
@@ -273,7 +273,7 @@ test("the inspector does to a message what a hand does, and a shared link repeat
   const before = await fate(lab);
   await buttons.getByRole("button", { name: /sooner$/ }).click();
   await fates(lab, (now) => now !== before, "it arrives sooner");
-  await buttons.getByRole("button", { name: "Hold at the door" }).click();
+  await buttons.getByRole("button", { name: "Hold before arrival" }).click();
   await fates(lab, (now) => now === "held", "it is held");
   await lab.button("Close the inspector").click();
 

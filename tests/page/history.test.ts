@@ -57,7 +57,7 @@ async function saved(page: Page, name: string): Promise<string> {
 }
 
 for (const size of PHONE_IN_PROOFS) {
-  test(`the samples are judged, and the error is found by a click and by keys (${size})`, async ({ arrive }) => {
+  test(`the samples are checked, and the error is found by a click and by keys (${size})`, async ({ arrive }) => {
     const lab = await Lab.at(await arrive({ size }));
     const { page } = lab;
     await lab.show("History");
@@ -90,7 +90,7 @@ for (const size of PHONE_IN_PROOFS) {
     await chosen(page).getByText("write 3", { exact: true }).waitFor();
   });
 
-  test(`the run's own operations are judged, and a bar leads to its way (${size})`, async ({ arrive }) => {
+  test(`the run's own operations are checked, and a bar leads to its way (${size})`, async ({ arrive }) => {
     const lab = await Lab.at(await arrive({ size }));
     const { page } = lab;
     await lab.fast();
@@ -112,7 +112,7 @@ for (const size of PHONE_IN_PROOFS) {
       (now) => now < moment,
       "the moment is shown at which it came into a log",
     );
-    const again = verdict(page).getByRole("button", { name: "Judge this run up to now" });
+    const again = verdict(page).getByRole("button", { name: "Check this run up to now" });
     await again.click();
     // Until then the operations in view are those of before.
     await again.waitFor({ state: "hidden" });
@@ -122,7 +122,7 @@ for (const size of PHONE_IN_PROOFS) {
   });
 }
 
-test("a file is judged, saved in three forms, and read again from each that can be read", async ({ arrive }) => {
+test("a file is checked, saved in three formats, and read again from each that can be read", async ({ arrive }) => {
   const lab = await Lab.paused(await arrive());
   const { page } = lab;
   await lab.show("History");
@@ -151,7 +151,7 @@ test("what is no history is answered with line, column and what would be one", a
   await page.getByText("Paste one").click();
   const paste = async (text: string) => {
     await page.getByRole("textbox", { name: "History as text" }).fill(text);
-    await page.getByRole("button", { name: "Judge it" }).click();
+    await page.getByRole("button", { name: "Check it" }).click();
   };
   await paste("");
   await page.getByRole("alert").getByText("Paste a history first").waitFor();
@@ -174,7 +174,7 @@ test("what is no history is answered with line, column and what would be one", a
   await page.getByRole("alert").getByText("it has 513 MiB, and a history has at most 512 MiB").waitFor();
 });
 
-test("a verdict names its assumptions, and a user's own model can judge", async ({ arrive }) => {
+test("a verdict names its assumptions, and a user's own model can check it", async ({ arrive }) => {
   const lab = await Lab.at(await arrive());
   const { page } = lab;
   await lab.pause();
@@ -182,11 +182,11 @@ test("a verdict names its assumptions, and a user's own model can judge", async 
   const done = (f: string, value: string) =>
     ["invoke", "ok"].map((type) => `{:process 0 :type :${type} :f :${f} :value ${value} :tag 1}\n`).join("");
   await drop(page, "zero.edn", done("read", "0") + done("write", "1") + done("read", "nil"));
-  await verdict(page).getByText("Passed over: tag.").waitFor();
+  await verdict(page).getByText("Ignored: tag.").waitFor();
   await verdict(page).getByRole("button", { name: "Begin with 0" }).click();
   await verdict(page).getByRole("button", { name: "Take nil as unknown" }).click();
   await verdict(page).getByText("✓ Linearizable.").waitFor();
-  await page.getByText("Options: at first 0, nil is unknown").click();
+  await page.getByText("Options: initial value 0, nil is unknown").click();
   await page.getByLabel("Initial value").fill("");
   await page.keyboard.press("Enter");
   await verdict(page).getByText("Not linearizable.").waitFor();
@@ -200,7 +200,7 @@ test("a verdict names its assumptions, and a user's own model can judge", async 
     ["return [true, 0]", "✓ Linearizable."],
   ] as const) {
     await page.getByLabel("Your model in JavaScript").fill(`const initial = 0;\nfunction step() { ${body} }`);
-    await page.getByRole("button", { name: "Judge by this model" }).click();
+    await page.getByRole("button", { name: "Check with this model" }).click();
     await page.getByText(said).waitFor();
   }
 });
@@ -218,11 +218,11 @@ test("a search without end shows how far it is, and stops when it is told to", a
   events.push("{:process 50, :type :invoke, :f :read, :value nil}", "{:process 50, :type :ok, :f :read, :value 99}");
   await page.getByText("Paste one").click();
   await page.getByRole("textbox", { name: "History as text" }).fill(events.join("\n"));
-  await page.getByRole("button", { name: "Judge it" }).click();
-  const going = page.getByRole("group", { name: "Judging the history" });
+  await page.getByRole("button", { name: "Check it" }).click();
+  const going = page.getByRole("group", { name: "Checking the history" });
   await page.getByText("Not decided.").waitFor();
   await page.getByRole("button", { name: "Search ten times longer" }).click();
-  await going.getByText(/Judging it: [\d,]+ steps/).waitFor();
+  await going.getByText(/Checking it: [\d,]+ steps/).waitFor();
   await going.getByRole("button", { name: "Cancel" }).click();
   await page.getByText("Not decided.").waitFor();
   expect(await going.count()).toBe(0);

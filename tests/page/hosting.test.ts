@@ -73,6 +73,6 @@ test("a user's Raft opens in a page that came by plain HTTP from another machine
   const page = await arrive({ hash: "#your-raft" });
   await page.evaluate(() => Reflect.deleteProperty(Crypto.prototype, "subtle"));
   await page.getByLabel("Choose raft.wasm").setInputFiles(join(import.meta.dirname, "../../target/go/raft.wasm"));
-  await page.getByRole("button", { name: "Look for trouble" }).waitFor();
+  await page.getByRole("button", { name: "Look for bugs" }).waitFor();
   await (await Lab.at(page)).leader();
 });

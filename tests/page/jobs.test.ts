@@ -67,7 +67,7 @@ for (const size of PHONE_IN_PROOFS) {
     await page.locator(".cm-lintRange-error").waitFor();
     expect(await jobs.phase("map").count()).toBe(0);
     // The whole text may be another matter.
-    await page.getByRole("button", { name: "Run it all the same" }).click();
+    await page.getByRole("button", { name: "Run it anyway" }).click();
     await page
       .getByRole("alert")
       .filter({ hasText: /^The job failed.*line 5, column \d+: / })
@@ -274,7 +274,7 @@ test("code in a link is shown first and runs after a click only", async ({ arriv
 
   for (const choice of ["Run this code", "Open without running", "Do not open it"]) {
     const page = await arrive({ hash });
-    const gate = page.getByRole("dialog", { name: "This run holds code" });
+    const gate = page.getByRole("dialog", { name: "This run contains code" });
     await gate.waitFor();
     await gate.getByText("emit(word").waitFor();
     const friend = new Lab(page);

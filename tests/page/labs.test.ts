@@ -131,7 +131,7 @@ test("a rule that is off is noticed by the course's tests, and the failed run is
   await failed.first().waitFor();
   await failed.first().getByRole("button", { name: /^Open/ }).click();
   await until(
-    () => page.getByRole("button", { name: /propert(y|ies) broken/ }).count(),
+    () => page.getByRole("button", { name: /propert(y|ies) violated/ }).count(),
     (n) => n > 0,
     "the run shows where it broke",
   );

@@ -96,7 +96,7 @@ async function stepOfPaxos(section: Locator) {
         `the answers are ${answers}`,
       );
     },
-    claim: (claim: string, state: "holds" | "broken" | "open") =>
+    claim: (claim: string, state: "holds" | "violated" | "open") =>
       cluster.locator("sb-claims li", { hasText: claim }).getByRole("img", { name: state }).first().waitFor(),
   };
 }
@@ -125,14 +125,14 @@ test("all that the tutorial about Paxos says of its runs happens in them", async
   await two.labels("red", "blue", "green");
   await two.click("Play the run", "12 s");
   await two.answers(null, null, null);
-  await two.claim("everyone is told", "broken");
+  await two.claim("everyone is told", "violated");
   await two.claim(CHOSEN, "holds");
 
   const three = await step(3);
   await three.click("Play the run");
   await three.answers("red", "blue");
   await three.labels(...Array(3).fill("promised 7 · blue"));
-  await three.claim(CHOSEN, "broken");
+  await three.claim(CHOSEN, "violated");
   await three.cluster.getByRole("button", { name: "Go there" }).waitFor();
 
   const four = await step(4);
@@ -158,10 +158,10 @@ test("all that the tutorial about Paxos says of its runs happens in them", async
   await five.answers("red", "red", "red");
   await five.claim(CHOSEN, "holds");
   await five.click("find a run that breaks it", "0 s");
-  await five.claim(CHOSEN, "broken");
+  await five.claim(CHOSEN, "violated");
   expect(await five.cluster.getByRole("list", { name: "What happens" }).innerText()).toMatch(/N\d crashed/);
   await five.click("Put the acceptor back on the disk", "20 s");
-  await five.cluster.getByText("Your new code runs under the acts that broke the old one").waitFor();
+  await five.cluster.getByText("Your new code runs under the actions of the old counterexample").waitFor();
   await five.claim(CHOSEN, "holds");
 
   expect([one, two, three, four, five].flatMap(({ unused }) => [...unused])).toEqual([]);

@@ -8,7 +8,7 @@ test("a client of five servers waits for 20 seconds only if three fail, and that
   const lab = await Lab.paused(await arrive());
   const search = lab.page.getByRole("region", { name: "A long wait" });
   await lab.show("Checks");
-  await lab.button("Its futures").click();
+  await lab.button("Searches").click();
   await search.getByRole("spinbutton").fill("20");
   await lab.page.keyboard.press("Enter");
   await search.getByText("C1 waits longer than 20 s after 3 faults").waitFor();

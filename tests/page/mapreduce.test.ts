@@ -39,7 +39,7 @@ for (const size of PHONE_IN_PROOFS) {
     expect(await done()).toBe(all);
     // The crashed worker's task was given to another.
     expect(await page.getByRole("img", { name: /^Tasks:/ }).getAttribute("aria-label")).toMatch(
-      /135 of 135 maps and 10 of 10 reduces done, [1-9]\d* re-issued/,
+      /135 of 135 maps and 10 of 10 reduces done, [1-9]\d* reassigned/,
     );
     await workers.getByText("crashed").waitFor();
 

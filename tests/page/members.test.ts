@@ -43,12 +43,12 @@ test("three servers become five and then three others, under three busy clients 
   await change(lab, ["S1", "S2", "S3", "S4", "S5"]);
   await lab.doBreak("Crash a follower");
   await vote(lab, ["S4", "S5"]);
-  await lab.doBreak("Mend everything");
+  await lab.doBreak("Repair all");
 
   await change(lab, ["S6", "S7", "S8"]);
   await lab.doBreak("Crash the leader");
   await vote(lab, ["S6", "S7", "S8"]);
-  await lab.doBreak("Mend everything");
+  await lab.doBreak("Repair all");
   const last = await lab.leader(({ name }) => ["S6", "S7", "S8"].includes(name));
   expect(last.committed).toBeGreaterThan(first.committed + 50);
 

@@ -11,7 +11,7 @@ import { EVERY_SIZE, test } from "./support/visit.js";
 const program = (name: string) => join(import.meta.dirname, `../../target/go/${name}.wasm`);
 
 for (const size of EVERY_SIZE) {
-  test(`a visitor lets a Raft with a mistake take the seats, and sees the step that breaks it (${size})`, async ({
+  test(`a visitor lets a Raft with a bug run as the servers, and sees the step that breaks it (${size})`, async ({
     arrive,
   }) => {
     const page = await arrive({ size, first: true });
@@ -28,13 +28,13 @@ for (const size of EVERY_SIZE) {
     await page.getByRole("button", { name: "Test my own lab" }).click();
     await inSight("Try one of ours, which has a bug");
     await page.getByRole("button", { name: "Try one of ours, which has a bug" }).click();
-    await inSight("Look for trouble");
+    await inSight("Look for bugs");
     const lab = await Lab.at(page);
     expect(await lab.servers()).toHaveLength(5);
 
-    await page.getByRole("button", { name: "Look for trouble" }).click();
-    await page.getByRole("group", { name: "Judging" }).waitFor();
-    // While it is judged, the page answers.
+    await page.getByRole("button", { name: "Look for bugs" }).click();
+    await page.getByRole("group", { name: "Testing" }).waitFor();
+    // While it is checked, the page answers.
     await lab.button("All details").click();
     await lab.show("Checks");
     await page
@@ -51,7 +51,7 @@ for (const size of EVERY_SIZE) {
 
     const running = (await lab.servers()).find((server) => server.role !== "crashed");
     await lab.server(running?.name ?? "").click();
-    await page.getByText("Where it stands in your code").click();
+    await page.getByText("Stack traces in your code").click();
     await page
       .getByRole("list", { name: "Goroutines" })
       .getByText(/raft\.go:\d+/)
@@ -63,7 +63,7 @@ for (const size of EVERY_SIZE) {
 test("the servers of a visitor's program are crashed, cut off and asked like ours", async ({ arrive }) => {
   const page = await arrive({ hash: "#your-raft" });
   await page.getByLabel("Choose raft.wasm").setInputFiles(program("raft"));
-  await page.getByRole("button", { name: "Look for trouble" }).waitFor();
+  await page.getByRole("button", { name: "Look for bugs" }).waitFor();
   const lab = await Lab.at(page);
   await lab.fast();
   const first = await lab.leader();
@@ -170,7 +170,7 @@ test("a wrong answer of a service opens at the client that got it, which runs th
   await page.getByRole("heading", { name: /^C\d got “(Get|Put) Err=/ }).waitFor();
   await page.getByText("Your program runs as the servers and the clients of the cluster.").waitFor();
   await page.getByRole("button", { name: /^C1/ }).first().click();
-  await page.getByText("Where it stands in your code").click();
+  await page.getByText("Stack traces in your code").click();
   await page.getByRole("list", { name: "Goroutines" }).or(page.getByText("None of its goroutines")).first().waitFor();
 });
 

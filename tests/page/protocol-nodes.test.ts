@@ -27,7 +27,7 @@ always("a well-known value is never lost", () => everywhere(() => store.writes =
 client(100, "N1", "set", 7);
 show(() => "value " + cache.value + " <i>and a label that is much longer than the room below a node</i>", () => cache.value);`;
 
-const CLAIM = "a well-known value is never lost";
+const PROPERTY = "a well-known value is never lost";
 /** The moment at which N1's copies are half-way, since a message takes 100 ms and a write 1 ms. */
 const HALF_WAY = 251_000;
 
@@ -45,7 +45,7 @@ async function open(arrive: Arrive, at: number, visitor: Visitor = {}): Promise<
   const script = { splitbrain: 2, engine: "1.0.0", config, acts: [], saved: { at, step: Number.MAX_SAFE_INTEGER } };
   const lab = new Lab(await arrive({ ...visitor, hash: `#run=${await encoded(JSON.stringify(script))}` }));
   await lab.button("Run this code").click();
-  await lab.page.getByRole("group", { name: "Claims" }).waitFor();
+  await lab.page.getByRole("group", { name: "Properties" }).waitFor();
   await until(
     () => lab.now(),
     (now) => now === at,
@@ -118,7 +118,7 @@ test("the stage shows labels and named messages, and a message, a link and a nod
   await inspector.getByRole("group", { name: "Requests" }).getByText("r2 set [4, 2]").waitFor();
 });
 
-test("steps, the diagram and two futures speak in the protocol's words", async ({ arrive }) => {
+test("steps, the diagram and the side-by-side view use the protocol's names", async ({ arrive }) => {
   const lab = await open(arrive, 320_000);
   const { page } = lab;
   await lab.button("All details").click();
@@ -133,7 +133,7 @@ test("steps, the diagram and two futures speak in the protocol's words", async (
 
   await lab.button("Diagram").click();
   await page.getByRole("toolbar", { name: "Diagram" }).getByRole("button", { name: "All" }).click();
-  await page.getByText("Going through the run again").waitFor({ state: "detached" });
+  await page.getByText("Replaying the run:").waitFor({ state: "detached" });
   for (const [form, wanted] of [
     ["svg", />copy-over<\/text>/],
     ["mermaid", /\n {2}N1->>N2: copy-over, 301.0 ms\n/],
@@ -143,45 +143,50 @@ test("steps, the diagram and two futures speak in the protocol's words", async (
     expect(await text(await (await download).createReadStream())).toMatch(wanted);
   }
 
-  await lab.button("Two futures").click();
+  await lab.button("Side by side").click();
   await lab.button("What if N1 crashed now?").click();
-  await page.getByRole("group", { name: "This run" }).getByText("1 claim broken").waitFor();
+  await page.getByRole("group", { name: "This run" }).getByText("1 property violated").waitFor();
   const other = page.getByRole("group", { name: "The other branch" });
-  await other.getByText("no claim broken").waitFor();
+  await other.getByText("no violation").waitFor();
   await other.getByRole("button", { name: /^N1, value 7/ }).waitFor();
 });
 
-test("the three searches break the claim, and the small run opens without another question", async ({ arrive }) => {
+test("the three searches violate the property, and the counterexample opens without another question", async ({
+  arrive,
+}) => {
   const lab = await open(arrive, HALF_WAY);
   const { page } = lab;
   await lab.button("All details").click();
   await lab.show("Checks");
-  await lab.button("Its futures").click();
+  await lab.button("Searches").click();
 
-  const orders = page.getByRole("region", { name: "Every order" });
-  await orders.getByRole("combobox", { name: "Crashes" }).selectOption("1");
-  await orders.getByRole("button", { name: "Try every order" }).click();
-  await orders.getByText(`“${CLAIM}” breaks after 1 event`).waitFor();
+  const checker = page.getByRole("region", { name: "Model checking" });
+  await checker.getByRole("combobox", { name: "Crashes" }).selectOption("1");
+  await checker.getByRole("button", { name: "Check the model" }).click();
+  await checker.getByText(`“${PROPERTY}” is violated after 1 event`).waitFor();
   expect(await page.getByRole("region", { name: "A long wait" }).count()).toBe(0);
 
-  const futures = page.getByRole("region", { name: "Search from here" });
-  await futures.getByRole("combobox", { name: "futures" }).selectOption("200");
-  await futures.getByRole("combobox", { name: "seconds each" }).selectOption("1");
-  await futures.getByRole("button", { name: "Search", exact: true }).click();
-  await futures.getByRole("list", { name: "Broken claims" }).getByText(`“${CLAIM}”`).waitFor();
-  await futures.getByRole("list", { name: "Costs" }).getByText("messages for each request").waitFor();
-  expect(await futures.getByText(/Who leads/).count()).toBe(0);
+  const random = page.getByRole("region", { name: "Random search" });
+  await random.getByRole("combobox", { name: "runs" }).selectOption("200");
+  await random.getByRole("combobox", { name: "seconds each" }).selectOption("1");
+  await random.getByRole("button", { name: "Search", exact: true }).click();
+  await random.getByRole("list", { name: "Violated properties" }).getByText(`“${PROPERTY}”`).waitFor();
+  await random.getByRole("list", { name: "Costs" }).getByText("messages for each request").waitFor();
+  expect(await random.getByText(/Who leads/).count()).toBe(0);
 
-  const hunt = page.getByRole("region", { name: "Break it" });
-  await hunt.getByRole("button", { name: "Find a run that breaks it" }).click();
-  await hunt.getByRole("list", { name: "What happens" }).getByText(`That breaks the claim “${CLAIM}”`).waitFor();
-  await hunt.getByText(/, with \d nodes?:/).waitFor();
-  await hunt.getByRole("button", { name: "Open it" }).click();
+  const guided = page.getByRole("region", { name: "Guided search" });
+  await guided.getByRole("button", { name: "Find a counterexample" }).click();
+  await guided
+    .getByRole("list", { name: "What happens" })
+    .getByText(`That violates the property “${PROPERTY}”`)
+    .waitFor();
+  await guided.getByText(/, with \d nodes?:/).waitFor();
+  await guided.getByRole("button", { name: "Open it" }).click();
   await lab.button("This run").click();
   const broken = page
     .getByRole("tabpanel")
     .getByRole("listitem")
-    .filter({ hasText: `${CLAIM} is broken` });
+    .filter({ hasText: `${PROPERTY} is violated` });
   await broken.getByText(/s, step \d+: /).waitFor();
   await lab.button("Step back").click();
   await broken.waitFor({ state: "detached" });
@@ -189,8 +194,8 @@ test("the three searches break the claim, and the small run opens without anothe
   await broken.waitFor();
 
   // What was found says nothing about another text.
-  await lab.button("Its futures").click();
-  const findings = page.getByRole("tabpanel").getByText(`“${CLAIM}”`, { exact: true });
+  await lab.button("Searches").click();
+  const findings = page.getByRole("tabpanel").getByText(`“${PROPERTY}”`, { exact: true });
   await findings.first().waitFor();
   await page.getByRole("textbox", { name: /^Program/ }).fill(CODE.replace("cache = memory", "cache = disk"));
   await findings.first().waitFor({ state: "detached" });
@@ -204,7 +209,7 @@ test("two protocols get the same faults, on one clock", async ({ arrive }) => {
     page.getByRole("group", { name: "Multi-Paxos" }),
     page.getByRole("group", { name: "Raft", exact: true }),
   ];
-  await theirs.getByRole("list", { name: "Claims" }).waitFor();
+  await theirs.getByRole("list", { name: "Properties" }).waitFor();
   await lab.pause();
   await ours.getByRole("button", { name: /^N3\b/ }).click();
   await page.getByRole("region", { name: "Inspector" }).getByRole("button", { name: "Crash", exact: true }).click();
@@ -212,7 +217,7 @@ test("two protocols get the same faults, on one clock", async ({ arrive }) => {
   await lab.fast();
   await lab.play();
   for (const side of [ours, theirs])
-    await side.getByText(/[1-9]\d* of \d+ answered · [1-9][\d,]* messages · half of the answers within/).waitFor();
+    await side.getByText(/[1-9]\d* of \d+ answered · [1-9][\d,]* messages · median latency/).waitFor();
   await page
     .getByRole("table", { name: "Answers" })
     .getByRole("row", { name: /^r\d+ append .* from N[12] .* from N[12]$/ })

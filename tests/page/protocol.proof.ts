@@ -1,4 +1,4 @@
-// For each protocol of the shelf, by real clicks: its first change breaks the claim that it names, the search finds that, and the run is small.
+// For each example protocol, by real clicks: its first change breaks the claim that it names, the search finds that, and the run is small.
 
 import { expect } from "vitest";
 import shelf from "../../core/example-protocols/index.json";
@@ -6,7 +6,7 @@ import { test } from "./support/visit.js";
 import { Workshop } from "./support/workshop.js";
 
 for (const { name, changes } of shelf)
-  test(`one change breaks ${name} in a run of at most 12 acts`, async ({ arrive }) => {
+  test(`one change breaks ${name} in a run of at most 12 actions`, async ({ arrive }) => {
     const workshop = await Workshop.of(await arrive({ hash: `#protocol=${name}` }));
     await workshop.change();
     const began = performance.now();

@@ -66,7 +66,7 @@ test("what is typed runs at the same moment with the same faults, and a wrong li
   await workshop.labelled("N1", "has null");
 });
 
-test("one change breaks Paxos, and the link to the small run runs only after a click", async ({ arrive }) => {
+test("one change breaks Paxos, and the link to the counterexample runs only after a click", async ({ arrive }) => {
   const page = await arrive({ first: true, colorScheme: "dark", permissions: ["clipboard-read", "clipboard-write"] });
   await page.getByRole("button", { name: /^Write a protocol/ }).click();
   const workshop = await Workshop.of(page);
@@ -74,7 +74,7 @@ test("one change breaks Paxos, and the link to the small run runs only after a c
   const { broken, acts } = await workshop.search();
   expect(broken).toEqual(["only one value is chosen"]);
   expect(acts).toBeLessThanOrEqual(12);
-  await workshop.claims.getByText("says memory where disk stood").waitFor();
+  await workshop.properties.getByText("says memory where disk stood").waitFor();
   expect(await barriers(page)).toEqual([]);
   await workshop.button("Copy the link").click();
   await page.getByText("Copied.").waitFor();
@@ -82,7 +82,7 @@ test("one change breaks Paxos, and the link to the small run runs only after a c
 
   // The same acts do no harm to the right code.
   await workshop.change("Undo this change");
-  await workshop.claims.getByText("Your new code runs under the acts that broke the old one").waitFor();
+  await workshop.properties.getByText("Your new code runs under the actions of the old counterexample").waitFor();
   await expect.poll(() => workshop.broken.count(), { timeout: 30_000 }).toBe(0);
 
   // Another program is not judged by the requests of that run.
@@ -96,7 +96,7 @@ client(1, "N1", "add", 7);`);
   const friend = await arrive({ hash });
   const fetched: string[] = [];
   friend.context().on("request", (request) => fetched.push(request.url()));
-  const question = friend.getByRole("dialog", { name: "This run holds code" });
+  const question = friend.getByRole("dialog", { name: "This run contains code" });
   await question.getByText("acceptor = memory").waitFor();
   await question.getByRole("button", { name: "Do not open it" }).click();
   await Lab.at(friend);
@@ -129,7 +129,7 @@ const HARMFUL: readonly (readonly [code: string, line: number, says: RegExp])[] 
   [ticking('for (let i = 0; i < 1e6; i++) send(me, "ping");'), 4, /too much in one step/],
   [ticking("state.ticks = Date.now();"), 4, /no real clock/],
   [ticking("state.a = state.b = [1];"), 4, /hold the same list/],
-  [ticking("state.ticks = next();", "ticks", COUNTER), 3, /two runs part in timer\("tick"/],
+  [ticking("state.ticks = next();", "ticks", COUNTER), 3, /two runs diverge in timer\("tick"/],
 ];
 
 test("a program that never ends, floods or hides something gets a sentence at its line, and the run goes on", async ({
@@ -156,7 +156,7 @@ test("a program that never ends, floods or hides something gets a sentence at it
   await page
     .locator("sb-page")
     .evaluate((shown) => (shown as unknown as { provokeTrap(): Promise<void> }).provokeTrap());
-  await page.getByRole("alert").getByText("A fresh one was started and your run restored").waitFor();
+  await page.getByRole("alert").getByText("It was restarted and your run restored").waitFor();
   await workshop.write(ticking("state.ticks++;", "restored"));
   await workshop.labelled("N1", "restored");
 });

@@ -1,4 +1,4 @@
-// The search through the futures of a moment, in the panel Checks.
+// The random search, in the panel Checks.
 
 import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
@@ -6,7 +6,7 @@ import { Lab, until } from "./support/lab.js";
 import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
 for (const size of PHONE_IN_PROOFS) {
-  test(`a search tells what breaks without a rule, opens such a future, and finds the step that decided it (${size})`, async ({
+  test(`a random search shows what is violated without a rule, opens such a run, and finds the step that decided it (${size})`, async ({
     arrive,
   }) => {
     const lab = await Lab.at(await arrive({ size }));
@@ -14,9 +14,9 @@ for (const size of PHONE_IN_PROOFS) {
     await lab.show("Rules");
     await page.getByRole("switch", { name: "Majority to win" }).click();
     await lab.show("Checks");
-    await lab.button("Its futures").click();
-    const search = page.getByRole("region", { name: "Search from here" });
-    await search.getByRole("combobox", { name: "futures" }).selectOption("200");
+    await lab.button("Searches").click();
+    const search = page.getByRole("region", { name: "Random search" });
+    await search.getByRole("combobox", { name: "runs" }).selectOption("200");
     await search.getByRole("button", { name: "Search" }).click();
     // The search runs beside the page, which goes on as before.
     await search.getByRole("button", { name: "Cancel" }).waitFor();
@@ -24,13 +24,13 @@ for (const size of PHONE_IN_PROOFS) {
     await page.getByTitle("One step forward (→)").click();
     expect(await lab.now()).toBeGreaterThanOrEqual(before);
     await search.getByRole("list", { name: "Leaders" }).waitFor();
-    const broken = search.getByRole("list", { name: "Broken properties" }).getByRole("listitem").first();
+    const broken = search.getByRole("list", { name: "Violated properties" }).getByRole("listitem").first();
     await broken.waitFor();
     await search.getByRole("button", { name: "Cancel" }).waitFor({ state: "detached" });
     expect(await barriers(page)).toEqual([]);
 
     await broken.getByRole("button", { name: "Open one" }).click();
-    await lab.button(/1 property broken|\d+ properties broken/).waitFor();
+    await lab.button(/1 property violated|\d+ properties violated/).waitFor();
     expect(await page.getByRole("combobox", { name: "Branch" }).locator("option").count()).toBe(2);
 
     const likely = page.getByRole("region", { name: "When did it become likely?" });

@@ -125,7 +125,7 @@ test("a test of Raft has only notes, and its own test here", async ({ arrive }) 
   await page.getByText("seed 1, at the moment that the test is about").waitFor();
 });
 
-test("what is not understood in such a page is named, and nothing is judged silently", async ({ arrive }) => {
+test("what is not understood in such a page is named, and nothing is checked silently", async ({ arrive }) => {
   const lab = await Lab.paused(await arrive());
   const { page } = lab;
   await lab.show("History");

@@ -27,7 +27,7 @@ test("dropped logs are drawn and hold, a line and its place lead to each other, 
   const then = await lab.now();
 
   await logs.drop(etcd("s1"), file("s2.log.gz", gzipSync(readFileSync(etcd("s2")))), etcd("s3"));
-  await logs.says(logs.headline, /^Nothing is found broken: \d properties hold/);
+  await logs.says(logs.headline, /^No violation found: \d properties hold/);
   await page.getByText(/^3 servers\. \d+ of 483 lines/).waitFor();
   expect(page.url()).toMatch(/#logs$/);
   expect(await barriers(page)).toEqual([]);
@@ -90,13 +90,13 @@ test("a breach opens at its line, and leads to its story and to our Raft, and ba
   await logs.says(logs.headline, /voted for S0 and .*S2 in term 2/);
   await logs.says(logs.chosenLine, /28\s+009235 VOTE S1 votes for S2 in T2/);
   const verdict = page.getByRole("list", { name: "Verdicts" }).getByRole("listitem").first();
-  await logs.says(verdict, /broken.*Check.*Rule/s);
+  await logs.says(verdict, /violated.*Check.*Rule/s);
   expect(await barriers(page)).toEqual([]);
   expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true);
   await verdict.getByRole("button", { name: "student.log:20" }).click();
   await logs.says(logs.chosenLine, "S1 votes for S0 in T2");
 
-  await verdict.getByRole("button", { name: "See this mistake in a story" }).click();
+  await verdict.getByRole("button", { name: "See this bug in a story" }).click();
   await lab.story.waitFor();
   await logs.button("Back to my logs").click();
   await logs.says(logs.chosenLine, "S1 votes for S0 in T2");
@@ -118,7 +118,7 @@ const OWN_WORDS = `12:00:01.100 ship 1 wants the helm in round 7
 12:00:03.209 ship 3 has the helm in round 8
 `;
 
-test("an unknown form is taught by pointing, and its lesson is kept, sent as a link and dropped as a file", async ({
+test("an unknown log format gets patterns by pointing, and they are kept, sent as a link and dropped as a file", async ({
   arrive,
 }) => {
   const page = await arrive({ hash: "#logs", size: "laptop", permissions: ["clipboard-read", "clipboard-write"] });
@@ -140,27 +140,27 @@ test("an unknown form is taught by pointing, and its lesson is kept, sent as a l
       await slots.nth(slot).click();
       await sentence.getByRole("group").getByRole("button", { name: field, exact: true }).click();
     }
-    await sentence.getByRole("button", { name: "That is right" }).click();
+    await sentence.getByRole("button", { name: "Add pattern" }).click();
   };
   await paste(logs);
-  await page.getByRole("heading", { name: "These are the sentences in your log" }).waitFor();
+  await page.getByRole("heading", { name: "Kinds of line in your log" }).waitFor();
   await teach("has the helm", "leads", ["who writes", "term"]);
   await page.getByText("2 of 7 lines are understood").waitFor();
   await logs.picture.waitFor();
   await teach("backs ship", "votes", ["term", "who writes"]);
-  await page.getByText(/Broken at\s+pasted:6/).waitFor();
+  await page.getByText(/Violated at\s+pasted:6/).waitFor();
   expect(await barriers(page)).toEqual([]);
 
-  await page.getByText("Your lesson has 2 lines").click();
+  await page.getByText("Your log patterns (2)").click();
   await logs.button("Copy link").click();
   await page.getByText("Copied.").waitFor();
   const link = await page.evaluate(() => navigator.clipboard.readText());
-  const lesson = page.getByRole("textbox", { name: "Lesson" });
+  const lesson = page.getByRole("textbox", { name: "Log patterns" });
   const text = await lesson.inputValue();
   await lesson.fill(`${text}sings: ship {who=1}`);
   await logs.button("Use this text").click();
   await logs.says(page.getByRole("alert"), /line 3/i);
-  await page.getByText(/Broken at\s+pasted:6/).waitFor();
+  await page.getByText(/Violated at\s+pasted:6/).waitFor();
   await logs.button("Undo").click();
   await page.getByText("2 of 7 lines are understood").waitFor();
 
@@ -168,12 +168,12 @@ test("an unknown form is taught by pointing, and its lesson is kept, sent as a l
   await paste(logs);
   await page.getByText("2 of 7 lines are understood").waitFor();
   await logs.drop(file("logs.lesson", text));
-  await page.getByText(/Broken at\s+pasted:6/).waitFor();
+  await page.getByText(/Violated at\s+pasted:6/).waitFor();
 
   const friend = new LogsView(await arrive({ hash: new URL(link).hash }));
-  await friend.page.getByText("The lesson is kept").waitFor();
+  await friend.page.getByText("The log patterns are saved").waitFor();
   await paste(friend);
-  await friend.page.getByText(/Broken at\s+pasted:6/).waitFor();
+  await friend.page.getByText(/Violated at\s+pasted:6/).waitFor();
 });
 
 test("files that are no logs are refused by name, and the others are read", async ({ arrive }) => {

@@ -66,7 +66,7 @@ test("a visitor who ignores the ways in and clicks a server plays", async ({ arr
   expect(await page.getByRole("button", { name: /^Just play/ }).count()).toBe(0);
 });
 
-test("the cluster keeps its place when the page tells what a visitor has managed", async ({ arrive }) => {
+test("the cluster keeps its place when the page shows an achievement", async ({ arrive }) => {
   const page = await arrive({ size: "laptop", first: true });
   const lab = await Lab.at(page);
   await page.getByRole("button", { name: /^Just play/ }).click();
@@ -74,7 +74,7 @@ test("the cluster keeps its place when the page tells what a visitor has managed
   await lab.doBreak("Isolate the leader");
   const drawn = lab.server("S1").locator("circle.track");
   const before = await drawn.boundingBox();
-  await page.getByRole("region", { name: "Managed" }).waitFor();
+  await page.getByRole("region", { name: "Achievement" }).waitFor();
   expect(await drawn.boundingBox()).toEqual(before);
 });
 
@@ -114,7 +114,7 @@ test("a new run has the settings that were chosen", async ({ arrive }) => {
     "Pre-votes": "on",
     "Leader checks its quorum": "on",
     Reads: "under a lease",
-    "Snapshot near, bytes": "",
+    "Snapshot threshold, bytes": "",
   });
   await until(
     () => lab.servers(),

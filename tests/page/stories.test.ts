@@ -60,7 +60,7 @@ for (const size of EVERY_SIZE) {
   });
 }
 
-test("a story without one of the rules opens on a paused page, and the page says that a property is broken while it is", async ({
+test("a story without one of the rules opens on a paused page, and the page says that a property is violated while it is", async ({
   arrive,
 }) => {
   const lab = await Lab.at(await arrive());
@@ -70,7 +70,7 @@ test("a story without one of the rules opens on a paused page, and the page says
     ({ text }) => /^breaks .*leader-completeness/m.test(text) && !/^goal /m.test(text),
   );
   await lab.openStory(breaking?.title ?? "");
-  const broken = page.getByRole("main").getByText(/^This rule was broken: /);
+  const broken = page.getByRole("main").getByText(/^This property was violated: /);
   expect(await broken.count()).toBe(0);
 
   while ((await broken.count()) === 0) {
@@ -80,7 +80,7 @@ test("a story without one of the rules opens on a paused page, and the page says
   // Nothing covers the headline, the tabs or "Why?".
   expect(await page.getByRole("alert").count()).toBe(0);
   await page.getByRole("main").getByRole("button", { name: "Checks" }).click();
-  await page.getByRole("button", { name: "Go to where it broke" }).first().waitFor();
+  await page.getByRole("button", { name: "Go to the violation" }).first().waitFor();
   // Its link leads to this moment, and not to the one at which the property broke.
   const now = await lab.now();
   const theirs = new Lab(await arrive({ hash: new URL(await lab.link()).hash }));

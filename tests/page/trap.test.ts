@@ -24,7 +24,7 @@ for (const size of PHONE_IN_PROOFS) {
     await page.locator("sb-page").evaluate((one) => (one as unknown as { provokeTrap(): Promise<void> }).provokeTrap());
     const alert = page.getByRole("alert").filter({ hasText: /\w/ });
     await alert.waitFor();
-    expect(await alert.innerText()).toMatch(/engine stopped.*fresh one was started.*restored/s);
+    expect(await alert.innerText()).toMatch(/engine stopped.*It was restarted.*restored/s);
     await until(
       () => lab.now(),
       (now) => now === before.now,

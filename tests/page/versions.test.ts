@@ -41,7 +41,7 @@ test("a new run can have versions in place of sessions: a put names one, and a l
     (n) => n === 1,
     "the other client gets the lock",
   );
-  expect(await page.getByRole("button", { name: /propert(y|ies) broken/ }).count()).toBe(0);
+  expect(await page.getByRole("button", { name: /propert(y|ies) violated/ }).count()).toBe(0);
   await lab.pause();
   await lab.show("History");
   await page.getByRole("region", { name: "Verdict" }).getByText("Linearizable.").waitFor();

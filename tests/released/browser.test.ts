@@ -137,7 +137,7 @@ async function load(page: Page, address: string): Promise<void> {
 async function expectLogPattern(page: Page, { text }: Release): Promise<void> {
   await page.getByRole("textbox", { name: "Pasted lines" }).fill(text("logs/ships.log"));
   await page.getByRole("button", { name: "Read these lines" }).click();
-  await page.getByText(/Broken at\s+pasted:6/).waitFor();
+  await page.getByText(/Violated at\s+pasted:6/).waitFor();
 }
 
 interface Links {
@@ -162,7 +162,7 @@ stillOpens(
       await page
         .getByRole("listitem")
         .filter({ hasText: "no confirmed addition is lost" })
-        .getByRole("img", { name: "broken" })
+        .getByRole("img", { name: "violated" })
         .waitFor();
       await load(page, ownStory);
       await page.getByRole("heading", { name: "A story of mine" }).waitFor();

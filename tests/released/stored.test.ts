@@ -107,7 +107,7 @@ stillOpens("each failure of a user's program in Go fails again in the same step"
 });
 
 stillOpens(
-  "each protocol of the shelf has its text, which stories quote",
+  "each example protocol has its text, which stories quote",
   ({ json }) => {
     for (const name of some(json<Record<string, string[]>>("language.json")["The shelf"] ?? [])) {
       const { protocol } = JSON.parse(json<Saved>(`runs/shelf-${name}.json`).script).config;

@@ -95,7 +95,7 @@ fn a_job_that_cannot_be_run_is_refused() {
         ),
         (
             json!({ "app": "word-count", "reduceTasks": 1001, "inputs": [{ "name": "a", "text": "" }] }),
-            "1000 is the most",
+            "the limit is 1000",
         ),
         (
             json!({ "app": "word-count", "reduceTasks": 4e9, "inputs": [{ "name": "a", "text": "" }] }),

@@ -89,7 +89,7 @@ export class JobPanel {
     );
   }
 
-  /** How the tasks stand, in words: maps and reduces done, re-issued, backups, lost. */
+  /** How the tasks stand, in words: maps and reduces done, reassigned, backups, lost. */
   async tasks(): Promise<string> {
     return (await this.page.getByRole("img", { name: /^Tasks:/ }).getAttribute("aria-label")) ?? "";
   }

@@ -18,15 +18,15 @@ export interface Listing {
 }
 
 /** How long the page may take to show something on a busy machine, in milliseconds. */
-const PATIENCE = 60_000;
+const TIMEOUT = 60_000;
 /** The pause between two looks doubles from the first to the longest, in milliseconds: a search by role costs the page about 5. */
 const FIRST_PAUSE = 20;
-const LONGEST_PAUSE = 80;
+const MAX_PAUSE = 80;
 
 /** Waits until what `read` returns satisfies `wanted`, and returns it. */
 export async function until<T>(read: () => Promise<T>, wanted: (value: T) => boolean, claim: string): Promise<T> {
-  const end = Date.now() + PATIENCE;
-  for (let pause = FIRST_PAUSE; ; pause = Math.min(2 * pause, LONGEST_PAUSE)) {
+  const end = Date.now() + TIMEOUT;
+  for (let pause = FIRST_PAUSE; ; pause = Math.min(2 * pause, MAX_PAUSE)) {
     const value = await read();
     if (wanted(value)) return value;
     if (Date.now() > end) throw new Error(`It did not happen that ${claim}; last seen: ${JSON.stringify(value)}`);

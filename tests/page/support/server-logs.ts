@@ -27,7 +27,7 @@ export class LogsView {
     await element.filter({ hasText: text }).first().waitFor();
   }
 
-  async show(tab: "Verdicts" | "What happened" | "Teach" | "Files"): Promise<void> {
+  async show(tab: "Verdicts" | "What happened" | "Patterns" | "Files"): Promise<void> {
     await this.page.getByRole("tab", { name: tab }).click();
   }
 

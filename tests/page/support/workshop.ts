@@ -20,8 +20,8 @@ export class Workshop extends Lab {
     return this.page.getByRole("region", { name: "Program" }).getByRole("status");
   }
 
-  get claims(): Locator {
-    return this.page.getByRole("group", { name: "Claims" });
+  get properties(): Locator {
+    return this.page.getByRole("group", { name: "Properties" });
   }
 
   /** Waits until a node has this label under it. */
@@ -63,19 +63,19 @@ export class Workshop extends Lab {
     await this.button(button).first().click();
   }
 
-  /** Searches, and returns the broken claims and the number of acts of the small run. Throws if none is found. */
+  /** Searches, and returns the violated properties and the number of actions of the counterexample. Throws if none is found. */
   async search(): Promise<{ broken: string[]; acts: number }> {
-    await this.button("Find a run that breaks it").click();
-    const end = this.claims.getByText(/^\s*(Found in|Nothing broke)/).or(this.page.getByRole("alert"));
+    await this.button("Find a counterexample").click();
+    const end = this.properties.getByText(/^\s*(Found in|No violation)/).or(this.page.getByRole("alert"));
     const said = (await end.first().textContent({ timeout: 120_000 })) ?? "";
-    const acts = /Made small: (\d+) act/.exec(said)?.[1];
+    const acts = /Shrunk to (\d+) action/.exec(said)?.[1];
     if (acts === undefined) throw new Error(said);
     await this.broken.first().waitFor();
     return { broken: await this.broken.locator("strong").allTextContents(), acts: Number(acts) };
   }
 
-  /** The claims that are broken at the moment shown. */
+  /** The properties that are violated at the moment shown. */
   get broken(): Locator {
-    return this.claims.getByRole("listitem").filter({ has: this.page.getByRole("img", { name: "broken" }) });
+    return this.properties.getByRole("listitem").filter({ has: this.page.getByRole("img", { name: "violated" }) });
   }
 }

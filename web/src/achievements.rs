@@ -28,7 +28,6 @@ pub struct Managed {
     pub text: String,
 }
 
-/// Returns all achievements, each with its occurrence in this run, if any.
 pub(crate) fn achievements(run: &Run) -> Vec<Feat> {
     let all = run.timeline().subject().feats().iter();
     all.map(|(feat, occurrence)| Feat {

@@ -123,7 +123,6 @@ pub struct Verdict {
     pub broken: u32,
 }
 
-/// Collects everything that the page draws of the run's present moment.
 pub(crate) fn frame(run: &Run) -> Frame {
     let timeline = run.timeline();
     let (world, watch) = (timeline.world(), timeline.subject());

@@ -169,7 +169,6 @@ pub struct Assignment {
 }
 
 impl JobInput {
-    /// Converts the page's description of a job to the job that the simulator runs.
     pub(crate) fn job(&self) -> mapreduce::Job {
         let inputs = self.inputs.iter().map(|input| Input::new(&input.name, &input.text)).collect();
         let JobInput { app, reduce_tasks, records, combine, skip_bad_records, .. } = self;
@@ -230,7 +229,6 @@ pub(crate) fn job(world: &World<Member>, watch: &Watch) -> Option<Job> {
     })
 }
 
-/// Converts a worker's state for the page.
 pub(crate) fn worker(view: &WorkerView) -> Worker {
     Worker {
         task: view.attempt.as_ref().map(|attempt| Assignment {

@@ -52,7 +52,6 @@ pub struct Ahead {
 
 /// Returns the marks that the run would get up to the time `at`, without moving the run. Stops earlier if `keep_going` returns false.
 pub(crate) fn ahead(run: &Run, at: Time, mut keep_going: impl FnMut() -> bool) -> Ahead {
-    // `LATEST` is the time limit of all runs.
     let (until, marks) = run.timeline().ahead(at.min(LATEST), &mut keep_going);
     Ahead { until: until.0, marks: marks.iter().map(|event| mark_in(run, event)).collect() }
 }

@@ -127,7 +127,6 @@ pub(crate) fn operations(run: &Run, count: u64) -> Vec<Way> {
     latest.take(usize::try_from(count).unwrap_or(usize::MAX)).map(operation_with_path).collect()
 }
 
-/// Converts an operation and its path through the cluster for the page.
 fn operation_with_path(operation: &operations::Operation) -> Way {
     // These three convert a node on the path, an entry in a log and a server's reply for the page.
     let station = |&operations::Station { node, moment }: &operations::Station| Station {

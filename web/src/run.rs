@@ -166,7 +166,6 @@ impl Run {
         let branch = self.timeline.now().branch as usize;
         // A branch without a label is new: it is labelled with the description of this action and its time.
         if branch > self.labels.len() {
-            // The last step of the trace is this action, and `tell` describes it in a sentence.
             let description =
                 self.timeline.trace().next_back().map(|step| tell(step, self.timeline.subject().roster()));
             let action_text = description.map_or(String::new(), |description| description.text);

@@ -79,7 +79,6 @@ pub(crate) fn why(
     Ok(steps)
 }
 
-/// Describes a step for the page.
 fn describe_step(step: &Step<Member>, roster: Roster) -> ToldStep {
     let description = tell(step, roster);
     ToldStep {

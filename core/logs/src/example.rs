@@ -136,7 +136,6 @@ impl Example {
         twice.map_or(Ok(example), |field| Err(format!("`{}` is marked twice", field.name())))
     }
 
-    /// Returns the fields that the example marks.
     pub(crate) fn fields(&self) -> impl Iterator<Item = Field> {
         self.phrases.iter().flat_map(|phrase| &phrase.parts).filter_map(|part| match part {
             Part::Slot { field, .. } => Some(*field),

@@ -37,7 +37,6 @@ struct Accepted {
     deadline: Time,
 }
 
-/// The progress of an agreement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Look {
     /// Not finished: call [`One::look`] again at this time.

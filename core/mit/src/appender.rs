@@ -11,7 +11,6 @@ use splitbrain::cluster::Act;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::{Op, Reply, Text};
 
-/// A user that appends.
 #[derive(Clone, Debug)]
 pub(super) struct Appender {
     me: u32,
@@ -25,7 +24,6 @@ pub(super) struct Appender {
 }
 
 impl Appender {
-    /// Creates the user with the number `me`. `work` says which keys it uses.
     pub(super) fn new(me: u32, work: Work) -> Appender {
         Appender { me, work, written: 0, expected: None, awaits_reply: false }
     }

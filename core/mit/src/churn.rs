@@ -10,7 +10,6 @@ use splitbrain::protocols::raft::log::Index;
 /// How long the client waits after each check whether its command was delivered, in milliseconds.
 const POLL_DELAYS_MS: [u64; 5] = [10, 20, 50, 100, 200];
 
-/// A client.
 #[derive(Clone, Debug)]
 pub(super) struct Churn {
     me: u64,
@@ -28,7 +27,6 @@ struct Waiting {
 }
 
 impl Churn {
-    /// Creates the client with the number `me`, which has given no command yet.
     pub(super) fn new(me: u64) -> Churn {
         Churn { me, waiting: None, seen: Vec::new() }
     }

@@ -14,7 +14,6 @@ use splitbrain::protocols::kv::{Command, Text};
 use splitbrain::protocols::raft::log::Index;
 use splitbrain::protocols::raft::{Output, Snapshot};
 
-/// Everything that has been delivered so far.
 #[derive(Clone, Debug)]
 pub(super) struct Deliveries {
     /// The command at each index, from index 1, as the first server delivered it.
@@ -120,12 +119,10 @@ impl Deliveries {
         Ok(())
     }
 
-    /// Returns how many servers have delivered this index.
     pub(super) fn committed(&self, index: Index) -> usize {
         self.highest.iter().filter(|&&highest| highest >= index).count()
     }
 
-    /// Returns the command that was delivered at this index.
     pub(super) fn at(&self, index: Index) -> Option<&Text> {
         self.agreed.get(usize::try_from(index.checked_sub(1)?).ok()?)
     }

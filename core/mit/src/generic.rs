@@ -30,7 +30,6 @@ pub(super) const fn of(users: u16) -> Generic {
 const LOG_LIMIT: u64 = 8;
 
 impl Generic {
-    /// Makes the test stop and restart all servers in each round.
     pub(super) const fn restarts(self) -> Generic {
         Generic { restarts: true, ..self }
     }

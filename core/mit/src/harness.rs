@@ -25,7 +25,6 @@ use splitbrain::protocols::raft::view::Role;
 use splitbrain::sim::timeline::{Place, Recorded, Script, Subject};
 use splitbrain::sim::{Fault, FlightAction, Status, World};
 
-/// The result of a part of a test, or the failure that ended the test.
 pub(super) type Try<T> = Result<T, Failure>;
 
 /// The state of one lab's tester besides the simulated world: what it has observed, and the clients that run in parallel with
@@ -74,7 +73,6 @@ pub(super) trait Lab: Sized {
     }
 }
 
-/// A running test.
 pub(super) struct Harness<L> {
     config: Config,
     world: World<Member>,
@@ -152,22 +150,18 @@ impl<L: Lab> Harness<L> {
         &self.config
     }
 
-    /// Returns the checks with their state so far.
     pub(super) fn watch(&self) -> &Watch {
         &self.watch
     }
 
-    /// Returns the simulated world.
     pub(super) fn world(&self) -> &World<Member> {
         &self.world
     }
 
-    /// Returns the current time of the world.
     pub(super) fn now(&self) -> Time {
         self.world.now()
     }
 
-    /// Returns the number of servers.
     pub(super) fn servers(&self) -> usize {
         usize::from(self.config.servers)
     }
@@ -188,7 +182,6 @@ impl<L: Lab> Harness<L> {
         self.draw(1_000) < per_mille
     }
 
-    /// Makes the test fail.
     pub(super) fn fail<T>(&self, why: impl FnOnce() -> String) -> Try<T> {
         self.fail_perhaps_unlucky(false, why)
     }
@@ -208,7 +201,6 @@ impl<L: Lab> Harness<L> {
         self.fail(|| self.stalled(why))
     }
 
-    /// Makes the test fail if the condition is false.
     pub(super) fn expect(&self, holds: bool, why: impl FnOnce() -> String) -> Try<()> {
         if holds { Ok(()) } else { self.fail(why) }
     }
@@ -218,7 +210,6 @@ impl<L: Lab> Harness<L> {
         self.opening_moment = Some(self.current_moment());
     }
 
-    /// Returns true if the nodes run a user's own key/value service.
     pub(super) fn has_own_service(&self) -> bool {
         self.config.seating.service
     }
@@ -255,7 +246,6 @@ impl<L: Lab> Harness<L> {
         self.figures_before_test = self.total_figures();
     }
 
-    /// Returns the figures that the tester reports.
     pub(super) fn figures(&self) -> Figures {
         self.total_figures().since(&self.figures_before_test)
     }
@@ -297,7 +287,6 @@ impl<L: Lab> Harness<L> {
         }
     }
 
-    /// Waits until all clients have finished.
     pub(super) fn join_clients(&mut self) -> Try<()> {
         let ended = self.wait_until(Time::ZERO + TEST_TIMEOUT, |harness| harness.lab.clients_have_ended())?;
         let why = "a client was not done after 120 s";
@@ -370,7 +359,6 @@ impl<L: Lab> Harness<L> {
         self.act(Act::Network { mode })
     }
 
-    /// Returns true if a server is running.
     pub(super) fn is_up(&self, server: usize) -> bool {
         self.world.status(id(server)) == Status::Up
     }
@@ -421,7 +409,6 @@ impl<L: Lab> Harness<L> {
     }
 }
 
-/// Returns the node of a server.
 pub(super) fn id(server: usize) -> NodeId {
     NodeId(server as u16)
 }

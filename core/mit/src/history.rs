@@ -143,7 +143,6 @@ fn for_checker(operation: &Operation) -> Option<linearizable::Operation> {
     seen(operation.client.0.into(), &operation.op, operation.called.0, returned)
 }
 
-/// Returns the model by which the history of this service is checked.
 fn model_of(service: Service) -> Model {
     if service == Service::Versions { Model::Versions } else { Model::KeyValue }
 }

@@ -214,7 +214,6 @@ impl Lab1 {
         }
     }
 
-    /// Plans a fault for this time.
     fn plan_fault(&mut self, at: Time, fault: Fault) {
         self.draws += 1;
         self.planned_faults.insert((at, self.draws), fault.into());
@@ -264,7 +263,6 @@ impl JobTester {
         self.start(0..workers)
     }
 
-    /// Starts the processes of these workers.
     pub(super) fn start(&mut self, workers: Range<usize>) -> Try<()> {
         let all = self.config().roster().workers();
         let mut these = all.skip(workers.start).take(workers.len());
@@ -329,7 +327,6 @@ impl JobTester {
         files(self.world()).into_iter().flat_map(|files| files.outputs(JOB))
     }
 
-    /// Returns all lines of the job's output.
     pub(super) fn lines(&self) -> Vec<String> {
         let texts = self.outputs().map(|(_, file)| file.text());
         texts.flat_map(|text| text.lines().map(String::from).collect::<Vec<_>>()).collect()

@@ -62,12 +62,10 @@ pub(super) const TESTS: &[Test] = &[
         .unreliable(),
 ];
 
-/// Returns an operation that writes `value` only if `key` has this version.
 fn put(key: &str, value: &str, version: u64) -> Op {
     Op::PutAt { key: key.into(), value: value.into(), version }
 }
 
-/// Returns an operation that reads `key`.
 fn get(key: &str) -> Op {
     Op::Get { key: key.into() }
 }

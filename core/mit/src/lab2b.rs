@@ -78,7 +78,6 @@ fn rpc_byte_count(t: &mut Tester) -> Try<()> {
     }
 }
 
-/// Returns a random text with `size` letters.
 fn random_text(t: &mut Tester, size: u64) -> String {
     (0..size).map(|_| char::from(b'a' + t.draw(26) as u8)).collect()
 }
@@ -121,7 +120,6 @@ fn leaders_fail(t: &mut Tester) -> Try<()> {
     check_not_delivered(t, 4)
 }
 
-/// Checks that no server has delivered this index.
 fn check_not_delivered(t: &Tester, index: u64) -> Try<()> {
     let servers = t.n_committed(index);
     t.expect(servers == 0, || format!("{servers} servers delivered index {index} without a majority"))

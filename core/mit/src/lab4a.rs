@@ -82,7 +82,6 @@ fn solo_client(t: &ServiceTester) -> NodeId {
 }
 
 impl ServiceTester {
-    /// Waits until all clients are answered.
     fn wait_for_all_answers(&mut self) -> Try<()> {
         let latest = self.now() + Span::secs(10);
         let answered = self.wait_until(latest, |t| {

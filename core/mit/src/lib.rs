@@ -253,7 +253,6 @@ impl Test {
         Test { handout: Some(figures), ..self }
     }
 
-    /// Sets the number of servers.
     const fn servers(self, servers: u16) -> Test {
         Test { servers, ..self }
     }

@@ -17,7 +17,6 @@ const GUARDED: &str = "l0";
 /// How long a user holds the lock, besides its operations.
 const HOLD_TIME: Span = Span::millis(10);
 
-/// A user of locks.
 #[derive(Clone, Debug)]
 pub(super) struct Locker {
     me: u32,
@@ -47,7 +46,6 @@ enum Step {
 }
 
 impl Locker {
-    /// Creates the user with the number `me`, at the first step of its program.
     pub(super) fn new(me: u32) -> Locker {
         Locker { me, step: Step::Start, version: 0, held: 0 }
     }

@@ -62,7 +62,6 @@ impl Tester {
         }
     }
 
-    /// Checks that no connected server is a leader.
     pub(super) fn check_no_leader(&self) -> Try<()> {
         let leader = self.connected().find(|&server| self.leads(server));
         self.expect(leader.is_none(), || {

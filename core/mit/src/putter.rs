@@ -10,7 +10,6 @@ use splitbrain::cluster::Act;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::{Op, Reply, Text};
 
-/// A user that puts.
 #[derive(Clone, Debug)]
 pub(super) struct Putter {
     me: u32,

@@ -187,12 +187,10 @@ impl ServiceTester {
         self.lab.clients_have_ended() && self.lab.history.is_idle()
     }
 
-    /// Starts an operation of a client.
     pub(super) fn begin(&mut self, client: NodeId, op: Op) -> Try<()> {
         self.act(Act::ask(client, op))
     }
 
-    /// Returns a client's last operation.
     pub(super) fn last(&self, client: NodeId) -> Option<&Operation> {
         self.lab.history.last(client)
     }
@@ -269,7 +267,6 @@ impl ServiceTester {
         view.locks.iter().find(|lock| lock.key.as_str() == key).map(|lock| lock.is_held())
     }
 
-    /// Runs a write operation.
     pub(super) fn write(&mut self, client: NodeId, op: Op) -> Try<()> {
         match self.call(client, op)? {
             Reply::Done => Ok(()),
@@ -314,7 +311,6 @@ impl ServiceTester {
 
 /// Control and observation of the servers.
 impl ServiceTester {
-    /// Partitions the servers into two groups.
     pub(super) fn partition(&mut self, one: &[usize], other: &[usize]) -> Try<()> {
         let group = |servers: &[usize]| servers.iter().copied().map(id).collect();
         self.act(Fault::Partition { groups: vec![group(one), group(other)] })
@@ -358,7 +354,6 @@ impl ServiceTester {
         Ok(())
     }
 
-    /// Stops every server.
     pub(super) fn shut_down_all(&mut self) -> Try<()> {
         self.settle()?;
         // `end` crashes a server, and drops the messages on their way to it and its replies on their way to others.

@@ -23,7 +23,6 @@ use splitbrain::sim::{Deed, Fault, Status, World};
 /// The number of keys that the tests write.
 const KEYS: usize = 5 * SHARDS as usize;
 
-/// The size of a test's cluster.
 #[derive(Clone, Copy)]
 pub(super) struct Size {
     pub(super) groups: Group,
@@ -34,7 +33,6 @@ pub(super) struct Size {
 }
 
 impl Size {
-    /// Returns the configuration of a cluster of this size.
     pub(super) fn config(self) -> Config {
         let Size { groups, controllers, users, max_raft_state } = self;
         Config { max_raft_state, ..Config::sharded(groups, controllers, users) }
@@ -88,18 +86,15 @@ impl Lab for Sharded {
 
 /// The cluster and its configurations.
 impl ShardTester {
-    /// Returns the nodes of a kind.
     pub(super) fn nodes(&self, kind: Kind) -> Vec<NodeId> {
         self.watch().roster().all(kind).collect()
     }
 
-    /// Returns the replicas of a group.
     fn replicas(&self, group: Group) -> Vec<NodeId> {
         let size = usize::from(GROUP_SIZE);
         self.nodes(Kind::Replica).into_iter().skip(size * usize::from(group - 1)).take(size).collect()
     }
 
-    /// Returns the current configuration.
     pub(super) fn current(&self) -> Configuration {
         self.watch().sharding().map_or(Configuration::FIRST, Sharding::current)
     }
@@ -109,12 +104,10 @@ impl ShardTester {
         self.current().owners.contains(&group)
     }
 
-    /// Crashes all replicas of a group.
     pub(super) fn shut_down(&mut self, group: Group) -> Try<()> {
         self.replicas(group).into_iter().try_for_each(|node| self.act(Fault::Crash { node }))
     }
 
-    /// Restarts all replicas of a group.
     pub(super) fn start_group(&mut self, group: Group) -> Try<()> {
         self.replicas(group).into_iter().try_for_each(|node| self.act(Fault::Restart { node }))
     }

@@ -140,7 +140,6 @@ impl Tester {
         Harness::open(config, place, seed, setup.into(), lab)
     }
 
-    /// Returns a random server.
     pub(super) fn any_server(&mut self) -> usize {
         self.draw(self.servers() as u32) as usize
     }
@@ -154,12 +153,10 @@ impl Tester {
 
 /// Control of the network and the servers.
 impl Tester {
-    /// Returns true if the tester has this server connected.
     pub(super) fn is_connected(&self, server: usize) -> bool {
         self.lab.connected[server]
     }
 
-    /// Returns the connected servers.
     pub(super) fn connected(&self) -> impl Iterator<Item = usize> {
         (0..self.servers()).filter(|&server| self.is_connected(server))
     }
@@ -182,17 +179,14 @@ impl Tester {
         })
     }
 
-    /// Disconnects these servers, one after the other.
     pub(super) fn disconnect_each(&mut self, servers: &[usize]) -> Try<()> {
         servers.iter().try_for_each(|&server| self.disconnect(server))
     }
 
-    /// Connects these servers, one after the other.
     pub(super) fn connect_each(&mut self, servers: &[usize]) -> Try<()> {
         servers.iter().try_for_each(|&server| self.connect(server))
     }
 
-    /// Restarts and connects these servers, one after the other.
     pub(super) fn restart_and_connect(&mut self, servers: &[usize]) -> Try<()> {
         servers.iter().try_for_each(|&server| self.restart(server).and_then(|()| self.connect(server)))
     }
@@ -267,7 +261,6 @@ impl Tester {
 
 /// Observation of the servers.
 impl Tester {
-    /// Returns the term of a running server.
     pub(super) fn term(&self, server: usize) -> Option<Term> {
         self.view(server).map(|view| view.raft.current_term)
     }
@@ -277,12 +270,10 @@ impl Tester {
         (0..self.servers()).filter_map(|server| self.term(server))
     }
 
-    /// Returns how many servers have delivered this index.
     pub(super) fn n_committed(&self, index: Index) -> usize {
         self.lab.deliveries.committed(index)
     }
 
-    /// Returns the command that was delivered at this index.
     pub(super) fn delivered(&self, index: Index) -> Option<&Text> {
         self.lab.deliveries.at(index)
     }

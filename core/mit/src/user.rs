@@ -11,7 +11,6 @@ use splitbrain::cluster::Act;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::Text;
 
-/// A user of the key/value service.
 #[derive(Clone, Debug)]
 pub(super) struct User {
     /// The user's number, from 0. Every text that it writes contains this number.
@@ -23,7 +22,6 @@ pub(super) struct User {
     pub(super) due: Option<Time>,
 }
 
-/// The work of a user.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Work {
     /// Appends to its own key or reads it, and checks the value that it reads.
@@ -47,7 +45,6 @@ enum Worker {
     Locks(Locker),
 }
 
-/// What a user does next.
 pub(super) enum Next {
     /// It asks its client for something.
     Ask(Act),
@@ -59,7 +56,6 @@ pub(super) enum Next {
     End,
 }
 
-/// What a user has written.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Written {
     /// How many writes took effect for certain.

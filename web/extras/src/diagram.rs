@@ -228,7 +228,6 @@ fn columns(events: &[Event]) -> Result<Object, JsValue> {
     ])
 }
 
-/// Builds a JavaScript object from pairs of a property's name and its value.
 fn object(fields: &[(&str, JsValue)]) -> Result<Object, JsValue> {
     let pairs = fields.iter().map(|(name, value)| Array::of2(&JsValue::from_str(name), value));
     Object::from_entries(&pairs.collect::<Array>())

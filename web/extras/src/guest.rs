@@ -143,14 +143,12 @@ impl Instance for JsProcess {
         self.instance.feed(at.0 as f64, event)
     }
 
-    /// Copies the memory of the process, so that it can be restored later.
     fn save(&mut self) -> Rc<dyn Saved> {
         Rc::new(JsSavedProcess { program: self.program.clone(), saved: self.instance.save() })
     }
 }
 
 impl Drop for JsProcess {
-    /// Notifies the page that this process is no longer needed.
     fn drop(&mut self) {
         self.instance.release();
     }
@@ -162,7 +160,6 @@ struct JsSavedProcess {
 }
 
 impl Saved for JsSavedProcess {
-    /// Creates a process that continues from a saved copy of its memory.
     fn restore(&self) -> Box<dyn Instance> {
         Box::new(JsProcess { program: self.program.clone(), instance: self.program.restore(&self.saved) })
     }

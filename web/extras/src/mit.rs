@@ -86,7 +86,6 @@ pub fn service_tests() -> Result<JsValue, JsError> {
     list(crate::guest::service_form().into_iter().flat_map(mit::own_service::ServiceVariant::tests))
 }
 
-/// Converts tests to the entries of the page's list.
 fn list(tests: impl Iterator<Item = &'static mit::Test>) -> Result<JsValue, JsError> {
     let entry = |test: &'static mit::Test| LabTest {
         suite: test.suite,

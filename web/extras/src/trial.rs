@@ -81,7 +81,6 @@ struct BrokenRule {
 }
 
 impl TrialFailure {
-    /// Converts a violation to the form that the page shows.
     fn of(violation: &Violation) -> TrialFailure {
         let Violation { property, moment, why, .. } = violation;
         let (name, sentence, citation) = (property.name(), property.sentence(), property.citation());

@@ -15,7 +15,6 @@ pub(crate) fn failure(kind: FailureKind, message: impl Into<String>) -> Failure 
     Failure { kind, message: message.into(), line: None, column: None, record: None }
 }
 
-/// Returns the failure for a limit that was exceeded.
 pub(crate) fn of_limit(limit: Limit) -> Failure {
     match limit {
         Limit::Steps => failure(

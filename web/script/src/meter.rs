@@ -137,7 +137,6 @@ impl Meter {
         stack_address().abs_diff(self.stack_start.get())
     }
 
-    /// Gives back memory that was charged.
     pub(crate) fn free(&self, bytes: usize) {
         self.memory.set(self.memory.get() + bytes);
     }

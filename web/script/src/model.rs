@@ -36,7 +36,6 @@ impl Model {
         let engine = engine(&meter).map_err(out_of_memory)?;
         let ledger = Rc::new(Ledger::new(meter));
         let (driver, describe_exception) = engine.with(|ctx| {
-            // `prepare_globals` prepares the globals, and returns helpers: `write` makes JSON of plain data, and `describe_exception` describes an exception.
             let helpers = prepare_globals(&ctx, &ledger).map_err(out_of_memory)?;
             // `within` leaves only a small stack, so that parsing deeply nested code fails safely.
             let driver = ledger.meter.within(|| {

@@ -25,13 +25,11 @@ const FUNCTIONS: &str = r#"[
 const SHAPE: &str = "a program defines map(key, value, emit) and reduce(key, values), and may define combine(key, values) and \
     partition(key, n)";
 
-/// A result or a failure of the program.
 pub(crate) type ProgramResult<T> = std::result::Result<T, Failure>;
 
 /// A value as a text, or else a few words that say what the value is. The outer error is an exception.
 type Converted = Result<std::result::Result<String, &'static str>>;
 
-/// A program that was loaded.
 pub(crate) struct Program<'a, 'js> {
     ctx: Ctx<'js>,
     code: &'a str,
@@ -40,7 +38,6 @@ pub(crate) struct Program<'a, 'js> {
     helpers: Helpers<'js>,
 }
 
-/// The functions of a program.
 pub(crate) struct Functions<'js> {
     pub(crate) map: Function<'js>,
     pub(crate) reduce: Function<'js>,
@@ -216,7 +213,6 @@ impl<'a, 'js> Program<'a, 'js> {
 
     /// Converts a thrown value into a failure with its message and its place in the program.
     fn failure_of_exception(&self, thrown: &Value<'js>) -> Failure {
-        // `describe_exception` returns a list of two texts: the message and the stack trace.
         let parts: Result<Object> = self.helpers.describe_exception.call((thrown.clone(),));
         let texts = parts.and_then(|parts| Ok((parts.get::<_, String>(0)?, parts.get::<_, String>(1)?)));
         match texts {

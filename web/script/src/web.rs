@@ -59,7 +59,6 @@ impl Model {
     }
 }
 
-/// Converts an error into one that is thrown in JavaScript.
 fn to_js_error<T>(result: Result<T, String>) -> Result<T, JsError> {
     result.map_err(|why| JsError::new(&why))
 }

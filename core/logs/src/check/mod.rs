@@ -89,7 +89,6 @@ struct Check {
     subjects: BTreeMap<(u32, u64, bool), usize>,
 }
 
-/// Facts that contradict a property.
 struct Violation {
     sentence: String,
     /// The indexes of the earlier fact and of the one that contradicts it.

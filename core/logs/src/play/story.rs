@@ -13,7 +13,6 @@ const MAX_TERM_GAP: u64 = 3;
 /// A name from the logs is cut after this many characters.
 const MAX_NAME_CHARS: usize = 80;
 
-/// A story that is being written.
 pub(super) struct Story<'a> {
     part: &'a Part,
     report: &'a Report,

@@ -191,7 +191,6 @@ impl Host {
         self.record_effect(ctx, to.len(), body.len(), Deed::Send { to, handler, body })
     }
 
-    /// Records the answer to the request with this number.
     fn answer<'js>(
         &self,
         ctx: &Ctx<'js>,
@@ -208,12 +207,10 @@ impl Host {
         self.record_small_effect(ctx, Deed::After { handler, within: (from, to) })
     }
 
-    /// Records that the timer of this handler stops.
     fn stop(&self, ctx: &Ctx<'_>, handler: u8) -> Result<()> {
         self.record_small_effect(ctx, Deed::Stop { handler })
     }
 
-    /// Records a note, cut off at `MAX_NOTE_BYTES`.
     fn note(&self, ctx: &Ctx<'_>, text: String) -> Result<()> {
         self.record_small_effect(ctx, Deed::Note(shortened(&text, MAX_NOTE_BYTES).into()))
     }

@@ -318,7 +318,6 @@ impl Engine {
         }
     }
 
-    /// Returns the line in which a handler is declared.
     fn line_of(&self, handler: u8) -> Option<u32> {
         self.call_context.borrow().outline.handlers.get(usize::from(handler)).map(|handler| handler.line)
     }

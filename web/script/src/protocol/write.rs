@@ -56,7 +56,6 @@ impl<'js> Writer<'js> {
         Writer { class_of, object_prototype, text: String::new(), fields: None }
     }
 
-    /// Returns the text of a value.
     pub(super) fn text(&mut self, value: &Value<'js>) -> Result<Rc<str>, Refusal> {
         self.text.clear();
         self.write_value(value, MAX_DEPTH)?;

@@ -7,7 +7,7 @@ use splitbrain::cluster::{Config, Watch};
 use splitbrain::protocols::scripted::{Protocol, Runtime};
 use splitbrain::search::protocol;
 use splitbrain::search::shrink::Shrink;
-use splitbrain::sim::timeline::Script;
+use splitbrain::sim::timeline::SavedRun;
 use splitbrain_script::Protocols;
 use std::rc::Rc;
 
@@ -47,13 +47,13 @@ pub(crate) fn run(mut parser: lexopt::Parser) -> Status {
     for seed in from..from + count {
         let run = protocol::run(&config, seed)?;
         if prints_runs {
-            print(&(run.script().to_json()? + "\n"))?;
+            print(&(run.saved_run().to_json()? + "\n"))?;
         }
         if run.is_given_up() {
             return Err(format!("seed {seed} was aborted after {} steps", run.world.steps()).into());
         }
         steps += run.world.steps();
-        violations.extend(run.broken().map(|violation| (seed, violation.name(), run.script())));
+        violations.extend(run.broken().map(|violation| (seed, violation.name(), run.saved_run())));
     }
     let spent = began.elapsed();
     let rate = u128::from(steps) * 1_000_000 / spent.as_micros().max(1);
@@ -65,7 +65,7 @@ pub(crate) fn run(mut parser: lexopt::Parser) -> Status {
     Ok(false)
 }
 
-fn print_counterexample(script: &Script<Watch>, property: &str) -> Status {
+fn print_counterexample(script: &SavedRun<Watch>, property: &str) -> Status {
     protocol::confirm(script)?;
     let began = ProcessTime::now();
     let mut shrink = Shrink::named(script, property)?;

@@ -1,6 +1,6 @@
 //! Reads stories natively, also those whose nodes run a protocol in JavaScript.
 
-use splitbrain::cluster::scenario::{Scenario, ScenarioError};
+use splitbrain::scenario::{Scenario, ScenarioError};
 use splitbrain::protocols::scripted::Runtime;
 use std::rc::Rc;
 

@@ -29,7 +29,7 @@ pub struct Managed {
 }
 
 pub(crate) fn achievements(run: &Run) -> Vec<Feat> {
-    let all = run.timeline().subject().feats().iter();
+    let all = run.timeline().subject().achievements().iter();
     all.map(|(feat, occurrence)| Feat {
         name: feat.name,
         section: feat.section,

@@ -4,7 +4,7 @@ use crate::frame::watched;
 use crate::moment::Micros;
 use crate::run::Run;
 use serde::Serialize;
-use splitbrain::check::claims::NO_NODE_FAILS;
+use splitbrain::check::protocol::NO_NODE_FAILS;
 use tsify::Tsify;
 
 /// A property and its present state.
@@ -74,9 +74,9 @@ pub(crate) fn checks(run: &Run) -> Vec<Check> {
             .collect();
     };
     let program = claims.program();
-    // The outline has each property's line and kind, and `program.claims()` has its name. That name is also its sentence.
+    // The outline has each property's line and kind, and `program.properties()` has its name. That name is also its sentence.
     let claim_checks =
-        (0..=u8::MAX).zip(&program.outline().claims).zip(program.claims()).map(|((index, claim), &name)| {
+        (0..=u8::MAX).zip(&program.outline().claims).zip(program.properties()).map(|((index, claim), &name)| {
             let so_now = (!claim.is_always).then(|| claims.is_true(index));
             check(
                 name,

@@ -1,7 +1,7 @@
 //! The errors that JavaScript gets. A program reads their `code` and fields; the message is for people, and may be reworded.
 
 use js_sys::Reflect;
-use splitbrain::sim::timeline::ScriptError;
+use splitbrain::sim::timeline::SavedRunError;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
 
@@ -64,8 +64,8 @@ pub struct CallError {
     pub(crate) message: String,
 }
 
-impl From<ScriptError> for CallError {
-    fn from(error: ScriptError) -> CallError {
+impl From<SavedRunError> for CallError {
+    fn from(error: SavedRunError) -> CallError {
         Code::InvalidSavedRun.because(error.0)
     }
 }

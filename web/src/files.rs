@@ -7,7 +7,7 @@ use serde::Serialize;
 use splitbrain::base::text;
 use splitbrain::check::history;
 use splitbrain::cluster::Watch;
-use splitbrain::sim::timeline::{Script, ScriptError};
+use splitbrain::sim::timeline::{SavedRun, SavedRunError};
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -41,13 +41,13 @@ pub fn decode_text_file(bytes: &[u8]) -> Answer {
 /// Returns the size limits of files, so that a larger file can be refused before it is read.
 #[wasm_bindgen(js_name = sizeLimits, unchecked_return_type = "SizeLimits")]
 pub fn size_limits() -> Answer {
-    Ok(give(&SizeLimits { history: history::LONGEST as u32, log: text::MAX_BYTES as u32 })?)
+    Ok(give(&SizeLimits { history: history::MAX_FILE_BYTES as u32, log: text::MAX_BYTES as u32 })?)
 }
 
 /// Parses a saved run. If the text is another kind of file that Splitbrain reads, the error names that kind.
-pub fn read_saved_run(text: &str) -> Result<Script<Watch>, ScriptError> {
-    Script::from_json(text).map_err(|error| match other_kind(text) {
-        Some(kind) => ScriptError(format!("this is not a Splitbrain run, but looks like {kind}")),
+pub fn read_saved_run(text: &str) -> Result<SavedRun<Watch>, SavedRunError> {
+    SavedRun::from_json(text).map_err(|error| match other_kind(text) {
+        Some(kind) => SavedRunError(format!("this is not a Splitbrain run, but looks like {kind}")),
         None => error,
     })
 }

@@ -8,13 +8,13 @@ use crate::protocol::{self, ProtocolFrame};
 use crate::run::Run;
 use crate::shards::{self, ShardsFrame};
 use serde::Serialize;
-use splitbrain::base::chance::Ratio;
+use splitbrain::base::rng::Ratio;
 use splitbrain::check::Property;
 use splitbrain::cluster::member::Member;
 use splitbrain::cluster::quorum::Quorum;
 use splitbrain::cluster::roster::leader;
 use splitbrain::cluster::rules::AllRules;
-use splitbrain::cluster::tell::headline;
+use splitbrain::describe::headline;
 use splitbrain::cluster::{Config, Watch};
 use splitbrain::node::NodeId;
 use splitbrain::sim::{Gate, World};
@@ -130,7 +130,7 @@ pub(crate) fn frame(run: &Run) -> Frame {
     let broken = watch.verdicts().violations().len() as u32;
     // A user's protocol has its own properties, and one more: that no node fails.
     let checked =
-        watch.claims().map_or(watched(watch).count(), |claims| claims.program().claims().len() + 1) as u32;
+        watch.claims().map_or(watched(watch).count(), |claims| claims.program().properties().len() + 1) as u32;
     Frame {
         moment: timeline.now().into(),
         end: timeline.end().into(),
@@ -167,7 +167,7 @@ pub(crate) fn watched(watch: &Watch) -> impl Iterator<Item = Property> {
     Property::ALL
         .iter()
         .copied()
-        .filter(|&property| watch.asks_for(property) || !property.is_liveness() && watch.judges(property))
+        .filter(|&property| watch.asks_for(property) || !property.is_liveness() && watch.checks(property))
 }
 
 /// Returns the links whose quality differs from the run's configuration.

@@ -7,7 +7,7 @@ use serde::Serialize;
 use splitbrain::cluster::member::View;
 use splitbrain::cluster::member::client::op;
 use splitbrain::cluster::member::server::members::short;
-use splitbrain::cluster::member::words::Names;
+use splitbrain::cluster::member::phrases::Names;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::{Command, Op};
 use splitbrain::protocols::raft::{Content, HardState, Link, Log};

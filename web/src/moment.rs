@@ -57,8 +57,8 @@ pub struct Branch {
     pub current: bool,
 }
 
-impl From<timeline::Moment> for Moment {
-    fn from(moment: timeline::Moment) -> Moment {
+impl From<timeline::RunPosition> for Moment {
+    fn from(moment: timeline::RunPosition) -> Moment {
         Moment { at: moment.at.0, step: moment.step, branch: moment.branch }
     }
 }

@@ -5,11 +5,11 @@ use crate::job::{self, Worker};
 use crate::moment::Micros;
 use crate::server::{self, Durable, Server};
 use serde::Serialize;
-use splitbrain::cluster::member::words::Names;
+use splitbrain::cluster::member::phrases::Names;
 use splitbrain::cluster::member::{self, Member, View, written};
 use splitbrain::cluster::{Config, Kind, Watch};
 use splitbrain::node::{Batch, NodeId};
-use splitbrain::protocols::mapreduce::Seat;
+use splitbrain::protocols::mapreduce::CoordinatorRole;
 use splitbrain::protocols::scripted::interpreter::Event;
 use splitbrain::protocols::{kv, mapreduce};
 use splitbrain::sim::{Status, World};
@@ -99,7 +99,7 @@ pub struct Asked {
 pub struct Coordinator {
     /// Its role: alone, in charge, taking over, or standing by.
     #[tsify(type = "\"alone\" | \"standby\" | \"taking-over\" | \"in-charge\"")]
-    pub seat: Seat,
+    pub seat: CoordinatorRole,
     /// The latest epoch that it knows. The epoch grows by one each time a coordinator takes charge.
     pub epoch: u32,
     /// The number of the job that was lost with its coordinator, until another job is accepted.

@@ -50,8 +50,8 @@ pub struct ProtocolMistake {
     pub message: String,
 }
 
-impl From<scripted::Mistake> for ProtocolMistake {
-    fn from(scripted::Mistake { line, message, .. }: scripted::Mistake) -> ProtocolMistake {
+impl From<scripted::ProtocolError> for ProtocolMistake {
+    fn from(scripted::ProtocolError { line, message, .. }: scripted::ProtocolError) -> ProtocolMistake {
         ProtocolMistake { line, message }
     }
 }

@@ -8,10 +8,10 @@ use crate::job::JobInput;
 use crate::moment::{Moment, Progress};
 use crate::protocol::runtime;
 use splitbrain::base::time::{Span, Time};
-use splitbrain::cluster::tell::tell;
+use splitbrain::describe::describe_step;
 use splitbrain::cluster::{Act, Config, Watch};
 use splitbrain::protocols::mapreduce::{Bytes, Hash, JobError};
-use splitbrain::sim::timeline::{LATEST, Script, Target, Timeline};
+use splitbrain::sim::timeline::{MAX_TIME, SavedRun, Target, Timeline};
 use std::collections::BTreeSet;
 
 /// If nothing happens for this long, the run has no next step.
@@ -62,7 +62,7 @@ impl Run {
         }
         script.config.guests = current_guest();
         let bundled = resolve_texts(&mut script, texts)?;
-        let timeline = Timeline::from_script(script).map_err(|why| Code::InvalidSavedRun.because(why))?;
+        let timeline = Timeline::from_saved_run(script).map_err(|why| Code::InvalidSavedRun.because(why))?;
         Ok(Run::from_timeline(timeline, bundled))
     }
 
@@ -107,7 +107,7 @@ impl Run {
         // A copy of the cluster finds the time of its next event. Recorded actions may come up to the end of the branch, so the limit covers
         // both.
         let next =
-            self.timeline.world().clone().step_until(LATEST.min(now.at + MAX_IDLE)).map(|step| step.at);
+            self.timeline.world().clone().step_until(MAX_TIME.min(now.at + MAX_IDLE)).map(|step| step.at);
         let limit = next.unwrap_or(now.at).max(end.at);
         // A recorded action that is no longer possible is passed over without a step.
         while self.timeline.step(limit) && self.timeline.now().step == now.step {}
@@ -127,11 +127,11 @@ impl Run {
     }
 
     /// Moves towards any moment of this branch for as long as `keep_going` returns true, and returns how far it came. Fails if the time is
-    /// after `LATEST`, the limit of all runs.
+    /// after `MAX_TIME`, the limit of all runs.
     pub fn seek(&mut self, to: Target, mut keep_going: impl FnMut() -> bool) -> Result<Progress, CallError> {
-        if to.at > LATEST {
+        if to.at > MAX_TIME {
             return Err(Code::InvalidArgument
-                .because(format!("{} is too late: a run goes on for a day at most, until {LATEST}", to.at)));
+                .because(format!("{} is too late: a run goes on for a day at most, until {MAX_TIME}", to.at)));
         }
         let now = self.timeline.now();
         let is_in_the_past = to.at < now.at || to.step.is_some_and(|step| step < now.step);
@@ -167,7 +167,7 @@ impl Run {
         // A branch without a label is new: it is labelled with the description of this action and its time.
         if branch > self.labels.len() {
             let description =
-                self.timeline.trace().next_back().map(|step| tell(step, self.timeline.subject().roster()));
+                self.timeline.trace().next_back().map(|step| describe_step(step, self.timeline.subject().roster()));
             let action_text = description.map_or(String::new(), |description| description.text);
             self.labels.push(format!("{} ({})", action_text.trim_end_matches('.'), self.timeline.now().at));
         }
@@ -203,19 +203,19 @@ impl Run {
 
     /// Returns the current branch as a saved run, the JSON from which a run is replayed. Its field `saved` is the present moment.
     pub fn script(&self) -> Result<String, CallError> {
-        self.script_to_json(self.timeline.script())
+        self.script_to_json(self.timeline.saved_run())
     }
 
     /// Returns any branch as a saved run, with its furthest moment as `saved`.
     pub fn script_of(&self, branch: u32) -> Result<String, CallError> {
-        let script = self.timeline.script_of(branch);
+        let script = self.timeline.saved_run_of(branch);
         self.script_to_json(
             script.ok_or_else(|| Code::InvalidArgument.because(format!("there is no branch {branch}")))?,
         )
     }
 
     /// Writes a saved run as JSON, with hashes in place of the bundled texts.
-    fn script_to_json(&self, mut script: Script<Watch>) -> Result<String, CallError> {
+    fn script_to_json(&self, mut script: SavedRun<Watch>) -> Result<String, CallError> {
         for recorded in &mut script.acts {
             if let Act::Submit { job } = &mut recorded.act {
                 // The closure says which texts to keep. The other inputs keep only their hash.
@@ -227,7 +227,7 @@ impl Run {
 }
 
 /// Adds to the jobs of a saved run those of `texts` that it names only by their hashes, and returns these hashes. Fails if a text is missing.
-fn resolve_texts(script: &mut Script<Watch>, texts: Vec<String>) -> Result<BTreeSet<Hash>, CallError> {
+fn resolve_texts(script: &mut SavedRun<Watch>, texts: Vec<String>) -> Result<BTreeSet<Hash>, CallError> {
     let texts: Vec<Bytes> = texts.iter().map(|text| Bytes::from(text.as_str())).collect();
     let mut bundled = BTreeSet::new();
     for recorded in &mut script.acts {

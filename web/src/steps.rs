@@ -4,7 +4,7 @@ use crate::error::{CallError, Code};
 use crate::moment::Micros;
 use crate::run::Run;
 use serde::Serialize;
-use splitbrain::cluster::tell::{Topic, tell};
+use splitbrain::describe::{Topic, describe_step};
 use splitbrain::cluster::{Member, Roster};
 use splitbrain::node::NodeId;
 use splitbrain::sim::Step;
@@ -47,7 +47,7 @@ pub(crate) fn since(run: &Run, step: u64, limit: u64) -> Vec<ToldStep> {
     let roster = run.timeline().subject().roster();
     let limit = limit.min(MAX_STEPS) as usize;
     let newest = run.timeline().trace().rev().take_while(|traced| traced.number > step).take(limit);
-    let mut steps: Vec<ToldStep> = newest.map(|step| describe_step(step, roster)).collect();
+    let mut steps: Vec<ToldStep> = newest.map(|step| for_page(step, roster)).collect();
     steps.reverse();
     steps
 }
@@ -65,12 +65,12 @@ pub(crate) fn why(
         Code::InvalidArgument
             .because(format!("there is no step {step} in this branch: it has 1 to {}", timeline.end().step))
     })?;
-    let mut steps = vec![describe_step(&first, roster)];
+    let mut steps = vec![for_page(&first, roster)];
     let mut cause = first.caused_by();
     while let Some(step) = cause.and_then(|cause| timeline.step_at(cause))
         && steps.len() < CAUSES
     {
-        steps.push(describe_step(&step, roster));
+        steps.push(for_page(&step, roster));
         cause = step.caused_by();
         if !keep_going() {
             break;
@@ -79,8 +79,8 @@ pub(crate) fn why(
     Ok(steps)
 }
 
-fn describe_step(step: &Step<Member>, roster: Roster) -> ToldStep {
-    let description = tell(step, roster);
+fn for_page(step: &Step<Member>, roster: Roster) -> ToldStep {
+    let description = describe_step(step, roster);
     ToldStep {
         number: step.number,
         at: step.at.0,

@@ -9,7 +9,7 @@ use splitbrain::cluster::Member;
 use splitbrain::cluster::member::Message;
 use splitbrain::node::{Message as _, NodeId};
 use splitbrain::protocols::raft::log::Index;
-use splitbrain::sim::{Cause, Deed, Step};
+use splitbrain::sim::{Cause, WorldEvent, Step};
 
 /// The counts so far.
 #[derive(Clone, Debug)]
@@ -41,7 +41,7 @@ impl Counts {
             }
         }
         for deed in &step.deeds {
-            if let Deed::Departed { to, body, .. } = deed
+            if let WorldEvent::Departed { to, body, .. } = deed
                 && !body.kind().is_reply
             {
                 self.count_request(*to, body);

@@ -11,7 +11,7 @@ use super::{Setup, TEST_TIMEOUT};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
-use splitbrain::base::chance::Chance;
+use splitbrain::base::rng::KeyedRng;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::act::MitNetwork;
 use splitbrain::cluster::evidence::guest;
@@ -22,7 +22,7 @@ use splitbrain::protocols::kv::guest::Guest;
 use splitbrain::protocols::kv::{Guests, Server, ServerView};
 use splitbrain::protocols::raft;
 use splitbrain::protocols::raft::view::Role;
-use splitbrain::sim::timeline::{Place, Recorded, Script, Subject};
+use splitbrain::sim::timeline::{SavedPosition, Recorded, SavedRun, Subject};
 use splitbrain::sim::{Fault, FlightAction, Status, World};
 
 pub(super) type Try<T> = Result<T, Failure>;
@@ -63,7 +63,7 @@ pub(super) trait Lab: Sized {
 
     /// Finds the first answer of a user's own service that is not linearizable. Returns why, and the moment at which the answer came, with the
     /// fingerprint of the run up to it. Returns none if there is no such answer, or if the service is ours.
-    fn first_wrong_answer(&self, _config: &Config) -> Option<(String, (Place, u64))> {
+    fn first_wrong_answer(&self, _config: &Config) -> Option<(String, (SavedPosition, u64))> {
         None
     }
 
@@ -78,15 +78,15 @@ pub(super) struct Harness<L> {
     world: World<Member>,
     watch: Watch,
     acts: Vec<Recorded<Act>>,
-    rng: Chance,
+    rng: KeyedRng,
     draws: u64,
     /// True if the clients must stop.
     pub(super) clients_stop: bool,
     pub(super) counts: Counts,
     /// The moment at which the page opens this test, with the fingerprint of the run up to it.
-    opening_moment: Option<(Place, u64)>,
+    opening_moment: Option<(SavedPosition, u64)>,
     /// The moment of a failure that was noticed only later, in the same form.
-    failure_moment: Option<(Place, u64)>,
+    failure_moment: Option<(SavedPosition, u64)>,
     /// The figures at the time when the actual test began.
     figures_before_test: Figures,
     /// True if only MIT's conditions decide, and violations found by `watch` are ignored.
@@ -104,7 +104,7 @@ impl<L: Lab> Harness<L> {
         setup: Setup<'_>,
         lab: L,
     ) -> Result<Harness<L>, String> {
-        let rng = Chance::new(seed).key(place);
+        let rng = KeyedRng::new(seed).key(place);
         let config = Config {
             // JSON numbers are exact up to 53 bits.
             seed: rng.draw() >> 11,
@@ -123,7 +123,7 @@ impl<L: Lab> Harness<L> {
         // `seating` has the options for a guest. They apply only if the servers run one.
         let (program, guests) = setup.program.cloned().unzip();
         let seating_of =
-            |guests: &Guests| if guests.seating().service { guests.seating() } else { config.seating };
+            |guests: &Guests| if guests.options().service { guests.options() } else { config.seating };
         let seating = guests.as_ref().map(seating_of).unwrap_or_default();
         let config = Config { program, seating, guests, ..config };
         let (watch, world) = Watch::open(&config)?;
@@ -172,7 +172,7 @@ impl<L: Lab> Harness<L> {
     }
 
     /// Returns a source of random numbers that was not used before.
-    pub(super) fn next_rng(&mut self) -> Chance {
+    pub(super) fn next_rng(&mut self) -> KeyedRng {
         self.draws += 1;
         self.rng.key(self.draws)
     }
@@ -216,22 +216,22 @@ impl<L: Lab> Harness<L> {
 
     /// Returns the failure for the first answer of a user's own service that is not linearizable, and lets the run open at that answer.
     pub(super) fn first_wrong_answer(&mut self) -> Option<Failure> {
-        let (why, moment @ (Place { at, step }, _)) = self.lab.first_wrong_answer(&self.config)?;
+        let (why, moment @ (SavedPosition { at, step }, _)) = self.lab.first_wrong_answer(&self.config)?;
         self.failure_moment = Some(moment);
         Some(Failure { why, at, step, unlucky: false, violation: None })
     }
 
     /// Returns the present moment, with the fingerprint of the run up to it.
-    fn current_moment(&self) -> (Place, u64) {
-        (Place { at: self.world.now(), step: self.world.steps() }, self.world.fingerprint())
+    fn current_moment(&self) -> (SavedPosition, u64) {
+        (SavedPosition { at: self.world.now(), step: self.world.steps() }, self.world.fingerprint())
     }
 
     /// Returns the saved run, and all operations of clients. The run opens at the marked moment, or at the end of the
     /// run if the test failed or marked no moment.
-    pub(super) fn into_run(self, failed: bool) -> (Script<Watch>, Vec<Operation>) {
+    pub(super) fn into_run(self, failed: bool) -> (SavedRun<Watch>, Vec<Operation>) {
         let (saved, fingerprint) = if failed { self.failure_moment } else { self.opening_moment }
             .unwrap_or_else(|| self.current_moment());
-        let script = Script {
+        let script = SavedRun {
             engine: env!("CARGO_PKG_VERSION").into(),
             config: self.config,
             acts: self.acts,

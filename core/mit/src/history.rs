@@ -110,7 +110,7 @@ const MAX_STEPS: u64 = 100_000_000;
 pub(super) fn check_history(history: &History, service: Service) -> Result<(), String> {
     let operations: Vec<linearizable::Operation> =
         history.operations.iter().filter_map(for_checker).collect();
-    let checker = linearizable::judge(&operations, model_of(service), MAX_STEPS);
+    let checker = linearizable::check(&operations, model_of(service), MAX_STEPS);
     match (checker.is_linearizable(), checker.failed()) {
         (_, Some((_, failure))) => {
             // `blamed` is the index of the operation whose reply cannot be explained.
@@ -132,7 +132,7 @@ pub(super) fn first_wrong_answer(all: &[Operation], config: &Config) -> Option<(
     }
     let (indexes, operations): (Vec<usize>, Vec<_>) =
         all.iter().enumerate().filter_map(|(index, one)| Some((index, for_checker(one)?))).unzip();
-    let checker = linearizable::judge(&operations, model_of(config.service), MAX_STEPS);
+    let checker = linearizable::check(&operations, model_of(config.service), MAX_STEPS);
     let index = indexes[checker.failed()?.1.blamed as usize];
     Some((index, diagnosis::explain(all, &all[index], config.roster())?))
 }

@@ -8,7 +8,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::ops::Range;
 use splitbrain::base::bytes::Hash;
-use splitbrain::base::chance::Chance;
+use splitbrain::base::rng::KeyedRng;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::member::View;
 use splitbrain::cluster::roster::{coordinator, in_charge};
@@ -50,7 +50,7 @@ pub(super) struct Lab1 {
     files_at_first_dismissal: Option<StoreView>,
     /// Random numbers for the crash test, which decide before each call of map and reduce whether the worker crashes or
     /// sleeps.
-    crash_rng: Option<Chance>,
+    crash_rng: Option<KeyedRng>,
     draws: u64,
     /// The crashes and restarts to come, by time and then by a serial number.
     planned_faults: BTreeMap<(Time, u64), Act>,
@@ -233,7 +233,7 @@ impl JobTester {
     ) -> Result<JobTester, String> {
         let config = Config { servers: 1, clients: 0, workers, ..Config::default() };
         // `key` derives a separate source of random numbers. Key 1 of this test is taken by the tester's other draws.
-        let crash_rng = (program == Program::Crash).then(|| Chance::new(seed).key(place).key(2));
+        let crash_rng = (program == Program::Crash).then(|| KeyedRng::new(seed).key(place).key(2));
         let job = Job::new(program, REDUCES, inputs(test, &options.chapters)?);
         let lab = Lab1 {
             job,

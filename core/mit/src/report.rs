@@ -7,7 +7,7 @@ use serde::Serialize;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::check::Violation;
 use splitbrain::cluster::Watch;
-use splitbrain::sim::timeline::Script;
+use splitbrain::sim::timeline::SavedRun;
 
 /// The figures that MIT's tester prints after a test has passed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
@@ -91,7 +91,7 @@ pub struct Outcome {
     /// The report.
     pub report: Report,
     /// The saved run. It opens at the moment of the failure, or at the most interesting moment of a test that passed.
-    pub script: Script<Watch>,
+    pub script: SavedRun<Watch>,
     /// All operations of a service's clients, in the order in which they were called; empty in the tests of MapReduce and
     /// Raft.
     pub history: Vec<Operation>,

@@ -17,8 +17,8 @@ use splitbrain::cluster::member::{Output, View};
 use splitbrain::cluster::{Act, Config, Member};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::{Op, Reply, Service, Text, clerk};
-use splitbrain::sim::timeline::Place;
-use splitbrain::sim::{Deed, Fault, Gate, World};
+use splitbrain::sim::timeline::SavedPosition;
+use splitbrain::sim::{WorldEvent, Fault, Gate, World};
 
 /// A running test of a key/value service.
 pub(super) type ServiceTester = Harness<Clients>;
@@ -32,7 +32,7 @@ pub(super) struct Clients {
     service: Service,
     history: History,
     /// For the index of each answered operation: the moment of its answer, and the fingerprint of the run up to it.
-    answered: BTreeMap<usize, (Place, u64)>,
+    answered: BTreeMap<usize, (SavedPosition, u64)>,
     users: Vec<User>,
     /// What each user has written; recorded when the user has finished.
     written: Vec<Written>,
@@ -50,10 +50,10 @@ impl Lab for Clients {
         }
         for deed in &step.deeds {
             // A client node outputs each call that it begins and each reply that it gets.
-            let Deed::Handed { node, output: Output::Client(output) } = deed else { continue };
+            let WorldEvent::Handed { node, output: Output::Client(output) } = deed else { continue };
             self.history.handed(*node, output, step.at)?;
             if let (clerk::Output::Returned { .. }, Some(index)) = (output, self.history.last_index(*node)) {
-                self.answered.insert(index, (Place { at: step.at, step: step.number }, world.fingerprint()));
+                self.answered.insert(index, (SavedPosition { at: step.at, step: step.number }, world.fingerprint()));
             }
             if self.history.last(*node).is_some_and(|last| last.returned.is_some())
                 && let Some(user) = self.users.iter_mut().find(|user| user.clerk == *node)
@@ -103,7 +103,7 @@ impl Lab for Clients {
     }
 
     /// Checks the history of a user's own service, and explains its first wrong answer.
-    fn first_wrong_answer(&self, config: &Config) -> Option<(String, (Place, u64))> {
+    fn first_wrong_answer(&self, config: &Config) -> Option<(String, (SavedPosition, u64))> {
         let (index, why) = first_wrong_answer(self.history.operations(), config)?;
         Some((why, *self.answered.get(&index)?))
     }

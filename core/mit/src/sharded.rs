@@ -18,7 +18,7 @@ use splitbrain::protocols::kv::{Op, Reply, Service, Text};
 use splitbrain::protocols::shards::configuration::{GROUP_SIZE, SHARDS, shard_of};
 use splitbrain::protocols::shards::view::Task;
 use splitbrain::protocols::shards::{Configuration, Controller, Group, Replica};
-use splitbrain::sim::{Deed, Fault, Status, World};
+use splitbrain::sim::{WorldEvent, Fault, Status, World};
 
 /// The number of keys that the tests write.
 const KEYS: usize = 5 * SHARDS as usize;
@@ -55,7 +55,7 @@ impl Lab for Sharded {
 
     fn see(&mut self, world: &World<Member>) -> Result<(), String> {
         for deed in &world.last_step().deeds {
-            if let Deed::Handed { node, output: Output::User(output) } = deed {
+            if let WorldEvent::Handed { node, output: Output::User(output) } = deed {
                 self.history.handed(*node, output, world.now())?;
             }
         }

@@ -17,7 +17,7 @@ use splitbrain::protocols::kv::Text;
 use splitbrain::protocols::kv::server::Host;
 use splitbrain::protocols::raft;
 use splitbrain::protocols::raft::log::{Index, Term};
-use splitbrain::sim::{Cause, Deed, Fault, World};
+use splitbrain::sim::{Cause, WorldEvent, Fault, World};
 
 /// A running test of lab 2.
 pub(super) type Tester = Harness<Lab2>;
@@ -51,7 +51,7 @@ impl Lab for Lab2 {
             self.deliveries.booted(node.index(), view.raft.snapshot.as_deref())?;
         }
         for deed in &step.deeds {
-            let Deed::Handed { node, output: Output::Server(output) } = deed else { continue };
+            let WorldEvent::Handed { node, output: Output::Server(output) } = deed else { continue };
             // A user's own Raft (a guest) may deliver a snapshot that ends at the last delivered index. Many
             // do so after a restart, and MIT's tester allows it.
             let may_repeat = splitbrain::cluster::evidence::guest(world, *node).is_some();

@@ -216,8 +216,8 @@ fn every_test_is_a_run_that_can_be_opened_at_its_moment_of_interest() {
         let json = script.to_json().unwrap();
         let saved = script.saved;
         assert!(saved.at > Time::ZERO && saved.step <= report.steps, "{}", test.name);
-        let read = splitbrain::sim::timeline::Script::<Watch>::from_json(&json).unwrap();
-        let mut run: Timeline<Watch> = Timeline::from_script(read).unwrap();
+        let read = splitbrain::sim::timeline::SavedRun::<Watch>::from_json(&json).unwrap();
+        let mut run: Timeline<Watch> = Timeline::from_saved_run(read).unwrap();
         run.seek(Target { at: saved.at, step: Some(saved.step) }, &mut || true);
         assert_eq!(run.mismatch(), None, "{}", test.name);
         assert_eq!(Some(run.world().fingerprint()), script.fingerprint, "{}", test.name);

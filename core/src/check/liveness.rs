@@ -58,7 +58,7 @@ struct Behind {
 
 impl Liveness {
     /// Creates the checker at the end of faults, `since`. First report the current state of every server, every client
-    /// and the job; after each step, report what the step changed; then call [`Liveness::judge`].
+    /// and the job; after each step, report what the step changed; then call [`Liveness::check`].
     pub fn new(since: Time, bounds: Bounds) -> Liveness {
         Liveness {
             bounds,

@@ -3,7 +3,7 @@
 use crate::measure::{Row, cpu_seconds};
 use crate::median;
 use serde::Deserialize;
-use splitbrain::base::chance::Chance;
+use splitbrain::base::rng::KeyedRng;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::{Act, Config, Watch};
 use splitbrain::sim::World;
@@ -122,7 +122,7 @@ pub(crate) fn seeks() -> Vec<Row> {
     while timeline.step(HOUR) {}
     let mut taken: Vec<f64> = (0..31)
         .map(|n| {
-            let at = Time(Chance::new(7).key(n).draw() % HOUR.0);
+            let at = Time(KeyedRng::new(7).key(n).draw() % HOUR.0);
             let (seconds, arrived) = cpu_seconds(|| timeline.seek(Target { at, step: None }, &mut || true));
             assert!(arrived && timeline.now().at == at && timeline.mismatch().is_none());
             seconds * 1e3

@@ -2,7 +2,7 @@
 //! must be searched.
 
 use crate::measure::{Row, cpu_seconds, median};
-use splitbrain::base::chance::Chance;
+use splitbrain::base::rng::KeyedRng;
 use splitbrain::check::linearizable::{Call, Model, Operation, Reply, judge};
 use std::collections::BTreeMap;
 
@@ -111,7 +111,7 @@ fn rival(history: &[Operation]) -> String {
 /// long before.
 fn history(seed: u64, kind: &Kind) -> Vec<Operation> {
     let Kind { clients, operations, stale, .. } = *kind;
-    let chance = Chance::new(seed);
+    let chance = KeyedRng::new(seed);
     let mut draws = 0;
     let mut below = |n: u32| {
         draws += 1;

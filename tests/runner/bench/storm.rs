@@ -4,7 +4,7 @@
 use crate::measure::{Row, cpu_seconds};
 use crate::median;
 use serde::{Deserialize, Serialize};
-use splitbrain::base::chance::{Chance, Ratio};
+use splitbrain::base::rng::{KeyedRng, Ratio};
 use splitbrain::base::time::{Span, Time};
 use splitbrain::node::{Content, Files, Input, Kind, Message, Node, NodeId, Outbox};
 use splitbrain::sim::{Quality, Settings, World};
@@ -113,7 +113,7 @@ fn storm() -> f64 {
 /// Returns the CPU seconds for each message that only passes through a heap.
 fn bare_heap() -> f64 {
     let mut heap = BinaryHeap::new();
-    let delay = |n: u64| Chance::new(1).key(n).within(LATENCY).0;
+    let delay = |n: u64| KeyedRng::new(1).key(n).within(LATENCY).0;
     for n in 0..IN_FLIGHT {
         heap.push(Reverse((delay(n), n, [n; 8])));
     }

@@ -24,7 +24,7 @@ pub(crate) fn run(parser: lexopt::Parser) -> Status {
         Command::Sweep => sweep(&args),
         Command::Prove => prove::prove(&args),
         Command::Shrink => shrink::shrink(&args),
-        Command::SavedRun => print(&(start(args.common.from, &args).script().to_json()? + "\n")),
+        Command::SavedRun => print(&(start(args.common.from, &args).saved_run().to_json()? + "\n")),
         Command::Fingerprints => print(&fingerprints(&args)),
     }
 }

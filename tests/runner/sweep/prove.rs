@@ -4,7 +4,7 @@ use super::args::Args;
 use crate::{Status, pool};
 use cpu_time::ThreadTime;
 use splitbrain::cluster::rules::AnyRule;
-use splitbrain::swarm::proof::{Notice, Proof};
+use splitbrain::swarm::mutation::{Evidence, MutationTest};
 use std::fmt::Write as _;
 use std::io::{self, Write as _};
 use std::time::Duration;
@@ -14,9 +14,9 @@ const TIME_LIMIT: Duration = Duration::from_secs(30);
 
 /// The result for one rule.
 struct Proved {
-    proof: Proof,
+    proof: MutationTest,
     /// The seed and the evidence; none if nothing was detected.
-    noticed: Option<(u64, Notice)>,
+    noticed: Option<(u64, Evidence)>,
     /// A seed that failed although the rule was on, and why.
     unsound: Option<(u64, String)>,
     seeds: u64,
@@ -30,9 +30,9 @@ pub(super) fn prove(args: &Args) -> Status {
     let rules: Vec<AnyRule> =
         swept.filter(|rule| args.only.as_deref().is_none_or(|only| only == rule.name())).collect();
     let all: Vec<Proved> = pool::each(0, rules.len() as u64, args.common.threads, |index| {
-        let proof = Proof::of(rules[index as usize]);
+        let proof = MutationTest::of(rules[index as usize]);
         attempt(
-            Proof { profile: args.profile.unwrap_or(proof.profile), ..proof },
+            MutationTest { profile: args.profile.unwrap_or(proof.profile), ..proof },
             args.common.from,
             args.max_seeds,
         )
@@ -60,7 +60,7 @@ pub(super) fn prove(args: &Args) -> Status {
 }
 
 /// Tries seeds without the rule until something is detected, then the same seeds with the rule.
-fn attempt(proof: Proof, from: u64, max_seeds: u64) -> Proved {
+fn attempt(proof: MutationTest, from: u64, max_seeds: u64) -> Proved {
     let started = ThreadTime::now();
     let noticed =
         (from..from + max_seeds).find_map(|seed| proof.without(seed).1.map(|notice| (seed, notice)));
@@ -81,10 +81,10 @@ impl Proved {
 
     fn line(&self) -> String {
         let (by, seed) = match &self.noticed {
-            Some((seed, Notice::Broken(violation))) => {
+            Some((seed, Evidence::Broken(violation))) => {
                 (violation.property.name().to_string(), seed.to_string())
             }
-            Some((seed, Notice::Overspent(spent))) => (self.proof.told(*spent), seed.to_string()),
+            Some((seed, Evidence::Overspent(spent))) => (self.proof.describe(*spent), seed.to_string()),
             None => ("NOTHING".into(), "-".into()),
         };
         let mut text = format!(

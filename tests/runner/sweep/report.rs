@@ -3,7 +3,7 @@
 use super::args::Args;
 use super::sums::Sums;
 use serde_json::{Map, Value, json};
-use splitbrain::swarm::calm::MOSTLY;
+use splitbrain::swarm::recovery::P99_ELECTION_TIME;
 use splitbrain::swarm::{Kind, Profile};
 use std::fmt::Write;
 use std::time::Duration;
@@ -37,7 +37,7 @@ impl Report {
     /// Returns true if too many clusters took too long to elect a leader after the faults. One in a hundred may. Their number
     /// varies by about its square root, so three times that is allowed on top.
     fn is_slow(&self) -> bool {
-        let (runs, slow) = self.sums.slower_than(MOSTLY);
+        let (runs, slow) = self.sums.slower_than(P99_ELECTION_TIME);
         let excess = (100 * slow).saturating_sub(runs);
         self.sums.seeds >= MIN_SEEDS_FOR_COVERAGE && excess * excess > 9 * 100 * runs
     }
@@ -106,10 +106,10 @@ impl Report {
             let _ = writeln!(text, "and {} more", sums.violations.len() - MAX_PRINTED_VIOLATIONS);
         }
         if self.is_slow() {
-            let (runs, slow) = sums.slower_than(MOSTLY);
+            let (runs, slow) = sums.slower_than(P99_ELECTION_TIME);
             let _ = writeln!(
                 text,
-                "too slow: {slow} of {runs} clusters had no leader within {MOSTLY} hundredths of a time-out; 1 in 100 may"
+                "too slow: {slow} of {runs} clusters had no leader within {P99_ELECTION_TIME} hundredths of a time-out; 1 in 100 may"
             );
         }
         for name in self.never() {
@@ -209,8 +209,8 @@ mod tests {
     #[test]
     fn a_few_slow_elections_among_a_few_are_random_and_many_are_not() {
         let is_slow = |slow: usize, of: usize| {
-            let mut led_after = vec![MOSTLY; of];
-            led_after[..slow].fill(MOSTLY + 1);
+            let mut led_after = vec![P99_ELECTION_TIME; of];
+            led_after[..slow].fill(P99_ELECTION_TIME + 1);
             report(&SWARM, led_after).is_slow()
         };
         assert!(!is_slow(2, 145) && is_slow(10, 145));

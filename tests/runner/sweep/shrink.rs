@@ -7,10 +7,10 @@ use splitbrain::base::rules::Promise;
 use splitbrain::check::Violation;
 use splitbrain::cluster::Watch;
 use splitbrain::cluster::rules::AnyRule;
-use splitbrain::cluster::scenario::Scenario;
+use splitbrain::scenario::Scenario;
 use splitbrain::search::shrink::Shrink;
-use splitbrain::sim::timeline::Script;
-use splitbrain::swarm::proof::Proof;
+use splitbrain::sim::timeline::SavedRun;
+use splitbrain::swarm::mutation::MutationTest;
 use std::io::{self, Write as _};
 
 const MAX_MEDIAN_ACTIONS: usize = 12;
@@ -76,7 +76,7 @@ pub(super) fn shrink(args: &Args) -> Status {
 }
 
 fn counterexample(rule: AnyRule, args: &Args) -> Option<Counterexample> {
-    let (seed, violation, script) = find(Proof::of(rule), args)?;
+    let (seed, violation, script) = find(MutationTest::of(rule), args)?;
     let started = ThreadTime::now();
     let mut shrink = Shrink::new(&script, violation.property).ok()?;
     let before = shrink.acts();
@@ -96,7 +96,7 @@ fn counterexample(rule: AnyRule, args: &Args) -> Option<Counterexample> {
 }
 
 /// The first seed whose run violates a property that counts.
-fn find(proof: Proof, args: &Args) -> Option<(u64, Violation, Script<Watch>)> {
+fn find(proof: MutationTest, args: &Args) -> Option<(u64, Violation, SavedRun<Watch>)> {
     (args.common.from..args.common.from + args.max_seeds).find_map(|seed| {
         let (outcome, script) = proof.run(seed).trial_until(|property| proof.counts(property));
         let broken = outcome.violations.into_iter().find(|violation| proof.counts(violation.property))?;

@@ -4,7 +4,7 @@ use crate::give;
 use js_sys::{Array, Float64Array, Object, Uint8Array, Uint16Array, Uint32Array};
 use serde::Serialize;
 use splitbrain::base::time::Time;
-use splitbrain::cluster::diagram::{Counts, Diagram as CoreDiagram, Event, Stretch, What};
+use splitbrain::describe::diagram::{Counts, Diagram as CoreDiagram, Event, Stretch, EventKind};
 use splitbrain::node::NodeId;
 use splitbrain::sim::timeline::Target;
 use splitbrain_web::run::Run;
@@ -163,7 +163,7 @@ impl Diagram {
     /// None that a caller could cause.
     #[wasm_bindgen(unchecked_return_type = "DiagramTold | null")]
     pub fn tell(&self, step: f64, to: Option<u16>) -> Result<JsValue, JsError> {
-        give(&self.diagram.tell(step as u64, to.map(NodeId)))
+        give(&self.diagram.describe(step as u64, to.map(NodeId)))
     }
 
     /// Returns the names for the numbers in the columns `what` and `kind` of `DiagramEvents`.
@@ -192,7 +192,7 @@ fn names_for_page(kinds: Vec<&'static splitbrain::node::Kind>) -> Result<JsValue
         letter: kind.letter,
         reply: kind.is_reply,
     });
-    give(&DiagramWords { whats: What::NAMES, kinds: kinds.collect() })
+    give(&DiagramWords { whats: EventKind::NAMES, kinds: kinds.collect() })
 }
 
 /// Converts events to a JavaScript object with one typed array for each field. A missing value is -1, or the largest unsigned value.

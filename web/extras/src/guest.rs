@@ -109,7 +109,7 @@ pub(crate) fn guests(rewinds: bool) -> Option<Guests> {
 pub(crate) fn named_guest(name: String) -> Result<(config::Program, Guests), JsError> {
     let guests = guests(false).ok_or_else(|| Code::Refused.error("no program was opened here yet"))?;
     let guests =
-        if service_form().is_some() { guests.with_seating(GuestOptions::of_service()) } else { guests };
+        if service_form().is_some() { guests.with_options(GuestOptions::of_service()) } else { guests };
     Ok((config::Program { name, hash: guests.program().to_owned() }, guests))
 }
 

@@ -7,7 +7,7 @@ use crate::record::drawn_record;
 use js_sys::Function;
 use serde::{Deserialize, Serialize};
 use splitbrain::check::history::{self, File, Options, jepsen, lines, porcupine};
-use splitbrain::check::linearizable::{Failure, Judge, Model, Operation, Specification, Value, Verdict};
+use splitbrain::check::linearizable::{Failure, Checker, Model, Operation, Specification, Value, Verdict};
 use splitbrain::protocols::kv::Session;
 use splitbrain_web::error::Code;
 use splitbrain_web::server::cut;
@@ -71,8 +71,8 @@ struct HistoryOptions {
 pub(crate) struct Origin {
     pub(crate) session: Session,
     pub(crate) number: u64,
-    pub(crate) called: splitbrain::check::Moment,
-    pub(crate) returned: Option<splitbrain::check::Moment>,
+    pub(crate) called: splitbrain::check::StepTime,
+    pub(crate) returned: Option<splitbrain::check::StepTime>,
 }
 
 /// An operation of a history.
@@ -347,7 +347,7 @@ impl History {
     /// Checks the history for linearizability in at most `steps` steps, and returns the checker, which holds the verdict. Calls `progress`
     /// after each slice of steps. Fails if the file cannot be checked, or if `progress` or the user's model throws. To stop the check early,
     /// the page terminates the worker that runs it.
-    fn run_checker(&self, steps: f64, progress: &Function) -> Result<Judge<'_>, JsValue> {
+    fn run_checker(&self, steps: f64, progress: &Function) -> Result<Checker<'_>, JsValue> {
         // An obstacle is that a file is empty or has operations that are not understood. The history of a run comes from no file.
         if let Some(why) = self.file.obstacle().filter(|_| self.origins.is_none()) {
             return Err(Code::InvalidFile.error(why).into());
@@ -355,7 +355,7 @@ impl History {
         let judge = self
             .own
             .as_ref()
-            .map_or_else(|| self.file.judge(), |own| Judge::with(&self.file.history.operations, own));
+            .map_or_else(|| self.file.checker(), |own| Checker::with(&self.file.history.operations, own));
         // Limits the memory of the search, converted from MiB to bytes.
         let mut judge = judge.within(self.memory << 20);
         // A value that is not a number becomes zero, and a value that is too large becomes the largest possible number.
@@ -375,7 +375,7 @@ impl History {
         }
     }
 
-    fn doubt(&self, judge: &Judge<'_>) -> Option<HistoryDoubt> {
+    fn doubt(&self, judge: &Checker<'_>) -> Option<HistoryDoubt> {
         self.file.doubt(judge).map(|doubt| HistoryDoubt { text: doubt.to_string(), initial: doubt.initial() })
     }
 
@@ -421,7 +421,7 @@ impl History {
     }
 }
 
-fn shortage(judge: &Judge<'_>) -> Option<MemoryShortage> {
+fn shortage(judge: &Checker<'_>) -> Option<MemoryShortage> {
     judge.shortage().map(|shortage| MemoryShortage { text: shortage.to_string(), stuck: shortage.is_stuck })
 }
 
@@ -435,7 +435,7 @@ fn model_named(name: &str) -> Result<Model, JsError> {
 }
 
 /// Returns the checker's verdict as the word that the page expects: `yes` (linearizable), `no` or `undecided`.
-fn verdict_word(judge: &Judge<'_>) -> &'static str {
+fn verdict_word(judge: &Checker<'_>) -> &'static str {
     match judge.is_linearizable() {
         Some(true) => "yes",
         Some(false) => "no",
@@ -445,7 +445,7 @@ fn verdict_word(judge: &Judge<'_>) -> &'static str {
 
 /// Converts the verdict on one key for the page: its linearization or, if there is none, the longest partial ones and the operation to
 /// blame.
-fn judged_key(judge: &Judge<'_>, part: &splitbrain::check::linearizable::Part) -> JudgedKey {
+fn judged_key(judge: &Checker<'_>, part: &splitbrain::check::linearizable::Part) -> JudgedKey {
     let mut key = JudgedKey {
         key: part.key.as_ref().map(|key| cut(key.as_str())),
         operations: part.operations.len() as u32,

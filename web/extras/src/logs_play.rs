@@ -2,7 +2,7 @@
 
 use crate::give;
 use crate::logs::ServerLogs;
-use splitbrain::cluster::scenario::Scenario;
+use splitbrain::scenario::Scenario;
 use splitbrain_logs::play::play;
 use splitbrain_web::error::Code;
 use wasm_bindgen::prelude::wasm_bindgen;

@@ -6,7 +6,7 @@ use js_sys::Function;
 use serde::Serialize;
 use splitbrain::cluster::Config;
 use splitbrain::protocols::scripted::interpreter::{Answer, Task};
-use splitbrain::protocols::scripted::{Interpreter, Mistake, Protocol, Runtime};
+use splitbrain::protocols::scripted::{Interpreter, ProtocolError, Protocol, Runtime};
 use splitbrain::search::protocol::trial;
 use splitbrain::search::shrink::rerun;
 use splitbrain_web::error::Code;
@@ -29,11 +29,11 @@ extern "C" {
 impl Interpreter for RunProtocol {
     /// Has the interpreter's module do `task` for the protocol `code` on so many nodes. Request and answer cross as postcard bytes; an
     /// answer that cannot be decoded means that the two modules are of different releases.
-    fn run(&self, code: &str, nodes: u16, task: &Task) -> Result<Answer, Mistake> {
+    fn run(&self, code: &str, nodes: u16, task: &Task) -> Result<Answer, ProtocolError> {
         let request = postcard::to_allocvec(&(code, nodes, task));
         let answer = request.and_then(|request| postcard::from_bytes(&self.call(&JsValue::NULL, &request)));
         answer.unwrap_or_else(|_| {
-            Err(Mistake::new(None, "the interpreter is of another release than the engine"))
+            Err(ProtocolError::new(None, "the interpreter is of another release than the engine"))
         })
     }
 }

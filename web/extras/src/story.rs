@@ -4,12 +4,12 @@
 use crate::give;
 use serde::Serialize;
 use splitbrain::cluster::Watch;
-use splitbrain::cluster::scenario::{
-    self, Answered, Failure, Goal as ScenarioGoal, Judge, Played, Scenario, ScenarioError, Source, Standing,
+use splitbrain::scenario::{
+    self, Answered, Failure, Goal as ScenarioGoal, GoalChecker, Played, Scenario, ScenarioError, Source, Standing,
 };
 use splitbrain::protocols::scripted::Protocol;
 use splitbrain::search::story::trial_of_story;
-use splitbrain::sim::timeline::{Moment, Place, Script};
+use splitbrain::sim::timeline::{RunPosition, SavedPosition, SavedRun};
 use splitbrain_web::error::{Code, with_field};
 use splitbrain_web::files::read_saved_run;
 use splitbrain_web::protocol::runtime;
@@ -179,7 +179,7 @@ fn run_error(Failure { line, why }: Failure) -> JsError {
 
 /// Builds the protocol that a caller supplies for a story, on `nodes` nodes or the usual number; none if the caller gave no `code`.
 fn supplied_protocol(code: Option<String>, nodes: Option<u16>) -> Option<Protocol> {
-    code.map(|code| Protocol::new(&code, nodes.unwrap_or(Source::USUAL_NODES)))
+    code.map(|code| Protocol::new(&code, nodes.unwrap_or(Source::DEFAULT_NODES)))
 }
 
 /// Parses a scenario, and checks in short trial runs that its protocol hides no state. `supplied` is a protocol that the caller supplies. A
@@ -197,7 +197,7 @@ fn parse(text: &str, programs: Option<bool>, supplied: Option<&Protocol>) -> Res
 
 /// Parses the saved run of a run that the page already has open, and attaches the interpreter of protocols. It asks for no permission: a
 /// protocol was allowed to run when the run was opened.
-fn parse_script(script: &str) -> Result<Script<Watch>, JsError> {
+fn parse_script(script: &str) -> Result<SavedRun<Watch>, JsError> {
     let mut script = read_saved_run(script).map_err(|error| Code::InvalidSavedRun.error(error.0))?;
     script.config.runtime = runtime();
     Ok(script)
@@ -223,13 +223,13 @@ pub fn story(
     // `telling` has the finished run, and the texts and questions with their moments. Its method `told` replaces names
     // such as `OLD` in a text by the nodes that they stand for.
     let telling = scenario.run().map_err(run_error)?;
-    let Moment { at, step, .. } = telling.timeline.now();
+    let RunPosition { at, step, .. } = telling.timeline.now();
     // Converts one text of the story, with the moment at which it is said, for the page.
-    let beat = |(moment, text): (Moment, String)| Beat { at: moment.at.0, step: moment.step, text };
-    let takeaway = scenario.take.map(|text| telling.told(&text));
+    let beat = |(moment, text): (RunPosition, String)| Beat { at: moment.at.0, step: moment.step, text };
+    let takeaway = scenario.take.map(|text| telling.resolve_names(&text));
     let goal = scenario.goal.map(|goal| ScenarioGoal {
-        task: telling.told(&goal.task),
-        hints: goal.hints.iter().map(|hint| telling.told(hint)).collect(),
+        task: telling.resolve_names(&goal.task),
+        hints: goal.hints.iter().map(|hint| telling.resolve_names(hint)).collect(),
         ..goal
     });
     let goal = goal.zip(telling.solution);
@@ -240,7 +240,7 @@ pub fn story(
         panel: scenario.panel,
         beats: telling.said.into_iter().map(beat).collect(),
         end: StoryEnd { at: at.0, step },
-        script: telling.timeline.script().to_json()?,
+        script: telling.timeline.saved_run().to_json()?,
         questions: telling.questions.into_iter().map(question_for_page).collect(),
         take: takeaway,
         // `corrected` is the number of the first line that behaves differently than in an earlier release.
@@ -311,8 +311,8 @@ fn goal_for_page(
         par: played.judged.spent.iter().sum(),
         within: asked.within.0,
         allowance: allowance.map(|one| Allowed { what: one.what, most: one.most }).collect(),
-        solution: played.timeline.script().to_json()?,
-        deeds: played.deeds(step).map_err(|why| Code::Refused.error(why))?,
+        solution: played.timeline.saved_run().to_json()?,
+        deeds: played.describe_actions(step).map_err(|why| Code::Refused.error(why))?,
     })
 }
 
@@ -321,7 +321,7 @@ type JudgeKey = (String, Option<bool>, Option<Protocol>);
 
 thread_local! {
     /// The goal checker of the scenario that was asked about last. A run that has only grown since then costs it only the new steps.
-    static JUDGE: RefCell<Option<(JudgeKey, Judge)>> = const { RefCell::new(None) };
+    static JUDGE: RefCell<Option<(JudgeKey, GoalChecker)>> = const { RefCell::new(None) };
 }
 
 /// Checks how far a run has come with the goal of a scenario. `text` is the scenario, and `script` the run, which must begin as the
@@ -341,12 +341,12 @@ pub fn judge(
     let script = read_saved_run(script).map_err(|error| Code::InvalidSavedRun.error(error.0))?;
     JUDGE.with_borrow_mut(|cached| {
         if cached.as_ref().is_none_or(|(cached_key, _)| *cached_key != key) {
-            let judge = Judge::new(&parse(text, programs, key.2.as_ref())?).map_err(run_error)?;
+            let judge = GoalChecker::new(&parse(text, programs, key.2.as_ref())?).map_err(run_error)?;
             *cached = Some((key, judge));
         }
         let Some((_, judge)) = cached else { return Err(JsError::new("the goal checker is missing")) };
-        let judged = judge.judge(&script);
-        let Place { at, step } = judged.at;
+        let judged = judge.check(&script);
+        let SavedPosition { at, step } = judged.at;
         let state = match judged.standing {
             Standing::Open => "open",
             Standing::Solved => "solved",

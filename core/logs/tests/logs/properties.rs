@@ -12,7 +12,7 @@ committed: n{who=1} commits {commit=1}
 is: n{who=1} as {role=leader} in {term=1} has {commit=1}
 applied: n{who=1} runs {entry=x} at {index=1}";
 
-/// Judges lines that are joined by `; `.
+/// Checks lines that are joined by `; `.
 fn checked(text: &str) -> splitbrain_logs::Logs {
     read_with(LESSON, &[("run.log", &text.replace("; ", "\n"))])
 }

@@ -21,7 +21,7 @@ use crate::node::NodeId;
 use crate::sim::World;
 use crate::sim::timeline::SavedRun;
 use crate::swarm::Profile;
-use crate::swarm::moment;
+use crate::swarm::trigger;
 use crate::swarm::play::{Observer, Play, Turn};
 use crate::swarm::rng::Rng;
 use alloc::collections::BTreeMap;
@@ -184,8 +184,8 @@ impl GuidedSearch {
                     return;
                 }
             }
-            // `moment::after` names the node at which this step was an interesting event, such as an election; none for other steps.
-            actor = moment::after(play.world.last_step()).map(|(_, node)| node);
+            // `trigger::after` names the node at which this step was an interesting event, such as an election; none for other steps.
+            actor = trigger::after(play.world.last_step()).map(|(_, node)| node);
             if until_event && actor.is_some() {
                 break;
             }

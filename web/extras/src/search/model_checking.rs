@@ -87,7 +87,7 @@ impl Orders {
         let mut script = read(script, &texts, false)?;
         script.config.runtime = runtime();
         let saved = Target { at: script.saved.at, step: Some(script.saved.step) };
-        let mut run: Timeline<Watch> = Timeline::from_script(script).map_err(js_error)?;
+        let mut run: Timeline<Watch> = Timeline::from_saved_run(script).map_err(js_error)?;
         run.seek(saved, &mut || true);
         if quiet {
             let latest = run.now().at + QUIET_WITHIN;

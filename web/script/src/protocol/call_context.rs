@@ -6,9 +6,9 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use rquickjs::{Ctx, Function, Object, Result, Value};
-use splitbrain::base::chance::Chance;
+use splitbrain::base::rng::KeyedRng;
 use splitbrain::protocols::scripted::interpreter::{
-    ASKED, Claim, Deed, Event, Field, Handler, Outline, Planned,
+    ASKED, DeclaredProperty, HandlerEffect, Event, Field, Handler, Outline, Planned,
 };
 
 use super::read::read;
@@ -37,7 +37,7 @@ pub(super) struct CallContext {
     pub(super) asked: Rc<str>,
     /// The set of fields that were read: bit `n` stands for field `n`.
     pub(super) read: u64,
-    pub(super) effects: Vec<Deed>,
+    pub(super) effects: Vec<HandlerEffect>,
     /// The number of effects, with a message to several nodes counted for each, and their bytes.
     pub(super) spent: (usize, usize),
     /// The state of the node's generator of random numbers.
@@ -139,7 +139,7 @@ impl Host {
 
     /// Adds the property in this line of the protocol to the outline. It must hold always if `is_always`, and otherwise eventually.
     fn property(&self, _: &Ctx<'_>, name: String, is_always: bool, line: u32) -> Result<()> {
-        self.call_context.borrow_mut().outline.claims.push(Claim { name, is_always, line });
+        self.call_context.borrow_mut().outline.claims.push(DeclaredProperty { name, is_always, line });
         Ok(())
     }
 
@@ -188,7 +188,7 @@ impl Host {
     ) -> Result<()> {
         let body = self.to_text(ctx, class_of, &body, || "the message".into())?;
         let to: Vec<u16> = (0..u32::BITS as u16).filter(|node| to >> node & 1 == 1).collect();
-        self.record_effect(ctx, to.len(), body.len(), Deed::Send { to, handler, body })
+        self.record_effect(ctx, to.len(), body.len(), HandlerEffect::Send { to, handler, body })
     }
 
     fn answer<'js>(
@@ -199,38 +199,38 @@ impl Host {
         value: Value<'js>,
     ) -> Result<()> {
         let value = self.to_text(ctx, class_of, &value, || "the answer".into())?;
-        self.record_effect(ctx, 1, value.len(), Deed::Answer { request, value })
+        self.record_effect(ctx, 1, value.len(), HandlerEffect::Answer { request, value })
     }
 
     /// Records that the timer of this handler starts, to run out in `from` to `to` milliseconds.
     fn after(&self, ctx: &Ctx<'_>, handler: u8, from: u32, to: u32) -> Result<()> {
-        self.record_small_effect(ctx, Deed::After { handler, within: (from, to) })
+        self.record_small_effect(ctx, HandlerEffect::After { handler, within: (from, to) })
     }
 
     fn stop(&self, ctx: &Ctx<'_>, handler: u8) -> Result<()> {
-        self.record_small_effect(ctx, Deed::Stop { handler })
+        self.record_small_effect(ctx, HandlerEffect::Stop { handler })
     }
 
     fn note(&self, ctx: &Ctx<'_>, text: String) -> Result<()> {
-        self.record_small_effect(ctx, Deed::Note(shortened(&text, MAX_NOTE_BYTES).into()))
+        self.record_small_effect(ctx, HandlerEffect::Note(shortened(&text, MAX_NOTE_BYTES).into()))
     }
 
     /// Draws a number from 0 to `below - 1`, and advances the node's key for random numbers.
     fn random(&self, _: &Ctx<'_>, below: u32) -> Result<u32> {
         let rng_state = &mut self.call_context.borrow_mut().rng_state;
-        let rng = Chance::new(*rng_state);
+        let rng = KeyedRng::new(*rng_state);
         *rng_state = rng.key(1).draw();
         Ok(rng.below(below))
     }
 
     /// Records a timer or a note, which counts as one effect of no bytes.
-    fn record_small_effect(&self, ctx: &Ctx<'_>, effect: Deed) -> Result<()> {
+    fn record_small_effect(&self, ctx: &Ctx<'_>, effect: HandlerEffect) -> Result<()> {
         self.record_effect(ctx, 1, 0, effect)
     }
 
     /// Records a message, answer, timer or note, which counts as `effects` towards `MAX_EFFECTS` and as `bytes` towards `MAX_EFFECT_BYTES`. Throws
     /// if the handler then exceeds one of these limits.
-    fn record_effect(&self, ctx: &Ctx<'_>, effects: usize, bytes: usize, effect: Deed) -> Result<()> {
+    fn record_effect(&self, ctx: &Ctx<'_>, effects: usize, bytes: usize, effect: HandlerEffect) -> Result<()> {
         let mut call_context = self.call_context.borrow_mut();
         call_context.spent = (call_context.spent.0 + effects.max(1), call_context.spent.1 + bytes);
         if call_context.spent.0 <= MAX_EFFECTS && call_context.spent.1 <= MAX_EFFECT_BYTES {

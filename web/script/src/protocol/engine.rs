@@ -4,8 +4,8 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use rquickjs::{Array, Context, Ctx, Function, Object, Persistent, Value};
-use splitbrain::protocols::scripted::Mistake;
-use splitbrain::protocols::scripted::interpreter::{Answer, Call, Deed, Reaction, Task, Verdict};
+use splitbrain::protocols::scripted::ProtocolError;
+use splitbrain::protocols::scripted::interpreter::{Answer, Call, HandlerEffect, Reaction, Task, Verdict};
 
 use super::call_context::{CallContext, functions};
 use super::error::{empty_loop, of_limit, of_thrown};
@@ -63,7 +63,7 @@ impl From<rquickjs::Error> for Stopped {
 impl Engine {
     /// Creates an engine for the protocol `code` on so many nodes. Runs the code outside of its handlers within `steps`, and then freezes
     /// all that it has declared, so that handlers cannot hide state there.
-    pub(super) fn load(code: &str, nodes: u16, steps: u64) -> Result<Engine, Mistake> {
+    pub(super) fn load(code: &str, nodes: u16, steps: u64) -> Result<Engine, ProtocolError> {
         // Setting up an engine can fail only for lack of memory, so any error there is reported as that.
         let out_of_memory = |_| of_limit(Limit::Memory, None);
         // Our own setup has no limit on steps; `refuel` sets it below. The limit on output is only for MapReduce.
@@ -110,7 +110,7 @@ impl Engine {
             });
             // `blamed` is the line that a check after loading has found, such as that of a variable outside of the handlers.
             value_or_error(&ctx, loaded, &describe_exception, &ledger, code)
-                .map_err(|error| Mistake { line: error.line.or(call_context.borrow().blamed), ..error })
+                .map_err(|error| ProtocolError { line: error.line.or(call_context.borrow().blamed), ..error })
         })?;
         let code = code.into();
         let engine = Engine {
@@ -148,7 +148,7 @@ impl Engine {
 
     /// Does a task within so many steps: returns what the protocol declares, calls a handler, checks properties, labels a node, or looks up a
     /// part of a value. The error is the protocol's error, with its line if that is known.
-    pub(super) fn run(&self, task: &Task, steps: u64) -> Result<Answer, Mistake> {
+    pub(super) fn run(&self, task: &Task, steps: u64) -> Result<Answer, ProtocolError> {
         let line = if let Task::Handle(call) = task { self.line_of(call.handler) } else { None };
         let answer = self.context.with(|ctx| {
             self.ledger.meter.begin(steps);
@@ -176,8 +176,8 @@ impl Engine {
                     let text = read(&ctx, text)
                         .and_then(|value| self.call_driver::<String>(&ctx, "at", (value, path.clone())));
                     // The value is typed by a person and is no part of the protocol, so the error gets no line and no `SyntaxError:`.
-                    let without_class = |error: Mistake| {
-                        Mistake::new(None, error.message.trim_start_matches("SyntaxError: "))
+                    let without_class = |error: ProtocolError| {
+                        ProtocolError::new(None, error.message.trim_start_matches("SyntaxError: "))
                     };
                     self.value_or_error(&ctx, text)
                         .map(|text| Answer::Read(text.into()))
@@ -186,12 +186,12 @@ impl Engine {
             }
         });
         self.check_no_promises(line)?;
-        answer.map_err(|error| Mistake { line: error.line.or(line), ..error })
+        answer.map_err(|error| ProtocolError { line: error.line.or(line), ..error })
     }
 
     /// Calls a handler, and returns its changed fields and its effects, or its error. If a field cannot be stored as text, the call is
     /// repeated to learn the last line that touched the field.
-    fn handle(&self, ctx: &Ctx<'_>, call: &Call, steps: u64) -> Result<Reaction, Mistake> {
+    fn handle(&self, ctx: &Ctx<'_>, call: &Call, steps: u64) -> Result<Reaction, ProtocolError> {
         match self.call_handler_once(ctx, call, false) {
             Ok(reaction) => self.value_or_error(ctx, Ok(reaction)),
             Err(Stopped::Threw(error)) => self.value_or_error(ctx, Err(error)),
@@ -205,7 +205,7 @@ impl Engine {
                     .err()
                     .and_then(|_| self.call_driver(ctx, "lineOf", (field,)).ok());
                 // `lineOf` gives 0 if it finds no line.
-                Err(Mistake::new(line.filter(|&line| line > 0), sentence))
+                Err(ProtocolError::new(line.filter(|&line| line > 0), sentence))
             }
         }
     }
@@ -258,7 +258,7 @@ impl Engine {
 
     /// Evaluates the property with this index on the states in the call context, and returns whether it holds and which fields it read. A property that
     /// throws does not hold. One that exceeds a limit ends the task, because the engine is then spent.
-    fn check(&self, ctx: &Ctx<'_>, property: u8, steps: u64) -> Result<Verdict, Mistake> {
+    fn check(&self, ctx: &Ctx<'_>, property: u8, steps: u64) -> Result<Verdict, ProtocolError> {
         self.ledger.meter.refuel(steps);
         let line = self
             .call_context
@@ -268,10 +268,10 @@ impl Engine {
             .get(usize::from(property))
             .map(|property| property.line);
         let holds = self.value_or_error(ctx, self.call_driver(ctx, "check", (property,)));
-        let holds = holds.map_err(|error| Mistake { line: error.line.or(line), ..error });
+        let holds = holds.map_err(|error| ProtocolError { line: error.line.or(line), ..error });
         let mut call_context = self.call_context.borrow_mut();
         // A property's only effects are notes. The last note is kept as the reason if the property does not hold.
-        let note = if let Some(Deed::Note(note)) = call_context.effects.pop() {
+        let note = if let Some(HandlerEffect::Note(note)) = call_context.effects.pop() {
             Some(note.to_string())
         } else {
             None
@@ -305,7 +305,7 @@ impl Engine {
     }
 
     /// Returns the value of a call, or the error for its exception or for a limit that it has exceeded.
-    fn value_or_error<T>(&self, ctx: &Ctx<'_>, result: rquickjs::Result<T>) -> Result<T, Mistake> {
+    fn value_or_error<T>(&self, ctx: &Ctx<'_>, result: rquickjs::Result<T>) -> Result<T, ProtocolError> {
         match result {
             Ok(value) if !self.is_spent() => Ok(value),
             result => value_or_error(
@@ -323,10 +323,10 @@ impl Engine {
     }
 
     /// Returns an error in `line` if the program waits for a promise, or has rejected one. The engine is then marked as spent.
-    fn check_no_promises(&self, line: Option<u32>) -> Result<(), Mistake> {
+    fn check_no_promises(&self, line: Option<u32>) -> Result<(), ProtocolError> {
         self.used_promises.set(self.used_promises.get() || self.context.runtime().is_job_pending());
         match self.used_promises.get() {
-            true => Err(Mistake::new(
+            true => Err(ProtocolError::new(
                 line,
                 "there are no promises and no async functions here: return, and go on in the handler of the reply",
             )),
@@ -343,11 +343,11 @@ fn value_or_error<'js, T>(
     describe_exception: &Function<'js>,
     ledger: &Ledger,
     code: &str,
-) -> Result<T, Mistake> {
+) -> Result<T, ProtocolError> {
     let result =
         result.map_err(|error| match describe_exception.call::<_, Vec<String>>((ctx.catch(),)).as_deref() {
             Ok([message, stack]) if error.is_exception() => of_thrown(ledger, message, stack),
-            _ => Mistake::new(None, "it has a text that is no Unicode, or a zero byte"),
+            _ => ProtocolError::new(None, "it has a text that is no Unicode, or a zero byte"),
         });
     match ledger.meter.exceeded() {
         Some(limit) => {

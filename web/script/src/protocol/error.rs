@@ -1,6 +1,6 @@
 //! Converts what a protocol has thrown, and the limits that it has exceeded, into sentences for its author.
 
-use splitbrain::protocols::scripted::Mistake;
+use splitbrain::protocols::scripted::ProtocolError;
 
 use crate::absent;
 use crate::failure::{position, shortened};
@@ -10,7 +10,7 @@ use crate::meter::Limit;
 
 /// Returns the error of a protocol that exceeded a limit in this line, if the line is known. It is portable if it happens on every
 /// machine, which is not so for memory and stack.
-pub(super) fn of_limit(limit: Limit, line: Option<u32>) -> Mistake {
+pub(super) fn of_limit(limit: Limit, line: Option<u32>) -> ProtocolError {
     let (message, is_portable) = match limit {
         Limit::Memory => ("it used too much memory: keep less at once", false),
         Limit::Stack => {
@@ -21,7 +21,7 @@ pub(super) fn of_limit(limit: Limit, line: Option<u32>) -> Mistake {
             true,
         ),
     };
-    Mistake { line, message: message.into(), is_portable }
+    ProtocolError { line, message: message.into(), is_portable }
 }
 
 /// Returns the line of the first empty loop, such as `while (true) {}` or `for (;;);`, from the line `from` on or, without `from`, in all
@@ -43,7 +43,7 @@ pub(super) fn empty_loop(code: &str, from: Option<u32>) -> Option<u32> {
 
 /// Returns the error for an exception, from its text and its stack trace. `ledger` tells whether this crate threw it; such a message
 /// needs no further explanation.
-pub(super) fn of_thrown(ledger: &Ledger, text: &str, stack: &str) -> Mistake {
+pub(super) fn of_thrown(ledger: &Ledger, text: &str, stack: &str) -> ProtocolError {
     // The text has the form `TypeError: message`. A message of this crate is shown without the class.
     let our_message =
         text.split_once(": ").map(|(_, message)| message).filter(|message| ledger.is_complaint(message));
@@ -52,7 +52,7 @@ pub(super) fn of_thrown(ledger: &Ledger, text: &str, stack: &str) -> Mistake {
         (None, Some(why)) => format!("{text}: {why}"),
         (None, None) => text.to_string(),
     };
-    Mistake::new(position(stack).map(|(line, _)| line), shortened(&message, MAX_MESSAGE_BYTES))
+    ProtocolError::new(position(stack).map(|(line, _)| line), shortened(&message, MAX_MESSAGE_BYTES))
 }
 
 /// Returns advice for the JavaScript error `text`, if the protocol tried to change a constant or used something that is missing here, such

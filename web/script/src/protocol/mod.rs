@@ -15,7 +15,7 @@ mod write;
 use std::cell::RefCell;
 
 use splitbrain::protocols::scripted::interpreter::{Answer, Task};
-use splitbrain::protocols::scripted::{Interpreter, Mistake};
+use splitbrain::protocols::scripted::{Interpreter, ProtocolError};
 
 use engine::Engine;
 
@@ -36,7 +36,7 @@ pub struct Protocols(RefCell<Vec<Engine>>);
 impl Interpreter for Protocols {
     /// Does `task` for the protocol `code` on so many nodes, in the engine that is kept for it. Uses a new engine if there is none, if the
     /// task is `Load`, or if the kept one exceeds a limit or is left with a promise.
-    fn run(&self, code: &str, nodes: u16, task: &Task) -> Result<Answer, Mistake> {
+    fn run(&self, code: &str, nodes: u16, task: &Task) -> Result<Answer, ProtocolError> {
         let mut engines = self.0.borrow_mut();
         if let Some(index) = engines.iter().position(|engine| engine.runs(code, nodes)) {
             if *task != Task::Load {

@@ -19,7 +19,7 @@ fn keeps_its_fingerprint(engine: Engine, body: &str) -> bool {
     let job = Job::new(Program::Script { code: code.as_str().into() }, 1, [Input::new("a.txt", "text")]);
     run.act(Act::Submit { job }).unwrap();
     run.seek(at(20), &mut || true);
-    run.script().fingerprint.is_some()
+    run.saved_run().fingerprint.is_some()
 }
 
 #[test]

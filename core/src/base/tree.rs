@@ -30,7 +30,6 @@ impl<K, V> Clone for Node<K, V> {
     }
 }
 
-/// Returns the number of entries in a subtree.
 fn size<K, V>(link: &Link<K, V>) -> usize {
     link.as_ref().map_or(0, |node| node.size)
 }

@@ -188,7 +188,6 @@ impl<S: Searchable> Attack<S> {
         stepped
     }
 
-    /// Shows the step just taken to the checkers.
     fn check_last_step(&mut self) {
         // The list would receive marks for the page's timeline, which a search does not need.
         self.subject.observe(&self.world, &mut Vec::new());

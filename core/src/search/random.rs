@@ -192,7 +192,6 @@ impl StartState {
         AllRules::of(&self.world).off().collect()
     }
 
-    /// Returns the cluster's configuration.
     pub(super) fn config(&self) -> &Config {
         &self.config
     }

@@ -88,7 +88,6 @@ impl<N: Node> Disk<N> {
         self.pending.iter().take(waiting).filter_map(|write| write.done_at.map(|at| (write.number, at)))
     }
 
-    /// Stops completing writes.
     pub(super) fn stall(&mut self) {
         self.stalled = true;
         self.pending.iter_mut().for_each(|write| write.done_at = None);

@@ -288,7 +288,6 @@ impl<N: Node> Network<N> {
         Some((key.within(latency), copy_of(lot, draws)))
     }
 
-    /// Returns the next unused id for a message.
     pub(super) fn new_id(&mut self) -> FlightId {
         self.last_id += 1;
         FlightId(self.last_id)

@@ -56,7 +56,6 @@ struct Cache {
 }
 
 impl Scripted {
-    /// Wraps a user's model, with an empty cache and no error.
     pub(crate) fn new(model: OwnModel) -> Scripted {
         Scripted { model, error: RefCell::default(), cache: RefCell::default() }
     }

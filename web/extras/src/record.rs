@@ -49,7 +49,6 @@ fn time_divisor(record: &Record) -> u64 {
     if record.times == Times::Order { 1 } else { 1_000 }
 }
 
-/// Converts a test's name, clients and notes to the form that the page draws.
 pub(crate) fn drawn_record(record: &Record, model: Model) -> TestRecord<'_> {
     let time_divisor = time_divisor(record);
     // Converts a note's times to the page's unit, and shortens the name of its row.

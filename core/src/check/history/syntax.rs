@@ -14,7 +14,6 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// The most levels of brackets.
 const MAX_DEPTH: u32 = 100;
 
 /// A place in a text.

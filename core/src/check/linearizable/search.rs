@@ -85,7 +85,6 @@ struct Furthest {
     partial: Vec<Vec<u32>>,
 }
 
-/// The result of a search so far.
 pub(super) enum Found {
     /// The operations are linearizable, in this order of places.
     Order(Vec<u32>),

@@ -37,7 +37,6 @@ struct Run<'a> {
     gathered: BTreeMap<String, Vec<String>>,
 }
 
-/// The pairs and counters that the program emitted.
 #[derive(Default)]
 struct Emitted {
     pairs: Vec<(String, String)>,
@@ -45,7 +44,6 @@ struct Emitted {
 }
 
 impl Sink for Emitted {
-    /// Collects one pair that the map function emits.
     fn emit(&mut self, key: &str, value: &str) {
         self.pairs.push((key.to_string(), value.to_string()));
     }

@@ -56,7 +56,6 @@ impl Reads {
         self.0.iter().map(|(client, read)| (client, &read.key, &read.held))
     }
 
-    /// Returns true if no read is known.
     #[cfg(test)]
     pub(super) fn is_empty(&self) -> bool {
         self.0.is_empty()

@@ -305,6 +305,5 @@ impl GuidedSearch {
 struct NoObserver;
 
 impl Observer for NoObserver {
-    /// Ignores the step.
     fn see(&mut self, _: &World<Member>, _: &Watch) {}
 }

@@ -116,7 +116,6 @@ impl<A: Vary, B: Vary> Vary for (A, B) {
     }
 }
 
-/// Returns the first sample of a type.
 fn sample<T: Vary>() -> T {
     T::samples().remove(0)
 }

@@ -41,7 +41,6 @@ impl<N: Node> World<N> {
         }
     }
 
-    /// Returns an error if the node does not exist.
     pub(super) fn known(&self, node: NodeId) -> Result<(), ActionError> {
         if node.index() < self.nodes.len() {
             Ok(())

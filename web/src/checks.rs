@@ -75,8 +75,8 @@ pub(crate) fn checks(run: &Run) -> Vec<Check> {
     };
     let program = claims.program();
     // The outline has each property's line and kind, and `program.properties()` has its name. That name is also its sentence.
-    let claim_checks =
-        (0..=u8::MAX).zip(&program.outline().claims).zip(program.properties()).map(|((index, claim), &name)| {
+    let claim_checks = (0..=u8::MAX).zip(&program.outline().claims).zip(program.properties()).map(
+        |((index, claim), &name)| {
             let so_now = (!claim.is_always).then(|| claims.is_true(index));
             check(
                 name,
@@ -84,7 +84,8 @@ pub(crate) fn checks(run: &Run) -> Vec<Check> {
                 if claim.is_always { "always" } else { "eventually" },
                 Some(Claim { line: claim.line, so_now }),
             )
-        });
+        },
+    );
     claim_checks
         .chain([check(NO_NODE_FAILS, "No handler throws an error or passes a limit.", "always", None)])
         .collect()

@@ -14,8 +14,8 @@ use splitbrain::cluster::member::Member;
 use splitbrain::cluster::quorum::Quorum;
 use splitbrain::cluster::roster::leader;
 use splitbrain::cluster::rules::AllRules;
-use splitbrain::describe::headline;
 use splitbrain::cluster::{Config, Watch};
+use splitbrain::describe::headline;
 use splitbrain::node::NodeId;
 use splitbrain::sim::{Gate, World};
 use tsify::Tsify;
@@ -130,7 +130,8 @@ pub(crate) fn frame(run: &Run) -> Frame {
     let broken = watch.verdicts().violations().len() as u32;
     // A user's protocol has its own properties, and one more: that no node fails.
     let checked =
-        watch.claims().map_or(watched(watch).count(), |claims| claims.program().properties().len() + 1) as u32;
+        watch.claims().map_or(watched(watch).count(), |claims| claims.program().properties().len() + 1)
+            as u32;
     Frame {
         moment: timeline.now().into(),
         end: timeline.end().into(),
@@ -163,7 +164,7 @@ fn members(world: &World<Member>, watch: &Watch) -> Members {
 /// Returns the properties that are checked while a user watches a run. Liveness properties are left out: something must happen
 /// within a time after the faults have stopped, and a user may cause more faults at any time. Sweeps check them, and runs that ask for them.
 pub(crate) fn watched(watch: &Watch) -> impl Iterator<Item = Property> {
-    // `judges` selects the properties for what the nodes run: our Raft, a user's own Raft, or a user's protocol.
+    // `checks` selects the properties for what the nodes run: our Raft, a user's own Raft, or a user's protocol.
     Property::ALL
         .iter()
         .copied()

@@ -8,8 +8,8 @@ use crate::job::JobInput;
 use crate::moment::{Moment, Progress};
 use crate::protocol::runtime;
 use splitbrain::base::time::{Span, Time};
-use splitbrain::describe::describe_step;
 use splitbrain::cluster::{Act, Config, Watch};
+use splitbrain::describe::describe_step;
 use splitbrain::protocols::mapreduce::{Bytes, Hash, JobError};
 use splitbrain::sim::timeline::{MAX_TIME, SavedRun, Target, Timeline};
 use std::collections::BTreeSet;
@@ -130,8 +130,10 @@ impl Run {
     /// after `MAX_TIME`, the limit of all runs.
     pub fn seek(&mut self, to: Target, mut keep_going: impl FnMut() -> bool) -> Result<Progress, CallError> {
         if to.at > MAX_TIME {
-            return Err(Code::InvalidArgument
-                .because(format!("{} is too late: a run goes on for a day at most, until {MAX_TIME}", to.at)));
+            return Err(Code::InvalidArgument.because(format!(
+                "{} is too late: a run goes on for a day at most, until {MAX_TIME}",
+                to.at
+            )));
         }
         let now = self.timeline.now();
         let is_in_the_past = to.at < now.at || to.step.is_some_and(|step| step < now.step);
@@ -166,8 +168,11 @@ impl Run {
         let branch = self.timeline.now().branch as usize;
         // A branch without a label is new: it is labelled with the description of this action and its time.
         if branch > self.labels.len() {
-            let description =
-                self.timeline.trace().next_back().map(|step| describe_step(step, self.timeline.subject().roster()));
+            let description = self
+                .timeline
+                .trace()
+                .next_back()
+                .map(|step| describe_step(step, self.timeline.subject().roster()));
             let action_text = description.map_or(String::new(), |description| description.text);
             self.labels.push(format!("{} ({})", action_text.trim_end_matches('.'), self.timeline.now().at));
         }

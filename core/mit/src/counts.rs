@@ -9,7 +9,7 @@ use splitbrain::cluster::Member;
 use splitbrain::cluster::member::Message;
 use splitbrain::node::{Message as _, NodeId};
 use splitbrain::protocols::raft::log::Index;
-use splitbrain::sim::{Cause, WorldEvent, Step};
+use splitbrain::sim::{Cause, Step, WorldEvent};
 
 /// The counts so far.
 #[derive(Clone, Debug)]

@@ -22,7 +22,7 @@ use splitbrain::protocols::kv::guest::Guest;
 use splitbrain::protocols::kv::{Guests, Server, ServerView};
 use splitbrain::protocols::raft;
 use splitbrain::protocols::raft::view::Role;
-use splitbrain::sim::timeline::{SavedPosition, Recorded, SavedRun, Subject};
+use splitbrain::sim::timeline::{Recorded, SavedPosition, SavedRun, Subject};
 use splitbrain::sim::{Fault, FlightAction, Status, World};
 
 pub(super) type Try<T> = Result<T, Failure>;

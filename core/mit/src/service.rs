@@ -18,7 +18,7 @@ use splitbrain::cluster::{Act, Config, Member};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::{Op, Reply, Service, Text, clerk};
 use splitbrain::sim::timeline::SavedPosition;
-use splitbrain::sim::{WorldEvent, Fault, Gate, World};
+use splitbrain::sim::{Fault, Gate, World, WorldEvent};
 
 /// A running test of a key/value service.
 pub(super) type ServiceTester = Harness<Clients>;
@@ -53,7 +53,8 @@ impl Lab for Clients {
             let WorldEvent::Handed { node, output: Output::Client(output) } = deed else { continue };
             self.history.handed(*node, output, step.at)?;
             if let (clerk::Output::Returned { .. }, Some(index)) = (output, self.history.last_index(*node)) {
-                self.answered.insert(index, (SavedPosition { at: step.at, step: step.number }, world.fingerprint()));
+                self.answered
+                    .insert(index, (SavedPosition { at: step.at, step: step.number }, world.fingerprint()));
             }
             if self.history.last(*node).is_some_and(|last| last.returned.is_some())
                 && let Some(user) = self.users.iter_mut().find(|user| user.clerk == *node)

@@ -18,7 +18,7 @@ use splitbrain::protocols::kv::{Op, Reply, Service, Text};
 use splitbrain::protocols::shards::configuration::{GROUP_SIZE, SHARDS, shard_of};
 use splitbrain::protocols::shards::view::Task;
 use splitbrain::protocols::shards::{Configuration, Controller, Group, Replica};
-use splitbrain::sim::{WorldEvent, Fault, Status, World};
+use splitbrain::sim::{Fault, Status, World, WorldEvent};
 
 /// The number of keys that the tests write.
 const KEYS: usize = 5 * SHARDS as usize;

@@ -17,7 +17,7 @@ use splitbrain::protocols::kv::Text;
 use splitbrain::protocols::kv::server::Host;
 use splitbrain::protocols::raft;
 use splitbrain::protocols::raft::log::{Index, Term};
-use splitbrain::sim::{Cause, WorldEvent, Fault, World};
+use splitbrain::sim::{Cause, Fault, World, WorldEvent};
 
 /// A running test of lab 2.
 pub(super) type Tester = Harness<Lab2>;

@@ -98,7 +98,7 @@ impl ProtocolChecker {
     /// All bits are set before its first check, and none for an unknown name.
     pub fn read_by(&self, property: &str) -> u64 {
         self.program
-            .claims()
+            .properties()
             .iter()
             .zip(&self.reads)
             .find(|(name, _)| **name == property)

@@ -115,7 +115,7 @@ impl Scene<'_> {
             ProtocolFact::Broken(claim) => verdicts.named(claim).is_some(),
             ProtocolFact::True(claim) => {
                 // The checker identifies a property by its index in the program's list of properties.
-                match (0..=u8::MAX).zip(claims.program().claims()).find(|(_, name)| *name == claim) {
+                match (0..=u8::MAX).zip(claims.program().properties()).find(|(_, name)| *name == claim) {
                     Some((index, _)) => claims.is_true(index),
                     // `no node fails` has no function in the program.
                     None => verdicts.named(claim).is_none(),

@@ -124,7 +124,6 @@ fn describe_act<N: Node>(step: &Step<N>) -> Option<String> {
         ) => {
             format!("“{}” from {from} to {to} was {}", body.kind().name, fate.done())
         }
-        // `told` describes the fault in a sentence, with the closure's names for the nodes.
         (Cause::Action(Action::Fault(fault)), _) => fault.describe(&|node| format!("{node}")),
         (Cause::Action(Action::Call(node, request)), _) => format!("{node} was asked: {request:?}"),
         _ => return None,

@@ -181,7 +181,7 @@ impl StartState {
         let more = properties.iter().filter(|&&property| !self.watch.asks_for(property));
         config.judged.extend(more.map(|property| property.name().into()));
         StartState {
-            watch: self.watch.clone().judging(&config),
+            watch: self.watch.clone().with_liveness_checks(&config),
             config,
             world: self.world.clone(),
             acts: self.acts.clone(),

@@ -26,7 +26,7 @@ impl Changes {
         Changes { recovery_from, limit, term: Term(0), unfinished: None }
     }
 
-    /// Records whether `leader` still has a change of the members to finish, so that `judge` can time it. A change is open while it is
+    /// Records whether `leader` still has a change of the members to finish, so that `check` can time it. A change is open while it is
     /// joint or not committed, or while the removed leader still leads. Ignores a leader of an old term.
     pub(super) fn see(&mut self, now: Time, leader: NodeId, view: &View<Command>) {
         if view.current_term < self.term {

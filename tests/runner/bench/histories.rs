@@ -3,7 +3,7 @@
 
 use crate::measure::{Row, cpu_seconds, median};
 use splitbrain::base::rng::KeyedRng;
-use splitbrain::check::linearizable::{Call, Model, Operation, Reply, judge};
+use splitbrain::check::linearizable::{Call, Model, Operation, Reply, check};
 use std::collections::BTreeMap;
 
 /// The limit of steps for one history. A row says how many histories reached it and are undecided.
@@ -77,8 +77,8 @@ fn row(kind: &Kind) -> Row {
     let value = median(SEEDS, || {
         seed += 1;
         let history = history(seed, kind);
-        let check = || judge(&history, Model::KeyValue, STEPS).is_linearizable();
-        let (seconds, linearizable) = cpu_seconds(check);
+        let run = || check(&history, Model::KeyValue, STEPS).is_linearizable();
+        let (seconds, linearizable) = cpu_seconds(run);
         assert_ne!(linearizable, Some(kind.stale), "{}, seed {seed}", kind.name);
         undecided += u32::from(linearizable.is_none());
         seconds * 1_000.0

@@ -4,7 +4,7 @@ use crate::give;
 use js_sys::{Array, Float64Array, Object, Uint8Array, Uint16Array, Uint32Array};
 use serde::Serialize;
 use splitbrain::base::time::Time;
-use splitbrain::describe::diagram::{Counts, Diagram as CoreDiagram, Event, Stretch, EventKind};
+use splitbrain::describe::diagram::{Counts, Diagram as CoreDiagram, Event, EventKind, Stretch};
 use splitbrain::node::NodeId;
 use splitbrain::sim::timeline::Target;
 use splitbrain_web::run::Run;

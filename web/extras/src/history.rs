@@ -7,7 +7,7 @@ use crate::record::drawn_record;
 use js_sys::Function;
 use serde::{Deserialize, Serialize};
 use splitbrain::check::history::{self, File, Options, jepsen, lines, porcupine};
-use splitbrain::check::linearizable::{Failure, Checker, Model, Operation, Specification, Value, Verdict};
+use splitbrain::check::linearizable::{Checker, Failure, Model, Operation, Specification, Value, Verdict};
 use splitbrain::protocols::kv::Session;
 use splitbrain_web::error::Code;
 use splitbrain_web::server::cut;

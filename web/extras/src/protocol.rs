@@ -6,7 +6,7 @@ use js_sys::Function;
 use serde::Serialize;
 use splitbrain::cluster::Config;
 use splitbrain::protocols::scripted::interpreter::{Answer, Task};
-use splitbrain::protocols::scripted::{Interpreter, ProtocolError, Protocol, Runtime};
+use splitbrain::protocols::scripted::{Interpreter, Protocol, ProtocolError, Runtime};
 use splitbrain::search::protocol::trial;
 use splitbrain::search::shrink::rerun;
 use splitbrain_web::error::Code;

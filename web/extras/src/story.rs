@@ -4,10 +4,11 @@
 use crate::give;
 use serde::Serialize;
 use splitbrain::cluster::Watch;
-use splitbrain::scenario::{
-    self, Answered, Failure, Goal as ScenarioGoal, GoalChecker, Played, Scenario, ScenarioError, Source, Standing,
-};
 use splitbrain::protocols::scripted::Protocol;
+use splitbrain::scenario::{
+    self, Answered, Failure, Goal as ScenarioGoal, GoalChecker, Played, Scenario, ScenarioError, Source,
+    Standing,
+};
 use splitbrain::search::story::trial_of_story;
 use splitbrain::sim::timeline::{RunPosition, SavedPosition, SavedRun};
 use splitbrain_web::error::{Code, with_field};
@@ -220,8 +221,6 @@ pub fn story(
     nodes: Option<u16>,
 ) -> Result<JsValue, JsError> {
     let scenario = parse(text, programs, supplied_protocol(code, nodes).as_ref())?;
-    // `telling` has the finished run, and the texts and questions with their moments. Its method `told` replaces names
-    // such as `OLD` in a text by the nodes that they stand for.
     let telling = scenario.run().map_err(run_error)?;
     let RunPosition { at, step, .. } = telling.timeline.now();
     // Converts one text of the story, with the moment at which it is said, for the page.

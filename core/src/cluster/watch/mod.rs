@@ -56,7 +56,7 @@ impl Watch {
     }
 
     /// Returns the same checkers, which from now on check the properties of progress that `config` asks for. It must be this run's otherwise.
-    pub(crate) fn judging(mut self, config: &Config) -> Watch {
+    pub(crate) fn with_liveness_checks(mut self, config: &Config) -> Watch {
         self.checkers.progress = Progress::of(config).map(Box::new);
         Watch { config: config.clone(), ..self }
     }

@@ -65,7 +65,13 @@ impl Search for LongWait {
             tried: self.tried,
             client: name(self.search.client()),
             script: self.search.saved_run().map(|run| run.to_json()).transpose()?,
-            faults: self.search.faults().unwrap_or_default().iter().map(|fault| fault.describe(&name)).collect(),
+            faults: self
+                .search
+                .faults()
+                .unwrap_or_default()
+                .iter()
+                .map(|fault| fault.describe(&name))
+                .collect(),
             done,
         })
     }

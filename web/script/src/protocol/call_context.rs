@@ -8,7 +8,7 @@ use std::rc::Rc;
 use rquickjs::{Ctx, Function, Object, Result, Value};
 use splitbrain::base::rng::KeyedRng;
 use splitbrain::protocols::scripted::interpreter::{
-    ASKED, DeclaredProperty, HandlerEffect, Event, Field, Handler, Outline, Planned,
+    ASKED, DeclaredProperty, Event, Field, Handler, HandlerEffect, Outline, Planned,
 };
 
 use super::read::read;
@@ -230,7 +230,13 @@ impl Host {
 
     /// Records a message, answer, timer or note, which counts as `effects` towards `MAX_EFFECTS` and as `bytes` towards `MAX_EFFECT_BYTES`. Throws
     /// if the handler then exceeds one of these limits.
-    fn record_effect(&self, ctx: &Ctx<'_>, effects: usize, bytes: usize, effect: HandlerEffect) -> Result<()> {
+    fn record_effect(
+        &self,
+        ctx: &Ctx<'_>,
+        effects: usize,
+        bytes: usize,
+        effect: HandlerEffect,
+    ) -> Result<()> {
         let mut call_context = self.call_context.borrow_mut();
         call_context.spent = (call_context.spent.0 + effects.max(1), call_context.spent.1 + bytes);
         if call_context.spent.0 <= MAX_EFFECTS && call_context.spent.1 <= MAX_EFFECT_BYTES {

@@ -106,7 +106,7 @@ impl Data {
             Value::Number(number) => match (number.as_u64(), number.as_i64()) {
                 (Some(number), _) => Unexpected::Unsigned(number),
                 (None, Some(number)) => Unexpected::Signed(number),
-                // The value does not matter, because `told` does not print floats.
+                // The value does not matter, because `describe` does not print floats.
                 (None, None) => Unexpected::Float(0.0),
             },
             Value::String(text) => Unexpected::Str(text),

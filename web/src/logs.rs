@@ -93,7 +93,6 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
             last_index: log.last_index(),
             commit_index,
             last_applied,
-            // `agreed` returns the highest index up to which two logs are the same.
             durable_index: if is_guest { log.last_index() } else { log.agreed(disk) },
             entries: log.range(after, upto).into_iter().map(|link| entry(link, names)).collect(),
             // `loss.log` is the whole log before its last loss. The entries that the log has now are left out of it.

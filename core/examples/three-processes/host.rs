@@ -222,7 +222,6 @@ impl Host {
     /// Takes a snapshot if Raft's state is large and a snapshot would save enough of it. The whole log is written again
     /// for every new entry, so it must stay short (§7).
     fn take_snapshot_if_large(&mut self) -> Result<(), Failure> {
-        // `applied_size` is the size of the applied log entries, which a snapshot would replace.
         if self.raft.state_size() < MAX_STATE || self.raft.applied_size() < MAX_STATE / 2 {
             return Ok(());
         }

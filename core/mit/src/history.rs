@@ -113,7 +113,6 @@ pub(super) fn check_history(history: &History, service: Service) -> Result<(), S
     let checker = linearizable::check(&operations, model_of(service), MAX_STEPS);
     match (checker.is_linearizable(), checker.failed()) {
         (_, Some((_, failure))) => {
-            // `blamed` is the index of the operation whose reply cannot be explained.
             let blamed = &operations[failure.blamed as usize];
             Err(format!(
                 "{} got the answer \"{blamed}\", which no order of operations explains",

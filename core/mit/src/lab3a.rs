@@ -174,7 +174,6 @@ pub(super) fn no_progress_in_minority(t: &mut ServiceTester, write: Op) -> Try<(
     // Both requests must have reached the old leader. Otherwise the missing answers would prove nothing. If messages are lost, the
     // minority can end without a leader, and then no server there could answer.
     let old_leader = minority.last().copied().unwrap_or_default();
-    // `view.waiting` has the clients whose commands the server has put into its log and not answered yet.
     let both_wait_or_deposed = |t: &ServiceTester| {
         t.view(old_leader).is_some_and(|view| view.waiting.len() == 2) || !t.leads(old_leader)
     };

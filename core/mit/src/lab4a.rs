@@ -173,7 +173,6 @@ fn leader_is_cut_off(t: &mut ServiceTester) -> Try<()> {
             }
             t.begin(client, decrement.clone())?;
         }
-        // `view.waiting` has the commands that the server has put into its log and not answered yet.
         let waiting_commands = |t: &ServiceTester| t.view(leader).map_or(0, |view| view.waiting.len());
         let all = clients.len() * (round + 1);
         let all_arrived = t.wait_until(t.now() + Span::secs(10), |t| waiting_commands(t) == all)?;
@@ -213,7 +212,6 @@ pub(super) fn restart_all(t: &mut ServiceTester) -> Try<()> {
 /// Stops all servers while a hundred reads are on their way. Once the servers are back, every client must be answered.
 fn stop_while_clients_wait(t: &mut ServiceTester) -> Try<()> {
     begin_concurrently(t, 100, &Op::Get { key: "nothing".into() })?;
-    // `view.waiting` has the clients whose commands the leader has put into its log and not answered yet.
     let most_clients_wait = |t: &ServiceTester| {
         t.leader()
             .and_then(|leader| t.view(leader))

@@ -211,7 +211,6 @@ impl Scene<'_> {
         before.job.as_ref().zip(after.job.as_ref()).filter(|(before, after)| before.id == after.id)
     }
 
-    /// Returns a node's name for a sentence: `S1`.
     fn name(&self, node: NodeId) -> String {
         self.roster.name(node)
     }

@@ -58,7 +58,6 @@ impl Losses {
 
 /// Returns true if `log` has lost nothing of the log `earlier`: it still has the last entry of `earlier`, or a snapshot in its place.
 fn has_all_entries_of(log: &Log<Command>, earlier: &Log<Command>) -> bool {
-    // `base_index` is the last index that a snapshot has replaced. `extends` is true if `log` begins with all of `earlier`.
     earlier.last_index() <= log.base_index() || log.extends(earlier)
 }
 

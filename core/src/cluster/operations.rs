@@ -222,7 +222,6 @@ impl Operations {
         let here = Station { node: server, moment: now };
         let mut news = false;
         let (old_log, new_log) = (&before.raft.log, &after.raft.log);
-        // `chain` is the hash of a whole log, and `agreed` is the last index up to which two logs are equal.
         if old_log.chain() != new_log.chain() {
             for index in old_log.agreed(new_log) + 1..=new_log.last_index() {
                 if let Some(link) = new_log.link(index)

@@ -103,7 +103,6 @@ impl<'a> ClusterState<'a> {
         self.watch.verdicts().violations().last().map(|violation| &**violation)
     }
 
-    /// Returns a node's name for a sentence: `S1`.
     pub(super) fn name(&self, node: NodeId) -> String {
         self.roster.name(node)
     }
@@ -228,7 +227,6 @@ impl<'a> ClusterState<'a> {
     pub(super) fn commits_unknown_to_leader(&self) -> Option<String> {
         self.roster.clients().next()?;
         let view = server(self.world, self.leader.filter(|_| self.leader_can_commit)?)?;
-        // `applied` is the longest log that any server has applied, so all its entries are committed.
         let (log, applied) = (&view.raft.log, self.watch.applied_log());
         let (first_unknown, last_committed) = (view.raft.commit_index + 1, applied.last_index());
         // There is nothing to say if the leader knows of all commits, has an entry of its own term already,

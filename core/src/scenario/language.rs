@@ -101,7 +101,6 @@ pub fn language() -> Vec<Chapter> {
     // Turns a table of examples and their meanings into entries.
     let entries_of =
         |entries: &[(&str, &str)]| entries.iter().map(|(example, means)| entry(example, means)).collect();
-    // `FIXED` has the facts without arguments, and `FACTS` all others.
     let facts = FIXED.iter().map(|(example, means, _)| entry(example, means));
     // The faults that take no argument or only a node. The meaning of each is the sentence that reports it for S1.
     let simple_faults = faults().map(|(word, fault)| {

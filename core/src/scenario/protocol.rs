@@ -111,7 +111,6 @@ impl Scene<'_> {
             ProtocolFact::Field { node, field, path, is } => {
                 is.accepts(&self.field_value(claims, node, field, path)?)
             }
-            // `named` returns the recorded violation of a property, if there is one.
             ProtocolFact::Broken(claim) => verdicts.named(claim).is_some(),
             ProtocolFact::True(claim) => {
                 // The checker identifies a property by its index in the program's list of properties.

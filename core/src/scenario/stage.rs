@@ -39,7 +39,6 @@ impl Stage {
         self.timeline.subject().claims().map(|claims| claims.program())
     }
 
-    /// Returns true if the cluster takes another step by this time.
     pub(super) fn is_step_due(&self, by: Time) -> bool {
         // The step is tried on a copy, so the run does not move.
         self.timeline.world().clone().step_until(by).is_some()

@@ -84,7 +84,6 @@ fn write_lines(
     };
     // A saved run also has the actions that follow its position.
     for recorded in script.acts.iter().take_while(|recorded| recorded.after < script.saved.step) {
-        // `after` is the number of the step that the action followed.
         writer.write_waits(SavedPosition { at: recorded.at, step: recorded.after })?;
         writer.write_act(&recorded.act)?;
     }
@@ -315,7 +314,6 @@ impl Writer<'_> {
         }
     }
 
-    /// Returns a node's name as a scenario writes it: `S1`.
     fn name(&self, node: NodeId) -> String {
         self.runner.stage.timeline.subject().roster().name(node)
     }

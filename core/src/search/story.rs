@@ -10,7 +10,6 @@ use crate::scenario::{Scenario, ScenarioError};
 /// # Errors
 /// If the protocol keeps state where the engine cannot see it. The error has the line of the story.
 pub fn trial_of_story(story: &Scenario) -> Result<(), ScenarioError> {
-    // `source` is the story's protocol, if it has one, and `is_ours` is true for an unchanged built-in one.
     let Some(source) = story.source.as_ref().filter(|source| !source.is_ours()) else { return Ok(()) };
     // The trial needs the protocol's planned requests, even if the story turns them off with `quiet`.
     let protocol = Some(Protocol { quiet: false, ..source.protocol.clone() });

@@ -265,7 +265,6 @@ impl Adversary {
         let index = roster.clients().chain(roster.all(NodeKind::User)).position(|client| client == node);
         if let Some(&(every, mix)) = index.and_then(|index| plan.loads.get(index)) {
             let after = world.now() + self.rng.within(Span::ZERO, Span::millis(20));
-            // `every` is the pause between two operations, and the mix says which keys and kinds of operation the client uses.
             let Mix { keys, hot, writes, cas, deletes, locks, .. } = mix;
             let load = Act::Load { client: node, every, keys, hot, writes, cas, deletes, locks };
             self.schedule(after, Planned::Do(load, None));

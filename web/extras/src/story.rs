@@ -242,7 +242,6 @@ pub fn story(
         script: telling.timeline.saved_run().to_json()?,
         questions: telling.questions.into_iter().map(question_for_page).collect(),
         take: takeaway,
-        // `corrected` is the number of the first line that behaves differently than in an earlier release.
         corrected: telling.corrected.map(|line| {
             format!("Line {line} of this story waits for a new answer. Before version 1.0.0 it took the earlier one.")
         }),
@@ -306,7 +305,6 @@ fn goal_for_page(
         step,
         task: asked.task,
         hints: asked.hints,
-        // `spent` has the number of actions for each item of the allowance.
         par: played.judged.spent.iter().sum(),
         within: asked.within.0,
         allowance: allowance.map(|one| Allowed { what: one.what, most: one.most }).collect(),

@@ -71,7 +71,6 @@ pub(crate) fn encode_message(mut message: Message<Put>) -> Vec<u8> {
 /// none may be from a later term than the message itself.
 pub(crate) fn decode_message(bytes: &[u8]) -> serde_json::Result<Message<Put>> {
     let message = decode(bytes)?;
-    // The *base* of `entries` is the entry just before the first one that it contains.
     if let Message::AppendEntries { term, prev_log_index, prev_log_term, entries, .. } = &message
         && ((entries.base_index(), entries.base_term()) != (*prev_log_index, *prev_log_term)
             || entries.last_term() > *term)

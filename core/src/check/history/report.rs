@@ -116,7 +116,6 @@ impl File {
         if failure.unplaced.len() > MAX_LISTED + 1 {
             text += &format!("  and {} more\n", failure.unplaced.len() - MAX_LISTED - 1);
         }
-        // `partial` has some of the longest orders that explain all answers before the blamed one.
         let longest = failure.partial.first().map_or(&[][..], |order| order);
         let (explained, total) = (longest.len(), part.operations.len());
         text += &format!("explained before it: {explained} of {total} operations, the last of them\n");

@@ -212,7 +212,6 @@ impl<C: Command> Checker<C> {
         after: &View<C>,
         verdicts: &mut Verdicts,
     ) {
-        // Reports a violation if the number called `what` has become smaller.
         let mut check_not_fallen = |what: &str, from: u64, to: u64| {
             if to < from {
                 verdicts.broken(Property::OnlyForward, &[server], || {
@@ -295,7 +294,6 @@ impl<C: Command> Checker<C> {
         let mut longer = None;
         if after.last_applied > self.applied.last_index() {
             // A log that still has all its entries is shared, not copied.
-            // `base_index` is the last index that a snapshot has replaced.
             longer = Some(if after.log.base_index() == 0 && after.log.extends(&self.applied) {
                 after.log.prefix(after.last_applied)
             } else {

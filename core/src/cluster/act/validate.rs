@@ -124,7 +124,6 @@ pub(super) fn members(asked: NodeId, voters: &[NodeId], config: &Config) -> Resu
     Ok(())
 }
 
-/// Fails if the key is empty or longer than the store allows.
 fn check_key(key: &Text) -> Result<(), String> {
     match key.len() {
         0 => Err("a key must not be empty: give it at least one character".into()),
@@ -135,7 +134,6 @@ fn check_key(key: &Text) -> Result<(), String> {
     }
 }
 
-/// Fails if the value is longer than the store allows.
 pub(super) fn check_value(value: &Text) -> Result<(), String> {
     if value.len() > kv::store::VALUE_LIMIT {
         return Err(format!(

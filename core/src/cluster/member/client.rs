@@ -204,7 +204,6 @@ pub fn locked(lock: &Lock) -> &'static str {
     }
 }
 
-/// Describes a user's request to the client `name`.
 fn describe_request(name: &str, request: &Request) -> String {
     match request {
         Request::Lock { key } => format!("{name} was asked to take the lock “{}”.", short(key.as_str())),
@@ -262,7 +261,6 @@ fn describe_reply(
 ) -> Sentence {
     // The operation that this reply is for, and whether the client still waits for it; none if the reply is out of date.
     let answered = match (turn.before.and_then(|view| view.pending.as_ref()), turn.after) {
-        // `sent_as` is the number in the operation's latest request.
         (Some(pending), Some(after)) if pending.sent_as == number => {
             let waits = after.pending.as_ref().is_some_and(|after| after.number == pending.number);
             Some((pending, waits))

@@ -65,7 +65,6 @@ impl Part for Worker {
     }
 }
 
-/// Describes what the worker `name` did with a message.
 fn describe_message(
     turn: &Turn<'_, Worker>,
     names: Names<'_>,

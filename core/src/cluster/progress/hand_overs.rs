@@ -44,7 +44,6 @@ impl HandOvers {
             }
             Cause::Alarm { node, timer: Timer::Server(raft::Timer::Heartbeat), .. } => {
                 let Some(heartbeats) = self.heartbeats.get_mut(node) else { return };
-                // `transfer` names the server that is to take over. It is none when the hand-over has ended.
                 let Some(to) = server(world, *node).and_then(|view| view.raft.transfer) else { return };
                 *heartbeats += 1;
                 if *heartbeats > self.most_heartbeats {

@@ -50,7 +50,6 @@ pub(crate) fn limits(config: &Config) -> (Span, Span) {
     (leader, leader + leader + Span::secs(1))
 }
 
-/// The checkers of progress of one run.
 #[derive(Clone, Debug)]
 pub(super) struct Progress {
     bounds: Bounds,

@@ -188,7 +188,6 @@ impl Subject for Watch {
         Ok((watch, world))
     }
 
-    /// Returns a node's name for users: `S1`.
     fn name(&self, node: NodeId) -> String {
         self.checkers.roster.name(node)
     }

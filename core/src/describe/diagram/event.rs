@@ -169,7 +169,6 @@ impl Observer {
             .map(|flight| self.in_flight_event(flight, world.now()))
     }
 
-    /// Returns the event that shows a message in flight at time `at`.
     fn in_flight_event(&self, flight: &Flight<Member>, at: Time) -> Event {
         Event {
             step: flight.sent_in,

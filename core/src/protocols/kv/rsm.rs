@@ -23,7 +23,6 @@ use crate::protocols::raft::{self, Raft};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 
-/// A state machine that Raft replicates.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Rsm {
     raft: AnyRaft,
@@ -222,7 +221,6 @@ impl Executor {
         let takes_snapshots = self.host == Host::Service && self.rules.has(Rule::SnapshotNearLimit);
         let limit = self.max_raft_state.filter(|_| takes_snapshots)?;
         let near_limit = limit - limit / 8;
-        // `applied_size` is the part of the state that a snapshot of the applied entries would free.
         if raft.state_size() < near_limit || raft.applied_size() < limit / 2 {
             return None;
         }
@@ -328,7 +326,6 @@ impl Executor {
     }
 }
 
-/// Sends `outcome` to a client that waits for a log entry.
 fn reply_to(waiter: &Waiter, outcome: Outcome, out: &mut impl Outbox<Server>) {
     let Waiter { session, number, .. } = *waiter;
     out.send(session.client, Message::Reply { session, number, outcome });

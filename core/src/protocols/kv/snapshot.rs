@@ -123,23 +123,19 @@ fn put_text(bytes: &mut Vec<u8>, text: &Text) {
     bytes.extend(text.as_str().as_bytes());
 }
 
-/// The bytes that have not been decoded yet.
 struct Unread<'a>(&'a [u8]);
 
 impl<'a> Unread<'a> {
-    /// Consumes the next `len` bytes; none if fewer are left.
     fn take(&mut self, len: usize) -> Option<&'a [u8]> {
         let (taken, rest) = self.0.split_at_checked(len)?;
         self.0 = rest;
         Some(taken)
     }
 
-    /// Consumes the next `N` bytes; none if fewer are left.
     fn array<const N: usize>(&mut self) -> Option<[u8; N]> {
         self.take(N)?.try_into().ok()
     }
 
-    /// Consumes one byte; none if no byte is left.
     fn byte(&mut self) -> Option<u8> {
         self.array().map(u8::from_le_bytes)
     }

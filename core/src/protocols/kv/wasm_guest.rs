@@ -83,7 +83,6 @@ impl Guest for WasmGuest<Command> {
         })
     }
 
-    /// Clones the guest into a new trait object.
     fn copy(&self) -> Box<dyn Guest> {
         Box::new(self.clone())
     }

@@ -26,7 +26,6 @@ pub(super) struct Compute<'a> {
     pub(super) skip: &'a [u32],
 }
 
-/// The result of an attempt.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Computed {
     /// The contents of its files: R files for a map, one file for a reduce.
@@ -111,7 +110,6 @@ impl Sink for PairCollector<'_> {
         }
     }
 
-    /// Returns the counters to which the map function may add.
     fn counters(&mut self) -> &mut Counters {
         &mut self.counters
     }

@@ -160,7 +160,6 @@ impl<C: Command> Node for Raft<C> {
 /// `snapshot-with-state` is off, the snapshot is written separately, to `apart`. A crash between the two writes then leaves the log with an
 /// older snapshot or with none, and the server cannot detect this from the bytes.
 fn snapshot_of<C: Command>(hard: &HardState<C>, apart: Option<&HardState<C>>) -> Option<Rc<Snapshot>> {
-    // The log's base is the last entry that a snapshot has replaced, and `chain` is the hash of all entries up to it.
     let (index, term, chain) = (hard.log.base_index(), hard.log.base_term(), hard.log.base_chain());
     let fits = hard.snapshot.as_ref().is_some_and(|snapshot| snapshot.index == index);
     if fits || index == 0 {

@@ -355,7 +355,6 @@ impl<C: Command> Raft<C> {
         self.reset_election_timer(out);
     }
 
-    /// Sends the leader the reply to its AppendEntries request.
     fn answer(&self, leader: NodeId, request: &Entries<C>, outcome: Appended, out: &mut impl Outbox<Self>) {
         let (term, prev_log_index, round) = (self.hard.current_term, request.prev_log_index, request.round);
         let outcome = if self.keeps(Rule::BatchesMoveOn) {

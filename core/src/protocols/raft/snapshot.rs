@@ -241,7 +241,6 @@ impl<C: Command> Raft<C> {
         out.output(Output::Snapshot { index, term, data });
     }
 
-    /// Sends the leader the reply to one chunk of its snapshot.
     fn answer_chunk(&self, leader: NodeId, chunk: &Chunk, outcome: Received, out: &mut impl Outbox<Self>) {
         out.send(
             leader,

@@ -105,7 +105,6 @@ impl Courier {
         self.step_clerk(at, Input::Call { request: clerk::Request::Do(op), key: 0 }, out);
     }
 
-    /// Begins a call.
     pub(super) fn ask_group<N: Owner>(&mut self, group: Group, order: Order, out: &mut impl Outbox<N>) {
         self.call =
             Some(Call { group, order, first: self.requests + 1, is_pausing: false, is_unsure: false });

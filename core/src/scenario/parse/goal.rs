@@ -9,7 +9,6 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// The default time limit of a goal.
 const DEFAULT_TIME_LIMIT: Span = Span::secs(60);
 
 /// Creates a goal from its first line: `line` is that line's number, and `task` is its text for the user. Later lines fill in the rest.

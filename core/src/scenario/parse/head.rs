@@ -189,7 +189,6 @@ pub(super) fn apply_setting(word: &str, rest: &str, scenario: &mut Scenario) -> 
 }
 
 pub(super) fn unknown(word: &str) -> String {
-    // `PROGRAM` has the other lines of the head: those that name a user's protocol.
     let mut head: Vec<_> = HEAD.iter().map(Syntax::word).chain(PROGRAM.iter().map(Syntax::word)).collect();
     head.dedup();
     let (head, verbs) = (head.join(", "), statement::verbs());

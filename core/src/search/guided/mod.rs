@@ -184,7 +184,6 @@ impl GuidedSearch {
                     return;
                 }
             }
-            // `trigger::after` names the node at which this step was an interesting event, such as an election; none for other steps.
             actor = trigger::after(play.world.last_step()).map(|(_, node)| node);
             if until_event && actor.is_some() {
                 break;

@@ -9,7 +9,6 @@ use core::any::Any;
 /// Replaces each node id in `act` by the id that `new_id` returns, which is none for a removed node. Returns false if the action makes no
 /// sense without that node, and must be dropped.
 pub(super) fn renumber(act: &mut Act, new_id: &dyn Fn(NodeId) -> Option<NodeId>) -> bool {
-    // `fields` gives every field of the action's variant, whatever its type.
     act.fields().into_iter().all(|field| renumber_field(field, new_id))
 }
 

@@ -53,7 +53,6 @@ pub(super) fn story(saved_run: &SavedRun<Watch>, name: &str, end: &Watch) -> Res
 fn matters_to_property(step: &Step<Member>, fields_read: u64) -> bool {
     match step.change.as_ref().map(|change| change.views()) {
         Some((Some(View::Scripted(before)), Some(View::Scripted(after)))) => {
-            // `difference` has one bit for each field that changed.
             before.state.difference(&after.state) & fields_read != 0
         }
         Some((Some(View::Caller(before)), Some(View::Caller(after)))) => {

@@ -11,7 +11,6 @@ use alloc::vec::Vec;
 /// Returns the enqueues and dequeues of `items` in an order that fits a queue; none if no order does.
 /// A value can be the next if no remaining value must be added before it or taken before it.
 pub(super) fn first_in_first_out(items: &[Item]) -> Option<Vec<Step>> {
-    // The items' indexes, each with the point that `point` selects, sorted by that point.
     let sorted_by = |point| sorted(items, point).into_iter().peekable();
     // One side for the enqueues and one for the dequeues. Each lists the items by call and by answer.
     let mut sides = [

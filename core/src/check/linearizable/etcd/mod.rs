@@ -131,7 +131,6 @@ impl Advance for Check<'_> {
                     (failed, (0, Vec::new()))
                 }
                 (Found::Order(order), Some(failed)) => (failed, (self.prefix_len, order)),
-                // `blamed` is the operation whose answer no order explains. Each order in `partial` explains the earlier answers.
                 (Found::None(mut failure), _) => {
                     let time = self.history[failure.blamed as usize].returned_at();
                     (

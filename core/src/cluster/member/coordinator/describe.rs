@@ -126,7 +126,6 @@ fn describe_message(
         mapreduce::Message::Report { task, attempt, .. } => {
             describe_report(turn, &sender, name, *task, *attempt)
         }
-        // `Alive` is the heartbeat of the coordinator in charge.
         mapreduce::Message::Alive { .. } if noted(Note::NotInCharge) => {
             let text = format!(
                 "{name} refuses the job that waited with it, as {sender} is in charge: submit it again."

@@ -214,7 +214,6 @@ fn with_snapshot(turn: &Turn<'_, Server>, name: &str, sentence: Sentence) -> Sen
     }
 }
 
-/// Describes how a server answered a RequestVote for `term`.
 fn describe_vote_request(turn: &Turn<'_, Server>, from: &str, to: &str, term: u64) -> Sentence {
     let granted = turn
         .sent
@@ -461,7 +460,6 @@ fn describe_step_down(turn: &Turn<'_, Server>, from: &str, to: &str) -> Option<S
 /// Returns the last index up to which the logs before and after a step are equal. Entries in a snapshot count as equal.
 fn last_common_index(before: &ServerView, after: &ServerView) -> u64 {
     let (old, new) = (&before.raft.log, &after.raft.log);
-    // `agreed` is the last index up to which two logs are equal, and `base_index` is the last index that a snapshot has replaced.
     old.agreed(new).max(old.base_index()).max(new.base_index())
 }
 

@@ -102,7 +102,6 @@ impl<N: Node> Harness<N> {
     }
 }
 
-/// Returns the notes among these effects.
 pub(super) fn notes<N: Node<Note = Note>>(effects: &[Effect<N>]) -> Vec<Note> {
     effects
         .iter()

@@ -251,7 +251,6 @@ impl Worker {
         }
     }
 
-    /// Tells the coordinator how the attempt has ended.
     pub(super) fn report(&mut self, ending: Ending, out: &mut impl Outbox<Worker>) {
         let State::Attempting(Attempt { assignment, .. }) = &self.state else { return };
         let &Assignment { job, task, attempt, .. } = assignment;
@@ -397,7 +396,6 @@ impl Reading {
 }
 
 impl Assignment {
-    /// Returns the number of files that the attempt reads.
     fn input_count(&self) -> u32 {
         match self.task.phase {
             Phase::Map => 1,

@@ -32,7 +32,6 @@ const SLICE: u64 = 2;
 const STRUCT: u64 = 3;
 const MAP: u64 = 4;
 
-/// The deepest nesting of values that is read.
 const MAX_DEPTH: u32 = 16;
 
 /// Decodes a gob message into the names and values of its fields; none if it does not encode a struct.
@@ -55,7 +54,6 @@ pub(super) fn fields(bytes: &[u8]) -> Option<Vec<Field>> {
 struct Reader<'a>(&'a [u8]);
 
 impl<'a> Reader<'a> {
-    /// Consumes the next `length` bytes; none if fewer are left.
     fn take(&mut self, length: u64) -> Option<&'a [u8]> {
         let (taken, rest) = self.0.split_at_checked(usize::try_from(length).ok()?)?;
         self.0 = rest;

@@ -34,12 +34,10 @@ pub(super) struct Event {
 }
 
 impl Process {
-    /// Returns a handle to the program that this process runs.
     pub(super) fn program(&self) -> Program {
         self.program.clone()
     }
 
-    /// Creates a process that has not started yet.
     pub(super) fn new(program: Program, seed: u32) -> Process {
         Process { program, seed, past: Vector::new() }
     }

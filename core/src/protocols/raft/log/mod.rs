@@ -95,7 +95,6 @@ impl<C> Entry<C> {
     }
 }
 
-/// The encoded size of an entry's term, in bytes.
 const TERM_BYTES: u64 = 8;
 
 /// An entry at its place in the log, linked to the entry before it.

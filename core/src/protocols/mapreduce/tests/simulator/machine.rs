@@ -7,7 +7,6 @@ use crate::protocols::mapreduce::*;
 use alloc::collections::{BTreeMap, VecDeque};
 use alloc::vec::Vec;
 
-/// A node with its disk.
 pub(super) struct Machine<N: Node> {
     pub(super) config: N::Config,
     pub(super) node: Option<N>,

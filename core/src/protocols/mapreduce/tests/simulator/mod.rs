@@ -142,7 +142,6 @@ impl Simulator {
         machine.files.clear();
     }
 
-    /// Sets a worker's speed in percent.
     pub(crate) fn speed(&mut self, node: NodeId, percent: u32) {
         let machine = &mut self.workers[node.index() - 2];
         machine.config.speed = percent;

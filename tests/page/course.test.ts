@@ -113,13 +113,19 @@ for (const size of EVERY_SIZE)
     const task = story.getByRole("group", { name: "Task" });
     await task.waitFor();
     await lab.settled();
-    await lab.play();
+    // The run stays paused meanwhile: on a slow machine another server would time out between the clicks.
     await lab.server("S5").click();
     const fire = page.getByRole("group", { name: "Do to S5" }).getByRole("button", { name: /^Let its election/ });
     await fire.click();
-    // The others have voted in this term, so it takes two elections. On a phone the inspector has made room for the task.
-    if (size === "phone") await fire.waitFor({ state: "detached" }).then(() => lab.server("S5").click());
+    // On a phone the inspector makes room for the task.
+    if (size === "phone") await fire.waitFor({ state: "detached" });
+    await page.getByTitle("One step forward (→)").click();
+    await page.getByRole("button", { name: /^S5, candidate/ }).waitFor();
+    // The others have voted in this term, so it takes two elections.
+    if (size === "phone") await lab.server("S5").click();
     await fire.click();
+    await lab.settled();
+    await lab.play();
     await task.getByText("Well done.").waitFor();
     await comesIntoSight(story.locator("p.take"), "the takeaway");
   });

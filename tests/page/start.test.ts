@@ -66,6 +66,13 @@ test("a visitor who ignores the ways in and clicks a server plays", async ({ arr
   expect(await page.getByRole("button", { name: /^Just play/ }).count()).toBe(0);
 });
 
+test("the key of the fault menu works on the welcome screen too", async ({ arrive }) => {
+  const page = await arrive({ first: true });
+  await (await Lab.at(page)).leader();
+  await page.keyboard.press("f");
+  await page.getByRole("menu", { name: "Break something" }).waitFor();
+});
+
 test("the cluster keeps its place when the page shows an achievement", async ({ arrive }) => {
   const page = await arrive({ size: "laptop", first: true });
   const lab = await Lab.at(page);

@@ -165,7 +165,10 @@ export class Page extends LitElement {
 
   /** Opens the dialog with this tag name, after downloading its code. */
   async openDialog(name: DialogName) {
+    // The menu hangs from a button that the welcome screen does not have.
+    if (name === "sb-break-menu" && this.welcome.isShown) this.welcome.leave();
     await loadLater();
+    await this.updateComplete;
     const dialog = this.renderRoot.querySelector<Dialog | BreakMenu>(name);
     // The element has the method `show` only if its code has arrived.
     if (dialog && "show" in dialog) dialog.show();

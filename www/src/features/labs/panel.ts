@@ -177,7 +177,7 @@ export class MitPanel extends Panel {
     if (problem)
       return html`<section><div class="empty"><p role="alert">${problem}</p>
         <p><button title="Download the tests again" @click=${this.#retryFetch}>Try again</button></p></div></section>`;
-    if (tests.length === 0) return html`<section><p class="soft" role="status">Fetching the tests…</p></section>`;
+    if (tests.length === 0) return html`<section><p class="soft" role="status">Loading the tests…</p></section>`;
     // Another panel may lead to a test of other years.
     const wanted = tests.find((test) => test.name === (mit.wanted ?? this.markedTest));
     const years = mit.years ?? "since-2025";

@@ -186,7 +186,7 @@ export class Stories extends Panel {
     if (this.problem)
       return html`<section><div class="empty"><p>${this.problem}</p>
         <p><button title="Download the stories again" @click=${() => void this.#load()}>Try again</button></p></div></section>`;
-    if (!this.listing) return html`<section><p class="soft" role="status">Fetching the course…</p></section>`;
+    if (!this.listing) return html`<section><p class="soft" role="status">Loading the course…</p></section>`;
     const all = lessons(this.listing);
     return html`${this.#chapters(all, this.listing)} ${this.#drawAchievements()} ${this.#quiz()}
       <sb-own-story .connection=${this.connection} .view=${this.view}></sb-own-story> ${this.#drawOtherStories(this.listing, all)}`;

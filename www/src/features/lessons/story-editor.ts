@@ -122,7 +122,7 @@ export class OwnStory extends Panel {
         @edit=${(event: CustomEvent<string>) => ownStory.edit(event.detail)}
         @run=${() => void ownStory.run(this.connection)}
       ></sb-code>`;
-    if (this.editorState !== "failed") return html`<p class="fine" role="status">Fetching the editor…</p>`;
+    if (this.editorState !== "failed") return html`<p class="fine" role="status">Loading the editor…</p>`;
     // If the editor could not be fetched, a plain text field replaces it.
     return html`<textarea class="mono" aria-label="Story" spellcheck="false" .value=${ownStory.text} @input=${(event: Event) => ownStory.edit(textOf(event))}
       @keydown=${(event: KeyboardEvent) => event.stopPropagation()}></textarea>`;

@@ -243,7 +243,7 @@ export class JobForm extends LitElement {
       return html`<sb-code label="Program" .code=${this.#fields.program.text} .problem=${problem}
         @edit=${(event: CustomEvent<string>) => this.#editProgram(event.detail)}
         @run=${() => this.renderRoot.querySelector("form")?.requestSubmit()}></sb-code>`;
-    if (this.editorState !== "failed") return html`<p class="fine coming" role="status">Fetching the editor…</p>`;
+    if (this.editorState !== "failed") return html`<p class="fine coming" role="status">Loading the editor…</p>`;
     // If the editor could not be fetched, a plain text field replaces it.
     return html`<textarea
       class="mono"

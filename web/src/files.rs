@@ -1,13 +1,13 @@
 //! The files that users bring: their decoding and their size limits.
 
 use crate::convert::give;
-use crate::error::Code;
+use crate::error::{CallError, Code};
 use crate::playground::Answer;
 use serde::Serialize;
 use splitbrain::base::text;
 use splitbrain::check::history;
 use splitbrain::cluster::Watch;
-use splitbrain::sim::timeline::{SavedRun, SavedRunError};
+use splitbrain::sim::timeline::SavedRun;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -45,10 +45,12 @@ pub fn size_limits() -> Answer {
 }
 
 /// Parses a saved run. If the text is another kind of file that Splitbrain reads, the error names that kind.
-pub fn read_saved_run(text: &str) -> Result<SavedRun<Watch>, SavedRunError> {
+pub fn read_saved_run(text: &str) -> Result<SavedRun<Watch>, CallError> {
     SavedRun::from_json(text).map_err(|error| match other_kind(text) {
-        Some(kind) => SavedRunError(format!("this is not a Splitbrain run, but looks like {kind}")),
-        None => error,
+        Some(kind) => {
+            Code::InvalidSavedRun.because(format!("this is not a Splitbrain run, but looks like {kind}"))
+        }
+        None => error.into(),
     })
 }
 
@@ -79,7 +81,7 @@ mod tests {
             ("[1, 2]", "it is a JSON list, not an object"),
             (r#"{"splitbrain":2,"process":"invoke"}"#, "unknown field `process`"),
         ] {
-            let error = read_saved_run(text).err().map(|error| error.0).unwrap_or_default();
+            let error = read_saved_run(text).err().map(|error| error.message).unwrap_or_default();
             assert!(error.contains(why), "{text}: {error}");
         }
     }

@@ -9,6 +9,7 @@ use splitbrain::protocols::kv::Service;
 use splitbrain::protocols::mapreduce::Bytes;
 use splitbrain::sim::timeline::{SavedRun, Timeline};
 use splitbrain_web::engine;
+use splitbrain_web::error::Code;
 use splitbrain_web::files::read_saved_run;
 use splitbrain_web::protocol::runtime;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -36,7 +37,8 @@ impl History {
         // A user's program in Go is not a part of the script. This run only goes forward, so it need not be able to rewind.
         script.config.guests = script.config.program.as_ref().and_then(|_| crate::guest::guests(false));
         let saved = script.saved;
-        let mut timeline = Timeline::from_saved_run(script).map_err(|why| JsError::new(&why))?;
+        let mut timeline =
+            Timeline::from_saved_run(script).map_err(|why| Code::InvalidSavedRun.error(why))?;
         // Collects the clients' operations from the steps, with no limit on their number.
         let mut operations = Operations::keeping(usize::MAX);
         loop {
@@ -73,7 +75,7 @@ impl History {
 
 /// Parses a saved run. `texts` are the job inputs that it names by hash. Programs that users have written run only if `programs` is true.
 pub(crate) fn read(script: &str, texts: &[String], programs: bool) -> Result<SavedRun<Watch>, JsError> {
-    let mut script = read_saved_run(script).map_err(|error| JsError::new(&error.0))?;
+    let mut script = read_saved_run(script)?;
     let texts: Vec<Bytes> = texts.iter().map(|text| Bytes::from(text.as_str())).collect();
     for recorded in &mut script.acts {
         if let Act::Submit { job } = &mut recorded.act {

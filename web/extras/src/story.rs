@@ -199,7 +199,7 @@ fn parse(text: &str, programs: Option<bool>, supplied: Option<&Protocol>) -> Res
 /// Parses the saved run of a run that the page already has open, and attaches the interpreter of protocols. It asks for no permission: a
 /// protocol was allowed to run when the run was opened.
 fn parse_script(script: &str) -> Result<SavedRun<Watch>, JsError> {
-    let mut script = read_saved_run(script).map_err(|error| Code::InvalidSavedRun.error(error.0))?;
+    let mut script = read_saved_run(script)?;
     script.config.runtime = runtime();
     Ok(script)
 }
@@ -335,7 +335,7 @@ pub fn judge(
     nodes: Option<u16>,
 ) -> Result<JsValue, JsError> {
     let key: JudgeKey = (text.into(), programs, supplied_protocol(code, nodes));
-    let script = read_saved_run(script).map_err(|error| Code::InvalidSavedRun.error(error.0))?;
+    let script = read_saved_run(script)?;
     JUDGE.with_borrow_mut(|cached| {
         if cached.as_ref().is_none_or(|(cached_key, _)| *cached_key != key) {
             let judge = GoalChecker::new(&parse(text, programs, key.2.as_ref())?).map_err(run_error)?;

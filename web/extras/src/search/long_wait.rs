@@ -1,6 +1,6 @@
 //! The search for the shortest run in which a client waits longer than a limit.
 
-use super::{Search, export_advance, js_error};
+use super::{Search, export_advance, refused};
 use serde::Serialize;
 use splitbrain::base::time::Span;
 use splitbrain::cluster::Roster;
@@ -46,7 +46,7 @@ impl LongWait {
     pub fn new(run: &Playground, limit: f64, runs: u32) -> Result<LongWait, JsError> {
         let timeline = run.run().timeline();
         let search =
-            long_wait::LongWait::new(&StartState::at(timeline), Span(limit as u64)).map_err(js_error)?;
+            long_wait::LongWait::new(&StartState::at(timeline), Span(limit as u64)).map_err(refused)?;
         Ok(LongWait { search, roster: timeline.subject().roster(), tried: 0, runs })
     }
 }

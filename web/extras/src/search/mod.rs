@@ -13,6 +13,7 @@ pub mod shrink;
 
 use js_sys::Date;
 use serde::Serialize;
+use splitbrain_web::error::Code;
 use wasm_bindgen::JsError;
 
 trait Search {
@@ -54,6 +55,6 @@ fn work_for(milliseconds: f64, mut step: impl FnMut() -> bool) -> bool {
     true
 }
 
-fn js_error(why: impl AsRef<str>) -> JsError {
-    JsError::new(why.as_ref())
+fn refused(why: impl AsRef<str>) -> JsError {
+    Code::Refused.error(why)
 }

@@ -1,12 +1,13 @@
 //! Bounded model checking: tries every order of events from a moment of a run.
 
-use super::{Search, export_advance, js_error};
+use super::{Search, export_advance, refused};
 use crate::run::read;
 use serde::Serialize;
 use splitbrain::base::time::Span;
 use splitbrain::cluster::Watch;
 use splitbrain::search::model_checking::{self, Counterexample, Limits, Progress};
 use splitbrain::sim::timeline::{Target, Timeline};
+use splitbrain_web::error::Code;
 use splitbrain_web::protocol::runtime;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -82,12 +83,12 @@ impl Orders {
         quiet: bool,
         #[wasm_bindgen(unchecked_param_type = "OrderLimits")] limits: JsValue,
     ) -> Result<Orders, JsError> {
-        let limits: Limits =
-            serde_wasm_bindgen::from_value(limits).map_err(|error| JsError::new(&error.to_string()))?;
+        let limits: Limits = serde_wasm_bindgen::from_value(limits)
+            .map_err(|error| Code::InvalidArgument.error(error.to_string()))?;
         let mut script = read(script, &texts, false)?;
         script.config.runtime = runtime();
         let saved = Target { at: script.saved.at, step: Some(script.saved.step) };
-        let mut run: Timeline<Watch> = Timeline::from_saved_run(script).map_err(js_error)?;
+        let mut run: Timeline<Watch> = Timeline::from_saved_run(script).map_err(refused)?;
         run.seek(saved, &mut || true);
         if quiet {
             let latest = run.now().at + QUIET_WITHIN;
@@ -97,7 +98,7 @@ impl Orders {
             while has_message_in_flight(&run) && run.step(latest) {}
         }
         let from = run.now().at.0;
-        let search = model_checking::Search::open(run, limits).map_err(js_error)?;
+        let search = model_checking::Search::open(run, limits).map_err(refused)?;
         Ok(Orders { from, search })
     }
 }
@@ -112,8 +113,8 @@ impl Search for Orders {
     fn progress(&self, _: bool) -> Result<impl Serialize, JsError> {
         let Progress { states, depth, done, complete, .. } = self.search.progress();
         let mut found = None;
-        if let Some(Counterexample { violation, events, script }) = self.search.found().map_err(js_error)? {
-            let script = script.to_json().map_err(|error| js_error(error.0))?;
+        if let Some(Counterexample { violation, events, script }) = self.search.found().map_err(refused)? {
+            let script = script.to_json().map_err(|error| refused(error.0))?;
             found = Some(OrdersFind {
                 property: violation.name(),
                 why: violation.why,

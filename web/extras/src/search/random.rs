@@ -6,6 +6,7 @@ use splitbrain::check::Violation;
 use splitbrain::search::odds;
 use splitbrain::search::random::{Costs, Options, StartState};
 use splitbrain_web::Playground;
+use splitbrain_web::error::Code;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsError, JsValue};
@@ -141,5 +142,5 @@ pub fn shares(hits: Vec<u32>, of: u32) -> Result<JsValue, JsError> {
 
 fn parse_options(terms: JsValue) -> Result<Options, JsError> {
     serde_wasm_bindgen::from_value(terms)
-        .map_err(|error| JsError::new(&format!("invalid search options: {error}")))
+        .map_err(|error| Code::InvalidArgument.error(format!("invalid search options: {error}")))
 }

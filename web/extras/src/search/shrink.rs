@@ -1,11 +1,12 @@
 //! Shrinks a counterexample.
 
-use super::{js_error, work_for};
+use super::{refused, work_for};
 use crate::give;
 use serde::Serialize;
 use splitbrain::check::Property;
 use splitbrain::search::protocol::confirm;
 use splitbrain::search::shrink::Shrink;
+use splitbrain_web::error::Code;
 use splitbrain_web::files::read_saved_run;
 use splitbrain_web::protocol::runtime;
 use tsify::Tsify;
@@ -41,12 +42,12 @@ impl Smaller {
         let mut script = read_saved_run(script)?;
         // A user's protocol names its own properties, so the name is checked only in a run without a protocol.
         if script.config.protocol.is_none() && Property::ALL.iter().all(|known| known.name() != property) {
-            return Err(JsError::new(&format!("there is no property `{property}`")));
+            return Err(Code::InvalidArgument.error(format!("there is no property `{property}`")));
         }
         // Attaches the interpreter of users' protocols. `confirm` then fails if a protocol keeps state that the engine cannot see.
         script.config.runtime = runtime();
         confirm(&script)?;
-        Shrink::named(&script, property).map(Smaller).map_err(js_error)
+        Shrink::named(&script, property).map(Smaller).map_err(refused)
     }
 
     /// Tries one smaller run. Returns false if no smaller run is left to try.
@@ -83,8 +84,8 @@ impl Smaller {
             acts: script.acts.len(),
             servers: script.config.servers,
             clients: script.config.clients,
-            beats: self.0.story().map_err(js_error)?.into_iter().map(|said| said.text).collect(),
-            test: self.0.test().map_err(js_error)?,
+            beats: self.0.story().map_err(refused)?.into_iter().map(|said| said.text).collect(),
+            test: self.0.test().map_err(refused)?,
             script: script.to_json()?,
         })
     }

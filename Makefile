@@ -46,7 +46,7 @@ ELEMENT := web/pkg/element/element.js
 CLI := web/pkg/cli/splitbrain.js
 PAGE := web/pkg/page/index.html
 PACKAGE := $(ELEMENT) $(CLI) $(PAGE) $(filter web/pkg/% LICENSE-%,$(EVERYTHING))
-# Our Raft in Go, as a student would write it, and versions of it with one mistake each. The page offers one of these to try.
+# Our Raft in Go, as a student would write it, and versions of it with one bug each. The page offers one of these to try.
 GO := target/go/raft.wasm
 GO_SOURCES := $(call files,tests/go/src tests/go/2026 web/go-host/go) $(filter-out %.test.mjs tests/go/proofs.mjs,$(wildcard tests/go/*.mjs)) tools/versions.sh
 
@@ -126,7 +126,7 @@ clean: ## forget all that was built; tools and npm packages stay
 # One stage, one mark. A stage whose files have not changed since it passed is not run again; `make clean` forgets that.
 
 QUICK_STAGES := fmt lint types architecture clippy rust-unit stories page-unit web-unit tools
-STAGES := $(QUICK_STAGES) clippy-wasm engine doc-tests processes browser script protocols logs cli go-native go \
+STAGES := $(QUICK_STAGES) clippy-wasm engine doc-tests processes browser script protocols logs cli go \
 	crate package embedding installed promises sweep prove page first-load
 
 # $(call run_stages,NAMES,VARIABLES) runs the stages, also after one has failed, and prints their results.
@@ -221,21 +221,18 @@ $(OUT)/script.ok: $(WASM) $(NODE) $(wildcard web/script/*.json web/script/*.gold
 	@$(tests) "user code as WebAssembly answers as it does natively" node --stack-size=700 --test-reporter=spec web/script/tests/wasm.test.mjs
 
 $(OUT)/protocols.ok: $(WASM) $(NODE) $(RUNNERS) core/example-protocols/index.json $(wildcard tests/protocols/*.mjs) tools/serve.mjs
-	@$(tests) "the protocols of the shelf take the same steps natively and in Chrome" $(in_chrome) sh -ec '\
+	@$(tests) "the example protocols take the same steps natively and in Chrome" $(in_chrome) sh -ec '\
 		cargo build --locked --quiet --workspace --bin runner; \
 		RUNNER=$${CARGO_TARGET_DIR:-target}/debug/runner SEEDS=3 $(node_test) tests/protocols/*.test.mjs'
 
 $(OUT)/logs.ok: $(WASM) $(CLI) $(call files,tests/logs)
-	@$(tests) "the logs of other servers are read, judged and played" $(node_test) tests/logs/*.test.mjs
+	@$(tests) "the logs of other servers are read, checked and replayed" $(node_test) tests/logs/*.test.mjs
 
 $(OUT)/cli.ok: $(GO) $(WASM) $(CLI) $(PAGE) $(call files,tests/cli tests/go/support tests/embedding/support tests/released/86b51139)
 	@$(tests) "the command line" $(node_test) tests/cli/*.test.mjs
 
-$(OUT)/go-native.ok: $(call files,tests/go/src) tools/versions.sh | $(GO)
-	@$(tests) "our labs in Go pass their own tests" env GOTOOLCHAIN=local "$$(tools/go.sh)" -C tests/go/src test -v ./...
-
 $(OUT)/go.ok: $(GO) $(WASM) $(CLI) $(PAGE) $(call files,tests/go tests/embedding/support)
-	@$(tests) "the labs in Go run as the nodes, and their mistakes are found" $(in_chrome) $(node_test) tests/go/*.test.mjs
+	@$(tests) "the labs in Go run as the nodes, and their bugs are found" $(in_chrome) $(node_test) tests/go/*.test.mjs
 
 $(OUT)/crate.ok: $(CRATE) core/README.md $(call files,core/examples core/LICENSE-*)
 	@$(tool) "the crate can be published as it is" sh -ec '\
@@ -245,13 +242,14 @@ $(OUT)/crate.ok: $(CRATE) core/README.md $(call files,core/examples core/LICENSE
 $(OUT)/package.ok: $(PACKAGE)
 	@$(tool) "the npm package can be published as it is" sh -ec '$(BIN)/publint run --strict web/pkg; $(BIN)/attw --pack web/pkg --profile esm-only'
 
-$(OUT)/embedding.ok: $(PACKAGE) $(call files,tests/embedding) docs/embedding.md
+$(OUT)/embedding.ok: $(PACKAGE) $(call files,tests/embedding) tests/page/support/frames.mjs docs/embedding.md
 	@$(tests) "the element in the pages of others" $(in_chrome) FIREFOX="$$(tools/browser.sh --firefox)" $(node_test) tests/embedding/*.test.mjs
 
 $(OUT)/installed.ok: $(PACKAGE) $(call vitest_files,tests/package) $(call files,tests/embedding/support) docs/embedding.md docs/scenarios.md
 	@$(tests) "the installed package" $(in_chrome) $(BIN)/vitest run --root tests/package
 
-$(OUT)/promises.ok: $(PACKAGE) $(RUNNERS) $(call vitest_files,tests/released) $(call files,core/examples tests/embedding/support) CHANGELOG.md tools/semver.sh
+$(OUT)/promises.ok: $(PACKAGE) $(RUNNERS) $(call vitest_files,tests/released) $(call files,core/examples tests/embedding/support) CHANGELOG.md tools/semver.sh \
+		tests/page/support/frames.mjs
 	@$(tests) "programs of earlier releases keep working, and what people stored opens whole" $(in_chrome) $(BIN)/vitest run --root tests/released
 
 $(OUT)/sweep.ok: $(RUNNERS)
@@ -290,6 +288,7 @@ proofs: $(GO) $(WASM) $(CLI) $(PAGE) ## what takes longer than a test may: more 
 	@env PROOFS=1 cargo test --locked --workspace --test engine -- --nocapture
 	@cargo build --locked --quiet --release --package splitbrain-tests --bin runner
 	@env RUNNER=$${CARGO_TARGET_DIR:-target}/release/runner SEEDS=1000 CHROME="$$(tools/browser.sh)" $(node_test) tests/protocols/*.test.mjs
+	@env GOTOOLCHAIN=local "$$(tools/go.sh)" -C tests/go/src test ./...
 	@env CHROME="$$(tools/browser.sh)" node tests/go/proofs.mjs
 	@$(node_test) tests/logs/etcd.proof.mjs
 	@PROOFS=1 $(page_tests) --disable-console-intercept

@@ -5,10 +5,11 @@ import { decode, STORY } from "@splitbrain/shared/link.js";
 import { chromium, type Locator, type Page } from "playwright-core";
 import { afterAll, expect } from "vitest";
 import { serve } from "../../tools/serve.mjs";
+import { limitFrameRate } from "../page/support/frames.mjs";
 import { having, keepsWorking, type Release, ROOT, some, stillOpens } from "./promise.js";
 
 const site = await serve(join(ROOT, "www/dist"), 0);
-const browser = await chromium.launch({ executablePath: process.env.CHROME });
+const browser = await chromium.launch({ executablePath: process.env.CHROME, args: ["--disable-gpu"] });
 afterAll(() => Promise.all([browser.close(), site.close()]));
 
 /** Opens a new browser profile in which a release has stored `stored`. The site also has the files of the release's programs/. */
@@ -23,6 +24,7 @@ async function visit(
     serviceWorkers: "block",
     storageState: { cookies: [], origins: [{ origin: new URL(site.address).origin, localStorage }] },
   });
+  await page.addInitScript(limitFrameRate);
   page.setDefaultTimeout(60_000);
   for (const file of release.files("programs", ""))
     await page

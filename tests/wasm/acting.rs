@@ -224,6 +224,7 @@ fn clients_get_what_was_put_and_appended() {
         "called",
         "client",
         "committed",
+        "key",
         "life",
         "logged",
         "number",

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after } from "node:test";
 import { chromium } from "playwright-core";
 import { serve } from "../../../tools/serve.mjs";
+import { limitFrameRate } from "../../page/support/frames.mjs";
 
 /** The beginning of a story that asks nothing. */
 export const STORY = "raft/figure-7";
@@ -36,10 +37,11 @@ let browser;
 /** Opens a page, and returns what goes wrong in it from then on. */
 export async function open(address) {
   if (!browser) {
-    browser = await chromium.launch({ executablePath: process.env.CHROME, args: ["--no-sandbox"] });
+    browser = await chromium.launch({ executablePath: process.env.CHROME, args: ["--no-sandbox", "--disable-gpu"] });
     whenOver(() => browser.close());
   }
   const tab = await browser.newPage();
+  await tab.addInitScript(limitFrameRate);
   // A busy machine takes its time, and so does the first kernel of a notebook.
   tab.setDefaultTimeout(60_000);
   const wrong = [];

@@ -3,7 +3,7 @@
 
 import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright-core";
 import { test as base, expect, inject } from "vitest";
-import { limitFrameRate } from "./frames.js";
+import { limitFrameRate } from "./frames.mjs";
 
 declare module "vitest" {
   export interface ProvidedContext {

@@ -4,17 +4,17 @@
  * Limits animation loops to about 12 frames a second, as on a slow computer. This is an init script: it runs in the page.
  * A single frame is not delayed, since the page uses those to move the focus and to measure.
  */
-export function limitFrameRate(): void {
+export function limitFrameRate() {
   // The page counts a frame as at most 100 ms, so a longer delay would slow the run down.
   const DELAY_MS = 70;
   const request = window.requestAnimationFrame;
-  const pending = new Set<number>();
+  const pending = new Set();
   let lastId = 0;
   let isInFrame = false;
   window.requestAnimationFrame = (callback) => {
     const id = ++lastId;
     pending.add(id);
-    const run = (at: number) => {
+    const run = (at) => {
       if (!pending.delete(id)) return;
       isInFrame = true;
       try {

@@ -180,7 +180,7 @@ $(OUT)/architecture.ok: $(EVERYTHING)
 $(OUT)/clippy.ok: $(RUST)
 	@$(tool) "clippy has nothing to say" cargo clippy --workspace --all-targets --locked -- -D warnings
 
-$(OUT)/rust-unit.ok: $(ENGINE) $(call files,core/src core/mit/src core/logs/src web/src web/*/src)
+$(OUT)/rust-unit.ok: $(ENGINE) $(call files,core/src core/mit/src core/logs/src web/src web/allocator/src web/extras/src web/script/src)
 	@$(tests) "unit tests in Rust" $(cargo_test) --lib -- --quiet
 
 $(OUT)/stories.ok: $(RUNNERS) $(call files,core/scenarios core/example-protocols) $(wildcard tests/engine/main.rs tests/engine/*stories.rs)

@@ -229,7 +229,7 @@ export class JobForm extends LitElement {
         <code>combine</code>, <code>partition(key, n)</code> and <code>count(name)</code> if you like. Keys are strings.
         Values are strings, numbers, booleans, arrays or plain objects, and <code>reduce</code> gets them as they were emitted.
         <kbd class="shown">Ctrl Enter</kbd> (<kbd class="shown">⌘ Enter</kbd>) runs it. Tab indents: press Escape, then Tab, to leave the editor.</p>
-      ${problem ? html`<p class="hold problem" role=${this.failedCheck ? "alert" : nothing}>${positionText(problem)}${problem.message}</p>` : nothing}
+      ${problem ? html`<p class="hold problem" role=${this.failedCheck ? "alert" : nothing}>${positionText(problem) || "The program failed: "}${problem.message}</p>` : nothing}
       ${
         problem && this.failedCheck?.job
           ? html`<p class="fine">The program was tried on “${sampleInput(this.failedCheck.job).name}” alone, before the job begins.

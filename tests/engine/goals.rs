@@ -162,11 +162,11 @@ fn a_run_that_grows_or_goes_back_is_checked_like_one_that_is_read_anew() {
     let text = TEXT.replace("allow crash 2, cut 2, restart", "allow wipe 1, anything");
     let mut seen = [0; 3];
     for seed in 0..60 {
-        let chance = KeyedRng::new(seed);
+        let rng = KeyedRng::new(seed);
         let mut run = begin(&text);
         let began = run.timeline.now();
         for turn in 0..12 {
-            let draw = |what: u64, below: u32| chance.key(what).key(turn).below(below);
+            let draw = |what: u64, below: u32| rng.key(what).key(turn).below(below);
             let node = SERVERS[draw(1, 3) as usize];
             let other = SERVERS[draw(2, 3) as usize];
             let act = match draw(3, 9) {

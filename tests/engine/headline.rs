@@ -112,9 +112,9 @@ impl Viewer {
     }
 }
 
-fn act(dice: &mut Rng, nth: u32) -> Act {
-    let node = NodeId(dice.below(5) as u16);
-    match dice.below(10) {
+fn random_action(rng: &mut Rng, nth: u32) -> Act {
+    let node = NodeId(rng.below(5) as u16);
+    match rng.below(10) {
         0 | 1 => Fault::Crash { node }.into(),
         2 | 3 => Fault::Restart { node }.into(),
         4 => Fault::Isolate { node }.into(),
@@ -129,9 +129,8 @@ fn act(dice: &mut Rng, nth: u32) -> Act {
 }
 
 fn run(seed: u64) -> Result<[usize; 3], String> {
-    let mut dice = Rng::new(seed, 1);
-    let rule =
-        dice.pick(&["majority-to-win", "majority-to-commit", "election-restriction", "vote-persisted"]);
+    let mut rng = Rng::new(seed, 1);
+    let rule = rng.pick(&["majority-to-win", "majority-to-commit", "election-restriction", "vote-persisted"]);
     let without = rule.filter(|_| seed.is_multiple_of(2)).map(String::from).into_iter().collect();
     let config = Config { servers: 5, clients: 2, workers: 0, seed, without, ..Config::default() };
     let timeline = Timeline::<Watch>::open(config)?;
@@ -139,9 +138,9 @@ fn run(seed: u64) -> Result<[usize; 3], String> {
     let mut moments = Vec::new();
     let mut nth = 0;
     while viewer.timeline.world().now() < END {
-        let pause = dice.within(Span::millis(1), Span::millis(400));
+        let pause = rng.within(Span::millis(1), Span::millis(400));
         viewer.run_until((viewer.timeline.world().now() + pause).min(END))?;
-        let act = act(&mut dice, nth);
+        let act = random_action(&mut rng, nth);
         nth += 1;
         if let Act::Put { value, .. } = &act {
             viewer.asked.push(value.as_str().into());

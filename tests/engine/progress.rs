@@ -8,7 +8,7 @@ use splitbrain::swarm::{Plan, Run};
 
 /// Runs these lines in a cluster of three that judges whether there is soon a leader, and returns true if that is broken.
 fn misses_a_leader(lines: &str) -> bool {
-    // With equal times and no chance in them, all three stand at once, again and again.
+    // With equal times and no randomness in them, all three stand at once, again and again.
     let head = "title A\nservers 3\nclients 0\nlatency 10 ms\ndisk 2 ms\nwithout random-election-timeout\njudge leader-in-time\n";
     let ran = Scenario::parse(&format!("{head}{lines}\nexpect no leader")).expect("it can be read").run();
     let ran = ran.unwrap_or_else(|failure| panic!("{failure}"));

@@ -351,9 +351,9 @@ fn standing_later_than_a_step_makes_nothing_late_and_moves_the_end() {
 }
 
 /// Something that is done to a cluster of three servers and a client, or that cannot be done.
-fn anything(dice: &mut Rng) -> Act {
-    let node = NodeId(dice.below(6) as u16);
-    match dice.below(8) {
+fn anything(rng: &mut Rng) -> Act {
+    let node = NodeId(rng.below(6) as u16);
+    match rng.below(8) {
         0 => Fault::Crash { node }.into(),
         1 => Fault::Restart { node }.into(),
         2 => Fault::Isolate { node }.into(),
@@ -366,21 +366,16 @@ fn anything(dice: &mut Rng) -> Act {
 }
 
 /// A script as another engine may have written it: its acts are in order, but they need not follow the steps that they say.
-fn foreign(dice: &mut Rng) -> SavedRun<Watch> {
+fn foreign(rng: &mut Rng) -> SavedRun<Watch> {
     let (mut at, mut after) = (Time::ZERO, 0);
-    let acts = (0..dice.below(6)).map(|_| {
-        at += dice.within(Span::ZERO, Span::millis(500));
-        after += u64::from(dice.below(200));
-        Recorded { at, after, act: anything(dice) }
+    let acts = (0..rng.below(6)).map(|_| {
+        at += rng.within(Span::ZERO, Span::millis(500));
+        after += u64::from(rng.below(200));
+        Recorded { at, after, act: anything(rng) }
     });
     let acts = acts.collect();
-    let config = Config {
-        seed: u64::from(dice.below(1_000)),
-        servers: 3,
-        clients: 1,
-        workers: 0,
-        ..Config::default()
-    };
+    let config =
+        Config { seed: u64::from(rng.below(1_000)), servers: 3, clients: 1, workers: 0, ..Config::default() };
     SavedRun {
         engine: "elsewhere".into(),
         config,
@@ -393,12 +388,12 @@ fn foreign(dice: &mut Rng) -> SavedRun<Watch> {
 #[test]
 fn what_a_run_exports_can_be_opened_and_goes_on_in_the_same_way() {
     for seed in 0..300 {
-        let mut dice = Rng::new(seed, 0);
-        let mut run = Timeline::from_saved_run(foreign(&mut dice)).expect("the config is sound");
+        let mut rng = Rng::new(seed, 0);
+        let mut run = Timeline::from_saved_run(foreign(&mut rng)).expect("the config is sound");
         for _ in 0..3 {
-            to(&mut run, u64::from(dice.below(3_000)));
+            to(&mut run, u64::from(rng.below(3_000)));
             // Some of these cannot be done: then nothing is recorded.
-            let _ = run.act(anything(&mut dice));
+            let _ = run.act(anything(&mut rng));
         }
         let json = run.saved_run().to_json().expect("a run can be written down");
         let script =

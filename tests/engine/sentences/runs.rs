@@ -35,19 +35,19 @@ pub(crate) fn open(seed: u64) -> Timeline<Watch> {
 }
 
 /// Something to do to the cluster. It may be impossible at this moment.
-pub(crate) fn act(dice: &mut Rng, run: &Timeline<Watch>) -> Act {
+pub(crate) fn random_action(rng: &mut Rng, run: &Timeline<Watch>) -> Act {
     let roster = run.subject().roster();
     let servers: Vec<NodeId> = roster.servers().collect();
     let nodes: Vec<NodeId> = if servers.is_empty() { run.world().ids().collect() } else { servers };
-    let node = dice.pick(&nodes).unwrap_or(NodeId(0));
-    let other = nodes.iter().copied().find(|&other| other != node && dice.below(2) == 0).unwrap_or(nodes[0]);
-    let client = dice.pick(&roster.clients().collect::<Vec<_>>());
-    match dice.below(30) {
+    let node = rng.pick(&nodes).unwrap_or(NodeId(0));
+    let other = nodes.iter().copied().find(|&other| other != node && rng.below(2) == 0).unwrap_or(nodes[0]);
+    let client = rng.pick(&roster.clients().collect::<Vec<_>>());
+    match rng.below(30) {
         0..=3 => Fault::Crash { node }.into(),
         4..=8 => Fault::Restart { node }.into(),
         9 | 10 => Fault::Isolate { node }.into(),
         11 => {
-            let cut = 1 + dice.below(nodes.len().max(2) as u32 - 1) as usize;
+            let cut = 1 + rng.below(nodes.len().max(2) as u32 - 1) as usize;
             let (one, two) = nodes.split_at(cut.min(nodes.len()));
             Fault::Partition { groups: vec![one.to_vec(), two.to_vec()] }.into()
         }
@@ -55,7 +55,7 @@ pub(crate) fn act(dice: &mut Rng, run: &Timeline<Watch>) -> Act {
             if node == other {
                 return Fault::Heal.into();
             }
-            let state = dice.pick(&[Gate::Cut, Gate::Cut, Gate::Hold, Gate::Open]).unwrap_or_default();
+            let state = rng.pick(&[Gate::Cut, Gate::Cut, Gate::Hold, Gate::Open]).unwrap_or_default();
             Fault::Link { from: node, to: other, state }.into()
         }
         14 => Fault::Pause { node }.into(),
@@ -74,7 +74,7 @@ pub(crate) fn act(dice: &mut Rng, run: &Timeline<Watch>) -> Act {
         }
         24 | 27 | 28 if nodes.len() > 5 => {
             let node = leader(run.world()).unwrap_or(node);
-            Act::Members { node, voters: nodes[dice.below(4) as usize..][..3].to_vec(), single: false }
+            Act::Members { node, voters: nodes[rng.below(4) as usize..][..3].to_vec(), single: false }
         }
         25 => Act::Transfer { node, to: other },
         26 => match run.world().flights().last() {
@@ -108,11 +108,11 @@ impl Moment<'_> {
 /// Plays random runs, and looks at their moments: after every act, and some times after it.
 pub(crate) fn play(seeds: impl Iterator<Item = u64>, look: &mut dyn FnMut(u64, &Moment<'_>)) {
     for seed in seeds {
-        let (mut run, mut dice) = (open(seed), Rng::new(seed, 7));
+        let (mut run, mut rng) = (open(seed), Rng::new(seed, 7));
         let (mut committed, mut idle, mut steps) = (Committed::default(), BTreeSet::new(), Vec::new());
         while run.world().now() < Time(4_000_000) {
-            for _ in 0..1 + dice.below(3) {
-                let (act, before) = (act(&mut dice, &run), links_and_disks(run.world()));
+            for _ in 0..1 + rng.below(3) {
+                let (act, before) = (random_action(&mut rng, &run), links_and_disks(run.world()));
                 let may_be_idle = matches!(&act, Act::Fault(fault) if !matches!(fault, Fault::Flight { .. } | Fault::Fire { .. }));
                 // Some acts are not possible at this moment, such as the crash of a server that is down.
                 if run.act(act).is_ok() {
@@ -124,7 +124,7 @@ pub(crate) fn play(seeds: impl Iterator<Item = u64>, look: &mut dyn FnMut(u64, &
                 look(seed, &Moment { run: &run, committed, idle: &idle, steps: &steps });
             }
             for _ in 0..6 {
-                let until = run.world().now() + dice.within(Span::millis(1), Span::millis(100));
+                let until = run.world().now() + rng.within(Span::millis(1), Span::millis(100));
                 while run.step(until) {
                     committed.read(run.world().last_step());
                     steps.push(run.world().last_step().clone());

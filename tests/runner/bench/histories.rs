@@ -111,11 +111,11 @@ fn rival(history: &[Operation]) -> String {
 /// long before.
 fn history(seed: u64, kind: &Kind) -> Vec<Operation> {
     let Kind { clients, operations, stale, .. } = *kind;
-    let chance = KeyedRng::new(seed);
+    let rng = KeyedRng::new(seed);
     let mut draws = 0;
     let mut below = |n: u32| {
         draws += 1;
-        chance.key(draws).below(n)
+        rng.key(draws).below(n)
     };
     let mut free = vec![0; clients as usize];
     let mut drawn: Vec<(u64, Operation)> = (0..operations)

@@ -8,7 +8,7 @@ import type { Notice, View } from "../model/view.js";
 import { CallQueue, LONG_CALL_MS, type Run } from "./call-queue.js";
 import { ConsentPrompt, type PendingRun } from "./consent.js";
 import { Notices } from "./notices.js";
-import { Player } from "./player.js";
+import { type Director, Player } from "./player.js";
 import { RunEditor } from "./run-editor.js";
 import { RunLoader } from "./run-loader.js";
 import type { SuspendedRun } from "./session-run.js";
@@ -156,6 +156,11 @@ export class Connection {
   readonly toggle = () => this.#stories.toggle();
   readonly seekWithin: Player["seekWithin"] = (...all) => this.#player.seekWithin(...all);
   readonly runUntil: Player["runUntil"] = (...all) => this.#player.runUntil(...all);
+
+  /** Lets `director` set the pace of playing; null gives it back to the player. */
+  direct(director: Director | null): void {
+    this.#player.director = director;
+  }
 
   showLogs(from: number | "latest"): void {
     this.logsFrom = from;

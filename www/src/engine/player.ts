@@ -24,8 +24,15 @@ const MAX_STRIDE = 320_000;
 /** Playing to a moment becomes faster and faster. After this much real time it has twice its speed. */
 const TWICE_AS_FAST_MS = 6_000;
 
+/**
+ * Sets the pace while it stages something in the run. It gets a whole view in each animation frame, and returns the virtual microseconds
+ * to play, or null to leave the pace to the player.
+ */
+export type Director = (view: View) => Micros | null;
+
 export class Player {
   playing = false;
+  director: Director | null = null;
   /** Whether the run slows down by itself where something happens. Else it has a fixed speed. */
   auto = true;
   /** The speed, as a position of the speed slider; 0 is the slowest. */
@@ -127,6 +134,12 @@ export class Player {
       this.#lastTick = at;
       return;
     }
+    const directed = this.director?.(this.store.view) ?? null;
+    if (directed !== null) {
+      this.#lastTick = at;
+      if (directed > 0) this.#advance(this.store.view.now + directed, true);
+      return;
+    }
     const target = this.#target;
     const speedUp = target ? 1 + ((at - target.since) / TWICE_AS_FAST_MS) ** 2 : 1;
     const virtualMicros = Math.round(this.#virtualTimeFor(Math.max(1, at - this.#lastTick), this.store.view) * speedUp);
@@ -139,7 +152,10 @@ export class Player {
       void this.seek(target.at, target.step);
       return;
     }
-    const withPanels = this.#panelsAreDue(at);
+    this.#advance(to, this.#panelsAreDue(at));
+  };
+
+  #advance(to: Micros, withPanels: boolean): void {
     void this.queue.exclusive("running", async () => {
       const answer = await this.queue.engine.call(
         (host) => host.seek(to, undefined, FRAME_BUDGET_MS, this.store.ask(withPanels)),
@@ -147,7 +163,7 @@ export class Player {
       );
       this.store.take(answer, answer.done ? to : answer.frame.moment.at);
     });
-  };
+  }
 
   step(): Promise<void> {
     this.pause();

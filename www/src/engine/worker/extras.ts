@@ -3,10 +3,11 @@
 import { transfer } from "comlink";
 import type { History, HistoryOptions } from "splitbrain/extras";
 import { type Call, type Handle, isHandle, type WasmObject } from "./contract.js";
+import { runElectionTrials, saveElectionTrial } from "./election-trials.js";
 import { guestAbilities, loadGuest, runGuestJob, runGuestTest, takeGuestRefusal } from "./guest.js";
 import { allowPrograms, forPage, loadExtras, loadInterpreter } from "./modules.js";
 
-/** Functions that the page calls like those of the extras. They need a second module, which cannot be sent in a message. */
+/** Functions that the page calls like those of the extras. They need a second module, which cannot be sent in a message, or make many calls. */
 export const additions = {
   loadGuest,
   guestAbilities,
@@ -15,6 +16,8 @@ export const additions = {
   takeGuestRefusal,
   allowPrograms,
   readHistory,
+  runElectionTrials,
+  saveElectionTrial,
 };
 
 /** The objects that the page has handles of. */

@@ -12,7 +12,7 @@ import type { Selection } from "../../model/selection.js";
 import { nameIn, nodeOf } from "../../model/view.js";
 import { isNarrow, send } from "../../ui/dom/dom.js";
 import { DOWNLOAD_FAILED } from "../../ui/panel.js";
-import { crashInWrite } from "../faults/break-menu.js";
+import { crashInWrite } from "../faults/carry-out.js";
 import { choiceList, linkTable, linkTableStyle } from "../faults/link-table.js";
 import type { Allowed } from "../lessons/allowed-actions.js";
 import { fate } from "../stage/flights.js";

@@ -1,0 +1,166 @@
+// The bar at the lower edge of the picture: the state of the network, the main faults of a system, the repairs, and the menu of all faults.
+// Every button keeps its place, whatever is broken.
+
+import { css, html, nothing } from "lit";
+import { customElement, property, query, state } from "lit/decorators.js";
+import { faultsOf, type Offer, type System, systemOf } from "../../model/fault-table.js";
+import { heal, networkInWords, restart } from "../../model/repairs.js";
+import type { View } from "../../model/view.js";
+import { Connected, DOWNLOAD_FAILED } from "../../ui/panel.js";
+import { awaitsReply, carryOut } from "./carry-out.js";
+import type { FaultMenu } from "./fault-menu.js";
+
+@customElement("sb-fault-bar")
+export class FaultBar extends Connected {
+  static override styles = css`
+    :host {
+      flex: none;
+      container: bar / inline-size;
+    }
+    .bar {
+      display: flex;
+      align-items: center;
+      gap: 6px;
+      height: max(44px, var(--touch) + 6px);
+      padding: 0 var(--gutter, 20px);
+    }
+    .state {
+      flex: 1 1 0;
+      min-width: 0;
+      display: flex;
+      align-items: center;
+      gap: 14px;
+    }
+    .state p {
+      margin: 0;
+      font-size: 12.5px;
+      line-height: 1.25;
+      max-height: 2.5em;
+      overflow: hidden;
+      text-overflow: ellipsis;
+    }
+    .state p:empty {
+      position: absolute;
+    }
+    .repair {
+      color: var(--accent);
+    }
+    .repair:disabled {
+      color: var(--ink);
+    }
+    .restart {
+      width: 104px;
+      padding: 0 4px;
+    }
+    .restart span {
+      overflow: hidden;
+      text-overflow: ellipsis;
+    }
+    .restart,
+    .more {
+      margin-left: 8px;
+    }
+    @container bar (max-width: 700px) {
+      .bar {
+        gap: 4px;
+        padding: 0 8px;
+        justify-content: end;
+      }
+      /* The picture shows the cut links. The words stay for screen readers. */
+      .state {
+        position: absolute;
+        width: 1px;
+        height: 1px;
+        overflow: hidden;
+        clip-path: inset(50%);
+      }
+      button {
+        min-width: 44px;
+        padding: 0 8px;
+        font-size: 12px;
+        line-height: 1.15;
+        white-space: normal;
+      }
+      .fault {
+        flex: 0 1 auto;
+      }
+      .restart {
+        flex: none;
+        width: 66px;
+        margin: 0;
+      }
+      .more {
+        margin: 0;
+      }
+    }
+  `;
+
+  @property({ attribute: false }) view: View | null = null;
+  /** Without one, or if the run lacks that system, the run decides. */
+  @property() system: System | null = null;
+  /** Whether the next reply will be dropped, although no client waits for one yet. */
+  @state() private isArmed = false;
+  @state() private isMenuOpen = false;
+  @query("sb-fault-menu") private menu!: FaultMenu | null;
+  @query(".more") private more!: HTMLElement | null;
+  #run = 0;
+
+  /** Opens the menu of all faults, or closes it if it is open. */
+  async show(): Promise<void> {
+    if (this.isMenuOpen) return this.menu?.close();
+    try {
+      await import("./fault-menu.js");
+    } catch {
+      return this.connection.say(DOWNLOAD_FAILED, "error");
+    }
+    this.isMenuOpen = true;
+  }
+
+  protected override willUpdate() {
+    const { view } = this;
+    if (!view) return;
+    if (view.opened !== this.#run) this.isArmed = false;
+    this.#run = view.opened;
+    if (!this.isArmed || !awaitsReply(view.frame)) return;
+    this.isArmed = false;
+    void carryOut("next-reply", this.connection, this);
+  }
+
+  override render() {
+    const { view } = this;
+    if (!view) return html`<div class="bar"></div>`;
+    const chosen = this.system ? faultsOf(view, this.system) : [];
+    const faults = chosen.length > 0 ? chosen : faultsOf(view, systemOf(view.frame));
+    return html`<div class="bar" role="group" aria-label="Faults">
+      <div class="state"><p class="hold">${this.isArmed ? "The next reply will be dropped" : networkInWords(view.frame)}</p><slot></slot></div>
+      ${faults.map((fault) => this.#drawButton(fault, "fault"))}
+      ${this.#drawButton(restart(view), "repair restart")} ${this.#drawButton(heal(view), "repair")}
+      <button class="more" aria-haspopup="menu" aria-expanded=${this.isMenuOpen} title="All faults of this run (f)" @click=${this.show}
+        ><span>More faults <span aria-hidden="true">▾</span></span></button>
+      </div>
+      ${
+        this.isMenuOpen
+          ? html`<sb-fault-menu .view=${view} .opener=${this.more} .choose=${this.#choose} @sb-close=${this.#onMenuClosed}></sb-fault-menu>`
+          : nothing
+      }`;
+  }
+
+  #drawButton(offer: Offer, classes: string) {
+    return html`<button
+      class=${classes}
+      title=${offer.hint}
+      ?disabled=${offer.effect === null}
+      aria-pressed=${offer.effect === "next-reply" ? this.isArmed : nothing}
+      @click=${() => this.#choose(offer)}
+    ><span>${offer.label}</span></button>`;
+  }
+
+  readonly #choose = ({ effect }: Offer) => {
+    if (effect === "next-reply") this.isArmed = !this.isArmed;
+    else if (effect) void carryOut(effect, this.connection, this);
+  };
+
+  #onMenuClosed() {
+    this.isMenuOpen = false;
+  }
+}

@@ -1,0 +1,142 @@
+// The menu of all faults that apply to the run. It opens below its button, over the time controls, so that the cluster stays in sight.
+
+import { css, html } from "lit";
+import { customElement, property, query } from "lit/decorators.js";
+import { faultsOf, type Offer } from "../../model/fault-table.js";
+import { RESEED, repairAll } from "../../model/repairs.js";
+import type { View } from "../../model/view.js";
+import { indexAfterKey } from "../../ui/dom/focus.js";
+import { Styled } from "../../ui/panel.js";
+
+/** The room between the menu and the edge of the page, in pixels. */
+const MARGIN = 6;
+/** If less room than this is below the button, the menu also takes room above it. */
+const MIN_HEIGHT = 220;
+const COLUMN_WIDTH = 200;
+
+@customElement("sb-fault-menu")
+export class FaultMenu extends Styled {
+  static override styles = css`
+    .menu {
+      position: absolute;
+      inset: auto;
+      margin: 0;
+      padding: 6px;
+      overflow: auto;
+      overscroll-behavior: contain;
+      color: var(--ink);
+      background: var(--card);
+      border: 1px solid var(--line);
+      border-radius: 12px;
+      box-shadow: 0 8px 32px rgb(0 0 0 / 0.22);
+    }
+    .faults {
+      display: grid;
+      grid-template-columns: repeat(auto-fit, minmax(min(170px, 100%), 1fr));
+      gap: 6px 4px;
+    }
+    h3 {
+      margin: 3px 8px 1px;
+    }
+    button {
+      min-height: max(25px, var(--touch));
+      padding: 0 8px;
+      border-color: transparent;
+      border-radius: 6px;
+      line-height: 1.2;
+    }
+    button:focus-visible {
+      outline-offset: -2px;
+    }
+    .faults button {
+      display: flex;
+      width: 100%;
+      justify-content: start;
+      text-align: left;
+      white-space: normal;
+    }
+    .apart {
+      display: flex;
+      justify-content: end;
+      margin-top: 4px;
+      padding-top: 4px;
+      border-top: 1px solid var(--line);
+    }
+    .apart button {
+      color: var(--accent);
+    }
+  `;
+
+  @property({ attribute: false }) view!: View;
+  /** The button from which the menu hangs. */
+  @property({ attribute: false }) opener!: HTMLElement;
+  @property({ attribute: false }) choose!: (offer: Offer) => void;
+  @query(".menu") private menu!: HTMLElement;
+
+  /** With `refocus`, the focus goes back to the menu's button. */
+  close(refocus = true): void {
+    if (refocus) this.opener.focus();
+    this.dispatchEvent(new CustomEvent("sb-close"));
+  }
+
+  override render() {
+    const faults = faultsOf(this.view);
+    const drawGroup = (name: string) =>
+      html`<div role="group" aria-label=${name}><h3 class="fine" aria-hidden="true">${name}</h3>${faults
+        .filter(({ group }) => group === name)
+        .map(this.#drawItem)}</div>`;
+    return html`<div class="menu" popover="manual" role="menu" aria-label="More faults" tabindex="-1" @keydown=${this.#onKey} @focusout=${this.#onFocusOut}>
+      <div class="faults">${[...new Set(faults.map(({ group }) => group))].map(drawGroup)}</div>
+      <div class="apart" role="group" aria-label="Repair">${[RESEED, repairAll(this.view)].map(this.#drawItem)}</div>
+    </div>`;
+  }
+
+  readonly #drawItem = (offer: Offer) =>
+    html`<button role="menuitem" tabindex="-1" title=${offer.hint} ?disabled=${offer.effect === null} @click=${() => {
+      this.close();
+      this.choose(offer);
+    }}>${offer.label}</button>`;
+
+  protected override firstUpdated() {
+    this.menu.showPopover();
+    this.#place();
+    window.addEventListener("resize", this.#place, { signal: this.signal });
+    this.#items[0]?.focus({ preventScroll: true });
+  }
+
+  /** Puts the menu below its button, inside the window and inside the element that an author has embedded. */
+  readonly #place = () => {
+    const bar = (this.getRootNode() as ShadowRoot).host;
+    const page = (bar.getRootNode() as ShadowRoot).host.getBoundingClientRect();
+    const button = this.opener.getBoundingClientRect();
+    const [left, right] = [Math.max(page.left, 0) + MARGIN, Math.min(page.right, innerWidth) - MARGIN];
+    const [top, bottom] = [Math.max(page.top, 0) + MARGIN, Math.min(page.bottom, innerHeight) - MARGIN];
+    const { style } = this.menu;
+    const width = Math.min(right - left, COLUMN_WIDTH * Math.max(1.5, this.menu.querySelectorAll("h3").length));
+    style.width = `${width}px`;
+    style.maxHeight = `${Math.min(bottom - top, Math.max(MIN_HEIGHT, bottom - button.bottom - MARGIN))}px`;
+    style.left = `${scrollX + Math.max(left, Math.min(right, button.right) - width)}px`;
+    style.top = `${scrollY + Math.min(button.bottom + MARGIN, bottom - this.menu.offsetHeight)}px`;
+  };
+
+  get #items(): HTMLElement[] {
+    return [...this.renderRoot.querySelectorAll<HTMLElement>("[role=menuitem]:not(:disabled)")];
+  }
+
+  #onKey(event: KeyboardEvent) {
+    const items = this.#items;
+    const at = items.indexOf((this.renderRoot as ShadowRoot).activeElement as HTMLElement);
+    const to = indexAfterKey(event.key, at, items.length, { ArrowDown: 1, ArrowUp: -1 });
+    event.stopPropagation();
+    if (event.key === "Escape") this.close();
+    else if (to !== null) {
+      event.preventDefault();
+      items[to]?.focus();
+    }
+  }
+
+  /** The menu stays open if the focus goes to its button, whose click then closes it. */
+  #onFocusOut({ relatedTarget: to }: FocusEvent) {
+    if (!(to instanceof Node && (this.renderRoot.contains(to) || to === this.opener))) this.close(false);
+  }
+}

@@ -3,23 +3,12 @@ import type { LogRow, Mark } from "splitbrain";
 import { describe, expect, test } from "vitest";
 import { choicesFor, completed, parseOperation, warning } from "../src/model/console-command.js";
 import { arc, segment, side } from "../src/model/geometry/geometry.js";
-import { jump, lanes } from "../src/model/lanes.js";
+import { lanes } from "../src/model/lanes.js";
 import { divergent, latest, shorthand } from "../src/model/log-window.js";
+import { jump } from "../src/model/mark-index.js";
 import { FASTEST, SLOWEST, speedLabel, speedOf, virtualFor } from "../src/model/speed.js";
-import { headline, type View } from "../src/model/view.js";
 import { markInvisible } from "../src/ui/code-editor/load.js";
 import { type Colour, declarations, EDGE, FILL, hue, ON_FILL, PLAIN } from "../src/ui/style/palette.js";
-
-test("the headline tells a single step, if it did anything to tell, and else the latest event", () => {
-  const frame = { headline: "S1 leads.", headlineStep: 7, section: "§5.2", moment: { step: 9, at: 0, branch: 0 } };
-  const told = (kind: string, number = 9) => ({ kind, number, text: "S2 appended entry 1.", section: "§5.3" });
-  const after = (before: unknown, ...steps: unknown[]) => headline({ before, frame, steps } as unknown as View).text;
-  expect(after([], told("replication"))).toBe("S2 appended entry 1.");
-  expect(after([], told("quiet"))).toBe("S1 leads.");
-  expect(after(null, told("replication"))).toBe("S1 leads.");
-  expect(after([], told("replication", 8))).toBe("S1 leads.");
-  expect(after([])).toBe("S1 leads.");
-});
 
 describe("typed operations", () => {
   test("each verb is read with its key and the rest of the line as value", () => {

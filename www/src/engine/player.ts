@@ -181,7 +181,9 @@ export class Player {
   stepBack(): Promise<void> {
     this.pause();
     return this.queue.exclusive("stepping back", async () => {
-      this.store.take(await this.queue.after((run) => run.stepBack(), this.store.ask(true), LONG_CALL_MS));
+      const answer = await this.queue.after((run) => run.stepBack(), this.store.ask(true), LONG_CALL_MS);
+      // With `before` the headline tells this step. The nodes before it are not known, so nothing is marked as changed.
+      this.store.take(answer, undefined, answer.frame.nodes);
     });
   }
 
@@ -275,8 +277,9 @@ export class Player {
   /** Fetches the data of all panels for the moment shown, and updates the view. */
   refresh(): Promise<void> {
     return this.queue.exclusive("looking", async () => {
-      if (this.store.view !== null)
-        this.store.take(await this.queue.engine.call((host) => host.look(this.store.ask(true))), this.store.view.now);
+      const { view } = this.store;
+      if (view === null) return;
+      this.store.take(await this.queue.engine.call((host) => host.look(this.store.ask(true))), view.now, view.before);
     });
   }
 

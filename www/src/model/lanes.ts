@@ -17,7 +17,7 @@ type Change = Pick<Mark, "at" | "node" | "role" | "term"> & { readonly kind: str
 
 const cache = new WeakMap<readonly Change[], Stretch[][]>();
 
-/** The same as `lanes`, computed once for each list of marks: the timeline is drawn far more often than marks are added. */
+/** The same as `lanes`, computed once for each list of marks: lanes are drawn far more often than marks are added. */
 export function lanesOf(marks: readonly Change[], servers: number): Stretch[][] {
   const known = cache.get(marks);
   if (known?.length === servers) return known;
@@ -31,27 +31,20 @@ export function lanesOf(marks: readonly Change[], servers: number): Stretch[][] 
  * follower in term 0.
  */
 export function lanes(marks: readonly Change[], servers: number): Stretch[][] {
-  const out: Stretch[][] = Array.from({ length: servers }, () => [{ from: 0, to: null, role: "follower", term: 0 }]);
-  for (const mark of marks) {
-    if (mark.node === null || mark.kind === "commit" || (mark.role === null && mark.term === null)) continue;
-    const lane = out[mark.node];
-    const last = lane?.at(-1);
-    if (!lane || !last) continue;
-    const role = mark.role ?? last.role;
-    const term = mark.term ?? last.term;
-    if (role === last.role && term === last.term) continue;
-    last.to = mark.at;
-    lane.push({ from: mark.at, to: null, role, term });
-  }
+  const out = Array.from({ length: servers }, newLane);
+  for (const mark of marks) extendLane(out[mark.node ?? -1] ?? [], mark);
   return out;
 }
 
-/** The kinds of mark that the timeline's buttons jump to. */
-export type Goal = "election" | "commit" | "fault" | "violation" | "feat";
+export const newLane = (): Stretch[] => [{ from: 0, to: null, role: "follower", term: 0 }];
 
-/** Returns the nearest mark of the kind `goal` after `step` (direction 1) or before it (-1), if any. `marks` must be sorted by step. */
-export function jump(marks: readonly Mark[], goal: Goal, step: number, direction: 1 | -1): Mark | undefined {
-  /** Whether a mark is of the wanted kind, and on the wanted side of `step`. */
-  const fits = (mark: Mark) => mark.kind === goal && (direction > 0 ? mark.step > step : mark.step < step);
-  return direction > 0 ? marks.find(fits) : marks.findLast(fits);
+/** Adds a period to a server's lane, if its next mark changes its role or term. */
+export function extendLane(lane: Stretch[], mark: Change): void {
+  const last = lane.at(-1);
+  if (!last || mark.kind === "commit") return;
+  const role = mark.role ?? last.role;
+  const term = mark.term ?? last.term;
+  if (role === last.role && term === last.term) return;
+  last.to = mark.at;
+  lane.push({ from: mark.at, to: null, role, term });
 }

@@ -46,12 +46,6 @@ export interface View {
   readonly before: readonly Node[] | null;
 }
 
-export interface Headline {
-  readonly text: string;
-  readonly step: number | null;
-  readonly section: string | null;
-}
-
 export interface Busy {
   readonly label: string;
   /** 0 to 1. */
@@ -62,17 +56,6 @@ export interface Notice {
   /** A `failure` says why the opened run failed. It stands below the headline, where it covers no server. */
   readonly kind: "info" | "error" | "failure";
   readonly text: string;
-}
-
-/**
- * Returns the sentence above the cluster. If the user has just made a single step (`before` is set) and that step is notable, it
- * describes that step. Otherwise it describes the most important recent event.
- */
-export function headline({ before, frame, steps }: Pick<View, "before" | "frame" | "steps">): Headline {
-  const last = steps.at(-1);
-  if (before && last?.number === frame.moment.step && last.kind !== "quiet" && last.kind !== "disk")
-    return { text: last.text, step: last.number, section: last.section };
-  return { text: frame.headline, step: frame.headlineStep, section: frame.section };
 }
 
 /** Describes the size of a cluster: `5 servers · 2 clients · 4 workers`. */

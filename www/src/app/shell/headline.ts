@@ -2,7 +2,8 @@
 
 import { inWords } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
-import { headline, type View } from "../../model/view.js";
+import { headline } from "../../model/headline.js";
+import type { View } from "../../model/view.js";
 
 interface HeadlineOptions {
   /** Whether this is the full application, and not embedded in a page with headings of its own. */

@@ -1,9 +1,9 @@
 // The keyboard shortcuts. help.ts lists them.
 
-import { jump } from "../../model/lanes.js";
+import { headline } from "../../model/headline.js";
+import { jump } from "../../model/mark-index.js";
 import { TABS } from "../../model/parts.js";
 import { FASTEST, SLOWEST } from "../../model/speed.js";
-import { headline } from "../../model/view.js";
 import { consume, isForControl, keys } from "../../ui/dom/focus.js";
 import type { DialogName } from "../../ui/top-bar.js";
 import type { Page } from "../page.js";

@@ -4,7 +4,7 @@ import { cut, seconds } from "@splitbrain/shared/format.js";
 import { css, html, LitElement, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { Connection } from "../../engine/connection.js";
-import { type Goal, jump } from "../../model/lanes.js";
+import { jump } from "../../model/mark-index.js";
 import { isReached } from "../../model/narration.js";
 import type { View } from "../../model/view.js";
 import { textOf } from "../../ui/dom/dom.js";
@@ -16,6 +16,7 @@ import type { drawTimeline } from "./draw.js";
 import { furthest, type Scale, type Track, xOf } from "./scale.js";
 import { inWords } from "./served.js";
 
+type Goal = "election" | "commit" | "fault" | "violation" | "feat";
 const GOALS: readonly Goal[] = ["election", "commit", "fault", "violation", "feat"];
 
 /** The axis is at least this long, in microseconds, so that the time does not race across it at first. */

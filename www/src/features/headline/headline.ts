@@ -1,0 +1,122 @@
+// The sentence above the picture, with a hint. The box has a fixed height, so the picture never moves.
+
+import { inWords } from "@splitbrain/shared/format.js";
+import { html, nothing } from "lit";
+import { customElement, property, query, state } from "lit/decorators.js";
+import type { Connection } from "../../engine/connection.js";
+import { type Headline, headline } from "../../model/headline.js";
+import type { View } from "../../model/view.js";
+import { send } from "../../ui/dom/dom.js";
+import { Resized } from "../../ui/dom/resized.js";
+import { Styled } from "../../ui/panel.js";
+import { type Held, hold, type Sentence } from "./hold.js";
+import { headlineStyle } from "./style.js";
+
+interface Told extends Headline, Sentence {
+  readonly hint: string;
+}
+
+const STARTING: Told = { text: "The cluster is starting.", hint: "", step: null, section: null, isDecisive: false };
+
+@customElement("sb-headline")
+export class HeadlineBox extends Styled {
+  static override styles = headlineStyle;
+
+  /** The connection changes without becoming another object, so this element is drawn whenever its parent is. */
+  @property({ attribute: false, hasChanged: () => true }) connection!: Connection;
+  @property({ attribute: false }) view: View | null = null;
+  /** Whether this is in an author's page, which has headings of its own and less room. */
+  @property({ type: Boolean, reflect: true }) embedded = false;
+  /** A sentence that takes the place of the run's own. */
+  @property({ attribute: false }) instead: Pick<Told, "text" | "hint" | "step"> | null = null;
+  /** Whether some of the text does not fit. */
+  @state() private isClamped = false;
+  @query("h1") private heading!: HTMLElement;
+  @query(".hint") private hint!: HTMLElement;
+  @query("[popover]") private whole!: HTMLElement;
+
+  #held: Held<Told> | null = null;
+  /** What the held sentence belongs to. After a change of one of these, the headline follows at once. */
+  #context: readonly unknown[] = [];
+  #shownAt = 0;
+  #measured = "";
+
+  constructor() {
+    super();
+    new Resized(this, () => this.#measure());
+  }
+
+  protected override willUpdate() {
+    const { view, connection } = this;
+    if (!view) {
+      this.#held = null;
+      return;
+    }
+    const { frame } = view;
+    const context = [connection, view.opened, frame.moment.branch, frame.verdict.broken, connection.recorded];
+    const playsOn =
+      connection.playing && view.now >= this.#shownAt && context.every((one, i) => one === this.#context[i]);
+    const current: Told = this.instead
+      ? { ...this.instead, section: null, isDecisive: true }
+      : { ...headline(view), hint: frame.hint, isDecisive: frame.headlineStep !== null };
+    this.#held = hold(playsOn ? this.#held : null, current, performance.now());
+    this.#context = context;
+    this.#shownAt = view.now;
+  }
+
+  override render() {
+    const { text, hint, step, section } = this.#held?.shown ?? STARTING;
+    const isBroken = (this.view?.frame.verdict.broken ?? 0) > 0;
+    return html`<h1 role=${this.embedded ? "presentation" : nothing}>${text}</h1>
+      <p><span class="hint">${this.#drawHint(hint, isBroken)}</span>
+        <span class="links">
+          ${this.isClamped ? html`<button class="link" title="Show the whole text" @click=${this.#showWhole}>More</button>` : nothing}
+          ${isBroken && !this.embedded ? html`<button class="link" title="Show the violated property and its step" @click=${() => send(this, "sb-tab", "checks")}>Checks</button>` : nothing}
+          ${step === null || this.embedded ? nothing : html`<button class="link" title="Show the chain of causes (w)" @click=${() => send(this, "sb-why", step)}>Why?</button>`}
+          ${section === null || this.embedded ? nothing : html`<span class="section">${section}</span>`}
+        </span></p>
+      <div popover role="status"></div>`;
+  }
+
+  /** Draws the second line, with its most urgent part first, because its end may be cut off. */
+  #drawHint(hint: string, isBroken: boolean) {
+    const { notice, story } = this.connection;
+    const rulesOff = this.view?.frame.rulesOff.map((rule) => inWords(rule).toLowerCase()).join(", ");
+    const warning = rulesOff
+      ? html`<span class="warning" role="note">⚠ ${rulesOff} switched off: not the real protocol.</span>`
+      : nothing;
+    if (notice?.kind === "failure") return html`<span class="broken" role="alert">${notice.text}</span> ${warning}`;
+    if (isBroken) return html`<span class=${this.instead ? "" : "broken"}>${hint}</span> ${warning}`;
+    // In a story the hint could give away the answer to a question.
+    return html`${warning} ${story || this.embedded ? nothing : hint}`;
+  }
+
+  protected override updated() {
+    if (this.#words !== this.#measured) this.#measure();
+  }
+
+  get #words(): string {
+    return `${this.heading.textContent}\n${this.hint.textContent?.trim()}`;
+  }
+
+  /** Gives the hint a line that the sentence does not need, and finds out whether all of the text fits. */
+  #measure() {
+    const { heading, hint } = this;
+    if (!heading) return;
+    this.#measured = this.#words;
+    this.toggleAttribute("short", heading.clientHeight < 1.5 * Number.parseFloat(getComputedStyle(heading).lineHeight));
+    const isClamped = [heading, hint].some((one) => one.scrollHeight > one.clientHeight + 4);
+    // Lit warns of a change of state during an update.
+    queueMicrotask(() => {
+      this.isClamped = isClamped;
+    });
+  }
+
+  /** Shows a copy of the text, which stays as it is while the run plays on. */
+  readonly #showWhole = () => {
+    const { left, top, width } = this.getBoundingClientRect();
+    this.whole.textContent = this.#words;
+    Object.assign(this.whole.style, { left: `${left + 8}px`, top: `${top + 4}px`, width: `${width - 16}px` });
+    this.whole.showPopover();
+  };
+}

@@ -1,0 +1,173 @@
+// The time bar is one row. Where it is narrow, its buttons lose their words.
+
+import { css } from "lit";
+
+export const timeBarStyle = css`
+  :host {
+    --size: max(32px, var(--touch));
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    box-sizing: border-box;
+    min-width: 0;
+    padding: 7px 16px 5px;
+    container-type: inline-size;
+  }
+  button,
+  .choice,
+  .jumps,
+  .time {
+    flex: none;
+  }
+  button {
+    height: var(--size);
+    padding: 0;
+    gap: 6px;
+  }
+  svg {
+    flex: none;
+    width: 12px;
+    height: 12px;
+    fill: currentColor;
+  }
+  .play {
+    width: 82px;
+    font-weight: 600;
+  }
+  .step {
+    width: 68px;
+  }
+  .choice {
+    position: relative;
+    height: var(--size);
+  }
+  .choice select {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    opacity: 0;
+    cursor: pointer;
+  }
+  .face {
+    display: flex;
+    align-items: center;
+    gap: 5px;
+    height: 100%;
+    padding: 0 6px 0 10px;
+    border: 1px solid var(--line);
+    border-radius: 8px;
+    font-size: 13px;
+  }
+  .face svg {
+    margin-left: auto;
+    color: var(--soft);
+  }
+  .face small {
+    font-size: 11px;
+    color: var(--soft);
+  }
+  .choice:hover .face {
+    background: var(--sunk);
+  }
+  .choice:has(:focus-visible) .face {
+    outline: 2px solid var(--accent);
+    outline-offset: 2px;
+  }
+  .speed {
+    width: 102px;
+  }
+  .time {
+    width: 84px;
+    padding-right: 8px;
+    text-align: right;
+    white-space: nowrap;
+    font-size: 13px;
+    font-variant-numeric: tabular-nums;
+  }
+  .jumps {
+    display: flex;
+  }
+  .jumps button {
+    width: var(--size);
+  }
+  .jumps .choice {
+    width: 108px;
+  }
+  .jumps :is(button, .face) {
+    border-color: transparent;
+    background: none;
+    color: var(--soft);
+  }
+  .jumps .face {
+    justify-content: center;
+    gap: 2px;
+    padding: 0 0 0 4px;
+  }
+  .jumps .face svg {
+    margin: 0;
+  }
+  button.verdict {
+    flex: 0 1 auto;
+    min-width: var(--size);
+    margin-left: auto;
+    padding: 0 8px;
+    border-color: transparent;
+    background: none;
+    font-size: 13.5px;
+  }
+  .verdict.broken {
+    border-color: currentColor;
+  }
+  .words {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  @container (max-width: 760px) {
+    .word {
+      position: absolute;
+      width: 1px;
+      height: 1px;
+      overflow: hidden;
+      clip-path: inset(50%);
+    }
+    button {
+      position: relative;
+    }
+    .play,
+    .step {
+      width: max(36px, var(--touch));
+    }
+    .speed {
+      width: 66px;
+    }
+    .speed .face {
+      gap: 0;
+      padding: 0 3px 0 8px;
+    }
+    .face small,
+    .jumps .choice {
+      display: none;
+    }
+  }
+  /* The timeline's axis has the time too. */
+  @container (max-width: 520px) {
+    .time,
+    .words {
+      display: none;
+    }
+    button.verdict {
+      font-size: 17px;
+    }
+  }
+  @container (max-width: 339px) {
+    .jumps {
+      display: none;
+    }
+  }
+  @media (max-width: 760px) {
+    :host {
+      gap: 4px;
+      padding: 4px 8px 2px;
+    }
+  }
+`;

@@ -1,0 +1,17 @@
+// The sentence above the picture at one moment.
+
+import type { View } from "./view.js";
+
+export interface Headline {
+  readonly text: string;
+  readonly step: number | null;
+  readonly section: string | null;
+}
+
+/** Returns the step that the user has just stepped to (`before` is set), however quiet it is; else the most important recent event. */
+export function headline({ before, frame, steps }: Pick<View, "before" | "frame" | "steps">): Headline {
+  const last = steps.at(-1);
+  if (before && last?.number === frame.moment.step)
+    return { text: last.text, step: last.number, section: last.section };
+  return { text: frame.headline, step: frame.headlineStep, section: frame.section };
+}

@@ -8,14 +8,13 @@ use alloc::format;
 use alloc::string::{String, ToString as _};
 use alloc::vec::Vec;
 
-/// Returns a clause that says what must become true; `name` gives the text for a node. Returns none for facts about notes and properties:
-/// they have only technical names, so the goal's task must explain them.
-pub(super) fn demand(fact: &Fact, name: &dyn Fn(&NodeName) -> String) -> Option<String> {
+/// Returns a clause that says what must become true; `name` gives the text for a node.
+pub(super) fn demand(fact: &Fact, name: &dyn Fn(&NodeName) -> String) -> String {
     clause(fact, false, name)
 }
 
 /// Like [`demand`]. If `negated` is true, the clause demands the opposite of the fact.
-fn clause(fact: &Fact, negated: bool, name: &dyn Fn(&NodeName) -> String) -> Option<String> {
+fn clause(fact: &Fact, negated: bool, name: &dyn Fn(&NodeName) -> String) -> String {
     // Joins a subject and a verb phrase: `S3 must lead`. With `negated`: `S3 must not lead`, or `no server may lead`.
     let must = |who: &str, what: &str| match who.strip_prefix("a ").or(who.strip_prefix("an ")) {
         Some(who) if negated => format!("no {who} may {what}"),
@@ -24,16 +23,26 @@ fn clause(fact: &Fact, negated: bool, name: &dyn Fn(&NodeName) -> String) -> Opt
     };
     // Like `must`, with a node as the subject.
     let node_must = |node: &NodeName, what: &str| must(&name(node), what);
-    Some(match fact {
-        Fact::Noted { .. } | Fact::Broken(_) => return None,
-        Fact::Not(fact) => return clause(fact, !negated, name),
+    match fact {
+        Fact::Noted { node, note, times } => {
+            let times = match times {
+                None => String::new(),
+                Some(1) => " once".into(),
+                Some(times) => format!(" {times} times"),
+            };
+            node_must(node, &format!("report “{}”{times}", note.why().trim_end_matches('.')))
+        }
+        Fact::Broken(property) => {
+            must(&format!("the property “{}”", property.sentence().trim_end_matches('.')), "be violated")
+        }
+        Fact::Not(fact) => clause(fact, !negated, name),
         Fact::All(facts) => {
-            let clauses = facts.iter().filter_map(|fact| clause(fact, negated, name));
+            let clauses = facts.iter().map(|fact| clause(fact, negated, name));
             clauses.collect::<Vec<_>>().join(if negated { ", or " } else { ", and " })
         }
         Fact::Leader { but: None } => must("a server", "lead"),
         Fact::Leader { but: Some(but) } => must(&format!("a server other than {}", name(but)), "lead"),
-        Fact::NoLeader => return clause(&Fact::Leader { but: None }, !negated, name),
+        Fact::NoLeader => clause(&Fact::Leader { but: None }, !negated, name),
         Fact::TwoLeaders if negated => "no two servers may lead at the same time".into(),
         Fact::TwoLeaders => "two servers must lead at the same time".into(),
         Fact::OneLeaderATerm if negated => "a term must have two leaders".into(),
@@ -127,5 +136,5 @@ fn clause(fact: &Fact, negated: bool, name: &dyn Fn(&NodeName) -> String) -> Opt
             let (who, what) = fact.demand(name);
             must(&who, &what)
         }
-    })
+    }
 }

@@ -2,10 +2,13 @@
 
 use super::demand::demand;
 use super::goal::Goal;
+use super::harmless_crashes::HarmlessCrashes;
 use super::stage::Stage;
-use super::{Failure, NodeName, Scenario, run};
+use super::{Fact, Failure, NodeName, Scenario, run};
 use crate::base::time::{Span, Time};
+use crate::cluster::member::Note;
 use crate::cluster::watch::Watch;
+use crate::protocols::mapreduce;
 use crate::sim::timeline::{SavedPosition, SavedRun};
 use alloc::format;
 use alloc::string::String;
@@ -57,6 +60,8 @@ struct Progress {
     true_since: Option<Time>,
     /// The moment at which the goal was reached; none before that.
     reached: Option<SavedPosition>,
+    /// Kept only if the goal counts time-outs of tasks.
+    harmless_crashes: Option<HarmlessCrashes>,
 }
 
 impl GoalChecker {
@@ -68,7 +73,8 @@ impl GoalChecker {
     }
 
     pub(super) fn starting_at(goal: Goal, stage: Stage) -> GoalChecker {
-        let start = Progress { stage, true_since: None, reached: None };
+        let harmless_crashes = wants_time_outs(&goal).then(HarmlessCrashes::default);
+        let start = Progress { stage, true_since: None, reached: None, harmless_crashes };
         let scenario_acts = start.stage.timeline.saved_run().acts.len();
         GoalChecker { goal, scenario_acts, last: start.clone(), start }
     }
@@ -135,6 +141,9 @@ impl Progress {
     /// happened.
     fn replay_until(&mut self, goal: &Goal, until: SavedPosition) -> Option<SavedPosition> {
         while self.reached.is_none() {
+            if let Some(crashes) = &mut self.harmless_crashes {
+                crashes.look(&self.stage);
+            }
             let before = self.stage.timeline.now();
             let holds = goal.reach.iter().all(|wanted| self.stage.holds(&wanted.fact).unwrap_or(false));
             self.true_since = if holds { self.true_since.or(Some(before.at)) } else { None };
@@ -162,12 +171,23 @@ impl Progress {
             };
         }
         let missing = goal.reach.iter().filter(|wanted| !self.stage.holds(&wanted.fact).unwrap_or(false));
-        let name = |word: &NodeName| self.stage.display_name(word);
-        // `demand` words a fact as `S3 must lead`. Facts about notes and properties have no wording and are left out.
-        let missing: Vec<_> = missing.filter_map(|wanted| demand(&wanted.fact, &name)).collect();
-        match missing[..] {
-            [] => "It has not happened yet.".into(),
-            _ => format!("Still to do: {}.", missing.join("; ")),
-        }
+        let missing: Vec<_> = missing.map(|wanted| self.describe_demand(&wanted.fact)).collect();
+        let mut sentences = alloc::vec![format!("Still to do: {}.", missing.join("; "))];
+        sentences.extend(self.harmless_crashes.iter().flat_map(|crashes| crashes.sentences.clone()));
+        sentences.join(" ")
     }
+
+    /// Words a fact as `S3 must lead`. For a note that must come several times, it adds how often it has come.
+    fn describe_demand(&self, fact: &Fact) -> String {
+        let demand = demand(fact, &|word: &NodeName| self.stage.display_name(word));
+        let Fact::Noted { node, note, times: Some(_) } = fact else { return demand };
+        let count = self.stage.node(node).ok().and_then(|node| self.stage.note_counts.get(&(node, *note)));
+        format!("{demand} ({} so far)", count.unwrap_or(&0))
+    }
+}
+
+/// Returns true if the goal wants tasks to reach their time-out.
+fn wants_time_outs(goal: &Goal) -> bool {
+    let overdue = Note::from(mapreduce::Note::Overdue);
+    goal.reach.iter().any(|wanted| matches!(wanted.fact, Fact::Noted { note, .. } if note == overdue))
 }

@@ -85,6 +85,7 @@ mod parse;
 mod stage;
 mod run;
 mod demand;
+mod harmless_crashes;
 mod goal_checker;
 mod solution;
 mod statement;

@@ -89,7 +89,7 @@ impl Stage {
     pub(super) fn display_name(&self, word: &NodeName) -> String {
         match self.node(word) {
             _ if word.0 == LEADER => "the leader".into(),
-            Ok(node) => self.timeline.subject().roster().name(node),
+            Ok(node) => self.timeline.subject().roster().name_in_sentence(node),
             Err(_) => word.0.clone(),
         }
     }

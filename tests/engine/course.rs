@@ -30,7 +30,7 @@ fn course() -> Vec<Listed> {
     for line in text.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
         match line.split_once(' ').map_or(line, |(word, _)| word) {
             "chapter" => lesson = true,
-            "about" => {}
+            "system" | "about" => {}
             "stories" => lesson = false,
             name => {
                 let text = fs::read_to_string(folder().join(name).with_extension("txt"));
@@ -124,7 +124,7 @@ fn a_lesson_asks_and_leaves_a_sentence_and_a_challenge_has_hints() {
         assert!(!asks || scenario.take.is_some(), "{name} has no sentence to take along");
         assert!(scenario.goal.is_none_or(|goal| !goal.hints.is_empty()), "the goal of {name} has no hint");
     }
-    assert!(lessons <= 30, "{lessons} lessons are too many");
+    assert!(lessons <= 32, "{lessons} lessons are too many");
 }
 
 #[test]

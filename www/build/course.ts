@@ -4,6 +4,15 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
 const SCENARIOS = join(import.meta.dirname, "../../core/scenarios");
+const TUTORIALS = ["raft", "lost-entry", "mapreduce", "paxos", "your-raft"];
+
+/** The title and the description of a tutorial, from the head of its page. */
+function tutorial(name: string) {
+  const address = `learn/${name}.html`;
+  const page = readFileSync(join(import.meta.dirname, "..", address), "utf8");
+  const find = (pattern: RegExp) => pattern.exec(page)?.[1]?.replaceAll(/\s+/g, " ") ?? "";
+  return { address, title: find(/<title>(.+)<\/title>/), about: find(/name="description"\s+content="([^"]+)"/) };
+}
 
 /** What the page shows of a scenario before it runs. */
 function listed(name: string) {
@@ -24,16 +33,18 @@ function listed(name: string) {
   };
 }
 
-/** The chapters of the course, all scenarios in the order of `course.txt`, and the template for a bug report. */
+/** The chapters of the course, all scenarios in the order of `course.txt`, the tutorials, and the template for a bug report. */
 export function course() {
-  const chapters: { title: string; about: string; lessons: string[] }[] = [];
+  const chapters: { system: string; title: string; about: string; lessons: string[] }[] = [];
   const names: string[] = [];
   let chapter: (typeof chapters)[number] | undefined;
+  let system = "";
   for (const line of readFileSync(join(SCENARIOS, "course.txt"), "utf8").split("\n")) {
     const [word = "", ...rest] = line.split(" ");
     if (word === "" || word.startsWith("#")) continue;
-    if (word === "chapter") {
-      chapter = { title: rest.join(" "), about: "", lessons: [] };
+    if (word === "system") system = rest.join(" ");
+    else if (word === "chapter") {
+      chapter = { system, title: rest.join(" "), about: "", lessons: [] };
       chapters.push(chapter);
     } else if (word === "about" && chapter) chapter.about = rest.join(" ");
     else if (word === "stories") chapter = undefined;
@@ -45,6 +56,7 @@ export function course() {
   return {
     course: chapters,
     stories: names.map(listed),
+    tutorials: TUTORIALS.map(tutorial),
     template: readFileSync(join(SCENARIOS, "report-template.txt"), "utf8"),
   };
 }

@@ -21,16 +21,26 @@ export interface Listed {
 }
 
 export interface Chapter {
+  /** The system that it is about, such as `Raft`. */
+  readonly system: string;
   readonly title: string;
   readonly about: string;
   /** The names of its stories, in order. */
   readonly lessons: readonly string[];
 }
 
+/** A page of www/learn. */
+export interface Tutorial {
+  readonly address: string;
+  readonly title: string;
+  readonly about: string;
+}
+
 export interface Listing {
   readonly course: readonly Chapter[];
   /** All stories, also those that are in no chapter. */
   readonly stories: readonly Listed[];
+  readonly tutorials: readonly Tutorial[];
   /** A story to begin with, for a bug report of one's own. */
   readonly template: string;
 }

@@ -24,7 +24,7 @@ function drawFlights(canvas: HTMLCanvasElement, context: Context, theme: Theme, 
   ink.textBaseline = "middle";
   for (const flight of context.frame.flights) {
     const spot = place(context, flight);
-    if (spot) draw(ink, flight, spot, context, theme);
+    if (spot) drawFlight(ink, flight, spot, context, theme);
   }
   ink.globalAlpha = 1;
 }
@@ -60,7 +60,13 @@ export function place(context: Context, flight: Flight): Spot | null {
 }
 
 /** Draws one message at `spot`, in its term's colour: a dot for a heartbeat, else a shape with a letter. A reply is hollow. */
-function draw(ink: CanvasRenderingContext2D, flight: Flight, spot: Spot, context: Context, theme: Theme): void {
+export function drawFlight(
+  ink: CanvasRenderingContext2D,
+  flight: Flight,
+  spot: Spot,
+  context: Pick<Context, "selected" | "still">,
+  theme: Theme,
+): void {
   // Only Raft's messages have a term. `plain` gives a theme's colour by its name; `fill`, `edge` and `onFill` give a term's colours.
   const { term } = flight;
   const fillColour = term === null ? plain("ink", theme) : fill(term, theme);

@@ -6,7 +6,7 @@ test("an author chooses controls and panels, and is told of a name that there is
   const chosen = partsOf("step, crash", " logs  kv ");
   expect([...chosen.controls]).toEqual(["step", "crash"]);
   expect(chosen.panels).toEqual(["logs", "kv"]);
-  expect(partsOf(null, null)).toEqual({ all: false, small: false, controls: new Set(), panels: [] });
+  expect(partsOf(null, null)).toEqual({ all: false, controls: new Set(), panels: [] });
   expect(partsOf("all", null)).toBe(ALL);
   expect(() => partsOf("stpe", null)).toThrow(/no control “stpe”. Choose from: step,/);
   expect(() => partsOf(null, "log")).toThrow(/no panel “log”/);

@@ -17,6 +17,20 @@ export interface Listing {
   stories: { name: string; title: string; text: string }[];
 }
 
+export type Detail = "Raft" | "Console" | "Job" | "History" | "Checks" | "Steps" | "Rules";
+
+/** The places of the navigation, each with the menu that it is in. */
+const MENUS = {
+  Raft: "Menu",
+  "Key/value": "Menu",
+  MapReduce: "Menu",
+  Learn: "Menu",
+  "Go labs": "Your code",
+  "JavaScript protocols": "Your code",
+  "Server logs": "Analyze",
+  Histories: "Analyze",
+} as const;
+
 /** How long the page may take to show something on a busy machine, in milliseconds. */
 const TIMEOUT = 60_000;
 /** The pause between two looks doubles from the first to the longest, in milliseconds: a search by role costs the page about 5. */
@@ -122,23 +136,48 @@ export class Lab {
 
   /** What the logs panel says of every server's entries. */
   async logs(): Promise<string> {
-    return (await this.page.getByRole("tabpanel").getByRole("img").first().getAttribute("aria-label")) ?? "";
+    return (await this.column.getByRole("img").first().getAttribute("aria-label")) ?? "";
   }
 
   // ── Doing ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
-  async show(tab: "Logs" | "Key/value" | "History" | "MapReduce" | "Checks" | "Steps" | "Rules" | "Stories" | "Labs") {
-    await this.page.getByRole("tab", { name: tab }).click();
+  /** Follows a link of the navigation, through its menu if it is in one. */
+  async go(place: keyof typeof MENUS) {
+    const bar = this.page.getByRole("banner");
+    const link = bar.getByRole("link", { name: new RegExp(`^${place}`) });
+    await bar.waitFor();
+    if (!(await link.isVisible())) await this.openMenu(MENUS[place]);
+    await link.click();
   }
 
-  /** Opens a story of the list, in the course or below it. */
+  /** Opens a menu of the navigation, or on a phone the one menu that has them all. */
+  async openMenu(name: string) {
+    await this.page
+      .getByRole("banner")
+      .getByRole("button", { name: new RegExp(`^(${name}|Menu)$`) })
+      .click();
+  }
+
+  /** The column beside the picture. */
+  get column(): Locator {
+    return this.page.getByRole("region", { name: "Tools", exact: true });
+  }
+
+  /** The content of an unfolded detail. */
+  section(name: Detail): Locator {
+    return this.column.getByRole("group", { name, exact: true }).first();
+  }
+
+  /** Unfolds a detail of the column. */
+  async show(name: Detail) {
+    const button = this.column.locator(".detail > h2").getByRole("button", { name, exact: true });
+    if ((await button.getAttribute("aria-expanded")) === "false") await button.click();
+  }
+
+  /** Opens a story by its address. */
   async openStory(title: string) {
-    await this.show("Stories");
-    const button = this.page.getByRole("tabpanel").locator("li button").filter({ hasText: title }).first();
-    await button.waitFor({ state: "attached" });
-    const chapter = this.page.locator("details:not([open])").filter({ hasText: title });
-    if ((await chapter.count()) > 0) await chapter.locator("summary").click();
-    await button.click();
+    const story = (await this.listing()).stories.find((one) => one.title.includes(title));
+    await this.page.goto(new URL(`#story=${story?.name}`, this.page.url()).href);
     await this.story.getByRole("heading", { name: title }).waitFor();
   }
 
@@ -227,10 +266,7 @@ export class Lab {
 
   /** Chooses from the menu of things to break. */
   async doBreak(item: string) {
-    await this.page
-      .getByRole("banner")
-      .getByRole("button", { name: /^Break/ })
-      .click();
+    await this.page.getByRole("button", { name: /^More faults/ }).click();
     await this.page.getByRole("menuitem", { name: new RegExp(`^${item}`) }).click();
   }
 
@@ -285,7 +321,9 @@ export class Lab {
 
   /** Opens the share dialog, reads the link and closes it again. */
   async link(): Promise<string> {
-    await this.page.getByRole("banner").getByRole("button", { name: "Share" }).click();
+    const share = this.page.getByRole("banner").getByRole("button", { name: "Share" });
+    if (!(await share.isVisible())) await this.openMenu("Menu");
+    await share.click();
     const field = this.page.getByRole("textbox", { name: "Link to this run" });
     const link = await until(
       () => field.inputValue(),

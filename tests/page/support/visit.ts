@@ -38,10 +38,8 @@ export const PHONE_IN_PROOFS: ("desk" | "phone")[] = inject("proofs") ? EVERY_SI
 
 export interface Visitor extends Omit<BrowserContextOptions, "viewport"> {
   size?: Size;
-  /** What follows the page's address: `#run=…`. */
+  /** What follows the page's address: `#kv`, `#run=…`, or nothing for the first screen. The default is `#raft`. */
   hash?: string;
-  /** Whether this is somebody's first visit, who sees the three ways in and then only the cluster. Else all details are shown. */
-  first?: boolean;
   /** An error in the console that belongs to what is tested. */
   excused?: RegExp;
   /** Whether the page draws every frame: for a test of motion, or of a long job, which advances a little in each frame. */
@@ -67,7 +65,7 @@ export function visits(): Visits {
   const complaints: string[] = [];
   const pages: Page[] = [];
   const home = new URL(inject("address"));
-  const arrive: Arrive = async ({ size = "desk", hash = "", excused, first = false, everyFrame, ...options } = {}) => {
+  const arrive: Arrive = async ({ size = "desk", hash = "#raft", excused, everyFrame, ...options } = {}) => {
     const context = await (await browser()).newContext({
       viewport: SIZES[size],
       // The service worker would copy the whole page into each new profile. The tests of use without a network allow it.
@@ -83,13 +81,6 @@ export function visits(): Visits {
         console.error(`content security policy: ${event.violatedDirective} refused ${event.blockedURI}`);
       });
     });
-    if (!first)
-      await context.addInitScript(() => {
-        // A frame without an origin has no storage.
-        if (origin === "null") return;
-        localStorage["splitbrain.details"] ??= "all";
-        localStorage["splitbrain.course"] ??= "{}";
-      });
     context.on("request", (request) => {
       const url = new URL(request.url());
       const own = url.origin === home.origin || url.protocol === "data:" || url.protocol === "blob:";

@@ -1,28 +1,13 @@
-// The laboratory as a page of its own: it opens the link in the address, gives the element the keys and follows its theme.
+// The laboratory as a page of its own: it gives the element the keys and dropped files, and follows its theme.
 
 import "./embed/split-brain.js";
 import type { SplitBrain } from "./embed/split-brain.js";
 import "./page.js";
-import { isLogs } from "../model/fragments.js";
-import { isLink } from "./shell/address.js";
-import { takeDrops } from "./shell/page-drops.js";
+import { takeDrops } from "./navigation/drops.js";
+import type { Page } from "./page.js";
 
-const cluster = document.querySelector("split-brain") as SplitBrain;
-/** Opens the run, the story or the protocol in the URL fragment, if there is one. */
-const openFragment = () => {
-  // The page changes the address too, so this one may be the same as the last that was opened.
-  cluster.removeAttribute("story");
-  if (isLink(location.hash)) cluster.setAttribute("story", location.hash);
-};
-openFragment();
-window.addEventListener("hashchange", openFragment);
-
-const page = await cluster.start();
+const page = (await (document.querySelector("split-brain") as SplitBrain).start()) as Page;
 takeDrops(page);
-/** Shows the logs of the user's servers while the address names them. */
-const followLogs = () => (isLogs(location.hash) ? void page.logs.open() : page.logs.close());
-followLogs();
-window.addEventListener("hashchange", followLogs);
 page.focus({ preventScroll: true });
 /** Copies the element's theme to the whole document. */
 const copyTheme = () => {

@@ -1,6 +1,8 @@
-// The run that a reload brings back. Each tab of the browser keeps its own, until it is closed.
+// The runs that a reload brings back, one for each place. Each tab of the browser keeps its own, until it is closed.
 
+import { PREFIX } from "@splitbrain/shared/link.js";
 import type { Micros } from "splitbrain";
+import { hasRun, placeFor, type RunPlace, routeOf } from "../model/places.js";
 import type { Consent } from "./consent.js";
 
 /** A saved run, with the moment at which the visitor left it. */
@@ -17,33 +19,49 @@ export interface SavedSession {
   readonly left: readonly SuspendedRun[];
   /** The text of the story that was open. */
   readonly story: string | null;
-  /** The fragment of the address. With another one, the visitor has asked for something else. */
+  /** The link that the run was opened from; empty if there is none. */
   readonly hash: string;
 }
 
+/** Releases up to 1.0 kept their only run under this key. */
 const KEY = "splitbrain.run";
+const TOO_LARGE = "too large";
 
-/** Saves the open run, its story and the earlier runs in `sessionStorage` for the next reload. If that fails, saves "too large" instead. */
-export function saveSession(session: SavedSession): void {
+/** Saves a place's run in `sessionStorage` for the next reload. If that fails, saves "too large" instead. */
+export function saveSession(place: RunPlace, session: SavedSession): void {
   try {
-    sessionStorage.setItem(KEY, JSON.stringify(session));
+    sessionStorage.setItem(`${KEY}/${place}`, JSON.stringify(session));
   } catch {
     try {
-      sessionStorage.setItem(KEY, "too large");
+      sessionStorage.setItem(`${KEY}/${place}`, TOO_LARGE);
     } catch {
       // Without storage a reload begins anew.
     }
   }
 }
 
-/** Returns what `saveSession` saved for the URL fragment `hash`; "too large" if the run did not fit; null if nothing readable was saved for it. */
-export function savedSession(hash: string): SavedSession | "too large" | null {
+/** Returns what `saveSession` saved for a place; "too large" if the run did not fit; null if nothing readable was saved. */
+export function savedSession(place: RunPlace): SavedSession | typeof TOO_LARGE | null {
   try {
-    const text = sessionStorage.getItem(KEY);
-    if (text === "too large") return text;
-    const read = JSON.parse(text ?? "null") as SavedSession | null;
-    return read?.hash === hash && typeof read.run.script === "string" ? read : null;
+    const own = parse(sessionStorage.getItem(`${KEY}/${place}`));
+    if (own) return own;
+    const released = parse(sessionStorage.getItem(KEY));
+    return released && placeOf(released) === place ? released : null;
   } catch {
     return null;
   }
+}
+
+function parse(text: string | null): SavedSession | typeof TOO_LARGE | null {
+  if (text === TOO_LARGE) return text;
+  const read = JSON.parse(text ?? "null") as SavedSession | null;
+  return typeof read?.run.script === "string" ? read : null;
+}
+
+/** Returns the place for the session of a release. */
+function placeOf(session: SavedSession | typeof TOO_LARGE): RunPlace {
+  if (session === TOO_LARGE) return "raft";
+  const linked = session.hash.startsWith(PREFIX) ? null : routeOf(session.hash)?.place;
+  if (linked && hasRun(linked)) return linked;
+  return session.story === null ? placeFor(session.run.script) : "lesson";
 }

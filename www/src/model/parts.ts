@@ -1,6 +1,6 @@
 // Which parts of the page are shown: all of them in the laboratory, and those that an author has chosen for another page.
 
-/** The panels, in the order of their tabs. */
+/** The panels of an embedded cluster, in the order of their tabs. In the laboratory these names lead to a section or a place. */
 export const TABS = [
   { id: "logs", name: "Logs" },
   { id: "kv", name: "Key/value" },
@@ -30,8 +30,6 @@ export type Control = keyof typeof CONTROLS;
 export interface Parts {
   /** Whether this is the laboratory. It also has the keys, the lessons and all dialogs. */
   readonly all: boolean;
-  /** Whether the laboratory shows only the cluster until the visitor asks for more. */
-  readonly small: boolean;
   readonly controls: ReadonlySet<Control>;
   readonly panels: readonly Tab[];
 }
@@ -40,23 +38,14 @@ const names = Object.keys(CONTROLS) as Control[];
 
 export const ALL: Parts = {
   all: true,
-  small: false,
-  controls: new Set(names.filter((name) => name !== "crash")),
+  controls: new Set(names),
   panels: TABS.map(({ id }) => id),
-};
-
-/** What the laboratory shows at first. Its panels open when they are asked for, and can be closed. */
-export const SIMPLE_VIEW: Parts = {
-  all: true,
-  small: true,
-  controls: new Set(["step", "speed", "break", "timeline"]),
-  panels: [],
 };
 
 /** The panels that an author can choose. The others lead to other parts of the laboratory. */
 export const PANELS = ALL.panels.filter((panel) => panel !== "stories" && panel !== "labs");
 
-export const NONE: Parts = { all: false, small: false, controls: new Set(), panels: [] };
+export const NONE: Parts = { all: false, controls: new Set(), panels: [] };
 
 /**
  * Parses an embedding author's lists of controls and panels, such as `step, crash`. The controls `all` give the whole laboratory. Throws
@@ -66,7 +55,6 @@ export function partsOf(controls: string | null, panels: string | null): Parts {
   if (controls === "all") return ALL;
   return {
     all: false,
-    small: false,
     controls: new Set(parseNames(controls, names, "control")),
     panels: parseNames(panels, PANELS, "panel"),
   };
@@ -83,3 +71,6 @@ function parseNames<T extends string>(text: string | null, known: readonly T[], 
       return name;
     });
 }
+
+/** The names by which an author's style sheet reaches into the element, with `::part`. */
+export const PARTS = "stage, story, panel, controls, editor, claims";

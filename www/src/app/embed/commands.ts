@@ -12,7 +12,7 @@ import { type Host, loadProtocol, open } from "./opening.js";
  * helpful error for a wrong command.
  */
 export async function command(host: Host, text: string): Promise<void> {
-  const { connection, page } = host;
+  const { connection, workspace } = host;
   const [, word = "", rest = ""] = /^(\S*)\s*(.*)$/s.exec(text.trim()) ?? [];
   if (PROGRAM_COMMANDS.includes(word)) return (await loadProtocol()).steerProgram(host, word, rest);
   switch (word) {
@@ -36,8 +36,8 @@ export async function command(host: Host, text: string): Promise<void> {
       return open(host, linkOf(rest.includes("\n") ? rest : rest.replaceAll(" ", "-")));
     case "beat":
       // An edit of the program has ended the story. The reader's text stays in the editor.
-      if (!connection.story && connection.view?.config.protocol && page.link.startsWith(STORY))
-        await open(host, page.link);
+      if (!connection.story && connection.view?.config.protocol && workspace.link.startsWith(STORY))
+        await open(host, workspace.link);
       if (!connection.story) throw new Error("No story is open here, so it has no beats.");
       return connection.story.seek(Number(rest));
     default:

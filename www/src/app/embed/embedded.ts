@@ -1,25 +1,36 @@
 // A cluster as a part of the author's page: it takes commands one after the other, pauses while it is out of view, and reports events.
 
+import { customElement } from "lit/decorators.js";
 import type { ClusterEvents } from "splitbrain/element";
 import type { Connection } from "../../engine/connection.js";
 import { nameIn } from "../../model/view.js";
 import { DOWNLOAD_FAILED } from "../../ui/panel.js";
-import type { Page } from "../page.js";
 import { loadLater } from "../shell/load-later.js";
 import { embeddedStyle } from "../style/embedded.js";
+import { Workspace } from "../workspace.js";
 import { chooseControls, type Host, open } from "./opening.js";
 
-/** Makes a page open what its element names, with the right controls. Call it before the page is shown. */
-export function prepare(page: Page, element: Element): void {
-  chooseControls(page, element);
-  page.first = (connection) => open({ element, page, connection }, page.link);
+/** Creates the workspace of an author's element, and opens what the element names. `emit` emits an event of the cluster on the element. */
+export function embed(element: Element, emit: Emit): Embedded {
+  const workspace = new EmbeddedWorkspace();
+  workspace.read(element);
+  chooseControls(workspace, element);
+  const embedded = new Embedded({ element, workspace, connection: workspace.connection }, emit);
+  workspace.observer = embedded;
+  return embedded;
 }
 
-export function applyEmbeddedLayout({ shadowRoot }: Element): void {
-  const { styleSheet } = embeddedStyle;
-  if (shadowRoot && styleSheet) shadowRoot.adoptedStyleSheets = [...shadowRoot.adoptedStyleSheets, styleSheet];
-  // In a single column the selected node is shown right below the stage, wherever the reader has scrolled to.
-  shadowRoot?.addEventListener("sb-select", () => shadowRoot.querySelector(".layout")?.scrollTo({ top: 0 }));
+@customElement("sb-embedded")
+class EmbeddedWorkspace extends Workspace {
+  static override styles = [...Workspace.styles, embeddedStyle];
+}
+
+/** Opens the element's story or protocol. If that fails, a notice says why and the usual cluster runs. */
+async function start(host: Host): Promise<void> {
+  const { workspace, connection } = host;
+  await open(host, workspace.link).catch(connection.showError);
+  await workspace.opener.startDefault();
+  if (matchMedia("(prefers-reduced-motion: reduce)").matches) connection.pause();
 }
 
 export class Embedded {
@@ -31,11 +42,15 @@ export class Embedded {
   /** Whether it was paused for that. */
   #isPausedOffScreen = false;
 
-  /** Commands wait until `started` resolves. `emit` emits an event of the cluster to the author's page. */
-  constructor(host: Host, started: Promise<void>, emit: Emit) {
+  /** Commands wait until the first run is open. */
+  constructor(host: Host, emit: Emit) {
     this.#host = host;
-    this.#queue = started;
+    this.#queue = start(host);
     this.#report = reporter(host.connection, emit);
+  }
+
+  get workspace(): Workspace {
+    return this.#host.workspace;
   }
 
   /** Emits an event for each change since the last call, such as a new leader or a commit. */
@@ -43,11 +58,13 @@ export class Embedded {
     this.#report();
   }
 
-  /** Follows the change of an attribute, after the page has read it. Another story, protocol or number of nodes is opened. */
-  attributeChanged(name: string): void {
-    const { page, element } = this.#host;
-    chooseControls(page, element);
-    if (["story", "protocol", "nodes"].includes(name)) this.#enqueue(() => open(this.#host, page.link)).catch(() => {});
+  /** Follows the change of an attribute. Another story, protocol or number of nodes is opened. */
+  attributeChanged(name: string, element: Element): void {
+    const { workspace } = this.#host;
+    workspace.read(element);
+    chooseControls(workspace, element);
+    if (["story", "protocol", "nodes"].includes(name))
+      this.#enqueue(() => open(this.#host, workspace.link)).catch(() => {});
   }
 
   /** Runs a command such as `beat 3` or `crash leader` after all earlier ones. On an error it shows a notice and rejects. */

@@ -3,15 +3,15 @@
 import { STORY } from "@splitbrain/shared/link.js";
 import type { Connection } from "../../engine/connection.js";
 import { DOWNLOAD_FAILED } from "../../ui/panel.js";
-import type { Page } from "../page.js";
 import { openLink } from "../shell/address.js";
 import { loadLater } from "../shell/load-later.js";
+import type { Workspace } from "../workspace.js";
 import type { SplitBrain } from "./split-brain.js";
 
 /** An author's element, with the page that it shows and the connection of that page. */
 export interface Host {
   readonly element: Element;
-  readonly page: Page;
+  readonly workspace: Workspace;
   readonly connection: Connection;
 }
 
@@ -25,9 +25,9 @@ export function protocolOf(element: Element): string {
 export const needsConsent = (element: Element): boolean => element.hasAttribute("confirm");
 
 /** Sets the page's controls to the usual ones for a protocol, if the element has a protocol and no attribute `controls`. */
-export function chooseControls(page: Page, element: Element): void {
+export function chooseControls(workspace: Workspace, element: Element): void {
   if (protocolOf(element) && !element.hasAttribute("controls"))
-    page.parts = { ...page.parts, controls: new Set(["editor", "claims", "step", "break"]) };
+    workspace.parts = { ...workspace.parts, controls: new Set(["editor", "claims", "step", "break"]) };
 }
 
 /** Imports the module that opens a protocol and runs its commands. Rejects with a sentence for the reader if it cannot be fetched. */
@@ -35,12 +35,12 @@ export const loadProtocol = () => import("./protocol.js").catch(() => Promise.re
 
 /** Opens the run or the story in the URL fragment `link`, which may be empty, with the element's protocol. Throws if that fails. */
 export async function open(host: Host, link: string): Promise<void> {
-  const { element, page, connection } = host;
+  const { element, workspace, connection } = host;
   connection.draftScope = draftScopeOf(element);
   // A story's link begins with `#story=`. Other links, such as a saved run, bring their own protocol if they have one.
   const isStory = link.startsWith(STORY);
   if (link && !isStory) return openLink(connection, link);
-  if (protocolOf(element) || (isStory && page.parts.controls.has("editor")))
+  if (protocolOf(element) || (isStory && workspace.parts.controls.has("editor")))
     return (await loadProtocol()).openProtocol(host, link);
   if (!isStory) return;
   const storyModule = await loadLater();

@@ -18,7 +18,7 @@ const SHOW = new RegExp(`^${QUOTED}$`);
  * acts on the workshop, which holds the editor's `text` and the original program (`source`).
  */
 export async function steerProgram(host: Host, word: string, rest: string): Promise<void> {
-  const { connection, page } = host;
+  const { connection, workspace } = host;
   const workshop = workshopOf(connection);
   if (!connection.view?.config.protocol) throw new Error(`“${word}” needs a protocol, and this cluster runs none.`);
   // The workshop takes over the protocol of a story or a link a moment after it is open. `working.whole` is the full code that it has.
@@ -26,7 +26,7 @@ export async function steerProgram(host: Host, word: string, rest: string): Prom
   const { source, text } = workshop;
   if (!source) return;
   // Shows a line in the editor, if the page has one.
-  const reveal = (line: number) => page.renderRoot.querySelector<EditorPane>("sb-desk")?.editor?.reveal(line);
+  const reveal = (line: number) => workspace.renderRoot.querySelector<EditorPane>("sb-desk")?.editor?.reveal(line);
   switch (word) {
     case "find":
       // This searches for a counterexample, and shows it.

@@ -9,7 +9,6 @@ import type { Source } from "../../features/workshop/sources.js";
 import { configOf } from "../../features/workshop/trial.js";
 import { workshopOf } from "../../features/workshop/workshop.js";
 import { type Host, needsConsent, protocolOf } from "./opening.js";
-import { protocolStyle } from "./protocol-style.js";
 
 export { steerProgram } from "./program.js";
 
@@ -29,7 +28,6 @@ interface NamedProtocol extends Omit<Source, "key"> {
 /** Opens the element's protocol, or the story in the URL fragment `link` with that protocol. Throws an error that says what is wrong. */
 export async function openProtocol(host: Host, link: string): Promise<void> {
   const { element, connection } = host;
-  addStyle(host);
   const given = await loadNamedProtocol(element);
   if (link) return openStory(host, link, given);
   if (!given) return;
@@ -48,12 +46,6 @@ export async function openProtocol(host: Host, link: string): Promise<void> {
       );
     connection.remark(given.note ?? "");
   });
-}
-
-function addStyle({ page: { shadowRoot } }: Host): void {
-  const { styleSheet } = protocolStyle;
-  if (shadowRoot && styleSheet && !shadowRoot.adoptedStyleSheets.includes(styleSheet))
-    shadowRoot.adoptedStyleSheets = [...shadowRoot.adoptedStyleSheets, styleSheet];
 }
 
 /**

@@ -2,6 +2,7 @@
 // rest of the code and the engine.
 
 import type { Cluster } from "splitbrain/element";
+import { PARTS } from "../../model/parts.js";
 import { declarations } from "../../ui/style/palette.js";
 import type { Page } from "../page.js";
 import type { Embedded } from "./embedded.js";
@@ -56,10 +57,10 @@ export class SplitBrain extends HTMLElement implements Cluster {
 
   readonly #root = this.attachShadow({ mode: "open" });
   readonly #states = this.attachInternals().states;
-  /** What is shown, once its code is there. */
+  /** What is shown, once its code is there: the laboratory, or one cluster. */
   #page: Page | null = null;
   #embedded: Embedded | null = null;
-  #loading: Promise<Page> | null = null;
+  #loading: Promise<HTMLElement> | null = null;
   #isNear = false;
   #endTimer: ReturnType<typeof setTimeout> | undefined;
   readonly #viewportObserver = new IntersectionObserver((seen) => this.#setNear(seen.at(-1)?.isIntersecting ?? false), {
@@ -90,6 +91,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
     SplitBrain.connected.delete(this);
     this.#endTimer = setTimeout(() => {
       this.#page?.end();
+      this.#embedded?.workspace.connection.end();
       this.#page = null;
       this.#embedded = null;
       this.#loading = null;
@@ -99,11 +101,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
 
   /** Passes a changed attribute on to the running page. Before the start there is nothing to do: the page reads them all then. */
   attributeChangedCallback(name: string, before: string | null, now: string | null) {
-    if (before === now || !this.#page) return;
-    // Only the full application opens a new story here. An embedded cluster queues that in `attributeChanged`.
-    if (name !== "story" || this.#embedded) this.#page.read(this);
-    else if (now) void this.#page.router.open(now);
-    this.#embedded?.attributeChanged(name);
+    if (before !== now) (this.#page ?? this.#embedded)?.attributeChanged(name, this);
   }
 
   /** Starts the cluster if needed, and runs a command such as `crash leader`. With `controls="all"` the command is ignored. */
@@ -113,7 +111,7 @@ export class SplitBrain extends HTMLElement implements Cluster {
   }
 
   /** Fetches the code and shows the cluster. Later calls return the same promise, unless the fetch failed. */
-  start(): Promise<Page> {
+  start(): Promise<HTMLElement> {
     this.#loading ??= this.#load().catch((error: unknown) => {
       // The next call tries again.
       this.#loading = null;
@@ -126,36 +124,34 @@ export class SplitBrain extends HTMLElement implements Cluster {
     return this.getAttribute("controls") === "all";
   }
 
-  /** Imports the application's code, and replaces the still picture with the running cluster. */
-  async #load(): Promise<Page> {
-    // Only a cluster in an author's page takes commands and reports events.
-    const [{ Page }, embedding] = await Promise.all([
-      import("../page.js"),
-      this.#isFullApplication ? null : import("./embedded.js"),
-    ]);
-    const page = new Page();
-    page.setAttribute("exportparts", "stage, story, panel, controls, editor, claims");
-    page.read(this);
-    embedding?.prepare(page, this);
-    this.#root.replaceChildren(page);
-    if (embedding) {
-      // Emits an event of the cluster on this element, for the author's scripts.
-      const emit = (name: string, detail: unknown) => this.dispatchEvent(new CustomEvent(name, { detail }));
-      this.#embedded = page.join(
-        (connection, started) => new embedding.Embedded({ element: this, page, connection }, started, emit),
-      );
-      this.#embedded.rest(!this.#isNear);
-      embedding.applyEmbeddedLayout(page);
-    }
-    this.#page = page;
-    return page;
+  /** Imports the code, and replaces the still picture with the laboratory or with one cluster. */
+  async #load(): Promise<HTMLElement> {
+    const shown = await (this.#isFullApplication ? this.#loadPage() : this.#loadCluster());
+    shown.setAttribute("exportparts", PARTS);
+    this.#root.replaceChildren(shown);
+    return shown;
+  }
+
+  async #loadPage(): Promise<Page> {
+    const { Page } = await import("../page.js");
+    this.#page = new Page();
+    this.#page.start(this);
+    return this.#page;
+  }
+
+  /** Only a cluster in an author's page takes commands and reports events. */
+  async #loadCluster(): Promise<HTMLElement> {
+    const { embed } = await import("./embedded.js");
+    this.#embedded = embed(this, (name, detail) => this.dispatchEvent(new CustomEvent(name, { detail })));
+    this.#embedded.rest(!this.#isNear);
+    return this.#embedded.workspace;
   }
 
   /** Starts or resumes the cluster when it comes near the viewport, and pauses it when it leaves. */
   #setNear(isNear: boolean) {
     this.#isNear = isNear;
     this.#embedded?.rest(!isNear);
-    if (!isNear || this.#page) return;
+    if (!isNear || this.#embedded) return;
     this.start().catch(() => {
       const words = this.#root.querySelector("p");
       if (words) words.textContent = "Could not download this cluster. Check the connection, and reload the page.";

@@ -4,11 +4,9 @@ import { FAILURE } from "@splitbrain/shared/failure-link.js";
 import { decode, PREFIX, STORY } from "@splitbrain/shared/link.js";
 import type { Connection } from "../../engine/connection.js";
 import { PROTOCOL } from "../../model/fragments.js";
+import { isLink, routeOf } from "../../model/places.js";
 import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import { loadLater, loadWorkshop } from "./load-later.js";
-
-/** Whether a fragment names or holds a run, a story, a protocol or a failure. */
-export const isLink = (hash: string) => [PREFIX, STORY, PROTOCOL, FAILURE].some((kind) => hash.startsWith(kind));
 
 /**
  * Converts the attribute `story` to a URL fragment. The attribute is a name (`raft/election`), a file (`lost-leader.txt`), a
@@ -27,8 +25,10 @@ export function linkIn(element: Element): string {
   return story ? linkOf(story) : "";
 }
 
-/** Opens the run or the story in the URL fragment `hash`, for which `isLink` must hold. Throws if it cannot be opened. */
-export async function openLink(connection: Connection, hash: string): Promise<void> {
+/** Opens the run or the story in the URL fragment `address`, for which `isLink` must hold. Throws if it cannot be opened. */
+export async function openLink(connection: Connection, address: string): Promise<void> {
+  // An author may have copied the address of a view.
+  const hash = routeOf(address)?.link ?? address;
   if (hash.startsWith(PREFIX)) return connection.openScript(await decode(hash.slice(PREFIX.length)));
   if (hash.startsWith(PROTOCOL)) return (await loadWorkshop()).openNamed(connection, hash.slice(PROTOCOL.length));
   if (hash.startsWith(FAILURE)) return (await import("./served-failure.js")).openServedFailure(hash);

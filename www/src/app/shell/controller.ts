@@ -1,12 +1,12 @@
-// The base of the objects that hold the page's state, each for one concern.
+// The base of the objects that hold a workspace's state, each for one concern.
 
-import type { Page } from "../page.js";
+import type { Workspace } from "../workspace.js";
 
 export abstract class Controller {
-  constructor(readonly page: Page) {}
+  constructor(readonly workspace: Workspace) {}
 }
 
-/** Makes a change of a controller's field redraw the page, as Lit's `@state` does for a field of the page itself. */
+/** Makes a change of a controller's field redraw the workspace, as Lit's `@state` does for a field of the element itself. */
 export function redraws(prototype: Controller, name: string): void {
   const values = new WeakMap<Controller, unknown>();
   Object.defineProperty(prototype, name, {
@@ -16,7 +16,7 @@ export function redraws(prototype: Controller, name: string): void {
     set(this: Controller, value: unknown) {
       if (Object.is(value, values.get(this))) return;
       values.set(this, value);
-      this.page.requestUpdate();
+      this.workspace.requestUpdate();
     },
   });
 }

@@ -22,7 +22,6 @@ import "../../features/faults/partition.js";
 import "../../features/runs/share.js";
 import "../../features/timeline/draw.js";
 
-export { goOn, nextLesson } from "../../features/lessons/contents.js";
 export { openLinked, reopen } from "../../features/lessons/linked.js";
 export { watch } from "../../features/lessons/quiz.js";
 export { command } from "../embed/commands.js";

@@ -1,116 +1,133 @@
-// Which panel is open, and the view that panels draw.
+// Which sections of the column are open, and the view that they draw.
 
-import { html, nothing } from "lit";
 import type { KeyValue } from "../../features/key-value/panel.js";
 import type { OpenStory } from "../../features/lessons/open-story.js";
 import type { Steps } from "../../features/steps/panel.js";
 import type { Tab } from "../../model/parts.js";
+import { PLACES } from "../../model/places.js";
+import { DETAILS, type Section, toolsOf } from "../../model/sections.js";
 import type { View } from "../../model/view.js";
-import { isNarrow } from "../../ui/dom/dom.js";
-import type { Theme } from "../../ui/style/palette.js";
+import { send } from "../../ui/dom/dom.js";
+import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import { Controller, redraws } from "./controller.js";
 import { loadLater } from "./load-later.js";
-import { drawPanel, drawSide } from "./side-column.js";
 
-/** Panels are drawn at most this often while playing; the stage is drawn in every animation frame. */
+/** Panels are drawn at most this often while playing; the picture is drawn in every animation frame. */
 const PANELS_EVERY_MS = 100;
 
+/** Where the visitor goes who asks for a section that the place does not have. */
+const ELSEWHERE: Partial<Record<Tab | Section, string>> = {
+  stories: PLACES.learn.address,
+  labs: PLACES.labs.address,
+  raft: PLACES.raft.address,
+  kv: PLACES.kv.address,
+  mapreduce: PLACES.mapreduce.address,
+  history: PLACES.histories.address,
+};
+
 export class Panels extends Controller {
-  @redraws tab: Tab | null = null;
+  /** The details that are unfolded. An embedded cluster shows one at a time, under its tab. */
+  @redraws unfolded: readonly Section[] = [];
   @redraws view: View | null = null;
   /** When `view` was set, on the clock of `performance.now`. */
   #viewAt = 0;
   /** The story that was open at the last change of the connection. */
   #story: OpenStory | null = null;
   #wasPlaying = false;
+  #wasTask = false;
 
-  /** The first of the permanent panels. */
-  get #defaultTab(): Tab | null {
-    return this.page.parts.panels[0] ?? null;
+  /** The section that is always open in this place. */
+  get tools(): Section | null {
+    const { system, place, story } = this.workspace;
+    return place && toolsOf(system, place, story !== null);
+  }
+
+  /** The sections that the run has besides the tools. */
+  get details() {
+    const { tools, view } = this;
+    return DETAILS.filter(({ id, fits }) => view && id !== tools && fits(view.config));
+  }
+
+  /** The panel of an embedded cluster: the one that was chosen last, or the author's first. */
+  get tab(): Section | null {
+    return this.unfolded.at(-1) ?? (this.workspace.parts.panels[0] as Section | undefined) ?? null;
   }
 
   /** Follows a change of the connection. Returns the new view of the panels; null if they keep theirs. */
   refresh(): View | null {
-    const { view, playing } = this.page.connection;
+    const { view, playing } = this.workspace.connection;
     const now = performance.now();
-    if (playing && !this.#wasPlaying) this.#restoreStoryPanel();
+    if (this.workspace.place) this.#followStory(playing && !this.#wasPlaying);
     this.#wasPlaying = playing;
     if (!view || (playing && now - this.#viewAt < PANELS_EVERY_MS && this.view !== null)) return null;
     this.#viewAt = now;
-    if (view.opened !== this.view?.opened) this.page.selection.clearFor(view);
+    if (view.opened !== this.view?.opened) this.workspace.selection.clearFor(view);
     this.view = view;
     return view;
   }
 
-  /** Switches to the panel of a newly opened story. For a story that is not a lesson, an open Stories panel stays. */
-  followStory(): void {
-    const { story } = this.page.connection;
-    if (story === this.#story) return;
+  /** Unfolds what a story is about, and the console for its task. When it plays on, the inspector and the causes make room. */
+  #followStory(playsOn: boolean): void {
+    const { story, connection, selection, system } = this.workspace;
+    if (story && story !== this.#story) this.unfolded = story.panel === "checks" ? ["checks"] : [];
     this.#story = story;
-    if (!story || story.isQuiz || !this.page.parts.all) return;
-    this.page.welcome.leave();
-    const isDraft = story.context.lesson === null && this.tab === "stories";
-    if (!isDraft) this.tab = story.panel ?? this.#defaultTab;
+    const isTask = Boolean(connection.view && story?.isTask(connection.view));
+    if (isTask && !this.#wasTask && system === "kv") this.#unfold("kv");
+    this.#wasTask = isTask;
+    if (!story || !playsOn) return;
+    selection.selected = null;
+    this.fold("steps");
   }
 
-  /** Closes the inspector and the list of causes when a story plays on, so that the story's panel is seen again. */
-  #restoreStoryPanel(): void {
-    if (!this.page.parts.all || !this.#story || this.#story.isQuiz) return;
-    this.page.selection.selected = null;
-    if (this.tab === "steps") this.tab = this.#story.panel ?? this.#defaultTab;
+  #unfold(section: Section): void {
+    const others = this.workspace.place ? this.unfolded.filter((one) => one !== section) : [];
+    this.unfolded = [...others, section];
   }
 
-  /** Shows a panel. If it is shown already and is not one of the permanent panels, closes it instead. */
-  toggle(tab: Tab): void {
-    // The inspector would cover the story that is written there.
-    if (tab === "stories") this.page.selection.selected = null;
-    this.tab = tab === this.tab && !this.page.parts.panels.includes(tab) ? this.#defaultTab : tab;
+  fold(section: Section): void {
+    if (this.unfolded.includes(section)) this.unfolded = this.unfolded.filter((one) => one !== section);
   }
 
-  /** Closes the open panel, unless it is permanent. */
+  toggle(section: Section): void {
+    if (this.unfolded.includes(section)) this.fold(section);
+    else void this.open(section);
+  }
+
+  /** Folds the detail that was unfolded last. A panel that an author has chosen stays. */
   close(): void {
-    if (this.tab && !this.page.parts.panels.includes(this.tab)) this.toggle(this.tab);
+    const { place, parts } = this.workspace;
+    const last = this.unfolded.at(-1);
+    if (last && (place || !parts.panels.includes(last as Tab))) this.fold(last);
   }
 
-  /** Opens a panel from a link elsewhere in the page. The key/value panel takes the focus, so that an operation can be typed at once. */
-  async open(tab: Tab): Promise<void> {
-    const { page } = this;
-    this.tab = tab;
-    await loadLater();
-    await page.updateComplete;
-    // In one column the panels stand below the stage.
-    if (page.parts.small && isNarrow()) page.renderRoot.querySelector(".side")?.scrollIntoView();
-    page.renderRoot.querySelector<KeyValue>("sb-key-value")?.focus();
+  /**
+   * Unfolds a section and scrolls to it, or goes to the place that has it. With `focus` the console takes the focus, so that an
+   * operation can be typed at once.
+   */
+  async open(wanted: Tab | Section, { focus = true } = {}): Promise<void> {
+    const { workspace } = this;
+    const { place } = workspace;
+    const section = place && wanted === "logs" ? "raft" : wanted;
+    const isHere = !place || section === this.tools || this.details.some(({ id }) => id === section);
+    if (section === "stories" || !isHere) {
+      const address = ELSEWHERE[section];
+      if (address) send(workspace, "sb-go", address);
+      return;
+    }
+    workspace.leaveHome();
+    if (section !== this.tools) this.#unfold(section);
+    if (!(await loadLater())) return workspace.connection.say(DOWNLOAD_FAILED, "error");
+    await workspace.updateComplete;
+    // A section gets its height when its element has drawn itself.
+    await new Promise(requestAnimationFrame);
+    if (place) workspace.scrollColumnTo(`#section-${section}`);
+    if (section === "kv" && focus) workspace.renderRoot.querySelector<KeyValue>("sb-key-value")?.focus();
   }
 
-  /** Pauses, opens the Steps panel, and shows the chain of causes of the step with this number. */
+  /** Pauses, unfolds Steps, and shows the chain of causes of the step with this number. */
   async showCauses(step: number): Promise<void> {
-    this.page.connection.pause();
-    this.tab = "steps";
-    await loadLater();
-    await this.page.updateComplete;
-    await this.page.renderRoot.querySelector<Steps>("sb-steps")?.askWhy(step);
-  }
-
-  /** Draws the side column: the open panel, and the inspector of the selected node or message. */
-  draw(theme: Theme) {
-    const { tab, view } = this;
-    const { connection, parts } = this.page;
-    const { selected, followed, highlight } = this.page.selection;
-    return drawSide({
-      parts,
-      tab,
-      panel: view && tab ? drawPanel(tab, { connection, view, theme, followed, highlight }) : nothing,
-      inspector:
-        view && selected
-          ? html`<sb-inspector .connection=${connection} .view=${view} .selected=${selected} .playing=${connection.playing}></sb-inspector>`
-          : null,
-      one: parts.all && (parts.small || connection.story !== null),
-      show: (id, byMouse) => {
-        this.toggle(id);
-        // A finger would call up a keyboard that covers the panel.
-        if (byMouse && id === "kv" && this.tab === "kv") void this.open(id);
-      },
-    });
+    this.workspace.connection.pause();
+    await this.open("steps");
+    await this.workspace.renderRoot.querySelector<Steps>("sb-steps")?.askWhy(step);
   }
 }

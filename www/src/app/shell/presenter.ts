@@ -9,26 +9,26 @@ export class Presenter extends Controller {
   @redraws isOn = false;
 
   set(on: boolean): void {
-    const { page } = this;
-    if (on === this.isOn || !page.connection.view) return;
+    const { workspace } = this;
+    if (on === this.isOn || !workspace.connection.view) return;
     this.isOn = on;
     if (on) {
-      void page.requestFullscreen?.().catch(() => {});
+      void workspace.requestFullscreen?.().catch(() => {});
       import("../../features/presentation/present.js").catch(() => {
         this.set(false);
-        page.connection.say("Could not download the presentation. Connect to the network and try again.", "error");
+        workspace.connection.say("Could not download the presentation. Connect to the network and try again.", "error");
       });
-    } else if (page.matches(":fullscreen")) void document.exitFullscreen();
+    } else if (workspace.matches(":fullscreen")) void document.exitFullscreen();
   }
 
   /** Ends the presentation when the browser leaves full-screen mode. The page gets no key event for that Escape. */
   readonly onFullscreenChange = () => {
-    if (!this.page.matches(":fullscreen")) this.set(false);
+    if (!this.workspace.matches(":fullscreen")) this.set(false);
   };
 
   draw(theme: Theme) {
-    const { connection, logs, selection } = this.page;
-    if (!connection.view || !this.isOn || logs.isOpen) return nothing;
+    const { connection, selection } = this.workspace;
+    if (!connection.view || !this.isOn) return nothing;
     return html`<sb-present .connection=${connection} .view=${connection.view} .selected=${selection.selected} .theme=${theme}
       @sb-select=${(event: CustomEvent<Selection>) => selection.select(event.detail)} @sb-close=${() => this.set(false)}></sb-present>`;
   }

@@ -1,43 +1,137 @@
-// How the laboratory pictures the cluster: the ring of servers at one moment, or a scene that is loaded when it is first chosen.
+// The views of a run: the pictures that it offers, and the links that choose among them.
 
-import { html, nothing } from "lit";
-import type { Connection } from "../../engine/connection.js";
-import type { View } from "../../model/view.js";
+import { html, nothing, type TemplateResult } from "lit";
+import type { Config } from "splitbrain";
+import { SCENES, type Scene } from "../../model/places.js";
+import { send, textOf } from "../../ui/dom/dom.js";
+import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import type { Theme } from "../../ui/style/palette.js";
+import type { Workspace } from "../workspace.js";
+import { Controller, redraws } from "./controller.js";
+import "../../features/stage/stage.js";
 
-const SCENES = [
-  { id: "ring", name: "Ring", title: "The cluster at one moment (d)" },
-  { id: "diagram", name: "Diagram", title: "Messages over time, with a lane for each node (d)" },
-  { id: "beside", name: "Side by side", title: "This run beside another branch of it (d)" },
-] as const;
-export type Scene = (typeof SCENES)[number]["id"];
-
-/** Returns the next scene in the order of `SCENES`; after the last one, the first. */
-export const sceneAfter = (scene: Scene): Scene =>
-  SCENES[(SCENES.findIndex(({ id }) => id === scene) + 1) % SCENES.length]?.id ?? "ring";
-
-export function sceneButtons(shown: Scene, choose: (scene: Scene) => void) {
-  return html`<div class="scenes" role="group" aria-label="Picture">${SCENES.map(
-    ({ id, name, title }) =>
-      html`<button aria-pressed=${id === shown} title=${title} @click=${() => choose(id)}>${name}</button>`,
-  )}</div>`;
+interface Picture {
+  readonly name: string;
+  readonly title: string;
+  /** Whether a run offers it; without this function every run does. */
+  fits?(run: Config): boolean;
+  /** Imports its element, unless that is in the first load. */
+  load?(): Promise<unknown>;
+  draw(workspace: Workspace, theme: Theme): TemplateResult;
 }
 
-/** Loads the code of a scene. Returns false if the download fails. */
-export async function loadScene(scene: Scene): Promise<boolean> {
-  try {
-    if (scene === "diagram") await import("../../features/diagram/diagram.js");
-    if (scene === "beside") await import("../../features/compare/beside.js");
-    return true;
-  } catch {
-    return false;
+const PICTURES: Readonly<Record<Scene, Picture>> = {
+  ring: { name: "Ring", title: "The nodes and their messages at one moment", draw: drawStage },
+  service: {
+    name: "Service",
+    title: "The clients, and each server's log and store",
+    fits: ({ servers, clients, protocol, program }) => servers > 0 && clients > 0 && !protocol && !program,
+    draw: drawStage,
+  },
+  diagram: {
+    name: "Diagram",
+    title: "Messages over time, with a lane for each node",
+    load: () => import("../../features/diagram/diagram.js"),
+    draw: ({ connection, panels }, theme) =>
+      html`<sb-diagram .connection=${connection} .view=${panels.view} .theme=${theme}></sb-diagram>`,
+  },
+  compare: {
+    name: "Compare",
+    title: "This run beside another branch of it",
+    load: () => import("../../features/compare/beside.js"),
+    // Its stages move in every animation frame.
+    draw: ({ connection }, theme) =>
+      html`<sb-beside .connection=${connection} .view=${connection.view} .theme=${theme}></sb-beside>`,
+  },
+};
+
+function drawStage({ connection, selection, presenter }: Workspace, theme: Theme) {
+  return html`<sb-stage
+    .connection=${connection}
+    .view=${presenter.isOn ? null : connection.view}
+    .selected=${selection.selected}
+    .highlight=${selection.highlight}
+    .playing=${connection.playing}
+    .theme=${theme}
+    fits
+    small
+  ></sb-stage>`;
+}
+
+export class Scenes extends Controller {
+  /** The view that the address or the reader has asked for; null for the run's usual one. */
+  @redraws chosen: Scene | null = null;
+  readonly #downloads = new Map<Scene, "pending" | "done" | "failed">();
+
+  get #offered(): Scene[] {
+    const run = this.workspace.connection.view?.config;
+    return SCENES.filter((scene) => run && (PICTURES[scene].fits?.(run) ?? true));
   }
-}
 
-export function drawScene(scene: Scene, connection: Connection, view: View | null, theme: Theme) {
-  if (!view) return nothing;
-  return scene === "diagram"
-    ? html`<sb-diagram .connection=${connection} .view=${view} .theme=${theme}></sb-diagram>`
-    : // Its stages move in every animation frame.
-      html`<sb-beside .connection=${connection} .view=${connection.view} .theme=${theme}></sb-beside>`;
+  get #usual(): Scene {
+    const { system, isHome } = this.workspace;
+    return system === "kv" && !isHome && this.#offered.includes("service") ? "service" : "ring";
+  }
+
+  get shown(): Scene {
+    const scene = this.chosen && this.#offered.includes(this.chosen) ? this.chosen : this.#usual;
+    return this.#downloads.get(scene) === "failed" ? "ring" : scene;
+  }
+
+  /** Shows a view. In the laboratory that changes the address. */
+  choose(scene: Scene): void {
+    if (this.workspace.place) send(this.workspace, "sb-go", this.#addressOf(scene));
+    else this.chosen = scene;
+  }
+
+  /** Shows the next view, and the first one after the last. */
+  next(): void {
+    const offered = this.#offered;
+    this.choose(offered[(offered.indexOf(this.shown) + 1) % offered.length] ?? "ring");
+  }
+
+  /** Lets the views that could not be downloaded try again. */
+  retry(): void {
+    for (const [scene, state] of this.#downloads) if (state === "failed") this.#downloads.delete(scene);
+  }
+
+  #addressOf(scene: Scene): string {
+    return this.workspace.addressWith(scene === this.#usual ? undefined : scene);
+  }
+
+  drawLinks() {
+    const { shown } = this;
+    return html`<nav class="scenes" aria-label="Views">${this.#offered.map(
+      (scene) =>
+        html`<a href=${this.#addressOf(scene)} aria-current=${scene === shown ? "true" : nothing}
+          title="${PICTURES[scene].title} (d)">${PICTURES[scene].name}</a>`,
+    )}</nav>
+      <select class="scene-choice" aria-label="View" @change=${(event: Event) => this.choose(textOf(event) as Scene)}>${this.#offered.map(
+        (scene) => html`<option value=${scene} .selected=${scene === shown}>${PICTURES[scene].name}</option>`,
+      )}</select>`;
+  }
+
+  drawPicture(theme: Theme) {
+    const { workspace, shown } = this;
+    if (!workspace.connection.view) return html`<div class="starting" role="status">Starting the engine…</div>`;
+    return this.#isLoaded(shown) ? PICTURES[shown].draw(workspace, theme) : nothing;
+  }
+
+  /** Whether the code of a view is there. If it is not, starts the download. */
+  #isLoaded(scene: Scene): boolean {
+    const { load } = PICTURES[scene];
+    if (load && !this.#downloads.has(scene)) {
+      this.#downloads.set(scene, "pending");
+      void load()
+        .then(
+          () => this.#downloads.set(scene, "done"),
+          () => {
+            this.#downloads.set(scene, "failed");
+            this.workspace.connection.say(DOWNLOAD_FAILED, "error");
+          },
+        )
+        .then(() => this.workspace.requestUpdate());
+    }
+    return !load || this.#downloads.get(scene) === "done";
+  }
 }

@@ -15,24 +15,31 @@ export class SelectionState extends Controller {
   @redraws highlight: Highlight | null = null;
 
   select(selection: Selection): void {
-    const { connection, welcome } = this.page;
+    const { connection } = this.workspace;
     this.selected = selection;
     if (!selection) return;
-    if (welcome.isShown) welcome.leave();
-    void loadLater().then((later) => later ?? connection.say(DOWNLOAD_FAILED, "error"));
+    this.workspace.leaveHome();
+    void loadLater().then(async (later) => {
+      if (!later) return connection.say(DOWNLOAD_FAILED, "error");
+      await new Promise(requestAnimationFrame);
+      this.workspace.scrollColumnTo("sb-inspector");
+    });
     // A message in flight would arrive and disappear if the run played on.
     if ("flight" in selection) connection.pause();
   }
 
   follow(operation: OperationRef | null): void {
     this.followed = operation;
-    if (operation) this.page.panels.tab = "kv";
+    // The Service view shows the operation by itself.
+    const { panels, scenes } = this.workspace;
+    if (operation && scenes.shown !== "service") void panels.open("kv", { focus: false });
   }
 
   /** Clears everything, because `view` is of a newly opened run. */
   clearFor(view: View): void {
     // A protocol is opened anew at each pause in typing, and its node stays selected.
-    const keepsNode = this.page.workshop.layout && view.config.protocol && this.selected && "node" in this.selected;
+    const keepsNode =
+      this.workspace.workshop.layout && view.config.protocol && this.selected && "node" in this.selected;
     this.clear(keepsNode ? this.selected : null);
   }
 
@@ -44,7 +51,7 @@ export class SelectionState extends Controller {
 
   /** Crashes or restarts the selected node, isolates or reconnects it, or fires its timer. A notice says why if that is not possible. */
   act(command: "crash" | "isolate" | "fire"): void {
-    const { connection } = this.page;
+    const { connection } = this.workspace;
     const { view } = connection;
     if (!view || !this.selected || !("node" in this.selected)) {
       connection.say("Select a node first: click it, or Tab to the stage and press Enter on it.");

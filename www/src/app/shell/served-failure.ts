@@ -1,10 +1,8 @@
 // Opens a link of `splitbrain test --watch`: it fetches a student's program and a run of it from the page's own server, and gives both to
-// the panel Labs as if they had been dropped on the page.
+// the Go labs as if they had been dropped on the page.
 
 import { FAILURES, servedFailureIn } from "@splitbrain/shared/failure-link.js";
-import { send } from "../../ui/dom/dom.js";
 import { dropped } from "../../ui/files/drops.js";
-import type { SplitBrain } from "../embed/split-brain.js";
 
 const GONE =
   "This failure is not served any more. Its link works while “splitbrain test --watch” runs, for the last few builds";
@@ -14,21 +12,11 @@ export async function openServedFailure(fragment: string): Promise<void> {
   const failure = servedFailureIn(fragment);
   if (!failure) throw new Error("This link to a failure is incomplete. Copy it again from the terminal");
   dropped.files = await Promise.all([failure.program, failure.run].map((name) => fetchFile(failure.hash, name)));
-  // The page has not started before this function returns, so it must not wait for that.
-  void showLabs();
+  dropped.arrived();
 }
 
 async function fetchFile(hash: string, name: string): Promise<File> {
   const response = await fetch(`${FAILURES}/${hash}/${name}`, { mode: "same-origin" }).catch(() => null);
   if (!response?.ok) throw new Error(GONE);
   return new File([await response.blob()], name);
-}
-
-/** Opens the panel Labs when the page has started. The panel takes the dropped files. */
-async function showLabs(): Promise<void> {
-  const page = await (document.querySelector("split-brain") as SplitBrain | null)?.start();
-  if (!page) return;
-  await page.started;
-  dropped.arrived();
-  send(page.shadowRoot?.querySelector<HTMLElement>(".layout") ?? page, "sb-tab", "labs");
 }

@@ -1,10 +1,10 @@
 // The theme that a visitor has chosen, which this browser keeps, or else that of the page.
 
+import type { LitElement, ReactiveController } from "lit";
 import { store, stored } from "../../ui/dom/storage.js";
 import type { Theme } from "../../ui/style/palette.js";
-import { Controller, redraws } from "./controller.js";
 
-const THEMES = ["system", "light", "dark"] as const;
+export const THEMES = ["system", "light", "dark"] as const;
 export type ThemeChoice = (typeof THEMES)[number];
 
 const DARK = "(prefers-color-scheme: dark)";
@@ -16,20 +16,27 @@ function themeAround(element: Element): Theme {
   return isDark ? "dark" : "light";
 }
 
-export class SurroundingTheme extends Controller {
-  @redraws value: Theme = "light";
+/** Follows the theme around an element, and redraws the element when it changes. */
+export class SurroundingTheme implements ReactiveController {
+  value: Theme = "light";
   readonly #dark = matchMedia(DARK);
 
+  constructor(private readonly host: LitElement) {
+    host.addController(this);
+  }
+
   readonly read = () => {
-    this.value = themeAround(this.page);
+    const before = this.value;
+    this.value = themeAround(this.host);
+    if (this.value !== before) this.host.requestUpdate();
   };
 
-  start(): void {
+  hostConnected(): void {
     this.#dark.addEventListener("change", this.read);
     this.read();
   }
 
-  stop(): void {
+  hostDisconnected(): void {
     this.#dark.removeEventListener("change", this.read);
   }
 }
@@ -42,6 +49,3 @@ export const themeOf = (name: string | null): ThemeChoice => THEMES.find((theme)
 /** Returns the theme that the visitor chose earlier in this browser; null if none is stored. */
 export const storedTheme = (): ThemeChoice | null => THEMES.find((theme) => theme === stored(KEY)) ?? null;
 export const storeTheme = (theme: ThemeChoice): void => store(KEY, theme);
-
-export const themeAfter = (theme: ThemeChoice): ThemeChoice =>
-  THEMES[(THEMES.indexOf(theme) + 1) % THEMES.length] ?? "system";

@@ -1,42 +1,22 @@
-// The controls of time: play and pause, one step back and forward, and the speed.
+// The content of the footer: the time bar, and the timeline below it.
 
 import { html, nothing } from "lit";
-import type { Connection } from "../../engine/connection.js";
-import type { Parts } from "../../model/parts.js";
-import { FASTEST, SLOWEST, speedLabel } from "../../model/speed.js";
-import { textOf } from "../../ui/dom/dom.js";
+import type { Control } from "../../model/parts.js";
+import { isNarrow } from "../../ui/dom/dom.js";
+import type { Theme } from "../../ui/style/palette.js";
+import type { Workspace } from "../workspace.js";
+import "../../features/timeline/time-bar.js";
+import "../../features/timeline/timeline.js";
 
-/** Draws Play or Pause, and the step and speed controls if they are enabled. With `all`, the step tooltips name their keys. */
-export function timeControls(connection: Connection, { all, controls }: Parts) {
-  const { playing, view } = connection;
-  return html`<button class="primary play" title="${playing ? "Pause" : "Play"} (space)" ?disabled=${!view} @click=${() => connection.toggle()}>
-      ${playing ? "Pause" : "Play"} <kbd aria-hidden="true">space</kbd></button>
+const ONLY_PLAY: ReadonlySet<Control> = new Set();
+
+export function drawTime({ connection, parts, panels, isHome, system }: Workspace, theme: Theme) {
+  const lanes = system === "kv" ? "clients" : "servers";
+  return html`<sb-time-bar .connection=${connection} .view=${panels.view} .controls=${isHome ? ONLY_PLAY : parts.controls} .lanes=${lanes}></sb-time-bar>
     ${
-      controls.has("step")
-        ? html`<button
-            title=${all ? "One step back (←)" : "One step back"}
-            ?disabled=${!view}
-            @click=${() => void connection.stepBack()}
-          ><span class="wide">Step back</span><span class="narrow" aria-hidden="true">◂</span><kbd aria-hidden="true">←</kbd></button>
-            <button
-              title=${all ? "One step forward (→)" : "One step forward"}
-              ?disabled=${!view}
-              @click=${() => void connection.step()}
-            ><span class="wide">Step</span><span class="narrow" aria-hidden="true">▸</span><kbd aria-hidden="true">→</kbd></button>`
+      parts.controls.has("timeline")
+        ? html`<sb-timeline role="region" aria-label="Timeline" .connection=${connection} .view=${panels.view} .theme=${theme}
+            .shows=${isHome || isNarrow() ? "slider" : "lanes"}></sb-timeline>`
         : nothing
-    }
-    ${controls.has("speed") ? speed(connection) : nothing}`;
-}
-
-function speed(connection: Connection) {
-  const label = speedLabel(connection.notch);
-  return html`<button
-    class="auto"
-    aria-pressed=${connection.auto}
-    title="Slow where something happens, and quick in between (a)"
-    @click=${() => connection.setAuto(!connection.auto)}
-  >auto</button>
-    <label class="speed" title="How fast the cluster's time passes: ${label} of real time (, and .)"><b>${label}</b>
-      <input type="range" min=${SLOWEST} max=${FASTEST} step="1" .value=${String(connection.notch)} aria-label="Speed" aria-valuetext="${label} of real time"
-        @input=${(event: Event) => connection.setSpeed(Number(textOf(event)))} /></label>`;
+    }`;
 }

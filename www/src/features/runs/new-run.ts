@@ -1,11 +1,11 @@
 // The dialog for a new run: its nodes, the settings of their protocols, and the behaviour of the network and the disks.
 
 import { html, nothing } from "lit";
-import { customElement, state } from "lit/decorators.js";
+import { customElement, property, state } from "lit/decorators.js";
 import type { Config } from "splitbrain";
 import { DEFAULT_GUEST_OPTIONS } from "../../engine/guest.js";
 import { Dialog } from "../../ui/dialog.js";
-import { send, textOf } from "../../ui/dom/dom.js";
+import { textOf } from "../../ui/dom/dom.js";
 
 interface Setting<T = unknown> {
   readonly label: string;
@@ -22,18 +22,6 @@ interface Setting<T = unknown> {
 
 const MS = 1000;
 const ON_OFF = { false: "off", true: "on" };
-
-/** The nodes of the sharded service that the dialog offers. Its one server keeps the configurations. */
-const SHARDED: Partial<Config> = {
-  servers: 1,
-  spares: 0,
-  clients: 0,
-  workers: 0,
-  service: "versions",
-  host: "service",
-  coordinator: "plain",
-  others: { replica: 9, controller: 2, user: 2 },
-};
 
 type Group = { readonly [K in keyof Config]?: Setting<Config[K]> };
 
@@ -138,6 +126,9 @@ const GROUPS: readonly [Group, ...Group[]] = [
   },
 ];
 
+/** The nodes of the sharded service are fixed. */
+const SEED_ONLY: Group = { seed: GROUPS[0].seed };
+
 /**
  * Returns the form's initial configuration: `defaults`, with the values of the run `last` for the settings that the form shows,
  * and with its user's Raft, if any. Other settings are not copied: the new run would inherit a switched-off rule unseen. Nothing is copied
@@ -161,6 +152,8 @@ function initialConfig(defaults: Config, last: Config | null): Config {
 @customElement("sb-new-run")
 export class NewRun extends Dialog {
   protected readonly heading = "New run";
+  /** How the usual run of the place differs from the engine's default. */
+  @property({ attribute: false }) usual: Partial<Config> = {};
   @state() private config: Config | null = null;
 
   override show() {
@@ -170,7 +163,7 @@ export class NewRun extends Dialog {
 
   /** Fills the form with the default settings, or with those of the run `last`. */
   async #fillForm(last: Config | null) {
-    this.config = initialConfig(await this.connection.defaults(), last);
+    this.config = initialConfig({ ...(await this.connection.defaults()), ...this.usual }, last);
   }
 
   /** Draws the form: the first group of settings, the others folded away, and the buttons. */
@@ -179,13 +172,9 @@ export class NewRun extends Dialog {
     if (!config) return html`<p class="soft">The engine is still starting.</p>`;
     return html`
       <form @submit=${this.#submit}>
-        ${this.#drawGroup(GROUPS[0], config)}
+        ${this.#drawGroup(config.others ? SEED_ONLY : GROUPS[0], config)}
         <details><summary>Network, disks, protocol and jobs</summary>${GROUPS.slice(1).map((group) => this.#drawGroup(group, config))}</details>
-        <p class="soft">The same settings, seed and actions always give the same run. Share or save the current run if you want to keep it.
-          For nodes that run a program of yours,
-          <button type="button" class="link" title="Opens the editor (l)" @click=${this.#openProtocolEditor}>write a protocol</button>.
-          For groups of servers that share the keys, open
-          <button type="button" class="link" title="Three groups, two controllers and two users, as in lab 5" @click=${this.#openSharded}>a sharded service</button>.</p>
+        <p class="soft">The same settings, seed and actions always give the same run. Share or save the current run if you want to keep it.</p>
         <div class="row end"><button
           type="button"
           title="Take the settings of the run on the stage"
@@ -241,26 +230,6 @@ export class NewRun extends Dialog {
     if (this.config) this.config = { ...this.config, ...change };
   }
 
-  #openProtocolEditor() {
-    this.close();
-    send(this, "sb-write", null);
-  }
-
-  /** Closes the dialog, and opens a sharded service with the form's seed, network and timing. Its users get a steady load. */
-  async #openSharded() {
-    if (!this.config) return;
-    this.close();
-    const { program: _program, seating: _seating, ...settings } = this.config;
-    try {
-      await this.connection.open({ ...settings, ...SHARDED });
-    } catch {
-      // The connection has shown the error as a notice.
-      return;
-    }
-    const users = this.connection.view?.frame.nodes.filter(({ kind }) => kind === "user") ?? [];
-    await this.connection.act(...users.map(({ id }) => ({ do: "ask", node: id, what: "load" }) as const));
-  }
-
   async #drawSeed() {
     this.#set({ seed: await this.connection.freshSeed() });
   }
@@ -270,6 +239,9 @@ export class NewRun extends Dialog {
     event.preventDefault();
     if (!this.config) return;
     this.close();
-    await this.connection.open(this.config).catch(() => {});
+    await this.connection.open(this.config).then(
+      () => this.dispatchEvent(new Event("sb-started")),
+      () => {},
+    );
   }
 }

@@ -2,19 +2,16 @@
 // keys. The page loads this file with the first such run.
 
 import { count } from "@splitbrain/shared/format.js";
-import { protocolIn } from "@splitbrain/shared/saved-run.js";
 import { html, type LitElement, nothing } from "lit";
 import type { Connection } from "../../engine/connection.js";
 import { PROTOCOL } from "../../model/fragments.js";
-import { ALL, type Parts } from "../../model/parts.js";
+import type { Parts } from "../../model/parts.js";
 import type { View } from "../../model/view.js";
 import type { Dialog } from "../../ui/dialog.js";
-import { send, textOf } from "../../ui/dom/dom.js";
+import { textOf } from "../../ui/dom/dom.js";
 import { consume, keys } from "../../ui/dom/focus.js";
-import { LOGO } from "../../ui/logo.js";
 import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import type { Theme } from "../../ui/style/palette.js";
-import { backButton, breakSomething, detailsButton, keysButton, shareButton, type TopBar } from "../../ui/top-bar.js";
 import type { ChallengeView } from "./challenge-view.js";
 import "./changes.js";
 import "./properties.js";
@@ -40,8 +37,6 @@ interface Host extends LitElement {
 
 export class WorkshopLayout {
   readonly workshop: Workshop;
-  /** The parts of the laboratory with all details. The other panels are about Raft. */
-  readonly details: Parts = { ...ALL, panels: ["steps", "checks"] };
   readonly #page: Host;
   #sourceKey: string | null = null;
   #examples: readonly Example[] = [];
@@ -80,33 +75,26 @@ export class WorkshopLayout {
     this.#sourceKey = key;
     this.#rival = null;
     if (source?.challenge) import("./challenge-view.js").catch(() => workshop.connection.say(DOWNLOAD_FAILED, "error"));
-    // The address of a link or a story stays, because it holds more than the name of a protocol.
-    const mayReplaceAddress = location.hash === "" || location.hash.startsWith(PROTOCOL);
     // A key that begins with `OWN` belongs to a file or a link, which no name in the URL can reopen.
     const isNamed = key !== null && !key.startsWith(OWN);
-    if (this.isLaboratory && (mayReplaceAddress || (source && workshop.document.isChosen)))
-      this.#page.setAddress(isNamed ? PROTOCOL + key : "");
+    // The address of a link or a story stays, because it holds more than the name of a protocol.
+    if (source && workshop.document.isChosen) this.#page.setAddress(isNamed ? PROTOCOL + key : "");
   }
 
   // ── Drawing ────────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Draws the page's top bar for a protocol: the menu of protocols, the number of nodes, and the buttons for requests and faults. */
-  header(bar: TopBar) {
-    const { source, connection } = this.workshop;
+  /** Draws the menu of protocols, the number of nodes, and the buttons for requests and the search. */
+  #bar() {
+    const { source } = this.workshop;
     const { nodes } = this.workshop.document;
     const sizes = [...new Set([...SIZES, nodes])].sort((a, b) => a - b);
-    return html`<header class="bench">
-      <button class="home" title="Back to the Raft cluster. Your text is kept" @click=${this.leave}>${LOGO}</button>
+    return html`<div class="row bench">
       <button class="chosen" aria-haspopup="dialog" title="Choose a protocol or a challenge; open or save a file (l)" @click=${this.#openMenu}
         ><span>${source?.title ?? "Protocol"}</span><span aria-hidden="true">▾</span></button>
       <select aria-label="Number of nodes" title="How many nodes run the program"
         @change=${(event: Event) => this.workshop.set({ nodes: Number(textOf(event)) })}
       >${sizes.map((size) => html`<option value=${size} .selected=${size === nodes}>${count(size, "node")}</option>`)}</select>
-      ${this.requestButton()} ${breakSomething(bar)}
-      <button class="to-code" title="Go to the editor below (g)" @click=${() => this.#element("sb-desk")?.scrollIntoView()}>Code ↓</button>
-      <span class="space"></span>
-      ${backButton(connection)} ${source?.changes.length ? this.changeButton() : nothing} ${this.findButton()}
-      ${shareButton(bar)} ${detailsButton(bar)} ${keysButton(bar)}</header>`;
+      ${this.requestButton()} ${source?.changes.length ? this.changeButton() : nothing} ${this.findButton()}</div>`;
   }
 
   changeButton() {
@@ -136,11 +124,12 @@ export class WorkshopLayout {
     return this.isLaboratory ? `${title} (${key})` : title;
   }
 
-  editorPane(view: View | null) {
+  /** Draws the workshop's part of the column. */
+  tools(view: View | null) {
     const { connection, source, text } = this.workshop;
     const { all, controls } = this.#page.parts;
     const role = all ? "region" : "group";
-    return html`${
+    return html`${all ? this.#bar() : nothing}${
       all || controls.has("editor")
         ? html`<sb-desk part="editor" role=${role} aria-label="Program" .layout=${this} .view=${view} .playing=${connection.playing}></sb-desk>`
         : nothing
@@ -160,7 +149,7 @@ export class WorkshopLayout {
         <sb-protocol-request .connection=${connection} .layout=${this}></sb-protocol-request></div>`;
   }
 
-  /** Draws the headline at a step that violates a property; null at other moments. The card below has the details. */
+  /** Returns the headline for a step that violates a property; null at other moments. The card below has the details. */
   headline(view: View | null) {
     const { connection, source, working } = this.workshop;
     const broken = view?.checks.find(({ violation }) => violation?.step === view.frame.moment.step);
@@ -169,9 +158,11 @@ export class WorkshopLayout {
     const appliedChange = source.changes.find(
       (change) => change.claim === broken.name && toggled(originalOf(source), working.code, change)?.isMade,
     );
-    return html`<div class="say"><h1>This violates “${broken.name}”.</h1>
-      <p>${appliedChange?.why ?? "The card below has the details."}
-        <button class="link" title="Walk up the causes (w)" @click=${(event: Event) => send(event.target, "sb-why", step)}>Why?</button></p></div>`;
+    return {
+      text: `This violates “${broken.name}”.`,
+      hint: appliedChange?.why ?? "The card below has the details.",
+      step,
+    };
   }
 
   /** Draws the choice among the other examples that take the same requests, if there are any. */
@@ -236,18 +227,6 @@ export class WorkshopLayout {
     }
   }
 
-  /** Goes back to the user's Raft cluster, or to a new one. */
-  readonly leave = () => {
-    const { connection } = this.workshop;
-    // `connection.replacedRuns` lists the user's runs that others have replaced, the latest last. `takeBack` reopens that one.
-    const previousRun = connection.replacedRuns.at(-1);
-    const opening =
-      previousRun && !protocolIn(previousRun.script)
-        ? connection.takeBack()
-        : connection.defaults().then((config) => connection.open(config));
-    opening.catch((error: unknown) => connection.showError(error));
-  };
-
   /** Handles the shortcuts that the full application gains while it runs a protocol. The help dialog lists them. */
   readonly keys = keys({
     l: (event) => consume(event, this.#openMenu),
@@ -259,7 +238,7 @@ export class WorkshopLayout {
     z: () => this.workshop.plan(),
     k: () => this.#element<EditorPane>("sb-desk")?.toggleReference(),
     g: (event) => consume(event, () => this.#element<EditorPane>("sb-desk")?.editor?.focus()),
-    // These keys open Raft's members, logs, keys, history, jobs and rules. A protocol has none of them, so the keys do nothing.
-    ...Object.fromEntries([..."m12347"].map((key) => [key, consume])),
+    // These keys open Raft's members, history and rules. A protocol has none of them, so the keys do nothing.
+    ...Object.fromEntries([..."m37"].map((key) => [key, consume])),
   });
 }

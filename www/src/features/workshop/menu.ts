@@ -110,7 +110,6 @@ export class ProtocolMenu extends Dialog {
       <div class="row">
         ${drawFileButton(FILE_BUTTON, (event) => this.#openFile(event))}
         <button title="Download the text in the editor" @click=${this.#save}>Save as a file</button>
-        <button title="Leave the editor. Your text is kept" @click=${this.#leave}>Back to the Raft cluster</button>
       </div>
       ${this.#group("Your own", [starter, ...own])} ${this.#group("Example protocols: read, run and break", this.examples)}
       ${this.#group("Challenges: write a protocol, and test it", this.challenges)}
@@ -173,10 +172,5 @@ export class ProtocolMenu extends Dialog {
   #save() {
     const { source, text } = this.layout.workshop;
     if (source) download(fileNameOf(source), [text], "text/javascript");
-  }
-
-  #leave() {
-    this.close();
-    this.layout.leave();
   }
 }

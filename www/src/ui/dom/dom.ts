@@ -7,7 +7,9 @@ import type { Selection } from "../../model/selection.js";
 interface PageEvents {
   /** Selects a node or a message; null deselects. */
   "sb-select": Selection;
-  /** Opens a panel by its id. */
+  /** Goes to an address of the application, such as `#learn`. */
+  "sb-go": string;
+  /** Unfolds a section of the column by its id. */
   "sb-tab": string;
   /** Opens an operation in the key/value panel; null closes it. */
   "sb-follow": OperationRef | null;
@@ -23,8 +25,6 @@ interface PageEvents {
   "sb-members": null;
   /** Opens the partition dialog. */
   "sb-partition": null;
-  /** Opens the editor for protocols. */
-  "sb-write": null;
   /** Announces a sentence to screen readers. */
   "sb-told": string;
 }
@@ -35,7 +35,7 @@ export function send<E extends keyof PageEvents>(from: EventTarget | null, name:
 }
 
 /** Whether the page puts everything in one column, the panels below the stage. */
-export const isNarrow = (): boolean => matchMedia("(max-width: 1000px)").matches;
+export const isNarrow = (): boolean => matchMedia("(max-width: 820px)").matches;
 
 /** Scrolls the cluster's drawing into view, if the window is so narrow that the panels are below it. */
 export function showStage(panel: Element): void {

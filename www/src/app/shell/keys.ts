@@ -1,17 +1,15 @@
-// The keyboard shortcuts. help.ts lists them.
+// The keyboard shortcuts for a run. Those that lead to places are in workspace.ts, and help.ts lists both.
 
 import { headline } from "../../model/headline.js";
-import { jump } from "../../model/mark-index.js";
-import { TABS } from "../../model/parts.js";
+import { jump } from "../../model/lanes.js";
 import { FASTEST, SLOWEST } from "../../model/speed.js";
 import { consume, isForControl, keys } from "../../ui/dom/focus.js";
-import type { DialogName } from "../../ui/top-bar.js";
-import type { Page } from "../page.js";
-import { sceneAfter } from "./scene.js";
+import type { Workspace } from "../workspace.js";
+import type { DialogName } from "./dialogs.js";
 
-/** Returns the page's keydown listener. An embedded cluster has only Space and Escape, and leaves other keys to its host page. */
-export function keyListener(page: Page) {
-  const { connection, panels, selection } = page;
+/** Returns a workspace's keydown listener. An embedded cluster has only Space and Escape, and leaves other keys to its host page. */
+export function keyListener(workspace: Workspace) {
+  const { connection, panels, selection } = workspace;
   const basic = keys({
     " ": (event) => consume(event, () => connection.toggle()),
     Escape: () => {
@@ -20,12 +18,11 @@ export function keyListener(page: Page) {
       panels.close();
     },
   });
-  const laboratory = laboratoryKeys(page);
+  const laboratory = laboratoryKeys(workspace);
   return (event: KeyboardEvent) => {
-    if (page.logs.isOpen) return;
     basic(event);
-    if (page.parts.all) {
-      page.workshop.layout?.keys(event);
+    if (workspace.parts.all) {
+      workspace.workshop.layout?.keys(event);
       laboratory(event);
     }
     // What is typed into a field of the cluster is no shortcut of the page around.
@@ -33,9 +30,10 @@ export function keyListener(page: Page) {
   };
 }
 
-function laboratoryKeys(page: Page) {
-  const { connection, panels, selection } = page;
-  const opens = (dialog: DialogName) => (event: KeyboardEvent) => consume(event, () => void page.openDialog(dialog));
+function laboratoryKeys(workspace: Workspace) {
+  const { connection, panels, selection } = workspace;
+  const opens = (dialog: DialogName) => (event: KeyboardEvent) =>
+    consume(event, () => void workspace.openDialog(dialog));
   const toElection = (direction: 1 | -1) => () => {
     const { view } = connection;
     const mark = view && jump(view.marks, "election", view.frame.moment.step, direction);
@@ -49,17 +47,13 @@ function laboratoryKeys(page: Page) {
     a: () => connection.setAuto(!connection.auto),
     "[": toElection(-1),
     "]": toElection(1),
-    f: opens("sb-break-menu"),
+    f: opens("sb-fault-bar"),
     p: opens("sb-partition"),
     m: opens("sb-members"),
     n: opens("sb-new-run"),
     s: opens("sb-share"),
-    "?": opens("sb-keys"),
-    e: () => page.presenter.set(true),
-    l: () => page.workshop.open(),
-    v: () => void page.logs.open(),
-    d: () => void page.setScene(sceneAfter(page.scene)),
-    x: () => page.setSmall(!page.parts.small),
+    e: () => workspace.presenter.set(true),
+    d: () => workspace.scenes.next(),
     h: () => void connection.act({ do: "heal" }),
     c: () => selection.act("crash"),
     i: () => selection.act("isolate"),
@@ -68,7 +62,9 @@ function laboratoryKeys(page: Page) {
       const step = connection.view && headline(connection.view).step;
       if (step !== null) void panels.showCauses(step);
     },
-    // The digits from 1 open the panels, in the order of their tabs.
-    ...Object.fromEntries(TABS.map(({ id }, i) => [i + 1, () => panels.toggle(id)])),
+    3: () => panels.toggle("history"),
+    5: () => panels.toggle("checks"),
+    6: () => panels.toggle("steps"),
+    7: () => panels.toggle("rules"),
   });
 }

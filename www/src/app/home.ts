@@ -1,0 +1,64 @@
+// The first screen, which stands beside the living Raft cluster: the three systems, then learning, then the rest.
+
+import { html, svg } from "lit";
+import { customElement, state } from "lit/decorators.js";
+import { progress } from "../features/lessons/progress.js";
+import { PLACES, type PlaceId } from "../model/places.js";
+import { Styled } from "../ui/panel.js";
+import { homeStyle } from "./style/home.js";
+
+/** A sign for each system, in a box of 40 by 40. */
+const SYSTEMS = {
+  raft: svg`<path d="M20 8L7 17M20 8l13 9M20 8l-8 25M20 8l8 25" /><circle class="full" cx="20" cy="8" r="5" />
+    <circle cx="7" cy="18" r="4" /><circle cx="33" cy="18" r="4" /><circle cx="12" cy="33" r="4" /><circle cx="28" cy="33" r="4" />`,
+  kv: [5, 16, 27].map(
+    (y) =>
+      svg`<rect class="full" x="3" y=${y} width="9" height="8" rx="2" /><path d="M12 ${y + 4}h6" /><rect x="18" y=${y} width="19" height="8" rx="2" />`,
+  ),
+  mapreduce: svg`<path d="M11 7l18 6M11 7l18 20M11 20l18-7M11 20l18 7M11 33l18-20M11 33l18-6" />
+    ${[3, 16, 29].map((y) => svg`<rect x="3" y=${y} width="8" height="8" rx="2" />`)}
+    ${[9, 23].map((y) => svg`<rect class="full" x="29" y=${y} width="8" height="8" rx="2" />`)}`,
+};
+
+const link = (id: PlaceId) => html`<a href=${PLACES[id].address} title=${PLACES[id].about}>${PLACES[id].name}</a>`;
+
+@customElement("sb-home")
+export class Home extends Styled {
+  static override styles = homeStyle;
+
+  /** The lesson at which a returning visitor can go on. */
+  @state() private next: { readonly title: string; readonly address: string } | null = null;
+
+  override connectedCallback() {
+    super.connectedCallback();
+    const { done, last } = progress();
+    // A first visit downloads no lessons.
+    if (done.size > 0 || last !== null) void this.#findNextLesson().catch(() => {});
+  }
+
+  async #findNextLesson() {
+    const [{ firstUnfinished, lessons }, { listing }] = await Promise.all([
+      import("../features/lessons/contents.js"),
+      import("../engine/stories.js"),
+    ]);
+    const story = firstUnfinished(lessons(await listing()), progress())?.story;
+    this.next = story ? { title: story.title, address: `#story=${story.name}` } : null;
+  }
+
+  override render() {
+    const { next } = this;
+    return html`<h1>Break a distributed system, and see why it survives.</h1>
+      <ul aria-label="Systems to run">${(Object.keys(SYSTEMS) as (keyof typeof SYSTEMS)[]).map(
+        (id) => html`<li><a class="system" href=${PLACES[id].address}>
+          <svg viewBox="0 0 40 40" aria-hidden="true">${SYSTEMS[id]}</svg>
+          <b>${PLACES[id].name}</b> <span>${PLACES[id].about}</span><i aria-hidden="true">→</i></a></li>`,
+      )}</ul>
+      <p class="learn">${link("learn")} <span>${
+        next ? html`Continue with <a href=${next.address}>${next.title}</a>` : PLACES.learn.about
+      }</span></p>
+      <dl>
+        <dt>Your code</dt><dd>${link("labs")} ${link("protocol")}</dd>
+        <dt>Analyze</dt><dd>${link("logs")} ${link("histories")}</dd>
+      </dl>`;
+  }
+}

@@ -1,0 +1,48 @@
+// The places that have no run of their own. Each fills the room below the navigation, and its code is downloaded at the first visit.
+
+import { html, type TemplateResult } from "lit";
+import type { Connection } from "../../engine/connection.js";
+import type { FullPage } from "../../model/places.js";
+import type { Theme } from "../../ui/style/palette.js";
+import type { Page } from "../page.js";
+
+interface Context {
+  /** The connection of the lessons, which may have no run yet. If a story opens in it, the page goes to that story. */
+  readonly connection: Connection;
+  /** The run that was shown last, other than a lesson's. */
+  readonly visited: Connection | null;
+  readonly theme: Theme;
+  /** What follows the place's own address, such as `museum`. */
+  readonly section: string;
+}
+
+interface Content {
+  /** Is called at every visit, before `draw`. */
+  load(section: string, page: Page): Promise<unknown>;
+  draw(context: Context): TemplateResult;
+}
+
+/** Loads the panels, and gives them a run to draw. */
+const loadPanels = (_: string, page: Page) =>
+  Promise.all([import("../shell/later.js"), page.workspaceOf("lesson").opener.startDefault()]);
+
+export const FULL_PAGES: Readonly<Record<FullPage, Content>> = {
+  learn: {
+    load: loadPanels,
+    draw: ({ connection }) => html`<sb-stories .connection=${connection} .view=${connection.view}></sb-stories>`,
+  },
+  experiment: {
+    load: () => import("../../features/experiment/experiment.js"),
+    draw: ({ theme }) => html`<sb-experiment .theme=${theme}></sb-experiment>`,
+  },
+  logs: {
+    // The section holds log patterns.
+    load: async (section) => void (await import("../../features/server-logs/view.js")).receive([], section),
+    draw: ({ connection, theme }) => html`<sb-server-logs .connection=${connection} .theme=${theme}></sb-server-logs>`,
+  },
+  histories: {
+    load: loadPanels,
+    draw: ({ connection, theme }) =>
+      html`<sb-history .connection=${connection} .view=${connection.view} .theme=${theme}></sb-history>`,
+  },
+};

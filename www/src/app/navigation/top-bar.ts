@@ -1,0 +1,114 @@
+// The permanent navigation. A narrow window shows the three systems, and has the rest in one menu.
+
+import { html, nothing } from "lit";
+import { customElement, property, state } from "lit/decorators.js";
+import { PLACES, type PlaceId } from "../../model/places.js";
+import { consume } from "../../ui/dom/focus.js";
+import { Styled } from "../../ui/panel.js";
+import type { Page } from "../page.js";
+import { THEMES, type ThemeChoice } from "../shell/theme.js";
+import { topBarStyle } from "../style/top-bar.js";
+
+const SYSTEMS: readonly PlaceId[] = ["raft", "kv", "mapreduce"];
+const MENUS = { "Your code": ["labs", "protocol"], Analyze: ["logs", "histories"] } as const;
+/** The link that is marked for a place without one of its own. */
+const PARENTS: Partial<Record<PlaceId, PlaceId>> = { shards: "kv", lesson: "learn", experiment: "learn" };
+
+/** `Menu` is the one menu of a narrow window. */
+type Menu = keyof typeof MENUS | "Settings" | "Menu";
+
+const icon = (path: string) => html`<svg viewBox="0 0 20 20" aria-hidden="true"><path d=${path} /></svg>`;
+const SLIDERS = icon("M3 6h7m4 0h3M3 14h3m4 0h7M12 4a2 2 0 1 0 0 4a2 2 0 1 0 0-4M8 12a2 2 0 1 0 0 4a2 2 0 1 0 0-4");
+const BARS = icon("M3 5h14M3 10h14M3 15h14");
+const CHEVRON = icon("M6 8l4 4l4-4");
+
+@customElement("sb-top-bar")
+export class TopBar extends Styled {
+  static override styles = topBarStyle;
+
+  @property({ attribute: false }) page!: Page;
+  @property() place: PlaceId = "home";
+  @property() theme: ThemeChoice = "system";
+  /** Whether a run is shown, which can be shared and presented. */
+  @property({ type: Boolean }) hasRun = false;
+  @state() private open: Menu | null = null;
+
+  override connectedCallback() {
+    super.connectedCallback();
+    for (const name of ["pointerdown", "focusin"])
+      document.addEventListener(name, this.#closeUnlessInside, { capture: true, signal: this.signal });
+  }
+
+  readonly #closeUnlessInside = (event: Event) => {
+    if (!event.composedPath().includes(this)) this.open = null;
+  };
+
+  readonly #onKey = (event: KeyboardEvent) => {
+    if (event.key !== "Escape" || this.open === null) return;
+    this.renderRoot.querySelector<HTMLElement>("[aria-expanded=true]")?.focus();
+    consume(event);
+    this.open = null;
+  };
+
+  /** A menu closes when a link or an action is chosen. It stays open for a setting. */
+  readonly #onClick = ({ target }: Event) => {
+    if ((target as Element).closest("a, button:not([aria-expanded])")) this.open = null;
+  };
+
+  override render() {
+    const { page, hasRun } = this;
+    return html`<header @keydown=${this.#onKey} @click=${this.#onClick}>
+      <a class="logo" href="#" aria-label="Splitbrain, home" aria-current=${this.place === "home" ? "page" : nothing}
+        >s<span>plit</span><b>/</b>b<span>rain</span></a>
+      <nav class="systems" aria-label="Systems">${SYSTEMS.map((id) => this.#link(id))}</nav>
+      ${this.#opener("Menu", "icon more", BARS)}
+      <div class="rest ${this.open === "Menu" ? "open" : ""}">
+        <nav aria-label="More places">${this.#link("learn")} ${this.#menu("Your code")} ${this.#menu("Analyze")}</nav>
+        <div class="actions">
+          <button title=${hasRun ? "Share, save or open a run (s)" : "This page has no run to share"} ?disabled=${!hasRun}
+            @click=${() => void page.workspace?.openDialog("sb-share")}>Share</button>
+          <div class="menu settings">${this.#opener("Settings", "icon", SLIDERS)} ${this.#drawSettings()}</div>
+          <button class="icon help" aria-label="Help" title="Keys and signs (?)" @click=${() => void page.showHelp()}><span>?</span></button>
+        </div>
+      </div>
+    </header>`;
+  }
+
+  #link(id: PlaceId) {
+    const { address, name, about } = PLACES[id];
+    const current = id === this.place ? "page" : id === PARENTS[this.place] ? "true" : nothing;
+    return html`<a class="tab" href=${address} title=${about} aria-current=${current} data-name=${name}>${name}</a>`;
+  }
+
+  #opener(menu: Menu, classes: string, content: unknown) {
+    return html`<button class=${classes} aria-label=${menu} title=${classes.includes("icon") ? menu : nothing} data-name=${menu}
+      aria-expanded=${this.open === menu} @click=${() => {
+        this.open = this.open === menu ? null : menu;
+      }}>${content}</button>`;
+  }
+
+  #menu(menu: keyof typeof MENUS) {
+    const places: readonly PlaceId[] = MENUS[menu];
+    return html`<div class="menu">
+      ${this.#opener(menu, places.includes(this.place) ? "tab current" : "tab", html`<span>${menu}${CHEVRON}</span>`)}
+      <div class="list" role="group" aria-label=${menu}>${places.map((id) => {
+        const { address, name, about } = PLACES[id];
+        return html`<a href=${address} aria-current=${id === this.place ? "page" : nothing}><b>${name}</b> <span>${about}</span></a>`;
+      })}</div></div>`;
+  }
+
+  #drawSettings() {
+    const { page } = this;
+    return html`<div class="list">
+      <div class="themes" role="radiogroup" aria-label="Theme"><span aria-hidden="true">Theme</span>${THEMES.map(
+        (theme) =>
+          html`<label><input type="radio" name="theme" .checked=${theme === this.theme} @change=${() => page.setTheme(theme)} />${theme[0]?.toUpperCase()}${theme.slice(1)}</label>`,
+      )}</div>
+      <button class="present" title="Fill the screen, for a projector (e)" ?disabled=${!this.hasRun} @click=${this.#present}>Present</button></div>`;
+  }
+
+  #present() {
+    this.page.workspace?.presenter.set(true);
+    this.page.focusPlace();
+  }
+}

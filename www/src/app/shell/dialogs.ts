@@ -1,0 +1,23 @@
+// The elements of a workspace's dialogs, whose code is loaded later.
+
+import { html, nothing } from "lit";
+import { keyed } from "lit/directives/keyed.js";
+import { PLACES } from "../../model/places.js";
+import type { Workspace } from "../workspace.js";
+
+export type DialogName = "sb-new-run" | "sb-members" | "sb-partition" | "sb-share" | "sb-fault-bar";
+
+export function drawDialogs({ connection, place, opener, panels: { view } }: Workspace) {
+  const { awaitingConsent } = connection;
+  return html`<sb-new-run .connection=${connection} .view=${view} .usual=${PLACES[place ?? "raft"].config}
+      @sb-started=${() => void opener.loadShards()}></sb-new-run>
+    <sb-members .connection=${connection} .view=${view}></sb-members>
+    <sb-partition .connection=${connection} .view=${view}></sb-partition>
+    <sb-share .connection=${connection} .view=${view}></sb-share>
+    ${
+      // Each run with programs has a dialog of its own: if another link opens meanwhile, a click must not accept that one's programs.
+      awaitingConsent
+        ? keyed(awaitingConsent, html`<sb-foreign .connection=${connection} .run=${awaitingConsent}></sb-foreign>`)
+        : nothing
+    }`;
+}

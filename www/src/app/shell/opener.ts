@@ -1,0 +1,84 @@
+// Decides which run a workspace opens: the one before a reload, the one in a link, or a new one.
+
+import { savedSession } from "../../engine/session-run.js";
+import { PROTOCOL } from "../../model/fragments.js";
+import { PLACES, type RunPlace } from "../../model/places.js";
+import { openLink } from "./address.js";
+import { Controller } from "./controller.js";
+import { restoreRun, saveRun } from "./reload.js";
+
+const FIRST_PROTOCOL = `${PROTOCOL}paxos`;
+
+export class Opener extends Controller {
+  /** The link that the run was opened from; empty if there is none. */
+  link = "";
+  /** Whether a link or a saved run is being opened. */
+  isOpening = false;
+  /** Ends when all earlier runs are open. */
+  #queue: Promise<void> = Promise.resolve();
+
+  /**
+   * Makes sure that the place has a run, and that it is the one of `link`, if there is a link. `anew` opens the link even if the run came
+   * from it. A notice shows any error.
+   */
+  open(place: RunPlace, link: string | undefined, anew: boolean): Promise<void> {
+    this.#queue = this.#queue.then(async () => {
+      const { connection } = this.workspace;
+      this.isOpening = true;
+      if (!connection.view && !connection.awaitingConsent) await this.#restore(place, link);
+      const wanted = link ?? (place === "protocol" && !connection.view?.config.protocol ? FIRST_PROTOCOL : "");
+      if (wanted && (anew || wanted !== this.link)) {
+        this.link = wanted;
+        await openLink(connection, wanted).catch(connection.showError);
+      }
+      await this.startDefault();
+      this.isOpening = false;
+    });
+    return this.#queue;
+  }
+
+  /** Starts the usual run if no other one is open, so that the page shows a cluster even if a link has failed. */
+  async startDefault(): Promise<void> {
+    const { connection, place, parts } = this.workspace;
+    if (connection.view) return;
+    // A text about Raft has no use for the workers of MapReduce.
+    const config = place ? PLACES[place].config : parts.panels.includes("mapreduce") ? {} : { workers: 0 };
+    await connection
+      .start(config)
+      .catch(() => connection.start(config))
+      .catch(() => {});
+    if (place === "shards") await this.loadShards();
+  }
+
+  /** Gives the users of a sharded service a steady load. */
+  async loadShards(): Promise<void> {
+    const { connection } = this.workspace;
+    const users = connection.view?.frame.nodes.filter(({ kind }) => kind === "user") ?? [];
+    if (users.length > 0)
+      await connection.act(...users.map(({ id }) => ({ do: "ask", node: id, what: "load" }) as const)).catch(() => {});
+  }
+
+  /** Reopens the run that the place had before a reload. If `link` then replaces it, the visitor can go back to it. */
+  async #restore(place: RunPlace, link: string | undefined): Promise<void> {
+    const { connection } = this.workspace;
+    const saved = savedSession(place);
+    if (saved === "too large")
+      return connection.say(
+        "Your last run was too large for the browser to keep. Share can save such a run as a file.",
+      );
+    // Another lesson or protocol replaces the saved one for good.
+    const isReplaced = (place === "lesson" || place === "protocol") && link !== undefined && link !== saved?.hash;
+    if (!saved || isReplaced) return;
+    try {
+      await restoreRun(connection, saved);
+      this.link = saved.hash;
+    } catch (error) {
+      connection.showError(error);
+    }
+  }
+
+  saveForReload(): void {
+    const { connection, place } = this.workspace;
+    if (place) saveRun(place, connection, this.link);
+  }
+}

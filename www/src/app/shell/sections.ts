@@ -1,0 +1,30 @@
+// The element of each section of the column. Their code is loaded after the first picture.
+
+import { html } from "lit";
+import type { Section } from "../../model/sections.js";
+import type { View } from "../../model/view.js";
+import type { Theme } from "../../ui/style/palette.js";
+import type { Workspace } from "../workspace.js";
+
+export function drawSection(section: Section, { connection, selection }: Workspace, view: View, theme: Theme) {
+  switch (section) {
+    case "raft":
+      return html`<sb-logs .connection=${connection} .view=${view} .highlight=${selection.highlight}></sb-logs>`;
+    case "logs":
+      return html`<sb-logs .connection=${connection} .view=${view} .highlight=${selection.highlight}></sb-logs>`;
+    case "kv":
+      return html`<sb-key-value .connection=${connection} .view=${view} .followed=${selection.followed}></sb-key-value>`;
+    case "history":
+      return html`<sb-history .connection=${connection} .view=${view} .theme=${theme}></sb-history>`;
+    case "mapreduce":
+      return html`<sb-mapreduce .connection=${connection} .view=${view} .theme=${theme}></sb-mapreduce>`;
+    case "checks":
+      return html`<sb-checks .connection=${connection} .view=${view}></sb-checks>`;
+    case "steps":
+      return html`<sb-steps .connection=${connection} .view=${view}></sb-steps>`;
+    case "rules":
+      return html`<sb-rules .connection=${connection} .view=${view}></sb-rules>`;
+    case "labs":
+      return html`<sb-labs .connection=${connection} .view=${view}></sb-labs>`;
+  }
+}

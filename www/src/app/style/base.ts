@@ -1,0 +1,60 @@
+// What the frame and a workspace share, because an embedded workspace has no frame: the font, the theme, and how a notice looks.
+
+import { css } from "lit";
+
+export const baseStyle = css`
+  :host {
+    --mono: ui-monospace, "SF Mono", Menlo, Consolas, "DejaVu Sans Mono", monospace;
+    /* The smallest size of a control: a finger needs 44 pixels, a mouse has no minimum. */
+    --touch: 0px;
+    position: relative;
+    background: var(--ground);
+    color: var(--ink);
+    font: 14px/1.45 system-ui, -apple-system, "Segoe UI", "Noto Sans", "DejaVu Sans", sans-serif;
+    outline: none;
+  }
+  :host([theme="light"]) {
+    color-scheme: light;
+  }
+  :host([theme="dark"]) {
+    color-scheme: dark;
+  }
+  .starting {
+    flex: 1;
+    display: grid;
+    place-content: center;
+    color: var(--soft);
+  }
+  .messages {
+    flex: none;
+    max-height: 60%;
+    overflow: auto;
+  }
+  .notice,
+  .busy {
+    padding: 10px 12px 10px 16px;
+    border-top: 1px solid var(--line);
+    background: var(--card);
+  }
+  .notice {
+    --kind: var(--accent);
+    display: flex;
+    gap: 12px;
+    align-items: start;
+    background: color-mix(in oklab, var(--kind) 9%, var(--card));
+    box-shadow: inset 4px 0 var(--kind);
+  }
+  .notice.error {
+    --kind: var(--hold);
+  }
+  .notice p {
+    flex: 1;
+    margin: 5px 0;
+    overflow-wrap: anywhere;
+  }
+  @container (max-width: 820px) {
+    :host {
+      --touch: 44px;
+    }
+  }
+`;

@@ -1,0 +1,167 @@
+// The one layout: the column on the left, the picture beside it, and time below both. In a narrow window the picture is above the column,
+// and only the column scrolls.
+
+import { css } from "lit";
+
+export const workspaceStyle = css`
+  :host {
+    height: 100%;
+  }
+  .events {
+    display: contents;
+  }
+  .announcements {
+    top: 0;
+  }
+  .layout {
+    --column: 340px;
+    /* The height of the footer. It is the same in every place, so that the time controls never move. */
+    --time: 168px;
+    /* The links to the views are above the pictures, which need to keep no room for them. */
+    --scenes-width: 0px;
+    display: grid;
+    grid-template: "side main" minmax(0, 1fr) "time time" auto / auto minmax(0, 1fr);
+    height: 100%;
+  }
+  .layout.told {
+    --column: 400px;
+  }
+  .main {
+    grid-area: main;
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+    position: relative;
+  }
+  .top {
+    flex: none;
+    display: flex;
+    align-items: start;
+    padding-right: 20px;
+  }
+  sb-headline {
+    flex: 1;
+  }
+  .scenes {
+    flex: none;
+    display: flex;
+    margin-top: 12px;
+    padding: 2px;
+    border-radius: 8px;
+    background: color-mix(in oklab, var(--ink) 7%, var(--ground));
+  }
+  .scenes a {
+    display: grid;
+    place-content: center;
+    min-height: 26px;
+    padding: 0 10px;
+    border-radius: 6px;
+    font-size: 12.5px;
+    color: color-mix(in oklab, var(--soft), var(--ink) 25%);
+    text-decoration: none;
+  }
+  .scenes a:hover {
+    color: var(--ink);
+  }
+  .scenes a[aria-current] {
+    color: var(--ink);
+    background: var(--card);
+    box-shadow: 0 0 0 1px var(--line);
+  }
+  /* A phone has no room for the row of links. */
+  .scene-choice {
+    display: none;
+    flex: none;
+    margin-top: 10px;
+    padding: 0 2px 0 6px;
+    font-size: 12px;
+    field-sizing: content;
+  }
+  .picture {
+    flex: 1;
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+  }
+  .picture > * {
+    flex: 1;
+    min-height: 0;
+  }
+  footer {
+    grid-area: time;
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    height: var(--time);
+    border-top: 1px solid var(--line);
+    background: var(--card);
+  }
+  sb-timeline {
+    flex: 1;
+    min-height: 0;
+  }
+
+  :host([home]) .layout {
+    --column: clamp(380px, 42cqw, 600px);
+    --time: 84px;
+  }
+  :host([home]) .picture {
+    margin: 24px 24px 0 0;
+  }
+  .caption {
+    flex: none;
+    height: 56px;
+    margin: 0;
+    padding: 4px 24px 0;
+    overflow: hidden;
+    color: var(--soft);
+    text-align: center;
+    text-wrap: balance;
+  }
+
+  @media (max-height: 560px) {
+    .layout {
+      --time: 96px;
+    }
+  }
+  @container (max-width: 1100px) {
+    .layout {
+      --column: 310px;
+    }
+    .layout.told {
+      --column: 350px;
+    }
+  }
+  @container (max-width: 820px) {
+    .layout {
+      --time: 96px;
+      grid-template: "main" minmax(0, 62fr) "side" minmax(0, 38fr) "time" auto / minmax(0, 1fr);
+    }
+    /* A lesson needs more room for its words. */
+    .layout.told {
+      grid-template-rows: minmax(0, 56fr) minmax(0, 44fr) auto;
+    }
+    .top {
+      padding-right: 8px;
+    }
+    .scenes {
+      display: none;
+    }
+    .scene-choice {
+      display: block;
+    }
+    :host([home]) .layout {
+      grid-template: "side" auto "main" minmax(240px, 1fr) "time" auto / minmax(0, 1fr);
+      overflow: auto;
+    }
+    :host([home]) .picture {
+      margin: 0;
+    }
+    .caption {
+      height: 44px;
+      padding: 0 14px;
+      font-size: 12.5px;
+    }
+  }
+`;

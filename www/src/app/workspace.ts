@@ -1,0 +1,251 @@
+// One run and the layout around it: the column, the picture with its headline and faults, and time. The laboratory has a workspace for each
+// place with a run, and an embedded cluster is a single one. The controllers in shell/ hold the rest of its state.
+
+import { html, LitElement, nothing } from "lit";
+import { customElement, property } from "lit/decorators.js";
+import { Connection } from "../engine/connection.js";
+import type { OpenStory } from "../features/lessons/open-story.js";
+import type { System } from "../model/fault-table.js";
+import type { Highlight, OperationRef } from "../model/operation-trace.js";
+import { ALL, NONE, type Parts, partsOf, type Tab } from "../model/parts.js";
+import { addressOf, PLACES, type RunPlace, type Scene } from "../model/places.js";
+import { isAboutService, systemOf } from "../model/sections.js";
+import type { Selection } from "../model/selection.js";
+import type { View } from "../model/view.js";
+import { send } from "../ui/dom/dom.js";
+import { takeFocusBack } from "../ui/dom/focus.js";
+import { DOWNLOAD_FAILED } from "../ui/panel.js";
+import { controls } from "../ui/style/controls.js";
+import { linkIn } from "./shell/address.js";
+import { Announcer } from "./shell/announcer.js";
+import { drawColumn } from "./shell/column.js";
+import { type DialogName, drawDialogs } from "./shell/dialogs.js";
+import { drawFaults } from "./shell/faults.js";
+import { drawHeadline } from "./shell/headline.js";
+import { keyListener } from "./shell/keys.js";
+import { loadLater, logsLoader, panelsLoader } from "./shell/load-later.js";
+import { drawAchievement, drawBusy, drawNotice } from "./shell/messages.js";
+import { Opener } from "./shell/opener.js";
+import { Panels } from "./shell/panels.js";
+import { Presenter } from "./shell/presenter.js";
+import { Scenes } from "./shell/scene.js";
+import { SelectionState } from "./shell/selection.js";
+import { SurroundingTheme, type ThemeChoice, themeOf } from "./shell/theme.js";
+import { drawTime } from "./shell/time-controls.js";
+import { WorkshopLauncher } from "./shell/workshop-launcher.js";
+import { baseStyle } from "./style/base.js";
+import { columnStyle } from "./style/column.js";
+import { workspaceStyle } from "./style/workspace.js";
+
+/** What follows a workspace: the frame of the laboratory, or the element in an author's page. */
+export interface Observer {
+  /** Is called after every change of the run. */
+  changed(): void;
+  /** Is called when the run has come to be that of another link, such as `#protocol=paxos`. */
+  relinked?(link: string): void;
+}
+
+/** Says on the first screen what the picture is. */
+const captionOf = (view: View | null) =>
+  view
+    ? `This Raft cluster runs in your browser. ${view.frame.headline}`
+    : "A Raft cluster is starting in your browser.";
+
+@customElement("sb-workspace")
+export class Workspace extends LitElement {
+  static override styles = [controls, baseStyle, workspaceStyle, columnStyle];
+
+  @property({ reflect: true }) theme: ThemeChoice = "system";
+  @property({ attribute: false }) parts: Parts = ALL;
+  /** Whether the first screen stands in place of the column. */
+  @property({ type: Boolean, reflect: true, attribute: "home" }) isHome = false;
+  /** Its place in the laboratory; null in an author's page. */
+  place: RunPlace | null = null;
+  /** In an author's page: the fragment that names or holds what the element opens. */
+  link = "";
+  observer: Observer | null = null;
+
+  readonly connection = new Connection(() => this.#onConnectionChanged());
+  readonly opener = new Opener(this);
+  readonly panels = new Panels(this);
+  readonly scenes = new Scenes(this);
+  readonly selection = new SelectionState(this);
+  readonly presenter = new Presenter(this);
+  readonly workshop = new WorkshopLauncher(this);
+  private readonly surroundingTheme = new SurroundingTheme(this);
+  private readonly loadPanels = panelsLoader(this);
+  readonly #loadLogs = logsLoader();
+  readonly #announcer = new Announcer(() => this.requestUpdate());
+  #isShown = true;
+  /** Whether the run was paused only because another place is shown. */
+  #playsWhenShown = false;
+
+  constructor() {
+    super();
+    this.addEventListener("keydown", keyListener(this));
+    // Space must play or pause after a click on a button too.
+    this.addEventListener("click", (event) => takeFocusBack(this, event));
+    this.addEventListener("fullscreenchange", this.presenter.onFullscreenChange);
+  }
+
+  override connectedCallback() {
+    super.connectedCallback();
+    if (!this.hasAttribute("tabindex")) this.tabIndex = -1;
+  }
+
+  /** The engine stays, because the element may be inserted again. */
+  override disconnectedCallback() {
+    super.disconnectedCallback();
+    if (!this.place) this.connection.pause();
+  }
+
+  /** The open story; null if there is none, or only a quiz about the visitor's own run. */
+  get story(): OpenStory | null {
+    const { story } = this.connection;
+    return story?.isQuiz ? null : story;
+  }
+
+  get system(): System {
+    const { connection, place, story, panels } = this;
+    if (!connection.view) return place === "kv" || place === "shards" || place === "mapreduce" ? place : "raft";
+    const prefersService = place ? story !== null && isAboutService(story.panel) : panels.tab === "kv";
+    return systemOf(connection.view.config, place, prefersService);
+  }
+
+  /** Returns the address of this run in a view. Only a lesson and a protocol need their link for that. */
+  addressWith(scene?: Scene): string {
+    const place = this.place ?? "raft";
+    const link = place === "lesson" || place === "protocol" ? this.opener.link : undefined;
+    return addressOf({ place, link, scene });
+  }
+
+  /** Pauses the run while another place is shown, and lets it play on afterwards. */
+  setShown(isShown: boolean): void {
+    if (isShown === this.#isShown) return;
+    this.#isShown = isShown;
+    if (!isShown) this.presenter.set(false);
+    // Unlike `play`, `toggle` plays a story only to its next text or question.
+    else if (this.#playsWhenShown && !this.connection.playing) this.connection.toggle();
+    this.#playsWhenShown = false;
+    this.#onConnectionChanged();
+  }
+
+  /** Goes from the first screen to the place of its cluster, because the visitor has begun to work with it. */
+  leaveHome(): void {
+    if (this.isHome) send(this, "sb-go", PLACES.raft.address);
+  }
+
+  /** Sets the link, the theme and the parts from the attributes of `host`, an author's element. A notice shows an invalid name. */
+  read(host: Element): void {
+    this.link = linkIn(host);
+    this.theme = themeOf(host.getAttribute("theme"));
+    const panelsBefore = this.parts.panels.join();
+    try {
+      this.parts = partsOf(host.getAttribute("controls"), host.getAttribute("panel"));
+    } catch (error) {
+      this.parts = NONE;
+      this.connection.showError(error);
+    }
+    if (this.parts.panels.join() !== panelsBefore) this.panels.unfolded = [];
+  }
+
+  /** Records that the run is now that of another link, and opens nothing. */
+  setAddress(link: string): void {
+    this.observer?.relinked?.(link);
+  }
+
+  /** Opens the dialog with this tag name, after downloading its code. */
+  async openDialog(name: DialogName) {
+    if (name !== "sb-share") this.leaveHome();
+    await loadLater();
+    await this.updateComplete;
+    const dialog = this.renderRoot.querySelector<HTMLElement & { show?(): void }>(name);
+    // The element has the method `show` only if its code has arrived.
+    if (dialog?.show) dialog.show();
+    else this.connection.say(DOWNLOAD_FAILED, "error");
+  }
+
+  /** Scrolls the column, and nothing around it, as little as is needed to show an element, or at least its beginning. */
+  scrollColumnTo(selector: string): void {
+    const column = this.renderRoot.querySelector(".column");
+    const part = column?.querySelector(selector)?.getBoundingClientRect();
+    if (!column || !part) return;
+    const { top, bottom } = column.getBoundingClientRect();
+    column.scrollTop += Math.min(part.top - top, Math.max(0, part.bottom - bottom));
+  }
+
+  #onConnectionChanged() {
+    const { view, playing } = this.connection;
+    if (playing && !this.#isShown) {
+      this.#playsWhenShown = true;
+      return this.connection.pause();
+    }
+    const panelView = this.panels.refresh();
+    if (panelView && this.isConnected) {
+      this.surroundingTheme.read();
+      this.#announcer.look(panelView);
+    }
+    if (view) {
+      void this.workshop.follow(view);
+      this.#loadLogs();
+    }
+    this.observer?.changed();
+    this.requestUpdate();
+  }
+
+  /** A place that is not shown draws nothing. */
+  protected override shouldUpdate() {
+    return this.#isShown;
+  }
+
+  protected override willUpdate() {
+    this.toggleAttribute("embedded", !this.place);
+    // An update that was skipped has not reflected these.
+    this.toggleAttribute("home", this.isHome);
+    this.setAttribute("theme", this.theme);
+    this.loadPanels();
+  }
+
+  /** Draws the parts that `parts` includes, and handles the `sb-…` events by which they ask for something. */
+  override render() {
+    const { connection, panels, selection, scenes, place, isHome } = this;
+    const workshop = this.workshop.layout;
+    const theme = this.theme === "system" ? this.surroundingTheme.value : this.theme;
+    const column = drawColumn(this, theme);
+    const messages = html`<div class="messages">${place && !isHome ? drawAchievement(connection) : nothing}${drawBusy(connection)}${drawNotice(connection)}</div>`;
+    // In the page of an author nothing here is a landmark.
+    return html`${this.presenter.draw(theme)}
+      <div
+        class="events"
+        @sb-select=${(event: CustomEvent<Selection>) => selection.select(event.detail)}
+        @sb-tab=${(event: CustomEvent<Tab>) => void panels.open(event.detail)}
+        @sb-follow=${(event: CustomEvent<OperationRef | null>) => selection.follow(event.detail)}
+        @sb-highlight=${(event: CustomEvent<Highlight | null>) => {
+          selection.highlight = event.detail;
+        }}
+        @sb-why=${(event: CustomEvent<number>) => void panels.showCauses(event.detail)}
+        @sb-beside=${() => scenes.choose("compare")}
+        @sb-members=${() => this.openDialog("sb-members")}
+        @sb-partition=${() => this.openDialog("sb-partition")}
+        @sb-share=${() => this.openDialog("sb-share")}
+        @sb-told=${(event: CustomEvent<string>) => this.#announcer.say(event.detail)}
+      >
+        <div class="layout ${this.story ? "told" : ""}" ?inert=${this.presenter.isOn}>
+          ${
+            column === nothing
+              ? nothing
+              : html`<div class="side"><div class="column" role=${place ? "region" : "group"} aria-label="Tools" tabindex="0">${column}</div>${messages}</div>`
+          }
+          <div class="main" part="stage" role="group" aria-label="Cluster">
+            ${isHome ? nothing : html`<div class="top">${drawHeadline(this)} ${place ? scenes.drawLinks() : nothing}</div>`}
+            <div class="picture">${scenes.drawPicture(theme)}</div>
+            ${workshop?.properties(panels.view, theme)} ${column === nothing ? messages : nothing} ${isHome ? html`<p class="caption">${captionOf(connection.view)}</p>` : drawFaults(this)}
+          </div>
+          <footer part="controls" role="group" aria-label="Controls">${drawTime(this, theme)}</footer>
+        </div>
+        ${drawDialogs(this)}
+      </div>
+      <div class="hidden-text announcements" role="status" aria-live="polite" aria-label="Announcements">${this.#announcer.text}</div>
+    `;
+  }
+}

@@ -1,0 +1,151 @@
+// The places of the application, and their addresses. An address is the fragment of a URL.
+
+import { FAILURE } from "@splitbrain/shared/failure-link.js";
+import { PREFIX, STORY } from "@splitbrain/shared/link.js";
+import type { Config } from "splitbrain";
+import { LOGS, OWN_RAFT, PROTOCOL } from "./fragments.js";
+
+export interface Place {
+  readonly address: string;
+  readonly name: string;
+  readonly about: string;
+  /** How its first run differs from the engine's default. A place without it is a full page, and has no run. */
+  readonly config?: Partial<Config>;
+}
+
+export const PLACES = {
+  home: { address: "", name: "Home", about: "The three systems, and where to begin" },
+  raft: {
+    address: "#raft",
+    name: "Raft",
+    about: "Servers elect a leader and agree on one log",
+    config: { workers: 0 },
+  },
+  kv: {
+    address: "#kv",
+    name: "Key/value",
+    about: "Clients put and get keys in a replicated store",
+    config: { servers: 3, workers: 0 },
+  },
+  shards: {
+    address: "#shards",
+    name: "Shards",
+    about: "Groups of servers share the keys, and hand them over",
+    // Its one server keeps the configurations.
+    config: {
+      servers: 1,
+      spares: 0,
+      clients: 0,
+      workers: 0,
+      service: "versions",
+      host: "service",
+      coordinator: "plain",
+      others: { replica: 9, controller: 2, user: 2 },
+    },
+  },
+  mapreduce: {
+    address: "#mapreduce",
+    name: "MapReduce",
+    about: "Workers count the words of a book, or run your job",
+    config: { servers: 1, clients: 0, workers: 4 },
+  },
+  learn: { address: "#learn", name: "Learn", about: "Short lessons, challenges and a museum of real bugs" },
+  lesson: { address: "#story", name: "Lesson", about: "The lesson that was opened last", config: { workers: 0 } },
+  experiment: {
+    address: "#experiment/election-timeouts",
+    name: "Election time-outs",
+    about: "Repeat the experiment of the Raft paper",
+  },
+  labs: {
+    address: OWN_RAFT,
+    name: "Go labs",
+    about: "Test your solution to the labs of MIT 6.5840",
+    config: { workers: 0 },
+  },
+  protocol: {
+    address: "#protocol",
+    name: "JavaScript protocols",
+    about: "Change Paxos, or write a protocol of your own",
+    config: { workers: 0 },
+  },
+  logs: { address: LOGS, name: "Server logs", about: "Draw and check the logs of etcd, Consul or your Raft" },
+  histories: { address: "#histories", name: "Histories", about: "Check a client history for linearizability" },
+} as const satisfies Record<string, Place>;
+
+export type PlaceId = keyof typeof PLACES;
+/** The places that have a run of their own. */
+export type RunPlace = { [Id in PlaceId]: (typeof PLACES)[Id] extends { config: object } ? Id : never }[PlaceId];
+export type FullPage = Exclude<PlaceId, RunPlace | "home">;
+
+export const hasRun = (place: PlaceId): place is RunPlace => "config" in PLACES[place];
+
+/** The ways to picture a run. */
+export const SCENES = ["ring", "service", "diagram", "compare"] as const;
+export type Scene = (typeof SCENES)[number];
+
+/** What an address means. */
+export interface Route {
+  readonly place: PlaceId;
+  /** The fragment that names or holds the run to open, such as `#story=raft/election`. */
+  readonly link?: string;
+  /** Without it, the run has its usual picture. */
+  readonly scene?: Scene;
+  /** A part of a full page: what follows `#learn/` or `#logs=`. */
+  readonly section?: string;
+}
+
+/** The place of each kind of link. That of a saved run is only a default: `placeFor` knows better once the run is decoded. */
+const LINKS: readonly (readonly [string, RunPlace])[] = [
+  [PREFIX, "raft"],
+  [STORY, "lesson"],
+  [PROTOCOL, "protocol"],
+  [FAILURE, "labs"],
+];
+const VIEW = "&view=";
+const ALIASES: Readonly<Record<string, string>> = { "#": "", "#labs": OWN_RAFT };
+
+/** Whether a fragment names or holds a run, a story, a protocol or a failure. */
+export const isLink = (address: string): boolean => LINKS.some(([prefix]) => address.startsWith(prefix));
+
+/** Parses an address. Returns null if there is no such place. */
+export function routeOf(address: string): Route | null {
+  const linked = LINKS.find(([prefix]) => address.startsWith(prefix))?.[1];
+  if (linked) {
+    const scene = SCENES.find((name) => address.endsWith(VIEW + name));
+    return scene
+      ? { place: linked, link: address.slice(0, -(VIEW + scene).length), scene }
+      : { place: linked, link: address };
+  }
+  if (address.startsWith(`${LOGS}=`)) return { place: "logs", section: address.slice(LOGS.length + 1) };
+  const whole = placeAt(address);
+  if (whole) return { place: whole };
+  const [first = "", ...more] = address.split("/");
+  const [place, rest] = [placeAt(first), more.join("/")];
+  if (place === "learn") return { place, section: rest };
+  const scene = SCENES.find((name) => name === rest);
+  return place && hasRun(place) && scene ? { place, scene } : null;
+}
+
+const placeAt = (address: string) =>
+  (Object.keys(PLACES) as PlaceId[]).find((id) => PLACES[id].address === (ALIASES[address] ?? address));
+
+export function addressOf({ place, link, scene, section }: Route): string {
+  if (link) return scene ? link + VIEW + scene : link;
+  const rest = scene ?? section;
+  return rest ? `${PLACES[place].address}${place === "logs" ? "=" : "/"}${rest}` : PLACES[place].address;
+}
+
+/** Returns the place that fits a saved run, which is JSON. A damaged run belongs to Raft, which shows the error. */
+export function placeFor(script: string): RunPlace {
+  try {
+    const { config, acts } = JSON.parse(script) as { config: Config; acts?: unknown };
+    if (config.protocol) return "protocol";
+    if (config.program || config.host === "tester") return "labs";
+    if (config.others?.replica) return "shards";
+    if (config.workers > 0 && (config.servers === 0 || /"do":"submit"/.test(JSON.stringify(acts)))) return "mapreduce";
+    const isService = config.servers <= PLACES.kv.config.servers || config.service === "versions";
+    return config.clients > 0 && isService ? "kv" : "raft";
+  } catch {
+    return "raft";
+  }
+}

@@ -6,8 +6,11 @@ use serde::Serialize;
 use splitbrain::cluster::Roster;
 use splitbrain::cluster::member::client::{locked as describe_lock, op as describe_op};
 use splitbrain::node::NodeId;
-use splitbrain::protocols::kv::{ClerkView, Mix};
+use splitbrain::protocols::kv::{Clerk, ClerkView, Mix};
 use tsify::Tsify;
+
+/// The largest number of queued operations that are shown.
+const MAX_QUEUE: usize = 8;
 
 /// A client that is not down.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Tsify)]
@@ -29,6 +32,8 @@ pub struct Client {
     pub pending: Option<Pending>,
     /// The number of operations that are queued behind that one.
     pub queued: u32,
+    /// The first eight of them, as users type them.
+    pub queue: Vec<String>,
 }
 
 /// A steady random load.
@@ -77,7 +82,7 @@ pub struct Pending {
 }
 
 /// Converts a client's state for the page.
-pub(crate) fn client(view: &ClerkView, roster: Roster) -> Client {
+pub(crate) fn client(clerk: &Clerk, view: &ClerkView, roster: Roster) -> Client {
     let name = roster.name(view.session.client);
     Client {
         session: match view.session.incarnation {
@@ -88,8 +93,8 @@ pub(crate) fn client(view: &ClerkView, roster: Roster) -> Client {
         next: view.next_number,
         leader_hint: view.leader,
         load: view.load.map(|load| {
-            let Mix { keys, hot, writes, cas, deletes, locks, .. } = load.mix;
-            Load { every: load.every.0, keys, hot, writes, cas, deletes, locks }
+            let Mix { hot, writes, cas, deletes, locks, .. } = load.mix;
+            Load { every: load.every.0, keys: load.mix.key_count(), hot, writes, cas, deletes, locks }
         }),
         locks: (view.locks.iter())
             .map(|lock| Lock {
@@ -106,5 +111,6 @@ pub(crate) fn client(view: &ClerkView, roster: Roster) -> Client {
             since: pending.since.0,
         }),
         queued: view.queued,
+        queue: clerk.queued().take(MAX_QUEUE).map(describe_op).collect(),
     }
 }

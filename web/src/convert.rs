@@ -43,6 +43,11 @@ pub(crate) fn take<T: DeserializeOwned>(what: &str, value: &JsValue) -> Result<T
     json::understand(value).map_err(|error| invalid(error.to_string()))
 }
 
+/// Like `take`, but returns none for `undefined` and `null`.
+pub(crate) fn take_if_any<T: DeserializeOwned>(what: &str, value: &JsValue) -> Result<Option<T>, CallError> {
+    if value.is_undefined() || value.is_null() { Ok(None) } else { take(what, value).map(Some) }
+}
+
 /// Converts a value into a JavaScript value. `None` becomes `null`. A map becomes a `Map`, because a key such as `__proto__` would do
 /// harm in an object.
 pub(crate) fn give<T: Serialize + ?Sized>(value: &T) -> Result<JsValue, CallError> {

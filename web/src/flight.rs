@@ -1,9 +1,13 @@
 //! The messages that are on their way.
 
 use crate::moment::Micros;
+use crate::operations::OperationId;
+use crate::server::reply;
 use serde::Serialize;
 use splitbrain::cluster::member::{Member, Message};
 use splitbrain::node::{Message as _, NodeId};
+use splitbrain::protocols::kv::message::Outcome;
+use splitbrain::protocols::raft::Message::{AppendEntries, InstallSnapshot};
 use splitbrain::protocols::shards;
 use splitbrain::protocols::{kv, scripted};
 use splitbrain::sim::World;
@@ -48,6 +52,14 @@ pub struct Flight {
     pub label: Option<String>,
     /// The step in which it was sent.
     pub sent_in: u64,
+    /// For a client's request and a server's reply to it, the operation.
+    pub operation: Option<OperationId>,
+    /// For a server's reply, the result of the operation; null for a redirect.
+    pub answer: Option<String>,
+    /// For an AppendEntries that is no heartbeat, the first and the last index of its entries.
+    pub entries: Option<(u64, u64)>,
+    /// For an InstallSnapshot, the last index that the snapshot replaces.
+    pub snapshot: Option<u64>,
 }
 
 /// Returns all messages that are on their way, oldest first.
@@ -67,6 +79,7 @@ pub(crate) fn flights(world: &World<Member>) -> Vec<Flight> {
                 Message::MapReduce(_) => ("sheet", None),
                 _ => ("box", None),
             };
+            let of_service = if let Message::Kv(message) = &flight.body { Some(message) } else { None };
             Flight {
                 id: flight.id.0,
                 from: flight.from,
@@ -92,6 +105,31 @@ pub(crate) fn flights(world: &World<Member>) -> Vec<Flight> {
                     None
                 },
                 sent_in: flight.sent_in,
+                operation: match of_service {
+                    Some(
+                        kv::Message::Request { session, number, .. }
+                        | kv::Message::Reply { session, number, .. },
+                    ) => Some(OperationId::new(*session, *number)),
+                    _ => None,
+                },
+                answer: match of_service {
+                    Some(kv::Message::Reply { outcome: Outcome::Done(answer), .. }) => {
+                        Some(reply(answer, None))
+                    }
+                    _ => None,
+                },
+                entries: match of_service {
+                    Some(kv::Message::Raft(AppendEntries { prev_log_index, entries, .. })) => {
+                        Some((prev_log_index + 1, entries.last_index())).filter(|(first, last)| first <= last)
+                    }
+                    _ => None,
+                },
+                snapshot: match of_service {
+                    Some(kv::Message::Raft(InstallSnapshot { last_included_index, .. })) => {
+                        Some(*last_included_index)
+                    }
+                    _ => None,
+                },
             }
         })
         .collect()

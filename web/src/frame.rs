@@ -1,10 +1,12 @@
 //! The state of the cluster at one moment, as the page draws it. With a frame, the page can draw any time until the next step.
 
 use crate::flight::{self, Flight};
+use crate::history::{self, Linearizability};
 use crate::job::{self, Job};
 use crate::moment::{Micros, Moment};
 use crate::node::{self, Node};
 use crate::protocol::{self, ProtocolFrame};
+use crate::reply_drop::ReplyDrop;
 use crate::run::Run;
 use crate::shards::{self, ShardsFrame};
 use serde::Serialize;
@@ -54,6 +56,10 @@ pub struct Frame {
     pub qualities: Vec<LinkQuality>,
     /// The number of properties that hold and that are violated.
     pub verdict: Verdict,
+    /// Whether the history of the clients is linearizable so far.
+    pub linearizability: Linearizability,
+    /// The request to drop the next reply, until a reply was dropped.
+    pub dropping: Option<ReplyDrop>,
     /// The job that is running, or the last job that ran.
     pub job: Option<Job>,
     /// What is known of the user's protocol, if the nodes run one.
@@ -148,6 +154,8 @@ pub(crate) fn frame(run: &Run) -> Frame {
         links: links(world),
         qualities: qualities(world, timeline.config()),
         verdict: Verdict { holds: checked.saturating_sub(broken), broken },
+        linearizability: history::linearizability(watch),
+        dropping: run.dropping(),
         job: job::job(world, watch),
         protocol: protocol::frame(world, watch),
         shards: shards::frame(world, watch),

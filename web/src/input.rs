@@ -7,7 +7,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 const INPUT: &str = r#"
 /** The settings with which a run begins. Missing ones are as in `Playground.defaultConfig()`. */
 export interface Config {
-    /** Raft servers, 1 to 101; 0 with a `protocol`. */
+    /** Raft servers, 1 to 101; 0 with a `protocol`, or with workers, a plain coordinator and no clients. */
     servers: number;
     /** Spare servers, which a membership change can add. */
     spares?: number;

@@ -3,8 +3,8 @@
 //!
 //! [`playground`] has the exported class, which converts arguments and results. [`run`] does the work with Rust's own types,
 //! so that it can be tested without a browser. [`frame`] and the modules after it define the data that the page shows. This
-//! crate contains no rules of the protocols. The only state that it adds to the core is the names of branches and the progress
-//! of a seek.
+//! crate contains no rules of the protocols. The only state that it adds to the core is the names of branches, the progress
+//! of a seek, and a request to drop the next reply.
 
 pub mod playground;
 pub mod run;
@@ -14,6 +14,9 @@ pub mod node;
 pub mod server;
 pub mod client;
 pub mod operations;
+pub mod history;
+pub mod machines;
+pub mod reply_drop;
 pub mod flight;
 pub mod job;
 pub mod shards;

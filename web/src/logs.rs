@@ -8,6 +8,7 @@ use splitbrain::cluster::member::View;
 use splitbrain::cluster::member::client::op;
 use splitbrain::cluster::member::phrases::Names;
 use splitbrain::cluster::member::server::members::short;
+use splitbrain::cluster::service::replicas::ApplyResult;
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::{Command, Op};
 use splitbrain::protocols::raft::{Content, HardState, Link, Log};
@@ -65,6 +66,13 @@ pub struct Entry {
     pub client: Option<NodeId>,
     /// The number of the command in its client's session.
     pub number: Option<u64>,
+    /// The incarnation of that client, from 1.
+    pub life: Option<u64>,
+    /// The key of the command, cut like the keys of a store.
+    pub key: Option<String>,
+    /// What applying the command did on this server; null if the server has not applied it.
+    #[tsify(type = "\"executed\" | \"skipped\" | \"refused\" | null")]
+    pub outcome: Option<ApplyResult>,
 }
 
 /// Returns up to `count` entries of each server's log, starting with index `from`. `count` is limited to `MAX_ENTRIES`.
@@ -74,6 +82,7 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
     let after = from.saturating_sub(1);
     let upto = after.saturating_add(count.min(MAX_ENTRIES));
     let losses = run.timeline().subject().losses();
+    let replicas = run.timeline().subject().replicas();
     let empty_log = Log::new();
     let name = |node| roster.name(node);
     let names = Names(&name);
@@ -87,6 +96,8 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
             Some(View::Server(view)) => (&view.raft.log, view.raft.commit_index, view.last_applied),
             _ => (disk, 0, 0),
         };
+        let outcome =
+            |link: &Link<Command>| (link.index <= last_applied).then(|| replicas.result(server, link.index));
         LogRow {
             server,
             first: log.base_index() + 1,
@@ -94,7 +105,11 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
             commit_index,
             last_applied,
             durable_index: if is_guest { log.last_index() } else { log.agreed(disk) },
-            entries: log.range(after, upto).into_iter().map(|link| entry(link, names)).collect(),
+            entries: log
+                .range(after, upto)
+                .into_iter()
+                .map(|link| entry(link, outcome(link), names))
+                .collect(),
             // `loss.log` is the whole log before its last loss. The entries that the log has now are left out of it.
             lost: losses.of(server).and_then(|loss| {
                 let lost_entries = loss.log.range(log.agreed(&loss.log).max(after), upto);
@@ -102,7 +117,7 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
                     at: loss.moment.at.0,
                     step: loss.moment.step,
                     leader: loss.leader,
-                    entries: lost_entries.into_iter().map(|link| entry(link, names)).collect(),
+                    entries: lost_entries.into_iter().map(|link| entry(link, None, names)).collect(),
                 })
             }),
         }
@@ -111,7 +126,7 @@ pub(crate) fn logs(run: &Run, from: u64, count: u64) -> Vec<LogRow> {
 }
 
 /// Converts a log entry for the page. `link` is the entry with its index, and `names` names the servers in a change of the members.
-fn entry(link: &Link<Command>, names: Names<'_>) -> Entry {
+fn entry(link: &Link<Command>, outcome: Option<ApplyResult>, names: Names<'_>) -> Entry {
     let command = link.entry.command();
     Entry {
         index: link.index,
@@ -129,5 +144,8 @@ fn entry(link: &Link<Command>, names: Names<'_>) -> Entry {
         },
         client: command.map(|command| command.session.client),
         number: command.map(|command| command.number),
+        life: command.map(|command| command.session.incarnation),
+        key: command.map(|command| cut(command.op.key().as_str())),
+        outcome,
     }
 }

@@ -5,7 +5,7 @@ use crate::run::Run;
 use serde::Serialize;
 use splitbrain::base::tagged::Tagged;
 use splitbrain::base::time::Time;
-use splitbrain::cluster::watch::Lane;
+use splitbrain::cluster::watch::{Highlight, Lane};
 use splitbrain::cluster::{Act, Kind};
 use splitbrain::cluster::{Mark as CoreMark, MarkKind, Roster};
 use splitbrain::node::NodeId;
@@ -23,7 +23,7 @@ pub struct Mark {
     pub step: u64,
     /// The kind of event.
     #[tsify(
-        type = "\"election\" | \"leader\" | \"term\" | \"commit\" | \"fault\" | \"violation\" | \"job\" | \"role\" | \"feat\""
+        type = "\"election\" | \"leader\" | \"term\" | \"commit\" | \"fault\" | \"violation\" | \"job\" | \"role\" | \"feat\" | \"duplicate\" | \"snapshot\" | \"install\" | \"retry\" | \"lost-reply\" | \"task-timeout\""
     )]
     pub kind: &'static str,
     /// The node, if the event concerns a single node.
@@ -37,7 +37,7 @@ pub struct Mark {
     pub text: String,
     /// Its subject and verb only, for a place with little room: `S2 crashed`.
     pub label: String,
-    /// For the kind `fault`, the `do` of the action that caused it, such as `crash` or `rule`.
+    /// For the kind `fault`, the `do` of the action that caused it, such as `crash` or `rule`. For a `snapshot` that an action asked for, `ask`.
     pub action: Option<&'static str>,
 }
 
@@ -64,7 +64,11 @@ pub(crate) fn marks(run: &Run, since: u64) -> Vec<Mark> {
 
 fn mark_in(run: &Run, event: &CoreMark) -> Mark {
     let timeline = run.timeline();
-    mark(event, timeline.action_before(event.step, event.at), timeline.subject().roster())
+    let action = match event.highlight() {
+        Some(_) => timeline.action_at(event.step),
+        None => timeline.action_before(event.step, event.at),
+    };
+    mark(event, action, timeline.subject().roster())
 }
 
 /// Converts a mark for the page, and adds its text. `action` is the latest one before the event.
@@ -123,6 +127,20 @@ fn mark(event: &CoreMark, action: Option<&Act>, roster: Roster) -> Mark {
                 Stage::Failed => "the job failed",
             };
             basic_mark("job", text.into())
+        }
+        MarkKind::Feat(_) if let Some(highlight) = event.highlight() => {
+            let (kind, text) = match highlight {
+                Highlight::DuplicateSkipped => ("duplicate", format!("{name} skipped a duplicate")),
+                Highlight::RetryRemembered => ("duplicate", format!("{name} recognised a retry")),
+                Highlight::SnapshotTaken => ("snapshot", format!("{name} took a snapshot")),
+                Highlight::SnapshotInstalled => ("install", format!("{name} installed a snapshot")),
+                Highlight::ReplyLost => ("lost-reply", format!("the reply to {name} was lost")),
+                Highlight::RequestTimedOut => ("retry", format!("{name}'s request timed out")),
+                Highlight::TaskTimedOut => ("task-timeout", "a task timed out".into()),
+                other => ("feat", other.sentence().into()),
+            };
+            let is_asked = highlight == Highlight::SnapshotTaken && matches!(action, Some(Act::Ask { .. }));
+            Mark { action: is_asked.then_some("ask"), ..basic_mark(kind, text) }
         }
         MarkKind::Feat(sentence) => basic_mark("feat", (*sentence).into()),
     }

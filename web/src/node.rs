@@ -56,6 +56,10 @@ pub struct Node {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
     pub client: Option<Client>,
+    /// True for a client, or a user of a sharded service, that is under a steady load.
+    #[serde(skip_serializing_if = "core::ops::Not::not")]
+    #[tsify(optional)]
+    pub loaded: bool,
     /// The state of a node whose kind has no special drawing on the page.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
@@ -156,7 +160,7 @@ pub(crate) fn nodes(world: &World<Member>, watch: &Watch, config: &Config) -> Ve
         let view_after_restart = claims.map(|claims| View::Scripted(claims.view(id)));
         // The user can ask a node for what its kind offers, and for what a user's protocol has a request handler for.
         let requests = claims.into_iter().flat_map(|claims| claims.program().handlers(Event::Request));
-        let asks = kind.asks().into_iter().map(|ask| Asked { name: ask.name, title: ask.title });
+        let asks = config.asks(kind).into_iter().map(|ask| Asked { name: ask.name, title: ask.title });
         Some(Node {
             id,
             name: roster.name(id),
@@ -179,7 +183,17 @@ pub(crate) fn nodes(world: &World<Member>, watch: &Watch, config: &Config) -> Ve
             server: view
                 .and_then(View::of::<kv::Server>)
                 .map(|view| server::server(view, server::durable(world, id))),
-            client: view.and_then(View::of::<kv::Clerk>).map(|view| client::client(view, roster)),
+            client: match (world.node(id), view) {
+                (Some(Member::Client(clerk)), Some(View::Client(view))) => {
+                    Some(client::client(clerk, view, roster))
+                }
+                _ => None,
+            },
+            loaded: match view {
+                Some(View::Client(view)) => view.load.is_some(),
+                Some(View::User(view)) => view.has_load,
+                _ => false,
+            },
             shown: view
                 .or(view_after_restart.as_ref())
                 .and_then(|view| view.show(Names(&|node| roster.name(node))))

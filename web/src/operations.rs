@@ -3,10 +3,13 @@
 use crate::moment::Micros;
 use crate::run::Run;
 use crate::server::reply;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
+use splitbrain::check::StepTime;
 use splitbrain::cluster::member::client::{op, short};
 use splitbrain::cluster::operations;
+use splitbrain::cluster::service::events::PathEventKind;
 use splitbrain::node::NodeId;
+use splitbrain::protocols::kv::{Op, Reply, Session};
 use tsify::Tsify;
 
 /// An operation and its path through the cluster. Fields for events that have not happened are empty.
@@ -36,6 +39,51 @@ pub struct Way {
     pub answers: Vec<Answer>,
     /// The reply that the client accepted.
     pub returned: Option<Returned>,
+    /// True if an action asked for it; false if it is a part of the client's load.
+    pub asked: bool,
+    /// Its events, oldest first. Of the servers that do the same with an entry, only the first is listed.
+    pub path: Vec<PathEvent>,
+}
+
+/// An event on the path of an operation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Tsify)]
+pub struct PathEvent {
+    /// What happened. `remembered` is an answer to a retry from the session table, and `read` an answer to a get without a log entry.
+    #[tsify(
+        type = "\"sent\" | \"request-lost\" | \"redirected\" | \"timed-out\" | \"logged\" | \"committed\" | \"executed\" | \"skipped\" | \"refused\" | \"remembered\" | \"read\" | \"reply-lost\" | \"returned\""
+    )]
+    pub kind: PathEventKind,
+    /// The server; for `returned`, the client.
+    pub node: NodeId,
+    /// The index of the log entry, if the event is about one.
+    pub index: Option<u64>,
+    /// The time of the event.
+    pub at: Micros,
+    /// The step of the event.
+    pub step: u64,
+}
+
+/// Identifies an operation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, Tsify)]
+pub struct OperationId {
+    /// Its client.
+    pub client: NodeId,
+    /// The client's incarnation, from 1.
+    pub life: u64,
+    /// Its number in that incarnation.
+    pub number: u64,
+}
+
+/// The operations that are wanted besides the latest ones.
+#[derive(Clone, Copy, Debug, Default, Deserialize, Tsify)]
+#[serde(deny_unknown_fields)]
+pub struct FurtherOperations {
+    /// The number of the latest operations that an action asked for. At least 64 are kept.
+    #[tsify(optional)]
+    pub asked: Option<u32>,
+    /// One more operation, if it is still kept.
+    #[tsify(optional)]
+    pub pinned: Option<OperationId>,
 }
 
 /// A step and its time.
@@ -91,6 +139,9 @@ pub struct Answer {
 pub struct Returned {
     /// The reply.
     pub reply: String,
+    /// The kind of reply. `missing` is the reply to a get of a key that does not exist.
+    #[tsify(type = "\"ok\" | \"value\" | \"missing\" | \"refused\" | \"maybe\"")]
+    pub kind: &'static str,
     /// The time at which the client received it.
     pub at: Micros,
     /// The step in which the client received it.
@@ -110,6 +161,31 @@ pub struct Service {
     pub longest: Vec<Micros>,
 }
 
+impl OperationId {
+    pub(crate) fn new(session: Session, number: u64) -> OperationId {
+        OperationId { client: session.client, life: session.incarnation, number }
+    }
+}
+
+impl From<StepTime> for When {
+    fn from(moment: StepTime) -> When {
+        When { at: moment.at.0, step: moment.step }
+    }
+}
+
+impl Returned {
+    pub(crate) fn new(op: &Op, (answer, moment): &(Reply, StepTime)) -> Returned {
+        let kind = match answer {
+            Reply::Done => "ok",
+            Reply::Value(Some(_)) | Reply::Versioned(..) => "value",
+            Reply::Value(None) if op.is_read() => "missing",
+            Reply::Value(None) | Reply::NotEqual | Reply::TooLong => "refused",
+            Reply::Maybe => "maybe",
+        };
+        Returned { reply: reply(answer, Some(op)), kind, at: moment.at.0, step: moment.step }
+    }
+}
+
 /// Returns the number of answers to clients and their waiting times, for each period from the beginning of the run to its last answer.
 pub(crate) fn service(run: &Run) -> Service {
     let periods = run.timeline().subject().operations().periods();
@@ -121,13 +197,20 @@ pub(crate) fn service(run: &Run) -> Service {
     }
 }
 
-/// Returns the latest operations, at most `count`, newest first.
-pub(crate) fn operations(run: &Run, count: u64) -> Vec<Way> {
-    let latest = run.timeline().subject().operations().latest();
-    latest.take(usize::try_from(count).unwrap_or(usize::MAX)).map(operation_with_path).collect()
+/// Returns the latest `count` operations and the `further` ones, newest first.
+pub(crate) fn operations(run: &Run, count: u64, further: FurtherOperations) -> Vec<Way> {
+    let mut asked_left = further.asked.unwrap_or(0);
+    let latest = (0..).zip(run.timeline().subject().operations().traced());
+    let wanted = latest.filter(|(position, operations::Traced { operation, .. })| {
+        let is_asked = operation.asked && asked_left > 0;
+        asked_left -= u32::from(is_asked);
+        let id = OperationId::new(operation.session, operation.number);
+        *position < count.min(operations::KEPT as u64) || is_asked || further.pinned == Some(id)
+    });
+    wanted.map(|(_, traced)| operation_with_path(traced)).collect()
 }
 
-fn operation_with_path(operation: &operations::Operation) -> Way {
+fn operation_with_path(operations::Traced { operation, path, .. }: &operations::Traced) -> Way {
     // These three convert a node on the path, an entry in a log and a server's reply for the page.
     let station = |&operations::Station { node, moment }: &operations::Station| Station {
         node,
@@ -153,16 +236,22 @@ fn operation_with_path(operation: &operations::Operation) -> Way {
         number: operation.number,
         text: op(&operation.op),
         key: Some(operation.op.key().as_str()).filter(|key| short(key) == *key).map(String::from),
-        called: When { at: operation.called.at.0, step: operation.called.step },
+        called: operation.called.into(),
         attempts: operation.attempts.iter().map(station).collect(),
         logged: operation.logged.iter().map(logged).collect(),
         committed: operation.committed.as_ref().map(station),
         applied: operation.applied.iter().map(station).collect(),
         answers: operation.answers.iter().map(answer).collect(),
-        returned: operation.returned.as_ref().map(|(answer, moment)| Returned {
-            reply: reply(answer, Some(&operation.op)),
-            at: moment.at.0,
-            step: moment.step,
-        }),
+        returned: operation.returned.as_ref().map(|returned| Returned::new(&operation.op, returned)),
+        asked: operation.asked,
+        path: (path.iter())
+            .map(|event| PathEvent {
+                kind: event.kind,
+                node: event.node,
+                index: event.index,
+                at: event.moment.at.0,
+                step: event.moment.step,
+            })
+            .collect(),
     }
 }

@@ -5,10 +5,10 @@
 //! one causes an `Error`, and the playground stays as it was.
 
 use crate::clock::Deadline;
-use crate::convert::{budget, give, take, text, whole, whole_if_any};
+use crate::convert::{budget, give, take, take_if_any, text, whole, whole_if_any};
 use crate::error::Code;
 use crate::run::Run;
-use crate::{achievements, checks, frame, logs, marks, moment, operations, rules, steps};
+use crate::{achievements, checks, frame, history, logs, machines, marks, moment, operations, rules, steps};
 use serde::Deserialize;
 use splitbrain::base::time::Time;
 use splitbrain::cluster::Config;
@@ -131,6 +131,16 @@ impl Playground {
         Ok(give(&self.run.act(act)?)?)
     }
 
+    /// Has the next answer to a client dropped as soon as it is in flight, which is recorded as an ordinary action. `null` withdraws the
+    /// request, and so does going back in time.
+    #[wasm_bindgen(js_name = dropNextReply)]
+    pub fn drop_next_reply(
+        &mut self,
+        #[wasm_bindgen(unchecked_param_type = "ReplyDrop | null")] how: &JsValue,
+    ) -> Result<(), JsError> {
+        Ok(self.run.drop_next_reply(take_if_any("a way to drop a reply", how)?)?)
+    }
+
     /// Creates a branch named `label` with the actions of a saved run, and goes to the moment at which it leaves the present branch. Call
     /// `seek` next. The saved run must have the same config as this run. `texts` are as in `fromScript`.
     #[wasm_bindgen(js_name = branchAs, unchecked_return_type = "Moment")]
@@ -183,7 +193,41 @@ impl Playground {
     #[wasm_bindgen(unchecked_return_type = "Way[]")]
     pub fn operations(&self, #[wasm_bindgen(unchecked_param_type = "number")] count: &JsValue) -> Answer {
         let count = whole("a number of operations", count)?;
-        Ok(give(&operations::operations(&self.run, count))?)
+        Ok(give(&operations::operations(&self.run, count, Default::default()))?)
+    }
+
+    /// Like `operations`, with further ones that a steady load would push out of that list.
+    #[wasm_bindgen(js_name = operationsWith, unchecked_return_type = "Way[]")]
+    pub fn operations_with(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "number")] count: &JsValue,
+        #[wasm_bindgen(unchecked_param_type = "FurtherOperations")] further: &JsValue,
+    ) -> Answer {
+        let count = whole("a number of operations", count)?;
+        Ok(give(&operations::operations(&self.run, count, take("a choice of operations", further)?))?)
+    }
+
+    /// Returns the operations that overlap the time from `from` to `to`, with their linearization points, up to the present moment. If
+    /// there are more than `limit` or 2,000, returns only the latest of them.
+    #[wasm_bindgen(js_name = clientHistory, unchecked_return_type = "ClientHistory")]
+    pub fn client_history(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "Micros")] from: &JsValue,
+        #[wasm_bindgen(unchecked_param_type = "Micros")] to: &JsValue,
+        #[wasm_bindgen(unchecked_param_type = "number")] limit: &JsValue,
+    ) -> Answer {
+        let (from, to) = (Time(whole("a time", from)?), Time(whole("a time", to)?));
+        let limit = whole("a number of operations", limit)?;
+        Ok(give(&history::between(self.run.timeline().subject(), from, to, limit))?)
+    }
+
+    /// Returns the snapshot, some keys and the session table of every server.
+    #[wasm_bindgen(js_name = stateMachines, unchecked_return_type = "StateMachine[]")]
+    pub fn state_machines(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "MachineQuery")] query: &JsValue,
+    ) -> Answer {
+        Ok(give(&machines::machines(&self.run, &take("a choice of keys", query)?))?)
     }
 
     /// Returns how many answers clients received over time, and how long they had waited, up to the present moment.

@@ -7,6 +7,7 @@ use crate::guest::current_guest;
 use crate::job::JobInput;
 use crate::moment::{Moment, Progress};
 use crate::protocol::runtime;
+use crate::reply_drop::ReplyDrop;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::{Act, Config, Watch};
 use splitbrain::describe::describe_step;
@@ -25,6 +26,7 @@ pub struct Run {
     /// The hashes of the texts that are bundled with the page. A saved run contains only the hashes of these texts.
     bundled: BTreeSet<Hash>,
     seeking: Option<Seek>,
+    dropping: Option<ReplyDrop>,
 }
 
 /// A seek that may take several calls.
@@ -75,7 +77,7 @@ impl Run {
         (script.config.engine, script.config.guests) = (config.engine.clone(), config.guests.clone());
         script.config.runtime = config.runtime.clone();
         self.bundled.extend(resolve_texts(&mut script, texts)?);
-        self.seeking = None;
+        (self.seeking, self.dropping) = (None, None);
         self.timeline.branch(script).map_err(|why| Code::InvalidSavedRun.because(why))?;
         self.labels.push(label);
         Ok(self.now())
@@ -88,7 +90,7 @@ impl Run {
 
     /// Wraps a timeline that has only its first branch. `bundled` has the hashes of the page's own texts that its jobs read.
     fn from_timeline(timeline: Timeline<Watch>, bundled: BTreeSet<Hash>) -> Run {
-        Run { timeline, labels: Vec::new(), bundled, seeking: None }
+        Run { timeline, labels: Vec::new(), bundled, seeking: None, dropping: None }
     }
 
     /// Returns the timeline of the run.
@@ -103,6 +105,9 @@ impl Run {
 
     /// Takes one step. Does nothing if no step will ever follow.
     pub fn step(&mut self) -> Moment {
+        if self.drop_reply_in_flight() {
+            return self.now();
+        }
         let (now, end) = (self.timeline.now(), self.timeline.end());
         // A copy of the cluster finds the time of its next event. Recorded actions may come up to the end of the branch, so the limit covers
         // both.
@@ -116,6 +121,7 @@ impl Run {
 
     /// Goes back by exactly one step.
     pub fn step_back(&mut self) -> Moment {
+        self.dropping = None;
         self.timeline.step_back();
         self.now()
     }
@@ -143,10 +149,49 @@ impl Run {
             _ if is_in_the_past => (Time::ZERO, 0),
             _ => (now.at, now.step),
         };
-        let done = self.timeline.seek(to, &mut keep_going);
+        if is_in_the_past {
+            self.dropping = None;
+        }
+        let done = self.advance_until_dropped(to, &mut keep_going) && self.timeline.seek(to, &mut keep_going);
         let thousandths = if done { 1_000 } else { self.progress_in_thousandths(from, to) };
         self.seeking = (!done).then_some(Seek { to, from });
         Ok(Progress { done, moment: self.now(), thousandths })
+    }
+
+    /// Returns the request to drop the next reply, until a reply was dropped.
+    pub fn dropping(&self) -> Option<ReplyDrop> {
+        self.dropping
+    }
+
+    /// Has the next reply to a client dropped as soon as it is in flight, or with none withdraws that request. Going back in time withdraws
+    /// it too.
+    pub fn drop_next_reply(&mut self, how: Option<ReplyDrop>) -> Result<(), CallError> {
+        how.map_or(Ok(()), |how| how.check(self.timeline.subject().roster()))?;
+        self.dropping = how;
+        Ok(())
+    }
+
+    /// Takes single steps towards `to` while a reply is to be dropped. Returns false if `keep_going` stopped that.
+    fn advance_until_dropped(&mut self, to: Target, keep_going: &mut dyn FnMut() -> bool) -> bool {
+        while self.dropping.is_some()
+            && to.step.is_none_or(|step| self.timeline.now().step < step)
+            && (self.drop_reply_in_flight() || self.timeline.step(to.at))
+        {
+            if !keep_going() {
+                return false;
+            }
+        }
+        true
+    }
+
+    /// Drops the reply that was asked for, if it is in flight now. Returns true if it was.
+    fn drop_reply_in_flight(&mut self) -> bool {
+        let Some(faults) = self.dropping.and_then(|how| how.faults(self.timeline.world())) else {
+            return false;
+        };
+        self.dropping = None;
+        // Only a run that has reached its limit of actions refuses these.
+        faults.into_iter().all(|fault| self.act(fault.into()).is_ok())
     }
 
     /// Returns how much of the way from `from` (a time and a step number) to `to` is done, in thousandths. It is measured in steps if the
@@ -197,7 +242,7 @@ impl Run {
 
     /// Switches to the beginning of another branch.
     pub fn switch(&mut self, branch: u64) -> Result<(), CallError> {
-        self.seeking = None;
+        (self.seeking, self.dropping) = (None, None);
         let known = self.timeline.branches().count();
         match u32::try_from(branch) {
             Ok(branch) => self.timeline.switch(branch).map_err(|why| Code::InvalidArgument.because(why)),

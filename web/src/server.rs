@@ -4,6 +4,7 @@
 use serde::Serialize;
 use splitbrain::cluster::member::{Content, File, Member};
 use splitbrain::node::NodeId;
+use splitbrain::protocols::kv::session::Sessions;
 use splitbrain::protocols::kv::{Command, Op, Reply, ServerView};
 use splitbrain::protocols::raft::{self, HardState, Sending, Vote};
 use splitbrain::sim::World;
@@ -117,6 +118,8 @@ pub struct Durable {
 pub struct Session {
     /// The client.
     pub client: NodeId,
+    /// The client's incarnation, from 1.
+    pub life: u64,
     /// The number of its last command.
     pub number: u64,
     /// The reply to that command.
@@ -187,7 +190,7 @@ pub(crate) fn server(view: &ServerView, durable: Option<&HardState<Command>>) ->
             .take(KEYS)
             .map(|(key, stored)| (cut(key.as_str()), cut(stored.value.as_str()), stored.version))
             .collect(),
-        sessions: sessions(view),
+        sessions: sessions(&view.sessions),
         waiting: view
             .waiting
             .iter()
@@ -226,14 +229,15 @@ fn follower_progress(progress: &[(NodeId, raft::Progress)]) -> Vec<FollowerProgr
     progress.iter().map(follower).collect()
 }
 
-/// Returns the latest session of each client. A client that crashed begins a new session. This relies on `view.sessions` being sorted by
+/// Returns the latest session of each client. A client that crashed begins a new session. This relies on `table` being sorted by
 /// client, and then oldest first.
-fn sessions(view: &ServerView) -> Vec<Session> {
+pub(crate) fn sessions(table: &Sessions) -> Vec<Session> {
     let mut latest: Vec<Session> = Vec::new();
-    for (session, last) in view.sessions.iter() {
+    for (session, last) in table.iter() {
         latest.pop_if(|before| before.client == session.client);
         latest.push(Session {
             client: session.client,
+            life: session.incarnation,
             number: last.number,
             reply: Some(reply(&last.reply, None)),
         });
@@ -245,6 +249,7 @@ fn sessions(view: &ServerView) -> Vec<Session> {
 /// gets its name from MIT's labs.
 pub(crate) fn reply(reply: &Reply, op: Option<&Op>) -> String {
     match reply {
+        Reply::Done => "ok".to_owned(),
         Reply::NotEqual if matches!(op, Some(Op::PutAt { .. })) => "another version (ErrVersion)".to_owned(),
         Reply::Value(None) if matches!(op, Some(Op::PutAt { .. })) => "no such key (ErrNoKey)".to_owned(),
         // `ErrMaybe` in MIT's labs: the client cannot know whether its put was executed.

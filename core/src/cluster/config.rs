@@ -19,7 +19,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct Config {
-    /// The number of Raft servers, 1 to 101. It may be 0 if the cluster has `others` or a `protocol`.
+    /// The number of Raft servers, 1 to 101. It may be 0 if the cluster has `others` or a `protocol`, or only runs MapReduce.
     pub servers: u16,
     /// The number of spare servers, which a membership change can add. Servers and spares together are at most 101.
     #[serde(skip_serializing_if = "is_default")]
@@ -197,8 +197,12 @@ impl Config {
         }
         // A user's protocol must load without an error.
         self.loaded().map_err(|error| format!("{error}"))?;
-        // A cluster needs a server, unless it has nodes of other kinds or a user's protocol.
-        let fewest_servers = u16::from(self.others.is_empty() && self.protocol.is_none());
+        // A cluster needs a server, unless it has nodes of other kinds or a user's protocol, or only runs jobs.
+        let only_runs_jobs = self.workers > 0
+            && self.clients == 0
+            && self.coordinator == Coordination::Plain
+            && self.program.is_none();
+        let fewest_servers = u16::from(self.others.is_empty() && self.protocol.is_none() && !only_runs_jobs);
         in_range("servers", self.servers, fewest_servers, 101)?;
         let most_spares = if self.servers == 0 { 0 } else { 101 - self.servers.min(101) };
         in_range("spare servers", self.spares, 0, most_spares)?;

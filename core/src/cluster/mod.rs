@@ -3,6 +3,7 @@
 //!
 //! [`config`] describes how a cluster begins, and [`member`] lists the kinds of node. [`act`] has everything that a person can do to a
 //! cluster. [`watch`] runs the checkers after every step, and [`operations`] follows the operations of clients through the cluster.
+//! [`service`] has the other records of the key/value service.
 //! [`protocol`] adds what a cluster needs whose nodes a user has written, and [`examples`] has the example protocols. [`shards`] does the
 //! same for the sharded key/value service.
 
@@ -22,6 +23,7 @@ pub mod tester;
 pub mod watch;
 pub mod progress;
 pub mod operations;
+pub mod service;
 pub mod losses;
 pub mod evidence;
 pub mod periods;

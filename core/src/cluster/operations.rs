@@ -6,8 +6,9 @@
 //! One case is left out: an entry that a follower takes in, applies and puts into a snapshot within one step is in its log
 //! neither before nor after, so that server's part in it is not seen.
 
-use super::member::{Member, Message, Output, View};
+use super::member::{Member, Message, Output, Request, View};
 use super::periods::Periods;
+use super::service::events::{PathEvent, PathEventKind, RequestId};
 use crate::check::StepTime;
 use crate::check::linearizable::{self, Call};
 use crate::node::NodeId;
@@ -17,13 +18,16 @@ use crate::protocols::kv::{self, Command, Op, Reply, ServerView, Session};
 use crate::protocols::raft::log::Link;
 use crate::protocols::raft::log::{Index, Log, Term};
 use crate::protocols::raft::{self, message::Sort};
-use crate::sim::{Change, Fate, World, WorldEvent};
+use crate::sim::{Action, Cause, Change, Fate, World, WorldEvent};
 use alloc::collections::VecDeque;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 
 /// The number of operations that a run remembers.
 pub const KEPT: usize = 256;
+
+/// The number of operations that are kept longer, because an action asked for them.
+const KEPT_ASKED: usize = 64;
 
 /// The limit for each list of an operation. If a client retries for hours, only its first attempts are kept.
 const MAX_LIST_LENGTH: usize = 64;
@@ -35,8 +39,24 @@ const MAX_LIST_LENGTH: usize = 64;
 #[derive(Clone, Debug)]
 pub struct Operations {
     kept: usize,
-    recent: VecDeque<Rc<Operation>>,
+    recent: VecDeque<Rc<Traced>>,
+    /// Earlier operations that an action asked for. A load must not push these out of a user's console.
+    earlier_asked: VecDeque<Rc<Traced>>,
+    /// The operations that actions asked the users of a sharded service for, until they begin.
+    asked_of_users: Vec<(NodeId, Op)>,
     periods: Periods,
+}
+
+/// An operation with its path.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Traced {
+    /// The operation.
+    pub operation: Operation,
+    /// Its events, oldest first. After many retries, those in the middle are left out.
+    pub path: Vec<PathEvent>,
+    /// True if its client is a user of a sharded service. Then only its call and its return are known.
+    pub is_sharded: bool,
 }
 
 /// An operation of a client, with all that has happened to it.
@@ -108,12 +128,24 @@ impl Default for Operations {
 impl Operations {
     /// Creates an empty list that keeps the last `kept` operations.
     pub fn keeping(kept: usize) -> Operations {
-        Operations { kept, recent: VecDeque::new(), periods: Periods::default() }
+        Operations {
+            kept,
+            recent: VecDeque::new(),
+            earlier_asked: VecDeque::new(),
+            asked_of_users: Vec::new(),
+            periods: Periods::default(),
+        }
     }
 
     /// Returns the operations in the order of their calls.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &Operation> {
-        self.recent.iter().map(|operation| &**operation)
+        self.recent.iter().filter(|traced| !traced.is_sharded).map(|traced| &traced.operation)
+    }
+
+    /// Returns the operations with their paths, the latest first. Unlike [`Operations::latest`], this has those of a sharded service, and
+    /// some earlier ones that an action asked for.
+    pub fn traced(&self) -> impl Iterator<Item = &Traced> {
+        self.earlier_asked.iter().chain(&self.recent).rev().map(|traced| &**traced)
     }
 
     /// Returns the operations, the latest first.
@@ -132,12 +164,27 @@ impl Operations {
         let step = world.last_step();
         let mut news = false;
         let now = StepTime { step: step.number, at: step.at };
+        match &step.cause {
+            Cause::Action(Action::Call(user, Request::User(clerk::Request::Do(op)))) => {
+                self.asked_of_users.push((*user, op.clone()));
+            }
+            Cause::Start { node, .. } => self.asked_of_users.retain(|(user, _)| user != node),
+            _ => {}
+        }
         for deed in &step.deeds {
             match deed {
                 // A client reports that it began or finished an operation.
                 WorldEvent::Handed { output: Output::Client(output), .. } => {
                     let asked = step.change.as_ref().is_some_and(was_asked);
-                    news |= self.record_client_output(now, output, asked);
+                    news |= self.record_client_output(now, output, asked, false);
+                }
+                WorldEvent::Handed { node, output: Output::User(output) } => {
+                    let begins = |(user, asked): &(NodeId, Op)| {
+                        user == node && matches!(&**output, clerk::Output::Called { op, .. } if op == asked)
+                    };
+                    let asked = self.asked_of_users.iter().position(begins);
+                    let asked = asked.map(|position| self.asked_of_users.remove(position)).is_some();
+                    self.record_client_output(now, output, asked, true);
                 }
                 // A copy that the network made is no new attempt.
                 WorldEvent::Departed { fate: Fate::Copy(_), .. } => {}
@@ -153,13 +200,42 @@ impl Operations {
         news
     }
 
+    /// Adds an event to the path of the operation with this request. Returns false if the event is no part of that path.
+    pub(super) fn extend_path(&mut self, (session, number): RequestId, event: PathEvent) -> bool {
+        let Some(Traced { operation, path, .. }) = self.find_traced(session, number) else { return false };
+        let is_part = match event.kind {
+            PathEventKind::Read => {
+                // An answer that follows the server's entry or its table is no event of its own.
+                let mut here = path.iter().rev().filter(|earlier| earlier.node == event.node);
+                let is_plain = here.next().is_some_and(|last| last.kind == PathEventKind::Sent);
+                operation.op.is_read() && operation.returned.is_none() && is_plain
+            }
+            // An entry of an earlier attempt can be committed after the client has its answer.
+            _ => operation.returned.is_none() || event.index.is_some(),
+        };
+        if is_part {
+            push_event(path, event);
+        }
+        is_part
+    }
+
     /// Records that a client began or finished an operation. `asked` is true if an action asked for the operation that begins. Returns true if
     /// an operation that an action asked for has finished with a reply other than `Done`.
-    fn record_client_output(&mut self, now: StepTime, output: &clerk::Output, asked: bool) -> bool {
+    fn record_client_output(
+        &mut self,
+        now: StepTime,
+        output: &clerk::Output,
+        asked: bool,
+        is_sharded: bool,
+    ) -> bool {
         match output {
             clerk::Output::Called { session, number, op } => {
                 if self.recent.len() == self.kept {
-                    self.recent.pop_front();
+                    self.earlier_asked
+                        .extend(self.recent.pop_front().filter(|oldest| oldest.operation.asked));
+                    if self.earlier_asked.len() > KEPT_ASKED {
+                        self.earlier_asked.pop_front();
+                    }
                 }
                 let operation = Operation {
                     session: *session,
@@ -174,15 +250,21 @@ impl Operations {
                     answers: Vec::new(),
                     returned: None,
                 };
-                self.recent.push_back(Rc::new(operation));
+                self.recent.push_back(Rc::new(Traced { operation, path: Vec::new(), is_sharded }));
                 false
             }
             clerk::Output::Returned { session, number, reply, .. } => {
-                let Some(operation) = self.find(*session, *number) else { return false };
+                let Some(Traced { operation, path, .. }) = self.find_traced(*session, *number) else {
+                    return false;
+                };
+                let (kind, node) = (PathEventKind::Returned, session.client);
+                push_event(path, PathEvent { kind, node, index: None, moment: now });
                 operation.returned = Some((reply.clone(), now));
                 let (asked, waited) = (operation.asked, now.at.since(operation.called.at));
                 // Updates the statistics of answers and waiting times.
-                self.periods.add(now.at, waited);
+                if !is_sharded {
+                    self.periods.add(now.at, waited);
+                }
                 asked && *reply != Reply::Done
             }
         }
@@ -203,8 +285,13 @@ impl Operations {
             }
             // A user's own `Clerk` has its own messages. Each of its calls is for the operation that it waits for.
             kv::Message::Raft(raft::Message::Guest(call)) if call.sort == Sort::Call => {
-                if let Some(operation) = self.recent.iter_mut().rev().find(|one| one.session.client == from) {
-                    push_capped(&mut Rc::make_mut(operation).attempts, Station { node: to, moment: now });
+                if let Some(traced) =
+                    self.recent.iter_mut().rev().find(|one| one.operation.session.client == from)
+                {
+                    push_capped(
+                        &mut Rc::make_mut(traced).operation.attempts,
+                        Station { node: to, moment: now },
+                    );
                 }
             }
             kv::Message::Raft(_) => {}
@@ -257,17 +344,25 @@ impl Operations {
         self.find(command.session, command.number)
     }
 
+    fn find(&mut self, session: Session, number: u64) -> Option<&mut Operation> {
+        self.find_traced(session, number).map(|traced| &mut traced.operation)
+    }
+
     /// Returns the session's latest operation with this number, or else the one with the next lower number; none if there is neither. With
     /// the rule `retry-keeps-number` off, a client retries under new numbers, and those belong to the operation before them.
-    fn find(&mut self, session: Session, number: u64) -> Option<&mut Operation> {
-        let mut found: Option<&mut Rc<Operation>> = None;
-        for operation in self.recent.iter_mut().rev().filter(|operation| operation.session == session) {
-            if operation.number == number {
-                return Some(Rc::make_mut(operation));
+    fn find_traced(&mut self, session: Session, number: u64) -> Option<&mut Traced> {
+        let mut found: Option<&mut Rc<Traced>> = None;
+        let oldest_recent = self.recent.front()?.operation.called;
+        let all = self.earlier_asked.iter_mut().chain(&mut self.recent);
+        for traced in all.rev().filter(|traced| traced.operation.session == session) {
+            let own = traced.operation.number;
+            if own == number {
+                return Some(Rc::make_mut(traced));
             }
-            if operation.number < number && found.as_ref().is_none_or(|found| found.number < operation.number)
-            {
-                found = Some(operation);
+            // The operations between those in `earlier_asked` are gone, so a lower number means nothing there.
+            let is_recent = traced.operation.called >= oldest_recent;
+            if is_recent && own < number && found.as_ref().is_none_or(|found| found.operation.number < own) {
+                found = Some(traced);
             }
         }
         found.map(Rc::make_mut)
@@ -320,7 +415,7 @@ pub fn seen(
 
 /// Returns true if an action, not the client's load, asked for the operation that the client began in this change. The sign is that the load
 /// has not advanced.
-fn was_asked(change: &Change<Member>) -> bool {
+pub(super) fn was_asked(change: &Change<Member>) -> bool {
     // The position of the client's load, which changes whenever the load begins an operation; none without a load.
     let load_position = |view: Option<&View>| match view {
         Some(View::Client(view)) => view.load.map(|load| (load.key, load.begun)),
@@ -339,6 +434,14 @@ fn entries_between<'a>(
     upto: Index,
 ) -> impl Iterator<Item = &'a Link<Command>> {
     (from + 1..=upto).filter_map(|index| after.link(index).or_else(|| before.link(index)))
+}
+
+/// Appends an event to a path. A full path loses one from its middle, because its beginning and its end say most.
+fn push_event(path: &mut Vec<PathEvent>, event: PathEvent) {
+    if path.len() == MAX_LIST_LENGTH {
+        path.remove(MAX_LIST_LENGTH / 2);
+    }
+    path.push(event);
 }
 
 fn push_capped<T>(list: &mut Vec<T>, item: T) {

@@ -145,6 +145,7 @@ pub(super) fn word(act: &Act) -> &'static str {
             FlightAction::Delay(_) => "delay",
             FlightAction::Hurry(_) => "hurry",
         },
+        act if act.is_load() => "load",
         // A request to a node of a user's protocol is written `ask N1 propose "red"`.
         Act::Request { .. } => "ask",
         act => act.name(),

@@ -308,7 +308,7 @@ impl Writer<'_> {
             | Act::Cas { client, .. }
             | Act::PutAt { client, .. }
             | Act::Delete { client, .. } => alloc::vec![format!("not {} waits", self.name(*client))],
-            Act::Request { .. } => alloc::vec!["not client waits".into()],
+            Act::Request { .. } if !act.is_load() => alloc::vec!["not client waits".into()],
             Act::Submit { .. } => alloc::vec!["a reduce has begun".into(), "the job is done".into()],
             _ => Vec::new(),
         }

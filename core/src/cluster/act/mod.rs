@@ -4,6 +4,7 @@
 
 mod validate;
 mod translate;
+mod named;
 
 pub use super::mit::MitNetwork;
 pub use crate::compat::act::*;
@@ -78,9 +79,10 @@ tagged! {
             #[serde(default, skip_serializing_if = "is_default")]
             single: bool,
         }
-        /// A node gets a request that is specific to its kind. `what` is a name from [`Kind::asks`](super::Kind::asks).
+        /// A node gets a request that is specific to its kind. `what` is a name from [`Config::asks`](super::Config::asks).
         Ask "ask" { node: NodeId, what: String }
         /// The client of a user's protocol asks a node for `what`. `value` is written as in JavaScript: `"red"`, `{key: 1}`.
+        /// For a built-in node, this is a named action with a value in JSON, such as `load`.
         Request "request" { node: NodeId, what: String, value: String }
         /// All links take on a mode of the network of MIT's tests.
         Network "network" { mode: MitNetwork }

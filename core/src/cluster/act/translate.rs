@@ -1,6 +1,6 @@
 //! Translates an [`Act`] into actions of the world, by the kind of node that it addresses.
 
-use super::{Act, validate};
+use super::{Act, named, validate};
 use crate::cluster::config::Config;
 use crate::cluster::member::{self, Kind, Member, MemberConfig};
 use crate::cluster::roster::{Roster, in_charge, server};
@@ -18,7 +18,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use alloc::{format, vec};
 
-type Translated = Result<Action<Member>, String>;
+pub(super) type Translated = Result<Action<Member>, String>;
 
 impl Act {
     /// Translates this action into actions of the world. The error says why it is not possible now.
@@ -54,11 +54,17 @@ impl Act {
             Act::Speed { node, percent } => cluster.set_speed(node, percent),
             Act::Join { node, group } => shards::change(config, node, group, controller::Request::Join),
             Act::Leave { node, group } => shards::change(config, node, group, controller::Request::Leave),
-            Act::Request { node, what, value } => protocol::request(world, node, &what, &value),
+            Act::Request { node, what, value } if config.protocol.is_some() => {
+                protocol::request(world, node, &what, &value)
+            }
+            Act::Request { node, what, value } => named::translate(&cluster, node, &what, &value),
             Act::Ask { node, what } if config.protocol.is_some() => {
                 protocol::request(world, node, &what, "null")
             }
-            Act::Ask { node, what } => named_request(roster, node, &what),
+            Act::Ask { node, what } => {
+                let (name, value) = what.split_once(' ').unwrap_or((&what, ""));
+                named::translate(&cluster, node, name, value)
+            }
             // `None` selects all links. They are slower if the servers run a user's own Raft.
             Act::Network { mode } => Ok(Action::Quality(None, mode.quality(config.program.is_some()))),
             Act::Rule { rule, on } => return Ok(switch_rule(config, world, AnyRule::named(&rule)?, on)),
@@ -67,10 +73,10 @@ impl Act {
     }
 }
 
-struct Cluster<'a> {
-    config: &'a Config,
-    world: &'a World<Member>,
-    roster: Roster,
+pub(super) struct Cluster<'a> {
+    pub(super) config: &'a Config,
+    pub(super) world: &'a World<Member>,
+    pub(super) roster: Roster,
 }
 
 /// Requests to the clients of the key/value services.
@@ -92,7 +98,7 @@ impl Cluster<'_> {
         self.call_client(client, Request::Unlock { key })
     }
 
-    fn call_client(&self, node: NodeId, request: Request) -> Translated {
+    pub(super) fn call_client(&self, node: NodeId, request: Request) -> Translated {
         let uses_locks = matches!(
             request,
             Request::Lock { .. } | Request::Unlock { .. } | Request::Load { mix: Mix { locks: 1.., .. }, .. }
@@ -159,19 +165,8 @@ impl Cluster<'_> {
     }
 }
 
-fn call_server(node: NodeId, request: raft::Request<kv::Command>) -> Action<Member> {
+pub(super) fn call_server(node: NodeId, request: raft::Request<kv::Command>) -> Action<Member> {
     Action::Call(node, member::Request::Server(request))
-}
-
-/// Returns the action that makes the request named `what` to a node. Fails if the node's kind has no request of that name.
-fn named_request(roster: Roster, node: NodeId, what: &str) -> Translated {
-    let asks = roster.kind(node).map_or_else(Vec::new, Kind::asks);
-    let known = asks.iter().map(|ask| ask.name).collect::<Vec<_>>().join(", ");
-    let found = asks.into_iter().find(|ask| ask.name == what).map(|ask| Action::Call(node, ask.request));
-    found.ok_or_else(|| match known.as_str() {
-        "" => format!("{} cannot be asked for anything by name", roster.name(node)),
-        known => format!("{} cannot be asked for this: it knows {known}", roster.name(node)),
-    })
 }
 
 /// Returns the actions that switch a rule on or off: a new configuration for each node whose rules change. Workers keep their speed.

@@ -212,7 +212,7 @@ fn describe_request(name: &str, request: &Request) -> String {
         }
         Request::Do(asked) => format!("{name} was asked to “{}”.", op(asked)),
         Request::Load { every, mix } => {
-            format!("{name} starts a steady load: an operation over {} keys every {every}.", mix.keys)
+            format!("{name} starts a steady load: an operation over {} keys every {every}.", mix.key_count())
         }
         Request::Quiet => format!("{name}'s steady load ended."),
     }

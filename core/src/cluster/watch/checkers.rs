@@ -18,7 +18,7 @@ use crate::cluster::shards::Sharding;
 use crate::node::{Effect, FileOp, NodeId};
 use crate::protocols::kv::server::{Host, Reads};
 use crate::protocols::raft::members::Members;
-use crate::protocols::raft::{Message as RaftMessage, Timer as RaftTimer};
+use crate::protocols::raft::{Log, Message as RaftMessage, Timer as RaftTimer};
 use crate::protocols::{kv, mapreduce, scripted, shards};
 use crate::sim::{Cause, Change, Step, World, WorldEvent};
 use alloc::boxed::Box;
@@ -55,6 +55,11 @@ impl Checkers {
             roster: config.roster(),
             first_members: config.roster().first_members(),
         }
+    }
+
+    pub(super) fn applied_log(&self, config: &Config) -> &Log<kv::Command> {
+        // A guest's log is not known, so the commands that guests have delivered take its place.
+        if config.program.is_some() { self.guests.delivered() } else { self.raft.applied_log() }
     }
 
     /// Runs all checkers on the world's last step. They add the violations that they find to `verdicts`.

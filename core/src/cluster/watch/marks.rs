@@ -42,7 +42,7 @@ pub enum MarkKind {
     Violation(&'static str),
     /// A job changed its stage.
     Job(mapreduce::Stage),
-    /// The visitor caused something instructive, such as a split vote. Holds a sentence about it.
+    /// The visitor caused something instructive, such as a split vote, or the mark is a [highlight](Mark::highlight). Holds a sentence about it.
     Feat(&'static str),
 }
 

@@ -3,8 +3,11 @@
 mod checkers;
 mod records;
 mod marks;
+mod highlight;
 mod step;
 
+pub use highlight::Highlight;
+pub(crate) use highlight::Highlighted;
 pub use marks::{Lane, Mark, MarkKind};
 pub(super) use step::{heard, is_fault};
 pub use step::{touched, views};
@@ -21,6 +24,8 @@ use super::operations::Operations;
 use super::progress::Progress;
 use super::protocol;
 use super::roster::Roster;
+use super::service::linearization::Linearization;
+use super::service::replicas::Replicas;
 use super::shards::Sharding;
 use crate::check::protocol::ProtocolChecker;
 use crate::check::{Property, Verdicts, guest, raft, service};
@@ -93,6 +98,16 @@ impl Watch {
         &self.records.operations
     }
 
+    /// Returns what each server did with its entries, and where its snapshot came from.
+    pub fn replicas(&self) -> &Replicas {
+        &self.records.replicas
+    }
+
+    /// Returns the clients' operations with their linearization points; none if the cluster's history is not checked.
+    pub fn linearization(&self) -> Option<&Linearization> {
+        self.records.linearization.as_ref()
+    }
+
     /// The entries that the logs of servers have lost.
     pub fn losses(&self) -> &Losses {
         &self.records.losses
@@ -147,12 +162,7 @@ impl Watch {
 
     /// Returns the longest log that any server has applied.
     pub fn applied_log(&self) -> &Log<kv::Command> {
-        // A guest's log is not known, so the commands that guests have delivered take its place.
-        if self.config.program.is_some() {
-            self.checkers.guests.delivered()
-        } else {
-            self.checkers.raft.applied_log()
-        }
+        self.checkers.applied_log(&self.config)
     }
 }
 
@@ -181,7 +191,7 @@ impl Subject for Watch {
         let watch = Watch {
             config: config.clone(),
             checkers: Checkers::new(config),
-            records: Records::default(),
+            records: Records::new(config),
             evidence: Evidence::default(),
             portable: true,
         };
@@ -205,7 +215,8 @@ impl Subject for Watch {
             self.evidence.observe(world);
         }
         let violations = &self.checkers.verdicts.violations()[earlier..];
-        self.records.observe(&self.config, self.roster(), world, violations, marks);
+        let applied_log = self.checkers.applied_log(&self.config);
+        self.records.observe(&self.config, self.checkers.roster, world, applied_log, violations, marks);
     }
 
     /// Returns true if the steps so far would be the same on every machine, so that a replay can be compared with them.

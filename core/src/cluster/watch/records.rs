@@ -1,5 +1,6 @@
 //! The records that only the page needs. No verdict depends on them.
 
+use super::highlight::{self, Highlighted};
 use super::marks::{self, Mark};
 use crate::check::Violation;
 use crate::cluster::achievements::Achievements;
@@ -10,6 +11,11 @@ use crate::cluster::member::Member;
 use crate::cluster::news::News;
 use crate::cluster::operations::Operations;
 use crate::cluster::roster::Roster;
+use crate::cluster::service::linearization::Linearization;
+use crate::cluster::service::replicas::Replicas;
+use crate::cluster::service::{events, replicas};
+use crate::protocols::kv::Command;
+use crate::protocols::raft::log::{Index, Log};
 use crate::sim::World;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
@@ -17,6 +23,10 @@ use alloc::vec::Vec;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Records {
     pub(super) operations: Operations,
+    pub(super) replicas: Replicas,
+    pub(super) linearization: Option<Linearization>,
+    /// The highest index that any server has applied.
+    applied: Index,
     pub(super) losses: Losses,
     pub(super) attempts: Attempts,
     pub(super) news: News,
@@ -25,18 +35,25 @@ pub(super) struct Records {
 }
 
 impl Records {
+    pub(super) fn new(config: &Config) -> Records {
+        let linearization = Linearization::applies_to(config).then(Linearization::default);
+        Records { linearization, ..Records::default() }
+    }
+
     /// Returns records that ignore all further steps.
     pub(super) fn stopped(self) -> Records {
         // A search copies its `Watch` often, and the operations are the largest part.
-        Records { is_stopped: true, operations: Operations::default(), ..self }
+        Records { is_stopped: true, operations: Operations::default(), linearization: None, ..self }
     }
 
-    /// Records the world's last step, which has caused `violations`, and appends its marks.
+    /// Records the world's last step, which has caused `violations`, and appends its marks. `applied_log` is the longest log that any
+    /// server has applied.
     pub(super) fn observe(
         &mut self,
         config: &Config,
         roster: Roster,
         world: &World<Member>,
+        applied_log: &Log<Command>,
         violations: &[Rc<Violation>],
         marks: &mut Vec<Mark>,
     ) {
@@ -45,6 +62,7 @@ impl Records {
         }
         let first = marks.len();
         let answered = self.operations.observe(world);
+        let highlights = self.observe_service(config, world, applied_log);
         self.attempts.observe(world);
         marks::append(world.last_step(), roster, violations, marks);
         self.news.observe(world, roster, &marks[first..], answered);
@@ -53,5 +71,30 @@ impl Records {
             self.losses.observe(world);
             self.achievements.observe(world, roster, &self.operations, marks, first);
         }
+        marks.extend(highlights.iter().map(|highlight| highlight.mark(world.last_step())));
+    }
+
+    /// Updates the records of the key/value service, and returns the step's highlights.
+    fn observe_service(
+        &mut self,
+        config: &Config,
+        world: &World<Member>,
+        applied_log: &Log<Command>,
+    ) -> Vec<Highlighted> {
+        let step = world.last_step();
+        let applied = replicas::applied(step, config.service, applied_log);
+        let snapshot = self.replicas.observe(world, &applied);
+        let committed = &applied[applied.partition_point(|one| one.index <= self.applied)..];
+        self.applied = committed.last().map_or(self.applied, |last| last.index);
+        let mut events = events::read(step, committed);
+        // A user's own `Clerk` has its own messages, and uses the retry timer for all its waiting.
+        if config.seating.service {
+            events.clear();
+        }
+        events.retain(|&(request, event)| self.operations.extend_path(request, event));
+        if let Some(linearization) = &mut self.linearization {
+            linearization.observe(config, step, applied_log, &events);
+        }
+        highlight::find(step, &events, snapshot.as_deref())
     }
 }

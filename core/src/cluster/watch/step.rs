@@ -1,6 +1,6 @@
 //! Queries about one step of a cluster, for checkers and records.
 
-use crate::cluster::member::{File, Member, Message, View, Wrapped};
+use crate::cluster::member::{File, Member, Message, Note, View, Wrapped};
 use crate::node::{Effect, FileOp, Node, NodeId};
 use crate::protocols::raft::{Message as RaftMessage, Role as RaftRole, Term, View as RaftView};
 use crate::protocols::{kv, mapreduce};
@@ -27,6 +27,11 @@ impl Step<Member> {
     /// Returns the server that this step changed, with its views of Raft before and after; none if it was down at either time.
     pub(crate) fn raft_change(&self) -> Option<(NodeId, &RaftView<kv::Command>, &RaftView<kv::Command>)> {
         self.change_of::<kv::Server>().map(|(node, before, after)| (node, &before.raft, &after.raft))
+    }
+
+    /// Returns true if a server or a client gave this reason in this step.
+    pub(crate) fn has_note(&self, note: kv::Note) -> bool {
+        self.notes().any(|given| *given == Note::Kv(note))
     }
 
     /// Returns the term that the server which this step changed led before the step; none if it was no leader.

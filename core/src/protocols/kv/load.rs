@@ -8,6 +8,7 @@ use super::text::Text;
 use super::view::Load;
 use crate::base::rng::{KeyedRng, Ratio};
 use alloc::format;
+use alloc::string::String;
 use serde::{Deserialize, Serialize};
 
 // Each decision about an operation has its own random draw. Other numbers here would change saved runs.
@@ -18,10 +19,14 @@ const DRAW_KIND_OF_WRITE: u64 = 3;
 const DRAW_HOT: u64 = 4;
 const DRAW_LOCK: u64 = 5;
 
+/// The bit of `Mix::keys` that asks for readable keys and values. `Mix` is released and gains no field, and the loads of earlier runs must
+/// keep their values.
+const READABLE: u32 = 1 << 31;
+
 /// The mix of operations in a load. All shares are in thousandths.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Mix {
-    /// The number of keys. They are named `k0`, `k1` and so on.
+    /// The number of keys. They are named `k0`, `k1` and so on. Of a mix that may be [readable](Mix::readable), use [`Mix::key_count`].
     pub keys: u32,
     /// The share of operations that always use `k0`. The others are spread evenly over all keys.
     pub hot: u32,
@@ -41,6 +46,43 @@ pub struct Mix {
 }
 
 impl Mix {
+    /// Returns this mix with keys and values that are easy to read. The keys are `x`, `y`, `z`, `u`, `v`, `w`, `k7` and so on. A value is a
+    /// letter for the client and the number of its request: `b12`.
+    #[must_use]
+    pub fn readable(self) -> Mix {
+        Mix { keys: self.keys | READABLE, ..self }
+    }
+
+    /// Returns the number of keys.
+    pub fn key_count(&self) -> u32 {
+        self.keys & !READABLE
+    }
+
+    fn is_readable(&self) -> bool {
+        self.keys & READABLE != 0
+    }
+
+    /// Returns the key with this number, counted from zero.
+    fn key(&self, number: u32) -> Text {
+        match ["x", "y", "z", "u", "v", "w"].get(number as usize) {
+            _ if !self.is_readable() => format!("k{number}").into(),
+            Some(&name) => name.into(),
+            None => format!("k{}", number + 1).into(),
+        }
+    }
+
+    /// Returns the value that the command `number` of a session writes. `position` chooses its client's letter.
+    pub(crate) fn value(&self, session: Session, position: usize, number: u64) -> String {
+        if !self.is_readable() {
+            return format!("{session}.{number}");
+        }
+        let letter = ('a'..='z').chain('A'..='Z').nth(position % 52).unwrap_or('a');
+        match session.incarnation {
+            0 | 1 => format!("{letter}{number}"),
+            life => format!("{letter}{number}'{life}"),
+        }
+    }
+
     /// Returns this mix without the kinds of operation that `service` does not support.
     #[must_use]
     pub fn on(self, service: Service) -> Mix {
@@ -65,14 +107,13 @@ impl Load {
     /// Returns the operation number `n`, counted from zero. It depends on the load's key, on `n` and on what the client
     /// has read. Each written value names its command, so all written values differ, and a value shows which writes
     /// produced it.
-    /// `session` and `number` identify the command that will carry the operation.
-    pub(super) fn operation(&self, n: u64, session: Session, number: u64, history: &History) -> Op {
-        let Mix { keys, hot, writes, cas, deletes, versions, .. } = self.mix;
+    /// `value` is what it writes, if it is a write.
+    pub(super) fn operation(&self, n: u64, value: String, history: &History) -> Op {
+        let Mix { hot, writes, cas, deletes, versions, .. } = self.mix;
         let rng = KeyedRng::new(self.key).key(n);
         let is_hot = rng.key(DRAW_HOT).happens(Ratio::per_mille(hot));
-        let key_number = if is_hot { 0 } else { rng.key(DRAW_KEY).below(keys) };
-        let key = Text::from(format!("k{key_number}"));
-        let value = format!("{session}.{number}");
+        let key_number = if is_hot { 0 } else { rng.key(DRAW_KEY).below(self.mix.key_count()) };
+        let key = self.mix.key(key_number);
         if !rng.key(DRAW_WRITE).happens(Ratio::per_mille(writes)) {
             return Op::Get { key };
         }
@@ -89,6 +130,8 @@ impl Load {
             }
             kind if kind < cas.saturating_add(deletes) => Op::Delete { key },
             _ if rng.key(DRAW_PUT_OR_APPEND).below(2) == 0 => Op::Put { key, value: value.into() },
+            // The letter of a readable value separates it from the one before.
+            _ if self.mix.is_readable() => Op::Append { key, value: value.into() },
             _ => Op::Append { key, value: format!(",{value}").into() },
         }
     }

@@ -196,8 +196,8 @@ impl Store {
         }
     }
 
-    /// Inserts a key and its value while a snapshot is decoded.
-    pub(super) fn restore(&mut self, key: Text, held: Held) {
+    /// Inserts a key and its value without an operation, as when a snapshot is decoded.
+    pub(crate) fn restore(&mut self, key: Text, held: Held) {
         self.0.insert(key, held);
     }
 
@@ -236,6 +236,11 @@ impl Store {
     /// Returns all keys with what they hold, sorted by key.
     pub fn iter(&self) -> impl Iterator<Item = (&Text, &Held)> {
         self.0.iter()
+    }
+
+    /// Returns the keys that begin with `prefix`, with what they hold, sorted by key.
+    pub fn with_prefix<'a>(&'a self, prefix: &'a Text) -> impl Iterator<Item = (&'a Text, &'a Held)> {
+        self.0.range(prefix..).take_while(|(key, _)| key.as_str().starts_with(prefix.as_str()))
     }
 }
 

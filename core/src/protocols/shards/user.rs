@@ -159,8 +159,9 @@ impl User {
 
     /// Queues the load's next operation if the user is idle: a put on the key that it has just read, or else a get of a random key.
     fn generate_operation(&mut self) {
-        let value = format!("{}.{}", self.courier.session, self.number());
+        let (session, next) = (self.courier.session, self.number());
         let Some(load) = self.load.as_mut().filter(|_| self.pending.is_none()) else { return };
+        let value = load.mix.value(session, session.client.index(), next);
         let rng = KeyedRng::new(load.key).key(load.begun);
         load.begun += 1;
         let just_read = self.history.last().filter(|last| last.op.is_read());
@@ -172,7 +173,7 @@ impl User {
                 }
                 None => {
                     let is_hot = rng.key(1).happens(Ratio::per_mille(load.mix.hot));
-                    let number = if is_hot { 0 } else { rng.key(2).below(load.mix.keys) };
+                    let number = if is_hot { 0 } else { rng.key(2).below(load.mix.key_count()) };
                     Op::Get { key: Text::from(format!("k{number}")) }
                 }
             },

@@ -159,7 +159,7 @@ impl Case<Watch> {
         let election = Time::ZERO + self.config.election_timeout.1 + self.config.election_timeout.0;
         let shift = last_acts[0].at.since(election).0;
         let mut acts: Vec<Planned<Act>> =
-            before.iter().filter(|planned| matches!(planned.act, Act::Load { .. })).cloned().collect();
+            before.iter().filter(|planned| planned.act.is_load()).cloned().collect();
         acts.iter_mut().for_each(|planned| planned.at = planned.at.min(election));
         acts.extend(
             last_acts.iter().map(|planned| Planned { at: Time(planned.at.0 - shift), ..planned.clone() }),

@@ -207,6 +207,13 @@ impl<S: Subject> Timeline<S> {
         acts[..begun].last().map(|recorded| &recorded.act)
     }
 
+    /// Returns the action of this branch that began with the step of this number, if one did.
+    pub fn action_at(&self, step: u64) -> Option<&S::Act> {
+        let acts = &self.branches[self.current].acts;
+        let last = acts[..acts.partition_point(|recorded| recorded.after < step)].last()?;
+        (last.after + 1 == step).then_some(&last.act)
+    }
+
     /// Returns the furthest moment that this branch has reached.
     pub fn end(&self) -> RunPosition {
         self.branches[self.current].about.end

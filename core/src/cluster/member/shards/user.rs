@@ -69,7 +69,7 @@ impl Part for User {
                 format!("{name} was asked to “{}”.", op(asked))
             }
             Input::Call { request: Request::Load { mix, .. }, .. } => {
-                format!("{name} starts a steady load over {} keys.", mix.keys)
+                format!("{name} starts a steady load over {} keys.", mix.key_count())
             }
             Input::Call { .. } => format!("{name}'s steady load ended."),
             _ if let Some(text) =

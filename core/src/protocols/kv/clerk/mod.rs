@@ -237,6 +237,11 @@ impl Node for Clerk {
 }
 
 impl Clerk {
+    /// Returns the operations that wait for the pending one to return, in their order.
+    pub fn queued(&self) -> impl Iterator<Item = &Op> {
+        self.queue.iter().filter_map(|(_, work)| if let Work::Do(op) = work { Some(op) } else { None })
+    }
+
     /// Handles the host's request: queues work, or starts or stops the load. `key` is the random seed of a new load.
     fn handle_request(&mut self, at: Time, request: Request, key: u64, out: &mut impl Outbox<Self>) {
         match request {
@@ -296,7 +301,10 @@ impl Clerk {
             return;
         }
         let Some(load) = &mut self.load else { return };
-        let op = load.operation(load.begun, self.session, self.next_number, &self.history);
+        // The clients are numbered after the servers.
+        let position = self.config.id.index().saturating_sub(self.config.servers.len());
+        let value = load.mix.value(self.session, position, self.next_number);
+        let op = load.operation(load.begun, value, &self.history);
         load.begun = load.begun.saturating_add(1);
         self.enqueue(Work::Do(op));
     }

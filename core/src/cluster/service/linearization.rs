@@ -1,0 +1,352 @@
+//! Gives each operation of a client a linearization point: a moment between its call and its return at which it took effect.
+//!
+//! One plain store executes the committed commands in the order of the log, each once. A write takes effect when that store executes it.
+//! An operation that changes nothing, such as a get, takes effect at a moment when the store would have given its answer. As long as
+//! every answer has such a moment, the points prove that the history is linearizable. An answer without one proves nothing yet, because
+//! another order than the log's may explain it. Only then is there a search.
+
+use super::events::{PathEvent, PathEventKind, RequestId};
+use super::refutation::refutes;
+use crate::base::fingerprint::fingerprint;
+use crate::base::time::Time;
+use crate::base::tree::Tree;
+use crate::check::StepTime;
+use crate::cluster::config::{Config, Coordination};
+use crate::cluster::member::{Kind, Member, Output, View};
+use crate::cluster::operations::was_asked;
+use crate::node::NodeId;
+use crate::protocols::kv::server::Host;
+use crate::protocols::kv::{Command, Op, Reply, Service, Session, Store, clerk};
+use crate::protocols::raft::log::{Index, Log};
+use crate::sim::{Step, WorldEvent};
+use alloc::rc::Rc;
+use alloc::vec::Vec;
+
+/// The number of operations that are kept of each client.
+const KEPT: u64 = 2_048;
+
+/// The number of time-outs that are kept of each operation.
+const MAX_RETRIES: usize = 8;
+
+/// The number of a client's latest operations among which the operation of a log entry is looked for.
+const MAX_LOOKUP: usize = 64;
+
+/// The number of searches in one run. With some rules off, a run has unexplained answers without end.
+const MAX_SEARCHES: u32 = 64;
+
+/// An operation with the times of its call, its effect and its return.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Interval {
+    /// The session of its client.
+    pub session: Session,
+    /// Its number in that session.
+    pub number: u64,
+    /// The operation.
+    pub op: Op,
+    /// True if an action asked for it; false if it is a part of the client's load.
+    pub asked: bool,
+    /// The moment of its call.
+    pub called: StepTime,
+    /// The times of its first time-outs.
+    pub retries: Vec<Time>,
+    /// The reply that the client accepted, and when.
+    pub returned: Option<(Reply, StepTime)>,
+    /// The moment at which its client crashed while it waited.
+    pub abandoned: Option<StepTime>,
+    /// Its linearization point; none if it has not taken effect, or if its answer is unexplained.
+    pub point: Option<Point>,
+    /// True if its answer does not fit the order of the log.
+    pub unexplained: bool,
+}
+
+/// A linearization point.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Point {
+    /// The step.
+    pub moment: StepTime,
+    /// A number that orders all points, also those of one step.
+    pub order: u64,
+}
+
+/// Whether the history of the clients is linearizable so far.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Linearizability {
+    /// The points give a valid order.
+    #[default]
+    Holds,
+    /// This answer does not fit the order of the log, but no search has shown that it fits no other order.
+    Unknown(Rc<Interval>),
+    /// No order explains the answers up to this one.
+    Violated(Rc<Interval>),
+}
+
+/// The latest operations of all clients, with their linearization points.
+#[derive(Clone, Debug, Default)]
+pub struct Linearization {
+    clients: Tree<NodeId, Client>,
+    store: Store,
+    /// The number of the last command that the store has executed of each session.
+    executed: Tree<Session, u64>,
+    applied: Index,
+    last_order: u64,
+    searches: u32,
+    verdict: Linearizability,
+}
+
+#[derive(Clone, Debug, Default)]
+struct Client {
+    intervals: Tree<(Time, u64), Rc<Interval>>,
+    /// True if its first operations are no longer kept.
+    is_truncated: bool,
+    /// The points at which its pending operation may have taken effect without changing the store, by the fingerprint of the reply.
+    candidates: Tree<u64, (Basis, Point)>,
+}
+
+/// The reason for a possible point. Each gives a valid order, and a later one is easier to understand in the picture.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Basis {
+    KeyHadValue,
+    ServerAnswered,
+    EntryApplied,
+}
+
+impl Interval {
+    /// Returns the moment from which its client no longer waits for it.
+    pub fn end(&self) -> Option<StepTime> {
+        self.returned.as_ref().map(|(_, moment)| *moment).or(self.abandoned)
+    }
+}
+
+impl Linearization {
+    /// Returns true if such a cluster has clients whose commands can be read in the log of our service.
+    pub fn applies_to(config: &Config) -> bool {
+        config.clients > 0
+            && config.servers > 0
+            && config.host == Host::Service
+            && !config.seating.service
+            && config.roster().all(Kind::Replica).next().is_none()
+    }
+
+    /// Returns the verdict so far.
+    pub fn verdict(&self) -> &Linearizability {
+        &self.verdict
+    }
+
+    /// Returns the latest `limit` operations that overlap the time from `from` to `to`, in the order of their calls. The flag is true if
+    /// these are all.
+    pub fn between(&self, from: Time, to: Time, limit: usize) -> (Vec<&Interval>, bool) {
+        let (mut found, mut is_complete) = (Vec::new(), true);
+        for (_, client) in self.clients.iter() {
+            let earlier = client.intervals.range(..=(to, u64::MAX)).rev().map(|(_, interval)| &**interval);
+            let overlapping = earlier.take_while(|interval| interval.end().is_none_or(|end| end.at >= from));
+            found.extend(overlapping.take(limit.saturating_add(1)));
+            is_complete &=
+                !client.is_truncated || client.intervals.first().is_some_and(|(key, _)| key.0 <= from);
+        }
+        found.sort_unstable_by_key(|interval| interval.called);
+        let excess = found.len().saturating_sub(limit);
+        (found.split_off(excess), is_complete && excess == 0)
+    }
+
+    /// Records a step with its `events`. `log` is the longest log that any server has applied.
+    pub(crate) fn observe(
+        &mut self,
+        config: &Config,
+        step: &Step<Member>,
+        log: &Log<Command>,
+        events: &[(RequestId, PathEvent)],
+    ) {
+        let now = StepTime { step: step.number, at: step.at };
+        while let Some(entry) = log.entry(self.applied + 1) {
+            self.applied += 1;
+            if let Some(command) = entry.command() {
+                self.execute(command, config.service, now);
+            }
+        }
+        for ((session, _), event) in events {
+            match event.kind {
+                PathEventKind::Read => self.offer_read(session.client, Basis::ServerAnswered, now),
+                PathEventKind::TimedOut => {
+                    let pending = self.clients.get_mut(&session.client).and_then(Client::pending_mut);
+                    if let Some(pending) = pending.filter(|pending| pending.retries.len() < MAX_RETRIES) {
+                        pending.retries.push(now.at);
+                    }
+                }
+                _ => {}
+            }
+        }
+        for deed in &step.deeds {
+            let WorldEvent::Handed { node, output: Output::Client(output) } = deed else { continue };
+            match output {
+                clerk::Output::Called { session, number, op } => {
+                    let asked = step.change.as_ref().is_some_and(was_asked);
+                    self.call((*session, *number), op, asked, now);
+                }
+                clerk::Output::Returned { reply, .. } => self.finish(config, *node, reply, now),
+            }
+        }
+        if let Some(change) = &step.change
+            && let (Some(View::Client(_)), None) = change.views()
+            && let Some(pending) = self.clients.get_mut(&change.node).and_then(Client::pending_mut)
+        {
+            pending.abandoned = Some(now);
+        }
+    }
+
+    fn call(&mut self, (session, number): RequestId, op: &Op, asked: bool, now: StepTime) {
+        let mut client = self.clients.remove(&session.client).unwrap_or_default();
+        if client.intervals.len() == KEPT
+            && let Some((&oldest, _)) = client.intervals.first()
+        {
+            client.intervals.remove(&oldest);
+            client.is_truncated = true;
+        }
+        let interval = Interval {
+            session,
+            number,
+            op: op.clone(),
+            asked,
+            called: now,
+            retries: Vec::new(),
+            returned: None,
+            abandoned: None,
+            point: None,
+            unexplained: false,
+        };
+        client.intervals.insert((now.at, now.step), Rc::new(interval));
+        client.candidates.clear();
+        self.clients.insert(session.client, client);
+        self.offer_read(session.client, Basis::KeyHadValue, now);
+    }
+
+    /// Executes a committed command. With versions a repeated command is executed again, and its version makes the store refuse it.
+    fn execute(&mut self, command: &Command, service: Service, now: StepTime) {
+        let Command { session, ref op, .. } = *command;
+        let owner = self.clients.get(&session.client).and_then(|client| client.owner_of(command));
+        let number = owner.map_or(command.number, |owner| owner.number);
+        let owner = owner.map(|owner| ((owner.called.at, owner.called.step), owner.end().is_none()));
+        if service == Service::Sessions {
+            if self.executed.get(&session).is_some_and(|&last| number <= last) {
+                return;
+            }
+            self.executed.insert(session, number);
+        }
+        let reply = self.store.apply(op);
+        if op.is_read() || reply != Reply::Done {
+            if let Some((_, true)) = owner {
+                self.offer(session.client, &reply, Basis::EntryApplied, now);
+            }
+            return;
+        }
+        let point = self.new_point(now);
+        if let Some((key, _)) = owner
+            && let Some(interval) =
+                self.clients.get_mut(&session.client).and_then(|one| one.intervals.get_mut(&key))
+        {
+            match interval.returned {
+                // “Maybe” leaves open whether and when a put takes effect.
+                None | Some((Reply::Maybe, _)) => Rc::make_mut(interval).point = Some(point),
+                Some(_) if self.verdict == Linearizability::Holds => {
+                    Rc::make_mut(interval).unexplained = true;
+                    self.verdict = Linearizability::Unknown(interval.clone());
+                }
+                Some(_) => {}
+            }
+        }
+        let waits_for_key = |client: &Client| client.pending().is_some_and(|one| one.op.key() == op.key());
+        let readers: Vec<NodeId> =
+            self.clients.iter().filter(|(_, client)| waits_for_key(client)).map(|(&node, _)| node).collect();
+        for reader in readers {
+            self.offer_read(reader, Basis::KeyHadValue, now);
+        }
+    }
+
+    /// Notes that a client's pending operation may take effect now, if it is a get.
+    fn offer_read(&mut self, client: NodeId, basis: Basis, now: StepTime) {
+        if let Some(Interval { op: Op::Get { key }, .. }) =
+            self.clients.get(&client).and_then(Client::pending)
+        {
+            let reply = self.store.read(key);
+            self.offer(client, &reply, basis, now);
+        }
+    }
+
+    /// Notes that a client's pending operation may take effect now, with this reply.
+    fn offer(&mut self, client: NodeId, reply: &Reply, basis: Basis, now: StepTime) {
+        let (point, reply) = (self.new_point(now), fingerprint(reply));
+        if let Some(client) = self.clients.get_mut(&client)
+            && client.candidates.get(&reply).is_none_or(|&(known, _)| known < basis)
+        {
+            client.candidates.insert(reply, (basis, point));
+        }
+    }
+
+    fn new_point(&mut self, moment: StepTime) -> Point {
+        self.last_order += 1;
+        Point { moment, order: self.last_order }
+    }
+
+    /// Gives a client's pending operation its answer, and the point that explains it.
+    fn finish(&mut self, config: &Config, client: NodeId, reply: &Reply, now: StepTime) {
+        let Some(client) = self.clients.get_mut(&client) else { return };
+        let candidate = client.candidates.get(&fingerprint(reply)).map(|&(_, point)| point);
+        let Some(pending) = client.pending_mut() else { return };
+        pending.returned = Some((reply.clone(), now));
+        pending.point = match reply {
+            Reply::Maybe => return,
+            Reply::Done => pending.point,
+            _ => candidate.filter(|_| pending.point.is_none()),
+        };
+        if pending.point.is_none() {
+            pending.unexplained = true;
+            let unexplained = Rc::new(pending.clone());
+            self.search(config, unexplained);
+        }
+    }
+
+    /// Updates the verdict after an unexplained answer.
+    fn search(&mut self, config: &Config, unexplained: Rc<Interval>) {
+        // The writes of replicated coordinators are not in this history. A put that is done fits at the end of any order.
+        let is_worth_it = (config.workers == 0 || config.coordinator == Coordination::Plain)
+            && !matches!(
+                (&unexplained.op, &unexplained.returned),
+                (Op::Put { .. } | Op::Append { .. }, Some((Reply::Done, _)))
+            )
+            && !matches!(self.verdict, Linearizability::Violated(_))
+            && self.searches < MAX_SEARCHES;
+        if is_worth_it {
+            self.searches += 1;
+            let (mut history, is_complete) = self.between(Time::ZERO, Time(u64::MAX), usize::MAX);
+            history.retain(|interval| interval.op.key() == unexplained.op.key());
+            if refutes(&history, is_complete) {
+                self.verdict = Linearizability::Violated(unexplained);
+                return;
+            }
+        }
+        if self.verdict == Linearizability::Holds {
+            self.verdict = Linearizability::Unknown(unexplained);
+        }
+    }
+}
+
+impl Client {
+    fn pending(&self) -> Option<&Interval> {
+        self.intervals.last().map(|(_, last)| &**last).filter(|last| last.end().is_none())
+    }
+
+    fn pending_mut(&mut self) -> Option<&mut Interval> {
+        let called = self.pending()?.called;
+        self.intervals.get_mut(&(called.at, called.step)).map(Rc::make_mut)
+    }
+
+    /// Returns the operation for which a command was sent. With the rule `retry-keeps-number` off, a retry has a higher number.
+    fn owner_of(&self, command: &Command) -> Option<&Interval> {
+        let mut latest = self.intervals.iter().rev().take(MAX_LOOKUP).map(|(_, interval)| &**interval);
+        latest.find(|one| {
+            one.session == command.session && one.number <= command.number && one.op == command.op
+        })
+    }
+}

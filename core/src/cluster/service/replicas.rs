@@ -1,0 +1,170 @@
+//! What each server did with the entries that it applied, and where its snapshots came from.
+
+use crate::base::tree::Tree;
+use crate::check::StepTime;
+use crate::cluster::member::Member;
+use crate::cluster::quorum::durable;
+use crate::node::NodeId;
+use crate::protocols::kv::state_machine::{Executed, StateMachine};
+use crate::protocols::kv::{self, Command, Note, Op, Reply, ServerView, Service, snapshot};
+use crate::protocols::raft::Message as RaftMessage;
+use crate::protocols::raft::log::{Index, Log};
+use crate::protocols::raft::snapshot::Snapshot;
+use crate::sim::{Step, World};
+use alloc::rc::Rc;
+use alloc::vec::Vec;
+use core::cell::OnceCell;
+use serde::Serialize;
+
+/// What applying a command did on one server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum ApplyResult {
+    /// The server executed it.
+    Executed,
+    /// The server skipped it as a duplicate (§8).
+    Skipped,
+    /// It changed nothing, because the key had another value or version than it expects.
+    Refused,
+}
+
+/// A command that a server applied in a step.
+#[derive(Clone, Copy)]
+pub(crate) struct Applied<'a> {
+    pub(crate) index: Index,
+    pub(crate) command: &'a Command,
+    pub(crate) result: ApplyResult,
+}
+
+/// A snapshot of a server, with its origin.
+#[derive(Debug)]
+pub struct SnapshotRecord {
+    /// The snapshot.
+    pub snapshot: Rc<Snapshot>,
+    /// The leader that sent it; none if the server took it itself.
+    pub from: Option<NodeId>,
+    /// The step in which the server took or installed it.
+    pub moment: StepTime,
+    state: OnceCell<StateMachine>,
+}
+
+impl SnapshotRecord {
+    /// Returns the state that the snapshot holds. Only the first call decodes it.
+    pub fn state(&self) -> &StateMachine {
+        self.state.get_or_init(|| snapshot::decode(&self.snapshot.data).unwrap_or_default())
+    }
+}
+
+/// The records of all servers.
+#[derive(Clone, Debug, Default)]
+pub struct Replicas {
+    /// The entries in the log of a running server that it applied, but did not execute.
+    exceptions: Tree<(NodeId, Index), ApplyResult>,
+    /// The snapshots of each server by their steps, from the one on its disk to the one in its memory.
+    snapshots: Tree<(NodeId, u64), Rc<SnapshotRecord>>,
+}
+
+impl Replicas {
+    /// Returns what applying the entry at `index` did. The server must have applied it since it started, and still have it in its log.
+    pub fn result(&self, server: NodeId, index: Index) -> ApplyResult {
+        self.exceptions.get(&(server, index)).copied().unwrap_or(ApplyResult::Executed)
+    }
+
+    /// Returns the record of the snapshot up to `index` that a server has in memory or on its disk.
+    pub fn snapshot(&self, server: NodeId, index: Index) -> Option<&SnapshotRecord> {
+        let all = self.snapshots.range((server, 0)..=(server, u64::MAX));
+        all.rev().map(|(_, record)| &**record).find(|record| record.snapshot.index == index)
+    }
+
+    /// Records the world's last step, in which a server applied the commands `applied`. Returns the snapshot that it took or installed.
+    pub(crate) fn observe(
+        &mut self,
+        world: &World<Member>,
+        applied: &[Applied<'_>],
+    ) -> Option<Rc<SnapshotRecord>> {
+        let step = world.last_step();
+        let Some((server, before, after)) = step.change_of::<kv::Server>() else {
+            // A server that crashes applies its log again, perhaps under other rules.
+            self.forget_results(step.change.as_ref()?.node, Index::MAX);
+            return None;
+        };
+        for applied in applied.iter().filter(|applied| applied.result != ApplyResult::Executed) {
+            self.exceptions.insert((server, applied.index), applied.result);
+        }
+        let snapshot = new_snapshot(before, after)?.clone();
+        let is_rewound = after.last_applied < before.last_applied;
+        self.forget_results(server, if is_rewound { Index::MAX } else { snapshot.index });
+        let on_disk = durable(world, server).log.base_index();
+        let all = self.snapshots.range((server, 0)..=(server, u64::MAX));
+        let outdated: Vec<_> =
+            all.take_while(|(_, record)| record.snapshot.index < on_disk).map(|(key, _)| *key).collect();
+        for key in &outdated {
+            self.snapshots.remove(key);
+        }
+        let (from, moment) = (snapshot_sender(step), StepTime { step: step.number, at: step.at });
+        let record = Rc::new(SnapshotRecord { snapshot, from, moment, state: OnceCell::new() });
+        self.snapshots.insert((server, step.number), record.clone());
+        Some(record)
+    }
+
+    fn forget_results(&mut self, server: NodeId, upto: Index) {
+        loop {
+            let Some((&key, _)) = self.exceptions.range((server, 0)..=(server, upto)).next() else { return };
+            self.exceptions.remove(&key);
+        }
+    }
+}
+
+/// Returns the commands that a server applied in this step. `log` is the longest log that any server has applied: it has the entries that
+/// a server received, applied and replaced by a snapshot all in this step.
+pub(crate) fn applied<'a>(
+    step: &'a Step<Member>,
+    service: Service,
+    log: &'a Log<Command>,
+) -> Vec<Applied<'a>> {
+    let Some((_, before, after)) = step.change_of::<kv::Server>() else { return Vec::new() };
+    if after.last_applied <= before.last_applied || snapshot_sender(step).is_some() {
+        return Vec::new();
+    }
+    let own_log = after.raft.delivered.as_ref().unwrap_or(&after.raft.log);
+    let mut applied: Vec<Applied<'_>> = (before.last_applied + 1..=after.last_applied)
+        .filter_map(|index| {
+            let command = own_log.entry(index).or_else(|| log.entry(index))?.command()?;
+            Some(Applied { index, command, result: ApplyResult::Executed })
+        })
+        .collect();
+    // A note does not say which entry was skipped, and a refusal leaves none. So the server's own code runs again on its earlier state.
+    let is_conditional =
+        |applied: &Applied<'_>| matches!(applied.command.op, Op::Cas { .. } | Op::PutAt { .. });
+    if step.has_note(Note::SkippedDuplicate) || applied.iter().any(is_conditional) {
+        let mut machine = StateMachine { store: before.store.clone(), sessions: before.sessions.clone() };
+        for Applied { index, command, result } in &mut applied {
+            let request = (*index, command.session, command.number);
+            let awaited = before.waiting.iter().any(|one| (one.index, one.session, one.number) == request);
+            *result = match machine.apply(command, awaited, service, before.rules) {
+                Executed::Now(reply) if command.op.is_read() || reply == Reply::Done => ApplyResult::Executed,
+                Executed::Now(_) => ApplyResult::Refused,
+                Executed::Before(_) | Executed::LongBefore => ApplyResult::Skipped,
+            };
+        }
+    }
+    applied
+}
+
+fn new_snapshot<'a>(before: &ServerView, after: &'a ServerView) -> Option<&'a Rc<Snapshot>> {
+    let old = before.raft.snapshot.as_ref().map(|old| old.index);
+    after.raft.snapshot.as_ref().filter(|new| Some(new.index) != old)
+}
+
+/// Returns the leader whose snapshot a server installed in this step.
+fn snapshot_sender(step: &Step<Member>) -> Option<NodeId> {
+    let (_, before, after) = step.change_of::<kv::Server>()?;
+    let snapshot = new_snapshot(before, after)?;
+    match step.raft_arrival()? {
+        (from, RaftMessage::InstallSnapshot { .. }) => Some(from),
+        // A guest's messages have no known meaning, but it cannot take a snapshot of entries that it never had.
+        (from, RaftMessage::Guest(_)) if snapshot.index > before.raft.log.last_index() => Some(from),
+        _ => None,
+    }
+}

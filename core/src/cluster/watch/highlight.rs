@@ -1,0 +1,91 @@
+//! Highlights: the events of a service or a job that the page slows down for.
+//!
+//! This is the extension point of [`MarkKind`], which is released and gains no variant. A highlight's mark has the kind
+//! [`MarkKind::Feat`] with the highlight's sentence, and [`Mark::highlight`] tells it from an achievement.
+
+use super::marks::{Mark, MarkKind};
+use crate::cluster::member::{Member, Note};
+use crate::cluster::service::events::{PathEvent, PathEventKind, RequestId};
+use crate::cluster::service::replicas::SnapshotRecord;
+use crate::node::NodeId;
+use crate::protocols::mapreduce;
+use crate::sim::Step;
+use alloc::vec::Vec;
+
+macro_rules! highlights {
+    ($($item:ident $sentence:literal;)+) => {
+        /// An event that shows how a service or a job copes with faults.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        #[non_exhaustive]
+        pub enum Highlight { $(#[doc = $sentence] $item,)+ }
+
+        impl Highlight {
+            const ALL: &[Highlight] = &[$(Highlight::$item),+];
+
+            /// Returns the sentence of its mark.
+            pub const fn sentence(self) -> &'static str {
+                match self { $(Highlight::$item => $sentence,)+ }
+            }
+        }
+    };
+}
+
+highlights! {
+    DuplicateSkipped "A server skipped a duplicate in its log.";
+    RetryRemembered "A server answered a retry from its session table.";
+    SnapshotTaken "A server took a snapshot.";
+    SnapshotInstalled "A server installed the leader's snapshot.";
+    ReplyLost "The reply to a client was lost.";
+    RequestTimedOut "A client's request timed out.";
+    TaskTimedOut "A task timed out.";
+}
+
+impl Mark {
+    /// Returns the highlight that this mark stands for; none for any other mark.
+    pub fn highlight(&self) -> Option<Highlight> {
+        Highlight::ALL.iter().copied().find(|one| self.kind == MarkKind::Feat(one.sentence()))
+    }
+}
+
+/// A highlight of one step.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Highlighted {
+    pub(crate) what: Highlight,
+    /// The server or the coordinator; for a lost reply and a time-out, the client.
+    pub(crate) node: NodeId,
+    /// The request that it is about, with the event on its path.
+    pub(crate) request: Option<(RequestId, PathEvent)>,
+}
+
+impl Highlighted {
+    pub(super) fn mark(&self, step: &Step<Member>) -> Mark {
+        let kind = MarkKind::Feat(self.what.sentence());
+        Mark { at: step.at, step: step.number, node: Some(self.node), kind }
+    }
+}
+
+/// Returns the highlights of a step, which has these events and in which a server may have got a new snapshot.
+pub(super) fn find(
+    step: &Step<Member>,
+    events: &[(RequestId, PathEvent)],
+    snapshot: Option<&SnapshotRecord>,
+) -> Vec<Highlighted> {
+    let of_requests = events.iter().filter_map(|&(request, event)| {
+        let (what, node) = match event.kind {
+            PathEventKind::Skipped => (Highlight::DuplicateSkipped, event.node),
+            PathEventKind::Remembered => (Highlight::RetryRemembered, event.node),
+            PathEventKind::ReplyLost => (Highlight::ReplyLost, request.0.client),
+            PathEventKind::TimedOut => (Highlight::RequestTimedOut, request.0.client),
+            _ => return None,
+        };
+        Some(Highlighted { what, node, request: Some((request, event)) })
+    });
+    let of_node = match snapshot {
+        Some(SnapshotRecord { from: Some(_), .. }) => Some(Highlight::SnapshotInstalled),
+        Some(_) => Some(Highlight::SnapshotTaken),
+        None => (step.notes().any(|note| *note == Note::MapReduce(mapreduce::Note::Overdue)))
+            .then_some(Highlight::TaskTimedOut),
+    };
+    let of_node = of_node.zip(step.node()).map(|(what, node)| Highlighted { what, node, request: None });
+    of_requests.chain(of_node).collect()
+}

@@ -86,16 +86,18 @@ describe("an open story", () => {
     };
     Object.assign(connection, { playTo });
     stand(10, 1);
-    const story = new OpenStory(connection, told, { listed: listed("a"), lesson: null, next: null });
+    const story = new OpenStory(connection, told, { listed: listed("a"), lesson: null, next: null, previous: null });
     return { connection, story, moments, stand, view: () => connection.view as View };
   };
 
-  test("a right answer is followed by the words that explain it", () => {
+  test("a right answer gets its verdict, and then the words that explain it", () => {
     const { story, moments, view } = opened();
     expect(story.asked(view())).toBe(question);
     story.pick(1);
     expect(story.goOn()).toBe(true);
-    expect(moments).toEqual([40]);
+    expect(story.verdict(view())).toMatchObject({ answer: 1 });
+    story.goOn();
+    expect(moments).toEqual([30, 40]);
     expect(story.answered(view())).toEqual({ question, answer: 1, scene: 0, isKnown: true });
     expect(story.asked(view())).toBeNull();
   });
@@ -144,10 +146,10 @@ describe("an open story", () => {
 
 describe("the course", () => {
   const course = [
-    { title: "One", about: "", lessons: ["a", "b", "gone"] },
-    { title: "Two", about: "", lessons: ["c"] },
+    { system: "Raft", title: "One", about: "", lessons: ["a", "b", "gone"] },
+    { system: "Raft", title: "Two", about: "", lessons: ["c"] },
   ];
-  const all = lessons({ course, stories: ["a", "b", "c", "d"].map((name) => listed(name)), template: "" });
+  const all = lessons({ course, stories: ["a", "b", "c", "d"].map((name) => listed(name)) });
   const next = (...done: string[]) =>
     firstUnfinished(all, { done: new Map(done.map((name) => [name, null])) })?.story.name;
 

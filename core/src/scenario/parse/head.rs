@@ -45,7 +45,7 @@ pub(in crate::scenario) const HEAD: &[Syntax<Setting>] = &[
     }),
     Syntax::new(
         "panel logs",
-        "what opens beside the story; also `kv`, `history`, `mapreduce`, `checks`, `steps` and `rules`",
+        "what the page shows with the story: `kv` and `history` open the picture of the service; also `mapreduce`, `checks`, `steps` and `rules`",
         |rest, scenario| {
             let panel = PANELS.into_iter().find(|&panel| panel == rest);
             let why = || LineError::Why(format!("`{rest}` is not a panel: use {}", PANELS.join(", ")));

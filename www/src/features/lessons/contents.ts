@@ -1,5 +1,6 @@
 // The lessons as a table of contents: which story comes where, which one is next, and how one is opened.
 
+import { STORY } from "@splitbrain/shared/link.js";
 import type { Connection } from "../../engine/connection.js";
 import { type Chapter, type Listed, type Listing, listing } from "../../engine/stories.js";
 import { OpenStory } from "./open-story.js";
@@ -16,7 +17,7 @@ export interface Lesson {
 }
 
 /** The lessons of all chapters in order. */
-export function lessons({ course, stories }: Listing): Lesson[] {
+export function lessons({ course, stories }: Pick<Listing, "course" | "stories">): Lesson[] {
   const named = new Map(stories.map((story) => [story.name, story]));
   return course.flatMap((chapter) =>
     chapter.lessons.flatMap((name, i) => {
@@ -25,6 +26,11 @@ export function lessons({ course, stories }: Listing): Lesson[] {
     }),
   );
 }
+
+export const addressOf = ({ name }: Pick<Listed, "name">): string => STORY + name;
+
+/** Returns the name of a system's section in the catalogue: `key-value` for Key/value. */
+export const sectionOf = (system: string): string => system.toLowerCase().replaceAll(/\W+/g, "-");
 
 /** Returns true if a story is a challenge: it has a task and no questions. */
 export const isChallenge = ({ questions, goal }: Pick<Listed, "questions" | "goal">): boolean =>
@@ -80,6 +86,7 @@ export async function openStory(
     listed,
     lesson: all[lessonIndex] ?? null,
     next: (lessonIndex >= 0 && all[lessonIndex + 1]) || null,
+    previous: all[lessonIndex - 1] ?? null,
   });
   // From now on, the open story is notified of the user's actions, so that it notices when the run no longer follows it.
   watch(connection);

@@ -27,7 +27,7 @@ export class Goal extends Connected {
     css`
       .allowed {
         margin: 0 0 10px;
-        gap: 6px 18px;
+        gap: 2px 14px;
         font-size: 13px;
       }
       .allowed li {
@@ -62,47 +62,49 @@ export class Goal extends Connected {
   @property({ attribute: false }) goal!: Task;
   @property({ attribute: false }) judged: Judged | null = null;
   @property({ type: Number }) hints = 0;
+  @property({ type: Boolean }) hasBegun = false;
+  @property({ type: Boolean }) playing = false;
+  @property({ type: Boolean }) shown = false;
 
   /** Draws the task as open, failed or solved, or the steps of our solution, with the hints so far and the buttons that fit that state. */
   override render() {
-    const { goal, story, judged } = this;
-    const state = story.shown ? "open" : (judged?.state ?? "open");
+    const { goal, judged } = this;
+    const state = this.shown ? "open" : (judged?.state ?? "open");
     if (state === "solved") return this.#drawSolved(judged?.spent ?? 0);
     return html`<div class="card ${state === "failed" ? "hold" : ""}" role="group" aria-label="Task">
-      <h3>${goal.task}</h3>
+      <span class="label">Your task</span><h3>${goal.task}</h3>
       ${
-        story.shown
+        this.shown
           ? html`<p class="state" role="status">This run solves it:</p><ol aria-label="Solution">${goal.deeds.map((deed) => html`<li>${deed}</li>`)}</ol>`
           : state === "failed"
             ? html`<p class="state" role="alert"><span class="mark">✗</span> ${judged?.why}</p>`
             : html`${this.#drawAllowedActions()} ${this.#drawStatus()}`
       }
-      ${this.hints > 0 && !story.shown ? html`<ol aria-label="Hints">${goal.hints.slice(0, this.hints).map((hint) => html`<li>${hint}</li>`)}</ol>` : nothing}
+      ${this.hints > 0 && !this.shown ? html`<ol aria-label="Hints">${goal.hints.slice(0, this.hints).map((hint) => html`<li>${hint}</li>`)}</ol>` : nothing}
       ${this.#drawButtons(state)}</div>`;
   }
 
   /** Draws the buttons of an unsolved task: try again, play on, show a hint, start again, and watch the solution, as far as they apply. */
   #drawButtons(state: Judged["state"]) {
-    const { goal, story, judged } = this;
-    const { view } = this.connection;
-    const isAttempting = state === "open" && !story.shown;
-    return html`<div class="row">
-        ${state === "failed" || story.shown ? this.#againButton(story.shown ? "Try it yourself" : "Try again", "primary") : nothing}
+    const { goal, story, hasBegun } = this;
+    const isAttempting = state === "open" && !this.shown;
+    return html`<div class="row way-on">
+        ${state === "failed" || this.shown ? this.#againButton(this.shown ? "Try it yourself" : "Try again", "primary") : nothing}
         ${
-          isAttempting && judged?.spent && !this.connection.playing
+          isAttempting && hasBegun && !this.playing
             ? html`<button class="primary" title="Play the run (Space)" @click=${() => this.connection.play()}>See what happens</button>`
             : nothing
         }
         ${
-          this.hints < goal.hints.length && !story.shown
+          this.hints < goal.hints.length && !this.shown
             ? html`<button
                 title="Show ${this.hints === 0 ? "a hint" : "one more hint"}"
                 @click=${() => story.hint()}
               >Hint <span class="soft">${this.hints + 1} of ${goal.hints.length}</span></button>`
             : nothing
         }
-        ${isAttempting && view && story.hasBegun(view) ? this.#againButton("Start again") : nothing}
-        ${story.shown ? nothing : html`<button title="Open a run that reaches the goal" @click=${() => void story.solve()}>Watch a solution</button>`}
+        ${isAttempting && hasBegun ? this.#againButton("Start again") : nothing}
+        ${this.shown ? nothing : html`<button title="Open a run that reaches the goal" @click=${() => void story.solve()}>Watch a solution</button>`}
       </div>`;
   }
 
@@ -115,15 +117,18 @@ export class Goal extends Connected {
     const { goal, judged } = this;
     if (judged?.due)
       return html`<p class="state soft">This state must last for ${span(judged.due - judged.at)} more. ${
-        this.connection.playing ? "You only need to wait, so time runs faster." : "You only need to wait: press Play."
+        this.playing ? "You only need to wait, so time runs faster." : "You only need to wait: press Play."
       }</p>`;
+    if (this.hasBegun && judged?.why) return html`<p class="state">${judged.why}</p>`;
     const places = new Set(goal.allowance.filter(({ most }) => most !== 0).map(({ what }) => kindOf(what).at));
     const noun = this.connection.view?.frame.protocol ? "node" : "server";
     const onStage = [...places].flatMap((place) => (place === "node" ? `a ${noun}` : (ON_STAGE[place] ?? [])));
     const where = onStage.length > 0 ? `Click ${list(onStage, "or")} to act on it.` : "Click what you want to do.";
-    const partitionHint = places.has("partition") ? ` Draw a line through the ring to separate ${noun}s.` : "";
-    const menuHint = places.has("menu") ? " The button “Break something” has more." : "";
-    return html`<p class="state soft">${judged?.spent ? judged.why : `${where}${partitionHint}${menuHint} You have ${span(goal.within)} of the cluster's time.`}</p>`;
+    const partitionHint = places.has("partition") ? ` A line drawn through the ring separates ${noun}s.` : "";
+    const needsRing = this.story.panel === "kv" && (places.has("link") || places.has("partition"));
+    const viewHint = needsRing ? " The view “Ring” shows the links." : "";
+    const menuHint = places.has("menu") ? " The menu “More faults” has more." : "";
+    return html`<p class="state soft">${where}${viewHint}${partitionHint}${menuHint} You have ${span(goal.within)} of the cluster's time.</p>`;
   }
 
   #drawAllowedActions() {
@@ -157,7 +162,7 @@ export class Goal extends Connected {
       case "kv":
       case "rules":
       case "mapreduce":
-        return link("Open the panel that does it", () => send(this, "sb-tab", at));
+        return link("Show where it is done", () => send(this, "sb-tab", at));
       default:
         return name;
     }

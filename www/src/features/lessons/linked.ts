@@ -64,7 +64,7 @@ async function customStory(reference: string): Promise<FileText | null> {
 async function findBuiltIn(reference: string): Promise<Listed> {
   const listed = (await listing()).stories.find(({ name }) => name === reference);
   if (!listed)
-    throw new Error(`There is no story “${reference.slice(0, 80)}” here. The Stories tab lists all of them.`);
+    throw new Error(`There is no story “${reference.slice(0, 80)}” here. Learn lists all of them.`);
   return listed;
 }
 

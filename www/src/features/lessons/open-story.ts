@@ -36,6 +36,8 @@ export interface StoryContext {
   readonly lesson: Lesson | null;
   /** The lesson after it. */
   readonly next: Lesson | null;
+  /** The lesson before it. */
+  readonly previous: Lesson | null;
 }
 
 /** A question that the user has answered or skipped. */
@@ -81,6 +83,10 @@ export class OpenStory {
   readonly #answers = new Map<Question, number | null>();
   /** The beginning of the scene in which the user changed the run; null if it was not changed. */
   #divergedAt: RunPosition | null = null;
+  /** The question whose verdict the user has yet to read. The story waits for that. */
+  #unread: Question | null = null;
+  /** The questions whose verdict the user has read. */
+  readonly #read = new Set<Question>();
   #isChecking = false;
   #isFastForwarding = false;
 
@@ -88,7 +94,7 @@ export class OpenStory {
     connection: Connection,
     story: Pick<Story, "title" | "paper" | "panel" | "beats" | "questions" | "take" | "goal" | "end" | "script"> &
       Partial<Pick<Story, "report">>,
-    context: StoryContext = { listed: null, lesson: null, next: null },
+    context: StoryContext = { listed: null, lesson: null, next: null, previous: null },
   ) {
     this.#connection = connection;
     this.#script = story.script;
@@ -139,6 +145,7 @@ export class OpenStory {
 
   /** Returns the question that waits for an answer at the moment shown; null if there is none. */
   asked(view: View): Question | null {
+    if (this.#unread) return null;
     const { moment } = view.frame;
     /** Returns true if the question is unanswered, the run follows the story, and the moment lies between asking and revealing it. */
     const isOpen = (question: Question) =>
@@ -159,6 +166,18 @@ export class OpenStory {
     if (this.sceneAt(view) - scene > 1) return null;
     // `end` is the furthest moment that the run has reached, so an answer stays revealed when the user goes back.
     return { question, answer, scene, isKnown: isReached(end, answeredAt(question)) };
+  }
+
+  /** Returns the user's last answer from the moment at which the run reveals the right one until the user goes on, at any moment shown. */
+  verdict(view: View): Answered | null {
+    const question = this.#unread;
+    if (!question || !isReached(view.frame.end, answeredAt(question))) return null;
+    const scene = sceneAt(this.scenes, askedAt(question));
+    return { question, answer: this.#answers.get(question) ?? null, scene, isKnown: true };
+  }
+
+  hasHadVerdict(question: Question): boolean {
+    return this.#read.has(question);
   }
 
   /** Returns true if the run has reached the story's task, and no question is open. */
@@ -193,43 +212,79 @@ export class OpenStory {
   }
 
   /**
-   * Plays to the story's next scene or question. An open question first gets the picked answer, or is skipped. Returns false if nothing
-   * follows, or if the user has changed the run.
+   * Plays to the story's next scene, question or verdict. An open question first gets the picked answer, if there is one. Returns false
+   * if nothing follows, or if the user has changed the run.
    */
   goOn(): boolean {
     const { view } = this.#connection;
+    const verdict = view && this.verdict(view);
+    if (verdict) return this.#leaveVerdict(verdict, view);
     if (!view || !this.isFollowed(view)) return false;
     const asked = this.asked(view);
     if (asked) {
       this.#answers.set(asked, this.picked);
+      this.#unread = asked;
       this.picked = null;
       this.changed();
       // The moment shown already reveals the answer, so the run stays here while the user reads it.
       if (isReached(view.frame.moment, answeredAt(asked))) return true;
     }
-    const next = this.next(view);
+    return this.#playTo(this.next(view));
+  }
+
+  /** Closes a verdict. Plays on, unless the moment of the answer has something new to read: a scene, a question, the task or the end. */
+  #leaveVerdict({ question, scene }: Answered, view: View): boolean {
+    this.#closeVerdict();
+    if (this.isQuiz || !this.isFollowed(view)) return false;
+    // The user may have gone back to the step that decided the question.
+    const hasGoneBack = !isReached(view.frame.moment, answeredAt(question));
+    const from = hasGoneBack ? answeredAt(question) : view.frame.moment;
+    const isAskedThere = this.questions.some((one) => !this.#answers.has(one) && isReached(from, askedAt(one)));
+    if (sceneAt(this.scenes, from) === scene && !isAskedThere && !isReached(from, this.end))
+      return this.#playTo(this.#nextAfter(from));
+    if (hasGoneBack) this.#connection.goTo(from.at, from.step);
+    return true;
+  }
+
+  #closeVerdict(): void {
+    if (this.#unread) this.#read.add(this.#unread);
+    this.#unread = null;
+    this.changed();
+  }
+
+  #playTo(next: RunPosition | null): boolean {
     // A step of 0 means that only the time matters.
     if (next) this.#connection.playTo(next.at, next.step || undefined);
     return next !== null;
   }
 
-  skip(): void {
+  /** Plays to the answer of the open question, without a guess. */
+  reveal(): void {
     this.picked = null;
     this.goOn();
   }
 
+  /** Like `reveal`, but the story does not wait at the answer. A presentation shows the answer on a slide of its own. */
+  skip(): void {
+    this.#unread = null;
+    this.reveal();
+    this.#unread = null;
+  }
+
   /**
-   * Returns the moment at which playing stops next: a scene, a question, the moment that reveals a wrong or skipped answer, or the end.
-   * Returns null after the end.
+   * Returns the moment at which playing stops next: a scene, a question, the moment that reveals its answer, or the end. Returns null
+   * after the end.
    */
   next(view: View): RunPosition | null {
+    return this.#nextAfter(view.frame.moment);
+  }
+
+  #nextAfter(moment: RunPosition): RunPosition | null {
     const stops = this.questions.flatMap((question) => {
-      const answer = this.#answers.get(question);
-      if (answer === undefined) return [askedAt(question), answeredAt(question)];
-      const isRight = answer !== null && question.choices[answer]?.right;
-      return isRight || isReached(view.frame.end, answeredAt(question)) ? [] : [answeredAt(question)];
+      if (!this.#answers.has(question)) return [askedAt(question), answeredAt(question)];
+      return this.#read.has(question) ? [] : [answeredAt(question)];
     });
-    return nextPosition([...this.scenes, ...stops, this.end], view.frame.moment);
+    return nextPosition([...this.scenes, ...stops, this.end], moment);
   }
 
   /** Goes to the beginning of this scene, or of the one before. */
@@ -251,6 +306,8 @@ export class OpenStory {
     const scene = this.scenes[number - 1];
     const { view } = this.#connection;
     if (!scene || !view) throw new Error(`This story has no such beat. Choose one from 1 to ${this.scenes.length}.`);
+    this.#unread = null;
+    this.#read.clear();
     // A question that the user jumps over is skipped. It is asked when the user goes back.
     for (const question of this.questions) {
       if (!isReached(scene, answeredAt(question))) this.#answers.delete(question);
@@ -269,7 +326,14 @@ export class OpenStory {
   /** Notes that the user has done something to the cluster. Before the end of the story, the run then no longer follows it. */
   acted(): void {
     const { view } = this.#connection;
-    if (!view || isReached(view.frame.moment, this.end)) return;
+    if (!view) return;
+    // The run can no longer reveal the answer, so the question is asked again when the user returns to the story.
+    if (this.#unread && !this.verdict(view)) {
+      this.#answers.delete(this.#unread);
+      this.#unread = null;
+    }
+    this.#closeVerdict();
+    if (isReached(view.frame.moment, this.end)) return;
     this.#divergedAt ??= this.scenes[this.sceneAt(view)] ?? null;
     this.changed();
   }

@@ -17,8 +17,6 @@ class OwnStory {
   /** An error in the text, at its line if it has one. */
   problem: ScriptProblem | null = null;
   busy = false;
-  /** True until a text that was just written has been brought into view. */
-  isNew = false;
   changed: () => void = () => {};
 
   get draft(): Draft {
@@ -54,7 +52,6 @@ class OwnStory {
     await this.working(async () => {
       if (connection.view?.config.protocol) await extras.allowPrograms();
       const text = await extras.writeStory(await connection.script(), TITLE);
-      this.isNew = true;
       this.begin(text);
     });
   }
@@ -63,7 +60,6 @@ class OwnStory {
   async beginReport(): Promise<void> {
     await this.working(async () => {
       const { template } = await listing();
-      this.isNew = true;
       this.begin(template);
     });
   }

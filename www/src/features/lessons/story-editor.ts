@@ -1,4 +1,4 @@
-// Stories that a visitor writes: made of the run on the stage, or opened from a file; edited, and run beside the text.
+// The page on which a visitor writes a story: a wide editor beside the reference of the language.
 
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
@@ -13,18 +13,76 @@ import "../../ui/drafts/status.js";
 import { encode, STORY } from "@splitbrain/shared/link.js";
 import { LIMITS } from "../../ui/files/limits.js";
 import { readText } from "../../ui/files/read.js";
-import { Panel } from "../../ui/panel.js";
+import { Connected } from "../../ui/panel.js";
 import { ownStory } from "./own-story.js";
 
+const EXAMPLE = `title Who can still elect a leader?
+servers 5
+
+until a leader
+name OLD the leader
+crash OLD
+> OLD led, and has just crashed. Four servers are left.
+question Can they elect a new leader?
+answer No, because one server is missing: no leader
+because Three votes of five are enough.
+answer Yes, because four of five are a majority: a leader
+because A candidate needs three votes, and four servers can still vote.
+until a leader within 5 s
+answered
+take A majority can go on without the others.
+`;
+
 @customElement("sb-own-story")
-export class OwnStory extends Panel {
+export class OwnStory extends Connected {
   static override styles = css`
-    section > * + * {
+    :host {
+      --editor-height: max(280px, 100dvh - 340px);
+      max-width: 1320px;
+      margin: 0 auto;
+    }
+    section {
+      padding: 18px clamp(16px, 3vw, 32px);
+    }
+    section > * + *,
+    .text > * + * {
       margin-top: 10px;
+    }
+    a {
+      display: inline-flex;
+      align-items: center;
+      min-height: var(--touch);
+      color: var(--accent);
+    }
+    h1 {
+      margin: 2px 0 0;
+      font-size: 24px;
+    }
+    .draft {
+      display: flex;
+      flex-wrap: wrap;
+      gap: 20px;
+    }
+    .text {
+      flex: 2 1 520px;
+      min-width: 0;
+    }
+    .reference {
+      flex: 1 1 280px;
+      max-height: calc(var(--editor-height) + 70px);
+      padding: 14px 16px;
+      overflow: auto;
+      border: 1px solid var(--line);
+      border-radius: 8px;
+      background: var(--card);
+    }
+    .reference details {
+      padding: 5px 0;
+      border-top: 1px solid var(--line);
     }
     textarea {
       width: 100%;
-      min-height: 240px;
+      min-height: var(--editor-height);
     }
     dl {
       grid-template-columns: minmax(0, 1fr);
@@ -49,27 +107,19 @@ export class OwnStory extends Panel {
   override connectedCallback() {
     super.connectedCallback();
     ownStory.changed = () => this.requestUpdate();
+    this.requestUpdate();
+    void this.#fetchEditor();
   }
 
-  protected override updated() {
-    if (!ownStory.isNew) return;
-    ownStory.isNew = false;
-    this.scrollIntoView({ block: "start" });
-  }
-
-  /** Draws the buttons that begin a story, its editor, and any error. The editor comes with the first text, and stays if that is deleted. */
+  /** Draws the buttons that begin a story, its editor, and any error. */
   override render() {
-    const { problem, busy } = ownStory;
-    if (ownStory.text || ownStory.draft.asides.length > 0) void this.#fetchEditor();
+    const { busy } = ownStory;
     return html`<section aria-label="Your own story">
-      <h2>Your own story</h2>
-      <p class="soft">A story says how a cluster begins and what is done to it. Create one from the current run, and add your narration.</p>
+      <a href="#learn">← Learn</a>
+      <h1>Write your own story</h1>
+      <p class="soft">A story says how a cluster begins and what is done to it. To begin with a run of yours, choose Share there, and then “Make this a story”.</p>
       <div class="row">
-        <button
-          title="Writes the cluster and all actions up to this moment as a story"
-          ?disabled=${busy}
-          @click=${() => void ownStory.write(this.connection)}
-        >Make this run a story</button>
+        <button title="Begins a short story with a question" ?disabled=${busy} @click=${() => ownStory.begin(EXAMPLE)}>Begin with an example</button>
         ${drawFileButton({ label: "Open a file…", title: "Opens a story that was saved as a file", name: "Story file", accept: "text/plain,.txt" }, (event) => this.#openFile(event))}
         <button
           title="Begins a story like those of the museum: the symptom, a run that shows it, and the fix"
@@ -77,17 +127,17 @@ export class OwnStory extends Panel {
           @click=${() => void ownStory.beginReport()}
         >Template for a bug report</button>
       </div>
-      ${this.editorState === "none" ? nothing : this.#drawDraft()}
+      <div class="draft"><div class="text">${this.#drawDraft()}</div>${this.#drawReference()}</div></section>`;
+  }
+
+  #drawDraft() {
+    const { busy, problem } = ownStory;
+    return html`${this.#editor()}
       ${
         problem
           ? html`<p class="hold" role="alert">${problem.line === null ? "" : `Line ${problem.line}: `}${withCode(problem.message)}</p>`
           : nothing
-      }</section>`;
-  }
-
-  #drawDraft() {
-    const { busy } = ownStory;
-    return html`${this.#editor()}
+      }
       <sb-draft-status .draft=${ownStory.draft} file="story.txt" @restore=${(event: CustomEvent<string>) => ownStory.replace(event.detail)}></sb-draft-status>
       <div class="row">
         <button
@@ -101,15 +151,19 @@ export class OwnStory extends Panel {
         <button title="Saves the text as a file" @click=${() => download("story.txt", [ownStory.text])}>Save as file</button>
         <button title="A link that opens the page with this story" ?disabled=${busy} @click=${() => void this.#copy("link")}>Copy link</button>
         <button title="Lines of HTML that show the story in a page of yours" ?disabled=${busy} @click=${() => void this.#copy("snippet")}>Copy snippet</button>
-      </div>
+      </div>`;
+  }
+
+  #drawReference() {
+    return html`<div class="reference" role="group" aria-label="Language reference"><h2 class="title">Language reference</h2>
       <p class="fine">A line that begins with <code>&gt;</code> is shown to the reader. The editor suggests completions.</p>
-      ${this.forms ? html`<details><summary>Language reference</summary>${this.forms.map((chapter) => this.#chapter(chapter))}</details>` : nothing}`;
+      ${this.forms?.map((chapter) => this.#chapter(chapter))}</div>`;
   }
 
   /** Draws one chapter of the story language's reference: examples and their meanings. */
   #chapter({ title, about, entries }: Forms) {
-    return html`<h2>${title}</h2><p class="soft">${about}</p>
-      <dl>${entries.map(({ example, means }) => html`<dt>${example}</dt>${means ? html`<dd>${withCode(means)}</dd>` : nothing}`)}</dl>`;
+    return html`<details><summary>${title}</summary><p class="soft">${about}</p>
+      <dl>${entries.map(({ example, means }) => html`<dt>${example}</dt>${means ? html`<dd>${withCode(means)}</dd>` : nothing}`)}</dl></details>`;
   }
 
   #editor() {

@@ -4,12 +4,11 @@ import { css } from "lit";
 
 export const cardStyle = css`
   .card {
-    border: 1px solid var(--line);
-    border-left: 4px solid var(--accent);
-    border-radius: 10px;
-    padding: 12px 14px;
+    border-left: 3px solid var(--accent);
+    padding-left: 12px;
   }
   .card.good {
+    color: inherit;
     border-left-color: var(--good);
   }
   .card.hold {
@@ -17,10 +16,10 @@ export const cardStyle = css`
     border-left-color: var(--hold);
   }
   h3 {
-    font-size: 16px;
+    font-size: 15px;
     line-height: 1.35;
-    margin: 0 0 10px;
-    text-wrap: balance;
+    margin: 0 0 8px;
+    text-wrap: pretty;
   }
   p {
     text-wrap: pretty;
@@ -35,6 +34,31 @@ export const cardStyle = css`
   }
   .card > :last-child {
     margin-bottom: 0;
+  }
+  .label {
+    display: block;
+    font-size: 12px;
+    font-weight: 600;
+    color: var(--soft);
+  }
+  /* The card may be higher than its room. The button that goes on stays in sight. */
+  .way-on {
+    position: sticky;
+    bottom: 0;
+    margin: -6px 0;
+    padding: 6px 0;
+    background: var(--card);
+  }
+  a.button {
+    display: inline-flex;
+    align-items: center;
+    min-height: max(32px, var(--touch));
+    padding: 5px 12px;
+    border-radius: 8px;
+    font-size: 13px;
+    background: var(--accent);
+    color: var(--on-accent);
+    text-decoration: none;
   }
   .mark {
     font-weight: 700;

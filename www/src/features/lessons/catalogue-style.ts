@@ -1,0 +1,285 @@
+// The layout of the catalogue. The table of contents stands beside the sections, and on a narrow screen above them.
+
+import { css } from "lit";
+
+export const catalogueStyle = css`
+  :host {
+    container-type: inline-size;
+  }
+  .page {
+    display: grid;
+    grid-template-columns: 220px minmax(0, 1fr);
+    gap: 0 44px;
+    max-width: 1240px;
+    margin: 0 auto;
+    padding: 0 32px 80px;
+  }
+  .empty {
+    margin: 32px;
+  }
+  a {
+    color: var(--accent);
+  }
+  .box {
+    border: 1px solid var(--line);
+    border-radius: 12px;
+    background: var(--card);
+  }
+  .title {
+    color: var(--ink);
+    font-weight: 600;
+  }
+  .opening {
+    grid-column: 2;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) minmax(0, 380px);
+    gap: 16px 40px;
+    align-items: center;
+    padding: 36px 0 8px;
+  }
+  h1 {
+    margin: 0 0 10px;
+    font-size: 30px;
+    line-height: 1.15;
+    letter-spacing: -0.02em;
+    text-wrap: balance;
+  }
+  .opening p,
+  section > p {
+    margin: 0;
+    font-size: 15px;
+    color: var(--soft);
+    text-wrap: pretty;
+  }
+  .resume {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    gap: 14px;
+    align-items: center;
+    padding: 18px 20px;
+    border-color: var(--accent);
+  }
+  .resume .title {
+    display: block;
+    font-size: 16px;
+    line-height: 1.3;
+  }
+  .start {
+    padding: 12px 18px;
+    border-radius: 8px;
+    background: var(--accent);
+    color: var(--on-accent);
+    font-weight: 600;
+    text-decoration: none;
+  }
+  .total {
+    grid-column: 1 / 3;
+    display: flex;
+    align-items: center;
+    gap: 12px;
+    white-space: nowrap;
+  }
+  nav {
+    grid-area: 1 / 1 / 3;
+    align-self: start;
+    position: sticky;
+    top: 0;
+    padding-top: 36px;
+  }
+  nav input {
+    width: 100%;
+    min-height: max(36px, var(--touch));
+    margin-bottom: 14px;
+  }
+  nav a {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 8px;
+    min-height: max(34px, var(--touch));
+    padding: 0 10px 0 12px;
+    border-left: 2px solid var(--line);
+    color: var(--ink);
+    text-decoration: none;
+  }
+  nav a:hover,
+  .chapter a:hover {
+    background: var(--sunk);
+  }
+  nav a[aria-current] {
+    border-color: var(--accent);
+    color: var(--accent);
+    font-weight: 600;
+  }
+  section,
+  section + section {
+    padding: 28px 0 8px;
+    border: 0;
+  }
+  h2 {
+    margin-bottom: 12px;
+    font-size: 22px;
+    letter-spacing: -0.01em;
+    color: var(--ink);
+  }
+  section > p {
+    margin: -8px 0 14px;
+  }
+  .chapter {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) minmax(0, 2.3fr);
+    gap: 0 24px;
+    margin-bottom: 12px;
+    padding: 10px 10px 10px 20px;
+  }
+  .chapter h3 {
+    margin: 7px 0 4px;
+    font-size: 16px;
+  }
+  .chapter p,
+  .about {
+    font-size: 13px;
+    color: var(--soft);
+    text-wrap: pretty;
+  }
+  .chapter a,
+  .foot {
+    display: flex;
+    align-items: center;
+    gap: 12px;
+  }
+  .chapter a {
+    min-height: max(38px, var(--touch));
+    padding: 4px 10px;
+    border-radius: 8px;
+    text-decoration: none;
+  }
+  .chapter .title {
+    flex: 1;
+    font-weight: 400;
+    font-size: 14.5px;
+  }
+  a:hover .title {
+    color: var(--accent);
+  }
+  .mark {
+    flex: none;
+    width: 18px;
+    height: 18px;
+    border: 1.5px solid var(--faint);
+    border-radius: 50%;
+    font-size: 11px;
+    font-weight: 700;
+    line-height: 15px;
+    text-align: center;
+  }
+  .mark.done {
+    border-color: var(--good);
+    background: var(--good);
+    color: var(--card);
+  }
+  .source,
+  .length {
+    font-size: 12px;
+    color: var(--soft);
+  }
+  .length {
+    min-width: 40px;
+    text-align: right;
+    white-space: nowrap;
+    font-variant-numeric: tabular-nums;
+  }
+  .length.good {
+    color: var(--good);
+  }
+  .tiles {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(min(260px, 100%), 1fr));
+    gap: 12px;
+  }
+  a.box {
+    display: flex;
+    flex-direction: column;
+    gap: 4px;
+    padding: 14px 16px 12px;
+    font-size: 15px;
+    text-decoration: none;
+  }
+  a.box:hover {
+    border-color: var(--accent);
+  }
+  .tiles a {
+    height: 100%;
+  }
+  .about {
+    display: -webkit-box;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 4;
+    overflow: hidden;
+  }
+  .foot {
+    gap: 8px;
+    margin-top: auto;
+    padding-top: 8px;
+  }
+  .foot .source {
+    flex: 1;
+    font-weight: 600;
+  }
+  .answers details + details {
+    border-top: 1px solid var(--line);
+  }
+  .answers summary {
+    padding: 12px 20px;
+    font-size: 14px;
+  }
+  .answers p {
+    margin: 0 20px 14px 36px;
+    color: var(--soft);
+  }
+  .write {
+    margin-top: 28px;
+  }
+  @container (max-width: 1100px) {
+    .opening {
+      grid-template-columns: minmax(0, 1fr);
+    }
+    .chapter .source {
+      display: none;
+    }
+  }
+  @container (max-width: 820px) {
+    .page,
+    .chapter {
+      display: block;
+    }
+    .page {
+      padding: 0 16px 40px;
+    }
+    .opening,
+    nav {
+      position: static;
+      padding: 20px 0 0;
+    }
+    h1 {
+      font-size: 25px;
+    }
+    nav input {
+      margin-bottom: 8px;
+      font-size: 16px;
+    }
+    nav ul {
+      columns: 2;
+    }
+    nav a .fine,
+    .searching {
+      display: none;
+    }
+    .chapter {
+      padding: 8px 6px;
+    }
+    .chapter > div {
+      padding: 0 10px;
+    }
+  }
+`;

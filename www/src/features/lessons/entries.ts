@@ -1,0 +1,114 @@
+// What the catalogue lists: every lesson, challenge, story and tutorial as a link, grouped into sections, and the search among them.
+
+import { inWords } from "@splitbrain/shared/format.js";
+import type { Chapter, Listed, Listing } from "../../engine/stories.js";
+import { addressOf, isChallenge, lessons, minutes, sectionOf } from "./contents.js";
+
+export interface Entry {
+  /** The name under which its progress is stored. */
+  readonly name: string;
+  readonly address: string;
+  readonly title: string;
+  /** Where it belongs: its chapter, or its source. */
+  readonly label: string;
+  readonly about: string;
+  /** About how long it takes; null if that is not known. */
+  readonly minutes: number | null;
+  /** Further text that the search reads. */
+  readonly text: string;
+}
+
+export interface Group {
+  readonly title: string;
+  readonly about: string;
+  readonly entries: readonly Entry[];
+}
+
+export interface System {
+  readonly section: string;
+  readonly title: string;
+  readonly chapters: readonly Group[];
+}
+
+export interface Catalogue {
+  readonly systems: readonly System[];
+  readonly challenges: readonly Entry[];
+  readonly tutorials: readonly Entry[];
+  readonly museum: readonly Entry[];
+  /** The other stories, by system. */
+  readonly stories: readonly Group[];
+}
+
+/** The experiment is a page of its own, and no story. It stands after the lesson whose question it measures. */
+const EXPERIMENT = {
+  after: "raft/split-vote",
+  entry: {
+    name: "experiment/election-timeouts",
+    address: "#experiment/election-timeouts",
+    title: "How random must election time-outs be?",
+    label: "Experiment, §9.3",
+    about: "Run the Raft paper's experiment: a thousand elections for each range of time-outs.",
+    minutes: 4,
+    text: "Raft Figure 16 timeouts",
+  } satisfies Entry,
+};
+
+/** The headings of the folders of stories. Another folder's heading is its own name. */
+const HEADINGS = new Map([
+  ["kv", "Key/value"],
+  ["mapreduce", "MapReduce"],
+  ["two-phase-commit", "Two-phase commit"],
+]);
+
+const folderOf = ({ name }: Listed) => name.slice(0, name.indexOf("/"));
+
+function entryOf(story: Listed, label = story.paper, about = story.claim): Entry {
+  const { name, title, text } = story;
+  return { name, address: addressOf(story), title, label, about, minutes: minutes(story), text: `${name} ${text}` };
+}
+
+export function catalogueOf(listing: Listing): Catalogue {
+  const all = lessons(listing);
+  const inChapters = new Set(all.map(({ story }) => story));
+  const others = listing.stories.filter((story) => !inChapters.has(story));
+  const inFolder = (folder: string) => others.filter((story) => folderOf(story) === folder).map((one) => entryOf(one));
+  const groupOf = (chapter: Chapter): Group => ({
+    title: chapter.title,
+    about: chapter.about,
+    entries: all
+      .filter((lesson) => lesson.chapter === chapter && !isChallenge(lesson.story))
+      .flatMap(({ story }) => [entryOf(story), ...(story.name === EXPERIMENT.after ? [EXPERIMENT.entry] : [])]),
+  });
+  return {
+    systems: [...new Set(listing.course.map(({ system }) => system))].map((title) => ({
+      section: sectionOf(title),
+      title,
+      chapters: listing.course.filter(({ system }) => system === title).map(groupOf),
+    })),
+    challenges: all
+      .filter(({ story }) => isChallenge(story))
+      .map(({ story, chapter }) => entryOf(story, chapter.title, story.goal)),
+    tutorials: listing.tutorials.map((one) => ({ ...one, name: one.address, label: "Tutorial", minutes: null, text: "" })),
+    museum: inFolder("museum"),
+    stories: [...new Set(others.map(folderOf))]
+      .filter((folder) => folder !== "museum")
+      .map((folder) => ({ title: HEADINGS.get(folder) ?? inWords(folder), about: "", entries: inFolder(folder) })),
+  };
+}
+
+export const entriesIn = (groups: readonly Group[]): Entry[] => groups.flatMap(({ entries }) => entries);
+
+export const lessonsIn = ({ systems }: Catalogue): Entry[] => systems.flatMap(({ chapters }) => entriesIn(chapters));
+
+const normalize = (text: string) => text.toLowerCase().replaceAll(/[-‑–\s]+/g, " ");
+
+/** Returns the entries that contain every word of the query. Those with all words in their title come first. */
+export function search(catalogue: Catalogue, query: string): Entry[] {
+  const { challenges, tutorials, museum, stories } = catalogue;
+  const words = normalize(query).trim().split(" ");
+  const hasAll = (text: string) => words.every((word) => normalize(text).includes(word));
+  const found = [...lessonsIn(catalogue), ...challenges, ...tutorials, ...museum, ...entriesIn(stories)].filter(
+    ({ title, label, about, text }) => hasAll(`${title} ${label} ${about} ${text}`),
+  );
+  return found.sort((a, b) => Number(hasAll(b.title)) - Number(hasAll(a.title)));
+}

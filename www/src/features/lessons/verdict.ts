@@ -1,0 +1,96 @@
+// The verdict on an answer: right or wrong, why, and the way to the step that decided it.
+
+import { seconds } from "@splitbrain/shared/format.js";
+import { css, html, nothing } from "lit";
+import { customElement, property, state } from "lit/decorators.js";
+import type { ToldStep, Way } from "splitbrain";
+import type { Question } from "splitbrain/extras";
+import { send } from "../../ui/dom/dom.js";
+import { Connected } from "../../ui/panel.js";
+import type { Answered } from "./open-story.js";
+import { cardStyle } from "./style.js";
+
+const drawExplanation = (why: string | null | undefined) => (why ? html`<span class="why">${why}</span>` : nothing);
+
+/** Returns false if the right answer is that nothing changes while the run plays on. No step shows that. */
+const hasDecidingStep = ({ step, decidedStep, answeredStep }: Question) => decidedStep > step || answeredStep <= step;
+
+/** Returns true if something happened to an operation in the step with this number. */
+const hasStep = ({ called, attempts, logged, committed, applied, answers, returned }: Way, step: number) =>
+  [called, ...attempts, ...logged, committed, ...applied, ...answers, returned].some((event) => event?.step === step);
+
+@customElement("sb-answer")
+export class Answer extends Connected {
+  static override styles = [
+    cardStyle,
+    css`
+      .why {
+        display: block;
+        margin-top: 2px;
+        font-size: 13.5px;
+        color: var(--soft);
+      }
+      .card {
+        margin-bottom: 10px;
+      }
+    `,
+  ];
+
+  @property({ attribute: false }) given!: Answered;
+  /** The step that decided the question, once it is known. */
+  @state() private decidingStep: ToldStep | null = null;
+  @state() private hasGoneToStep = false;
+  /** The question for which `decidingStep` was last fetched. */
+  #fetchedFor: Question | null = null;
+
+  protected override willUpdate() {
+    const { question, isKnown } = this.given;
+    if (this.#fetchedFor === question || !isKnown) return;
+    this.#fetchedFor = question;
+    this.decidingStep = null;
+    this.hasGoneToStep = false;
+    void this.connection.why(question.decidedStep).then(
+      ([step]) => {
+        if (this.#fetchedFor === question) this.decidingStep = step ?? null;
+      },
+      () => {},
+    );
+  }
+
+  /** Draws the user's answer. Once the run has revealed the right one, says whether it was right, and why. The slot holds the way on. */
+  override render() {
+    const { question, answer, isKnown } = this.given;
+    const chosen = answer === null ? undefined : question.choices[answer];
+    const right = question.choices.find((choice) => choice.right);
+    if (!isKnown)
+      return html`<p class="soft">${question.text} ${chosen ? html`You say: <b>${chosen.text}</b>` : nothing}</p>`;
+    const step = this.decidingStep;
+    return html`<div role="group" aria-label="Answer"><h3>${question.text}</h3>
+      <div role="status">
+        ${
+          chosen && !chosen.right
+            ? html`<p class="card hold"><span class="mark">✗ You said:</span> ${chosen.text}${drawExplanation(chosen.why)}</p>`
+            : nothing
+        }
+        <p class="card good"><span class="mark">${chosen?.right ? "✓ Right." : "What happened:"}</span> ${right?.text}${drawExplanation(right?.why)}</p>
+      </div>
+      ${step && (this.hasGoneToStep || !right?.why) && hasDecidingStep(question) ? html`<p class="why">Decided at ${seconds(step.at)}: ${step.text}</p>` : nothing}
+      <div class="row way-on"><slot></slot>${
+        hasDecidingStep(question)
+          ? html`<button title="Go back to the step that decided it" ?disabled=${!step} @click=${this.#goToDecision}>Show me where and why</button>`
+          : nothing
+      }</div></div>`;
+  }
+
+  /** Moves the run to the step that decided the question, follows the operation that the step is about, and shows the step's causes. */
+  readonly #goToDecision = async () => {
+    const { decidingStep: step, connection } = this;
+    if (!step) return;
+    connection.pause();
+    await connection.seek(step.at, step.number);
+    this.hasGoneToStep = true;
+    const operation = connection.view?.operations.find((way) => hasStep(way, step.number));
+    if (operation) send(this, "sb-follow", { client: operation.client, life: operation.life, number: operation.number });
+    send(this, "sb-why", step.number);
+  };
+}

@@ -1,0 +1,31 @@
+import { expect, test } from "vitest";
+import { course } from "../build/course.js";
+import { catalogueOf, entriesIn, lessonsIn, search } from "../src/features/lessons/entries.js";
+
+const listing = course();
+const catalogue = catalogueOf(listing);
+
+test("the catalogue lists every story once, and the experiment", () => {
+  const { challenges, museum, stories } = catalogue;
+  const entries = [...lessonsIn(catalogue), ...challenges, ...museum, ...entriesIn(stories)];
+  const expected = [...listing.stories.map(({ name }) => `#story=${name}`), "#experiment/election-timeouts"];
+  expect(entries.map(({ address }) => address).sort()).toEqual(expected.sort());
+  expect(entries.filter(({ title, about, minutes }) => !title || !about || !minutes)).toEqual([]);
+});
+
+test("each system has a section, and each tutorial a title and a description", () => {
+  expect(catalogue.systems.map(({ section }) => section)).toEqual([
+    "raft",
+    "key-value",
+    "mapreduce",
+    "shards",
+    "other-protocols",
+  ]);
+  expect(catalogue.tutorials.filter(({ title, about }) => title && about)).toHaveLength(5);
+});
+
+test("the search needs every word, in any order, and puts titles first", () => {
+  expect(search(catalogue, "TWICE  sent")[0]?.name).toBe("kv/retry");
+  expect(search(catalogue, "two phase").map(({ name }) => name)).toContain("two-phase-commit/blocked");
+  expect(search(catalogue, "snapshot zebra")).toEqual([]);
+});

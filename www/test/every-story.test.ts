@@ -1,0 +1,147 @@
+// What the card shows in every story, decided by the page's own state machine on the WebAssembly that the page uses.
+
+import type { Action } from "splitbrain";
+import init, * as engine from "splitbrain/extras";
+import initScript, { runProtocol } from "splitbrain/script";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { course } from "../build/course.js";
+import type { Connection } from "../src/engine/connection.js";
+import type { Listed } from "../src/engine/stories.js";
+import { cardOf, suggestion } from "../src/features/lessons/card.js";
+import { OpenStory } from "../src/features/lessons/open-story.js";
+import { answeredAt, type RunPosition } from "../src/model/narration.js";
+import type { View } from "../src/model/view.js";
+
+await Promise.all([init(), initScript()]);
+engine.setProtocolInterpreter(runProtocol);
+
+const { stories } = course();
+const SLOW = { timeout: 120_000 };
+const SECOND = 1_000_000;
+
+function named(name: string): Listed {
+  const listed = stories.find((one) => one.name === name);
+  if (!listed) throw new Error(`There is no story ${name}.`);
+  return listed;
+}
+
+/** Opens a saved run at a moment. */
+function runAt(script: string, { at, step }: RunPosition) {
+  const run = engine.Playground.fromScript(script, [], true);
+  onTestFinished(() => run.free());
+  run.seek(at, step, SLOW.timeout);
+  return run;
+}
+
+/** Opens a story on a connection that arrives at once wherever it plays to. */
+function read(listed: Listed, told: engine.Story) {
+  const run = runAt(told.script, told.beats[0] ?? told.end);
+  const view = () => ({ frame: run.frame() }) as View;
+  const go = (at: number, step?: number) => void run.seek(at, step, SLOW.timeout);
+  const connection = Object.defineProperty({ playTo: go, goTo: go }, "view", { get: view }) as unknown as Connection;
+  const story = new OpenStory(connection, told, { listed, lesson: null, next: null, previous: null });
+  return { story, run, card: () => cardOf(story, view()) };
+}
+
+/** Gives the answer `choice` to every question, or skips those without such an answer. Returns the questions that got a verdict. */
+function answerAll(listed: Listed, told: engine.Story, choice: number) {
+  const { story, run, card } = read(listed, told);
+  const judged: engine.Question[] = [];
+  const paragraphs = new Set<string>();
+  for (let clicks = 0; ; clicks++) {
+    expect(clicks).toBeLessThan(60);
+    const shown = card();
+    if (shown.shows === "verdict") {
+      const { question, answer } = shown.given;
+      expect(answer).toBe(question.choices[choice] ? choice : null);
+      judged.push(question);
+      // The verdict stays at the step that decided it. Every second reader goes on from there.
+      const [step] = run.why(question.decidedStep);
+      const to = choice % 2 === 0 && step ? { at: step.at, step: step.number } : answeredAt(question);
+      run.seek(to.at, to.step, SLOW.timeout);
+      expect(card()).toEqual(shown);
+    } else for (const paragraph of shown.paragraphs) paragraphs.add(paragraph);
+    if (shown.shows === "task" || (shown.shows === "scene" && shown.isEnd)) break;
+    if (shown.shows === "question" && shown.question.choices[choice]) story.pick(choice);
+    story.goOn();
+  }
+  expect([...paragraphs]).toEqual([...new Set(told.beats.map(({ text }) => text))]);
+  return judged;
+}
+
+/** Judges a saved run as if the user had played it to the end of the task's time. */
+function judgeAtDeadline({ text }: Listed, goal: engine.Goal, run: object) {
+  const saved = { at: goal.at + goal.within, step: Number.MAX_SAFE_INTEGER };
+  return engine.judge(text, JSON.stringify({ ...run, saved }), true);
+}
+
+const REASON = /Still to do: .*\b(must|may)\b|has been true for|must stay true for/;
+
+describe.for(stories)("$name", (listed) => {
+  let simulated: engine.Story | undefined;
+  const told = () => {
+    simulated ??= engine.story(listed.text, true);
+    return simulated;
+  };
+
+  if (listed.questions > 0) test("every answer gets a verdict that stays, and hides no narration", SLOW, () => {
+    const { questions } = told();
+    for (const { choices } of questions) expect(choices.filter(({ why }) => !why)).toEqual([]);
+    const most = Math.max(...questions.map(({ choices }) => choices.length));
+    for (let choice = 0; choice <= most; choice++) expect(answerAll(listed, told(), choice)).toEqual(questions);
+  });
+
+  if (listed.goal !== "") test("doing nothing, or too little, is refused with what is missing", SLOW, () => {
+    const { goal, script } = told();
+    if (!goal) throw new Error("The story has no goal.");
+    const nothing = judgeAtDeadline(listed, goal, JSON.parse(script));
+    expect([nothing.state, nothing.why]).toEqual(["failed", expect.stringMatching(REASON)]);
+    const solution: { acts: unknown[] } = JSON.parse(goal.solution);
+    const acts = solution.acts.slice(0, -1);
+    if (acts.length === JSON.parse(script).acts.length) return;
+    const { state, why } = judgeAtDeadline(listed, goal, { ...solution, acts });
+    // Some solutions end with an action that only saves time.
+    if (state !== "solved") expect([state, why]).toEqual(["failed", expect.stringMatching(REASON)]);
+  });
+
+  test("the closing suggestion is possible", SLOW, () => {
+    const { goal, script, end } = told();
+    const run = goal ? runAt(goal.solution, JSON.parse(goal.solution).saved) : runAt(script, end);
+    const before = run.frame();
+    const idea = suggestion({ frame: before, rules: run.rules() });
+    if (!idea) return;
+    run.act(idea.action);
+    if (!idea.text.includes("who leads next")) return;
+    const isReplaced = () => ![null, before.leader].includes(run.frame().leader);
+    for (let waited = 1; waited <= 90 && !isReplaced(); waited++)
+      run.runUntil(before.moment.at + waited * SECOND, SLOW.timeout);
+    expect(isReplaced()).toBe(true);
+  });
+});
+
+test("a challenge says which crash did not count", SLOW, () => {
+  const { text } = named("challenges/each-worker-once");
+  const { script, end } = engine.story(text);
+  const run = runAt(script, end);
+  const node = (name: string) => run.frame().nodes.find((one) => one.name === name);
+  const act = (what: "crash" | "restart", name: string) => run.act({ do: what, node: node(name)?.id } as Action);
+  for (const name of ["W1", "W2", "W3"]) {
+    while (!node(name)?.worker?.task) run.step();
+    act("crash", name);
+  }
+  act("restart", "W3");
+  run.runUntil(10 * SECOND, SLOW.timeout);
+  expect(engine.judge(text, run.script()).why).toMatch(
+    /^Still to do: the coordinator must report .* 3 times \(2 so far\)\. The crash of W3 did not count, because W3 had already reported map 0 as done\.$/,
+  );
+});
+
+test.for([
+  ["kv/retry", /^S2 has executed C1's request 2 before/],
+  ["kv/retry-after-snapshot", /^S3 has executed C1's request 2 before/],
+  ["raft/snapshot-to-laggard", /^S3 installed S1's snapshot/],
+  ["raft/snapshot-stale", /^S3 .*snapshot/],
+] as const)("“Show me where and why” in %s stops at the decisive step", SLOW, ([name, sentence]) => {
+  const { script, end, questions } = engine.story(named(name).text);
+  expect(runAt(script, end).why(questions[0]?.decidedStep ?? 0)[0]?.text).toMatch(sentence);
+});

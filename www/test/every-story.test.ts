@@ -84,25 +84,27 @@ describe.for(stories)("$name", (listed) => {
     return simulated;
   };
 
-  if (listed.questions > 0) test("every answer gets a verdict that stays, and hides no narration", SLOW, () => {
-    const { questions } = told();
-    for (const { choices } of questions) expect(choices.filter(({ why }) => !why)).toEqual([]);
-    const most = Math.max(...questions.map(({ choices }) => choices.length));
-    for (let choice = 0; choice <= most; choice++) expect(answerAll(listed, told(), choice)).toEqual(questions);
-  });
+  if (listed.questions > 0)
+    test("every answer gets a verdict that stays, and hides no narration", SLOW, () => {
+      const { questions } = told();
+      for (const { choices } of questions) expect(choices.filter(({ why }) => !why)).toEqual([]);
+      const most = Math.max(...questions.map(({ choices }) => choices.length));
+      for (let choice = 0; choice <= most; choice++) expect(answerAll(listed, told(), choice)).toEqual(questions);
+    });
 
-  if (listed.goal !== "") test("doing nothing, or too little, is refused with what is missing", SLOW, () => {
-    const { goal, script } = told();
-    if (!goal) throw new Error("The story has no goal.");
-    const nothing = judgeAtDeadline(listed, goal, JSON.parse(script));
-    expect([nothing.state, nothing.why]).toEqual(["failed", expect.stringMatching(REASON)]);
-    const solution: { acts: unknown[] } = JSON.parse(goal.solution);
-    const acts = solution.acts.slice(0, -1);
-    if (acts.length === JSON.parse(script).acts.length) return;
-    const { state, why } = judgeAtDeadline(listed, goal, { ...solution, acts });
-    // Some solutions end with an action that only saves time.
-    if (state !== "solved") expect([state, why]).toEqual(["failed", expect.stringMatching(REASON)]);
-  });
+  if (listed.goal !== "")
+    test("doing nothing, or too little, is refused with what is missing", SLOW, () => {
+      const { goal, script } = told();
+      if (!goal) throw new Error("The story has no goal.");
+      const nothing = judgeAtDeadline(listed, goal, JSON.parse(script));
+      expect([nothing.state, nothing.why]).toEqual(["failed", expect.stringMatching(REASON)]);
+      const solution: { acts: unknown[] } = JSON.parse(goal.solution);
+      const acts = solution.acts.slice(0, -1);
+      if (acts.length === JSON.parse(script).acts.length) return;
+      const { state, why } = judgeAtDeadline(listed, goal, { ...solution, acts });
+      // Some solutions end with an action that only saves time.
+      if (state !== "solved") expect([state, why]).toEqual(["failed", expect.stringMatching(REASON)]);
+    });
 
   test("the closing suggestion is possible", SLOW, () => {
     const { goal, script, end } = told();

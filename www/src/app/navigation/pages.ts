@@ -28,8 +28,9 @@ const loadPanels = (_: string, page: Page) =>
 
 export const FULL_PAGES: Readonly<Record<FullPage, Content>> = {
   learn: {
-    load: loadPanels,
-    draw: ({ connection }) => html`<sb-stories .connection=${connection} .view=${connection.view}></sb-stories>`,
+    load: () => import("../../features/lessons/catalogue.js"),
+    draw: ({ connection, visited, section }) =>
+      html`<sb-learn .connection=${connection} .visited=${visited} .section=${section}></sb-learn>`,
   },
   experiment: {
     load: () => import("../../features/experiment/experiment.js"),

@@ -12,9 +12,12 @@ const isDone = ({ name }: Entry) => progress().done.has(name);
 export const countDone = (entries: readonly Entry[]): number => entries.filter(isDone).length;
 
 const drawMark = (entry: Entry) =>
-  isDone(entry) ? html`<span class="mark done" role="img" aria-label="done">✓</span>` : html`<span class="mark"></span>`;
+  isDone(entry)
+    ? html`<span class="mark done" role="img" aria-label="done">✓</span>`
+    : html`<span class="mark"></span>`;
 
-const drawLength = ({ minutes }: Entry) => (minutes === null ? nothing : html`<span class="length">${minutes} min</span>`);
+const drawLength = ({ minutes }: Entry) =>
+  minutes === null ? nothing : html`<span class="length">${minutes} min</span>`;
 
 const drawRow = (entry: Entry) =>
   html`<li><a href=${entry.address}>${drawMark(entry)}<span class="title">${entry.title}</span>

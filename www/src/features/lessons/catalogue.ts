@@ -3,6 +3,7 @@
 import { count, errorText } from "@splitbrain/shared/format.js";
 import { html, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
+import type { Connection } from "../../engine/connection.js";
 import { type Listing, listing } from "../../engine/stories.js";
 import { textOf } from "../../ui/dom/dom.js";
 import { Connected } from "../../ui/panel.js";
@@ -72,8 +73,10 @@ function sectionsOf({ systems, challenges, tutorials, museum, stories }: Catalog
 export class Learn extends Connected {
   static override styles = catalogueStyle;
 
-  /** The section that the address names; empty or null for the top of the page. */
-  @property() section: string | null = null;
+  /** The section that the address names; empty for the top of the page. */
+  @property() section = "";
+  /** The run that the user saw last, which the editor can turn into a story. */
+  @property({ attribute: false }) visited: Connection | null = null;
   @state() private loaded: { readonly listing: Listing; readonly catalogue: Catalogue } | null = null;
   @state() private problem: string | null = null;
   @state() private query = "";
@@ -115,11 +118,12 @@ export class Learn extends Connected {
     for (const section of this.renderRoot.querySelectorAll("section[id]")) this.#observer.observe(section);
     if (!this.#mustScroll || !this.loaded) return;
     this.#mustScroll = false;
-    (this.shadowRoot?.getElementById(this.section ?? "") ?? this).scrollIntoView({ block: "start" });
+    (this.shadowRoot?.getElementById(this.section) ?? this).scrollIntoView({ block: "start" });
   }
 
   override render() {
-    if (this.section === EDITOR) return html`<sb-own-story .connection=${this.connection}></sb-own-story>`;
+    if (this.section === EDITOR)
+      return html`<sb-own-story .connection=${this.connection} .visited=${this.visited}></sb-own-story>`;
     if (this.problem)
       return html`<div class="empty"><p role="alert">${this.problem}</p>
         <p><button title="Download the stories again" @click=${() => void this.#load()}>Try again</button></p></div>`;
@@ -161,9 +165,15 @@ export class Learn extends Connected {
     return html`<nav aria-label="Contents"><input type="search" aria-label="Search the lessons and stories" placeholder="Search lessons and stories"
         .value=${this.query} @input=${this.#onSearch} />
       <ul class=${this.query ? "searching" : ""}>${sections.map(
-        ({ id, title, counted }) => html`<li><a href="#learn/${id}" aria-current=${id === this.inSight && !this.query ? "location" : nothing}
+        ({
+          id,
+          title,
+          counted,
+        }) => html`<li><a href="#learn/${id}" aria-current=${id === this.inSight && !this.query ? "location" : nothing}
           @click=${() => this.#returnTo(id)}>${title}${
-            counted ? html`<span class="fine" aria-hidden="true">${countDone(counted)}/${counted.length}</span>` : nothing
+            counted
+              ? html`<span class="fine" aria-hidden="true">${countDone(counted)}/${counted.length}</span>`
+              : nothing
           }</a></li>`,
       )}<li><a href="#learn/${EDITOR}">Write a story</a></li></ul></nav>`;
   }

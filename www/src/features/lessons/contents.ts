@@ -5,7 +5,7 @@ import type { Connection } from "../../engine/connection.js";
 import { type Chapter, type Listed, type Listing, listing } from "../../engine/stories.js";
 import { OpenStory } from "./open-story.js";
 import { programOf, run as runStory } from "./program.js";
-import { isLaboratory, type Progress, progress, saveProgress } from "./progress.js";
+import { isLaboratory, type Progress, saveProgress } from "./progress.js";
 import { watch } from "./quiz.js";
 
 /** The place of a story among the lessons. */
@@ -95,18 +95,4 @@ export async function openStory(
   // `corrected` is a sentence that says which line runs differently than in an earlier release. Only a user's own story shows it.
   if (story.corrected && isLaboratory() && !list.stories.some(({ name }) => name === listed.name))
     connection.say(story.corrected);
-}
-
-/** Opens the first lesson that is not done, or the first lesson if all are done. */
-export async function goOn(connection: Connection): Promise<void> {
-  const all = lessons(await listing());
-  const lesson = firstUnfinished(all, progress()) ?? all[0];
-  if (lesson) await openStory(connection, lesson.story);
-}
-
-/** The title of the lesson at which a visitor who has begun the lessons can go on; null if nothing is begun or all is done. */
-export async function nextLesson(): Promise<string | null> {
-  const { done, last } = progress();
-  if (done.size === 0 && last === null) return null;
-  return firstUnfinished(lessons(await listing()), progress())?.story.title ?? null;
 }

@@ -88,7 +88,13 @@ export function catalogueOf(listing: Listing): Catalogue {
     challenges: all
       .filter(({ story }) => isChallenge(story))
       .map(({ story, chapter }) => entryOf(story, chapter.title, story.goal)),
-    tutorials: listing.tutorials.map((one) => ({ ...one, name: one.address, label: "Tutorial", minutes: null, text: "" })),
+    tutorials: listing.tutorials.map((one) => ({
+      ...one,
+      name: one.address,
+      label: "Tutorial",
+      minutes: null,
+      text: "",
+    })),
     museum: inFolder("museum"),
     stories: [...new Set(others.map(folderOf))]
       .filter((folder) => folder !== "museum")

@@ -56,7 +56,8 @@ export class FreePlay extends Styled {
   }
 
   #drawAchievements() {
-    if (!this.achievements) return html`<p class="soft" role="status">${this.problem ?? "Loading the achievements…"}</p>`;
+    if (!this.achievements)
+      return html`<p class="soft" role="status">${this.problem ?? "Loading the achievements…"}</p>`;
     const missing = this.achievements.filter(({ name }) => !managed().has(name));
     return html`<p class="soft">${missing.length > 0 ? "Make each of these happen in your own run, with every rule on." : "You have every achievement."}</p>
       <ul aria-label="Ideas for free play">${missing.map(

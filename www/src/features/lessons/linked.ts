@@ -63,8 +63,7 @@ async function customStory(reference: string): Promise<FileText | null> {
 /** Finds a built-in story by its name, such as `raft/election`. Throws if there is none. */
 async function findBuiltIn(reference: string): Promise<Listed> {
   const listed = (await listing()).stories.find(({ name }) => name === reference);
-  if (!listed)
-    throw new Error(`There is no story “${reference.slice(0, 80)}” here. Learn lists all of them.`);
+  if (!listed) throw new Error(`There is no story “${reference.slice(0, 80)}” here. Learn lists all of them.`);
   return listed;
 }
 

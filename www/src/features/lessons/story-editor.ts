@@ -1,8 +1,9 @@
 // The page on which a visitor writes a story: a wide editor beside the reference of the language.
 
 import { css, html, nothing } from "lit";
-import { customElement, state } from "lit/decorators.js";
+import { customElement, property, state } from "lit/decorators.js";
 import type { Forms } from "splitbrain/extras";
+import type { Connection } from "../../engine/connection.js";
 import { cancelExtras, extras } from "../../engine/extras.js";
 import { loadEditor } from "../../ui/code-editor/load.js";
 import { snippet } from "../../ui/dom/copy.js";
@@ -101,6 +102,7 @@ export class OwnStory extends Connected {
     }
   `;
 
+  @property({ attribute: false }) visited: Connection | null = null;
   @state() private forms: readonly Forms[] | null = null;
   @state() private editorState: "none" | "loading" | "loaded" | "failed" = "none";
 
@@ -114,11 +116,18 @@ export class OwnStory extends Connected {
   /** Draws the buttons that begin a story, its editor, and any error. */
   override render() {
     const { busy } = ownStory;
+    const { visited } = this;
     return html`<section aria-label="Your own story">
       <a href="#learn">← Learn</a>
       <h1>Write your own story</h1>
-      <p class="soft">A story says how a cluster begins and what is done to it. To begin with a run of yours, choose Share there, and then “Make this a story”.</p>
+      <p class="soft">A story says how a cluster begins and what is done to it. Add your narration and questions, run it, and share it as a link.</p>
       <div class="row">
+        ${
+          visited
+            ? html`<button title="Writes the cluster that you saw last, with all its actions, as a story" ?disabled=${busy}
+                @click=${() => void ownStory.write(visited)}>Make my last run a story</button>`
+            : nothing
+        }
         <button title="Begins a short story with a question" ?disabled=${busy} @click=${() => ownStory.begin(EXAMPLE)}>Begin with an example</button>
         ${drawFileButton({ label: "Open a file…", title: "Opens a story that was saved as a file", name: "Story file", accept: "text/plain,.txt" }, (event) => this.#openFile(event))}
         <button

@@ -90,7 +90,8 @@ export class Answer extends Connected {
     await connection.seek(step.at, step.number);
     this.hasGoneToStep = true;
     const operation = connection.view?.operations.find((way) => hasStep(way, step.number));
-    if (operation) send(this, "sb-follow", { client: operation.client, life: operation.life, number: operation.number });
+    if (operation)
+      send(this, "sb-follow", { client: operation.client, life: operation.life, number: operation.number });
     send(this, "sb-why", step.number);
   };
 }

@@ -85,7 +85,7 @@ export class Share extends Dialog {
       </div>
       <p>You can also add narration to this run: <button
         class="link"
-        title="Writes all actions as a story, in the Stories tab"
+        title="Writes all actions as a story, and opens its editor"
         @click=${this.#makeStory}
       >Make this a story</button></p>
       <p class="soft" role="status">${
@@ -114,7 +114,7 @@ export class Share extends Dialog {
 
   #makeStory() {
     this.close();
-    send(this, "sb-tab", "stories");
+    send(this, "sb-go", "#learn/write");
     void ownStory.write(this.connection);
   }
 

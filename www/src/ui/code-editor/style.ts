@@ -13,7 +13,12 @@ export const look = EditorView.theme({
     fontSize: "12.5px",
   },
   "&.cm-focused": { outline: "2px solid var(--accent)", outlineOffset: "1px" },
-  ".cm-scroller": { fontFamily: "var(--mono)", lineHeight: "1.5", maxHeight: "var(--editor-height, 340px)", overflowX: "hidden" },
+  ".cm-scroller": {
+    fontFamily: "var(--mono)",
+    lineHeight: "1.5",
+    maxHeight: "var(--editor-height, 340px)",
+    overflowX: "hidden",
+  },
   ".cm-content": { caretColor: "var(--ink)", minHeight: "var(--editor-height, 150px)", padding: "6px 0" },
   ".cm-gutters": {
     color: "var(--soft)",

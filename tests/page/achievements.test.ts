@@ -28,6 +28,7 @@ for (const size of PHONE_IN_PROOFS) {
 
     // The mark stays on the timeline.
     const end = await lab.now();
+    await page.getByRole("combobox", { name: "Jump to" }).selectOption("achievement");
     await page.getByRole("button", { name: "Previous achievement" }).click();
     await lab.settled();
     expect(await lab.now()).toBeLessThan(end);

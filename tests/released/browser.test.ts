@@ -69,7 +69,8 @@ keepsWorking(
       expect((await framed.boundingBox())?.height, "height").toBe(420);
       expect(await element.getByRole("tab").count(), "panels").toBe(7);
       for (const name of [/^Crash/, /^Break/, /hold$/]) await element.getByRole("button", { name }).first().waitFor();
-      for (const name of ["Speed", "Time"]) await element.getByRole("slider", { name, exact: true }).waitFor();
+      await element.getByRole("combobox", { name: "Speed", exact: true }).waitFor();
+      await element.getByRole("slider", { name: "Time", exact: true }).waitFor();
 
       const styles = await element.locator("*").evaluateAll((all) =>
         all.flatMap((one) => {

@@ -232,7 +232,10 @@ export class Lab {
       const moment = slider.value;
       for (let look = 0; look < 4; look++) {
         await new Promise((done) => setTimeout(done, 50));
-        const plays = page.querySelector("button.play")?.textContent?.includes("Pause");
+        const plays = page
+          .querySelector("sb-time-bar")
+          ?.shadowRoot?.querySelector("button.play")
+          ?.textContent?.includes("Pause");
         if (plays || !slider.isConnected || slider.value !== moment) return false;
       }
       return true;
@@ -248,20 +251,20 @@ export class Lab {
     expect(await this.now()).toBe(at);
   }
 
+  get speed(): Locator {
+    return this.page.getByRole("combobox", { name: "Speed" });
+  }
+
   /** Ten times real time; a test has no eyes to strain. */
   async fast() {
-    const speed = this.page.getByRole("slider", { name: "Speed" });
-    if (await speed.isVisible()) return speed.press("End");
+    if (await this.speed.isVisible()) return void (await this.speed.selectOption({ label: "10×" }));
     await this.page.locator("sb-page").focus();
     for (let notch = 0; notch < 12; notch++) await this.page.keyboard.press(".");
   }
 
   /** Real time, for what must be met half-way. */
   async realTime() {
-    const speed = this.page.getByRole("slider", { name: "Speed" });
-    await speed.press("End");
-    for (let i = 0; i < 3; i++) await speed.press("ArrowLeft");
-    expect(await speed.getAttribute("aria-valuetext")).toMatch(/^1×/);
+    await this.speed.selectOption({ label: "1×" });
   }
 
   /** Chooses from the menu of things to break. */
@@ -309,6 +312,9 @@ export class Lab {
   /** Goes back with a button of the timeline; where it came from. */
   async back(button: string): Promise<number> {
     const from = await this.now();
+    // A phone has no room for the choice, and jumps to events of any kind.
+    const [, goal] = /^Previous (\w+)$/.exec(button) ?? [];
+    if (goal && goal !== "event") await this.page.getByRole("combobox", { name: "Jump to" }).selectOption(goal);
     await this.button(button).click();
     await until(
       () => this.now(),

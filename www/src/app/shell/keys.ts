@@ -1,7 +1,7 @@
 // The keyboard shortcuts for a run. Those that lead to places are in workspace.ts, and help.ts lists both.
 
 import { headline } from "../../model/headline.js";
-import { jump } from "../../model/lanes.js";
+import { jump } from "../../model/mark-index.js";
 import { FASTEST, SLOWEST } from "../../model/speed.js";
 import { consume, isForControl, keys } from "../../ui/dom/focus.js";
 import type { Workspace } from "../workspace.js";

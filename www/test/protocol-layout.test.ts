@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
-import { distance } from "../src/model/geometry/geometry.js";
+import { distance, nearestIn } from "../src/model/geometry/geometry.js";
 import { PILL_HEIGHT, spread, type Wanted } from "../src/model/geometry/pills.js";
-import { labelOf, nearestIn, protocolLayout } from "../src/model/geometry/protocol.js";
+import { labelOf, protocolLayout } from "../src/model/geometry/protocol.js";
 
 const STAGES = [
   [920, 590],
   [1280, 530],
-  [390, 0],
+  [390, 409],
   [420, 230],
 ] as const;
 

@@ -2,7 +2,7 @@ import { bytes, cut, list, seconds, span, tickLabel, ticks } from "@splitbrain/s
 import type { LogRow, Mark } from "splitbrain";
 import { describe, expect, test } from "vitest";
 import { choicesFor, completed, parseOperation, warning } from "../src/model/console-command.js";
-import { arc, segment, side } from "../src/model/geometry/geometry.js";
+import { arc, side } from "../src/model/geometry/geometry.js";
 import { lanes } from "../src/model/lanes.js";
 import { divergent, latest, shorthand } from "../src/model/log-window.js";
 import { jump } from "../src/model/mark-index.js";
@@ -163,8 +163,7 @@ describe("geometry", () => {
     expect(arc({ x: 0, y: 0 }, 10, 0.25)).toBe("M0 -10A10 10 0 0 1 10 0");
     expect(arc({ x: 0, y: 0 }, 10, 0.75)).toBe("M0 -10A10 10 0 1 1 -10 0");
   });
-  test("a segment lies below its chord, and sides are opposite", () => {
-    expect(segment({ x: 0, y: 0 }, 10, 6)).toBe("M-8 6A10 10 0 0 0 8 6Z");
+  test("the sides of a line are opposite", () => {
     expect(Math.sign(side({ x: 0, y: 0 }, { x: 1, y: 0 }, { x: 0, y: 1 }))).toBe(1);
   });
 });

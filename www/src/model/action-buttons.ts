@@ -21,6 +21,15 @@ const POSTPONE_BY = 200_000;
 
 const crashedReason = (name: string) => `${name} has crashed. Restart it first.`;
 
+/** Returns why a node cannot take the request `what` now; null if it can. */
+function whyNotAsked({ status, name, server }: Node, what: string): string | null {
+  if (status !== "up") return `${name} does not run at this moment.`;
+  const hasNothingNew = what === "snapshot" && server && server.lastApplied <= server.base;
+  return hasNothingNew
+    ? `${name} has applied no entry that a snapshot could replace. Replicate a command first.`
+    : null;
+}
+
 /** Returns the main buttons for a node: its own requests, crash or restart, fire a timer, isolate, and pause. */
 export function nodeButtons(frame: Frame, node: Node): ActionButton[] {
   const { id, name, status } = node;
@@ -41,9 +50,9 @@ export function nodeButtons(frame: Frame, node: Node): ActionButton[] {
     // The requests of a protocol have a value, and the inspector has a form for them.
     ...((!frame.protocol && node.asks) || []).map((ask) => ({
       name: ask.title,
-      title: ask.title,
+      title: ask.name === "snapshot" ? "It replaces the entries that it has applied by a snapshot (§7)" : ask.title,
       actions: [{ do: "ask" as const, node: id, what: ask.name }],
-      why: status === "up" ? null : `${name} does not run at this moment.`,
+      why: whyNotAsked(node, ask.name),
     })),
     {
       name: isDown ? "Restart" : "Crash",

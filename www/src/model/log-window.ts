@@ -8,6 +8,29 @@ export const WINDOW = 12;
 /** The first index to show so that the longest log's end is in view. */
 export const latest = (longest: number, width: number = WINDOW): number => Math.max(1, longest - width + 1);
 
+/** The actions that add entries to the logs. */
+const WRITING = ["put", "get", "append", "cas", "delete", "put-at", "lock", "load", "request", "start", "members"];
+
+/** Returns true if a saved run has an action that adds an entry to the logs. */
+export function writesEntries(saved: string | null): boolean {
+  const { acts = [] } = JSON.parse(saved ?? "{}") as { acts?: { act: { do: string } }[] };
+  return acts.some(({ act }) => WRITING.includes(act.do));
+}
+
+/** The indexes that a grid shows. If `first` is above 1, one more column stands for all earlier entries. */
+export interface Columns {
+  readonly first: number;
+  readonly count: number;
+}
+
+/** Chooses what `room` columns show: from the index `from` on, or the end of the logs with a free column for the next entry. */
+export function columnsOf(logs: { from: number; longest: number }, room: number, followsEnd: boolean): Columns {
+  const fitsWhole = followsEnd ? logs.longest < room : logs.from <= 1;
+  if (fitsWhole) return { first: 1, count: room };
+  const count = room - 1;
+  return { first: followsEnd ? Math.max(logs.from, latest(logs.longest + 1, count)) : logs.from, count };
+}
+
 /**
  * The entries that will probably be replaced, as `server:index`. Each is compared with the committed entry at its index; if there is none,
  * with the entry of the most up-to-date log (§5.4.1: the later last term, then the longer log).

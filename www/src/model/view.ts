@@ -78,9 +78,9 @@ export const ringOf = (frame: Pick<Frame, "nodes">): readonly Node[] =>
 export const nameIn = (frame: Frame, id: number | null | undefined): string =>
   id === null || id === undefined ? "none" : (nodeOf(frame, id)?.name ?? `node ${id}`);
 
-/** Returns a node's name for narrow places: `J` for the coordinator, `J2` for its standby, and `D` for the file store. */
-export const shortName = ({ kind, name }: Node): string =>
-  kind === "coordinator" ? (name === "standby" ? "J2" : "J") : kind === "store" ? "D" : name;
+/** Returns a node's name on screen: `S1`, `Coordinator`, `Standby` or `Storage`. */
+export const displayName = ({ kind, name }: Node): string =>
+  kind === "coordinator" ? (name === "standby" ? "Standby" : "Coordinator") : kind === "store" ? "Storage" : name;
 
 /** Describes a coordinator's role among its replicas: alone, standing by, taking over or in charge. */
 export const coordinatorRole = ({ coordinator }: Node): string => {

@@ -9,7 +9,6 @@ import "../../features/raft/logs-panel.js";
 import "../../features/mapreduce/panel.js";
 import "../../features/raft/rules-panel.js";
 import "../../features/steps/panel.js";
-import "../../features/faults/break-menu.js";
 import "../../features/lessons/achievement-card.js";
 import "../../features/runs/consent.js";
 import "./help.js";

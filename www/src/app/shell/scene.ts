@@ -45,7 +45,7 @@ const PICTURES: Readonly<Record<Scene, Picture>> = {
   },
 };
 
-function drawStage({ connection, selection, presenter }: Workspace, theme: Theme) {
+function drawStage({ connection, selection, presenter, place, isHome }: Workspace, theme: Theme) {
   return html`<sb-stage
     .connection=${connection}
     .view=${presenter.isOn ? null : connection.view}
@@ -53,8 +53,8 @@ function drawStage({ connection, selection, presenter }: Workspace, theme: Theme
     .highlight=${selection.highlight}
     .playing=${connection.playing}
     .theme=${theme}
-    fits
-    small
+    ?logs=${place !== null && !isHome}
+    ?bare=${isHome}
   ></sb-stage>`;
 }
 

@@ -5,11 +5,12 @@ import type { Section } from "../../model/sections.js";
 import type { View } from "../../model/view.js";
 import type { Theme } from "../../ui/style/palette.js";
 import type { Workspace } from "../workspace.js";
+import "../../features/raft/tools.js";
 
 export function drawSection(section: Section, { connection, selection }: Workspace, view: View, theme: Theme) {
   switch (section) {
     case "raft":
-      return html`<sb-logs .connection=${connection} .view=${view} .highlight=${selection.highlight}></sb-logs>`;
+      return html`<sb-raft-tools .connection=${connection} .view=${view}></sb-raft-tools>`;
     case "logs":
       return html`<sb-logs .connection=${connection} .view=${view} .highlight=${selection.highlight}></sb-logs>`;
     case "kv":

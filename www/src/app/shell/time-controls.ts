@@ -5,14 +5,16 @@ import type { Control } from "../../model/parts.js";
 import { isNarrow } from "../../ui/dom/dom.js";
 import type { Theme } from "../../ui/style/palette.js";
 import type { Workspace } from "../workspace.js";
+import { drawHeal } from "./faults.js";
 import "../../features/timeline/time-bar.js";
 import "../../features/timeline/timeline.js";
 
 const ONLY_PLAY: ReadonlySet<Control> = new Set();
 
-export function drawTime({ connection, parts, panels, isHome, system }: Workspace, theme: Theme) {
+export function drawTime(workspace: Workspace, theme: Theme) {
+  const { connection, parts, panels, isHome, system } = workspace;
   const lanes = system === "kv" ? "clients" : "servers";
-  return html`<sb-time-bar .connection=${connection} .view=${panels.view} .controls=${isHome ? ONLY_PLAY : parts.controls} .lanes=${lanes}></sb-time-bar>
+  return html`<sb-time-bar .connection=${connection} .view=${panels.view} .controls=${isHome ? ONLY_PLAY : parts.controls} .lanes=${lanes}>${drawHeal(workspace)}</sb-time-bar>
     ${
       parts.controls.has("timeline")
         ? html`<sb-timeline role="region" aria-label="Timeline" .connection=${connection} .view=${panels.view} .theme=${theme}

@@ -388,7 +388,6 @@ export class Beside extends Panel {
       ${
         view
           ? html`<sb-stage
-              fits
               .connection=${connection}
               .view=${view}
               .highlight=${this.pair?.highlight ?? null}

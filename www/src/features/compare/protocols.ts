@@ -178,7 +178,7 @@ export class TwoProtocols extends Panel {
       <h2>${name}</h2>
       ${
         view
-          ? html`<sb-stage fits .connection=${companion ?? this.connection} .view=${view} .playing=${this.connection.playing} .theme=${this.theme}
+          ? html`<sb-stage .connection=${companion ?? this.connection} .view=${view} .playing=${this.connection.playing} .theme=${this.theme}
                 @click=${refuse} @keydown=${refuse} @sb-select=${refuse}></sb-stage>
               <div><p class="spent">${describeCosts(view)}</p><ul aria-label="Properties">${view.checks.map(drawProperty)}</ul></div>`
           : html`<p class="soft" role="status" ?hidden=${this.problem !== null}>Running it under the same faults…</p>`

@@ -7,20 +7,19 @@ export const besideStyle = css`
     display: flex;
     flex-direction: column;
     gap: 6px;
-    padding: 0 24px 8px;
+    min-height: 0;
+    padding: 0 20px;
     overflow: auto;
     position: relative;
   }
   .bar {
-    /* The choice of pictures stands on the right. */
-    padding-right: var(--scenes-width, 240px);
     flex: none;
   }
   .bar select {
     max-width: 190px;
   }
   .both {
-    flex: 1 0 290px;
+    flex: 1 0 230px;
     display: grid;
     grid-template: auto auto minmax(0, 1fr) / minmax(0, 1fr) auto minmax(0, 1fr);
     gap: 0 10px;
@@ -50,7 +49,7 @@ export const besideStyle = css`
   /* The steps of a user's protocol are long sentences, which must not take the room of the clusters. */
   .both.protocol {
     flex-basis: auto;
-    grid-template-rows: auto auto minmax(220px, 1fr);
+    grid-template-rows: auto auto minmax(180px, 1fr);
   }
   .what {
     margin: 0;
@@ -60,8 +59,9 @@ export const besideStyle = css`
   }
   /* The clusters do not move whenever a sentence is longer. */
   .what.told {
-    min-height: 84px;
-    font-size: 13px;
+    height: 70px;
+    overflow: auto;
+    font-size: 12.5px;
   }
   .what b,
   .what > span {
@@ -112,23 +112,15 @@ export const besideStyle = css`
   .empty .row {
     justify-content: center;
   }
-  @container (max-width: 1000px) {
+  @container (max-width: 760px) {
     :host {
-      overflow: visible;
-    }
-    .bar {
-      padding-right: 0;
+      padding: 0 8px;
     }
     .both {
       flex: none;
     }
     sb-stage {
-      height: 300px;
-    }
-  }
-  @container (max-width: 760px) {
-    :host {
-      padding: 0 14px 8px;
+      height: 200px;
     }
     .both,
     .both section {

@@ -6,7 +6,7 @@ import { html, LitElement, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { DiagramTold } from "splitbrain/extras";
 import type { Connection } from "../../engine/connection.js";
-import { isClaiming, shortName, type View } from "../../model/view.js";
+import { displayName, isClaiming, type View } from "../../model/view.js";
 import { Gestures } from "../../ui/bar-chart/gestures.js";
 import { panned, type TimeWindow, zoomed } from "../../ui/bar-chart/window.js";
 import { blank } from "../../ui/dom/canvas.js";
@@ -32,6 +32,9 @@ interface Chosen {
   readonly to: number | null;
   readonly by: "mouse" | "touch" | "key";
 }
+
+/** The room for the name “Coordinator”, in pixels. */
+const JOB_NAMES_WIDTH = 96;
 
 @customElement("sb-diagram")
 export class Diagram extends LitElement {
@@ -96,20 +99,23 @@ export class Diagram extends LitElement {
 
   /** MapReduce nodes get a lane only once a job is submitted. */
   get #showsJobNodes(): boolean {
-    return this.view.frame.job !== null || isClaiming(this.view.frame);
+    return this.view.config.servers === 0 || this.view.frame.job !== null || isClaiming(this.view.frame);
   }
 
   get #lanes() {
     return this.view.frame.nodes
       .filter(({ kind }) => this.#showsJobNodes || !FOR_JOBS.includes(kind))
-      .map((node) => ({ node: node.id, name: shortName(node) }));
+      .map((node) => ({ node: node.id, name: displayName(node) }));
   }
 
   /** The size, the time window and the direction of the diagram, which together map times to pixels. */
   get #scale(): Scale {
     const { width, height } = this.size;
     const { from, to } = this.timeWindow ?? { from: 0, to: 1 };
-    return { width, height, from, to, down: width < NARROW, lanes: this.#lanes.length };
+    // Time runs down only in a box that is narrow and high.
+    const down = width < NARROW && height > width;
+    const left = down ? {} : { left: this.#showsJobNodes ? JOB_NAMES_WIDTH : width < NARROW ? 38 : 62 };
+    return { width, height, from, to, down, lanes: this.#lanes.length, ...left };
   }
 
   get #picture(): Picture {

@@ -4,16 +4,14 @@ export const diagramStyle = css`
   :host {
     display: flex;
     flex-direction: column;
-    padding: 0 24px 8px;
+    min-height: 0;
+    padding: 0 20px;
   }
   .tools {
     display: flex;
     align-items: center;
     gap: 6px;
     min-height: 30px;
-    margin-top: -6px;
-    /* The buttons that choose a picture stand to the right. */
-    padding-right: var(--scenes-width, 220px);
   }
   .length {
     font-size: 12px;
@@ -51,8 +49,10 @@ export const diagramStyle = css`
     align-items: center;
     gap: 10px;
     /* Two lines, so that the diagram does not change its size with the sentence. */
-    min-height: 44px;
-    font-size: 14px;
+    height: 42px;
+    flex: none;
+    overflow: auto;
+    font-size: 13px;
   }
   .told p {
     flex: 1;
@@ -65,26 +65,21 @@ export const diagramStyle = css`
   .legend {
     font-size: 12px;
   }
-  @container (max-width: 1000px) {
+  @container (max-width: 700px) {
     :host {
-      padding: 0 14px 8px;
-    }
-    .box {
-      flex: none;
-      height: 460px;
+      padding: 0 8px;
     }
     .tools {
-      padding-right: 0;
-      margin-top: 0;
-      flex-wrap: wrap;
+      gap: 3px;
+    }
+    .length {
+      margin-left: 2px;
     }
     .told {
-      flex-wrap: wrap;
-      min-height: 96px;
-      align-content: start;
-    }
-    .told p {
-      flex: 1 0 100%;
+      height: 50px;
+      gap: 6px;
+      font-size: 12px;
+      line-height: 1.3;
     }
   }
 `;

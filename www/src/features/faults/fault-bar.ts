@@ -98,6 +98,8 @@ export class FaultBar extends Connected {
   @property({ attribute: false }) view: View | null = null;
   /** Without one, or if the run lacks that system, the run decides. */
   @property() system: System | null = null;
+  /** Whether only the first fault and the repairs are offered. */
+  @property({ type: Boolean }) brief = false;
   /** Whether the next reply will be dropped, although no client waits for one yet. */
   @state() private isArmed = false;
   @state() private isMenuOpen = false;
@@ -132,10 +134,10 @@ export class FaultBar extends Connected {
     const chosen = this.system ? faultsOf(view, this.system) : [];
     const faults = chosen.length > 0 ? chosen : faultsOf(view, systemOf(view.frame));
     return html`<div class="bar" role="group" aria-label="Faults">
-      <div class="state"><p class="hold">${this.isArmed ? "The next reply will be dropped" : networkInWords(view.frame)}</p><slot></slot></div>
-      ${faults.map((fault) => this.#drawButton(fault, "fault"))}
+      <div class="state"><p class="hold">${this.isArmed ? "The next reply will be dropped" : networkInWords(view.frame)}</p></div>
+      ${faults.slice(0, this.brief ? 1 : undefined).map((fault) => this.#drawButton(fault, "fault"))}
       ${this.#drawButton(restart(view), "repair restart")} ${this.#drawButton(heal(view), "repair")}
-      <button class="more" aria-haspopup="menu" aria-expanded=${this.isMenuOpen} title="All faults of this run (f)" @click=${this.show}
+      <button class="more" ?hidden=${this.brief} aria-haspopup="menu" aria-expanded=${this.isMenuOpen} title="All faults of this run (f)" @click=${this.show}
         ><span>More faults <span aria-hidden="true">▾</span></span></button>
       </div>
       ${

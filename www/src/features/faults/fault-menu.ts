@@ -11,8 +11,8 @@ import { Styled } from "../../ui/panel.js";
 /** The room between the menu and the edge of the page, in pixels. */
 const MARGIN = 6;
 /** If less room than this is below the button, the menu also takes room above it. */
-const MIN_HEIGHT = 220;
-const COLUMN_WIDTH = 200;
+const MIN_HEIGHT = 200;
+const COLUMN_WIDTH = 216;
 
 @customElement("sb-fault-menu")
 export class FaultMenu extends Styled {
@@ -39,10 +39,11 @@ export class FaultMenu extends Styled {
       margin: 3px 8px 1px;
     }
     button {
-      min-height: max(25px, var(--touch));
+      min-height: max(24px, var(--touch));
       padding: 0 8px;
       border-color: transparent;
       border-radius: 6px;
+      font-size: 12.5px;
       line-height: 1.2;
     }
     button:focus-visible {
@@ -56,11 +57,8 @@ export class FaultMenu extends Styled {
       white-space: normal;
     }
     .apart {
-      display: flex;
-      justify-content: end;
-      margin-top: 4px;
-      padding-top: 4px;
-      border-top: 1px solid var(--line);
+      padding-left: 4px;
+      border-left: 1px solid var(--line);
     }
     .apart button {
       color: var(--accent);
@@ -86,8 +84,8 @@ export class FaultMenu extends Styled {
         .filter(({ group }) => group === name)
         .map(this.#drawItem)}</div>`;
     return html`<div class="menu" popover="manual" role="menu" aria-label="More faults" tabindex="-1" @keydown=${this.#onKey} @focusout=${this.#onFocusOut}>
-      <div class="faults">${[...new Set(faults.map(({ group }) => group))].map(drawGroup)}</div>
-      <div class="apart" role="group" aria-label="Repair">${[RESEED, repairAll(this.view)].map(this.#drawItem)}</div>
+      <div class="faults">${[...new Set(faults.map(({ group }) => group))].map(drawGroup)}
+        <div class="apart" role="group" aria-label="Repair"><h3 class="fine" aria-hidden="true">Repair</h3>${[repairAll(this.view), RESEED].map(this.#drawItem)}</div></div>
     </div>`;
   }
 

@@ -9,7 +9,7 @@ import { DISKS, DRIFTS, driftName, rangeName, SLOWNESS } from "../../model/fault
 import { toggled, whyNoChange } from "../../model/members.js";
 import { stateOf } from "../../model/network.js";
 import type { Selection } from "../../model/selection.js";
-import { nameIn, nodeOf } from "../../model/view.js";
+import { displayName, nameIn, nodeOf } from "../../model/view.js";
 import { isNarrow, send } from "../../ui/dom/dom.js";
 import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import { crashInWrite } from "../faults/carry-out.js";
@@ -152,7 +152,9 @@ export class Inspector extends Panel {
     // `node.server` is the Raft state of a running server. The set drops a kind that only repeats the node's name.
     const title = node.server
       ? `${node.name}, ${state ?? `${node.server.role} in term ${node.server.term}`}`
-      : [...new Set([node.name, !protocol && node.kind, state])].filter(Boolean).join(", ");
+      : [...new Set([displayName(node), !protocol && displayName(node) === node.name && node.kind, state])]
+          .filter(Boolean)
+          .join(", ");
     const allowed = this.#allowed;
     /** Returns true if no task is open, or if it allows one of the kinds of action with these keywords. */
     const isAllowed = (...words: string[]) => !allowed || allowed.some(...words);

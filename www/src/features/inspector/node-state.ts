@@ -21,7 +21,7 @@ export class Facts extends Panel {
     controls,
     css`
       dl {
-        grid-template-columns: auto minmax(0, 1.7fr) auto minmax(0, 1fr);
+        grid-template-columns: auto minmax(0, 1fr);
         margin: 0 0 12px;
       }
       .was {
@@ -44,11 +44,6 @@ export class Facts extends Panel {
       }
       .behind {
         color: var(--hold);
-      }
-      @container (max-width: 760px) {
-        dl {
-          grid-template-columns: auto minmax(0, 1fr);
-        }
       }
     `,
   ];

@@ -1,33 +1,51 @@
-// The card that announces an achievement in free play, and says where to read more.
+// The note that announces an achievement in free play, says where to read more, and then fades.
 
 import { css, html } from "lit";
 import { customElement, property } from "lit/decorators.js";
+import { keyed } from "lit/directives/keyed.js";
 import { send } from "../../ui/dom/dom.js";
 import { Panel } from "../../ui/panel.js";
 import { type Achieved, remember } from "./achievements.js";
-import { cardStyle } from "./style.js";
 
 @customElement("sb-feat")
 export class AchievementCard extends Panel {
   static override styles = [
-    cardStyle,
     css`
-      :host {
-        padding: 10px 16px;
-      }
-      .card {
+      .line {
         display: flex;
         gap: 8px;
         align-items: start;
-        color: inherit;
-        padding: 8px 8px 8px 12px;
+        padding: 8px 8px 8px 18px;
+        font-size: 12.5px;
+        background: var(--card);
+        border-top: 1px solid var(--line);
+        animation: fade 1s 14s both;
+      }
+      /* It stays while it is being read or used. */
+      .line:is(:hover, :focus-within) {
+        animation: none;
+      }
+      @keyframes fade {
+        to {
+          opacity: 0;
+        }
+      }
+      @media (prefers-reduced-motion: reduce) {
+        .line {
+          animation-timing-function: step-end;
+        }
       }
       p {
         flex: 1;
-        margin: 4px 0;
+        margin: 0;
       }
-      .soft {
-        white-space: nowrap;
+      .star {
+        color: var(--good);
+      }
+      button:not(.link) {
+        padding: 0 8px;
+        min-height: max(24px, var(--touch));
+        border-color: transparent;
       }
     `,
   ];
@@ -50,12 +68,17 @@ export class AchievementCard extends Panel {
     const [last] = this.done;
     if (!last) return html``;
     const { step, text } = last.managed;
-    return html`<div class="card good" role="region" aria-label="Achievement">
-      <span class="mark" aria-hidden="true">★</span>
+    const hide = () => this.connection.hideAchievementsUpTo(step);
+    // Each achievement gets a new element, so that its time begins anew.
+    return keyed(
+      step,
+      html`<div class="line" role="region" aria-label="Achievement" @animationend=${hide}>
+      <span class="star" aria-hidden="true">★</span>
       <p><b>${last.sentence}</b> ${text}
         <button class="link" title="Show the chain of causes" @click=${() => send(this, "sb-why", step)}>Why?</button>
         <span class="soft">· ${last.section} ·</span>
         <button class="link" title="Show the other achievements" @click=${() => send(this, "sb-tab", "stories")}>More ideas</button></p>
-      <button class="icon" aria-label="Dismiss the achievement" title="Dismiss" @click=${() => this.connection.hideAchievementsUpTo(step)}>✕</button></div>`;
+      <button class="icon" aria-label="Dismiss the achievement" title="Dismiss" @click=${hide}>✕</button></div>`,
+    );
   }
 }

@@ -190,21 +190,28 @@ export const progressLook = css`
     border-radius: 3px;
     background: var(--line);
   }
+  .tiles i.reduce,
+  .legend i.reduce {
+    border-radius: 50%;
+  }
   i.reduce {
     background: none;
     box-shadow: inset 0 0 0 1.5px var(--faint);
   }
-  /* Each state has a shape besides its colour: half full, full, crossed, or split. */
+  /* Each state has a shape besides its colour: hollow, full, crossed, or split. */
   i.running {
-    background: linear-gradient(to top, var(--fill-4) 60%, var(--line) 60%);
-    box-shadow: inset 0 0 0 1.5px var(--edge-4);
+    background: radial-gradient(var(--card) 35%, var(--faint) 40%);
+    box-shadow: none;
   }
   i.backup {
-    background: linear-gradient(to right, var(--fill-4) 38%, var(--card) 38% 62%, var(--fill-4) 62%);
+    background: linear-gradient(to right, var(--faint) 38%, var(--card) 38% 62%, var(--faint) 62%);
   }
   i.done {
-    background: var(--fill-2);
+    background: var(--soft);
     box-shadow: none;
+  }
+  i.reduce.done {
+    background: var(--ink);
   }
   i.failed {
     background:
@@ -212,7 +219,7 @@ export const progressLook = css`
       linear-gradient(-45deg, var(--line) 42%, var(--hold) 42% 58%, var(--line) 58%);
   }
   i.again {
-    outline: 1.8px solid var(--ink);
+    outline: 1.8px solid var(--hold);
     outline-offset: -1px;
   }
   .legend ~ p,

@@ -4,7 +4,7 @@ import { css, html, nothing, type TemplateResult } from "lit";
 import type { Node } from "splitbrain";
 import type { Connection } from "../../engine/connection.js";
 import { doneBy } from "../../model/jobs.js";
-import { coordinatorRole, nth, shortName, type View } from "../../model/view.js";
+import { coordinatorRole, displayName, nth, type View } from "../../model/view.js";
 import { textOf } from "../../ui/dom/dom.js";
 
 /** The speeds offered, in percent of the usual one and in words. */
@@ -27,7 +27,7 @@ export function workersView(view: View, connection: Connection): TemplateResult 
       <th scope="col"><span class="hidden-text">Crash or restart</span></th>
     </tr></thead>
     <tbody>${nodes.map(
-      (node) => html`<tr><th scope="row" title=${node.name} aria-label=${node.name}><b>${shortName(node)}</b></th>
+      (node) => html`<tr><th scope="row" title=${node.name} aria-label=${node.name}><b>${displayName(node)}</b></th>
       <td>${node.status === "down" ? html`<span class="hold">crashed</span>` : node.kind === "coordinator" ? coordinatorState(node) : workerState(node)}</td>
       <td>${node.kind === "worker" ? doneBy(view.frame.job, node.id) : ""}</td>
       <td>${node.kind === "worker" && node.status !== "down" ? speedChoice(node, connection) : nothing}</td>

@@ -31,8 +31,8 @@ const MIN_WIDTH = 560;
 
 /** Places the nodes in `width` × `height` pixels: the MapReduce job if that is the subject, else the servers and clients. */
 export function layout(width: number, height: number, shape: Shape): Layout {
-  // A height of 0 lets the page's layout take the height that it needs. Workers are shown only while a job runs (`working`).
-  if (width < MIN_WIDTH) return pageLayout(width, 0, { ...shape, workers: shape.working ? shape.workers : 0 });
+  // Workers are shown only while a job runs (`working`).
+  if (width < MIN_WIDTH) return pageLayout(width, height, { ...shape, hasJob: !!shape.working });
   const isAboutJob = shape.workers > 0 && (shape.clients === 0 || shape.working);
   const size = isAboutJob ? JOB : CLUSTER;
   const zoom = Math.min(width / size.width, height / size.height);

@@ -289,6 +289,7 @@ export class Present extends Panel {
           <span>${caption || seconds(this.view.now)}</span>
           <button aria-label=${story ? "Previous beat" : "Step back"} title="← or Page Up" @click=${() => this.#go(-1)}>←</button>
           <button aria-label=${story ? "Next beat" : "Step"} title="→ or Page Down" @click=${() => this.#go(1)}>→</button>
+          ${frame.links.length > 0 ? html`<button title="Open all links (h)" @click=${() => void this.connection.act({ do: "heal" })}>Heal</button>` : nothing}
           <button title="The link to this moment as a QR code, as large as the window (q)" @click=${this.#toggleQrCode}>QR code</button>
           <button title="Leave the presentation" @click=${this.#leave}>Esc leaves</button>
           ${this.wantsQrCode && this.#whyNoQrCode ? html`<b role="status">${this.#whyNoQrCode}</b>` : nothing}

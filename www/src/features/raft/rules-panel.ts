@@ -2,13 +2,14 @@
 
 import { count, inWords } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
-import { customElement, state } from "lit/decorators.js";
+import { customElement, property, state } from "lit/decorators.js";
 import type { Rule } from "splitbrain";
 import { isChecked, textOf } from "../../ui/dom/dom.js";
 import type { GuidedSearchPanel } from "../search/guided.js";
 import "../search/guided.js";
 import { onlyRaft } from "../../ui/only-raft.js";
 import { drawEmpty, Panel } from "../../ui/panel.js";
+import { rulesInRun, rulesSwitchedIn } from "./rules-in-run.js";
 
 /** The kinds of rules, by what can happen without them. */
 const KINDS: readonly { kind: Rule["kind"]; name: string; consequence: string }[] = [
@@ -29,9 +30,19 @@ export class Rules extends Panel {
     sb-hunt + .row {
       margin-top: 14px;
     }
+    .row.filters > input {
+      flex-basis: 100%;
+    }
+    .row > p[role="status"] {
+      flex-basis: 170px;
+      font-size: 13px;
+    }
+    .filters button {
+      flex: 1;
+    }
     label {
       display: grid;
-      grid-template-columns: 30px minmax(0, 1fr) auto;
+      grid-template-columns: 34px minmax(0, 1fr);
       align-items: start;
       gap: 2px 6px;
       padding: 8px 0;
@@ -55,28 +66,43 @@ export class Rules extends Panel {
       font-weight: 400;
     }
     .meaning {
-      grid-column: 2 / 4;
+      grid-column: 2;
       text-wrap: pretty;
     }
     .find {
-      margin: 0 0 8px 36px;
+      margin: 0 0 8px 40px;
     }
     .off b {
       color: var(--hold);
     }
   `;
 
+  /** The names of the rules that are listed first. Without any, these are the rules that the open story switches. */
+  @property({ attribute: false }) first: readonly string[] = [];
   @state() private searchText = "";
   @state() private kind: Rule["kind"] | null = null;
+  /** The story's rules are found once, so that a rule does not move when the user switches it. */
+  #ofStory: { run: number; names: readonly string[] } | null = null;
+
+  get #firstNames(): readonly string[] {
+    const { story, recorded } = this.connection;
+    if (this.first.length > 0 || !story || story.isQuiz) return this.first;
+    if (this.#ofStory?.run !== this.view.opened)
+      this.#ofStory = { run: this.view.opened, names: rulesSwitchedIn(recorded) };
+    return this.#ofStory.names;
+  }
 
   /** Draws how many rules are off, the search for a counterexample, the filters, and the matching rules by protocol and kind. */
   override render() {
     // Nodes that run a user's own protocol have no rules to switch off.
     if (this.view.frame.protocol) return onlyRaft("the rules of Raft and MapReduce");
-    const { rules, frame } = this.view;
+    const { frame } = this.view;
+    const rules = rulesInRun(this.view);
     if (rules.length === 0) return drawEmpty("This engine has no rules to switch off.");
     const off = frame.rulesOff.length;
     const found = rules.filter((rule) => this.#matchesFilters(rule));
+    const first = found.filter(({ name }) => this.#firstNames.includes(name));
+    const others = found.filter((rule) => !first.includes(rule));
     return html`
       <section>
         <div class="row"><p class=${off > 0 ? "hold" : "soft"} role="status">
@@ -87,7 +113,7 @@ export class Rules extends Panel {
           }</p>
           ${off > 0 ? html`<button title="Back to the real protocol" @click=${this.#switchAllOn}>Switch all on</button>` : nothing}</div>
         <sb-hunt brief .connection=${this.connection} .view=${this.view}></sb-hunt>
-        <div class="row" role="group" aria-label="Find a rule">
+        <div class="row small filters" role="group" aria-label="Find a rule">
           <input type="search" aria-label="Search the rules" placeholder="Search ${rules.length} rules" .value=${this.searchText} @input=${(
             event: Event,
           ) => {
@@ -102,8 +128,9 @@ export class Rules extends Panel {
         </div>
       </section>
       ${found.length === 0 ? drawEmpty(NONE_FOUND) : nothing}
-      ${[...new Set(found.map((rule) => rule.protocol))].map((protocol) => {
-        const protocolRules = found.filter((rule) => rule.protocol === protocol);
+      ${first.length > 0 ? html`<section><h2 class="title">In this lesson</h2>${first.map((rule) => this.#rule(rule))}</section>` : nothing}
+      ${[...new Set(others.map((rule) => rule.protocol))].map((protocol) => {
+        const protocolRules = others.filter((rule) => rule.protocol === protocol);
         return html`<section><h2 class="title">${protocol}</h2>${KINDS.map((kind) =>
           this.#group(
             kind,
@@ -128,8 +155,8 @@ export class Rules extends Panel {
     return html`<label class=${rule.on ? "" : "off"}>
       <input type="checkbox" role="switch" .checked=${rule.on} aria-label=${inWords(rule.name)}
         @change=${(event: Event) => void this.connection.act({ do: "rule", rule: rule.name, on: isChecked(event) })} />
-      <b>${inWords(rule.name)}${rule.on ? nothing : " (off)"}</b><span class="soft">${rule.section}</span>
-      <span class="meaning fine">${rule.sentence}</span>
+      <b>${inWords(rule.name)}${rule.on ? nothing : " (off)"}</b>
+      <span class="meaning fine">${rule.sentence} (${rule.section})</span>
     </label>
     ${
       rule.on

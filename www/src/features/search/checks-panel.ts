@@ -40,7 +40,14 @@ export class Checks extends Panel {
     h3 {
       margin: 0;
     }
+    section.row {
+      padding-block: 10px;
+    }
+    section.row button {
+      flex: 1;
+    }
     p {
+      font-size: 12.5px;
       margin: 2px 0 0;
       color: var(--soft);
     }
@@ -84,7 +91,7 @@ export class Checks extends Panel {
       <p>To see a check fail, switch off a rule under
         <button
           class="link"
-          title="Open the rules (7)"
+          title="Open the rules"
           @click=${() => send(this, "sb-tab", "rules")}
         >Rules</button>, and click “Find a counterexample” there.</p>
     </section>`;

@@ -24,6 +24,8 @@ export interface Context {
   /** The part of every server's log that the page has at hand. */
   readonly logs: readonly LogRow[];
   readonly now: number;
+  /** Whether clients that have done nothing are left out. */
+  readonly bare: boolean;
   readonly layout: Layout;
   readonly selected: Selection;
   readonly highlight: Highlight | null;

@@ -1,24 +1,11 @@
 // The dashed line of a partition, which runs between the servers that cannot reach each other. It is computed from the links that are cut,
 // so it is the same after a replay as after a stroke of the mouse. A line between two sides can be dragged to another place.
 
-import { count } from "@splitbrain/shared/format.js";
 import { nothing, type SVGTemplateResult, svg } from "lit";
-import type { Frame, NodeId } from "splitbrain";
 import { n, type Point, polar } from "../../model/geometry/geometry.js";
 import { bend, gaps, groups } from "../../model/partition.js";
-import { nameIn, ringOf } from "../../model/view.js";
+import { ringOf } from "../../model/view.js";
 import type { Context } from "./context.js";
-
-/** Describes the partition or, if there is none, the number of link directions that are cut or held. */
-export function cutInWords(frame: Frame): string {
-  // The groups of servers that are cut off from each other. `frame.links` lists only the directions that are not open.
-  const found = groups(frame);
-  /** Joins the names of the nodes of one group: `S1 S2`. */
-  const names = (ids: readonly NodeId[]) => ids.map((id) => nameIn(frame, id)).join(" ");
-  return found.length > 1
-    ? `Partition: ${found.map(names).join(" | ")}`
-    : `Messages are stopped in ${count(frame.links.length, "direction")}`;
-}
 
 /** Draws the dashed line of the partition, if there is one. `moved` is the offset in pixels by which the user is dragging it. */
 export function drawPartition(context: Context, moved: Point | null): SVGTemplateResult | typeof nothing {

@@ -3,10 +3,9 @@
 import { cut } from "@splitbrain/shared/format.js";
 import type { Flight } from "splitbrain";
 import { type Spot, travelled } from "../../model/geometry/flight.js";
-import { distance, type Point, polar } from "../../model/geometry/geometry.js";
+import { distance, nearestIn, type Point, polar } from "../../model/geometry/geometry.js";
 import type { Layout } from "../../model/geometry/layout.js";
 import { type Area, PILL_HEIGHT, spread } from "../../model/geometry/pills.js";
-import { nearestIn } from "../../model/geometry/protocol.js";
 import { ringOf } from "../../model/view.js";
 import { blank, FONT } from "../../ui/dom/canvas.js";
 import { textWidth } from "../../ui/dom/measure.js";

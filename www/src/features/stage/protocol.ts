@@ -17,8 +17,8 @@ const PRESENTED = { width: 480, height: 300 };
 const CAPTION_SIZE = 10.5;
 
 export const PROTOCOL: Look = {
-  // A protocol's nodes are no Raft servers, so they are counted in `others`. `low` asks for room for a story's card below the ring.
-  layout: (width, height, { others = 0, low }) => protocolLayout(width, height, others, low),
+  // A protocol's nodes are no Raft servers, so they are counted in `others`.
+  layout: (width, height, { others = 0 }) => protocolLayout(width, height, others),
   server: drawNode,
   client: drawClient,
   flights: { draw: drawPills, at: pillAt },
@@ -29,9 +29,7 @@ export const PRESENTED_PROTOCOL: Look = {
   /** Lays the nodes out in a smaller room, so that the drawing appears enlarged when it fills the presentation. */
   layout(width, height, shape) {
     const zoom = Math.max(1, Math.min(width / PRESENTED.width, height / PRESENTED.height));
-    // The stage takes its height from a `narrow` layout. That is wanted only if no height was given, which `height` 0 means.
-    // Otherwise the reduced width could count as narrow, and the drawing would not fill the stage.
-    return { ...PROTOCOL.layout(width / zoom, height / zoom, shape), narrow: height === 0 };
+    return PROTOCOL.layout(width / zoom, height / zoom, shape);
   },
 };
 

@@ -1,42 +1,100 @@
-// A server on the stage. Its colour is its term; outline and text show its role, the arc around it the time left on its timer. The lower,
-// darker part shows what is on disk, and a bar above that the write in progress.
+// A server on the stage. Its colour is its term, its outline and text show its role, and the arc around it is the time left on its timer.
+// A thin arc inside is the disk write in progress, and a tag at its lower edge is its snapshot.
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Node, NodeId, Server } from "splitbrain";
 import { inWords, type OnItsWay, onItsWay } from "../../model/commitment.js";
 import { angleOf } from "../../model/geometry/ellipse.js";
-import { arc, n, type Point, polar, segment } from "../../model/geometry/geometry.js";
+import { arc, type Box, n, type Point, polar } from "../../model/geometry/geometry.js";
 import { type Part, partOf } from "../../model/members.js";
 import { nameIn, ringOf } from "../../model/view.js";
 import { hue } from "../../ui/style/palette.js";
-import { type Context, drawLabelLine, nodeButton } from "./context.js";
+import { type Context, drawLabelLine, drawText, nodeButton } from "./context.js";
 
-/** Draws a Raft server in the detailed view: its circle with name, role and disk, and beside it its term and log. */
+/** The least radius for three, two and one line of text in a server. */
+const RADIUS_FOR = { three: 31, two: 19, one: 8 };
+
+/** Draws a Raft server with as much as its size allows: name, role, term, and the end of its log if the logs are not beside the ring. */
 export function drawServer(context: Context, node: Node): SVGTemplateResult {
-  const server = stateOf(node);
+  const state = stateOf(node);
   const at = context.layout.at.get(node.id) as Point;
   const r = context.layout.nodeR;
-  const down = node.status === "down";
+  const labels = context.layout.labels?.[node.id];
   const membership = partOf(context.frame, node.id);
-  const small = r < 36;
-  // Its outline and crown show the role of a server that has no room for the word.
-  const tiny = r < 25;
-  // Which servers hold a leader's first uncommitted entry; null for other servers.
+  const role = roleOf(node, state, membership);
+  const term = `term ${state.term}`;
   const uncommitted = onItsWay(node, context.logs, context.frame.members);
-  const nameY = at.y + (tiny ? 6 : -r * (server.role === "leader" && !down ? 0.14 : 0.2));
-  const roleY = at.y + r * 0.2 + (r < 30 ? 5 : small ? -1 : 0);
-  // The disk of a user's own Raft is not `known`, because only that program can read it.
-  const disk = server.durable.known
-    ? `${small || server.durable.lastIndex > 999 ? "" : "disk "}t${server.durable.term} · ${server.durable.lastIndex}`
-    : "disk";
-  const face = svg`
-      <path class="durable" d=${segment(at, r, r * 0.3)} />
-      ${drawDiskWrite(context, node, at)}
-      <text class="name" x=${n(at.x)} y=${n(nameY)} font-size=${small ? 15 : 19}>${node.name}</text>
-      ${tiny ? nothing : svg`<text class="role" x=${n(at.x)} y=${n(roleY)} font-size=${r < 30 ? 9.5 : small ? 10 : 11}>${roleOf(node, server, membership)}</text>`}
-      ${r < 30 ? nothing : svg`<text class="disk" x=${n(at.x)} y=${n(at.y + r * 0.64)} font-size=${small ? 9.5 : 10.5}>${disk}</text>`}`;
-  return svg`${serverButton(context, node, membership, uncommitted, face)}
-    <g class=${down ? "beside down" : "beside"} aria-hidden="true">${drawLabel(context, node, server, uncommitted, at)}</g>`;
+  const held = uncommitted?.groups.map(({ held, of }) => `${held} of ${of}`).join(", ");
+  // While a lesson asks a question, the text leaves out how many copies are needed.
+  const copies = uncommitted && !context.asks ? inWords(uncommitted) : held;
+  // The last line of a leader without room outside says how many servers hold its entry.
+  const lastLine = held && !labels?.count ? held.replaceAll(" of ", "/") : term;
+  const line = (classes: string, down: number, size: number, text: string) =>
+    drawText(classes, at.x, at.y + r * down, size, text);
+  const small = Math.max(10, r * 0.25);
+
+  let face: unknown = nothing;
+  if (labels?.term) {
+    const size = Math.min(19, Math.round(r * 0.38));
+    const tail = drawLogTail(context, node, {
+      size,
+      corner: size / 5,
+      fontSize: size * 0.64 + 1,
+      baseline: size * 0.73,
+      shows: "term",
+    });
+    // What stands in the circle is centred in it, with or without a log.
+    const lift = tail.length === 0 ? 0 : 0.2;
+    face = [
+      line("name", 0.06 - lift, r * 0.44, node.name),
+      line("role", 0.4 - lift, small, lastLine === term ? role : lastLine),
+      tail,
+    ];
+  } else if (r >= RADIUS_FOR.three)
+    face = [
+      line("name", -0.07, r * 0.44, node.name),
+      line("role", 0.28, small, role),
+      line("role", 0.6, Math.max(9.5, r * 0.22), lastLine),
+    ];
+  else if (r >= RADIUS_FOR.two) {
+    // The outline and the crown show the role.
+    const isPlain = role === state.role;
+    face = [
+      line("name", 0.1, Math.max(12, r * 0.54), node.name),
+      line("role", 0.54, Math.max(9, r * 0.37), isPlain ? lastLine : role),
+    ];
+  } else if (r >= RADIUS_FOR.one) face = line("name", 0.34, r * (node.name.length > 2 ? 0.7 : 0.85), node.name);
+
+  return svg`${serverButton(context, node, membership, uncommitted, [face, drawDiskWrite(context, node, at)])}
+    <g class=${node.status === "up" ? "beside" : "beside down"} aria-hidden="true">
+      ${labels?.term ? drawLabel(labels.term, at, term) : nothing}
+      ${copies && labels?.count ? drawCopies(labels.count, at, copies, held ?? "") : nothing}</g>`;
+}
+
+/** Draws a text in its box, at the side that is nearest to the server at `at`. */
+function drawLabel({ x, y, width, height }: Box, at: Point, text: string, classes = "") {
+  const [left, anchor] = x > at.x ? [x, "start"] : x + width < at.x ? [x + width, "end"] : [x + width / 2, "middle"];
+  return drawLabelLine(left, y + height - 3.5, anchor, text, classes);
+}
+
+/** A letter of the label is about so wide, in pixels. */
+const LETTER = 6.6;
+
+/** Draws how many servers hold a leader's entry: `text`, or `short` if that would not fit. */
+function drawCopies(box: Box, at: Point, text: string, short: string) {
+  const shown = text.length * LETTER <= box.width ? text : text.endsWith("term") ? `${short}, old term` : short;
+  return drawLabel(box, at, shown, "counted");
+}
+
+/** Draws a tag with the last index in a server's snapshot, if it has one. */
+function drawSnapshot(node: Node, at: Point, r: number) {
+  const base = node.server?.base ?? node.durable?.base ?? 0;
+  if (base === 0 || r < RADIUS_FOR.one) return nothing;
+  const text = r >= 44 && base < 1000 ? `snapshot ${base}` : r >= RADIUS_FOR.two ? `≤ ${base}` : "≤";
+  const width = 8 + text.length * 5.8;
+  return svg`<g class="snapshot"><title>A snapshot has replaced the entries 1 to ${base} (§7)</title>
+    <rect x=${n(at.x - width / 2)} y=${n(at.y + r - 6)} width=${n(width)} height="14" rx="4" />
+    ${drawText("", at.x, at.y + r + 4.5, 10, text)}</g>`;
 }
 
 /**
@@ -62,6 +120,7 @@ export function serverButton(
     <circle class="body" cx=${n(at.x)} cy=${n(at.y)} r=${n(r)} />
     ${node.status === "up" && role === "leader" ? drawCrown(at, r) : nothing}
     ${face}
+    ${drawSnapshot(node, at, r)}
     ${drawVoterDots(context, node, uncommitted, at)}`;
   return nodeButton(context, node, classes, serverInWords(node, membership), drawing);
 }
@@ -81,13 +140,14 @@ export function stateOf(node: Node): Shown {
 export function serverInWords(node: Node, membership: Part = "member"): string {
   const server = stateOf(node);
   const state = `term ${server.term}, log ${server.lastIndex}, committed ${server.commitIndex}`;
-  return `${node.name}, ${roleOf(node, server, membership)}, ${state}`;
+  const base = node.server?.base ?? server.durable.base;
+  return `${node.name}, ${roleOf(node, server, membership)}, ${state}${base > 0 ? `, snapshot up to ${base}` : ""}`;
 }
 
 const MEMBERSHIP_WORDS = { joining: "joins", leaving: "leaves", spare: "stands by" } as const;
 
 /** Returns the word for a server's state: crashed, paused or its Raft role. A follower that joins, leaves or is a spare says that. */
-export function roleOf(node: Node, server: Shown, membership: Part) {
+function roleOf(node: Node, server: Shown, membership: Part) {
   if (node.status !== "up") return node.status === "down" ? "crashed" : "paused";
   return membership !== "member" && server.role === "follower" ? MEMBERSHIP_WORDS[membership] : server.role;
 }
@@ -126,23 +186,13 @@ function drawTimer(context: Context, node: Node, at: Point) {
   return svg`${ring}<path class=${`timer ${next.name}`} d=${arc(at, context.layout.timerR, fractionLeft)} />`;
 }
 
-/** Draws a progress bar for the server's current disk write, if there is one. If the disk is stalled, the bar is dashed. */
-function drawDiskWrite(context: Context, node: Node, at: Point) {
-  if (node.writes.length === 0) return nothing;
-  const r = context.layout.nodeR;
-  const halfWidth = Math.sqrt(r * r - (r * 0.3) ** 2) - 5;
-  const y = at.y + r * 0.3;
-  const first = node.writes[0] as Node["writes"][number];
-  const stalled = first.doneAt === null;
-  const fractionDone =
-    first.doneAt === null
-      ? 1
-      : Math.min(1, Math.max(0, (context.now - first.startedAt) / Math.max(1, first.doneAt - first.startedAt)));
-  return svg`
-    <line class="chord" x1=${n(at.x - halfWidth)} x2=${n(at.x + halfWidth)} y1=${n(y)} y2=${n(y)} />
-    <line class=${stalled ? "write stalled" : "write"} x1=${n(at.x - halfWidth)} x2=${n(at.x - halfWidth + 2 * halfWidth * fractionDone)} y1=${n(y)} y2=${n(y)}>
-      <title>Writing ${first.what}${stalled ? ": the disk is stalled" : ""}${node.writes.length > 1 ? `, and ${node.writes.length - 1} more` : ""}</title>
-    </line>`;
+/** Draws the progress of the server's disk write, if there is one. If the disk is stalled, the arc is whole and dashed. */
+function drawDiskWrite({ layout, now }: Context, { writes: [write] }: Node, at: Point) {
+  if (!write) return nothing;
+  const { startedAt, doneAt, what } = write;
+  const done = doneAt === null ? 1 : (now - startedAt) / Math.max(1, doneAt - startedAt);
+  return svg`<path class=${doneAt === null ? "write stalled" : "write"} d=${arc(at, layout.nodeR * 0.9, done)}>
+    <title>Writing ${what}${doneAt === null ? ": the disk is stalled" : ""}</title></path>`;
 }
 
 /** Draws the leader's crown, so that its outline is not the only sign of its role. */
@@ -171,7 +221,7 @@ function drawVoterDots(context: Context, node: Node, uncommitted: OnItsWay | nul
     const p = polar(at, context.layout.nodeR + away, angleOf(id, ringOf(context.frame).length));
     return svg`<g class=${`pip ${vote}`}>
       <title>${name}: ${tooltip}</title>
-      <circle cx=${n(p.x)} cy=${n(p.y)} r="5" />
+      <circle cx=${n(p.x)} cy=${n(p.y)} r=${context.layout.nodeR < 16 ? 3 : 5} />
       ${vote === "granted" ? svg`<path d=${`M${n(p.x - 2.4)} ${n(p.y)}l1.8 2 3-3.8`} />` : nothing}
       ${vote === "refused" ? svg`<path d=${`M${n(p.x - 2)} ${n(p.y - 2)}l4 4m0-4l-4 4`} />` : nothing}
     </g>`;
@@ -190,37 +240,3 @@ function voteOf(id: NodeId, votes: Server["votes"]) {
   const vote = votes.find((one) => one.voter === id)?.vote ?? "asked";
   return { vote, tooltip: vote === "asked" ? "its vote is on the way" : `vote ${vote}` };
 }
-
-/** Draws the text beside the server at `at`: term, log length, and how many servers hold a leader's uncommitted entry (`uncommitted`). */
-function drawLabel(context: Context, node: Node, server: Shown, uncommitted: OnItsWay | null, at: Point) {
-  const { layout } = context;
-  const angle = angleOf(node.id, ringOf(context.frame).length);
-  const across = Math.sin(angle);
-  const away = layout.timerR + 10;
-  const isTopmost = Math.cos(angle) > 0.9;
-  // A small server has no room for this word.
-  const membership = layout.nodeR < 25 ? partOf(context.frame, node.id) : "member";
-  const term = `${membership === "member" ? "" : `${MEMBERSHIP_WORDS[membership]} · `}term ${server.term}`;
-  const copiesText = uncommitted && inWords(uncommitted);
-  if (isTopmost) {
-    const more = layout.narrow ? (copiesText ? ` · ${copiesText}` : nothing) : logSuffix(server, copiesText);
-    return drawLabelLine(at.x, at.y - away - 3, "middle", svg`${term}${more}`);
-  }
-  // On the outer side, where there are no links.
-  const isRight = across > -1e-9;
-  const anchor = isRight ? "start" : "end";
-  if (layout.narrow) return drawLabelLine(at.x, at.y + away + 7, "middle", copiesText ?? term);
-  const x = at.x + (isRight ? away : -away);
-  // The server at the very bottom has a neighbour above its label.
-  const y = at.y + (Math.cos(angle) < -0.9 ? 6 : -2);
-  return svg`${drawLabelLine(x, y, anchor, term)}
-    ${drawLabelLine(x, y + 15, anchor, logInWords(server), "held")}
-    ${copiesText ? drawLabelLine(x, y + 30, anchor, copiesText, "counted") : nothing}`;
-}
-
-/** The length of the log and its commit index. It is one string, because the background of a text node would cover the end of the node before it. */
-const logInWords = (server: Shown) => `log ${server.lastIndex}, committed ${server.commitIndex}`;
-
-/** Draws the log's length and commit index, then `more`, as the continuation of a one-line label. */
-const logSuffix = (server: Shown, more: string | null) =>
-  svg`<tspan class="held">${` · ${logInWords(server)}${more ? ` · ${more}` : ""}`}</tspan>`;

@@ -1,5 +1,5 @@
 // Draws a sharded key/value service: the store with its configurations, the controllers and users, and the groups with their shards.
-// Here a colour stands for a group, and not for a term.
+// A group is known by its box and its number, because a colour means a term.
 
 import { count } from "@splitbrain/shared/format.js";
 import { nothing, type SVGTemplateResult, svg } from "lit";
@@ -12,7 +12,10 @@ import { hue } from "../../ui/style/palette.js";
 import { type Context, drawCardBox, nodeButton } from "./context.js";
 import { faultOf, fitted } from "./label.js";
 
-/** Places the nodes of the sharded service in `frame` on a stage of this size. A `height` of 0 is as high as needed. */
+/** The number of greys that tell groups apart at a glance. */
+const SHADES = 3;
+
+/** Places the nodes of the sharded service in `frame` on a stage of this size. */
 export function layoutOfShards(width: number, height: number, { nodes, shards }: Frame): ShardsLayout {
   const idsOf = (...kinds: string[]) => nodes.filter(({ kind }) => kinds.includes(kind)).map(({ id }) => id);
   const groups = shards?.groups.map(({ replicas }) => replicas) ?? [];
@@ -27,22 +30,28 @@ export function drawShards(context: Context, shards: ShardsFrame, act: (action: 
     <text class="bold" x=${n(store.x + PADDING + 2)} y=${n(store.y + 22)} font-size="13">Configurations
       <tspan class="soft" font-weight="400">· the groups of shards 0 to 11</tspan></text>
     ${drawConfiguration("current", shards.current, row)}
-    ${drawConfiguration("next", shards.next, { ...row, y: row.y + configurations.height / 2 })}
+    ${drawConfiguration("next", shards.next, { ...row, y: row.y + configurations.height / 2 }, shards.current)}
     ${shards.groups.map((group, i) => {
       const place = groups[i];
       return place ? drawGroup(context, shards, group, place, act) : nothing;
     })}`;
 }
 
-/** Draws a configuration in one row: its name and number, then the group of each shard. */
-function drawConfiguration(name: string, configuration: ShardConfiguration | null, row: Box): SVGTemplateResult {
+/** Draws a configuration in one row: its name and number, then the group of each shard. Shards that move since `before` stand out. */
+function drawConfiguration(
+  name: string,
+  configuration: ShardConfiguration | null,
+  row: Box,
+  before?: ShardConfiguration,
+): SVGTemplateResult {
   const labelWidth = row.width < 400 ? 62 : 80;
   const step = (row.width - labelWidth + 2) / SHARDS;
   const y = n(row.y + row.height / 2 + 4);
   const label = configuration ? `${name} ${configuration.number}` : name;
   const owners = configuration?.owners.map((owner, shard) => {
     const box = { ...row, x: row.x + labelWidth + shard * step, width: step - 2 };
-    return drawTile(box, `h${hue(owner)} served`, String(owner), `Shard ${shard} belongs to group ${owner}`);
+    const look = before && before.owners[shard] !== owner ? "moves" : `owned shade-${owner % SHADES}`;
+    return drawTile(box, look, String(owner), `Shard ${shard} belongs to group ${owner}`);
   });
   return svg`<text class="soft" x=${n(row.x)} y=${y} font-size="12">${label}</text>
     ${owners ?? svg`<text class="soft" x=${n(row.x + labelWidth)} y=${y} font-size="12">no reconfiguration in progress</text>`}`;
@@ -61,7 +70,7 @@ function drawGroup(
     return drawTile(slots[shard] as Box, state, state === "absent" ? "" : String(shard), title);
   });
   const isMember = shards.current.owners.includes(group) || held.some(({ state }) => state !== "absent");
-  return svg`<g class="h${hue(group)}" role="group" aria-label="Group ${group}">
+  return svg`<g class="shade-${group % SHADES}" role="group" aria-label="Group ${group}">
     ${drawCardBox(box, 12, isMember ? "region member" : "region")}
     <text class="bold" x=${n(box.x + PADDING)} y=${n(box.y + 22)} font-size=${box.width < 140 ? 12 : 13}>Group ${group}</text>
     ${drawChangeButton(context.frame, shards, group, box, act)}${tiles}</g>`;
@@ -112,16 +121,15 @@ function drawAgent(context: Context, node: Node, box: Box, fault: string, activi
   );
 }
 
-/** Draws a server of the store, or a replica in the colour of its group. Only a leader is filled. */
+/** Draws a server of the store in the colour of its term, or a replica in grey. Only a leader is filled. */
 function drawRaftNode(context: Context, node: Node, fault: string, role: string): SVGTemplateResult {
   const { x, y } = context.layout.at.get(node.id) as Point;
   const r = context.layout.nodeR;
-  const group = context.frame.shards?.groups.find(({ replicas }) => replicas.includes(node.id))?.group ?? null;
   const hasRoom = r > 22;
   const drawing = svg`<circle class="halo" cx=${n(x)} cy=${n(y)} r=${n(r + 5)} />
     <circle class="body" cx=${n(x)} cy=${n(y)} r=${n(r)} />
     <text class="name" x=${n(x)} y=${n(hasRoom ? y : y + 4)} font-size=${hasRoom ? 14 : 11.5}>${node.name}</text>
     ${hasRoom ? svg`<text class="role" x=${n(x)} y=${n(y + 12)} font-size="9.5">${fault || role}</text>` : nothing}`;
   const title = [node.name, fault, role].filter(Boolean).join(", ");
-  return nodeButton(context, node, `server sharded h${hue(group)} ${role}`, title, drawing);
+  return nodeButton(context, node, `server sharded h${hue(node.server?.term ?? null)} ${role}`, title, drawing);
 }

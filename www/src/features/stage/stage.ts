@@ -1,13 +1,14 @@
 // The stage: the picture of the cluster at the moment shown. Nodes and links are SVG, with the messages on a canvas above them. A click
-// selects, and strokes.ts interprets a drag.
+// selects, and strokes.ts interprets a drag. The stage fills the box that its parent gives it.
 
 import { html, LitElement, nothing, svg } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import type { Node, NodeId } from "splitbrain";
 import type { Connection } from "../../engine/connection.js";
 import { distance, type Point } from "../../model/geometry/geometry.js";
-import { type Layout, layout, NARROW, type Shape } from "../../model/geometry/layout.js";
+import { type Layout, layout, type Shape } from "../../model/geometry/layout.js";
 import { isOver } from "../../model/jobs.js";
+import { writesEntries } from "../../model/log-window.js";
 import { type Pair, pairs } from "../../model/network.js";
 import type { Highlight } from "../../model/operation-trace.js";
 import type { Selection } from "../../model/selection.js";
@@ -20,12 +21,12 @@ import { controls, hues } from "../../ui/style/controls.js";
 import type { Theme } from "../../ui/style/palette.js";
 import { drawCard, drawClient, drawStart, drawWaiting } from "./cards.js";
 import type { Context, Look } from "./context.js";
-import { cutInWords, drawPartition } from "./cut-line.js";
+import { drawPartition } from "./cut-line.js";
 import { FINGER, fate, MARKS } from "./flights.js";
 import { drawLinks } from "./links.js";
+import "./log-grid.js";
 import type * as Others from "./other.js";
 import { drawServer } from "./server.js";
-import { SIMPLE_VIEW } from "./simple-view.js";
 import type * as Strokes from "./strokes.js";
 import { stageStyle } from "./style.js";
 import type * as Tiles from "./tiles.js";
@@ -59,10 +60,10 @@ export class Stage extends LitElement {
   @property() theme: Theme = "light";
   /** How the nodes are placed and drawn; null for the page's own ways. */
   @property({ attribute: false }) look: Look | null = null;
-  /** Whether only the cluster is shown, without idle clients and workers. */
-  @property({ type: Boolean }) small = false;
-  /** Whether the drawing fits into the given room on a narrow stage too, and does not take the height that it needs. */
-  @property({ type: Boolean }) fits = false;
+  /** Whether the logs stand beside the ring. */
+  @property({ type: Boolean }) logs = false;
+  /** Whether clients that have done nothing are left out. */
+  @property({ type: Boolean }) bare = false;
 
   @state() private width = 0;
   @state() private height = 0;
@@ -81,24 +82,24 @@ export class Stage extends LitElement {
   @query("svg") private drawing!: SVGSVGElement | null;
 
   #layout: { key: string; value: Layout } | null = null;
+  #entries: { run: number; areExpected: boolean } | null = null;
   /** The drawings that were asked for, each with the number of the run that needed it. */
   readonly #requestedImports = new Set<string>();
 
   /** Keeps `width` and `height` equal to the element's size, so that the stage is laid out again when that changes. */
   constructor() {
     super();
-    // On a wide screen the page gives the stage its height; on a narrow one the stage takes the height that it needs.
     new Resized(this, (width, height) => {
       this.width = Math.round(width);
       this.height = Math.round(height);
     });
   }
 
-  /** The functions that place and draw the nodes: a protocol's, those given by the parent, or those of the simple or the detailed view. */
+  /** The functions that place and draw the nodes: a protocol's, those given by the parent, or the page's own. */
   get #look(): Look {
     if (this.others && this.view?.frame.protocol)
       return this.look ? this.others.PRESENTED_PROTOCOL : this.others.PROTOCOL;
-    return this.look ?? (this.small ? SIMPLE_VIEW : PAGE);
+    return this.look ?? PAGE;
   }
 
   /** The functions that draw the messages and find the one under a pointer: those of the look, or else the usual ones. */
@@ -109,24 +110,16 @@ export class Stage extends LitElement {
   /** Collects what the drawing functions need; null until there is a view and a size. The layout is cached. */
   get #context(): Context | null {
     const view = this.view;
-    if (!view || this.width === 0) return null;
+    if (!view || this.width === 0 || this.height === 0) return null;
     const { frame } = view;
-    // A height of 0 lets the layout take the height that it needs.
-    const height = this.width < NARROW && !this.fits ? 0 : this.height;
+    const { height } = this;
     const shape = this.#shapeOf(view);
     if (frame.job && !this.tiles) void this.#importDrawings("tiles", () => import("./tiles.js"));
     if (shape.others > 0 && !this.others) {
       void this.#importDrawings("others", () => import("./other.js"));
       return null;
     }
-    const key = [
-      this.width,
-      height,
-      this.small,
-      !frame.protocol,
-      frame.shards?.groups.length,
-      ...Object.values(shape),
-    ].join();
+    const key = [this.width, height, !frame.protocol, frame.shards?.groups.length, ...Object.values(shape)].join();
     if (this.#layout?.key !== key) {
       const sharded = frame.shards && this.others?.layoutOfShards(this.width, height, frame);
       this.#layout = { key, value: sharded ?? this.#look.layout(this.width, height, shape) };
@@ -137,6 +130,7 @@ export class Stage extends LitElement {
       asks: !!this.connection.story?.asked(view),
       logs: view.logs.rows,
       now: view.now,
+      bare: this.bare,
       layout: this.#layout.value,
       selected: this.selected,
       highlight: this.highlight,
@@ -149,22 +143,29 @@ export class Stage extends LitElement {
   }
 
   /** Counts the nodes of each kind and the tasks that the layout must place. `others` are nodes that are not Raft's or MapReduce's. */
-  #shapeOf({ config, frame }: View): Shape & { readonly others: number } {
+  #shapeOf(view: View): Shape & { readonly others: number } {
+    const { config, frame } = view;
     const { clients, workers } = config;
     const servers = config.servers + (config.spares ?? 0);
-    // A small picture leaves the workers out until a job is submitted.
-    const hidesWorkers = (this.small || (this.fits && clients > 0)) && frame.job === null && !isClaiming(frame);
     return {
       servers,
       clients,
-      workers: hidesWorkers ? 0 : workers,
+      workers,
       coordinators: config.coordinator === "replicated" ? 2 : 1,
       others: ringOf(frame).length - servers,
       tasks: frame.job ? frame.job.maps.length + frame.job.reduces.length : 0,
       working: !isOver(frame.job),
-      // The ring leaves room for the card of an open story.
-      low: this.connection.story !== null,
+      hasJob: frame.job !== null || isClaiming(frame),
+      logs: this.logs && this.#expectsEntries(view),
     };
+  }
+
+  /** The logs have their room from the beginning, so that the ring never jumps. Only a story without any entry goes without them. */
+  #expectsEntries({ opened, logs }: View): boolean {
+    const { story, recorded } = this.connection;
+    if (this.#entries?.run !== opened) this.#entries = { run: opened, areExpected: writesEntries(recorded) };
+    this.#entries.areExpected ||= logs.longest > 0 || story?.panel === "logs";
+    return this.#entries.areExpected || !story || story.isQuiz;
   }
 
   /** Imports drawing code on demand into the field `name`. It tries once for each run; a failure is shown in a notice. */
@@ -198,7 +199,6 @@ export class Stage extends LitElement {
     // The preview of the stroke: `drawn` is its SVG path, and `description` says what it would do.
     const meaning = stroke && !isClick(stroke) ? this.#strokes?.meaning(context, stroke) : null;
     return html`
-      ${this.#drawHealBanner()}
       <div
         class="box"
         @pointerenter=${this.#loadStrokes}
@@ -230,6 +230,7 @@ export class Stage extends LitElement {
         <canvas aria-hidden="true"></canvas>
         ${meaning ? html`<div class="tip" aria-hidden="true">${meaning.description}</div>` : this.#drawTooltip(context)}
       </div>
+      ${place.logs ? html`<sb-log-grid .connection=${this.connection} .view=${this.view} .highlight=${this.highlight}></sb-log-grid>` : nothing}
       ${this.#linkMenu()}
     `;
   }
@@ -246,14 +247,14 @@ export class Stage extends LitElement {
       : this.others?.drawOther(context, node);
   }
 
-  /** After each render, paints the messages on the canvas, places the tooltip, and sets the height of a narrow stage. */
+  /** After each render, paints the messages on the canvas, and places the tooltip and the logs. */
   protected override updated() {
     const context = this.#context;
     if (!context) return;
     if (this.canvas) this.#messagePainter.draw(this.canvas, context, this.theme, this.#zoom);
     this.#placeTip();
     this.toggleAttribute("large", this.look !== null);
-    this.#setHeight(context.layout.narrow && !this.fits ? context.layout.height : null);
+    this.#placeLogs(context.layout);
   }
 
   #placeTip() {
@@ -265,22 +266,19 @@ export class Stage extends LitElement {
     tip.style.top = `${y > tip.offsetHeight + 16 ? y - tip.offsetHeight - 12 : y + 18}px`;
   }
 
-  /** Fixes the height of the drawing in pixels, for a narrow page. With null the page's layout decides the height. */
-  #setHeight(height: number | null) {
-    this.toggleAttribute("narrow", height !== null);
-    const box = this.renderRoot.querySelector<HTMLElement>(".box");
-    const wanted = height === null ? "" : `${height}px`;
-    if (box && box.style.height !== wanted) box.style.height = wanted;
+  #placeLogs({ logs }: Layout) {
+    const style = this.renderRoot.querySelector<HTMLElement>("sb-log-grid")?.style;
+    if (!logs || !style) return;
+    const pixels = (length: number) => `${Math.round(length * this.#zoom)}px`;
+    Object.assign(style, {
+      left: pixels(logs.x),
+      top: pixels(logs.y),
+      width: pixels(logs.width),
+      height: pixels(logs.height),
+    });
   }
 
   // ── Links ──────────────────────────────────────────────────────────────────────────────────────────────────────
-
-  #drawHealBanner() {
-    const frame = this.view?.frame;
-    if (!frame || frame.links.length === 0) return nothing;
-    return html`<div class="chip ${frame.protocol ? "right" : ""}"><span>${cutInWords(frame)}</span>
-      <button title="Open all links (h)" @click=${() => void this.connection.act({ do: "heal" })}>Heal <kbd aria-hidden="true">h</kbd></button></div>`;
-  }
 
   #linkMenu() {
     const { menu, view } = this;

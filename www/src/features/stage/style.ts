@@ -11,6 +11,9 @@ export const stageStyle = css`
     position: absolute;
     inset: 0;
   }
+  sb-log-grid {
+    position: absolute;
+  }
   svg,
   canvas {
     position: absolute;
@@ -52,13 +55,8 @@ export const stageStyle = css`
     stroke: var(--edge);
     stroke-width: 2;
   }
-  .server .durable {
-    fill: #000;
-    fill-opacity: 0.2;
-  }
   .server .name,
-  .server .role,
-  .server .disk {
+  .server .role {
     fill: var(--on);
     text-anchor: middle;
     pointer-events: none;
@@ -121,13 +119,8 @@ export const stageStyle = css`
     stroke: var(--faint);
     stroke-dasharray: 2 5;
   }
-  .server.down .durable {
-    fill: var(--ink);
-    fill-opacity: 0.06;
-  }
   .server.down text.name,
-  .server.down text.role,
-  .server.down text.disk {
+  .server.down text.role {
     fill: var(--soft);
   }
   .server.paused .body {
@@ -143,21 +136,25 @@ export const stageStyle = css`
     fill: var(--ink);
   }
   .server.paused text.name,
-  .server.paused text.role,
-  .server.paused text.disk {
+  .server.paused text.role {
     fill: var(--ink);
   }
   .server.paused .timer {
     stroke-opacity: 0.35;
   }
-  .server .chord {
-    stroke-opacity: 0.3;
-  }
-  .server .chord,
   .server .write {
+    fill: none;
     stroke: var(--on);
-    stroke-width: 3;
+    stroke-width: 2;
     stroke-linecap: round;
+  }
+  .snapshot rect {
+    fill: var(--card);
+    stroke: var(--soft);
+  }
+  .server .snapshot text {
+    fill: var(--ink);
+    text-anchor: middle;
   }
   .server .write.stalled {
     stroke-dasharray: 2 6;
@@ -300,6 +297,9 @@ export const stageStyle = css`
     stroke: var(--line);
     stroke-width: 1.5;
   }
+  .card.unused {
+    fill: var(--ground);
+  }
   [role="button"]:hover .card {
     stroke: var(--faint);
   }
@@ -338,26 +338,27 @@ export const stageStyle = css`
     stroke-width: 1;
   }
   .tile.running {
-    fill: var(--fill-4);
+    fill: var(--faint);
   }
   .tile.done {
-    fill: var(--fill-2);
+    fill: var(--soft);
+  }
+  .tile.reduce.done {
+    fill: var(--ink);
   }
   .tile.again > rect:first-of-type {
-    stroke: var(--ink);
+    stroke: var(--hold);
     stroke-width: 1.8;
   }
   .tile text {
     stroke: none;
-  }
-  .tile.running text {
-    fill: var(--on-4);
+    text-anchor: middle;
   }
   .tile.done text {
-    fill: var(--on-2);
+    fill: var(--ground);
   }
   .busy .card {
-    stroke: var(--edge-4);
+    stroke: var(--ink);
   }
   .tile .sign {
     fill: var(--ground);
@@ -374,9 +375,20 @@ export const stageStyle = css`
     stroke-width: 1.5;
   }
   .region.member {
-    fill: var(--fill);
-    fill-opacity: 0.07;
-    stroke: var(--edge);
+    fill: var(--card);
+    stroke: var(--faint);
+  }
+  .shade-1 {
+    --shade: var(--ink);
+    --on-shade: var(--ground);
+  }
+  .shade-2 {
+    --shade: var(--soft);
+    --on-shade: var(--ground);
+  }
+  .shade-0 {
+    --shade: var(--faint);
+    --on-shade: var(--ink);
   }
   .shard text {
     text-anchor: middle;
@@ -386,18 +398,18 @@ export const stageStyle = css`
     fill: var(--line);
     fill-opacity: 0.45;
   }
-  .shard.served rect {
-    fill: var(--fill);
+  .shard:is(.served, .owned) rect {
+    fill: var(--shade);
     fill-opacity: 1;
   }
-  .shard.served text {
-    fill: var(--on);
+  .shard:is(.served, .owned) text {
+    fill: var(--on-shade);
   }
-  .shard.frozen rect {
+  .shard:is(.frozen, .moves) rect {
     fill: var(--card);
     fill-opacity: 1;
-    stroke: var(--edge);
-    stroke-width: 2;
+    stroke: var(--ink);
+    stroke-width: 1.5;
     stroke-dasharray: 4 3;
   }
   .sharded:not(.leader) .body {
@@ -410,49 +422,9 @@ export const stageStyle = css`
     fill: var(--hold);
   }
 
-  :host([narrow]) .box {
-    position: relative;
-    inset: auto;
-  }
-  .chip {
-    position: absolute;
-    z-index: 2;
-    right: 24px;
-    /* Below the buttons that choose a picture. */
-    top: 30px;
-    display: flex;
-    gap: 10px;
-    align-items: center;
-    font-size: 12px;
-    color: var(--hold);
-    background: var(--ground);
-    border-radius: 8px;
-    max-width: calc(100% - 48px);
-  }
-  /* A client stands in the right corner, but that of a protocol in the left one. */
-  :host([small]) .chip:not(.right) {
-    right: auto;
-    left: 24px;
-    top: 0;
-  }
-  /* In a small picture the words would cover the servers; the line shows the partition. */
-  :host([fits]) .chip span {
-    display: none;
-  }
-  :host([fits]) .chip {
-    top: 0;
-    right: 10px;
-  }
   /* The presentation shows a partition by its line alone. */
-  :host([large]) .chip,
   :host([large]) .sign.cut,
   :host([large]) .sign-back:has(+ .cut) {
     display: none;
-  }
-  :host([narrow]) .chip {
-    position: static;
-    justify-content: space-between;
-    margin: 0 14px;
-    max-width: none;
   }
 `;

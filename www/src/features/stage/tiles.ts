@@ -1,4 +1,5 @@
-// The MapReduce part of the stage: a tile for each task of the job. The stage loads this file when a run has a job.
+// The MapReduce part of the stage: a square for each map task, and a round tile for each reduce task.
+// The stage loads this file when a run has a job.
 
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Job, Task } from "splitbrain";
@@ -27,31 +28,31 @@ export function drawTiles(context: Context, job: Job): SVGTemplateResult | typeo
         const y = ground.tiles.y + Math.floor(at / ground.columns) * pitchY;
         const state = tileClasses(task);
         return svg`<g class=${`tile ${state} ${phase}`}><title>${phase} ${i}, ${task.input}: ${taskInWords(task, (node) => nameIn(context.frame, node))}</title>
-          <rect x=${n(x)} y=${n(y)} width=${n(size.width)} height=${n(size.height)} rx=${pitchY > 20 ? 8 : 2.5} />
-          ${pitchY > 20 ? drawTileText(`${phase} ${i}`, task, context, x, y) : drawStateSymbol(state, x, y, size.width)}</g>`;
+          <rect x=${n(x)} y=${n(y)} width=${n(size.width)} height=${n(size.height)} rx=${phase === "reduce" ? n(size.height / 2) : pitchY > 20 ? 6 : 2} />
+          ${pitchY > 20 ? drawTileText(`${phase} ${i}`, task, context, x + size.width / 2, y) : drawStateSymbol(state, x, y, size.width)}</g>`;
       })}
     </g>`;
 }
 
-/** Draws the text of a large tile with its corner at `x`, `y`: the task's name, its state and its worker. */
+/** Draws the text of a large tile whose upper edge has its middle at `x`, `y`: the task's name, its state and its worker. */
 function drawTileText(name: string, task: Task, context: Context, x: number, y: number): SVGTemplateResult {
   const by =
     task.state === "idle"
       ? "waits"
       : `${task.state === "done" ? "done by" : "on"} ${nameIn(context.frame, task.worker)}`;
-  return svg`<text class="bold" x=${n(x + 10)} y=${n(y + 18)} font-size="13">${name}</text>
-    <text x=${n(x + 10)} y=${n(y + 34)} font-size="12">${by}</text>`;
+  return svg`<text class="bold" x=${n(x)} y=${n(y + 18)} font-size="13">${name}</text>
+    <text x=${n(x)} y=${n(y + 34)} font-size="12">${by}</text>`;
 }
 
 /**
- * Draws a symbol for a small tile's `state` (its CSS classes), so that colour is not the only sign: a gap at the top for a running task, a
+ * Draws a symbol for a small tile's `state` (its CSS classes), so that colour is not the only sign: a hole for a running task, a
  * split for a backup, a cross for a failure.
  */
 function drawStateSymbol(state: string, x: number, y: number, size: number): SVGTemplateResult | typeof nothing {
   if (state.includes("backup"))
     return svg`<rect class="sign" x=${n(x + size * 0.4)} y=${n(y)} width=${n(size * 0.2)} height=${n(size)} />`;
   if (state.includes("running"))
-    return svg`<rect class="sign" x=${n(x + 1.2)} y=${n(y + 1.2)} width=${n(size - 2.4)} height=${n(size * 0.35)} rx="1.5" />`;
+    return svg`<rect class="sign" x=${n(x + size * 0.25)} y=${n(y + size * 0.25)} width=${n(size / 2)} height=${n(size / 2)} rx=${n(size / 4)} />`;
   if (!state.includes("failed")) return nothing;
   const [left, top, right, bottom] = [x + 1.5, y + 1.5, x + size - 1.5, y + size - 1.5];
   return svg`<path class="cross" d="M${n(left)} ${n(top)}L${n(right)} ${n(bottom)}M${n(right)} ${n(top)}L${n(left)} ${n(bottom)}" />`;

@@ -42,6 +42,21 @@ export class Steps extends Panel {
       .small button {
         border-radius: 20px;
       }
+      .row.small {
+        gap: 5px;
+      }
+      .small button[aria-pressed="true"] {
+        background: var(--sunk);
+        border-color: var(--soft);
+        box-shadow: none;
+      }
+      .small button[aria-pressed="false"] {
+        color: var(--soft);
+        border-style: dashed;
+      }
+      section + section {
+        padding-top: 6px;
+      }
       .why {
         background: var(--sunk);
       }
@@ -65,6 +80,9 @@ export class Steps extends Panel {
   override render() {
     const { steps, frame } = this.view;
     const matching = steps.filter((step) => !this.hiddenKinds.has(step.kind) || (isNoted(step) && frame.protocol));
+    const kinds = (frame.protocol ? PROTOCOL_KINDS : KINDS).filter(
+      ({ kind }) => kind !== "mapreduce" || this.view.config.workers > 0,
+    );
     const shown = matching.slice(-SHOWN).reverse();
     const options = {
       why: (step: ToldStep) => void this.askWhy(step.number),
@@ -76,7 +94,7 @@ export class Steps extends Panel {
       <section>
         <h2>Steps, newest first</h2>
         <div class="row small" role="group" aria-label="Kinds of step">
-          ${(frame.protocol ? PROTOCOL_KINDS : KINDS).map(
+          ${kinds.map(
             ({ kind, name }) =>
               html`<button
                 aria-pressed=${!this.hiddenKinds.has(kind)}

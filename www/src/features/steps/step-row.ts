@@ -7,8 +7,8 @@ import type { ToldStep } from "splitbrain";
 export const stepStyle = css`
   .steps li {
     display: grid;
-    grid-template-columns: 68px minmax(0, 1fr) auto;
-    gap: 2px 10px;
+    grid-template-columns: auto minmax(0, 1fr);
+    gap: 1px 10px;
     padding: 5px 0;
     font-size: 13px;
     align-items: baseline;
@@ -26,13 +26,15 @@ export const stepStyle = css`
     color: var(--soft);
   }
   .steps .detail {
-    grid-column: 2 / 4;
+    grid-column: 2;
+    overflow-wrap: anywhere;
   }
   .steps .extra {
-    display: inline-flex;
-    gap: 10px;
+    grid-column: 2;
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 10px;
     font-size: 12px;
-    white-space: nowrap;
   }
   .steps .now {
     box-shadow: -8px 0 0 var(--card), -10px 0 0 var(--accent);
@@ -54,8 +56,8 @@ export function stepRow(step: ToldStep, { why, go, detail = false, now = false }
   return html`<li class="${step.kind} ${now ? "now" : ""}" aria-current=${now ? "step" : nothing} data-step=${step.number}>
     ${go ? html`<button class="link" title="Go to step ${step.number}" @click=${() => go(step)}>${time}</button>` : time}
     <span class="said">${step.text}</span>
+    ${facts.length > 0 ? html`<span class="detail fine">${facts.join(" · ")}</span>` : nothing}
     <span class="extra">${step.section ? html`<span class="soft">${step.section}</span>` : nothing}
       ${why ? html`<button class="link" @click=${() => why(step)}>why?<span class="hidden-text"> step ${step.number}</span></button>` : nothing}</span>
-    ${facts.length > 0 ? html`<span class="detail fine">${facts.join(" · ")}</span>` : nothing}
   </li>`;
 }

@@ -10,6 +10,22 @@ export interface Line {
   readonly to: Point;
 }
 
+export interface Box {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** The point of a box that is nearest to `to`. */
+export const nearestIn = ({ x, y, width, height }: Box, to: Point): Point => ({
+  x: Math.min(Math.max(to.x, x), x + width),
+  y: Math.min(Math.max(to.y, y), y + height),
+});
+
+export const overlap = (a: Box, b: Box): boolean =>
+  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+
 /** A point at `angle` radians, clockwise from the top, `r` from `centre`. */
 export const polar = (centre: Point, r: number, angle: number): Point => ({
   x: centre.x + r * Math.sin(angle),
@@ -36,13 +52,6 @@ export function arc(centre: Point, r: number, part: number): string {
   const angle = Math.min(Math.max(part, 0), 0.999) * 2 * Math.PI;
   const end = polar(centre, r, angle);
   return `M${exact(centre.x)} ${exact(centre.y - r)}A${n(r)} ${n(r)} 0 ${angle > Math.PI ? 1 : 0} 1 ${exact(end.x)} ${exact(end.y)}`;
-}
-
-/** An SVG path around the part of a circle below a horizontal chord, which lies `drop` under the centre. */
-export function segment(centre: Point, r: number, drop: number): string {
-  const half = Math.sqrt(Math.max(0, r * r - drop * drop));
-  const y = n(centre.y + drop);
-  return `M${n(centre.x - half)} ${y}A${n(r)} ${n(r)} 0 0 0 ${n(centre.x + half)} ${y}Z`;
 }
 
 /** On which side of the line from `a` to `b` a point lies: negative, positive, or 0 when on it. */

@@ -1,10 +1,12 @@
-// The position of every node on the stage, in pixels. It depends on the numbers of nodes and the size of the stage, never on what happens,
+// The position of everything on the stage, in pixels. It depends on the numbers of nodes and the size of the stage, never on what happens,
 // so that a node stays where it was. Node ids run through the servers, the clients, the MapReduce nodes, and then all others.
 
 import type { NodeId } from "splitbrain";
-import { angleOf, depthOf, ellipse } from "./ellipse.js";
-import { type Point, polar } from "./geometry.js";
-import { groundBelow, groundHeight, groundOnWholeStage, type JobArea, type JobNodes } from "./job-layout.js";
+import { type Box, nearestIn, type Point } from "./geometry.js";
+import { type JobArea, type JobNodes, placeJob } from "./job-layout.js";
+import { type Labels, labelsAround, RADIUS_FOR_LOG, ringWithClients } from "./ring.js";
+
+export type { Box };
 
 export interface Shape {
   readonly servers: number;
@@ -16,22 +18,18 @@ export interface Shape {
   readonly others?: number;
   /** Map and reduce tasks, each of which gets a tile. */
   readonly tasks: number;
-  /** Whether the ring leaves room for the card of a story below it. */
-  readonly low?: boolean;
+  /** Whether a job was submitted. Until then, a cluster is shown without its workers. */
+  readonly hasJob?: boolean;
   /** Whether a job is running. */
   readonly working?: boolean;
-}
-
-export interface Box {
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
-  readonly height: number;
+  /** Whether the logs get room beside the ring. A job takes that room from them. */
+  readonly logs?: boolean;
 }
 
 export interface Layout {
   readonly width: number;
   readonly height: number;
+  /** Whether there is no room for long texts beside the nodes. */
   readonly narrow: boolean;
   /** The circle on which the servers stand. It may be stretched to an ellipse, `wide` times as wide as it is high. */
   readonly ring: { readonly centre: Point; readonly r: number; readonly wide?: number };
@@ -44,133 +42,106 @@ export interface Layout {
   readonly inset: ReadonlyMap<NodeId, number>;
   /** Cards of clients, coordinator, store and workers, and of a server that nothing asks. */
   readonly cards: ReadonlyMap<NodeId, Box>;
+  /** The labels of each server, by its id. */
+  readonly labels?: readonly Labels[];
+  readonly logs?: Box | null;
   readonly ground: JobArea | null;
 }
 
 /** Puts the card of a node on the stage, with the point where its messages start and end. */
 export type PutCard = (id: NodeId, box: Box, anchor: Point) => void;
 
-/** A stage below this width puts the ring, the clients and MapReduce under one another. */
 export const NARROW = 700;
-/** The width assumed while the size of the page is unknown, and the smallest one. */
-const NARROWEST = 320;
-const TIMER_GAP = 12;
-const SMALLEST = 8;
-const CLIENT = { width: 148, height: 56, gap: 16 };
-/** The gap between the cards of clients on a narrow stage. */
-const GAP = 6;
-/** The height above the clients of a wide stage that the choice of views covers. */
-const VIEWS = 36;
-
-/** The least room for a job alone. In a smaller one it is drawn smaller. */
-const SMALLEST_JOB = { width: 460, height: 220 };
-/** The height of a label above or under a server. */
-const LABEL = 18;
-/** The least height of the ring on a narrow stage. A lower one is drawn smaller. */
-const LOWEST = 210;
+/** The room for the fields beside a node of a kind that the page has no drawing for. */
+const FIELDS_WIDTH = 200;
+/** The room for a term beside a server. */
+const TERM_WIDTH = 54;
+/** The distance between a card and the centre of a message, so that the message covers no text. */
+const CARD_INSET = 11;
+/** The least room for each kind of picture. In a smaller one it is drawn smaller. */
+const SMALLEST = {
+  ring: { width: 240, height: 130 },
+  job: { width: 360, height: 220 },
+  besideJob: { width: 800, height: 280 },
+  aboveJob: { width: 360, height: 420 },
+};
+/** The logs stand below the ring only in a stage that is less wide than `WIDTH`, and only if the ring keeps `RING_HEIGHT`. */
+const BELOW = { WIDTH: 560, RING_HEIGHT: 165 };
+const MAX_LOGS_WIDTH = 680;
 
 /**
- * Places all nodes on a stage `room` pixels wide and `height` high. A narrow stage with a `height` of 0 becomes as high as needed. If the
- * nodes do not fit, the result is a layout for a larger stage of the same proportions, which is then drawn scaled down.
+ * Places all nodes on a stage of `width` × `height`. If they do not fit, the result is a layout for a larger stage of the same proportions,
+ * which is then drawn scaled down.
  */
-export function layout(room: number, height: number, shape: Shape): Layout {
-  const width = Math.max(room, NARROWEST);
-  const narrow = width < NARROW;
-  const margin = narrow ? 14 : 24;
-  const { servers, clients } = shape;
-  const ringCount = servers + (shape.others ?? 0);
-  const { at, inset, cards, put } = emptyPlaces();
+export function layout(width: number, height: number, shape: Shape): Layout {
   const party = partyOf(shape);
-  const heads = party.heads.length;
-  // A run about a job alone has one server, which no client and no coordinator asks. The job then has the whole stage.
-  const isJobOnly = ringCount === 1 && clients === 0 && heads === 2 && shape.workers > 0;
-  // That server, whose id is 0, gets a card with the coordinator and the store.
-  if (isJobOnly) party.heads.push(0);
-  if (isJobOnly && (!narrow || height > 0)) {
-    const zoom = Math.max(SMALLEST_JOB.width / width, SMALLEST_JOB.height / height);
-    if (zoom > 1.01) return layout(width * zoom, height * zoom, shape);
-    return jobAlone(
-      { width, height, narrow },
-      { x: margin, y: 0, width: width - 2 * margin, height: height - margin },
-      party,
-    );
-  }
+  const count = shape.servers + (shape.others ?? 0);
+  // Earlier runs about a job alone have one server, which no client and no coordinator asks.
+  const hasIdleServer = count === 1 && shape.clients === 0 && party.heads.length === 2;
+  const isJobOnly = shape.workers > 0 && (count === 0 || hasIdleServer);
+  const hasJob = shape.workers > 0 && !!shape.hasJob;
+  const isWide = width > 1.7 * height;
+  const least = SMALLEST[isJobOnly ? "job" : !hasJob ? "ring" : isWide ? "besideJob" : "aboveJob"];
+  const zoom = Math.max(1, least.width / width, least.height / height);
+  const stage = { width: width * zoom, height: height * zoom, narrow: width < NARROW };
+  const margin = stage.narrow ? 8 : 20;
+  const all = { x: margin, y: margin / 2, width: stage.width - 2 * margin, height: stage.height - margin / 2 - 2 };
+  if (isJobOnly) return jobAlone(stage, all, count === 0 ? party : { ...party, heads: [...party.heads, 0] });
 
-  const jobHeight = shape.workers > 0 ? groundHeight(party, narrow, margin) : 0;
-  const columns = narrow ? Math.min(2, Math.max(1, clients)) : 1;
-  const rows = Math.ceil(clients / columns);
-  const clientWidth = narrow ? (width - 2 * margin - (columns - 1) * GAP) / columns : CLIENT.width;
-  const clientsHeight = rows * CLIENT.height + Math.max(0, rows - 1) * (narrow ? GAP : CLIENT.gap);
-
-  const heightBelowRing = clientsHeight + (clients ? 18 : 0) + jobHeight;
-  if (narrow && height > 0 && !isJobOnly && height < LOWEST + heightBelowRing) {
-    const zoom = (LOWEST + heightBelowRing) / height;
-    return layout(width * zoom, height * zoom, shape);
-  }
-  const ringRoom = narrow && height > 0 ? height - heightBelowRing : 380;
-  const ringHeight = isJobOnly ? 0 : narrow ? Math.min(width - 30, ringRoom) : Math.max(240, height - jobHeight - 6);
-  const ringWidth = narrow || clients === 0 ? width : width - CLIENT.width - margin;
-  const { centre, r, wide, nodeR, timerR } =
-    narrow && height > 0 ? flatRing(width, ringHeight, ringCount) : ring(ringWidth, ringHeight, ringCount, narrow);
-  const totalHeight = narrow
-    ? Math.max(height, ringHeight + heightBelowRing)
-    : Math.max(height, ringHeight + jobHeight);
-
-  const firstOther = servers + clients + (shape.workers > 0 ? heads + shape.workers : 0);
-  for (let i = 0; i < ringCount && !isJobOnly; i++) {
-    const id = i < servers ? i : firstOther + i - servers;
-    const { x, y } = polar(centre, r, angleOf(i, ringCount));
-    at.set(id, { x: centre.x + (x - centre.x) * wide, y });
-    inset.set(id, timerR);
-  }
-  placeClients(shape, { width, narrow, margin, columns, clientWidth, ringHeight, ringY: centre.y }, put);
-  const place = { x: margin, y: totalHeight - jobHeight, width: width - 2 * margin, height: jobHeight };
-  const ground = shape.workers > 0 ? groundBelow(place, party, narrow, put) : null;
+  const hasLogs = !!shape.logs && !hasJob && !shape.others;
+  const [ringBox, rest] = hasJob
+    ? isWide
+      ? splitAcross(all, all.width * 0.44)
+      : splitDown(all, all.height * 0.46)
+    : hasLogs
+      ? splitForLogs(all, count)
+      : [all, null];
+  const side = shape.others && !stage.narrow ? FIELDS_WIDTH : hasLogs || ringBox.width < 480 ? 0 : TERM_WIDTH;
+  const { ring, cards } = ringWithClients(ringBox, count, shape.clients, side);
+  const { put, ...places } = emptyPlaces();
+  const firstOther = shape.servers + shape.clients + (shape.workers > 0 ? party.heads.length + shape.workers : 0);
+  ring.places.forEach((place, i) => {
+    const id = i < shape.servers ? i : firstOther + i - shape.servers;
+    places.at.set(id, place);
+    places.inset.set(id, ring.timerR);
+  });
+  for (const [i, card] of cards.entries()) put(shape.servers + i, card, nearestIn(card, ring.centre));
+  const { centre, r, wide, nodeR, timerR } = ring;
   return {
-    width,
-    height: totalHeight,
-    narrow,
+    ...stage,
+    ...places,
     ring: { centre, r, wide },
     nodeR,
     timerR,
-    at,
-    inset,
-    cards,
-    ground,
+    // Without the logs beside it, a server shows the end of its log, and its term stands outside.
+    labels: labelsAround(ringBox, ring, cards, !hasLogs && nodeR >= RADIUS_FOR_LOG),
+    logs: hasLogs ? rest : null,
+    ground: hasJob && rest ? placeJob(rest, party, put) : null,
   };
 }
 
-/** The sizes that decide where the clients' cards go. */
-interface ClientArea {
-  readonly width: number;
-  readonly narrow: boolean;
-  readonly margin: number;
-  readonly columns: number;
-  readonly clientWidth: number;
-  readonly ringHeight: number;
-  readonly ringY: number;
+/** Divides a box into the room for the ring of `servers` and that for their logs. */
+function splitForLogs(all: Box, servers: number): [Box, Box] {
+  const logsHeight = 18 + servers * Math.min(34, Math.max(17, (all.height - 260) / servers));
+  const isBelow = all.width < BELOW.WIDTH || all.width < all.height;
+  if (isBelow && all.height - logsHeight >= BELOW.RING_HEIGHT) return splitDown(all, all.height - logsHeight - 4);
+  const ringWidth = Math.min(all.height * 1.3, all.width * (all.width < BELOW.WIDTH ? 0.64 : 0.54));
+  const spare = Math.max(0, all.width - ringWidth - MAX_LOGS_WIDTH);
+  return splitAcross({ ...all, x: all.x + spare / 2, width: all.width - spare }, ringWidth);
 }
 
-/** Calls `put` for each client's card: in rows below the ring on a narrow stage, else in a column at the right edge. */
-function placeClients({ servers, clients }: Shape, area: ClientArea, put: PutCard): void {
-  const { width, narrow, margin, columns, clientWidth, ringHeight, ringY } = area;
-  // The distance from one card to the next. With many clients the cards get lower, so that all fit.
-  const pitch = Math.min(CLIENT.height + CLIENT.gap, (ringHeight - VIEWS) / Math.max(1, clients));
-  const columnHeight = clients * pitch;
-  const top = Math.min(Math.max(ringY - columnHeight / 2, VIEWS), ringHeight - columnHeight);
-  for (let i = 0; i < clients; i++) {
-    const size = { width: clientWidth, height: narrow ? CLIENT.height : Math.min(CLIENT.height, pitch - 4) };
-    if (narrow) {
-      const x = margin + (i % columns) * (clientWidth + GAP);
-      const y = ringHeight + 6 + Math.floor(i / columns) * (CLIENT.height + GAP);
-      put(servers + i, { x, y, ...size }, { x: x + clientWidth / 2, y });
-    } else {
-      const y = top + (pitch - size.height) / 2 + i * pitch;
-      const x = width - margin - CLIENT.width;
-      put(servers + i, { x, y, ...size }, { x, y: y + size.height / 2 });
-    }
-  }
+function splitAcross(box: Box, width: number): [Box, Box] {
+  const gap = box.width < BELOW.WIDTH ? 4 : 20;
+  return [
+    { ...box, width },
+    { ...box, x: box.x + width + gap, width: box.width - width - gap },
+  ];
 }
+
+const splitDown = (box: Box, height: number): [Box, Box] => [
+  { ...box, height },
+  { ...box, y: box.y + height + 4, height: box.height - height - 4 },
+];
 
 /** The maps of a layout without any node, and a function that adds a card to them. */
 export function emptyPlaces() {
@@ -180,14 +151,12 @@ export function emptyPlaces() {
   const put: PutCard = (id, box, anchor) => {
     cards.set(id, box);
     at.set(id, anchor);
-    inset.set(id, 4);
+    inset.set(id, CARD_INSET);
   };
   return { at, inset, cards, put };
 }
 
-/**
- * Returns the ids of the MapReduce nodes, which follow those of the servers and clients. `heads` are the coordinators and the file store.
- */
+/** Returns the ids of the MapReduce nodes, which follow those of the servers and clients. `heads` are the coordinators and the storage. */
 export function partyOf({ servers, clients, coordinators = 1, workers, tasks }: Shape) {
   /** Returns `length` consecutive node ids, beginning `from` places after the last client. */
   const ids = (from: number, length: number) => Array.from({ length }, (_, i) => servers + clients + from + i);
@@ -198,43 +167,5 @@ export function partyOf({ servers, clients, coordinators = 1, workers, tasks }: 
 export function jobAlone(stage: Pick<Layout, "width" | "height" | "narrow">, place: Box, party: JobNodes): Layout {
   const { put, ...places } = emptyPlaces();
   const ring = { centre: { x: stage.width / 2, y: stage.height / 2 }, r: 0 };
-  return {
-    ...stage,
-    ...places,
-    ring,
-    nodeR: SMALLEST,
-    timerR: SMALLEST,
-    ground: groundOnWholeStage(place, party, put),
-  };
-}
-
-/** The centre and the radius of the largest ring that fits with its labels, and the size of its servers. */
-function ring(width: number, height: number, servers: number, narrow: boolean) {
-  // With an odd number of servers the ring reaches less far down than up. What is centred is the ring as it is drawn, not its circle.
-  const depthBelowCentre = depthOf(servers);
-  const labelAbove = narrow ? 24 : 26;
-  let nodeR = Math.min(narrow ? 33 : 42, height / 9);
-  // Labels stand beside the nodes on a wide stage, under them on a narrow one. With thousands of entries they are 165 pixels wide.
-  const labelBeside = narrow ? 8 : Math.min(165, Math.max(130, width / 2 - 210));
-  const labelBelow = narrow ? 20 : 0;
-  const radiusFor = (size: number) =>
-    Math.min(
-      (height - 2 * (size + TIMER_GAP + 4) - labelAbove - labelBelow) / (1 + depthBelowCentre),
-      width / 2 - size - TIMER_GAP - labelBeside,
-    );
-  let r = Math.max(40, radiusFor(nodeR));
-  if (servers > 2) {
-    // Neighbours need room between them for their messages and labels, but a server must stay large enough to be drawn.
-    nodeR = Math.max(SMALLEST, Math.min(nodeR, r * Math.sin(Math.PI / servers) - TIMER_GAP - 6 - labelBelow / 2));
-    r = Math.max(40, radiusFor(nodeR));
-  }
-  const drawnHeight = r * (1 + depthBelowCentre) + 2 * (nodeR + TIMER_GAP) + labelAbove + labelBelow;
-  const centre = { x: width / 2, y: (height - drawnHeight) / 2 + labelAbove + nodeR + TIMER_GAP + r };
-  return { centre, r, wide: 1, nodeR, timerR: nodeR + TIMER_GAP };
-}
-
-/** Like `ring`, for an area that is wider than high: returns an ellipse, with room for labels above and below it. */
-function flatRing(width: number, height: number, servers: number) {
-  const found = ellipse(servers, 33, { width, height: height - 2 * LABEL }, 8);
-  return { ...found, centre: { x: found.centre.x, y: found.centre.y + LABEL } };
+  return { ...stage, ...places, ring, nodeR: 0, timerR: 0, ground: placeJob(place, party, put) };
 }

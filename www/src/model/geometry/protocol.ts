@@ -2,8 +2,8 @@
 // around it, and `wide` the ring's width divided by its height.
 
 import { angleOf, depthOf, withPlaces } from "./ellipse.js";
-import { distance, type Point, polar } from "./geometry.js";
-import { type Box, emptyPlaces, type Layout, NARROW } from "./layout.js";
+import { distance, nearestIn, type Point, polar } from "./geometry.js";
+import { emptyPlaces, type Layout, NARROW } from "./layout.js";
 
 const MARGIN = 12;
 const MAX_NODE_RADIUS = 42;
@@ -24,11 +24,8 @@ export interface Label extends Point {
   readonly to: number;
 }
 
-/**
- * Places `count` nodes on a ring, and their client at the top left. `fixedHeight` is the height; if 0, it follows the width (less if `isLow`).
- */
-export function protocolLayout(width: number, fixedHeight: number, count: number, isLow = false): Layout {
-  const height = fixedHeight || Math.min(width * (isLow ? 0.85 : 1.05), 460);
+/** Places `count` nodes on a ring, and their client at the top left. */
+export function protocolLayout(width: number, height: number, count: number): Layout {
   const client = { x: MARGIN + (width < NARROW ? 2 : 12), y: 4, ...CLIENT };
   let ring = largestRing(width, height, 0, count);
   const clientClearance = ring.timerR + (count > FEW_NODES ? 2 * LINE : height > ROOMY ? 60 : 4);
@@ -57,11 +54,6 @@ export function protocolLayout(width: number, fixedHeight: number, count: number
     ground: null,
   };
 }
-
-export const nearestIn = ({ x, y, width, height }: Box, to: Point): Point => ({
-  x: Math.min(Math.max(to.x, x), x + width),
-  y: Math.min(Math.max(to.y, y), y + height),
-});
 
 /** The ring with the largest nodes that leave room for messages and labels between them. It begins `top` pixels below the edge. */
 function largestRing(width: number, height: number, top: number, count: number) {

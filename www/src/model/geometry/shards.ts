@@ -28,31 +28,30 @@ export const TITLE = 34;
 const WIDE = {
   margin: 24,
   gap: 16,
-  between: 34,
+  between: 20,
   r: 26,
-  rise: 76,
-  slot: 30,
+  rise: 58,
+  slot: 27,
   group: [190, 330],
   card: [130, 190],
 } as const;
 const SLIM = {
   margin: 12,
   gap: 6,
-  between: 18,
+  between: 10,
   r: 18,
-  rise: 48,
-  slot: 24,
+  rise: 38,
+  slot: 21,
   group: [112, 260],
-  card: [150, 240],
+  card: [104, 240],
 } as const;
 type Sizes = typeof WIDE | typeof SLIM;
 
-/** Places all nodes in `width` × `height`; a `height` of 0 is as high as needed. If they do not fit, the result is for a larger stage. */
+/** Places all nodes in `width` × `height`. If they do not fit, the result is for a larger stage. */
 export function shardsLayout(width: number, height: number, cast: ShardNodes): ShardsLayout {
   const sizes = width < NARROW ? SLIM : WIDE;
   for (let zoom = Math.max(1, 320 / width); ; zoom *= 1.04) {
     const tight = place(width * zoom, 0, cast, sizes);
-    if (height <= 0) return tight;
     if (tight.height <= height * zoom || zoom > 8)
       return place(width * zoom, Math.max(0, height * zoom - tight.height), cast, sizes);
   }
@@ -63,7 +62,7 @@ function place(width: number, spare: number, cast: ShardNodes, sizes: Sizes): Sh
   const { at, inset, cards, put } = emptyPlaces();
   const { r, margin } = sizes;
   const between = sizes.between + Math.min(spare / 4, 44);
-  const top = (sizes === WIDE ? 26 : 6) + (spare - 2 * (between - sizes.between)) / 2;
+  const top = 4 + (spare - 2 * (between - sizes.between)) / 2;
   const putCircle = (id: NodeId | undefined, x: number, y: number) => {
     if (id === undefined) return;
     at.set(id, { x, y });
@@ -97,7 +96,7 @@ function place(width: number, spare: number, cast: ShardNodes, sizes: Sizes): Sh
     return { box, slots: slotsIn(box, box.y + TITLE + replicasHeight, sizes.slot) };
   });
 
-  const height = bottomOf(boxes) + 12 + (spare - 2 * (between - sizes.between)) / 2;
+  const height = bottomOf(boxes) + 6 + (spare - 2 * (between - sizes.between)) / 2;
   // A radius of 0 says that the nodes stand on no ring.
   const ring = { centre: { x: width / 2, y: height / 2 }, r: 0 };
   const common = { width, height, narrow: sizes === SLIM, ring, nodeR: r, timerR: r + 3, ground: null };

@@ -112,6 +112,24 @@ export const controls = css`
     padding: 0;
     accent-color: var(--accent);
   }
+  input[role="switch"] {
+    appearance: none;
+    width: 30px;
+    height: 18px;
+    border: 1px solid var(--soft);
+    border-radius: 9px;
+    background: radial-gradient(circle, var(--soft) 5px, transparent 5.7px) 0 / 16px no-repeat;
+    cursor: pointer;
+  }
+  input[role="switch"]:checked {
+    border-color: var(--accent);
+    background: radial-gradient(circle, var(--on-accent) 6px, transparent 6.7px) 100% / 16px no-repeat var(--accent);
+  }
+  @media (forced-colors: active) {
+    input[role="switch"] {
+      appearance: auto;
+    }
+  }
   input[type="range"] {
     padding: 0;
     border: 0;

@@ -1,0 +1,171 @@
+// The look of the grid of logs. The heights of its title and its foot are those that log-grid.ts counts with.
+
+import { css } from "lit";
+
+export const logStyle = css`
+  .logs {
+    height: 100%;
+    display: flex;
+    flex-direction: column;
+    justify-content: center;
+  }
+  .title {
+    flex: none;
+    height: 30px;
+    display: flex;
+    align-items: center;
+    gap: 4px;
+    --touch: 0px;
+  }
+  .title h2 {
+    flex: 1;
+    margin: 0;
+    white-space: nowrap;
+  }
+  .title h2 span {
+    font-weight: 400;
+    margin-left: 8px;
+  }
+  .title button {
+    min-width: 28px;
+  }
+  .foot {
+    flex: none;
+    height: 44px;
+    overflow: hidden;
+  }
+  .foot p {
+    margin: 2px 0 0;
+    font-size: 12px;
+    line-height: 14px;
+  }
+  .legend {
+    margin-top: 4px;
+    gap: 0 12px;
+    line-height: 19px;
+  }
+  .keys {
+    flex: none;
+    border-radius: 6px;
+  }
+  .keys > svg {
+    display: block;
+    width: 100%;
+    overflow: visible;
+  }
+  text {
+    font-family: inherit;
+    fill: var(--ink);
+    text-anchor: middle;
+    dominant-baseline: central;
+  }
+  .head {
+    font-size: 11px;
+    fill: var(--soft);
+  }
+  .server {
+    text-anchor: start;
+    fill: var(--soft);
+  }
+  .server.leads {
+    font-weight: 700;
+    fill: var(--ink);
+  }
+  .down > :not(.server) {
+    opacity: 0.6;
+  }
+  .down .server {
+    text-decoration: line-through;
+  }
+  .slots {
+    fill: var(--line);
+    fill-opacity: 0.35;
+  }
+  .block text {
+    font-size: 10.5px;
+    fill: var(--soft);
+  }
+  .base rect {
+    fill: var(--card);
+    stroke: var(--soft);
+    stroke-width: 1.2;
+  }
+  .base text {
+    fill: var(--ink);
+  }
+  .earlier rect {
+    fill: none;
+  }
+  .missing rect {
+    fill: none;
+    stroke: var(--faint);
+    stroke-dasharray: 2 4;
+  }
+  .entry .box {
+    fill: var(--fill);
+    stroke: var(--edge);
+    stroke-width: 1.5;
+  }
+  .entry text {
+    font: 11px var(--mono);
+    fill: var(--on);
+  }
+  .entry .term {
+    font: 700 12px var(--mono);
+  }
+  .entry.open .box {
+    fill: color-mix(in srgb, var(--fill) 14%, var(--card));
+    stroke-dasharray: 4 3;
+  }
+  .entry.open text {
+    fill: var(--ink);
+  }
+  .asked {
+    cursor: pointer;
+  }
+  .ring {
+    fill: var(--lit);
+    stroke: var(--hold);
+  }
+  .lost rect {
+    fill: var(--card);
+    stroke: var(--edge);
+  }
+  .lost text {
+    font: 10px var(--mono);
+  }
+  .lost line {
+    stroke: var(--ink);
+  }
+  .differs {
+    fill: url(#hatch);
+    pointer-events: none;
+  }
+  .hatch {
+    stroke: var(--ink);
+    stroke-width: 1.6;
+    stroke-opacity: 0.35;
+  }
+  .applied {
+    stroke: var(--faint);
+    stroke-width: 2;
+    stroke-linecap: round;
+  }
+  .match {
+    fill: var(--soft);
+  }
+  .next {
+    fill: var(--card);
+    stroke: var(--soft);
+    stroke-width: 1.3;
+  }
+  .commit {
+    stroke: var(--ink);
+    stroke-width: 1.6;
+  }
+  .unsaved {
+    fill: var(--card);
+    stroke: var(--ink);
+    stroke-width: 1.2;
+  }
+`;

@@ -37,7 +37,7 @@ async function drop(page: Page, name: string, text: string | number): Promise<vo
     },
     [name, text] as const,
   );
-  await page.getByText(/or drop one here|\.edn|\.jsonl/).dispatchEvent("drop", { dataTransfer: files });
+  await page.getByRole("region", { name: "Result" }).dispatchEvent("drop", { dataTransfer: files });
 }
 
 /** What a click on a button saves. */
@@ -58,10 +58,8 @@ async function saved(page: Page, name: string): Promise<string> {
 
 for (const size of PHONE_IN_PROOFS) {
   test(`the samples are checked, and the error is found by a click and by keys (${size})`, async ({ arrive }) => {
-    const lab = await Lab.at(await arrive({ size }));
-    const { page } = lab;
-    await lab.show("History");
-    await page.getByText("No history yet.").waitFor();
+    const page = await arrive({ hash: "#histories", size });
+    await page.getByRole("heading", { name: "Is your history linearizable?" }).waitFor();
     await page.getByRole("button", { name: "A healthy register" }).click();
     await verdict(page).getByText("Linearizable.").waitFor();
     const chart = page.getByRole("application", { name: "Operations over time" });
@@ -81,7 +79,6 @@ for (const size of PHONE_IN_PROOFS) {
     await chosen(page).getByText("No order explains this answer.").waitFor();
 
     // The same for those who hear it.
-    await page.getByText("As a table").click();
     const table = page.getByRole("table", { name: "Operations of the history" });
     expect(await table.getByRole("row").count()).toBe(8);
     const bad = table.getByRole("row", { name: /nowhere/ });
@@ -90,42 +87,53 @@ for (const size of PHONE_IN_PROOFS) {
     await chosen(page).getByText("write 3", { exact: true }).waitFor();
   });
 
-  test(`the run's own operations are checked, and a bar leads to its way (${size})`, async ({ arrive }) => {
-    const lab = await Lab.at(await arrive({ size }));
+  test(`the run's own verdict comes first, without the form for files, and opens in Histories (${size})`, async ({
+    arrive,
+  }) => {
+    const lab = await Lab.at(await arrive({ size, hash: "#kv" }));
     const { page } = lab;
     await lab.fast();
-    await lab.show("Key/value");
     for (const operation of ["put x 1", "append x 2", "get x"]) await lab.send("C1", operation);
     await lab.replied("C1", "get x");
     await lab.pause();
     await lab.show("History");
     await verdict(page).getByText("Linearizable.").waitFor();
     await verdict(page).getByText("3 operations").waitFor();
-    await page.getByRole("application", { name: "Operations over time" }).focus();
-    await page.keyboard.press("End");
-    await chosen(page).getByText("x: read → 12").waitFor();
-    const moment = await lab.now();
-    const entry = chosen(page).getByRole("button", { name: /^S\d ?\d+, term/ });
-    await entry.click();
-    await until(
-      () => lab.now(),
-      (now) => now < moment,
-      "the moment is shown at which it came into a log",
-    );
-    const again = verdict(page).getByRole("button", { name: "Check this run up to now" });
-    await again.click();
-    // Until then the operations in view are those of before.
-    await again.waitFor({ state: "hidden" });
-    await page.getByRole("application", { name: "Operations over time" }).focus();
-    await page.keyboard.press("End");
-    await chosen(page).getByText("and never answered").waitFor();
+    expect(await page.getByLabel("File of a history").count()).toBe(0);
+    expect(await saved(page, "EDN")).toContain(":append");
+    await page.getByRole("link", { name: "Open in Histories" }).click();
+    await page.getByRole("table", { name: "Operations of the history" }).getByText("x: read → 12").waitFor();
+    await verdict(page).getByText("3 operations").waitFor();
+    await page.goBack();
+    await lab.replied("C1", "get x");
   });
 }
 
+test("in an embedded cluster the history has a chart, and a bar leads to its way", async ({ arrive }) => {
+  const page = await arrive({ hash: "embed.html#controls=speed,timeline&panel=history" });
+  const lab = await Lab.at(page);
+  await lab.fast();
+  await page.getByRole("button", { name: "Let the clients work" }).click();
+  await verdict(page)
+    .getByText(/^\d\d+ operations/)
+    .waitFor();
+  await lab.pause();
+  await verdict(page).getByText("Linearizable.").waitFor();
+  const moment = await lab.now();
+  await page.getByRole("application", { name: "Operations over time" }).press("Home");
+  await chosen(page)
+    .getByRole("button", { name: /^S\d ?\d+, term/ })
+    .first()
+    .click();
+  await until(
+    () => lab.now(),
+    (now) => now < moment,
+    "the moment is shown at which it came into a log",
+  );
+});
+
 test("a file is checked, saved in three formats, and read again from each that can be read", async ({ arrive }) => {
-  const lab = await Lab.paused(await arrive());
-  const { page } = lab;
-  await lab.show("History");
+  const page = await arrive({ hash: "#histories" });
   await drop(page, "mine.edn", register(4000, "3"));
   await verdict(page).getByText("Not linearizable.").waitFor();
   await verdict(page).getByText("4,000 operations").waitFor();
@@ -145,10 +153,7 @@ test("a file is checked, saved in three formats, and read again from each that c
 });
 
 test("what is no history is answered with line, column and what would be one", async ({ arrive }) => {
-  const lab = await Lab.paused(await arrive());
-  const { page } = lab;
-  await lab.show("History");
-  await page.getByText("Paste one").click();
+  const page = await arrive({ hash: "#histories" });
   const paste = async (text: string) => {
     await page.getByRole("textbox", { name: "History as text" }).fill(text);
     await page.getByRole("button", { name: "Check it" }).click();
@@ -172,13 +177,13 @@ test("what is no history is answered with line, column and what would be one", a
   await verdict(page).waitFor();
   await drop(page, "large.edn", 513);
   await page.getByRole("alert").getByText("it has 513 MiB, and a history has at most 512 MiB").waitFor();
+  // The verdict of the sample must not pass for that of the refused file.
+  expect(await verdict(page).count()).toBe(0);
+  expect(await page.getByRole("application", { name: "Operations over time" }).count()).toBe(0);
 });
 
 test("a verdict names its assumptions, and a user's own model can check it", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive());
-  const { page } = lab;
-  await lab.pause();
-  await lab.show("History");
+  const page = await arrive({ hash: "#histories" });
   const done = (f: string, value: string) =>
     ["invoke", "ok"].map((type) => `{:process 0 :type :${type} :f :${f} :value ${value} :tag 1}\n`).join("");
   await drop(page, "zero.edn", done("read", "0") + done("write", "1") + done("read", "nil"));
@@ -206,9 +211,7 @@ test("a verdict names its assumptions, and a user's own model can check it", asy
 });
 
 test("a search without end shows how far it is, and stops when it is told to", async ({ arrive }) => {
-  const lab = await Lab.paused(await arrive());
-  const { page } = lab;
-  await lab.show("History");
+  const page = await arrive({ hash: "#histories" });
   // Thirty of them overlap, and then somebody reads what nobody wrote: every order must be tried.
   const events: string[] = [];
   for (let i = 0; i < 30; i++)
@@ -216,7 +219,6 @@ test("a search without end shows how far it is, and stops when it is told to", a
   events.push("{:process 40, :type :invoke, :f :write, :value 0}", "{:process 40, :type :ok, :f :write, :value 0}");
   for (let i = 0; i < 30; i++) events.push(`{:process ${i}, :type :ok, :f :cas, :value [${i % 7} ${(i * 3 + 1) % 7}]}`);
   events.push("{:process 50, :type :invoke, :f :read, :value nil}", "{:process 50, :type :ok, :f :read, :value 99}");
-  await page.getByText("Paste one").click();
   await page.getByRole("textbox", { name: "History as text" }).fill(events.join("\n"));
   await page.getByRole("button", { name: "Check it" }).click();
   const going = page.getByRole("group", { name: "Checking the history" });
@@ -235,10 +237,7 @@ test("a search without end shows how far it is, and stops when it is told to", a
 test("a history of twenty thousand operations is dragged, zoomed and walked through without delay", async ({
   arrive,
 }) => {
-  const lab = await Lab.at(await arrive({ everyFrame: true }));
-  const { page } = lab;
-  await lab.pause();
-  await lab.show("History");
+  const page = await arrive({ hash: "#histories", everyFrame: true });
   const chart = page.getByRole("application", { name: "Operations over time" });
   const slowest = async (act: () => Promise<void>) => {
     await page.evaluate(() => {

@@ -1,8 +1,7 @@
-// The record of a test of the course, `porcupine-*.html`, in the history panel. The pages here are small and invented.
+// The record of a test of the course, `porcupine-*.html`, in the place Histories. The pages here are small and invented.
 
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
-import { Lab } from "./support/lab.js";
 import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
 const RED = "#FFCDD2";
@@ -56,9 +55,7 @@ async function open(page: Page, text: string): Promise<void> {
 
 for (const size of PHONE_IN_PROOFS) {
   test(`the page of a failed test shows operations with a verdict, faults and notes (${size})`, async ({ arrive }) => {
-    const lab = await Lab.at(await arrive({ size }));
-    const { page } = lab;
-    await lab.show("History");
+    const page = await arrive({ hash: "#histories", size });
     const verdict = page.getByRole("region", { name: "Verdict" });
     await open(page, pageOf([put, perhaps, operation(-1, 7, 9, "get('x') -> ('b', '2', 'OK')")], NOTES));
     await verdict.getByText("✓ Linearizable.").waitFor();
@@ -97,9 +94,7 @@ for (const size of PHONE_IN_PROOFS) {
 }
 
 test("a test of Raft has only notes, and its own test here", async ({ arrive }) => {
-  const lab = await Lab.paused(await arrive());
-  const { page } = lab;
-  await lab.show("History");
+  const page = await arrive({ hash: "#histories" });
   await open(
     page,
     pageOf(
@@ -126,9 +121,7 @@ test("a test of Raft has only notes, and its own test here", async ({ arrive }) 
 });
 
 test("what is not understood in such a page is named, and nothing is checked silently", async ({ arrive }) => {
-  const lab = await Lab.paused(await arrive());
-  const { page } = lab;
-  await lab.show("History");
+  const page = await arrive({ hash: "#histories" });
   await open(page, pageOf([put, operation(0, 4, 5, "scan('x')")], NOTES));
   await page.getByRole("alert").getByText("The first is `scan('x')`").waitFor();
   await page.getByRole("application", { name: "Operations over time" }).waitFor();

@@ -22,10 +22,6 @@ interface Content {
   draw(context: Context): TemplateResult;
 }
 
-/** Loads the panels, and gives them a run to draw. */
-const loadPanels = (_: string, page: Page) =>
-  Promise.all([import("../shell/later.js"), page.workspaceOf("lesson").opener.startDefault()]);
-
 export const FULL_PAGES: Readonly<Record<FullPage, Content>> = {
   learn: {
     load: () => import("../../features/lessons/catalogue.js"),
@@ -42,8 +38,7 @@ export const FULL_PAGES: Readonly<Record<FullPage, Content>> = {
     draw: ({ connection, theme }) => html`<sb-server-logs .connection=${connection} .theme=${theme}></sb-server-logs>`,
   },
   histories: {
-    load: loadPanels,
-    draw: ({ connection, theme }) =>
-      html`<sb-history .connection=${connection} .view=${connection.view} .theme=${theme}></sb-history>`,
+    load: () => import("../../features/history/page.js"),
+    draw: ({ theme }) => html`<sb-histories .theme=${theme}></sb-histories>`,
   },
 };

@@ -24,8 +24,8 @@ export const pageStyle = css`
   main.full > * {
     flex: 1 0 auto;
   }
-  main.full > sb-server-logs {
-    flex-shrink: 1;
+  main.full > :is(sb-server-logs, sb-histories) {
+    flex: 1 1 0;
     min-height: 0;
   }
 `;

@@ -1,4 +1,4 @@
-// The history in the history panel: its source, its operations and the verdict.
+// An open history: its source, its operations and the verdict.
 
 import { count } from "@splitbrain/shared/format.js";
 import type { History, HistoryOperation, HistoryOptions, JudgedHistory, LabTest, TestRecord } from "splitbrain/extras";
@@ -7,6 +7,10 @@ import { prepare } from "../../engine/extras.js";
 import { Search } from "../../engine/search.js";
 import { Trapped } from "../../engine/watchdog.js";
 import type { Extras, Remote } from "../../engine/worker/contract.js";
+import { nameIn, type View } from "../../model/view.js";
+
+/** In the history of a run, a process is the client's node plus this number for each restart of the client. */
+const PROCESSES_PER_RESTART = 65_536;
 
 /** The steps of a search before the user is asked whether to continue. */
 const FIRST_STEPS = 5_000_000;
@@ -14,8 +18,15 @@ const FIRST_STEPS = 5_000_000;
 export type HistoryFormat = "edn" | "lines" | "porcupine";
 
 export type Source =
-  /** A run up to the moment at which its script was saved. `programs`: whether its programs may run. */
-  | { readonly kind: "run"; readonly script: string; readonly step: number; readonly programs: boolean }
+  /** A run up to the moment at which its script was saved. */
+  | {
+      readonly kind: "run";
+      readonly script: string;
+      /** Whether the user has allowed its programs to run. */
+      readonly programs: boolean;
+      /** The run's number, and its nodes for their names. */
+      readonly view: Pick<View, "opened" | "frame">;
+    }
   /** A file, a sample, or what was pasted. `code`: the user's own model, if it is checked against that. */
   | {
       readonly kind: "text";
@@ -25,7 +36,7 @@ export type Source =
       readonly code: string | null;
     };
 
-class Histories extends Search {
+export class Histories extends Search {
   source: Source | null = null;
   operations: readonly HistoryOperation[] = [];
   /** What the record of a test has besides its operations; null for any other history. */
@@ -33,6 +44,8 @@ class Histories extends Search {
   /** MIT's tests as we have them, if there is a record. */
   tests: readonly LabTest[] = [];
   judged: JudgedHistory | null = null;
+  /** The last verdict with its operations. Unlike `judged`, it stays while a later moment of the same run is checked. */
+  lastVerdict: { readonly judged: JudgedHistory; readonly operations: readonly HistoryOperation[] } | null = null;
   stopped = false;
 
   protected override readonly timeoutMs = Number.POSITIVE_INFINITY;
@@ -41,10 +54,46 @@ class Histories extends Search {
   /** The history that was read last, with its source and the worker that has it. */
   #opened: { readonly history: Remote<History>; readonly source: Source; readonly extras: Extras } | null = null;
 
+  /** Whether times are microseconds, and not only numbers that count up. */
+  get isTimed(): boolean {
+    return this.source?.kind === "run" || (this.record !== null && this.record.times !== "order");
+  }
+
+  /** Names a process of the history. A client of a run is a new process after each restart: `C1`, then `C1'2`. */
+  readonly processName = (process: number): string => {
+    // A test's record has its own number for each client.
+    if (this.record) return `C${this.record.clients[process]}`;
+    if (this.source?.kind !== "run") return String(process);
+    const life = Math.floor(process / PROCESSES_PER_RESTART) + 1;
+    return `${nameIn(this.source.view.frame, process % PROCESSES_PER_RESTART)}${life > 1 ? `'${life}` : ""}`;
+  };
+
+  /** Checks the history of a run up to the moment shown. With `keepsOld`, an earlier moment of that run is shown meanwhile. */
+  async openRun(connection: Connection, keepsOld = false): Promise<void> {
+    const { view } = connection;
+    // The connection has shown any error as a notice.
+    const script = await connection.script().catch(() => null);
+    if (!view || script === null) return;
+    const isLater = keepsOld && this.source?.kind === "run" && this.source.view.opened === view.opened;
+    await this.open({ kind: "run", script, programs: connection.programs === "run", view }, isLater);
+  }
+
+  /** Closes the open history, so that its verdict is not taken for that of a file that could not be opened. */
+  refuse(problem: string): void {
+    super.cancel();
+    this.#forget();
+    Object.assign(this, { source: null, problem });
+    this.redraw();
+  }
+
+  #forget(): void {
+    Object.assign(this, { operations: [], record: null, tests: [], judged: null, lastVerdict: null });
+  }
+
   /** Reads a history and checks its linearizability. With `isLater` (a later moment of the same run) the old one is shown meanwhile. */
   open(source: Source, isLater = false): Promise<void> {
     this.source = source;
-    if (!isLater) Object.assign(this, { operations: [], record: null, tests: [], judged: null });
+    if (!isLater) this.#forget();
     this.#maxSteps = FIRST_STEPS;
     return this.check();
   }
@@ -69,6 +118,7 @@ class Histories extends Search {
         const ofKeys = keys > 1 ? `, ${decided} of ${keys} keys decided` : "";
         this.report({ words: `Checking it: ${count(done, "step")}${ofKeys}`, done, of: maxSteps });
       });
+      this.lastVerdict = { judged: this.judged, operations: this.operations };
     });
   }
 
@@ -130,9 +180,12 @@ class Histories extends Search {
   }
 }
 
+/** The history in the place Histories. */
+export const usersHistories = new Histories();
+
 const historiesByConnection = new WeakMap<Connection, Histories>();
 
-/** Returns the state of the history panel for a cluster, and creates it at the first call. The state outlives the panel's element. */
+/** Returns the history of a cluster's run, and creates it at the first call. It outlives the panel's element. */
 export function historiesOf(connection: Connection): Histories {
   const histories = historiesByConnection.get(connection) ?? new Histories();
   historiesByConnection.set(connection, histories);

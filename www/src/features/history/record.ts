@@ -1,10 +1,11 @@
-// What the history panel says of a test of the course: its name with a button that runs our own, what its tester found, and faults,
+// What the place Histories says of a test of the course: its name with a button that runs our own, what its tester found, and faults,
 // checks and notes in their order. All of it is untrusted text and is shown as text.
 
 import { cut } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { LabTest, TestNote, TestRecord } from "splitbrain/extras";
+import { OWN_RAFT } from "../../model/fragments.js";
 import { send } from "../../ui/dom/dom.js";
 import { drawPager, ROWS } from "../../ui/pager.js";
 import { Styled } from "../../ui/panel.js";
@@ -13,23 +14,23 @@ import { ourTests } from "./record-chart.js";
 
 /**
  * Draws the name and the last failure of a recorded test, and a button that runs the test of that name among our `tests`. `operationCount`
- * is the number of the record's client operations. The button's event is dispatched on `from`.
+ * is the number of the record's client operations.
  */
-export function headOf(record: TestRecord, tests: readonly LabTest[], operationCount: number, from: EventTarget) {
+export function headOf(record: TestRecord, tests: readonly LabTest[], operationCount: number) {
   const matchingTests = record.test === null ? [] : ourTests(tests, record.test);
   const failed = record.notes.findLast((note) => note.kind === "failed");
-  /** Starts our own version of the recorded test, and opens the Labs panel, which shows it. */
-  const run = () => {
-    // `mit` is the runner of the course's tests. The Labs panel scrolls to the test that is named in `wanted`.
+  /** Starts our own version of the recorded test, and opens the place Go labs, which shows it. */
+  const run = (event: Event) => {
+    // `mit` is the runner of the course's tests. That place scrolls to the test that is named in `wanted`.
     mit.wanted = matchingTests[0]?.name ?? null;
     // The empty list means that no rule of Raft is switched off.
     void mit.run(matchingTests, []);
-    send(from, "sb-tab", "labs");
+    send(event.target, "sb-go", OWN_RAFT);
   };
   return html`<section role="region" aria-label="Test">
-    <div class="row over-chart"><h2 class="mono">${record.test ?? "A test that the record does not name"}</h2>${
+    <div class="row"><h2 class="mono">${record.test ?? "A test that the record does not name"}</h2>${
       matchingTests.length > 0
-        ? html`<button class="primary" title="Run our own test of this name, in virtual time, and open it under Labs" @click=${run}>Run this test here</button>`
+        ? html`<button class="primary" title="Run our own test of this name, in virtual time, and open it under Go labs" @click=${run}>Run this test here</button>`
         : nothing
     }</div>
     ${failed ? html`<p class="verdict broken">✕ ${cut(failed.text, 200)}</p>` : nothing}
@@ -43,7 +44,7 @@ export function headOf(record: TestRecord, tests: readonly LabTest[], operationC
     }
     ${
       record.test !== null && matchingTests.length === 0
-        ? html`<p class="soft said">There is no test of this name here. Labs has those of labs 1 to 5.</p>`
+        ? html`<p class="soft said">There is no test of this name here. Go labs has those of labs 1 to 5.</p>`
         : nothing
     }</section>`;
 }

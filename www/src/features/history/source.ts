@@ -1,17 +1,17 @@
-// Where a history comes from: this run, a sample, a file, or what is pasted.
+// Where a history comes from: a file, a sample or pasted text; and the model and options by which it is checked.
 
 import { css, html, nothing, type PropertyValues } from "lit";
-import { customElement, property, query, state } from "lit/decorators.js";
+import { customElement, property, state } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
 import type { HistoryModel, HistoryOptions, TestRecord } from "splitbrain/extras";
 import { fileOf, textOf } from "../../ui/dom/dom.js";
 import { drawFileButton } from "../../ui/files/button.js";
-import type { Source } from "./histories.js";
+import { type Source, usersHistories } from "./histories.js";
 import "../../ui/drafts/status.js";
-import { count, cut, errorText } from "@splitbrain/shared/format.js";
+import { count, errorText } from "@splitbrain/shared/format.js";
 import { COUNTER, HEALTHY, STALE } from "../../model/history-samples.js";
 import { draftAt } from "../../ui/drafts/store.js";
-import { chosenFiles, DROP_EVENTS, droppedHistories, dropZone } from "../../ui/files/drops.js";
+import { chosenFiles, droppedHistories } from "../../ui/files/drops.js";
 import { LIMITS } from "../../ui/files/limits.js";
 import { checkSize, readText } from "../../ui/files/read.js";
 import { Styled } from "../../ui/panel.js";
@@ -41,23 +41,50 @@ const MODEL_BUTTON = {
   accept: ".js,.mjs,text/javascript",
 };
 
-/** The chosen model outlives the panel, so that an own model is still in view after a visit to another panel. */
+/** The chosen model outlives the element, so that an own model is still in view after a visit to another place. */
 let lastChoice: Choice = "any";
 
-/** Sends `run` if this run is chosen, and `text` with any other source. */
+const FILE_BUTTON = {
+  label: "Open a file…",
+  title: "The file is read in this tab and sent nowhere",
+  style: "primary",
+  name: "File of a history",
+  chooses: "files",
+} as const;
+
+const SAMPLES = [
+  { name: "A healthy register", about: "One order explains all of its answers", text: HEALTHY },
+  { name: "A stale read", about: "A read returns a value that was overwritten", text: STALE },
+] as const;
+
+/** Sends `opened` when it has opened or refused a history. */
 @customElement("sb-history-source")
 export class HistorySource extends Styled {
   static override styles = [
     optionsStyle,
     css`
-      .drop,
-      .drop > :last-child,
       summary {
-        margin: 8px 0 0;
+        margin-top: 10px;
+      }
+      .choices {
+        display: grid;
+        gap: 6px;
+      }
+      .choices + h2 {
+        margin-top: 16px;
+      }
+      .sample {
+        display: grid;
+        justify-content: start;
+        gap: 0;
+        padding: 7px 11px;
+        text-align: left;
+        white-space: normal;
       }
       textarea {
         width: 100%;
-        min-height: 110px;
+        display: block;
+        resize: vertical;
         margin: 6px 0;
       }
       sb-draft-status[shown] {
@@ -68,22 +95,16 @@ export class HistorySource extends Styled {
 
   @property({ attribute: false }) source: Source | null = null;
   @property({ attribute: false }) record: TestRecord | null = null;
-  @property({ attribute: false }) hasOperations = false;
   @state() private model = lastChoice;
   @state() private options: HistoryOptions = {};
   /** Why the file of the own model was not opened, or what the decoder has assumed about it. */
   @state() private note = "";
-  @state() private error = "";
-  @query("#pasted") private pasted!: HTMLTextAreaElement | null;
+  readonly #pasted = draftAt("splitbrain.history-text");
   readonly #ownModel = Object.assign(draftAt("splitbrain.history-model"), { original: COUNTER });
 
-  /** Makes the whole History panel accept dropped files, and opens the histories that are dropped elsewhere on the page. */
+  /** Opens the histories that are dropped on the page. */
   override connectedCallback() {
     super.connectedCallback();
-    const panel = (this.getRootNode() as ShadowRoot).host as HTMLElement;
-    const box = () => this.renderRoot.querySelector(".drop");
-    const zone = dropZone((files) => this.#openFiles(files), box);
-    for (const name of DROP_EVENTS) panel.addEventListener(name, zone, { signal: this.signal });
     droppedHistories.arrived = () => {
       this.#openFiles(droppedHistories.files);
       droppedHistories.files = [];
@@ -106,47 +127,36 @@ export class HistorySource extends Styled {
     this.model = source.code === null ? (source.options.model ?? "any") : "own";
   }
 
-  /** Draws the ways to choose a history (this run, a sample, a file or pasted text), with the model and the options for checking it. */
   override render() {
     const { source, record } = this;
-    const name = source?.kind === "text" ? source.name : null;
-    const sample = (text: string, label: string, title: string) =>
-      html`<button aria-pressed=${name === label} title=${title} @click=${() => this.#openSample(label, text)}>${label}</button>`;
+    const openName = source?.kind === "text" ? source.name : null;
+    const restore = (event: CustomEvent<string>) => {
+      this.#pasted.replace(event.detail);
+      this.requestUpdate();
+    };
     return html`<section>
-      <h2>Is this history linearizable?</h2>
-      <div class="row" role="group" aria-label="History">
-        <button aria-pressed=${source?.kind === "run"} ?disabled=${!this.hasOperations} title=${
-          this.hasOperations
-            ? "The operations of this run's clients up to this moment"
-            : "No client of this run has sent an operation yet"
-        } @click=${() => {
-          this.error = "";
-          this.dispatchEvent(new CustomEvent("run"));
-        }}>This run</button>
-        ${sample(HEALTHY, "A healthy register", "A small history that is linearizable")}
-        ${sample(STALE, "A stale read", "A small history that is not")}
-      </div>
-      <div class="drop">
-        <div class="row">
-          ${drawFileButton({ label: "Open a file", title: "The file is read in this tab and sent nowhere", name: "File of a history", chooses: "files" }, this.#onFilesChosen)}
-          <label class="row">model <select aria-label="Model" title="The kind of object that the history belongs to"
-            ?disabled=${record !== null} @change=${this.#onModelChosen}>${MODELS.map(
-              ({ id, name }) =>
-                html`<option value=${id} .selected=${id === (record?.model ?? this.model)}>${name}</option>`,
-            )}</select></label>
-          <span class="soft">${name !== null && name !== "A healthy register" && name !== "A stale read" ? cut(name, 40) : "or drop one here"}</span>
-        </div>
+        <div class="choices">${drawFileButton(FILE_BUTTON, this.#onFilesChosen)}</div>
+        <h2>Or try a sample</h2>
+        <div class="choices">${SAMPLES.map(
+          ({ name, about, text }) =>
+            html`<button class="sample" aria-pressed=${name === openName} title="Checks this sample"
+              @click=${() => this.#openSample(name, text)}><b>${name}</b> <span class="fine">${about}</span></button>`,
+        )}</div>
+        <h2>Or paste one</h2>
+        <textarea class="mono" rows="4" wrap="off" aria-label="History as text" placeholder="{:process 0, :type :invoke, :f :read}" spellcheck="false"
+          .value=${live(this.#pasted.text)} @input=${(event: Event) => this.#pasted.edit(textOf(event))}></textarea>
+        <sb-draft-status .draft=${this.#pasted} file="history.txt" @restore=${restore}></sb-draft-status>
+        <button title="Check the pasted history" @click=${this.#openPasted}>Check it</button>
+      </section>
+      <section>
+        <label class="row">Model <select aria-label="Model" title="The kind of object that the history belongs to"
+          ?disabled=${record !== null || source?.kind === "run"} @change=${this.#onModelChosen}>${MODELS.map(
+            ({ id, name }) =>
+              html`<option value=${id} .selected=${id === (record?.model ?? this.model)}>${name}</option>`,
+          )}</select></label>
         ${this.model === "own" ? this.#editor() : nothing}
         ${optionsOf(this.options, this.#changeOptions, this.#onFilesChosen)}
-        <details><summary>Paste one</summary>
-          <textarea class="mono" id="pasted" aria-label="History as text" placeholder='{:process 0, :type :invoke, :f :write, :value 1}' spellcheck="false"></textarea>
-          <button title="Check the pasted history" @click=${this.#openPasted}>Check it</button></details>
-        <p class="fine">Jepsen's events (EDN, JSON, CSV or its log), a line of JSON for each operation, etcd's <span class="mono">operations.json</span>,
-          or the page <span class="mono">porcupine-*.html</span> that a failed test of MIT 6.5840 writes.
-          Up to 512 MiB and 1,000,000 operations. Nothing leaves this tab.</p>
-      </div>
-      ${this.error === "" ? nothing : html`<p class="hold" role="alert">${this.error}</p>`}
-    </section>`;
+      </section>`;
   }
 
   #editor() {
@@ -182,9 +192,8 @@ export class HistorySource extends Styled {
     }
   }
 
-  /** Joins `parts` into one history file, and sends it to the parent with the chosen model and options, as the event `text`. */
+  /** Joins `parts` into one history file, and checks it with the chosen model and options. */
   #open(name: string, parts: readonly BlobPart[]) {
-    this.error = "";
     const { model } = this;
     const options = { ...this.options, model: model === "any" || model === "own" ? undefined : model };
     const source: Source = {
@@ -194,7 +203,13 @@ export class HistorySource extends Styled {
       options,
       code: model === "own" ? this.#ownModel.text : null,
     };
-    this.dispatchEvent(new CustomEvent("text", { detail: source }));
+    void usersHistories.open(source);
+    this.dispatchEvent(new Event("opened"));
+  }
+
+  #refuse(problem: string) {
+    usersHistories.refuse(problem);
+    this.dispatchEvent(new Event("opened"));
   }
 
   /** Opens a sample history. The model and the options are reset first, since those of an earlier file may not fit it. */
@@ -214,8 +229,8 @@ export class HistorySource extends Styled {
   }
 
   #openPasted() {
-    const text = this.pasted?.value ?? "";
-    if (text.trim() === "") this.error = "Paste a history first: Jepsen's EDN, or a line of JSON for each operation.";
+    const { text } = this.#pasted;
+    if (text.trim() === "") this.#refuse("Paste a history first: Jepsen's EDN, or a line of JSON for each operation.");
     else this.#open("pasted text", [text]);
   }
 
@@ -237,7 +252,7 @@ export class HistorySource extends Styled {
       checkSize({ name, size }, LIMITS.history);
       this.#open(name, files);
     } catch (error) {
-      this.error = errorText(error);
+      this.#refuse(errorText(error));
     }
   }
 }

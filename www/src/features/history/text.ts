@@ -1,4 +1,4 @@
-// The text of the history panel: the verdict, the details of an operation, and the table of all operations.
+// The text about a history: the verdict, the details of an operation, and the table of all operations.
 
 import { count } from "@splitbrain/shared/format.js";
 import { html, nothing, type TemplateResult } from "lit";
@@ -54,7 +54,7 @@ interface Detailed extends Shown {
   readonly judged: JudgedHistory | null;
   /** Writes a length of time; null if the times of this history have no unit. */
   readonly length: ((time: number) => string) | null;
-  readonly go: (at: number, step: number) => void;
+  readonly go: ((at: number, step: number) => void) | null;
 }
 
 /** Draws the details of the operation with the index `place`: its client, its times, and its position in the linearization order. */
@@ -65,7 +65,7 @@ export function detailsOf({ operations, place, judged, standings, name, when, le
   const took = length && returned !== null ? `, after ${length(returned - called)}` : "";
   /** Draws the time of the call or the answer (`what`). If it belongs to a step of the run, it is a link to that step. */
   const drawTime = (time: number, step: number | null | undefined, what: string): TemplateResult =>
-    step === null || step === undefined
+    step === null || step === undefined || !go
       ? html`${when(time)}`
       : html`<button class="link" title="Go to its ${what}" @click=${() => go(time, step)}>${when(time)}</button>`;
   return html`<h3 class="mono">${operation.text}</h3>

@@ -10,7 +10,7 @@ test("a new run can have versions in place of sessions: a put names one, and a l
   await page.locator("sb-page").focus();
   await page.keyboard.press("n");
   const dialog = page.getByRole("dialog", { name: "New run" });
-  await dialog.getByText("Network, disks, protocol and jobs").click();
+  await dialog.getByText("More settings").click();
   await dialog.getByRole("combobox", { name: "Key/value service" }).selectOption("versions");
   await dialog.getByRole("button", { name: "Start" }).click();
   await lab.leader();

@@ -278,7 +278,7 @@ export class Lab {
     await this.page.locator("sb-page").focus();
     await this.page.keyboard.press("n");
     const dialog = this.page.getByRole("dialog");
-    await dialog.getByText("Network, disks, protocol and jobs").click();
+    await dialog.getByText("More settings").click();
     for (const [label, value] of Object.entries(wanted)) {
       const field = dialog.getByLabel(label, { exact: true });
       if ((await field.evaluate((one) => one.localName)) === "select") await field.selectOption(value);

@@ -7,9 +7,9 @@ import type { Workspace } from "../workspace.js";
 
 export type DialogName = "sb-new-run" | "sb-members" | "sb-partition" | "sb-share" | "sb-fault-bar";
 
-export function drawDialogs({ connection, place, opener, panels: { view } }: Workspace) {
+export function drawDialogs({ connection, place, opener, system, panels: { view } }: Workspace) {
   const { awaitingConsent } = connection;
-  return html`<sb-new-run .connection=${connection} .view=${view} .usual=${PLACES[place ?? "raft"].config}
+  return html`<sb-new-run .connection=${connection} .view=${view} .system=${system} .usual=${PLACES[place ?? "raft"].config}
       @sb-started=${() => void opener.loadShards()}></sb-new-run>
     <sb-members .connection=${connection} .view=${view}></sb-members>
     <sb-partition .connection=${connection} .view=${view}></sb-partition>

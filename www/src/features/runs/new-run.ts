@@ -1,133 +1,13 @@
 // The dialog for a new run: its nodes, the settings of their protocols, and the behaviour of the network and the disks.
 
-import { html, nothing } from "lit";
+import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Config } from "splitbrain";
 import { DEFAULT_GUEST_OPTIONS } from "../../engine/guest.js";
+import type { System } from "../../model/fault-table.js";
 import { Dialog } from "../../ui/dialog.js";
 import { textOf } from "../../ui/dom/dom.js";
-
-interface Setting<T = unknown> {
-  readonly label: string;
-  readonly title?: string;
-  /** The values to choose from, with their names. Other settings are numbers, or a shortest and a longest time. */
-  readonly choices?: Readonly<Record<`${NonNullable<T> & (string | boolean)}`, string>>;
-  readonly min?: number;
-  readonly max?: number;
-  /** How many of the engine's units the unit in the label has. */
-  readonly unit?: number;
-  /** What an empty field means. Other fields must not be empty. */
-  readonly empty?: string;
-}
-
-const MS = 1000;
-const ON_OFF = { false: "off", true: "on" };
-
-type Group = { readonly [K in keyof Config]?: Setting<Config[K]> };
-
-const GROUPS: readonly [Group, ...Group[]] = [
-  {
-    servers: { label: "Servers", min: 1, max: 9 },
-    spares: { label: "Spare servers", title: "They stand by, until a change of the members adds them (§6)", max: 6 },
-    clients: { label: "Clients", max: 6 },
-    workers: { label: "MapReduce workers", max: 10 },
-    seed: { label: "Seed", max: Number.MAX_SAFE_INTEGER },
-  },
-  {
-    latency: { label: "Network, one hop, ms", unit: MS },
-    diskLatency: { label: "Disk write, ms", unit: MS },
-    loss: { label: "Messages lost, in 1000", max: 1000 },
-    duplication: { label: "Messages duplicated, in 1000", max: 1000 },
-    reordering: { label: "Messages reordered, in 1000", max: 1000 },
-  },
-  {
-    heartbeat: { label: "Heartbeat every, ms", min: 1, max: 10_000, unit: MS },
-    electionTimeout: { label: "Election timeout, ms", unit: MS },
-    preVote: {
-      label: "Pre-votes",
-      title:
-        "A server asks whether it would be elected before it raises its term, so a server that rejoins does not disrupt the leader",
-      choices: ON_OFF,
-    },
-    checkQuorum: {
-      label: "Leader checks its quorum",
-      title: "A leader that no majority answers steps down",
-      choices: ON_OFF,
-    },
-    service: {
-      label: "Key/value service",
-      title:
-        "With sessions the servers remember each client's last request (§8). " +
-        "With versions a put names the version that it replaces, as in the course since 2025",
-      choices: { sessions: "with sessions", versions: "with versions" },
-    },
-    reads: {
-      label: "Reads",
-      title:
-        "Through the log; after a majority has confirmed the leader; without asking while a lease lasts; or at once from any server, which can be stale",
-      choices: {
-        log: "through the log",
-        "read-index": "ReadIndex",
-        lease: "under a lease",
-        local: "local, maybe stale",
-      },
-    },
-    leaseLook: {
-      label: "Check the lease every, ms",
-      title:
-        "With reads under a lease: how often a leader checks whether its lease has expired; empty to check at every read",
-      min: 1,
-      unit: MS,
-      empty: "read",
-    },
-    entriesPerMessage: {
-      label: "Entries in a message",
-      title: "The most entries that a leader sends in one message; empty for all that the follower lacks",
-      min: 1,
-      max: 4e9,
-      empty: "all",
-    },
-    maxRaftState: {
-      label: "Snapshot threshold, bytes",
-      title: "A server whose log grows near this size takes a snapshot; empty for never (§7)",
-      min: 256,
-      max: 4e9,
-      empty: "never",
-    },
-    snapshotChunk: {
-      label: "Snapshot chunk, bytes",
-      title: "The most bytes of a snapshot in one message; empty to send it whole",
-      min: 1,
-      max: 4e9,
-      empty: "whole",
-    },
-  },
-  {
-    intermediate: {
-      label: "Intermediate files",
-      title:
-        "On a shared store as in the lab, or on the workers' disks as in the paper (§3.1), where a crash loses the output of finished map tasks",
-      choices: { shared: "shared store", local: "workers' disks" },
-    },
-    coordinator: {
-      label: "Coordinator",
-      title: "Plain: a crash of the coordinator ends the job (§3.3). Replicated: the Raft servers keep its state",
-      choices: { plain: "plain", replicated: "replicated" },
-    },
-    backupAfter: {
-      label: "Backup tasks after, s",
-      title:
-        "Near the end of a job, a task that has run for this long is also given to a second worker (§3.6); empty for never",
-      min: 0.001,
-      max: 3600,
-      unit: 1e6,
-      empty: "off",
-    },
-  },
-];
-
-/** The nodes of the sharded service are fixed. */
-const SEED_ONLY: Group = { seed: GROUPS[0].seed };
+import { FIRST_GROUP, GROUPS, type Group, type GroupName, NODES, type Setting, SHARD_NODES } from "./settings.js";
 
 /**
  * Returns the form's initial configuration: `defaults`, with the values of the run `last` for the settings that the form shows,
@@ -137,22 +17,48 @@ const SEED_ONLY: Group = { seed: GROUPS[0].seed };
 function initialConfig(defaults: Config, last: Config | null): Config {
   // The engine leaves these out if they are as usual.
   const base: Config = { spares: 0, service: "sessions", ...structuredClone(defaults) };
-  if (!last || last.protocol || last.others?.replica || last.host === "tester") return base;
+  if (!last || last.protocol || last.host === "tester") return base;
+  if (Boolean(last.others?.replica) !== Boolean(base.others?.replica)) return base;
   // A number above the form's maximum is not copied.
-  const copied = GROUPS.flatMap((settings) => Object.entries(settings)).filter(([name, { max }]) => {
-    const value = last[name as keyof Config];
-    return value !== undefined && !(typeof value === "number" && max !== undefined && value > max);
-  });
+  const copied = [NODES, ...Object.values(GROUPS)]
+    .flatMap((settings: Group) => Object.entries(settings))
+    .filter(([name, { max }]) => {
+      const value = last[name as keyof Config];
+      return value !== undefined && !(typeof value === "number" && max !== undefined && value > max);
+    });
   const ownRaft = last.program
     ? { program: last.program, host: last.host, seating: last.seating?.service ? last.seating : DEFAULT_GUEST_OPTIONS }
     : {};
-  return { ...base, ...Object.fromEntries(copied.map(([name]) => [name, last[name as keyof Config]])), ...ownRaft };
+  const names = [...copied.map(([name]) => name), ...(last.others?.replica ? ["others"] : [])];
+  return { ...base, ...Object.fromEntries(names.map((name) => [name, last[name as keyof Config]])), ...ownRaft };
 }
 
 @customElement("sb-new-run")
 export class NewRun extends Dialog {
+  static override styles = css`
+    dialog {
+      width: min(720px, 100vw - 24px);
+    }
+    .fields {
+      grid-template-columns: repeat(auto-fill, minmax(min(190px, 46%), 1fr));
+    }
+    .nodes {
+      grid-template-columns: repeat(auto-fit, minmax(110px, 1fr));
+    }
+    legend {
+      padding: 0;
+      margin-bottom: 6px;
+      font-size: 13px;
+      font-weight: 600;
+    }
+    details > fieldset {
+      margin-top: 14px;
+    }
+  `;
+
   protected readonly heading = "New run";
-  /** How the usual run of the place differs from the engine's default. */
+  @property() system: System = "raft";
+  /** The settings in which the place's usual run differs from the engine's defaults. */
   @property({ attribute: false }) usual: Partial<Config> = {};
   @state() private config: Config | null = null;
 
@@ -161,19 +67,27 @@ export class NewRun extends Dialog {
     void this.#fillForm(null);
   }
 
-  /** Fills the form with the default settings, or with those of the run `last`. */
+  /** Fills the form with the place's usual settings, or with those of the run `last`. */
   async #fillForm(last: Config | null) {
     this.config = initialConfig({ ...(await this.connection.defaults()), ...this.usual }, last);
   }
 
-  /** Draws the form: the first group of settings, the others folded away, and the buttons. */
+  /** Draws the form: the nodes, the settings of the place's system, the other settings folded away, and the buttons. */
   protected body() {
     const config = this.config;
     if (!config) return html`<p class="soft">The engine is still starting.</p>`;
+    const isSharded = Boolean(config.others?.replica);
+    const first = FIRST_GROUP[this.system];
+    // A sharded service has a key/value service of its own, and no workers.
+    const others = (Object.keys(GROUPS) as GroupName[]).filter(
+      (name) => name !== first && (!isSharded || name === "Network and disks"),
+    );
     return html`
       <form @submit=${this.#submit}>
-        ${this.#drawGroup(config.others ? SEED_ONLY : GROUPS[0], config)}
-        <details><summary>Network, disks, protocol and jobs</summary>${GROUPS.slice(1).map((group) => this.#drawGroup(group, config))}</details>
+        <fieldset class="fields nodes"><legend>${isSharded ? "Sharded service" : "Nodes"}</legend>
+          ${isSharded ? this.#drawShardNodes(config) : this.#drawSettings(NODES)}</fieldset>
+        ${this.#drawGroup(first, config)}
+        <details><summary>More settings</summary>${others.map((name) => this.#drawGroup(name, config))}</details>
         <p class="soft">The same settings, seed and actions always give the same run. Share or save the current run if you want to keep it.</p>
         <div class="row end"><button
           type="button"
@@ -186,13 +100,22 @@ export class NewRun extends Dialog {
       </form>`;
   }
 
-  /** Draws a group of settings. The MapReduce group is disabled if there are no workers. */
-  #drawGroup(group: Group, config: Config) {
+  #drawShardNodes({ others = {} }: Config) {
+    const fields = Object.entries(SHARD_NODES).map(([kind, setting]) => {
+      const set = (value: number | null) => this.#set({ others: { ...others, [kind]: value ?? 0 } });
+      return html`<label title=${setting.title ?? nothing}>${setting.label}${this.#numberField(setting, setting.label, others[kind], set)}</label>`;
+    });
+    return html`${fields}${this.#drawSettings({ seed: NODES.seed })}`;
+  }
+
+  #drawGroup(name: GroupName, { workers }: Config) {
     // A group that disappeared would move the button that is being clicked.
-    return html`<fieldset
-      class="fields"
-      ?disabled=${"coordinator" in group && config.workers === 0}
-    >${Object.entries(group).map(([name, one]) => this.#drawSetting(name as keyof Config, one))}</fieldset>`;
+    return html`<fieldset class="fields" ?disabled=${name === "MapReduce" && workers === 0}>
+      <legend>${name}</legend>${this.#drawSettings(GROUPS[name])}</fieldset>`;
+  }
+
+  #drawSettings(group: Group) {
+    return Object.entries(group).map(([name, one]) => this.#drawSetting(name as keyof Config, one));
   }
 
   /** Draws one setting with its label: a drop-down list, a pair of numbers, or a number. */
@@ -215,12 +138,12 @@ export class NewRun extends Dialog {
 
   /** Draws a number input. Its value `current` and the value for `set` are in the engine's units; null means an empty field. */
   #numberField(
-    { min = 0, max = 60_000, unit = 1, empty }: Setting,
+    { min = 0, max = 60_000, unit = 1, empty, isWhole }: Setting,
     label: string,
     current: unknown,
     set: (value: number | null) => void,
   ) {
-    return html`<input type="number" step="any" min=${min} max=${max} ?required=${empty === undefined} placeholder=${empty ?? nothing}
+    return html`<input type="number" step=${isWhole ? 1 : "any"} min=${min} max=${max} ?required=${empty === undefined} placeholder=${empty ?? nothing}
       aria-label=${label} .value=${current == null ? "" : String(Number(current) / unit)}
       @change=${(event: Event) => set(textOf(event) === "" ? null : Math.round(Number(textOf(event)) * unit))} />`;
   }

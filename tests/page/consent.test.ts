@@ -44,7 +44,7 @@ async function opened(arrive: Visits["arrive"], choice: string) {
     (servers) => servers.length === 1,
     "the run with a program is open",
   );
-  await lab.show("MapReduce");
+  await lab.show("Job");
   return { page, lab, jobs: new JobPanel(page) };
 }
 
@@ -64,7 +64,7 @@ test("a run opened without its code still runs none after a new run was refused"
   const { page, lab, jobs } = await opened(arrive, "Open without running");
   await page.locator("sb-page").focus();
   await page.keyboard.press("n");
-  await page.getByText("Network, disks, protocol and jobs").click();
+  await page.getByText("More settings").click();
   await page.getByLabel("Election timeout, ms, shortest").fill("60000");
   await page.getByRole("button", { name: "Start" }).click();
   await told(lab, /\w/);
@@ -148,7 +148,7 @@ test("a run agreed to before the engine has started is not replaced by the first
   await page.getByRole("button", { name: "Run this code" }).click();
   sendEngine();
   const lab = await Lab.at(page);
-  await lab.show("MapReduce");
+  await lab.show("Job");
   await new JobPanel(page).equal.waitFor();
   await lab.settled();
   expect(await lab.servers()).toHaveLength(1);
@@ -167,8 +167,8 @@ test("another link while one is read is another dialog, which cannot be agreed t
       if (job) job.app = { script: { code: "function map() { /* another */ }\nfunction reduce() {}" } };
   });
   const agreeable = await page.evaluate(async (hash) => {
-    const root = document.querySelector("split-brain")?.shadowRoot?.querySelector("sb-page")?.shadowRoot;
-    const dialog = () => root?.querySelector("sb-foreign")?.shadowRoot;
+    const frame = document.querySelector("split-brain")?.shadowRoot?.querySelector("sb-page")?.shadowRoot;
+    const dialog = () => frame?.querySelector("sb-workspace")?.shadowRoot?.querySelector("sb-foreign")?.shadowRoot;
     const first = dialog();
     location.hash = hash;
     const shown = () => dialog() !== first && dialog()?.textContent?.includes("Read it first");
@@ -192,6 +192,6 @@ test("what is not seen in code is marked, with and without the editor", async ({
 
   const without = await arrive({ excused: /ERR_FAILED/ });
   await without.context().route(/assets\/code-/, (route) => route.abort());
-  await without.goto(without.url() + hash);
+  await without.goto(new URL(hash, without.url()).href);
   await without.locator("sb-foreign pre").getByText("/* • */ function map").waitFor();
 });

@@ -4,17 +4,16 @@ import { text as readAll } from "node:stream/consumers";
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
-import { until } from "./support/lab.js";
+import { Lab, until } from "./support/lab.js";
 import { test, type Visitor } from "./support/visit.js";
 
 interface Editor {
   readonly name: string;
-  readonly hash?: string;
+  readonly hash: string;
   /** Goes to the editor on a page that has just been loaded, and returns its field. */
   open(page: Page): Promise<Locator>;
 }
 
-const showPanel = (page: Page, name: string) => page.getByRole("tab", { name }).click();
 const choose = (page: Page, name: string, option: string) =>
   page.getByRole("combobox", { name, exact: true }).selectOption(option);
 const field = (page: Page, name: string) => page.getByRole("textbox", { name, exact: true });
@@ -22,27 +21,32 @@ const button = (within: Page | Locator, name: string) => within.getByRole("butto
 
 const PROGRAM: Editor = {
   name: "the program of a job",
+  hash: "#mapreduce",
   async open(page) {
-    await showPanel(page, "MapReduce");
     await choose(page, "Application", "script");
     return field(page, "Program");
   },
 };
 const INPUT: Editor = {
   name: "the pasted input of a job",
+  hash: "#mapreduce",
   async open(page) {
-    await showPanel(page, "MapReduce");
     await choose(page, "Text", "own");
     return field(page, "Text to run on");
   },
 };
 const MODEL: Editor = {
   name: "the model of a history",
+  hash: "#histories",
   async open(page) {
-    await showPanel(page, "History");
     await choose(page, "Model", "own");
     return field(page, "Your model in JavaScript");
   },
+};
+const HISTORY: Editor = {
+  name: "a pasted history",
+  hash: "#histories",
+  open: async (page) => field(page, "History as text"),
 };
 const PROTOCOL: Editor = {
   name: "a protocol",
@@ -51,8 +55,8 @@ const PROTOCOL: Editor = {
 };
 const STORY: Editor = {
   name: "the story",
+  hash: "#learn/write",
   async open(page) {
-    await showPanel(page, "Stories");
     // The editor comes with the first text.
     const template = button(page, "Template for a bug report");
     await template.waitFor();
@@ -120,9 +124,9 @@ const fillStorage = (page: Page) =>
       }
   });
 
-for (const editor of [PROGRAM, INPUT, MODEL, PROTOCOL, STORY, PATTERN])
+for (const editor of [PROGRAM, INPUT, MODEL, HISTORY, PROTOCOL, STORY, PATTERN])
   test(`${editor.name} survives a reload and a second tab, and full storage is reported`, async ({ arrive }) => {
-    const page = await arrive({ ...STILL, hash: editor.hash ?? "" });
+    const page = await arrive({ ...STILL, hash: editor.hash });
     const address = page.url();
     const text = await opened(editor, page);
     await type(text, "// 1 ");
@@ -187,6 +191,7 @@ test("an example or a file sets the typed text aside", async ({ arrive }) => {
     [STORY, () => page.getByLabel("Story file").setInputFiles(file("story.txt"))],
     [MODEL, () => page.getByLabel("JavaScript file").setInputFiles(file("model.js"))],
   ] as const) {
+    await page.goto(new URL(editor.hash, page.url()).href);
     const text = await opened(editor, page);
     await type(text, "// 1 ");
     await replace();
@@ -199,8 +204,8 @@ test("an example or a file sets the typed text aside", async ({ arrive }) => {
   }
 });
 
-test("with blocked storage a text outlasts another panel, and leaving the page asks first", async ({ arrive }) => {
-  const page = await arrive(STILL);
+test("with blocked storage a text outlasts another place, and leaving the page asks first", async ({ arrive }) => {
+  const page = await arrive({ ...STILL, hash: MODEL.hash });
   const text = await opened(MODEL, page);
   await page.evaluate(() =>
     Object.defineProperty(window, "localStorage", {
@@ -210,8 +215,8 @@ test("with blocked storage a text outlasts another panel, and leaving the page a
     }),
   );
   await type(text, "// 1 ");
-  await showPanel(page, "Logs");
-  await showPanel(page, "History");
+  await new Lab(page).go("Server logs");
+  await page.goBack();
   await beginsWith(text, "// 1 ");
   await page.getByRole("alert").getByText("This text is not saved.").waitFor();
   const [question] = await Promise.all([page.waitForEvent("dialog"), page.close({ runBeforeUnload: true })]);
@@ -238,6 +243,6 @@ test("a cluster in an author's page keeps its drafts apart from the laboratory's
     JSON.parse(before).text,
   );
 
-  await page.goto(new URL(".", page.url()).href);
+  await page.goto(new URL(`./${INPUT.hash}`, page.url()).href);
   expect(await textOf(await opened(INPUT, page))).toBe("");
 });

@@ -39,13 +39,13 @@ test("each file chooser refuses a huge file by its size, and says how it has dec
     await page.getByText(new RegExp(`${name}: .*Windows-1252`)).waitFor();
   };
 
-  await lab.show("History");
+  await lab.go("Histories");
   await refuses("File of a history", "history.edn");
   await page.getByRole("combobox", { name: "Model" }).selectOption("own");
   await decodes("JavaScript file", "model.js", "// Prüfung \x80");
   expect(await page.getByLabel("Your model in JavaScript").inputValue()).toBe("// Prüfung €");
 
-  await lab.show("Stories");
+  await page.goto(new URL("#learn/write", page.url()).href);
   await decodes("Story file", "story.txt", "title Prüfung\n");
   await page.getByRole("textbox", { name: "Story" }).getByText("Prüfung").waitFor();
   await page.getByLabel("Story file").setInputFiles(file("story.gz", Buffer.from([0x1f, 0x8b, 8, 0])));
@@ -54,7 +54,7 @@ test("each file chooser refuses a huge file by its size, and says how it has dec
     .getByText(/story\.gz was not opened.*gzip/i)
     .waitFor();
 
-  await lab.show("Labs");
+  await lab.go("Go labs");
   await refuses("Choose raft.wasm", "raft.wasm");
   await refuses("Choose raft.wasm", "failure.json");
   await lab.button("Share").click();
@@ -79,7 +79,7 @@ test("a story beside the page is decoded like a file", async ({ arrive }) => {
 });
 
 test("a history that is dropped anywhere is checked, with its notes, and is named among logs", async ({ arrive }) => {
-  const { page } = await Lab.at(await arrive({ first: true }));
+  const { page } = await Lab.at(await arrive({ hash: "" }));
   const events = [
     { process: 0, type: "invoke", f: "write", value: 1, colour: "red" },
     { process: 0, type: "ok", f: "write", value: 1, colour: "red" },
@@ -95,6 +95,22 @@ test("a history that is dropped anywhere is checked, with its notes, and is name
 
   await drop(page, { "table.csv": csv, "s1.log": "10:00:01 ship 1 has the helm in watch 4\n" });
   await page.getByRole("alert").getByText("table.csv is not used. It is a history").waitFor();
+});
+
+test("a saved run, a protocol and a story that are dropped on another page open in their places", async ({
+  arrive,
+}) => {
+  const page = await arrive({ hash: "#histories", reducedMotion: "reduce" });
+  const lab = new Lab(page);
+  await page.getByRole("heading", { name: "Is your history linearizable?" }).waitFor();
+  const config = { servers: 4, clients: 0, workers: 0, seed: 1 };
+  await drop(page, { "run.json": JSON.stringify({ splitbrain: 2, engine: "1.0.0", config, acts: [] }) });
+  await lab.server("S4").waitFor();
+  expect(await lab.servers()).toHaveLength(4);
+  await drop(page, { "mine.js": 'show(() => "dropped");' });
+  await lab.server("N1").filter({ hasText: "dropped" }).waitFor();
+  await drop(page, { "mine.txt": "title Mine\nservers 3\n> A dropped story.\nuntil a leader\n" });
+  await lab.story.getByText("A dropped story.").waitFor();
 });
 
 test("a line of a log pattern that fits nothing is named where it is typed, and above the verdicts", async ({

@@ -3,9 +3,8 @@ import { Lab } from "./support/lab.js";
 import { test } from "./support/visit.js";
 
 test("the results of the course's tests always stand under the seed that they ran on", async ({ arrive }) => {
-  const lab = await Lab.paused(await arrive());
+  const lab = await Lab.paused(await arrive({ hash: "#your-raft" }));
   const { page } = lab;
-  await lab.show("Labs");
   const seed = page.getByRole("spinbutton", { name: "Seed of the tests" });
   await seed.fill("7");
   await lab.button("Run all").click();
@@ -13,8 +12,8 @@ test("the results of the course's tests always stand under the seed that they ra
   await running.waitFor();
   expect(await seed.isDisabled()).toBe(true);
 
-  await lab.show("Logs");
-  await lab.show("Labs");
+  await lab.go("Histories");
+  await page.goBack();
   expect(await seed.inputValue()).toBe("7");
   await running.getByRole("button", { name: "Cancel" }).click();
   await seed.fill("8");

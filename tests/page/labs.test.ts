@@ -3,10 +3,10 @@ import { Lab, until } from "./support/lab.js";
 import { EVERY_SIZE, test } from "./support/visit.js";
 
 test("all of the course's tests run in the page and pass", async ({ arrive }) => {
-  const lab = await Lab.paused(await arrive());
+  const lab = await Lab.paused(await arrive({ hash: "#your-raft" }));
   const { page } = lab;
-  await lab.show("Labs");
-  await page.getByRole("button", { name: "Run all" }).click();
+  await page.getByRole("table", { name: "Tests of 3A" }).waitFor();
+  await page.getByRole("button", { name: "See our Raft take the course's tests" }).click();
   await page.getByText(/of 100 passed/).waitFor({ timeout: 200_000 });
   for (const suite of ["1", "2", "3A", "3B", "3C", "3D", "4A", "4B", "4C", "5A", "5B", "5C"]) {
     const table = page.getByRole("table", { name: `Tests of ${suite}` });
@@ -18,9 +18,8 @@ test("all of the course's tests run in the page and pass", async ({ arrive }) =>
 
 for (const size of EVERY_SIZE) {
   test(`a test shows the handout's figures beside its own, and opens as a run (${size})`, async ({ arrive }) => {
-    const lab = await Lab.at(await arrive({ size }));
+    const lab = await Lab.paused(await arrive({ hash: "#your-raft", size }));
     const { page } = lab;
-    await lab.show("Labs");
     const table = (suite: string) => page.getByRole("table", { name: `Tests of ${suite}` });
     await page.getByRole("button", { name: "Run 3A" }).click();
     await until(
@@ -55,23 +54,22 @@ for (const size of EVERY_SIZE) {
 }
 
 test("a new run after a test of Raft has clients again, which are served", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive());
+  const lab = await Lab.paused(await arrive({ hash: "#your-raft" }));
   const { page } = lab;
-  await lab.show("Labs");
   await page.getByRole("button", { name: "Run basic agreement" }).click();
   await page.getByRole("button", { name: "Open basic agreement" }).click();
   await lab.leader((one) => one.log > 0);
   await lab.newRun({});
+  await lab.play();
   await lab.leader();
-  await lab.show("Key/value");
+  await lab.show("Console");
   await lab.send("C1", "put x 1");
-  expect((await lab.replied("C1", "put x 1"))[2]).toBe("done");
+  expect((await lab.replied("C1", "put x 1"))[2]).toBe("ok");
 });
 
 test("a student finds the lab of the week with two clicks, and the year is remembered", async ({ arrive }) => {
-  const lab = await Lab.paused(await arrive());
+  const lab = await Lab.paused(await arrive({ hash: "#your-raft" }));
   const { page } = lab;
-  await lab.show("Labs");
   await page.getByRole("button", { name: "Lab 4B, Key/value service" }).click();
   await until(
     () => page.getByRole("table", { name: "Tests of 4B" }).evaluate((table) => table.getBoundingClientRect().top),
@@ -83,15 +81,13 @@ test("a student finds the lab of the week with two clicks, and the year is remem
   await page.getByRole("table", { name: "Tests of 2A" }).waitFor();
   expect(await page.getByRole("table", { name: "Tests of 4B" }).count()).toBe(0);
   await page.reload();
-  await (await Lab.at(page)).show("Labs");
   await page.getByRole("table", { name: "Tests of 2A" }).waitFor();
   expect(await years.getByRole("button", { pressed: true }).textContent()).toBe("2023 or earlier");
 });
 
 test("a run of tests is cancelled half-way, and what has run keeps its result", async ({ arrive }) => {
-  const lab = await Lab.paused(await arrive());
+  const lab = await Lab.paused(await arrive({ hash: "#your-raft" }));
   const { page } = lab;
-  await lab.show("Labs");
   const tables = page.getByRole("table", { name: /^Tests of/ });
   await tables.first().waitFor();
   const cancel = page.getByRole("group", { name: "Running the tests" }).getByRole("button", { name: "Cancel" });
@@ -113,13 +109,12 @@ test("a run of tests is cancelled half-way, and what has run keeps its result", 
 });
 
 test("a rule that is off is noticed by the course's tests, and the failed run is branded", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive());
+  const lab = await Lab.at(await arrive({ hash: "#your-raft" }));
   const { page } = lab;
   await lab.show("Rules");
   await page.getByRole("searchbox", { name: "Search the rules" }).fill("majority");
   await page.getByRole("switch", { name: "Majority to win" }).press("Space");
   await page.getByText(/majority to win switched off: not the real protocol/).waitFor();
-  await lab.show("Labs");
   expect(await page.getByRole("checkbox", { name: /without the rule “majority to win”/ }).isChecked()).toBe(true);
   await page.getByRole("button", { name: "Run 3A" }).click();
   const failed = page

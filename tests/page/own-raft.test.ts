@@ -14,8 +14,8 @@ for (const size of EVERY_SIZE) {
   test(`a visitor lets a Raft with a bug run as the servers, and sees the step that breaks it (${size})`, async ({
     arrive,
   }) => {
-    const page = await arrive({ size, first: true });
-    // Three clicks to a verdict, and nothing to look for in between.
+    const page = await arrive({ size, hash: "" });
+    // Four clicks to a verdict, and nothing to look for in between.
     const inSight = async (name: string) => {
       const button = page.getByRole("button", { name });
       await button.waitFor();
@@ -25,7 +25,7 @@ for (const size of EVERY_SIZE) {
       };
       await until(() => button.evaluate(isSeen), Boolean, `“${name}” is in sight`);
     };
-    await page.getByRole("button", { name: "Test my own lab" }).click();
+    await new Lab(page).go("Go labs");
     await inSight("Try one of ours, which has a bug");
     await page.getByRole("button", { name: "Try one of ours, which has a bug" }).click();
     await inSight("Look for bugs");
@@ -35,13 +35,11 @@ for (const size of EVERY_SIZE) {
     await page.getByRole("button", { name: "Look for bugs" }).click();
     await page.getByRole("group", { name: "Testing" }).waitFor();
     // While it is checked, the page answers.
-    await lab.button("All details").click();
     await lab.show("Checks");
     await page
       .getByText(/^\d+ (properties )?hold$/)
       .first()
       .waitFor();
-    await lab.show("Labs");
     const failure = page.getByRole("group", { name: "A failure" }).first();
     await failure.getByText(/S\d voted for .* in term \d+, and then for .* in the same term/).waitFor();
     await failure.getByText(/Raft §5\.2/).waitFor();
@@ -71,7 +69,7 @@ test("the servers of a visitor's program are crashed, cut off and asked like our
   await lab.button("Crash").click();
   const second = await lab.leader((server) => server.term > first.term);
   expect(second.name).not.toBe(first.name);
-  await lab.show("Key/value");
+  await lab.show("Console");
   await lab.send("C1", "put x 1");
   await lab.replied("C1", "put x 1");
   // What was done to it can be taken back.
@@ -136,7 +134,7 @@ async function drop(page: Page, ...files: string[]) {
 test("a failure that is dropped on the first screen waits for its program, and then says why it failed", async ({
   arrive,
 }) => {
-  const page = await arrive({ first: true });
+  const page = await arrive({ hash: "" });
   await page.getByRole("button", { name: /^S\d, leader/ }).waitFor();
   await drop(page, failureOf("deadlock"));
   await page.getByText("This run needs deadlock.wasm").waitFor();
@@ -145,7 +143,7 @@ test("a failure that is dropped on the first screen waits for its program, and t
     .getByText(/waits for a lock in GetState \(raft\.go:\d+\).* Step back/)
     .first()
     .waitFor();
-  expect(await page.getByRole("button", { name: "Just play" }).count()).toBe(0);
+  expect(page.url()).toMatch(/#your-raft$/);
 });
 
 test("a panic has its line in the headline, and its whole trace at the server", async ({ arrive }) => {

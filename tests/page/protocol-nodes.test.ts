@@ -121,7 +121,6 @@ test("the stage shows labels and named messages, and a message, a link and a nod
 test("steps, the diagram and the side-by-side view use the protocol's names", async ({ arrive }) => {
   const lab = await open(arrive, 320_000);
   const { page } = lab;
-  await lab.button("All details").click();
   await lab.show("Steps");
   await lab.button("Changes of state").waitFor();
   await page
@@ -156,7 +155,6 @@ test("the three searches violate the property, and the counterexample opens with
 }) => {
   const lab = await open(arrive, HALF_WAY);
   const { page } = lab;
-  await lab.button("All details").click();
   await lab.show("Checks");
   await lab.button("Searches").click();
 
@@ -183,10 +181,7 @@ test("the three searches violate the property, and the counterexample opens with
   await guided.getByText(/, with \d nodes?:/).waitFor();
   await guided.getByRole("button", { name: "Open it" }).click();
   await lab.button("This run").click();
-  const broken = page
-    .getByRole("tabpanel")
-    .getByRole("listitem")
-    .filter({ hasText: `${PROPERTY} is violated` });
+  const broken = lab.column.getByRole("listitem").filter({ hasText: `${PROPERTY} is violated` });
   await broken.getByText(/s, step \d+: /).waitFor();
   await lab.button("Step back").click();
   await broken.waitFor({ state: "detached" });
@@ -195,7 +190,7 @@ test("the three searches violate the property, and the counterexample opens with
 
   // What was found says nothing about another text.
   await lab.button("Searches").click();
-  const findings = page.getByRole("tabpanel").getByText(`“${PROPERTY}”`, { exact: true });
+  const findings = lab.column.getByText(`“${PROPERTY}”`, { exact: true });
   await findings.first().waitFor();
   await page.getByRole("textbox", { name: /^Program/ }).fill(CODE.replace("cache = memory", "cache = disk"));
   await findings.first().waitFor({ state: "detached" });

@@ -28,7 +28,7 @@ test("what is typed runs at the same moment with the same faults, and a wrong li
   await page.getByRole("dialog").getByRole("textbox").fill('"by hand"');
   await page.keyboard.press("Enter");
   await workshop.doBreak("Crash N3");
-  await workshop.button("All details").click();
+  await workshop.show("Steps");
   await page.getByRole("button", { name: "Routine" }).click();
   const isInHandler = async () => {
     await workshop.stepOnce();
@@ -36,7 +36,6 @@ test("what is typed runs at the same moment with the same faults, and a wrong li
   };
   await until(isInHandler, (line) => line.startsWith('on("copy"'), "the handler of the message is marked");
   await workshop.labelled("N2", "value by hand");
-  await workshop.button("Fewer details").click();
 
   // A field is completed, and the label follows.
   await workshop.editor.getByText("`value").click();
@@ -61,14 +60,15 @@ test("what is typed runs at the same moment with the same faults, and a wrong li
   await workshop.labelled("N3", "crashed");
   expect(await workshop.now()).toBe(moment);
   await workshop.choose("Paxos");
+  expect(page.url()).toMatch(/#protocol=paxos$/);
   await workshop.choose("My protocol");
   await workshop.editor.getByText("oops(").waitFor();
   await workshop.labelled("N1", "has null");
 });
 
 test("one change breaks Paxos, and the link to the counterexample runs only after a click", async ({ arrive }) => {
-  const page = await arrive({ first: true, colorScheme: "dark", permissions: ["clipboard-read", "clipboard-write"] });
-  await page.getByRole("button", { name: /^Write a protocol/ }).click();
+  const page = await arrive({ hash: "", colorScheme: "dark", permissions: ["clipboard-read", "clipboard-write"] });
+  await new Lab(page).go("JavaScript protocols");
   const workshop = await Workshop.of(page);
   await workshop.change();
   const { broken, acts } = await workshop.search();

@@ -67,7 +67,7 @@ const load = () => `load ${loadavg()[0]?.toFixed(1)}`;
 
 test("2 MB of logs are on the screen within 2 s of the drop", async ({ arrive }) => {
   const files = elections(2);
-  const { page } = await Lab.at(await arrive({ first: true }));
+  const { page } = await Lab.at(await arrive({ hash: "" }));
   const logs = new LogsView(page);
   const { took } = await timed(page, async () => {
     await logs.drop(...files);
@@ -88,7 +88,7 @@ test("2 MB of logs are on the screen within 2 s of the drop", async ({ arrive })
 
 test("50 MB of logs can be cancelled, are read while the page answers, and can be zoomed", async ({ arrive }) => {
   const files = elections(50);
-  const { page } = await Lab.at(await arrive({ first: true }));
+  const { page } = await Lab.at(await arrive({ hash: "" }));
   const logs = new LogsView(page);
   await logs.drop(...files);
   await page.getByText(/^Reading 50 MB/).waitFor();

@@ -77,20 +77,20 @@ test("dropped logs are drawn and hold, a line and its place lead to each other, 
   // A log in JSON may be called like a saved run.
   await logs.drop(file("s3.json", readFileSync(etcd("s3"))));
   await page.getByText(/of 483 lines/).waitFor();
-  await logs.button("Back to the cluster").click();
+  await page.goBack();
   expect(await lab.now()).toBe(then);
   expect(page.url()).not.toContain("#logs");
 });
 
 test("a breach opens at its line, and leads to its story and to our Raft, and back", async ({ arrive }) => {
-  const page = await arrive({ first: true, size: "phone", colorScheme: "dark" });
+  const page = await arrive({ hash: "", size: "phone", colorScheme: "dark" });
   const [lab, logs] = [new Lab(page), new LogsView(page)];
-  await logs.button(/^Read my logs/).click();
+  await lab.go("Server logs");
   await logs.button(/^A student's Raft/).click();
   await logs.says(logs.headline, /voted for S0 and .*S2 in term 2/);
   await logs.says(logs.chosenLine, /28\s+009235 VOTE S1 votes for S2 in T2/);
   const verdict = page.getByRole("list", { name: "Verdicts" }).getByRole("listitem").first();
-  await logs.says(verdict, /violated.*Check.*Rule/s);
+  await logs.says(verdict, /violated.*Check.*Rule.*§5\.2/s);
   expect(await barriers(page)).toEqual([]);
   expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true);
   await verdict.getByRole("button", { name: "student.log:20" }).click();
@@ -98,13 +98,13 @@ test("a breach opens at its line, and leads to its story and to our Raft, and ba
 
   await verdict.getByRole("button", { name: "See this bug in a story" }).click();
   await lab.story.waitFor();
-  await logs.button("Back to my logs").click();
+  await page.goBack();
   await logs.says(logs.chosenLine, "S1 votes for S0 in T2");
 
   await logs.button("Play this here").click();
   await page.getByText(/^This story stops at student\.log:28 of your logs\. \w+/).waitFor();
   await lab.story.waitFor();
-  await logs.button("Back to my logs").click();
+  await page.goBack();
   await logs.says(page.getByRole("region", { name: "Played here" }), "stops at student.log:28");
 });
 

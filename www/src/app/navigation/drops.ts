@@ -1,34 +1,75 @@
-import { PLACES } from "../../model/places.js";
+// Makes the whole page a drop zone, and takes each file to its place.
+
+import { encode, STORY } from "@splitbrain/shared/link.js";
+import { jobIn, raftIn } from "@splitbrain/shared/saved-run.js";
+import { PLACES, placeFor } from "../../model/places.js";
 import { DROP_EVENTS, dropped, droppedHistories, dropZone, type Inbox } from "../../ui/files/drops.js";
 import { kindOf } from "../../ui/files/kind.js";
+import { LIMITS } from "../../ui/files/limits.js";
+import { readText } from "../../ui/files/read.js";
 import type { Page } from "../page.js";
+import { loadWorkshop } from "../shell/load-later.js";
 
 const loadLogs = () => import("../../features/server-logs/view.js").catch(() => null);
 
-/** Makes the whole page a drop zone. Programs and saved runs go to the Go labs, histories to Histories, and all other files to Server logs. */
 export function takeDrops(page: Page): void {
-  const deliver = async (files: readonly File[], inbox: Inbox, place: "labs" | "histories") => {
-    await page.router.go(PLACES[place].address);
-    inbox.files = files;
-    inbox.arrived();
-  };
-  const zone = dropZone(async (files) => {
-    const kinds = await Promise.all(files.map(kindOf));
-    const forLabs = files.filter((_, i) => kinds[i] === "lab");
-    if (forLabs.length > 0) {
-      await deliver(forLabs, dropped, "labs");
-      if (forLabs.length < files.length)
-        page.connection.say("Only programs and saved runs were opened. To open the other files, drop them alone.");
-    } else if (kinds.includes("history") && !kinds.includes("log")) await deliver(files, droppedHistories, "histories");
-    else {
-      await page.router.go(PLACES.logs.address);
-      await (await loadLogs())?.receive(files, "");
-    }
-  });
+  const zone = dropZone((files) => void open(page, files).catch((error: unknown) => page.connection.showError(error)));
   for (const name of DROP_EVENTS) document.addEventListener(name, zone);
   // The reader of logs starts while files are still held over the page.
   document.addEventListener(
     "dragenter",
     async ({ dataTransfer }) => dataTransfer?.types.includes("Files") && (await loadLogs())?.warmUp(),
   );
+}
+
+async function open(page: Page, files: readonly File[]): Promise<void> {
+  const kinds = await Promise.all(files.map(kindOf));
+  const [first] = files;
+  if (first && files.length === 1) {
+    if (kinds[0] === "run") return openRunFile(page, first);
+    if (kinds[0] === "story") return openStory(page, first);
+    if (kinds[0] === "protocol") return openProgram(page, first);
+  }
+  const forLabs = files.filter((_, i) => kinds[i] === "lab" || kinds[i] === "run");
+  if (forLabs.length > 0) {
+    await deliver(page, forLabs, dropped, "labs");
+    if (forLabs.length < files.length)
+      page.connection.say("Only programs and saved runs were opened. To open the other files, drop them alone.");
+  } else if (kinds.includes("history") && !kinds.includes("log"))
+    await deliver(page, files, droppedHistories, "histories");
+  else {
+    await page.router.go(PLACES.logs.address);
+    await (await loadLogs())?.receive(files, "");
+  }
+}
+
+async function deliver(page: Page, files: readonly File[], inbox: Inbox, place: "labs" | "histories"): Promise<void> {
+  await page.router.go(PLACES[place].address);
+  inbox.files = files;
+  inbox.arrived();
+}
+
+/** Opens a saved run in the place that fits it. A run of a user's program goes to the Go labs, which ask for that program. */
+async function openRunFile(page: Page, file: File): Promise<void> {
+  const { text, note } = await readText(file, LIMITS.run);
+  if (raftIn(text) || jobIn(text)) return deliver(page, [file], dropped, "labs");
+  const { connection } = await page.visit(placeFor(text));
+  await connection.openScript(text);
+  connection.remark(note);
+}
+
+async function openStory(page: Page, file: File): Promise<void> {
+  const { text, note } = await readText(file, LIMITS.story);
+  await page.router.go(STORY + (await encode(text)));
+  page.connection.remark(note);
+}
+
+async function openProgram(page: Page, file: File): Promise<void> {
+  // In these places a JavaScript file is more likely a model or a job.
+  if (page.route?.place === "histories" || page.route?.place === "mapreduce")
+    return page.connection.say(
+      `To use ${file.name} here, open it from the editor. To run it as a protocol, drop it on another place.`,
+    );
+  const [{ connection }, workshop] = await Promise.all([page.visit("protocol"), loadWorkshop()]);
+  await workshop.openFile(connection, file);
 }

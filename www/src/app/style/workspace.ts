@@ -23,6 +23,9 @@ export const workspaceStyle = css`
     grid-template: "side main" minmax(0, 1fr) "time time" auto / auto minmax(0, 1fr);
     height: 100%;
   }
+  .layout:has(sb-labs) {
+    --column: clamp(340px, 37cqw, 520px);
+  }
   .layout.told {
     --column: 400px;
   }
@@ -129,7 +132,10 @@ export const workspaceStyle = css`
     .layout {
       --column: 310px;
     }
-    .layout.told {
+    .layout:has(sb-labs) {
+    --column: clamp(340px, 37cqw, 520px);
+  }
+  .layout.told {
       --column: 350px;
     }
   }
@@ -139,7 +145,10 @@ export const workspaceStyle = css`
       grid-template: "main" minmax(0, 62fr) "side" minmax(0, 38fr) "time" auto / minmax(0, 1fr);
     }
     /* A lesson needs more room for its words. */
-    .layout.told {
+    .layout:has(sb-labs) {
+    --column: clamp(340px, 37cqw, 520px);
+  }
+  .layout.told {
       grid-template-rows: minmax(0, 56fr) minmax(0, 44fr) auto;
     }
     .top {

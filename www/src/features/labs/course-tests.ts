@@ -27,7 +27,7 @@ class MitTests extends Search {
   tests: readonly LabTest[] = [];
   /** The years whose labs the visitor has; null until the visitor says so. */
   years: Years | null = storedYears();
-  /** The name of a test that the panel Labs brings into view when it opens. */
+  /** The name of a test that the place Go labs brings into view when it opens. */
   wanted: string | null = null;
 
   protected override readonly timeoutMs = 60_000;

@@ -68,26 +68,41 @@ const LABS: readonly GoLab[] = [
   },
 ];
 
-/** Draws the instructions for `lab`. `choose` is called with another lab, and `fileChoice` is the control that opens the built program. */
-export function drawInstructions(lab: GoLab, choose: (lab: GoLab) => void, fileChoice: unknown) {
+interface Invitation {
+  readonly lab: GoLab;
+  readonly choose: (lab: GoLab) => void;
+  /** The control that opens the built program. */
+  readonly fileChoice: unknown;
+  /** The buttons for a visitor who has no program at hand. */
+  readonly otherWays: unknown;
+}
+
+/** Draws what the place does, the ways to begin, and how to build the program of `lab`. */
+export function drawInstructions({ lab, choose, fileChoice, otherWays }: Invitation) {
   const { posix, powerShell } = buildCommands(lab.program);
   return html`<section>
-    <h2>Test your own ${lab.noun}</h2>
-    <p>Splitbrain finds the crash, partition or lost message that breaks your Go solution to the course's labs. Nothing leaves this computer.</p>
-    <label class="row" title="The lab that you want to test (arrow keys, or its first letter)">Your lab <select
-      @change=${(event: Event) => choose(LABS[Number(textOf(event))] ?? lab)}>${LABS.map(
-        (one, i) => html`<option value=${i} ?selected=${one === lab}>${one.label}</option>`,
-      )}</select></label>
-    <ol>
-      <li>${lab.ourFile ? html`Save ${until(drawDownload(lab.ourFile), "splitbrain_test.go")} beside your <code>${lab.source}</code>. ` : nothing}In
-        ${lab.ourFile ? "that folder" : "the lab's folder"}, type <code>${posix}</code>, or in PowerShell <code>${powerShell}</code>
-        (<a href="learn/your-raft.html#year" target="_blank">labs until 2020</a>)</li>
-      <li>Drop <code>${lab.program}</code> on this page, or choose it. ${fileChoice}</li>
-      <li>${lab.next}</li>
-    </ol>
-    <p class="soft"><a href="learn/your-raft.html" target="_blank">What it finds, what it cannot, and help</a></p>
-    <p class="soft">In another language, or with only what it printed: <a href="#logs" title="Draw and check the logs of your own servers (v)">read its logs</a>.</p>
-  </section>`;
+      <h2 class="invitation">Test your own ${lab.noun}</h2>
+      <p class="soft">Splitbrain runs your Go solution to MIT's 6.5840 labs, and finds the crash, partition or lost message that breaks it.
+        Nothing leaves this computer.</p>
+      <label class="row" title="The lab that you want to test (arrow keys, or its first letter)">Your lab <select
+        @change=${(event: Event) => choose(LABS[Number(textOf(event))] ?? lab)}>${LABS.map(
+          (one, i) => html`<option value=${i} ?selected=${one === lab}>${one.label}</option>`,
+        )}</select></label>
+      ${fileChoice}
+      <div class="ways" role="group" aria-label="Without a program">${otherWays}</div>
+    </section>
+    <section>
+      <h2>How to build <code>${lab.program}</code></h2>
+      <ol>
+        <li>${lab.ourFile ? html`Save ${until(drawDownload(lab.ourFile), "splitbrain_test.go")} beside your <code>${lab.source}</code>. ` : nothing}In
+          ${lab.ourFile ? "that folder" : "the lab's folder"}, type <code class="command">${posix}</code> or in PowerShell <code class="command">${powerShell}</code>
+          (<a href="learn/your-raft.html#year" target="_blank">labs until 2020</a>)</li>
+        <li>Drop <code>${lab.program}</code> on this page, or choose it.</li>
+        <li>${lab.next}</li>
+      </ol>
+      <p class="soft"><a href="learn/your-raft.html" target="_blank">What it finds, what it cannot, and help</a></p>
+      <p class="soft">In another language, or with only what it printed: <a href="#logs" title="Draw and check the logs of your own servers">read its logs</a>.</p>
+    </section>`;
 }
 
 /** Draws the link that downloads our file, or only the file's name where it is not served, as in an embedded element. */

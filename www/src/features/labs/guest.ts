@@ -1,4 +1,4 @@
-// The guest, a user's own lab in Go, in the panel Labs: open the program, run it as the servers, and test it.
+// The guest, a user's own lab in Go, in the place Go labs: open the program, run it as the servers, and test it.
 
 import { address } from "virtual:files";
 import type { Abilities } from "@splitbrain/go-host/guest-file.js";
@@ -7,13 +7,13 @@ import { WITHOUT_SNAPSHOTS } from "@splitbrain/go-host/unsuitable.js";
 import { inYears, type Years } from "@splitbrain/shared/course-years.js";
 import { bytes, count, errorText, sentence } from "@splitbrain/shared/format.js";
 import { jobIn, raftIn } from "@splitbrain/shared/saved-run.js";
-import { css, html, LitElement, nothing } from "lit";
+import { html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { LabTest } from "splitbrain/extras";
 import type { Connection } from "../../engine/connection.js";
 import { ExtrasWorker } from "../../engine/extras.js";
 import { guest, guestConfig } from "../../engine/guest.js";
-import { showStage, textOf } from "../../ui/dom/dom.js";
+import { textOf } from "../../ui/dom/dom.js";
 import { chosenFiles, dropped } from "../../ui/files/drops.js";
 import { LIMITS } from "../../ui/files/limits.js";
 import { readBytes, readText } from "../../ui/files/read.js";
@@ -21,6 +21,7 @@ import { findingStyle, statusOf } from "../../ui/search-panel.js";
 import { controls } from "../../ui/style/controls.js";
 import { mit } from "./course-tests.js";
 import { drawInstructions, type GoLab, RAFT_LAB } from "./guest-instructions.js";
+import { guestStyle } from "./guest-style.js";
 import { type Finding, guestTests, restoreGuest, storeGuest, type Task } from "./guest-tests.js";
 import "./printout.js";
 
@@ -64,99 +65,10 @@ function tasksOfJobs(titles: readonly string[]): [trials: Omit<Task, "seed">[], 
 /** Returns true if the file is a saved run, and not a compiled program. */
 const isRun = ({ name }: File) => /\.json$/i.test(name);
 
+/** Sends `built-in` if the visitor asks for the tests of the built-in Raft. */
 @customElement("sb-own-raft")
 export class GuestView extends LitElement {
-  static override styles = [
-    controls,
-    findingStyle,
-    css`
-      section + section {
-        margin-top: 18px;
-      }
-      ol {
-        margin: 0 0 12px;
-        padding-left: 20px;
-        list-style: decimal;
-      }
-      a {
-        color: var(--accent);
-      }
-      li {
-        margin: 8px 0;
-      }
-      .drop,
-      .going,
-      .finding {
-        margin: 10px 0;
-      }
-      .drop .row + p {
-        margin: 8px 0 0;
-      }
-      .row + :is(.row, p) {
-        margin-top: 10px;
-      }
-      code {
-        font: 12px/1.5 var(--mono);
-        background: var(--sunk);
-        border-radius: 4px;
-        padding: 2px 5px;
-        overflow-wrap: anywhere;
-      }
-      .drop {
-        border: 1px dashed var(--faint);
-        border-radius: 10px;
-        padding: 8px;
-      }
-      h2 {
-        font-size: 14px;
-        color: var(--ink);
-      }
-      .drop button {
-        padding-inline: 9px;
-      }
-      /* The field for the file looks like the buttons beside it. */
-      .drop label {
-        display: inline-flex;
-        align-items: center;
-        min-height: max(32px, var(--touch));
-        padding: 0 9px;
-        border: 1px solid var(--line);
-        border-radius: 8px;
-        font-size: 13px;
-        cursor: pointer;
-      }
-      .drop label:hover {
-        border-color: var(--faint);
-        background: var(--sunk);
-      }
-      .drop label:focus-within {
-        outline: 2px solid var(--accent);
-        outline-offset: 1px;
-      }
-      .row {
-        flex-wrap: wrap;
-      }
-      input[type="number"] {
-        width: 84px;
-      }
-      .finding p {
-        margin: 0 0 4px;
-      }
-      td,
-      th {
-        vertical-align: top;
-        padding: 5px 6px 5px 0;
-        text-align: left;
-      }
-      tbody tr + tr > * {
-        border-top: 1px solid var(--line);
-      }
-      tbody th {
-        color: var(--ink);
-        font-weight: 400;
-      }
-    `,
-  ];
+  static override styles = [controls, findingStyle, guestStyle];
 
   @property({ attribute: false }) connection!: Connection;
   /** The visitor's year of the course, which names the tests. */
@@ -212,21 +124,27 @@ export class GuestView extends LitElement {
   // ── Opening ────────────────────────────────────────────────────────────────────────────────────────────────────
 
   #drawInstructions() {
-    const example = html`<button title="A small example Raft in Go. It forgets something when it crashes"
-      ?disabled=${this.reading} @click=${this.#tryExample}>Try one of ours, which has a bug</button>`;
+    const example = html`<button title="Opens a small example Raft in Go" ?disabled=${this.reading} @click=${this.#tryExample}>
+      <b>Try one of ours, which has a bug</b> <span class="fine">This Raft forgets something when it crashes</span></button>`;
+    const builtIn = html`<button title="Runs all of them in virtual time" @click=${() => this.dispatchEvent(new Event("built-in"))}>
+      <b>See our Raft take the course's tests</b> <span class="fine">Each test opens as a run that you can rewind</span></button>`;
     const hasExample = this.exampleUrl && this.lab === RAFT_LAB;
     const choose = (lab: GoLab) => {
       this.lab = lab;
     };
-    return drawInstructions(
-      this.lab,
+    return drawInstructions({
+      lab: this.lab,
       choose,
-      this.#fileChoice(`Choose ${this.lab.program}`, hasExample ? example : nothing),
-    );
+      fileChoice: this.#fileChoice(
+        `Choose ${this.lab.program}`,
+        html`<span class="soft">or drop it on this page</span>`,
+      ),
+      otherWays: html`${hasExample ? example : nothing} ${builtIn}`,
+    });
   }
 
   #fileChoice(choose: string, beside: unknown = nothing) {
-    return html`<div class="drop">
+    return html`<div class="drop ${guest.raft ? "" : "first"}">
       <div class="row"><label>${choose}<input class="hidden-text" type="file" accept=".wasm,.json" multiple
         @change=${(event: Event) => void this.#openFiles(chosenFiles(event))} /></label>${beside}</div>
       ${
@@ -264,7 +182,6 @@ export class GuestView extends LitElement {
     const job = jobIn(json);
     if (job) return this.#runTasks([{ kind: "job", ...job }]);
     await this.connection.openScript(json).catch(() => {});
-    showStage((this.getRootNode() as ShadowRoot).host);
   }
 
   /** Opens a file that the user chose or dropped: a saved run, or a compiled Go program. */
@@ -303,7 +220,8 @@ export class GuestView extends LitElement {
       if (this.#pendingRun && raftIn(this.#pendingRun)?.hash === guest.raft.hash) await this.#openRun(this.#pendingRun);
       else if (guest.can.serves) await this.#startRun();
       // The stage must not go on showing the failure of another program beside this one's results.
-      else if (this.connection.view?.config.program) await this.connection.open(await this.connection.defaults());
+      else if (this.connection.view?.config.program)
+        await this.connection.open({ ...(await this.connection.defaults()), workers: 0 });
     } catch (error) {
       guest.raft = before;
       this.problem = errorText(error);

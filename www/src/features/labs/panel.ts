@@ -1,11 +1,11 @@
-// The panel Labs: runs MIT's tests and compares their figures with the handout's. Each test opens as a run.
+// The tools of the place Go labs. Below the user's program, it runs MIT's tests and compares their figures with the handout's. Each test opens as a run.
 
 import { labsOf, YEARS, type Years, yearsWith } from "@splitbrain/shared/course-years.js";
 import { bytes, count, inWords, list, sentence } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { Figures, LabOutcome, LabTest } from "splitbrain/extras";
-import { isChecked, showStage } from "../../ui/dom/dom.js";
+import { isChecked } from "../../ui/dom/dom.js";
 import { statusOf } from "../../ui/search-panel.js";
 import { controls } from "../../ui/style/controls.js";
 import { mit, shortTitle, storeYears } from "./course-tests.js";
@@ -54,16 +54,12 @@ export class MitPanel extends Panel {
       input[type="number"] {
         width: 110px;
       }
-      @container (max-width: 760px) {
-        section,
-        sb-own-raft {
-          /* The header covers the top of the window. */
-          scroll-margin-top: 124px;
-        }
-      }
       h2 {
         font-size: 14px;
         color: var(--ink);
+      }
+      section {
+        outline: none;
       }
       h2 span {
         font-weight: 400;
@@ -133,9 +129,8 @@ export class MitPanel extends Panel {
     `,
   ];
 
-  /** The test that another panel asked for. */
+  /** The test that another place asked for. */
   @state() private markedTest: string | null = null;
-  #hasScrolled = false;
 
   constructor() {
     super();
@@ -147,29 +142,27 @@ export class MitPanel extends Panel {
     void mit.list();
   }
 
-  /** Brings the panel into view once, and scrolls to the row of a test that another panel has asked for. */
+  /** Scrolls to the row of a test that another place has asked for. */
   protected override updated() {
-    this.#scrollIntoViewOnce();
     const row = mit.wanted === null ? null : this.renderRoot.querySelector<HTMLElement>("tr[aria-current]");
     if (!row) return;
     row.scrollIntoView({ block: "center" });
-    // The row keeps its mark until another panel is shown.
+    // The row keeps its mark until the years are changed.
     this.markedTest = mit.wanted;
     mit.wanted = null;
   }
 
-  /** Scrolls to this panel once, if it begins in the lower half of the window, as on a phone. An embedded panel does not scroll. */
-  #scrollIntoViewOnce() {
-    if (this.#hasScrolled || mit.tests.length === 0) return;
-    this.#hasScrolled = true;
-    const guest = this.renderRoot.querySelector("sb-own-raft");
-    const isEmbedded = (this.getRootNode() as ShadowRoot).host.hasAttribute("embedded");
-    if (!isEmbedded && guest && guest.getBoundingClientRect().top > innerHeight / 2) guest.scrollIntoView();
+  override render() {
+    return html`<sb-own-raft .connection=${this.connection} .years=${mit.years ?? "since-2025"}
+      @built-in=${this.#runAllInView}></sb-own-raft>${this.#drawBuiltInTests()}`;
   }
 
-  override render() {
-    return html`<sb-own-raft .connection=${this.connection} .years=${mit.years ?? "since-2025"}></sb-own-raft>${this.#drawBuiltInTests()}`;
-  }
+  readonly #runAllInView = () => {
+    const section = this.renderRoot.querySelector("section");
+    section?.scrollIntoView();
+    section?.focus({ preventScroll: true });
+    section?.querySelector<HTMLElement>("button.primary")?.click();
+  };
 
   /** Draws MIT's tests for the built-in Raft: the choice of year and seed, then a table for each lab. */
   #drawBuiltInTests() {
@@ -178,7 +171,7 @@ export class MitPanel extends Panel {
       return html`<section><div class="empty"><p role="alert">${problem}</p>
         <p><button title="Download the tests again" @click=${this.#retryFetch}>Try again</button></p></div></section>`;
     if (tests.length === 0) return html`<section><p class="soft" role="status">Loading the tests…</p></section>`;
-    // Another panel may lead to a test of other years.
+    // Another place may lead to a test of other years.
     const wanted = tests.find((test) => test.name === (mit.wanted ?? this.markedTest));
     const years = mit.years ?? "since-2025";
     // `yearsWith` keeps the chosen years if they have the wanted test's lab, and else gives the latest years that have it.
@@ -186,7 +179,7 @@ export class MitPanel extends Panel {
     const shown = tests.filter((test) => suites.some(({ suite }) => suite === test.suite));
     const done = shown.flatMap((test) => outcomes.get(test.name) ?? []);
     const passed = done.filter(({ report }) => report.verdict.kind === "passed").length;
-    return html`<section>
+    return html`<section tabindex="-1">
         <h2>The course's tests, on Splitbrain's built-in Raft</h2>
         <p>${mit.years ? "Your year of the course:" : "Which year of the course is yours?"}</p>
         <div class="row" role="group" aria-label="Your year of the course">${(Object.keys(YEARS) as Years[]).map(
@@ -325,7 +318,6 @@ export class MitPanel extends Panel {
 
   async #open({ report, script }: LabOutcome) {
     await this.connection.openFound(script);
-    showStage(this);
     if (this.connection.notice === null)
       this.connection.say(
         `${shortTitle(report.name)}, seed ${report.seed}, at the moment that the test is about. ` +

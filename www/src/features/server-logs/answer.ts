@@ -115,7 +115,7 @@ function drawFinding(
     </dl>
     ${
       story
-        ? html`<button class="link" title="Opens a short story in the cluster. Your logs stay"
+        ? html`<button class="link" title="Opens a short story. Back returns to your logs"
       @click=${() => openStory(story)}>See this bug in a story</button>`
         : nothing
     }

@@ -22,7 +22,7 @@ export const isPatternFile = ({ name }: File): boolean => /\b(patterns|lesson)(\
 /** Copies a file, unpacked if it is packed with gzip. Throws if it cannot be read, is empty, is a history, or has more than `room` bytes. */
 export async function logIn(file: File, room: number): Promise<LogFile> {
   if ((await kindOf(file)) === "history")
-    throw new Error("it is a history of operations, not a log. Drop it alone, and the panel History checks it");
+    throw new Error("it is a history of operations, not a log. Drop it alone, and it is checked under Histories");
   const content = new Blob([await contentOf(file, room)]);
   if (content.size === 0) throw new Error("it is empty");
   return { name: file.name, content, isExample: false };

@@ -103,7 +103,7 @@ export class LogLines extends ReadingElement {
       [aria-selected="true"] .place b {
         color: inherit;
       }
-      @container (max-width: 1000px) {
+      @container (max-width: 820px) {
         .row {
           padding-inline: 14px;
         }

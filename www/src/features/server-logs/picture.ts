@@ -46,7 +46,7 @@ export class LogsPicture extends ReadingElement {
         line-height: 1.35;
         overflow-wrap: anywhere;
       }
-      @container (max-width: 1000px) {
+      @container (max-width: 820px) {
         .tools .legend {
           margin: 0;
         }

@@ -6,51 +6,33 @@ import { tabs } from "../../ui/style/tabs.js";
 export const viewStyle = css`
   :host {
     display: grid;
-    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr) clamp(420px, 32vw, 560px);
-    height: 100dvh;
+    grid-template: minmax(0, 1fr) / clamp(380px, 30vw, 520px) minmax(0, 1fr);
   }
-  header {
-    grid-column: 1 / 3;
-    display: flex;
-    align-items: center;
-    gap: 8px;
-    min-height: 52px;
-    padding: 6px 16px;
-    border-bottom: 1px solid var(--line);
-    background: var(--card);
-  }
-  .logo {
-    font-weight: 700;
-    letter-spacing: -0.02em;
-    font-size: 17px;
-    margin-right: 6px;
-  }
-  .logo b {
-    color: var(--accent);
-  }
-  .space {
-    flex: 1;
-  }
-  main {
+  .main {
     display: flex;
     flex-direction: column;
     min-height: 0;
   }
-  main:focus-visible {
-    outline: none;
-  }
-  main.alone {
+  .main.alone {
     grid-column: 1 / 3;
     overflow: auto;
   }
-  main > .empty {
+  .main > .empty {
     flex: 1;
     display: grid;
     place-content: center;
     margin: 0 24px 16px;
   }
-  .say {
+  .top {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: start;
+    gap: 8px 16px;
     padding: 14px 24px 10px;
+  }
+  .say {
+    flex: 1 1 320px;
+    min-width: 0;
     overflow-wrap: anywhere;
   }
   h1 {
@@ -77,14 +59,15 @@ export const viewStyle = css`
     flex: none;
     height: clamp(160px, 29dvh, 340px);
   }
-  main > .empty + sb-log-lines {
+  .main > .empty + sb-log-lines {
     height: 50dvh;
   }
-  aside {
+  .side {
+    order: -1;
     display: flex;
     flex-direction: column;
     min-height: 0;
-    border-left: 1px solid var(--line);
+    border-right: 1px solid var(--line);
     background: var(--card);
   }
   ${tabs}
@@ -236,7 +219,7 @@ export const viewStyle = css`
   .message {
     position: fixed;
     z-index: 20;
-    left: 24px;
+    right: 24px;
     bottom: 16px;
     display: flex;
     align-items: start;
@@ -272,36 +255,33 @@ export const viewStyle = css`
   .message p {
     margin: 5px 0;
   }
-  @container (max-width: 1000px) {
+  @container (max-width: 820px) {
     :host {
       display: flex;
       flex-direction: column;
-      height: auto;
-      min-height: 100dvh;
+      overflow: auto;
     }
-    header {
-      position: sticky;
-      top: 0;
-      z-index: 10;
+    .main {
+      flex: none;
     }
-    .say {
+    .top {
       padding-inline: 14px;
     }
     sb-logs-picture {
       flex: none;
-      scroll-margin-top: 62px;
     }
     sb-log-lines {
       height: 240px;
     }
     /* The kinds of line come at once. */
-    main > .empty,
-    main > .empty + sb-log-lines {
+    .main > .empty,
+    .main > .empty + sb-log-lines {
       display: none;
     }
-    aside {
-      flex: 1;
-      border-left: 0;
+    .side {
+      flex: 1 0 auto;
+      order: 1;
+      border-right: 0;
       border-top: 1px solid var(--line);
     }
     .panel {
@@ -311,17 +291,6 @@ export const viewStyle = css`
     }
   }
   @container (max-width: 760px) {
-    header {
-      padding: 6px 10px;
-      gap: 6px;
-    }
-    .logo {
-      display: none;
-    }
-    .rest {
-      position: absolute;
-      clip-path: inset(50%);
-    }
     h1 {
       font-size: 17px;
     }
@@ -329,7 +298,7 @@ export const viewStyle = css`
       font-size: 23px;
     }
     .message {
-      left: 12px;
+      right: 12px;
     }
   }
 `;

@@ -1,15 +1,16 @@
-// The view of a user's own server logs, which takes the whole window: the answer, the picture and the lines, with a column of panels beside them.
+// The place Server logs, for a user's own servers: the answer, the picture and the lines, with a column of panels beside them.
 
 import { count, errorText, sentence } from "@splitbrain/shared/format.js";
-import { html, nothing, type PropertyValues } from "lit";
+import { html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { keyed } from "lit/directives/keyed.js";
+import type { Rule } from "splitbrain";
 import type { LogPlay } from "splitbrain/extras";
 import { type Connection, Handled } from "../../engine/connection.js";
+import { preview } from "../../engine/preview.js";
 import { listing } from "../../engine/stories.js";
 import { isNarrow } from "../../ui/dom/dom.js";
 import { consume, indexAfterKey, keys } from "../../ui/dom/focus.js";
-import { LOGO } from "../../ui/logo.js";
 import type { Theme } from "../../ui/style/palette.js";
 import { openStory } from "../lessons/contents.js";
 import { listedAs } from "../lessons/linked.js";
@@ -40,11 +41,11 @@ export class ServerLogsView extends ReadingElement {
 
   @property({ attribute: false }) connection!: Connection;
   @property() theme: Theme = "light";
-  @property({ type: Boolean }) override hidden = false;
   @state() private tab: Tab = "Verdicts";
   /** What came of “Play this here”, and for which reading. */
   @state() private played: { readonly of: Drawn; readonly play: LogPlay } | null = null;
   @state() private opensStory = false;
+  @state() private rules: readonly Rule[] = [];
 
   /** The files for which the panel was last chosen. */
   #files: unknown = null;
@@ -76,39 +77,38 @@ export class ServerLogsView extends ReadingElement {
     if (files.length === 0) this.tab = "Verdicts";
     if (!drawn || isRunning || files === this.#files) return;
     this.#files = files;
+    if (this.rules.length === 0 && drawn.report.verdicts.some(({ findings }) => findings.length > 0))
+      void this.#loadRules();
     if (!isUnderstood(drawn.report)) this.tab = "Patterns";
     else if (this.tab !== "Files") this.tab = "Verdicts";
   }
 
-  protected override updated(changed: PropertyValues) {
-    if (!changed.has("hidden")) return;
-    // In one column the cluster and the logs scroll the same window.
-    window.scrollTo(0, 0);
-    if (!this.hidden) this.renderRoot.querySelector("main")?.focus({ preventScroll: true });
+  /** Without the rules, a finding names its rule and does not quote it. */
+  async #loadRules() {
+    const [view] = await preview({ workers: 0 }).catch(() => []);
+    this.rules = view?.rules ?? [];
   }
 
   // ── Drawing ────────────────────────────────────────────────────────────────────────────────────────────────────
 
   override render() {
-    const { drawn, files } = reading;
-    return html`<header>
-        ${LOGO}<button title="Back to the cluster. Your logs stay (v)"
-          @click=${this.#close}>◂ <span><span class="rest">Back to the </span>cluster</span></button>
-        <span class="space"></span>
-        ${files.length > 0 ? fileChoice("Add files…") : nothing}
-        ${
-          drawn?.length
-            ? html`<button class="primary" title="Replays the elections of these logs on the built-in Raft, as far as it behaves the same (p)" aria-busy=${this.opensStory}
-                @click=${this.#play}>${this.opensStory ? "Opening…" : "Play this here"}</button>`
-            : nothing
-        }
-      </header>
-      <main tabindex="-1" class=${drawn ? "" : "alone"}>${drawn ? this.#drawLogs(drawn) : this.#drawWithoutLogs()}</main>
+    const { drawn } = reading;
+    return html`<div class="main ${drawn ? "" : "alone"}">${drawn ? this.#drawLogs(drawn) : this.#drawWithoutLogs()}</div>
       ${drawn ? this.#drawSide(drawn) : nothing} ${this.#drawMessages()}`;
   }
 
+  #drawActions(drawn: Drawn) {
+    return html`<div class="row actions">${fileChoice("Add files…")}
+      ${
+        drawn.length > 0
+          ? html`<button class="primary" title="Replays the elections of these logs on the built-in Raft, as far as it behaves the same (p)"
+              aria-busy=${this.opensStory} @click=${this.#play}>${this.opensStory ? "Opening…" : "Play this here"}</button>`
+          : nothing
+      }</div>`;
+  }
+
   #drawLogs(drawn: Drawn) {
-    return html`${drawHeadline(drawn)}
+    return html`<div class="top">${drawHeadline(drawn)} ${this.#drawActions(drawn)}</div>
       ${
         drawn.length > 0
           ? html`<sb-logs-picture .drawn=${drawn} .theme=${this.theme}></sb-logs-picture>`
@@ -138,7 +138,7 @@ export class ServerLogsView extends ReadingElement {
       consume(event, () => this.#show(TABS[next] as Tab));
       this.renderRoot.querySelector<HTMLElement>(`#tab-${next}`)?.focus();
     };
-    return html`<aside aria-label="Panels of the logs">
+    return html`<div class="side" role="region" aria-label="Panels of the logs">
       <div class="tabs" role="tablist" aria-label="Panels of the logs" @keydown=${onKeyDown}>${TABS.map(
         (
           tab,
@@ -151,7 +151,7 @@ export class ServerLogsView extends ReadingElement {
         html`<div class="panel" role="tabpanel" id="panel"
         aria-labelledby="tab-${TABS.indexOf(this.tab)}" tabindex="0">${this.#drawPanel(drawn)}</div>`,
       )}
-    </aside>`;
+    </div>`;
   }
 
   #drawPanel(drawn: Drawn) {
@@ -159,7 +159,7 @@ export class ServerLogsView extends ReadingElement {
     if (this.tab === "Files") return drawFiles();
     if (this.tab === "What happened") return drawStory(drawn);
     const links = {
-      rules: this.connection.view?.rules ?? [],
+      rules: this.rules,
       openStory: (name: string) => void this.#openOurStory(name),
     };
     return html`${this.played?.of === drawn ? drawPlayed(this.played.play) : nothing} ${drawVerdicts(drawn, links)}`;
@@ -190,40 +190,36 @@ export class ServerLogsView extends ReadingElement {
     this.tab = tab;
   }
 
-  readonly #close = () => this.dispatchEvent(new Event("sb-close"));
-
   /** Opens the elections of the logs as a story, and says where it stops. Without any election, the panel says why. */
   readonly #play = () =>
-    this.#leaveFor(async () => {
+    this.#openAsStory(async () => {
       const [of, play] = [reading.drawn, await reading.play()];
-      if (!of || !play) return false;
+      if (!of || !play) return;
       [this.played, this.tab] = [{ of, play }, "Verdicts"];
-      if (play.elections === 0 && !play.stop) return false;
+      if (play.elections === 0 && !play.stop) return;
       await openStory(this.connection, listedAs(play.story));
       const { stop } = play;
-      if (!stop) return true;
+      if (!stop) return;
       const where = `This story stops at ${reading.nameOf(stop.place)} of your logs.`;
       this.connection.say(`${where} ${sentence(stop.why)}`, "failure");
       reading.chooseFact(stop.fact);
-      return true;
     });
 
   /** Opens one of our stories by its name, which may lack its folder. */
   #openOurStory(wanted: string) {
-    return this.#leaveFor(async () => {
+    return this.#openAsStory(async () => {
       const listed = (await listing()).stories.find(({ name }) => name === wanted || name.endsWith(`/${wanted}`));
       if (!listed) throw new Error(`There is no story “${wanted}” here.`);
       await openStory(this.connection, listed);
-      return true;
     });
   }
 
-  /** Shows the cluster if `open` has opened a story in it. An error is shown here. */
-  async #leaveFor(open: () => Promise<boolean>) {
+  /** Calls `open`. The frame shows a story that it opens, and Back returns from there. An error is shown here. */
+  async #openAsStory(open: () => Promise<void>) {
     if (this.opensStory || reading.isRunning) return;
     this.opensStory = true;
     try {
-      if (await open()) this.#close();
+      await open();
     } catch (error) {
       if (!(error instanceof Handled)) reading.problem = sentence(errorText(error));
     } finally {
@@ -232,7 +228,6 @@ export class ServerLogsView extends ReadingElement {
   }
 
   readonly #keys = keys({
-    v: this.#close,
     o: () => this.renderRoot.querySelector<HTMLElement>("input[type=file]")?.click(),
     p: () => reading.drawn?.length && void this.#play(),
     u: () => reading.patterns.canUndo && void reading.undo(),
@@ -241,12 +236,12 @@ export class ServerLogsView extends ReadingElement {
   });
 
   /** A key that went to the body comes a second time, because `main.ts` passes it on to the page. */
-  readonly #onKeyDown = (event: KeyboardEvent) => this.hidden || event.target === document.body || this.#keys(event);
+  readonly #onKeyDown = (event: KeyboardEvent) => event.target === document.body || this.#keys(event);
 
   /** Reads what is pasted outside a field: files, or the text of a log. */
   readonly #onPaste = (event: ClipboardEvent) => {
     const [target] = event.composedPath();
-    if (this.hidden || !event.clipboardData || (target instanceof Element && target.matches("input, textarea"))) return;
+    if (!event.clipboardData || (target instanceof Element && target.matches("input, textarea"))) return;
     if (event.clipboardData.files.length > 0) void reading.add([...event.clipboardData.files]);
     else addText(event.clipboardData.getData("text"));
   };

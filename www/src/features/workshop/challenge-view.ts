@@ -4,7 +4,6 @@ import { count, sentence, span, trim } from "@splitbrain/shared/format.js";
 import { css, html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { Search } from "../../engine/search.js";
-import { showStage } from "../../ui/dom/dom.js";
 import { withCode } from "../../ui/dom/inline-code.js";
 import { statusOf } from "../../ui/search-panel.js";
 import { controls } from "../../ui/style/controls.js";
@@ -276,7 +275,6 @@ export class ChallengeView extends LitElement {
     const script = await tester.script(level, seed);
     if (!script) return;
     this.#send("sb-challenge-run", { script, name, nodes: level.nodes });
-    showStage(this);
   }
 
   #send<E extends keyof ChallengeEvents>(name: E, detail: ChallengeEvents[E]) {

@@ -85,7 +85,7 @@ export class EditorPane extends LitElement {
         flex: 0 1 auto;
         max-height: 50%;
       }
-      @container (max-width: 1000px) {
+      @container (max-width: 820px) {
         .found {
           display: none;
         }

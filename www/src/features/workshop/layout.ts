@@ -8,8 +8,9 @@ import { PROTOCOL } from "../../model/fragments.js";
 import type { Parts } from "../../model/parts.js";
 import type { View } from "../../model/view.js";
 import type { Dialog } from "../../ui/dialog.js";
-import { textOf } from "../../ui/dom/dom.js";
+import { isNarrow, textOf } from "../../ui/dom/dom.js";
 import { consume, keys } from "../../ui/dom/focus.js";
+import { Resized } from "../../ui/dom/resized.js";
 import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import type { Theme } from "../../ui/style/palette.js";
 import type { ChallengeView } from "./challenge-view.js";
@@ -25,7 +26,7 @@ import { OWN, originalOf } from "./sources.js";
 import { layoutStyle } from "./style.js";
 import { type Workshop, workshopOf } from "./workshop.js";
 
-export { openNamed } from "./workshop.js";
+export { openFile, openNamed } from "./workshop.js";
 
 const SIZES = [1, 2, 3, 4, 5, 6, 7, 9, 12, 16, 25];
 
@@ -51,6 +52,7 @@ export class WorkshopLayout {
     const root = page.renderRoot as ShadowRoot;
     if (layoutStyle.styleSheet) root.adoptedStyleSheets = [...root.adoptedStyleSheets, layoutStyle.styleSheet];
     page.addController({ hostUpdate: () => this.#syncWithRun() });
+    new Resized(page, () => page.requestUpdate());
     // Without the examples there is nothing to compare with.
     loadExamples().then(
       ({ protocols }) => {
@@ -83,18 +85,18 @@ export class WorkshopLayout {
 
   // ── Drawing ────────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Draws the menu of protocols, the number of nodes, and the buttons for requests and the search. */
+  /** Draws the menu of protocols, the number of nodes, and the buttons that break the protocol. */
   #bar() {
     const { source } = this.workshop;
     const { nodes } = this.workshop.document;
     const sizes = [...new Set([...SIZES, nodes])].sort((a, b) => a - b);
-    return html`<div class="row bench">
+    return html`<div class="row small bench">
       <button class="chosen" aria-haspopup="dialog" title="Choose a protocol or a challenge; open or save a file (l)" @click=${this.#openMenu}
         ><span>${source?.title ?? "Protocol"}</span><span aria-hidden="true">▾</span></button>
       <select aria-label="Number of nodes" title="How many nodes run the program"
         @change=${(event: Event) => this.workshop.set({ nodes: Number(textOf(event)) })}
       >${sizes.map((size) => html`<option value=${size} .selected=${size === nodes}>${count(size, "node")}</option>`)}</select>
-      ${this.requestButton()} ${source?.changes.length ? this.changeButton() : nothing} ${this.findButton()}</div>`;
+      <span class="space"></span>${source?.changes.length ? this.changeButton() : nothing} ${this.findButton()}</div>`;
   }
 
   changeButton() {
@@ -129,21 +131,20 @@ export class WorkshopLayout {
     const { connection, source, text } = this.workshop;
     const { all, controls } = this.#page.parts;
     const role = all ? "region" : "group";
-    return html`${all ? this.#bar() : nothing}${
+    const challenge = source?.challenge
+      ? html`<div class="challenge" role=${role} aria-label="The challenge"><sb-challenge
+          .challenge=${source.challenge}
+          .code=${text}
+          @sb-challenge-run=${(event: CustomEvent<{ script: string }>) => this.workshop.examine(event.detail.script)}
+          @sb-challenge-code=${(event: CustomEvent<{ code: string }>) => this.#takeSolution(event.detail.code)}
+        ></sb-challenge></div>`
+      : nothing;
+    const editor =
       all || controls.has("editor")
         ? html`<sb-desk part="editor" role=${role} aria-label="Program" .layout=${this} .view=${view} .playing=${connection.playing}></sb-desk>`
-        : nothing
-    }
-      ${
-        source?.challenge
-          ? html`<div class="challenge" role=${role} aria-label="The challenge"><sb-challenge
-              .challenge=${source.challenge}
-              .code=${text}
-              @sb-challenge-run=${(event: CustomEvent<{ script: string }>) => this.workshop.examine(event.detail.script)}
-              @sb-challenge-code=${(event: CustomEvent<{ code: string }>) => this.#takeSolution(event.detail.code)}
-            ></sb-challenge></div>`
-          : nothing
-      }
+        : nothing;
+    const panes = html`${this.#bar()} ${isNarrow() ? this.#drawProperties(view) : nothing}<div class="panes">${challenge}${editor}</div>`;
+    return html`${all ? panes : [editor, challenge]}
       <div class="dialogs"><sb-protocol-menu .connection=${connection} .layout=${this}></sb-protocol-menu>
         <sb-protocol-changes .connection=${connection} .layout=${this}></sb-protocol-changes>
         <sb-protocol-request .connection=${connection} .layout=${this}></sb-protocol-request></div>`;
@@ -182,9 +183,12 @@ export class WorkshopLayout {
     if (this.#rival && connection.view?.config.protocol)
       return html`<sb-two-protocols .connection=${connection} .view=${connection.view} .theme=${theme} .name=${source?.title ?? ""}
         .other=${this.#rival} @sb-close=${() => void this.#compare(null)}></sb-two-protocols>`;
-    return all || controls.has("claims")
-      ? html`<sb-claims part="claims" .layout=${this} .view=${view}></sb-claims>`
-      : nothing;
+    // The pinned picture of a phone has no room for the card, so the column has it there.
+    return (all ? !isNarrow() : controls.has("claims")) ? this.#drawProperties(view) : nothing;
+  }
+
+  #drawProperties(view: View | null) {
+    return html`<sb-claims part="claims" .layout=${this} .view=${view}></sb-claims>`;
   }
 
   // ── Doing ──────────────────────────────────────────────────────────────────────────────────────────────────────

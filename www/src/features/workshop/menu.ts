@@ -6,12 +6,11 @@ import { customElement, property, state } from "lit/decorators.js";
 import { Dialog } from "../../ui/dialog.js";
 import { download, fileOf } from "../../ui/dom/dom.js";
 import { drawFileButton } from "../../ui/files/button.js";
-import { LIMITS } from "../../ui/files/limits.js";
-import { readText } from "../../ui/files/read.js";
 import { protocolDraft, savedProtocol, savedUnder } from "./drafts.js";
 import { loadExamples } from "./examples.js";
 import type { WorkshopLayout } from "./layout.js";
-import { CHALLENGE, fileNameOf, OWN, ownSource, STARTER, sourceNamed } from "./sources.js";
+import { CHALLENGE, fileNameOf, OWN, STARTER, sourceNamed } from "./sources.js";
+import { openFile } from "./workshop.js";
 
 const FILE_BUTTON = {
   label: "Open a file…",
@@ -159,11 +158,8 @@ export class ProtocolMenu extends Dialog {
     const file = fileOf(event);
     if (!file) return;
     try {
-      const { text, note } = await readText(file, LIMITS.protocol);
-      const { workshop } = this.layout;
-      await workshop.open(await ownSource(text, workshop.document.nodes, file.name), STARTER);
+      await openFile(this.connection, file);
       this.close();
-      this.connection.remark(note);
     } catch (error) {
       this.problem = errorText(error);
     }

@@ -30,16 +30,26 @@ export class PropertiesCard extends LitElement {
       :host {
         display: flex;
         flex-direction: column;
-        gap: 8px;
-        padding: 12px 16px;
+        gap: 6px;
+        padding: 8px 14px 10px;
         border: 1px solid var(--line);
         border-radius: 12px;
         background: var(--card);
         overflow-wrap: anywhere;
+        font-size: 13px;
       }
       .scroll {
         min-height: 0;
         position: relative;
+      }
+      ul {
+        display: flex;
+        flex-wrap: wrap;
+        column-gap: 18px;
+      }
+      li.violated {
+        order: -1;
+        flex-basis: 100%;
       }
       ul > li {
         display: grid;
@@ -63,7 +73,7 @@ export class PropertiesCard extends LitElement {
         border-top: 1px solid var(--line);
         font-size: 13px;
       }
-      @container (min-width: 1001px) {
+      @container (min-width: 821px) {
         .in-desk .beats {
           display: none;
         }
@@ -113,7 +123,7 @@ export class PropertiesCard extends LitElement {
                 >${isVisiting ? "Back to the planned requests" : "Without my faults"}</button>`
             : nothing
         }
-        ${layout.isLaboratory ? layout.rivals() : layout.requestButton()}
+        ${layout.requestButton()} ${layout.isLaboratory ? layout.rivals() : nothing}
         <span class="fine" role="status">${this.copyStatus}</span>
       </div>`;
   }
@@ -121,7 +131,7 @@ export class PropertiesCard extends LitElement {
   #drawProperty({ name, holds, violation, claim }: Check) {
     const { connection } = this.layout.workshop;
     if (violation)
-      return html`<li><i class="broken" role="img" aria-label="violated">✗</i>
+      return html`<li class="violated"><i class="broken" role="img" aria-label="violated">✗</i>
         <div><strong>${name}</strong>
           <p class="why soft">At ${span(violation.at)}: ${violation.why.replace(/[^.!?]$/, "$&.")}
             <button class="link" title="Walk up the causes of that step" @click=${() => send(this, "sb-why", violation.step)}>Why?</button></p></div>

@@ -11,8 +11,53 @@ export const layoutStyle = css`
   }
   .bench {
     gap: 6px;
-    padding: 8px 12px;
+    min-height: 44px;
+    padding: 6px 12px;
     border-bottom: 1px solid var(--line);
+  }
+  .bench .space {
+    flex: 1;
+  }
+  /* The bar names the protocol, so the head of the column is needed only for its button. */
+  .column:has(.bench) > .head:not(:has(button)) {
+    display: none;
+  }
+  .column > .panes {
+    flex: 1 0 auto;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+  }
+  .panes > sb-desk {
+    min-height: 320px;
+  }
+  .challenge {
+    position: relative;
+    border-bottom: 1px solid var(--line);
+  }
+  .column > sb-claims {
+    max-height: none;
+    margin: 0;
+    border-width: 0 0 1px;
+    border-radius: 0;
+  }
+  @container (min-width: 1101px) {
+    /* The task stays in sight beside the editor. */
+    .layout.layout.layout:has(.panes > .challenge) {
+      --column: 64cqw;
+    }
+    .column > .panes {
+      flex-basis: 320px;
+      min-height: 0;
+      grid-template-rows: minmax(0, 1fr);
+    }
+    .column > .panes:has(.challenge) {
+      grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
+    }
+    .panes > .challenge {
+      overflow: auto;
+      border-right: 1px solid var(--line);
+      border-bottom: 0;
+    }
   }
   .chosen {
     font-weight: 600;
@@ -28,7 +73,7 @@ export const layoutStyle = css`
   sb-claims {
     flex: none;
     max-height: 42%;
-    margin: 6px 20px 8px;
+    margin: 0 20px;
   }
   sb-two-protocols {
     flex: 1;

@@ -3,13 +3,15 @@
 import type { ReactiveControllerHost } from "lit";
 import type { ProtocolMistake } from "splitbrain/extras";
 import type { Connection } from "../../engine/connection.js";
+import { LIMITS } from "../../ui/files/limits.js";
+import { readText } from "../../ui/files/read.js";
 import { underSameExam, withoutExam } from "./challenge-exam.js";
 import { CounterexampleSearch, type SearchResult } from "./counterexample-search.js";
 import { ProtocolDocument } from "./document.js";
 import type { Version } from "./drafts.js";
 import { busyStretches } from "./pace.js";
 import { ProtocolRun } from "./run.js";
-import { type Source, sourceNamed } from "./sources.js";
+import { ownSource, type Source, STARTER, sourceNamed } from "./sources.js";
 import { firstThatRuns, freshRun, refusal, Trials, tryProtocol } from "./trial.js";
 
 /** The text is run after this many milliseconds without a key. */
@@ -27,6 +29,14 @@ export function workshopOf(connection: Connection): Workshop {
 export async function openNamed(connection: Connection, name: string): Promise<void> {
   connection.say("Loading the interpreter…");
   await workshopOf(connection).open(await sourceNamed(name));
+}
+
+/** Opens a user's file in the editor. Throws if it cannot be read. */
+export async function openFile(connection: Connection, file: File): Promise<void> {
+  const { text, note } = await readText(file, LIMITS.protocol);
+  const workshop = workshopOf(connection);
+  await workshop.open(await ownSource(text, workshop.document.nodes, file.name), STARTER);
+  connection.remark(note);
 }
 
 export class Workshop {

@@ -37,12 +37,6 @@ export function send<E extends keyof PageEvents>(from: EventTarget | null, name:
 /** Whether the page puts everything in one column, the panels below the stage. */
 export const isNarrow = (): boolean => matchMedia("(max-width: 820px)").matches;
 
-/** Scrolls the cluster's drawing into view, if the window is so narrow that the panels are below it. */
-export function showStage(panel: Element): void {
-  const page = panel.getRootNode() as ShadowRoot;
-  if (isNarrow()) page.querySelector(".main")?.scrollIntoView();
-}
-
 /** The text of the field that an event comes from. */
 export const textOf = (event: Event): string => (event.target as HTMLInputElement).value;
 

@@ -1,0 +1,123 @@
+import { css } from "lit";
+
+export const guestStyle = css`
+  ol {
+    margin: 0 0 12px;
+    padding-left: 20px;
+    list-style: decimal;
+  }
+  a {
+    color: var(--accent);
+  }
+  li {
+    margin: 8px 0;
+  }
+  .drop,
+  .going,
+  .finding {
+    margin: 10px 0;
+  }
+  .drop .row + p {
+    margin: 8px 0 0;
+  }
+  .row + :is(.row, p) {
+    margin-top: 10px;
+  }
+  code {
+    font: 12px/1.5 var(--mono);
+    background: var(--sunk);
+    border-radius: 4px;
+    padding: 2px 5px;
+    overflow-wrap: anywhere;
+  }
+  .drop {
+    border: 1px dashed var(--faint);
+    border-radius: 10px;
+    padding: 8px;
+  }
+  h2 {
+    font-size: 14px;
+    color: var(--ink);
+  }
+  h2.invitation {
+    margin-bottom: 4px;
+    font-size: 20px;
+    letter-spacing: -0.02em;
+  }
+  code.command {
+    display: block;
+    margin: 4px 0;
+    padding: 6px 8px;
+    user-select: all;
+  }
+  .ways {
+    display: grid;
+    gap: 6px;
+  }
+  .ways button {
+    display: grid;
+    justify-content: start;
+    gap: 0;
+    padding: 7px 11px;
+    text-align: left;
+    white-space: normal;
+  }
+  .drop.first {
+    padding: 14px;
+    border-width: 2px;
+    background: var(--ground);
+  }
+  .drop.first .row {
+    justify-content: center;
+  }
+  .drop.first label {
+    padding-inline: 14px;
+    border-color: var(--accent);
+    background: var(--accent);
+    color: var(--on-accent);
+  }
+  .drop button {
+    padding-inline: 9px;
+  }
+  /* The field for the file looks like the buttons beside it. */
+  .drop label {
+    display: inline-flex;
+    align-items: center;
+    min-height: max(32px, var(--touch));
+    padding: 0 9px;
+    border: 1px solid var(--line);
+    border-radius: 8px;
+    font-size: 13px;
+    cursor: pointer;
+  }
+  .drop label:hover {
+    border-color: var(--faint);
+    background: var(--sunk);
+  }
+  .drop label:focus-within {
+    outline: 2px solid var(--accent);
+    outline-offset: 1px;
+  }
+  .row {
+    flex-wrap: wrap;
+  }
+  input[type="number"] {
+    width: 84px;
+  }
+  .finding p {
+    margin: 0 0 4px;
+  }
+  td,
+  th {
+    vertical-align: top;
+    padding: 5px 6px 5px 0;
+    text-align: left;
+  }
+  tbody tr + tr > * {
+    border-top: 1px solid var(--line);
+  }
+  tbody th {
+    color: var(--ink);
+    font-weight: 400;
+  }
+`;

@@ -1,3 +1,0 @@
-import { html } from "lit";
-
-export const LOGO = html`<span class="logo">split<b>/</b>brain</span>`;

@@ -14,6 +14,8 @@ import { controls } from "../ui/style/controls.js";
 import { MemoryAddress, WindowAddress } from "./navigation/address-bar.js";
 import { FULL_PAGES } from "./navigation/pages.js";
 import { Router } from "./navigation/router.js";
+import { isPaletteKey } from "./navigation/search-button.js";
+import type { Palette } from "./palette/palette.js";
 import { linkIn } from "./shell/address.js";
 import { loadLater, loadRestSoon } from "./shell/load-later.js";
 import { drawNotice } from "./shell/messages.js";
@@ -54,10 +56,13 @@ export class Page extends LitElement {
   #visited: Connection | null = null;
   /** What the last drawing has taken from the workspaces, which change in every animation frame. */
   #drawn = "";
+  /** Null unless the palette is being downloaded. */
+  #typedAhead: string | null = null;
   private readonly surroundingTheme = new SurroundingTheme(this);
 
   constructor() {
     super();
+    this.addEventListener("keydown", this.#typeAhead, { capture: true });
     this.addEventListener("keydown", this.#onKey);
     this.addEventListener("click", this.router.onClick);
     this.addEventListener("click", (event) => this.workspace && takeFocusBack(this.workspace, event));
@@ -184,6 +189,23 @@ export class Page extends LitElement {
     else this.connection.say(DOWNLOAD_FAILED, "error");
   }
 
+  /** Opens the command palette, after downloading its code, or closes it. */
+  async togglePalette(): Promise<void> {
+    this.#typedAhead = "";
+    const isLoaded = await import("./palette/palette.js").catch(() => null);
+    const typed = this.#typedAhead ?? "";
+    this.#typedAhead = null;
+    if (isLoaded) await this.renderRoot.querySelector<Palette>("sb-palette")?.toggle(typed);
+    else this.connection.say(DOWNLOAD_FAILED, "error");
+  }
+
+  /** Keeps what is typed for the palette while its code is on the way. The letters would otherwise act as shortcuts. */
+  readonly #typeAhead = (event: KeyboardEvent) => {
+    if (this.#typedAhead === null || event.key.length > 1 || event.ctrlKey || event.metaKey) return;
+    this.#typedAhead += event.key;
+    consume(event);
+  };
+
   readonly #saveForReload = () => {
     for (const { opener } of this.#workspaces.values()) opener.saveForReload();
   };
@@ -198,6 +220,7 @@ export class Page extends LitElement {
 
   /** Gives a key to the workspace wherever the focus is, and then to the frame. */
   readonly #onKey = (event: KeyboardEvent) => {
+    if (isPaletteKey(event) && !event.defaultPrevented) return consume(event, () => void this.togglePalette());
     const { workspace } = this;
     const isElsewhere = workspace && !event.composedPath().includes(workspace) && !isForControl(event);
     if (isElsewhere && event.key !== "Enter" && !event.defaultPrevented) {
@@ -237,7 +260,7 @@ export class Page extends LitElement {
     return html`<sb-top-bar .page=${this} .place=${route.place} .theme=${this.theme} ?hasRun=${Boolean(workspace?.connection.view)}></sb-top-bar>
       <main tabindex="-1" class=${workspace ? "" : "full"}>${workspace}${cache(workspace ? nothing : this.#drawFullPage(route))}</main>
       ${workspace ? nothing : html`<div class="messages">${drawNotice(connection)}</div>`}
-      <sb-keys .connection=${connection}></sb-keys>`;
+      <sb-keys .connection=${connection}></sb-keys><sb-palette .page=${this}></sb-palette>`;
   }
 
   #drawFullPage({ place, section = "" }: Route) {

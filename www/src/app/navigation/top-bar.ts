@@ -8,6 +8,7 @@ import { Styled } from "../../ui/panel.js";
 import type { Page } from "../page.js";
 import { THEMES, type ThemeChoice } from "../shell/theme.js";
 import { topBarStyle } from "../style/top-bar.js";
+import { searchButton } from "./search-button.js";
 
 const SYSTEMS: readonly PlaceId[] = ["raft", "kv", "mapreduce"];
 const MENUS = { "Your code": ["labs", "protocol"], Analyze: ["logs", "histories"] } as const;
@@ -57,14 +58,17 @@ export class TopBar extends Styled {
 
   override render() {
     const { page, hasRun } = this;
+    const openPalette = () => void page.togglePalette();
     return html`<header @keydown=${this.#onKey} @click=${this.#onClick}>
       <a class="logo" href="#" aria-label="Splitbrain, home" aria-current=${this.place === "home" ? "page" : nothing}
         >s<span>plit</span><b>/</b>b<span>rain</span></a>
       <nav class="systems" aria-label="Systems">${SYSTEMS.map((id) => this.#link(id))}</nav>
+      ${searchButton("icon more", openPalette)}
       ${this.#opener("Menu", "icon more", BARS)}
       <div class="rest ${this.open === "Menu" ? "open" : ""}">
         <nav aria-label="More places">${this.#link("learn")} ${this.#menu("Your code")} ${this.#menu("Analyze")}</nav>
         <div class="actions">
+          ${searchButton("search", openPalette)}
           <button title=${hasRun ? "Share, save or open a run (s)" : "This page has no run to share"} ?disabled=${!hasRun}
             @click=${() => void page.workspace?.openDialog("sb-share")}>Share</button>
           <div class="menu settings">${this.#opener("Settings", "icon", SLIDERS)} ${this.#drawSettings()}</div>

@@ -6,6 +6,7 @@ import { Dialog } from "../../ui/dialog.js";
 
 /** The keys as people read them. What they do is in page-keys.ts. */
 const KEYS: readonly (readonly [string, string])[] = [
+  ["Ctrl K", "Search, or run a command"],
   ["space", "Play or pause"],
   ["→", "One step forward"],
   ["←", "One step back"],

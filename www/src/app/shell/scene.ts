@@ -20,7 +20,7 @@ interface Picture {
   draw(workspace: Workspace, theme: Theme): TemplateResult;
 }
 
-const PICTURES: Readonly<Record<Scene, Picture>> = {
+export const PICTURES: Readonly<Record<Scene, Picture>> = {
   ring: { name: "Ring", title: "The nodes and their messages at one moment", draw: drawStage },
   service: {
     name: "Service",
@@ -63,18 +63,18 @@ export class Scenes extends Controller {
   @redraws chosen: Scene | null = null;
   readonly #downloads = new Map<Scene, "pending" | "done" | "failed">();
 
-  get #offered(): Scene[] {
+  get offered(): Scene[] {
     const run = this.workspace.connection.view?.config;
     return SCENES.filter((scene) => run && (PICTURES[scene].fits?.(run) ?? true));
   }
 
   get #usual(): Scene {
     const { system, isHome } = this.workspace;
-    return system === "kv" && !isHome && this.#offered.includes("service") ? "service" : "ring";
+    return system === "kv" && !isHome && this.offered.includes("service") ? "service" : "ring";
   }
 
   get shown(): Scene {
-    const scene = this.chosen && this.#offered.includes(this.chosen) ? this.chosen : this.#usual;
+    const scene = this.chosen && this.offered.includes(this.chosen) ? this.chosen : this.#usual;
     return this.#downloads.get(scene) === "failed" ? "ring" : scene;
   }
 
@@ -86,7 +86,7 @@ export class Scenes extends Controller {
 
   /** Shows the next view, and the first one after the last. */
   next(): void {
-    const offered = this.#offered;
+    const offered = this.offered;
     this.choose(offered[(offered.indexOf(this.shown) + 1) % offered.length] ?? "ring");
   }
 
@@ -101,12 +101,12 @@ export class Scenes extends Controller {
 
   drawLinks() {
     const { shown } = this;
-    return html`<nav class="scenes" aria-label="Views">${this.#offered.map(
+    return html`<nav class="scenes" aria-label="Views">${this.offered.map(
       (scene) =>
         html`<a href=${this.#addressOf(scene)} aria-current=${scene === shown ? "true" : nothing}
           title="${PICTURES[scene].title} (d)">${PICTURES[scene].name}</a>`,
     )}</nav>
-      <select class="scene-choice" aria-label="View" @change=${(event: Event) => this.choose(textOf(event) as Scene)}>${this.#offered.map(
+      <select class="scene-choice" aria-label="View" @change=${(event: Event) => this.choose(textOf(event) as Scene)}>${this.offered.map(
         (scene) => html`<option value=${scene} .selected=${scene === shown}>${PICTURES[scene].name}</option>`,
       )}</select>`;
   }

@@ -200,6 +200,7 @@ export const topBarStyle = css`
     }
     .rest::before,
     .menu > button,
+    .search,
     .present {
       display: none;
     }
@@ -229,13 +230,10 @@ export const topBarStyle = css`
       border-top: 1px solid var(--line);
     }
     .settings {
+      flex: 1 0 100%;
       order: -1;
     }
-    .settings,
-    .search {
-      flex: 1 0 100%;
-    }
-    .actions > button:not(.search) {
+    .actions > button {
       flex: 1;
     }
     .help span {

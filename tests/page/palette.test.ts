@@ -1,0 +1,62 @@
+import { expect } from "vitest";
+import { barriers } from "./support/barriers.js";
+import { Lab } from "./support/lab.js";
+import { test } from "./support/visit.js";
+
+test("the palette finds places, lessons, faults and rules, also from a page without a cluster", async ({ arrive }) => {
+  const page = await arrive({ hash: "#learn", reducedMotion: "reduce" });
+  const lab = new Lab(page);
+  const palette = page.getByRole("dialog", { name: "Search or run a command" });
+  const field = palette.getByRole("combobox");
+  const selected = (name: RegExp) => palette.getByRole("option", { name, selected: true }).waitFor();
+
+  await page.getByRole("button", { name: "Search or run a command" }).click();
+  await selected(/\w/);
+  for (const [query, first] of [
+    ["kv", /^Key\/value/],
+    ["jepsen", /^Histories/],
+    ["linearizable", /^Histor|lineariz/i],
+    ["paxos", /^Paxos/],
+    ["museum", /^Museum/],
+    ["shards", /^Shards/],
+    ["snapshot", /snapshot/i],
+  ] as const) {
+    await field.fill(query);
+    await selected(first);
+  }
+  expect(await barriers(page)).toEqual([]);
+  await field.fill("zebra");
+  await palette.getByText("Nothing matches “zebra”.").waitFor();
+
+  await field.fill("kill leader");
+  await selected(/^Crash the leader in Raft/);
+  await field.press("Enter");
+  await page.getByRole("button", { name: /^S\d, crashed/ }).waitFor();
+  expect(page.url()).toMatch(/#raft$/);
+  await lab.pause();
+
+  for (const [note, warning] of [
+    [/On · switch off/, "visible"],
+    [/Off · switch on/, "hidden"],
+  ] as const) {
+    await page.keyboard.press("ControlOrMeta+k");
+    await field.fill("majority to win");
+    await selected(note);
+    await field.press("Enter");
+    await page.getByText(/majority to win switched off/).waitFor({ state: warning });
+  }
+
+  await page.keyboard.press("ControlOrMeta+k");
+  await field.fill("split vote");
+  await palette.getByRole("group", { name: "Lessons" }).getByRole("option").first().click();
+  await lab.story.waitFor();
+  expect(page.url()).toMatch(/#story=raft\/split-vote$/);
+
+  await page.keyboard.press("ControlOrMeta+k");
+  await field.press("ArrowUp");
+  expect(await palette.getByRole("option").last().getAttribute("id")).toBe(
+    await field.getAttribute("aria-activedescendant"),
+  );
+  await page.keyboard.press("Escape");
+  await palette.waitFor({ state: "hidden" });
+});

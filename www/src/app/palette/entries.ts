@@ -1,0 +1,168 @@
+// What the palette can find. Each kind of entry comes from the table that the rest of the page uses for it.
+
+import { listing } from "../../engine/stories.js";
+import { catalogueOf, entriesIn, lessonsIn } from "../../features/lessons/entries.js";
+import { loadExamples } from "../../features/workshop/examples.js";
+import { CHALLENGE, STARTER } from "../../features/workshop/sources.js";
+import { PROTOCOL } from "../../model/fragments.js";
+import { addressOf, PLACES, type PlaceId } from "../../model/places.js";
+import type { Page } from "../page.js";
+import { PICTURES } from "../shell/scene.js";
+import { THEMES } from "../shell/theme.js";
+import type { Workspace } from "../workspace.js";
+import type { Findable, Group } from "./ranking.js";
+import { entriesElsewhere, faultEntries, ruleEntries } from "./run-entries.js";
+
+export interface Entry extends Findable {
+  /** A few words at the end of its row: its state, its length or its key. */
+  readonly note?: string;
+  readonly isWarning?: boolean;
+  /** Whether it is listed while the field is empty. */
+  readonly isSuggested?: boolean;
+  run(): unknown;
+}
+
+const SUGGESTED_PLACES: readonly PlaceId[] = ["raft", "kv", "shards", "mapreduce", "learn"];
+/** The lessons have entries of their own, and so has the experiment. */
+const UNLISTED_PLACES: readonly PlaceId[] = ["lesson", "experiment"];
+
+/** Returns the entries that need no download. */
+export function localEntries(page: Page): Entry[] {
+  const { workspace } = page;
+  const view = workspace?.connection.view;
+  if (!workspace || !view) return [...places(page), ...pageActions(page)];
+  return [
+    ...places(page),
+    ...faultEntries(workspace, view),
+    ...runActions(workspace),
+    ...pageActions(page),
+    ...ruleEntries(page, view.rules, workspace),
+  ];
+}
+
+/** Returns the other entries in several lists, so that one that cannot be downloaded does not hide the others. */
+export const downloadedEntries = (page: Page): Promise<Entry[]>[] => [
+  learning(page),
+  protocols(page),
+  ...(page.workspace?.connection.view ? [] : [entriesElsewhere(page)]),
+];
+
+/** An address with a fragment is a place of this page. Any other is a page beside it. */
+const link = (page: Page, address: string) => () =>
+  address === "" || address.startsWith("#") ? page.router.go(address) : location.assign(address);
+
+function places(page: Page): Entry[] {
+  const ids = (Object.keys(PLACES) as PlaceId[]).filter((id) => !UNLISTED_PLACES.includes(id));
+  return ids.map((id) => ({
+    group: "Places",
+    title: PLACES[id].name,
+    about: PLACES[id].about,
+    isSuggested: SUGGESTED_PLACES.includes(id) && id !== page.route?.place,
+    run: link(page, PLACES[id].address),
+  }));
+}
+
+function pageActions(page: Page): Entry[] {
+  const themes = THEMES.map(
+    (theme): Entry => ({
+      group: "Actions",
+      title: `Use the ${theme} theme`,
+      keywords: "mode colours colors settings",
+      note: theme === page.theme ? "In use" : "",
+      run: () => page.setTheme(theme),
+    }),
+  );
+  return [
+    ...themes,
+    {
+      group: "Actions",
+      title: "Help",
+      about: "Keys and signs",
+      keywords: "shortcuts keyboard legend",
+      run: () => page.showHelp(),
+    },
+  ];
+}
+
+function runActions(workspace: Workspace): Entry[] {
+  const { connection, panels, scenes, system } = workspace;
+  const action = (title: string, about: string, run: () => unknown): Entry => ({ group: "Actions", title, about, run });
+  const newRun = action("New run…", "Choose the nodes, the network and the disks", () =>
+    workspace.openDialog("sb-new-run"),
+  );
+  return [
+    { ...action(connection.playing ? "Pause" : "Play", "", () => connection.toggle()), keywords: "play pause stop" },
+    action("Step forward", "Run one step", () => connection.step()),
+    action("Step back", "Undo one step", () => connection.stepBack()),
+    ...(system === "protocol" ? [] : [{ ...newRun, keywords: "settings seed reset", isSuggested: true }]),
+    {
+      ...action("Share…", "A link, a QR code or a file", () => workspace.openDialog("sb-share")),
+      keywords: "save export open",
+      isSuggested: true,
+    },
+    action("Present", "Fill the screen, for a projector", () => workspace.presenter.set(true)),
+    ...scenes.offered.map(
+      (scene): Entry => ({
+        group: "Views",
+        title: PICTURES[scene].name,
+        about: PICTURES[scene].title,
+        note: scene === scenes.shown ? "Shown" : "",
+        run: () => scenes.choose(scene),
+      }),
+    ),
+    ...panels.details.map(
+      ({ id, name, about }): Entry => ({ group: "Views", title: `Show ${name}`, about, run: () => panels.open(id) }),
+    ),
+  ];
+}
+
+async function learning(page: Page): Promise<Entry[]> {
+  const catalogue = catalogueOf(await listing());
+  const lists: [Group, typeof catalogue.museum][] = [
+    ["Lessons", lessonsIn(catalogue)],
+    ["Challenges", catalogue.challenges],
+    ["Tutorials", catalogue.tutorials],
+    ["Museum", catalogue.museum],
+    ["Stories", entriesIn(catalogue.stories)],
+  ];
+  const museum: Entry = {
+    group: "Places",
+    title: "Museum of real bugs",
+    about: "Bugs of systems in production, replayed",
+    run: link(page, addressOf({ place: "learn", section: "museum" })),
+  };
+  return [
+    museum,
+    ...lists.flatMap(([group, entries]) =>
+      entries.map(({ name, title, label, about, minutes, address }) => ({
+        group,
+        title,
+        about,
+        // The folder of a story would make all of Raft's stories match “raft” as well as the place does.
+        keywords: `${name.slice(name.indexOf("/") + 1)} ${label}`,
+        note: minutes === null ? "" : `${minutes} min`,
+        run: link(page, address),
+      })),
+    ),
+  ];
+}
+
+async function protocols(page: Page): Promise<Entry[]> {
+  const [examples, { CHALLENGES }] = await Promise.all([
+    loadExamples(),
+    import("../../features/workshop/challenges.js"),
+  ]);
+  const entry = (group: Group, key: string, title: string, about: string): Entry => ({
+    group,
+    title,
+    about,
+    keywords: key,
+    note: "JavaScript",
+    run: link(page, PROTOCOL + key),
+  });
+  return [
+    ...examples.protocols.map(({ name, title, about }) => entry("Protocols", name, title, about)),
+    entry("Protocols", STARTER.key, "Write your own protocol", "Begin with a dozen lines"),
+    ...CHALLENGES.map(({ name, title, about }) => entry("Challenges", CHALLENGE + name, title, about)),
+  ];
+}

@@ -1,0 +1,132 @@
+import { css } from "lit";
+
+export const paletteStyle = css`
+  dialog {
+    width: min(640px, 100vw - 16px);
+    max-width: none;
+    max-height: min(540px, 80dvh);
+    margin-top: min(11dvh, 96px);
+    padding: 0;
+    color: var(--ink);
+    background: var(--card);
+    border: 1px solid var(--line);
+    border-radius: 14px;
+    box-shadow: 0 18px 60px rgb(0 0 0 / 0.28);
+    overflow: hidden;
+  }
+  dialog[open] {
+    display: flex;
+    flex-direction: column;
+  }
+  dialog::backdrop {
+    background: rgb(0 0 0 / 0.35);
+  }
+  .query {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    padding: 4px 10px 4px 16px;
+    border-bottom: 1px solid var(--line);
+  }
+  .query svg {
+    flex: none;
+    color: var(--soft);
+  }
+  /* The field has the focus all the time, and its caret shows that. */
+  .query input {
+    flex: 1;
+    min-width: 0;
+    min-height: 46px;
+    padding: 0;
+    border: 0;
+    outline: none;
+    font-size: 16px;
+  }
+  .query button {
+    border-color: transparent;
+    color: var(--soft);
+  }
+  [role="listbox"] {
+    overflow: auto;
+    overscroll-behavior: contain;
+    padding: 0 8px 8px;
+    scroll-padding: 34px 0 8px;
+  }
+  .group {
+    padding: 12px 10px 4px;
+    font-size: 11px;
+    font-weight: 600;
+    letter-spacing: 0.04em;
+    text-transform: uppercase;
+    color: var(--soft);
+  }
+  [role="option"] {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    min-height: max(34px, var(--touch));
+    padding: 4px 10px;
+    border-radius: 8px;
+    cursor: pointer;
+  }
+  [aria-selected="true"] {
+    background: var(--sunk);
+    box-shadow: inset 3px 0 0 var(--accent);
+  }
+  .text {
+    flex: 1;
+    min-width: 0;
+    overflow: hidden;
+    white-space: nowrap;
+    text-overflow: ellipsis;
+    color: var(--soft);
+    font-size: 13px;
+  }
+  .text b {
+    margin-right: 6px;
+    color: var(--ink);
+    font-size: 14px;
+    font-weight: 500;
+  }
+  .note {
+    flex: none;
+    font-size: 12px;
+  }
+  .nothing {
+    padding: 26px 18px 18px;
+    text-align: center;
+    overflow-wrap: anywhere;
+  }
+  .nothing .row {
+    justify-content: center;
+  }
+  .foot {
+    display: flex;
+    flex: none;
+    gap: 14px;
+    margin: 0;
+    padding: 8px 16px;
+    border-top: 1px solid var(--line);
+  }
+  .foot [role="status"] {
+    flex: 1;
+    text-align: right;
+  }
+  @media (max-width: 600px) {
+    dialog {
+      margin-top: 8px;
+    }
+    .text b {
+      display: block;
+      white-space: normal;
+    }
+    .keys {
+      display: none;
+    }
+  }
+  @media (forced-colors: active) {
+    [aria-selected="true"] {
+      outline: 2px solid;
+    }
+  }
+`;

@@ -30,7 +30,7 @@ function seriesOf(range: Range, length: number) {
 test.each([
   [150_000, 300_000],
   [12_000, 24_000],
-  [10_000, 10_000],
+  [12_000, 12_000],
 ])("at %i to %i µs the leader of term 1 crashes, and its followers' logs differ only if they should", (from, to) => {
   for (const logsDiffer of [true, false])
     for (let seed = 1; seed <= 3; seed++) {

@@ -83,7 +83,7 @@ function broadcastAndCrash(
   if (logsDiffer) for (const from of FOLLOWERS) run.act({ do: "link", from, to: LEADER, state: "cut" });
   let now = SET_UP_PHASE;
   for (const follower of FOLLOWERS) {
-    run.act({ do: "start", node: LEADER, command: `entry ${follower}` });
+    run.act({ do: "start", node: LEADER, command: `x=${follower}` });
     now += SET_UP_PHASE / 2;
     run.runUntil(now, BUDGET_MS);
     if (logsDiffer) run.act({ do: "link", from: LEADER, to: follower, state: "cut" });
@@ -93,8 +93,8 @@ function broadcastAndCrash(
   run.act({ do: "fire", node: LEADER, timer: "heartbeat" });
   const crashedAt = now + Math.floor(uniform(seed) * heartbeatOf(electionTimeout));
   run.runUntil(crashedAt, BUDGET_MS);
-  run.act({ do: "crash", node: LEADER });
   if (logsDiffer) run.act({ do: "heal" });
+  run.act({ do: "crash", node: LEADER });
   return crashedAt;
 }
 

@@ -140,7 +140,7 @@ export function placeFor(script: string): RunPlace {
   try {
     const { config, acts } = JSON.parse(script) as { config: Config; acts?: unknown };
     if (config.protocol) return "protocol";
-    if (config.program || config.host === "tester") return "labs";
+    if (config.program) return "labs";
     if (config.others?.replica) return "shards";
     if (config.workers > 0 && (config.servers === 0 || /"do":"submit"/.test(JSON.stringify(acts)))) return "mapreduce";
     const isService = config.servers <= PLACES.kv.config.servers || config.service === "versions";

@@ -30,7 +30,7 @@ export const FULL_PAGES: Readonly<Record<FullPage, Content>> = {
   },
   experiment: {
     load: () => import("../../features/experiment/experiment.js"),
-    draw: ({ theme }) => html`<sb-experiment .theme=${theme}></sb-experiment>`,
+    draw: () => html`<sb-experiment></sb-experiment>`,
   },
   logs: {
     // The section holds log patterns.

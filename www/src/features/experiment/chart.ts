@@ -14,6 +14,7 @@ const TICKS = [10_000, 30_000, 100_000, 300_000, 1_000_000, 3_000_000, MAX_DOWNT
 const SHARES = [0, 0.25, 0.5, 0.75, 1];
 /** The width in pixels below which only every second tick has room. */
 const NARROW = 480;
+const CHARACTER_WIDTH = 7.5;
 
 /** Fires `sb-trial` with the trial that the user clicks. */
 @customElement("sb-downtime-chart")
@@ -116,12 +117,12 @@ export class DowntimeChart extends Styled {
 
   #drawPaper({ settings }: Series) {
     const { median, worst } = paperOn(settings.electionTimeout)?.reported ?? {};
-    const point = (name: string, downtime: number | undefined, share: number) =>
+    const point = (downtime: number | undefined, share: number) =>
       downtime === undefined
         ? nothing
         : svg`<path class="point" d="M${this.#x(downtime)},${this.#y(share) - 7}l7,7l-7,7l-7,-7z" />
-            ${this.#drawLabel(downtime, share + 0.03, `Paper: ${name} ${downtimeText(downtime)}`, "ink")}`;
-    return [point("median", median, 0.5), point("worst", worst, 1)];
+            ${this.#drawLabel(downtime, share + 0.03, `Paper: ${downtimeText(downtime)}`, "ink")}`;
+    return [point(median, 0.5), point(worst, 1)];
   }
 
   #drawPointed(series: Series) {
@@ -136,8 +137,8 @@ export class DowntimeChart extends Styled {
   /** Writes beside a point, on the side where the text has room. */
   #drawLabel(downtime: number, share: number, text: string, kind: string) {
     const x = this.#x(downtime);
-    const isLeft = x + 10 + text.length * 7 > this.size.width;
-    return svg`<text class="label ${kind}" x=${isLeft ? Math.max(x - 10, text.length * 7) : x + 10} y=${this.#y(share)}
+    const isLeft = x + 10 + text.length * CHARACTER_WIDTH > this.size.width;
+    return svg`<text class="label ${kind}" x=${isLeft ? Math.max(x - 10, text.length * CHARACTER_WIDTH) : x + 10} y=${this.#y(share)}
       text-anchor=${isLeft ? "end" : "start"}>${text}</text>`;
   }
 }

@@ -4,7 +4,7 @@ import { count } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
 import { customElement } from "lit/decorators.js";
 import type { Trial } from "../../model/election-trial.js";
-import { textOf } from "../../ui/dom/dom.js";
+import { send, textOf } from "../../ui/dom/dom.js";
 import { Styled } from "../../ui/panel.js";
 import { statusOf } from "../../ui/search-panel.js";
 import { finish } from "../lessons/progress.js";
@@ -25,10 +25,10 @@ import { experimentStyle } from "./style.js";
 import { LATENCIES, Trials } from "./trials.js";
 
 const NAME = "experiment/election-timeouts";
-/** The limits of a time-out in milliseconds. The set-up of a trial takes 6 ms, and a trial ends after 10 s. */
-const MIN_TIMEOUT_MS = 10;
+/** The limits of a time-out in milliseconds. A shorter one could run out before the leader's last heartbeat arrives. */
+const MIN_TIMEOUT_MS = 12;
 const MAX_TIMEOUT_MS = 5_000;
-const SLOWEST_SHOWN = 4;
+const SLOWEST_SHOWN = 3;
 
 // Both outlive the element, so that they are still there when the user comes back from watching a trial.
 const trials = new Trials();
@@ -51,7 +51,7 @@ export class Experiment extends Styled {
 
   async #watch(series: Series, { seed }: Trial): Promise<void> {
     const link = await trials.linkTo(series, seed);
-    if (link) location.hash = link;
+    if (link) send(this, "sb-go", link);
   }
 
   readonly #onSubmit = (event: SubmitEvent) => {

@@ -13,7 +13,7 @@ export const experimentStyle = css`
     align-items: start;
   }
   header, .differences { grid-column: 1 / -1; }
-  header p { max-width: 78ch; margin: 0; color: var(--soft); font-size: 15px; }
+  header p { max-width: 100ch; margin: 0; color: var(--soft); font-size: 15px; }
   a { color: var(--accent); }
   h1 { font-size: 26px; line-height: 1.25; margin: 6px 0; }
   h2 { font-size: 15px; color: var(--ink); }
@@ -25,7 +25,8 @@ export const experimentStyle = css`
   .verdict.right { border-color: var(--good); }
   .range { display: grid; grid-template-columns: 1fr 1fr auto; gap: 8px; align-items: end; margin-bottom: 12px; }
   .switch { display: flex; gap: 8px; align-items: center; min-height: max(32px, var(--touch)); margin-top: 6px; }
-  .status { min-height: 50px; }
+  .status { min-height: 50px; margin-top: 8px; }
+  tr > :last-child { padding: 3px 0 3px 8px; }
   table { margin: 4px 0 14px; font-size: 13px; }
   td, th { vertical-align: middle; padding: 3px 12px 3px 0; }
   tbody tr { border-top: 1px solid var(--line); }

@@ -57,15 +57,15 @@ for (const size of PHONE_IN_PROOFS) {
       await lab.send("C1", operation);
       return (await lab.replied("C1", told))[2];
     };
-    expect(await reply("cas x nothing 1")).toBe("done");
+    expect(await reply("cas x nothing 1")).toBe("ok");
     expect(await reply("cas x 2 3")).toBe("not equal");
     // An example is written into the line, to be changed there.
     await page.getByRole("button", { name: "Example: cas x 1 2" }).click();
     expect(await page.getByRole("textbox", { name: "Operation" }).inputValue()).toBe("cas x 1 2");
-    expect(await reply("cas x 1 4")).toBe("done");
+    expect(await reply("cas x 1 4")).toBe("ok");
     expect(await reply("get x")).toBe("4");
-    expect(await reply("delete x")).toBe("done");
-    expect(await reply("put x 1 at 0")).toBe("done");
+    expect(await reply("delete x")).toBe("ok");
+    expect(await reply("put x 1 at 0")).toBe("ok");
     await page.getByText("The value is “1 at 0”, because keys have no versions here.").waitFor();
   });
 

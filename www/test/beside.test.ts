@@ -28,7 +28,16 @@ test("a branch is compared with the one that it left, the first one with the lat
 });
 
 test("an entry is compared with the one at its index in the other run", () => {
-  const entry = (index: number, term: number, text: string): Entry => ({ index, term, text, client: 5, number: index });
+  const entry = (index: number, term: number, text: string): Entry => ({
+    index,
+    term,
+    text,
+    client: 5,
+    number: index,
+    life: 1,
+    key: null,
+    outcome: null,
+  });
   const row = (first: number, commitIndex: number, ...entries: Entry[]): LogRow => ({
     lost: null,
     server: 0,

@@ -18,6 +18,10 @@ const flight = (change: Partial<Flight> = {}): Flight => ({
   term: 1,
   text: "",
   sentIn: 1,
+  operation: null,
+  answer: null,
+  entries: null,
+  snapshot: null,
   ...change,
 });
 const A = { x: 0, y: 0 };

@@ -2,7 +2,16 @@ import type { LogRow } from "splitbrain";
 import { describe, expect, it } from "vitest";
 import { describeLosses } from "../src/model/lost.js";
 
-const entry = (index: number, term: number) => ({ index, term, text: "put x 1", client: null, number: null });
+const entry = (index: number, term: number) => ({
+  index,
+  term,
+  text: "put x 1",
+  client: null,
+  number: null,
+  life: null,
+  key: null,
+  outcome: null,
+});
 const entries = (terms: readonly number[], from = 1) => terms.map((term, i) => entry(from + i, term));
 
 /** A server whose log has these terms, and had others from an index on. */

@@ -25,7 +25,9 @@ const way: Way = {
     { node: 1, done: false, ...at(12) },
     { node: 0, done: true, ...at(18) },
   ],
-  returned: { reply: "done", ...at(20) },
+  returned: { reply: "ok", kind: "ok", ...at(20) },
+  asked: true,
+  path: [],
 };
 const name = (node: number) => ["S1", "S2", "S3", "C1"][node] ?? "?";
 const told = (one: Way) =>

@@ -217,7 +217,16 @@ describe("logs", () => {
     commitIndex,
     lastApplied: commitIndex,
     durableIndex: terms.length,
-    entries: terms.map((term, i) => ({ index: i + 1, term, text: "", client: null, number: null })),
+    entries: terms.map((term, i) => ({
+      index: i + 1,
+      term,
+      text: "",
+      client: null,
+      number: null,
+      life: null,
+      key: null,
+      outcome: null,
+    })),
     lost: null,
   });
   test("an entry that will not stand is found, whichever log is longer", () => {

@@ -1,7 +1,8 @@
 // The one object through which the page uses the engine. It joins the parts, each of which documents its own methods, and forwards to
 // them. The engine alone decides what happens next.
 
-import type { Action, Config, JobInput, Micros, NodeId } from "splitbrain";
+import type { Action, Config, JobInput, MachineQuery, Micros, NodeId, OperationId, ReplyDrop, Way } from "splitbrain";
+import { WINDOW } from "../model/log-window.js";
 import type { RunPosition } from "../model/narration.js";
 import type { SlowStretch } from "../model/pace.js";
 import type { Notice, View } from "../model/view.js";
@@ -14,6 +15,7 @@ import { RunLoader } from "./run-loader.js";
 import type { SuspendedRun } from "./session-run.js";
 import { type ActiveStory, StoryGuard } from "./story-guard.js";
 import { ViewStore } from "./view-store.js";
+import type { Ask } from "./worker/contract.js";
 
 export { Handled } from "./notices.js";
 
@@ -23,8 +25,20 @@ const FORESEE_BUDGET_MS = 5_000;
 export class Connection {
   /** The first log index in view, or "latest" for the end of the logs. */
   logsFrom: number | "latest" = "latest";
+  /** The number of log indexes in view. */
+  logsCount = WINDOW;
   /** The number of client operations in the view. They take time to collect, so only a panel that shows them asks for them. */
   operations = 0;
+  /** The number of operations that the user asked for and that stay in the view, however many a load has made since. */
+  askedOperations = 0;
+  /** An operation that stays in the view as long as the engine keeps it. */
+  pinned: OperationId | null = null;
+  /** The keys that the view has of each server's state machine; null for no state machines. */
+  machines: MachineQuery | null = null;
+  /** The range of time for which the view has the clients' history; null for none. */
+  history: Ask["history"] = null;
+  /** The system that the user looks at, which the hint suits. */
+  focus: Ask["focus"] = null;
   /** Whether the view has the attempts at tasks; again only a panel that shows them asks for them. */
   attempts = false;
   /** Whether the view has how clients were served over time. */
@@ -167,6 +181,16 @@ export class Connection {
     void this.refresh();
   }
 
+  /** Moves the window of the logs to an operation's entries. If they lie too far apart, it shows the last one. */
+  showLogsOf({ logged }: Way): void {
+    if (logged.length === 0) return;
+    const indexes = logged.map(({ index }) => index);
+    const last = Math.max(...indexes);
+    const first = Math.max(Math.min(...indexes), last - this.logsCount + 1);
+    const margin = Math.ceil((this.logsCount - (last - first + 1)) / 2);
+    this.showLogs(Math.max(1, first - margin));
+  }
+
   // Opening runs
 
   readonly start = (changes?: Partial<Config>) => this.#loader.start(changes);
@@ -205,6 +229,7 @@ export class Connection {
   }
 
   readonly enact = (...actions: Action[]) => this.#editor.enact(actions, () => this.acted(actions));
+  readonly dropNextReply = (how: ReplyDrop | null = {}) => this.#editor.dropNextReply(how);
   readonly actWhen: RunEditor["actWhen"] = (...all) => this.#editor.actWhen(...all);
   readonly submit = (job: JobInput) => this.#editor.submit(job);
   readonly tryJob = (job: JobInput) => this.#editor.tryJob(job);

@@ -1,7 +1,7 @@
 // Changes the open run: actions, jobs and branches.
 
 import { savedMoment } from "@splitbrain/shared/saved-run.js";
-import type { Action, JobInput, ScriptProblem } from "splitbrain";
+import type { Action, JobInput, ReplyDrop, ScriptProblem } from "splitbrain";
 import type { View } from "../model/view.js";
 import { type CallQueue, LONG_CALL_MS, type Run } from "./call-queue.js";
 import type { Notices } from "./notices.js";
@@ -57,6 +57,15 @@ export class RunEditor {
       this.notices.setBusy(null);
       return false;
     });
+  }
+
+  /** Has the engine drop the next answer to a client, if the lesson's task allows that. `null` withdraws the request. */
+  dropNextReply(how: ReplyDrop | null): Promise<void> {
+    // Which message and which server it will be is not known yet.
+    const actions: Action[] = [{ do: "flight", flight: 0, fate: "drop" }];
+    if (how?.isolate) actions.push({ do: "isolate", node: this.store.view?.frame.leader ?? 0 });
+    if (how !== null && !this.stories.allows(actions)) return Promise.resolve();
+    return this.queue.exclusive("dropping the next reply", () => this.#changeRun((run) => run.dropNextReply(how)));
   }
 
   /** Applies actions in order. The achievements that follow are announced. Without an open story, the run becomes the visitor's own. */

@@ -1,6 +1,5 @@
 // Holds the current `View`. The engine sends only what the view lacks, so this builds each request and merges each answer.
 
-import { WINDOW } from "../model/log-window.js";
 import type { View } from "../model/view.js";
 import type { Consent } from "./consent.js";
 import { joinMarks, joinSteps, MAX_STEPS } from "./join.js";
@@ -11,7 +10,11 @@ const MAX_STEPS_WHILE_PLAYING = 400;
 const MIN_LOOK_AHEAD = 300_000;
 
 /** What decides the contents of a request. `Connection` documents the fields. */
-interface Wanted extends Readonly<Pick<Ask, "operations" | "attempts" | "service">> {
+interface Wanted
+  extends Readonly<
+    Pick<Ask, "focus" | "operations" | "askedOperations" | "pinned" | "machines" | "history" | "attempts" | "service">
+  > {
+  readonly logsCount: number;
   readonly logsFrom: number | "latest";
   readonly playing: boolean;
   readonly auto: boolean;
@@ -45,15 +48,23 @@ export class ViewStore {
    * automatic speed, a look ahead. `whole` asks for the panels' data too, and not only the cluster's state.
    */
   ask(whole: boolean, view = this.view): Ask {
-    const { logsFrom, operations, attempts, service, playing, auto } = this.wanted;
+    const { logsFrom, logsCount, operations, askedOperations, pinned, machines, history, attempts, service } =
+      this.wanted;
+    const { focus, playing, auto } = this.wanted;
     // Without a view, -1 matches no branch.
     const branch = view?.frame.moment.branch ?? -1;
     return {
       whole,
-      logs: { from: logsFrom, count: WINDOW },
+      focus,
+      logs: { from: logsFrom, count: logsCount },
       steps: { branch, after: view?.steps.at(-1)?.number ?? 0, limit: playing ? MAX_STEPS_WHILE_PLAYING : MAX_STEPS },
       marks: { branch, from: view?.marks.length ?? 0 },
       operations,
+      askedOperations,
+      // The caller may have pinned a whole `Way`.
+      pinned: pinned && { client: pinned.client, life: pinned.life, number: pinned.number },
+      machines,
+      history,
       attempts,
       service,
       ahead: playing && auto && (view?.ahead?.until ?? 0) - (view?.now ?? 0) < MIN_LOOK_AHEAD,
@@ -80,6 +91,7 @@ export class ViewStore {
    */
   take(answer: Answer, now: number = answer.frame.moment.at, before: View["before"] = null): void {
     const old = this.view;
+    if (answer.changed) this.restorable = { script: answer.changed.script, programs: this.programs };
     const { frame } = answer;
     // An answer has the panels' data only if they were asked for, and `changed` only if the run was opened or changed.
     const panels = answer.panels ?? old;

@@ -6,6 +6,7 @@ import type {
   Attempt,
   Branch,
   Check,
+  ClientHistory,
   Config,
   Feat,
   Frame,
@@ -14,6 +15,7 @@ import type {
   Node,
   Rule,
   Service,
+  StateMachine,
   ToldStep,
   Way,
 } from "splitbrain";
@@ -38,6 +40,10 @@ export interface View {
   readonly branches: readonly Branch[];
   /** The latest operations of clients, newest first, if a panel has asked for them. */
   readonly operations: readonly Way[];
+  /** The snapshot, some keys and the session table of each server, if a panel has asked for them. */
+  readonly machines: readonly StateMachine[];
+  /** The operations in a range of time, with their linearization points, if a panel has asked for them. */
+  readonly history: ClientHistory | null;
   /** The attempts at the tasks of the job, oldest first, if a panel has asked for them. */
   readonly attempts: readonly Attempt[];
   /** How clients were served over time, if it is shown. */

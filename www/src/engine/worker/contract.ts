@@ -1,7 +1,7 @@
 // The contract between the page and a worker: all that the page may ask, and what comes back. The other files of this folder run in the
 // worker, and the page imports none of them.
 
-import type { Ahead, Config, Frame, Mark, ToldStep } from "splitbrain";
+import type { Ahead, Config, Frame, MachineQuery, Mark, Micros, OperationId, ToldStep } from "splitbrain";
 import type * as exported from "splitbrain/extras";
 import type { View } from "../../model/view.js";
 import type { additions } from "./extras.js";
@@ -18,6 +18,8 @@ export interface Text {
 
 /** What an answer holds besides the frame. */
 export interface Ask {
+  /** The system that the hint should suit. */
+  focus: "raft" | "kv" | "mapreduce" | null;
   /** The window of log indexes in view. */
   logs: { from: number | "latest"; count: number };
   /** At most `limit` steps after this number. The page has the earlier ones. */
@@ -26,6 +28,14 @@ export interface Ask {
   marks: { branch: number; from: number };
   /** The number of client operations. */
   operations: number;
+  /** The number of further operations that the user asked for. */
+  askedOperations: number;
+  /** One more operation. */
+  pinned: OperationId | null;
+  /** The keys that are wanted of each server's state machine. */
+  machines: MachineQuery | null;
+  /** The range of time whose operations are wanted, and their largest number. */
+  history: { from: Micros; to: Micros; limit: number } | null;
   /** How clients were served over time. */
   service: boolean;
   /** The attempts at the job's tasks. */
@@ -41,7 +51,10 @@ export interface Answer {
   done: boolean;
   fraction: number;
   /** What the panels show, if it is wanted now. */
-  panels?: Pick<View, "logs" | "checks" | "rules" | "feats" | "branches" | "operations" | "attempts" | "service">;
+  panels?: Pick<
+    View,
+    "logs" | "checks" | "rules" | "feats" | "branches" | "operations" | "attempts" | "service" | "machines" | "history"
+  >;
   steps?: { branch: number; after: number; list: ToldStep[] };
   marks?: { branch: number; from: number; list: Mark[] };
   /** The run after a change: its configuration, and its script, from which a new engine can be started. */

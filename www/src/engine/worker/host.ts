@@ -20,8 +20,13 @@ const AHEAD_BUDGET_MS = 5;
 /** The size of a log in bytes at which servers take a snapshot. It is reached after some thirty operations. */
 const SNAPSHOT_NEAR = 1_500;
 
+/** Rounds a time that was computed from pixels to one that the engine accepts. */
+const wholeTime = (at: number): Micros => Math.min(Math.max(0, Math.round(at)), Number.MAX_SAFE_INTEGER);
+
 export class Host {
   #playground: Playground | undefined;
+  /** Whether the last answer said that a reply is to be dropped. */
+  #wasDropping = false;
 
   /** Lets the page call any method of the open run. An error after which the engine is unusable gets the name `TRAP`. */
   readonly run = new Proxy({} as Playground & ProxyMarked, {
@@ -54,7 +59,7 @@ export class Host {
     return guarded(() => {
       this.#replaceRun(Playground.open(config));
       const engine = this.#openRun();
-      const settleUntil = config.protocol ? 0 : SETTLE_WITHIN;
+      const settleUntil = config.protocol || (config.servers === 0 && config.workers > 0) ? 0 : SETTLE_WITHIN;
       for (let at = SETTLE_STRIDE; at <= settleUntil && engine.frame().leader === null; at += SETTLE_STRIDE) {
         // 1000 is the budget in real milliseconds.
         engine.runUntil(at, 1000);
@@ -118,7 +123,10 @@ export class Host {
     const engine = this.#openRun();
     const frame = engine.frame();
     const answer: Answer = { frame, done: true, fraction: 1 };
-    if (changed) answer.changed = { config: engine.config(), script: engine.script() };
+    // The engine records the drop of a reply by itself, which changes the run as an action does.
+    const hasDropped = this.#wasDropping && frame.dropping === null;
+    this.#wasDropping = frame.dropping !== null;
+    if (changed || hasDropped) answer.changed = { config: engine.config(), script: engine.script() };
     // The notable events that will follow if the user does nothing more to the cluster.
     if (ask.ahead) answer.ahead = engine.ahead(frame.moment.at + HORIZON, AHEAD_BUDGET_MS);
     if (!ask.whole) return answer;
@@ -133,7 +141,13 @@ export class Host {
       rules: engine.rules(),
       feats: engine.feats(),
       branches: engine.branches(),
-      operations: ask.operations > 0 ? engine.operations(ask.operations) : [],
+      operations: engine.operationsWith(ask.operations, {
+        asked: ask.askedOperations,
+        pinned: ask.pinned ?? undefined,
+      }),
+      machines: ask.machines ? engine.stateMachines(ask.machines) : [],
+      history:
+        ask.history && engine.clientHistory(wholeTime(ask.history.from), wholeTime(ask.history.to), ask.history.limit),
       attempts: ask.attempts ? engine.attempts() : [],
       service: ask.service ? engine.service() : null,
     };

@@ -147,3 +147,10 @@ test.for([
   const { script, end, questions } = engine.story(named(name).text);
   expect(runAt(script, end).why(questions[0]?.decidedStep ?? 0)[0]?.text).toMatch(sentence);
 });
+
+test.for([
+  ["mapreduce/reduce-after-maps", "The rule “Reduce after all maps” was switched off."],
+  ["mapreduce/backup", "W1 now works at 100 % of its usual speed."],
+] as const)("the solution of %s says which setting it changes", SLOW, ([name, deed]) => {
+  expect(engine.story(named(name).text).goal?.deeds).toEqual([deed]);
+});

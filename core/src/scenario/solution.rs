@@ -1,11 +1,14 @@
 //! Describes the solution of a goal in sentences, for a user who does not know the scenario language.
 
 use super::run::Played;
+use crate::cluster::act::Act;
 use crate::cluster::member::phrases::upper;
+use crate::cluster::roster::Roster;
 use crate::cluster::watch::Watch;
 use crate::describe::describe_step;
 use crate::sim::Cause;
 use crate::sim::timeline::Timeline;
+use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -18,14 +21,33 @@ impl Played {
     pub fn describe_actions(&self, after: u64) -> Result<Vec<String>, String> {
         let script = self.timeline.saved_run();
         let saved = script.saved;
+        let acts = script.acts.clone();
         let mut run = Timeline::<Watch>::from_saved_run(script)?;
         let mut sentences = Vec::new();
         while run.now().step < saved.step && run.step(saved.at) {
             let step = run.world().last_step();
             if step.number > after && matches!(step.cause, Cause::Action(_)) {
-                sentences.push(upper(&describe_step(step, run.subject().roster()).text));
+                let roster = run.subject().roster();
+                let recorded = acts.iter().rfind(|recorded| recorded.after < step.number);
+                let setting = recorded.and_then(|recorded| describe_setting(&recorded.act, roster));
+                sentences.push(setting.unwrap_or_else(|| upper(&describe_step(step, roster).text)));
             }
         }
         Ok(sentences)
+    }
+}
+
+/// Describes an action that changes a setting; none for other actions. The step of such an action has only a node's whole new
+/// configuration, which does not say what was changed.
+fn describe_setting(act: &Act, roster: Roster) -> Option<String> {
+    match act {
+        Act::Rule { rule, on } => {
+            let state = if *on { "on" } else { "off" };
+            Some(format!("The rule “{}” was switched {state}.", upper(&rule.replace('-', " "))))
+        }
+        Act::Speed { node, percent } => {
+            Some(format!("{} now works at {percent} % of its usual speed.", roster.name(*node)))
+        }
+        _ => None,
     }
 }

@@ -91,6 +91,9 @@ export const catalogueStyle = css`
     min-height: max(36px, var(--touch));
     margin-bottom: 14px;
   }
+  ::placeholder {
+    color: var(--soft);
+  }
   nav a {
     display: flex;
     align-items: center;
@@ -109,7 +112,6 @@ export const catalogueStyle = css`
   nav a[aria-current] {
     border-color: var(--accent);
     color: var(--accent);
-    font-weight: 600;
   }
   section,
   section + section {
@@ -214,7 +216,7 @@ export const catalogueStyle = css`
   .about {
     display: -webkit-box;
     -webkit-box-orient: vertical;
-    -webkit-line-clamp: 4;
+    -webkit-line-clamp: 6;
     overflow: hidden;
   }
   .foot {

@@ -150,7 +150,7 @@ export class Learn extends Connected {
     const all = lessonsIn(catalogue);
     const verb = done.size > 0 || last !== null ? "Continue" : "Start";
     return html`<div class="opening"><div><h1>Learn by predicting what happens</h1>
-        <p>Each lesson stops a real cluster at a decisive moment and asks what comes next. The run gives the answer, and then you take over.</p></div>
+        <p>Each lesson stops a running cluster at a decisive moment and asks what comes next. The run gives the answer, and then you take over.</p></div>
       <div class="box resume">${
         next
           ? html`<div><span class="fine">${next.chapter.title} · ${minutes(next.story)} min</span><span class="title">${next.story.title}</span></div>

@@ -12,19 +12,22 @@ import { watch } from "./quiz.js";
 export interface Lesson {
   readonly story: Listed;
   readonly chapter: Chapter;
-  /** Its number in the chapter, from 1. */
+  /** Its number among the chapter's lessons, or among its challenges, from 1. */
   readonly number: number;
+  /** How many of those the chapter has. */
+  readonly of: number;
 }
 
 /** The lessons of all chapters in order. */
 export function lessons({ course, stories }: Pick<Listing, "course" | "stories">): Lesson[] {
   const named = new Map(stories.map((story) => [story.name, story]));
-  return course.flatMap((chapter) =>
-    chapter.lessons.flatMap((name, i) => {
-      const story = named.get(name);
-      return story ? [{ story, chapter, number: i + 1 }] : [];
-    }),
-  );
+  return course.flatMap((chapter) => {
+    const all = chapter.lessons.flatMap((name) => named.get(name) ?? []);
+    return all.map((story) => {
+      const alike = all.filter((other) => isChallenge(other) === isChallenge(story));
+      return { story, chapter, number: alike.indexOf(story) + 1, of: alike.length };
+    });
+  });
 }
 
 export const addressOf = ({ name }: Pick<Listed, "name">): string => STORY + name;
@@ -40,19 +43,23 @@ export const isChallenge = ({ questions, goal }: Pick<Listed, "questions" | "goa
 export const firstUnfinished = (all: readonly Lesson[], { done }: Pick<Progress, "done">): Lesson | null =>
   all.find(({ story }) => !done.has(story.name)) ?? null;
 
-/** The words read in a minute, and the seconds that a question or a task takes. */
+/** The words read in a minute, and the seconds that a question, a task and each line of its solution take. */
 const WORDS_PER_MINUTE = 160;
 const SECONDS_PER_QUESTION = 25;
 const SECONDS_PER_TASK = 60;
+const SECONDS_PER_SOLUTION_LINE = 10;
 
 /** About how many minutes a story takes. */
 export function minutes({ text, questions, goal }: Pick<Listed, "text" | "questions" | "goal">): number {
   // Counts the words of the lines that the reader sees: narration (`>`), questions, answers and the task.
   const words = (text.match(/^(?:>|question|answer|goal) .*$/gm) ?? []).join(" ").split(/\s+/).length;
-  return Math.max(
-    1,
-    Math.round(words / WORDS_PER_MINUTE + (questions * SECONDS_PER_QUESTION + (goal ? SECONDS_PER_TASK : 0)) / 60),
-  );
+  const solution =
+    text
+      .split(/^solution$/m)[1]
+      ?.trim()
+      .split("\n") ?? [];
+  const task = goal ? SECONDS_PER_TASK + solution.length * SECONDS_PER_SOLUTION_LINE : 0;
+  return Math.max(1, Math.round(words / WORDS_PER_MINUTE + (questions * SECONDS_PER_QUESTION + task) / 60));
 }
 
 /**

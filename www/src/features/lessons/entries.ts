@@ -62,7 +62,9 @@ const HEADINGS = new Map([
 
 const folderOf = ({ name }: Listed) => name.slice(0, name.indexOf("/"));
 
-function entryOf(story: Listed, label = story.paper, about = story.claim): Entry {
+const firstSentence = (text: string) => text.split(/(?<=\.) /)[0] ?? "";
+
+function entryOf(story: Listed, label = story.paper, about = firstSentence(story.claim)): Entry {
   const { name, title, text } = story;
   return { name, address: addressOf(story), title, label, about, minutes: minutes(story), text: `${name} ${text}` };
 }

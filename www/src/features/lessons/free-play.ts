@@ -33,6 +33,9 @@ export class FreePlay extends Styled {
     details > :not(summary) {
       margin: 0 20px 14px;
     }
+    .fine {
+      white-space: nowrap;
+    }
     ul {
       display: grid;
       grid-template-columns: repeat(auto-fill, minmax(min(250px, 100%), 1fr));

@@ -20,6 +20,7 @@ export const narratorStyle = css`
   header span {
     flex: 1;
     min-width: 0;
+    text-align: center;
   }
   a {
     color: var(--accent);
@@ -57,6 +58,7 @@ export const narratorStyle = css`
     display: block;
     height: 3px;
     margin-bottom: 10px;
+    scroll-margin-top: 4px;
   }
   .words p,
   sb-answer,

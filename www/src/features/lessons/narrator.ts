@@ -4,7 +4,7 @@ import { html, nothing } from "lit";
 import { customElement } from "lit/decorators.js";
 import type { Action } from "splitbrain";
 import { isReached } from "../../model/narration.js";
-import { send } from "../../ui/dom/dom.js";
+import { isNarrow, send } from "../../ui/dom/dom.js";
 import { Panel } from "../../ui/panel.js";
 import { type Card, cardOf, suggestion } from "./card.js";
 import { addressOf, isChallenge, type Lesson, sectionOf } from "./contents.js";
@@ -83,11 +83,14 @@ export class Narrator extends Panel {
     const scene = card.shows === "verdict" ? card.given.scene : story.sceneAt(this.view);
     const key = `${story.title} ${card.shows} ${scene} ${isEnd(card)} ${story.judged?.state === "failed"}`;
     if (key === this.#contentKey) return;
+    // A phone has little room, so the header and the title scroll away once they have been read.
+    const skipsTitle = isNarrow() && this.#contentKey.startsWith(`${story.title} `);
     this.#contentKey = key;
     if (isEnd(card)) send(this, "sb-select", null);
-    if (this.#isEmbedded) this.scrollTop = 0;
+    if (this.#isEmbedded) return;
+    const top = (skipsTitle && this.renderRoot.querySelector("progress")) || this;
     // The elements within the card draw themselves after it.
-    else requestAnimationFrame(() => this.scrollIntoView({ block: "start" }));
+    requestAnimationFrame(() => top.scrollIntoView({ block: "start" }));
   }
 
   override render() {
@@ -129,7 +132,7 @@ export class Narrator extends Panel {
   #header({ context, paper, report }: OpenStory) {
     const { lesson, previous, next } = context;
     return html`<header>${backLink(context)}
-      <span>${lesson ? `${lesson.chapter.title} · ${lesson.number} of ${lesson.chapter.lessons.length}` : html`${paper}${reportLink(report)}`}</span>
+      <span>${lesson ? `${isChallenge(lesson.story) ? "Challenge" : lesson.chapter.title} ${lesson.number}/${lesson.of}` : html`${paper}${reportLink(report)}`}</span>
       <button class="link" title="Keep the run, and play with it as you like" @click=${() => this.connection.endStory()}>Free play</button>
       ${turnLink("Previous", previous)}${turnLink("Next", next)}</header>`;
   }

@@ -30,6 +30,12 @@ export class Answer extends Connected {
         font-size: 13.5px;
         color: var(--soft);
       }
+      .decision {
+        padding: 8px 12px;
+        border-radius: 8px;
+        background: var(--lit);
+        scroll-margin-bottom: 64px;
+      }
       .card {
         margin-bottom: 10px;
       }
@@ -69,29 +75,32 @@ export class Answer extends Connected {
       <div role="status">
         ${
           chosen && !chosen.right
-            ? html`<p class="card hold"><span class="mark">✗ You said:</span> ${chosen.text}${drawExplanation(chosen.why)}</p>`
+            ? html`<p class="card hold"><span class="mark">✗ You said:</span> ${chosen.text}${this.hasGoneToStep ? nothing : drawExplanation(chosen.why)}</p>`
             : nothing
         }
         <p class="card good"><span class="mark">${chosen?.right ? "✓ Right." : "What happened:"}</span> ${right?.text}${drawExplanation(right?.why)}</p>
       </div>
-      ${step && (this.hasGoneToStep || !right?.why) && hasDecidingStep(question) ? html`<p class="why">Decided at ${seconds(step.at)}: ${step.text}</p>` : nothing}
-      <div class="row way-on"><slot></slot>${
-        hasDecidingStep(question)
-          ? html`<button title="Go back to the step that decided it" ?disabled=${!step} @click=${this.#goToDecision}>Show me where and why</button>`
-          : nothing
-      }</div></div>`;
+      ${step && this.hasGoneToStep ? html`<p class="decision" role="status"><b>Decided at ${seconds(step.at)}:</b> ${step.text}</p>` : nothing}
+      <div class="row way-on"><slot></slot>${hasDecidingStep(question) ? this.#drawWhy() : nothing}</div></div>`;
   }
 
-  /** Moves the run to the step that decided the question, follows the operation that the step is about, and shows the step's causes. */
-  readonly #goToDecision = async () => {
-    const { decidingStep: step, connection } = this;
-    if (!step) return;
+  /** Draws the button that goes to the deciding step, and then lists that step's causes. */
+  #drawWhy() {
+    const { decidingStep: step, hasGoneToStep } = this;
+    return html`<button ?disabled=${!step} title=${hasGoneToStep ? "Lists the steps that led to it" : "Go back to the step that decided it"}
+      @click=${() => step && (hasGoneToStep ? send(this, "sb-why", step.number) : this.#goTo(step))}
+      >${hasGoneToStep ? "Show its causes" : "Show me where and why"}</button>`;
+  }
+
+  /** Moves the run to a step, and follows the operation that the step is about. */
+  async #goTo(step: ToldStep) {
+    const { connection } = this;
     connection.pause();
     await connection.seek(step.at, step.number);
     this.hasGoneToStep = true;
-    const operation = connection.view?.operations.find((way) => hasStep(way, step.number));
-    if (operation)
-      send(this, "sb-follow", { client: operation.client, life: operation.life, number: operation.number });
-    send(this, "sb-why", step.number);
-  };
+    const way = connection.view?.operations.find((one) => hasStep(one, step.number));
+    if (way) send(this, "sb-follow", { client: way.client, life: way.life, number: way.number });
+    await this.updateComplete;
+    this.renderRoot.querySelector(".decision")?.scrollIntoView({ block: "nearest" });
+  }
 }

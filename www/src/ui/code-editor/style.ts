@@ -20,6 +20,7 @@ export const look = EditorView.theme({
     overflowX: "hidden",
   },
   ".cm-content": { caretColor: "var(--ink)", minHeight: "var(--editor-height, 150px)", padding: "6px 0" },
+  ".cm-gutter": { minHeight: "var(--editor-height, 150px)" },
   ".cm-gutters": {
     color: "var(--soft)",
     backgroundColor: "var(--sunk)",

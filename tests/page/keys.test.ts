@@ -30,7 +30,7 @@ test("space plays and pauses, arrows step, and letters open what they name", asy
   await lab.playButton("Play").waitFor();
 
   await keyboard.press("f");
-  await page.getByRole("menu", { name: "Break something" }).waitFor();
+  await page.getByRole("menu").waitFor();
   await keyboard.press("ArrowDown");
   await keyboard.press("Escape");
   await until(
@@ -53,53 +53,52 @@ test("space plays and pauses, arrows step, and letters open what they name", asy
       `Escape closes ${name}`,
     );
   }
-  for (const [i, name] of [
-    "Logs",
-    "Key/value",
-    "History",
-    "MapReduce",
-    "Checks",
-    "Steps",
-    "Rules",
-    "Stories",
-    "Labs",
-  ].entries()) {
-    await keyboard.press(String(i + 1));
-    await page.getByRole("tab", { name, selected: true }).waitFor();
+  for (const [key, name] of [
+    ["3", "History"],
+    ["5", "Checks"],
+    ["6", "Steps"],
+    ["7", "Rules"],
+  ] as const) {
+    await keyboard.press(key);
+    await lab.section(name).waitFor();
+    await keyboard.press(key);
+    await lab.section(name).waitFor({ state: "detached" });
   }
-  const speed = page.getByRole("slider", { name: "Speed" });
+  const hasSpeed = (wanted: (value: string) => boolean, claim: string) =>
+    until(() => lab.speed.inputValue(), wanted, claim);
+  expect(await lab.speed.inputValue()).toBe("auto");
   // The first press leaves the pace that follows the events, so it sets what the next ones are compared with.
-  const auto = page.getByRole("button", { name: "auto" });
-  expect(await auto.getAttribute("aria-pressed")).toBe("true");
   await keyboard.press(",");
-  await until(
-    () => auto.getAttribute("aria-pressed"),
-    (pressed) => pressed === "false",
-    "a key sets a fixed speed",
-  );
-  const before = Number(await speed.inputValue());
+  const before = Number(await hasSpeed((value) => value !== "auto", "a key sets a fixed speed"));
   await keyboard.press(".");
-  await until(
-    () => speed.inputValue(),
-    (value) => Number(value) === before + 1,
-    ". is faster",
-  );
+  await hasSpeed((value) => Number(value) === before + 1, ". is faster");
   await keyboard.press(",");
-  await until(
-    () => speed.inputValue(),
-    (value) => Number(value) === before,
-    ", is slower",
-  );
+  await hasSpeed((value) => Number(value) === before, ", is slower");
   await keyboard.press("a");
-  await until(
-    () => auto.getAttribute("aria-pressed"),
-    (pressed) => pressed === "true",
-    "a lets the events set the pace",
-  );
+  await hasSpeed((value) => value === "auto", "a lets the events set the pace");
+  for (const [key, address] of Object.entries({
+    d: "#raft/service",
+    2: "#kv",
+    4: "#mapreduce",
+    8: "#learn",
+    9: "#your-raft",
+    v: "#logs",
+    0: "",
+  })) {
+    await keyboard.press("1");
+    await lab.stage.waitFor();
+    await keyboard.press(key);
+    await until(
+      async () => new URL(page.url()).hash,
+      (hash) => hash === address,
+      `${key} leads to “${address}”`,
+    );
+  }
 });
 
 test("a character is a key however a keyboard types it, and Ctrl leaves it to the browser", async ({ arrive }) => {
-  const { page } = await Lab.at(await arrive());
+  const lab = await Lab.at(await arrive());
+  const { page } = lab;
   const type = (key: string, how: Omit<KeyboardEventInit, "view">) =>
     page.evaluate(
       ([key, how]) => {
@@ -111,16 +110,16 @@ test("a character is a key however a keyboard types it, and Ctrl leaves it to th
     );
   // As in France and, with AltGr on Windows, in Switzerland.
   await type("6", { shiftKey: true });
-  await page.getByRole("tab", { name: "Steps", selected: true }).waitFor();
+  await lab.section("Steps").waitFor();
   await type("7", { ctrlKey: true, altKey: true, modifierAltGraph: true });
-  await page.getByRole("tab", { name: "Rules", selected: true }).waitFor();
+  await lab.section("Rules").waitFor();
   await type("S", {});
   await page.getByRole("dialog", { name: "Share this run" }).waitFor();
   await page.keyboard.press("Escape");
-  await type("1", { ctrlKey: true });
+  await type("7", { ctrlKey: true });
   await type("n", { metaKey: true });
   await type("F", { shiftKey: true });
-  await page.getByRole("tab", { name: "Rules", selected: true }).waitFor();
+  await lab.section("Rules").waitFor();
   expect((await page.getByRole("dialog").count()) + (await page.getByRole("menu").count())).toBe(0);
 });
 
@@ -133,7 +132,7 @@ test("after a click the keys are still the page's, also when the button has disa
     await keyboard.press("Space");
     await lab.playButton(before ? "Pause" : "Play").waitFor();
   };
-  await page.getByRole("tab", { name: "Steps" }).click();
+  await lab.show("Steps");
   await spaceToggles();
   await lab.server("S2").click();
   await spaceToggles();
@@ -146,17 +145,18 @@ test("after a click the keys are still the page's, also when the button has disa
   await page.getByRole("button", { name: "Close the inspector" }).click();
   await keyboard.press("w");
   await page.getByRole("button", { name: "Close why" }).press("Enter");
-  await keyboard.press("1");
-  await page.getByRole("tab", { name: "Logs", selected: true }).waitFor();
-  // The link opens the console, ready for typing.
-  await page.getByRole("button", { name: "Put a key" }).click();
+  await keyboard.press("5");
+  await lab.section("Checks").waitFor();
+  // The console unfolds ready for typing.
+  await lab.show("Console");
+  await page.getByRole("textbox", { name: "Operation" }).and(page.locator(":focus")).waitFor();
   await keyboard.type("put x 1");
   expect(await page.getByRole("textbox", { name: "Operation" }).inputValue()).toBe("put x 1");
 });
 
 test("keys typed into a field are text, not commands", async ({ arrive }) => {
   const lab = await Lab.at(await arrive());
-  await lab.show("Key/value");
+  await lab.show("Console");
   await lab.page.getByRole("textbox", { name: "Operation" }).focus();
   await lab.page.keyboard.type("put fish s? p");
   expect(await lab.page.getByRole("textbox", { name: "Operation" }).inputValue()).toBe("put fish s? p");
@@ -213,13 +213,15 @@ for (const size of EVERY_SIZE) {
     }
     expect(seen.at(-1)).toBe("outside");
     for (const place of [
-      /^header: Play/,
-      /^header: Speed/,
-      /^header: Share/,
+      /^time: Play/,
+      /^time: Speed/,
+      /^header: Key.value/,
+      /^header: (Share|Menu)/,
+      /^faults: More/,
       /^stage: Link/,
       /^stage: S\d/,
-      /^panels: Logs/,
-      /^timeline: Time/,
+      /^panels: Checks/,
+      /^time: Time/,
     ]) {
       expect(
         seen.some((stop) => place.test(stop)),
@@ -247,13 +249,14 @@ function focused(lab: Lab): Promise<string> {
       at = at.shadowRoot.activeElement;
       trail.push(at.localName);
     }
-    const part = trail.includes("sb-stage")
-      ? "stage"
-      : trail.includes("sb-timeline")
-        ? "timeline"
-        : at?.closest("header") || trail.includes("sb-break-menu")
-          ? "header"
-          : "panels";
+    const parts = {
+      "sb-stage": "stage",
+      "sb-timeline": "time",
+      "sb-time-bar": "time",
+      "sb-top-bar": "header",
+      "sb-fault-bar": "faults",
+    };
+    const part = Object.entries(parts).find(([element]) => trail.includes(element))?.[1] ?? "panels";
     const name = at?.getAttribute("aria-label") ?? at?.querySelector("title")?.textContent ?? at?.textContent ?? "";
     return `${part}: ${name.replace(/\s+/g, " ").trim()}`;
   });

@@ -10,7 +10,6 @@ test("a job of one's own gives the fingerprint in the browser that it gives nati
   const page = await arrive({ hash: `#run=${await encoded(json)}` });
   await page.getByRole("button", { name: "Run this code" }).click();
   const lab = await Lab.at(page);
-  await lab.show("MapReduce");
   await page.getByText("✓ The output equals the sequential run's.").waitFor();
   expect(await page.getByText(/the engine has changed/).count()).toBe(0);
   expect(await lab.now()).toBe(JSON.parse(json).saved.at);

@@ -7,14 +7,12 @@ import { type Arrive, PHONE_IN_PROOFS, test } from "./support/visit.js";
 
 /** Everything by which a person would tell one moment from another. */
 async function moment(lab: Lab) {
-  await lab.show("Logs");
-  await lab.page.getByRole("tabpanel").getByRole("img").first().waitFor();
   const logs = await lab.logs();
   const headline = await lab.page.getByRole("heading", { level: 1 }).textContent();
   await lab.show("Steps");
   await lab.page.getByRole("list", { name: "Steps" }).getByRole("listitem").first().waitFor();
   const steps = await lab.stepsAfter(0);
-  await lab.show("Key/value");
+  await lab.show("Console");
   const operations = await lab.page.getByRole("table", { name: "Operations of C1" }).innerText();
   return { now: await lab.now(), servers: await lab.servers(), logs, headline, steps, operations };
 }
@@ -29,7 +27,7 @@ function same(a: Awaited<ReturnType<typeof moment>>, b: typeof a) {
 /** A run in which things happened: writes, a crash, an election, more writes. Paused. */
 async function eventfulRun(lab: Lab) {
   await lab.realTime();
-  await lab.show("Key/value");
+  await lab.show("Console");
   await lab.send("C1", "put x 1");
   await lab.replied("C1", "put x 1");
   const old = await lab.leader();
@@ -114,28 +112,28 @@ test("the QR code holds the link, as large as the window if wanted, and a refuse
   expect(await page.getByRole("textbox", { name: "Link to copy" }).inputValue()).toBe(await link.inputValue());
 });
 
-test("a run with a job opens from its link", async ({ arrive }) => {
-  const mine = await Lab.at(await arrive());
+test("a run with a job on a text of the page opens from its link", async ({ arrive }) => {
+  const mine = new Lab(await arrive({ hash: "#mapreduce" }));
+  await mine.stage.waitFor();
   await mine.fast();
-  await mine.show("MapReduce");
-  await mine.page.getByRole("button", { name: "Run", exact: true }).click();
-  await mine.page.getByText("✓ The output equals the sequential run's.").waitFor();
+  const jobs = new JobPanel(mine.page);
+  await jobs.run.click();
+  await jobs.equal.waitFor();
   await mine.pause();
   const now = await mine.now();
-  const theirs = await Lab.at(await arrive({ hash: hashOf(await mine.link()) }));
+  const theirs = new Lab(await arrive({ hash: hashOf(await mine.link()) }));
   await until(
     () => theirs.now(),
     (at) => at === now,
     "the replay arrives at the moment",
   );
-  await theirs.show("MapReduce");
-  await theirs.page.getByText("✓ The output equals the sequential run's.").waitFor();
+  await new JobPanel(theirs.page).equal.waitFor();
 });
 
 test("a link to a run with a job shows the job as it was", async ({ arrive }) => {
-  const mine = await Lab.at(await arrive());
+  const mine = new Lab(await arrive({ hash: "#mapreduce" }));
+  await mine.stage.waitFor();
   await mine.fast();
-  await mine.show("MapReduce");
   const jobs = new JobPanel(mine.page);
   await jobs.text("one two", "two three");
   await jobs.run.click();
@@ -143,8 +141,7 @@ test("a link to a run with a job shows the job as it was", async ({ arrive }) =>
   await mine.pause();
   const { hash } = new URL(await mine.link());
 
-  const theirs = await Lab.at(await arrive({ hash }));
-  await theirs.show("MapReduce");
+  const theirs = new Lab(await arrive({ hash }));
   const seen = new JobPanel(theirs.page);
   await seen.equal.waitFor({ timeout: 60_000 });
   await theirs.settled();

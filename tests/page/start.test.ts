@@ -1,3 +1,4 @@
+import type { Locator } from "playwright-core";
 import { expect } from "vitest";
 import { decoded } from "./support/code.js";
 import { inventory } from "./support/inventory.js";
@@ -23,94 +24,63 @@ for (const size of EVERY_SIZE) {
   });
 }
 
-test("a first visitor reads what this is, and plays with a large ring and few controls", async ({ arrive }) => {
-  const page = await arrive({ size: "laptop", first: true });
-  const lab = await Lab.at(page);
-  await page.getByRole("heading", { name: "Break a real Raft cluster, and see why it survives." }).waitFor();
-  await page.getByRole("button", { name: /^Just play/ }).click();
-  const controls = (await inventory(page)).filter(({ markup }) =>
-    /^<(button|input|select|textarea|summary|a) /.test(markup),
-  );
-  expect(controls.length).toBeLessThanOrEqual(24);
-  const circles = await lab.stage
-    .locator("circle.track")
-    .evaluateAll((drawn) => drawn.map((one) => one.getBoundingClientRect().toJSON() as DOMRect));
-  const side = Math.min(
-    Math.max(...circles.map(({ right }) => right)) - Math.min(...circles.map(({ left }) => left)),
-    Math.max(...circles.map(({ bottom }) => bottom)) - Math.min(...circles.map(({ top }) => top)),
-  );
-  const { width, height } = SIZES.laptop;
-  expect(side ** 2 / (width * height)).toBeGreaterThanOrEqual(0.25);
-  // Who takes no part is not shown: a client comes with its first operation, and the workers come with a job.
-  const card = (name: string) => lab.stage.getByRole("button", { name: new RegExp(`^${name}, `) });
-  expect([await card("C1").count(), await card("W1").count()]).toEqual([0, 0]);
-  await page.getByRole("button", { name: "Put a key" }).click();
-  await page.getByRole("textbox", { name: "Operation" }).and(page.locator(":focus")).waitFor();
-  await page.keyboard.type("put x 1");
-  await page.keyboard.press("Enter");
-  await card("C1").waitFor();
-  await page.getByRole("button", { name: "All details" }).click();
-  await card("W1").waitFor();
-  await page.reload();
-  await card("W1").waitFor();
-});
+for (const size of ["laptop", "phone"] as const)
+  test(`the first screen offers the three systems over a living cluster, and Raft continues it (${size})`, async ({
+    arrive,
+  }) => {
+    const page = await arrive({ size, hash: "" });
+    const lab = await Lab.paused(page);
+    await page.getByRole("heading", { name: "Break a distributed system, and see why it survives." }).waitFor();
+    const systems = page.getByRole("list", { name: "Systems to run" }).getByRole("link");
+    expect(await systems.evaluateAll((all) => all.map((one) => one.getAttribute("href")))).toEqual([
+      "#raft",
+      "#kv",
+      "#mapreduce",
+    ]);
+    for (const part of [...(await systems.all()), lab.stage]) {
+      const box = await part.boundingBox();
+      expect(box && box.y + box.height).toBeLessThanOrEqual(SIZES[size].height);
+    }
+    const controls = (await inventory(page)).filter(({ markup }) =>
+      /^<(button|input|select|textarea|summary|a) /.test(markup),
+    );
+    expect(controls.length).toBeLessThanOrEqual(24);
+    const before = [await lab.now(), await lab.servers()];
+    await systems.first().click();
+    await lab.button("New run").waitFor();
+    expect([await lab.now(), await lab.servers()]).toEqual(before);
+  });
 
 test("a visitor who ignores the ways in and clicks a server plays", async ({ arrive }) => {
-  const page = await arrive({ first: true });
+  const page = await arrive({ hash: "" });
   const lab = await Lab.at(page);
   await lab.server("S1").click();
   await page.getByRole("region", { name: "Inspector" }).waitFor();
-  expect(await page.getByRole("button", { name: /^Just play/ }).count()).toBe(0);
-  await page.reload();
-  await lab.leader();
-  expect(await page.getByRole("button", { name: /^Just play/ }).count()).toBe(0);
+  expect(new URL(page.url()).hash).toBe("#raft");
 });
 
-test("the key of the fault menu works on the welcome screen too", async ({ arrive }) => {
-  const page = await arrive({ first: true });
-  await (await Lab.at(page)).leader();
+test("the key of the fault menu works on the first screen too", async ({ arrive }) => {
+  const page = await arrive({ hash: "" });
+  await Lab.at(page);
   await page.keyboard.press("f");
-  await page.getByRole("menu", { name: "Break something" }).waitFor();
+  await page.getByRole("menu").waitFor();
 });
 
-test("the cluster keeps its place when the page shows an achievement", async ({ arrive }) => {
-  const page = await arrive({ size: "laptop", first: true });
+test("neither an achievement nor a notice moves or covers the cluster", async ({ arrive }) => {
+  const page = await arrive({ size: "laptop" });
   const lab = await Lab.at(page);
-  await page.getByRole("button", { name: /^Just play/ }).click();
   await lab.fast();
-  await lab.doBreak("Isolate the leader");
-  const drawn = lab.server("S1").locator("circle.track");
-  const before = await drawn.boundingBox();
-  await page.getByRole("region", { name: "Achievement" }).waitFor();
-  expect(await drawn.boundingBox()).toEqual(before);
-});
-
-test("what takes the stage gives the visitor's own run back, and so does a reload", async ({ arrive }) => {
-  const page = await arrive({ first: true });
-  const lab = await Lab.at(page);
-  await lab.server("S1").click();
+  const before = await lab.stage.boundingBox();
+  if (!before) throw new Error("The cluster is not drawn");
+  const staysClear = async (message: Locator) => {
+    const box = await message.boundingBox();
+    expect(box && (box.x + box.width <= before.x || box.y >= before.y + before.height)).toBe(true);
+    expect(await lab.stage.boundingBox()).toEqual(before);
+  };
+  await lab.button("Cut off the leader").click();
+  await staysClear(page.getByRole("region", { name: "Achievement" }));
   await page.keyboard.press("c");
-  const isDown = async () => (await lab.servers())[0]?.role === "crashed";
-  await until(isDown, Boolean, "S1 is down");
-  await lab.pause();
-  const then = await lab.now();
-  await page.keyboard.press("Escape");
-  await page.getByRole("button", { name: "Learn" }).click();
-  await page.getByRole("button", { name: /^Begin the course: / }).click();
-  await lab.story.waitFor();
-  expect(await isDown()).toBe(false);
-  // A reload in a lesson keeps both.
-  await page.reload();
-  await lab.story.waitFor();
-  await page.getByRole("button", { name: "Back to my run" }).click();
-  await until(isDown, Boolean, "the own run is back");
-  await lab.settled();
-  expect(await lab.now()).toBe(then);
-  expect(await page.getByRole("button", { name: "Back to my run" }).count()).toBe(0);
-  await page.reload();
-  await until(isDown, Boolean, "the reload brings it back");
-  await lab.settled();
-  expect(await lab.now()).toBe(then);
+  await staysClear(page.getByText("Select a node first"));
 });
 
 test("a new run has the settings that were chosen", async ({ arrive }) => {

@@ -9,14 +9,13 @@ for (const size of PHONE_IN_PROOFS) {
     const lab = await Lab.at(await arrive({ size, excused: /a test asked for it/ }));
     const { page } = lab;
     await lab.fast();
-    await lab.show("Key/value");
+    await lab.show("Console");
     await lab.send("C1", "put x 1");
     await lab.replied("C1", "put x 1");
     const old = await lab.leader();
     await lab.doBreak("Crash the leader");
     await lab.leader((leader) => leader.name !== old.name);
     await lab.pause();
-    await lab.show("Logs");
     const before = { now: await lab.now(), servers: await lab.servers(), logs: await lab.logs() };
 
     const engines = new Set(page.workers());
@@ -38,7 +37,7 @@ for (const size of PHONE_IN_PROOFS) {
     // It is a cluster like any other: it goes on, and remembers.
     await alert.getByRole("button", { name: "Dismiss" }).click();
     await lab.play();
-    await lab.show("Key/value");
+    await lab.show("Console");
     await lab.send("C2", "get x");
     expect((await lab.replied("C2", "get x"))[2]).toBe("1");
   });

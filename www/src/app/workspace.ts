@@ -115,7 +115,7 @@ export class Workspace extends LitElement {
   /** Returns the address of this run in a view. Only a lesson and a protocol need their link for that. */
   addressWith(scene?: Scene): string {
     const place = this.place ?? "raft";
-    const link = place === "lesson" || place === "protocol" ? this.opener.link : undefined;
+    const link = (place === "lesson" && this.story) || place === "protocol" ? this.opener.link : undefined;
     return addressOf({ place, link, scene });
   }
 

@@ -2,7 +2,7 @@
 
 import { FAILURE } from "@splitbrain/shared/failure-link.js";
 import { PREFIX, STORY } from "@splitbrain/shared/link.js";
-import type { Config } from "splitbrain";
+import type { Action, Config } from "splitbrain";
 import { LOGS, OWN_RAFT, PROTOCOL } from "./fragments.js";
 
 export interface Place {
@@ -46,7 +46,7 @@ export const PLACES = {
   mapreduce: {
     address: "#mapreduce",
     name: "MapReduce",
-    about: "Workers count the words of a book, or run your job",
+    about: "Workers share a job, and survive crashes",
     config: { servers: 1, clients: 0, workers: 4 },
   },
   learn: { address: "#learn", name: "Learn", about: "Short lessons, challenges and a museum of real bugs" },
@@ -138,11 +138,11 @@ export function addressOf({ place, link, scene, section }: Route): string {
 /** Returns the place that fits a saved run, which is JSON. A damaged run belongs to Raft, which shows the error. */
 export function placeFor(script: string): RunPlace {
   try {
-    const { config, acts } = JSON.parse(script) as { config: Config; acts?: unknown };
+    const { config, acts = [] } = JSON.parse(script) as { config: Config; acts?: { act: Action }[] };
     if (config.protocol) return "protocol";
     if (config.program) return "labs";
     if (config.others?.replica) return "shards";
-    if (config.workers > 0 && (config.servers === 0 || /"do":"submit"/.test(JSON.stringify(acts)))) return "mapreduce";
+    if (config.workers > 0 && (config.servers === 0 || acts.some(({ act }) => act.do === "submit"))) return "mapreduce";
     const isService = config.servers <= PLACES.kv.config.servers || config.service === "versions";
     return config.clients > 0 && isService ? "kv" : "raft";
   } catch {

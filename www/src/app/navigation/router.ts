@@ -2,6 +2,7 @@
 
 import { decode, PREFIX, STORY } from "@splitbrain/shared/link.js";
 import type { OpenStory } from "../../features/lessons/open-story.js";
+import { PROTOCOL } from "../../model/fragments.js";
 import { addressOf, placeFor, type Route, routeOf } from "../../model/places.js";
 import type { Page } from "../page.js";
 import type { Workspace } from "../workspace.js";
@@ -51,12 +52,16 @@ export class Router {
     const known = routeOf(address);
     const route = known?.link?.startsWith(PREFIX) ? await withFittingPlace(known, known.link) : known;
     if (turn !== this.#turn) return;
-    // Another view of the open lesson or protocol does not begin it again either.
-    const shown = this.page.route;
-    const isOtherView = shown?.place === route?.place && shown?.scene !== route?.scene;
-    await this.page.show(route ?? { place: "home" }, isNew && !isOtherView && route?.place !== "protocol");
+    await this.page.show(route ?? { place: "home" }, isNew && !this.#continues(route));
     if (!route && turn === this.#turn)
       this.page.connection.say(`There is no page at “${address.slice(0, 60)}”. This is the home page.`, "error");
+  }
+
+  /** Whether a link goes on with its run: that of a protocol does, and so does that of a view of the lesson that is shown. */
+  #continues(route: Route | null): boolean {
+    const { workspace } = this.page;
+    if (route?.link?.startsWith(PROTOCOL)) return true;
+    return route?.place === "lesson" && workspace?.place === "lesson" && workspace.story !== null;
   }
 
   /** Goes to the lessons' workspace, under the story's address, when something other than an address has opened a story there. */

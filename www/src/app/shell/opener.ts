@@ -27,14 +27,23 @@ export class Opener extends Controller {
       this.isOpening = true;
       if (!connection.view && !connection.awaitingConsent) await this.#restore(place, link);
       const wanted = link ?? (place === "protocol" && !connection.view?.config.protocol ? FIRST_PROTOCOL : "");
-      if (wanted && (anew || wanted !== this.link)) {
-        this.link = wanted;
-        await openLink(connection, wanted).catch(connection.showError);
-      }
+      if (wanted && (anew || wanted !== this.link)) await this.#follow(wanted);
       await this.startDefault();
       this.isOpening = false;
     });
     return this.#queue;
+  }
+
+  async #follow(link: string): Promise<void> {
+    const { connection } = this.workspace;
+    const before = this.link;
+    this.link = link;
+    try {
+      await openLink(connection, link);
+    } catch (error) {
+      this.link = before;
+      connection.showError(error);
+    }
   }
 
   /** Starts the usual run if no other one is open, so that the page shows a cluster even if a link has failed. */

@@ -20,6 +20,12 @@ const SAMPLE_LINES = 50;
 const EMPTY_INPUT: Input = { name: "an empty text", text: "" };
 
 const formLook = css`
+  .job {
+    grid-template-columns: minmax(0, 1fr) 88px;
+  }
+  .job > :first-child {
+    grid-column: 1 / 3;
+  }
   .fields {
     grid-template-columns: 1fr 1.32fr 0.6fr;
   }
@@ -123,9 +129,9 @@ export class JobForm extends LitElement {
     const option = (app: Application) =>
       html`<option value=${app.name} ?selected=${this.#fields.app === app.name}>${app.label}</option>`;
     const { about } = application(this.#fields.app);
-    return html`<h2>${job ? "Another job" : "A job: map and reduce as messages on the same faulty network"}</h2>
+    return html`<h2>${job ? "Another job" : "A job"}</h2>
       <form @submit=${this.#run}>
-        <div class="fields">
+        <div class="fields job">
           <label>Application<select
             aria-label="Application"
             aria-describedby="about"

@@ -57,12 +57,6 @@ export class MapReduce extends Panel {
       .counters .number {
         padding-left: 16px;
       }
-      @container (max-width: 760px) {
-        section:first-of-type {
-          /* The header covers the top of the window. */
-          scroll-margin-top: 124px;
-        }
-      }
       pre {
         margin: 8px 0;
       }

@@ -19,7 +19,7 @@ const SPEEDS: readonly (readonly [percent: number, words: string])[] = [
 export function workersView(view: View, connection: Connection): TemplateResult {
   const nodes = view.frame.nodes.filter(({ kind }) => kind === "coordinator" || kind === "worker");
   return html`<section><h2>Workers</h2>
-    <table class="workers" aria-label="Workers"><thead><tr>
+    <table class="workers small" aria-label="Workers"><thead><tr>
       <th scope="col">node</th>
       <th scope="col">doing</th>
       <th scope="col">done</th>
@@ -72,6 +72,7 @@ function crashButton(node: Node, connection: Connection) {
 export const workersLook = css`
   .workers td,
   .workers th {
+    padding-right: 5px;
     vertical-align: middle;
   }
   .workers tbody th {
@@ -83,5 +84,11 @@ export const workersLook = css`
   }
   .workers td:nth-child(2) {
     width: 46%;
+    overflow-wrap: anywhere;
+  }
+  .workers.workers select {
+    width: 76px;
+    max-width: none;
+    padding-inline: 2px 0;
   }
 `;

@@ -1,0 +1,54 @@
+import type { Config } from "splitbrain";
+import { expect, test } from "vitest";
+import { addressOf, PLACES, type PlaceId, placeFor, type Route, routeOf } from "../src/model/places.js";
+import { systemOf } from "../src/model/sections.js";
+
+test("every place is found at its address", () => {
+  for (const [place, { address }] of Object.entries(PLACES)) expect(routeOf(address)).toEqual({ place });
+  expect(routeOf("#labs")).toEqual({ place: "labs" });
+});
+
+test.each<[string, Route]>([
+  ["#raft/diagram", { place: "raft", scene: "diagram" }],
+  ["#learn/museum", { place: "learn", section: "museum" }],
+  ["#logs=abc", { place: "logs", section: "abc" }],
+  ["#story=raft/election", { place: "lesson", link: "#story=raft/election" }],
+  ["#story=raft/election&view=compare", { place: "lesson", link: "#story=raft/election", scene: "compare" }],
+  ["#protocol=challenge/echo", { place: "protocol", link: "#protocol=challenge/echo" }],
+])("%s is read and written back", (address, route) => {
+  expect(routeOf(address)).toEqual(route);
+  expect(addressOf(route)).toBe(address);
+});
+
+test("an unknown address has no route", () => {
+  for (const address of ["#rafts", "#raft/", "#raft/pie", "#logs/diagram", "#/diagram", "#constructor"])
+    expect(routeOf(address), address).toBeNull();
+});
+
+/** The default run of the releases, which had all kinds of node. */
+const RELEASED = { servers: 5, clients: 2, workers: 4 };
+const saved = (config: object, ...acts: string[]) =>
+  JSON.stringify({ config: { ...RELEASED, ...config }, acts: acts.map((name) => ({ act: { do: name } })) });
+
+test.each<[PlaceId, string]>([
+  ["raft", saved({}, "put", "crash")],
+  ["raft", saved(PLACES.raft.config)],
+  ["kv", saved(PLACES.kv.config)],
+  ["shards", saved(PLACES.shards.config)],
+  ["mapreduce", saved(PLACES.mapreduce.config)],
+  ["mapreduce", saved({}, "put", "submit")],
+  ["protocol", saved({ protocol: { nodes: 3 } })],
+  ["labs", saved({ program: { name: "raft.wasm" } })],
+  ["raft", "[]"],
+  ["raft", "no JSON"],
+])("a saved run opens in %s: %s", (place, script) => {
+  expect(placeFor(script)).toBe(place);
+});
+
+test("a run that lacks the nodes of its place shows the system that it has", () => {
+  const run = (config: Partial<Config>) => ({ ...RELEASED, ...config }) as Config;
+  expect(systemOf(run({}), "kv", false)).toBe("kv");
+  expect(systemOf(run({ clients: 0, workers: 0 }), "kv", false)).toBe("raft");
+  expect(systemOf(run({ workers: 0 }), "mapreduce", false)).toBe("raft");
+  expect(systemOf(run({ servers: 0, clients: 0 }), "raft", false)).toBe("mapreduce");
+});

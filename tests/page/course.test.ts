@@ -1,33 +1,18 @@
-import type { Locator } from "playwright-core";
 import { expect } from "vitest";
 import { Lab, until } from "./support/lab.js";
+import { comesIntoSight } from "./support/sight.js";
 import { EVERY_SIZE, type Size, test } from "./support/visit.js";
 
-/** Whether all of something can be seen: it is in the window, and nothing covers it or cuts it off. */
-const isInSight = (what: Locator): Promise<boolean> =>
-  what.evaluate((one) => {
-    const { left, right, top, bottom } = one.getBoundingClientRect();
-    const root = one.getRootNode() as ShadowRoot;
-    const isThere = (x: number, y: number) => {
-      const hit = root.elementFromPoint(x, y);
-      return hit !== null && (one.contains(hit) || hit.contains(one));
-    };
-    return isThere((left + right) / 2, top + 2) && isThere((left + right) / 2, bottom - 2);
-  });
-
-const comesIntoSight = (what: Locator, claim: string) => until(() => isInSight(what), Boolean, `${claim} is in sight`);
-
-for (const size of ["desk", "laptop", "phone"] satisfies Size[]) {
+for (const size of ["laptop", "phone"] satisfies Size[]) {
   test(`a first visitor takes the course, and a wrong answer leads to the step that decided it (${size})`, async ({
     arrive,
   }) => {
-    const lab = await Lab.at(await arrive({ size, first: true }));
+    const lab = new Lab(await arrive({ size, hash: "#learn" }));
     const { page, story } = lab;
-    await page.getByRole("button", { name: /^Learn Raft/ }).click();
+    await page.getByRole("link", { name: /^Start: / }).click();
     await story.getByRole("button", { name: "Free play" }).waitFor();
     await lab.fast();
     const question = story.getByRole("group", { name: "Question" });
-    const verdict = story.getByRole("group", { name: "Answer" }).or(story.getByText("✓ Right."));
     await question.waitFor();
     // The servers do not lead in their order.
     await question.getByRole("radio").first().focus();
@@ -41,6 +26,7 @@ for (const size of ["desk", "laptop", "phone"] satisfies Size[]) {
     // It says why a reader may choose that answer, and what is wrong with it.
     await answer.getByText("servers have no order").waitFor();
     await answer.getByRole("button", { name: "Show me where and why" }).click();
+    await answer.getByRole("button", { name: "Show its causes" }).click();
     const [, at] =
       /([\d.]+) s/.exec(
         (await page.getByRole("list", { name: "Causes" }).getByRole("listitem").first().textContent()) ?? "",
@@ -59,7 +45,7 @@ for (const size of ["desk", "laptop", "phone"] satisfies Size[]) {
         await page.keyboard.press("3");
         await question.getByRole("radio", { checked: true }).waitFor({ state: "attached" });
         await page.keyboard.press("Enter");
-        await verdict.first().waitFor();
+        await answer.waitFor();
       } else await page.keyboard.press("Enter");
       await lab.settled();
     }
@@ -87,7 +73,15 @@ for (const size of ["desk", "laptop", "phone"] satisfies Size[]) {
     await lab.play();
     await task.getByText("Well done.").waitFor();
     await comesIntoSight(story.locator("p.take"), "the takeaway");
-    await comesIntoSight(story.getByRole("button", { name: "Next: One vote a term" }), "the way on");
+    const next = story.getByRole("link", { name: "Next: One vote a term" });
+    await comesIntoSight(next, "the way on");
+    await next.click();
+    await story.getByRole("heading", { name: "One vote a term" }).waitFor();
+    expect(new URL(page.url()).hash).toBe("#story=raft/one-vote");
+    await story.getByRole("link", { name: "Previous lesson" }).click();
+    await question.getByText("Which server will lead?").waitFor();
+    await story.getByRole("link", { name: "Back to Learn" }).click();
+    await page.getByRole("link", { name: /^done A crashed leader is replaced/ }).waitFor();
   });
 }
 
@@ -107,7 +101,7 @@ for (const size of EVERY_SIZE)
     await question.getByRole("button", { name: "See what happens" }).click();
     const answer = story.getByRole("group", { name: "Answer" });
     await answer.getByText("can still be elected and replace it").waitFor();
-    const next = story.getByRole("button", { name: "Next beat", exact: true });
+    const next = story.getByRole("button", { name: "Continue" });
     await comesIntoSight(next, "the way on");
     await next.click();
     const task = story.getByRole("group", { name: "Task" });
@@ -117,12 +111,10 @@ for (const size of EVERY_SIZE)
     await lab.server("S5").click();
     const fire = page.getByRole("group", { name: "Do to S5" }).getByRole("button", { name: /^Let its election/ });
     await fire.click();
-    // On a phone the inspector makes room for the task.
-    if (size === "phone") await fire.waitFor({ state: "detached" });
-    await page.getByTitle("One step forward (→)").click();
+    await lab.button("Step").click();
     await page.getByRole("button", { name: /^S5, candidate/ }).waitFor();
     // The others have voted in this term, so it takes two elections.
-    if (size === "phone") await lab.server("S5").click();
+    if (!(await fire.isVisible())) await lab.server("S5").click();
     await fire.click();
     await lab.settled();
     await lab.play();
@@ -133,9 +125,8 @@ for (const size of EVERY_SIZE)
 test("a challenge fails with a reason, is solved at the next try, and stays solved after a reload", async ({
   arrive,
 }) => {
-  const lab = await Lab.at(await arrive());
+  const lab = await Lab.at(await arrive({ hash: "#story=challenges/no-leader" }));
   const { page, story } = lab;
-  await lab.openStory("Nobody leads");
   await lab.fast();
   const task = story.getByRole("group", { name: "Task" });
   await task.getByText("Keep the cluster without a leader").waitFor();
@@ -145,11 +136,11 @@ test("a challenge fails with a reason, is solved at the next try, and stays solv
     await page.getByRole("button", { name: new RegExp(`^${name}, crashed`) }).waitFor();
   };
   // A partition is not among the allowed acts: it is not done, and the attempt goes on.
-  await lab.doBreak("Isolate the leader");
+  await lab.button("Cut off the leader").click();
   await page.getByText("This task does not let you isolate a node. You may crash a node.").waitFor();
   expect(await page.getByText(/Messages are stopped in/).count()).toBe(0);
   await lab.play();
-  await task.getByRole("alert").getByText("The 30 s are over").waitFor();
+  await task.getByRole("alert").getByText("The 30 s are over. Still to do: no server may lead.").waitFor();
   await task.getByRole("button", { name: "Try again" }).click();
   await task.getByText("Click a server to act on it.").waitFor();
 
@@ -180,13 +171,14 @@ test("a challenge fails with a reason, is solved at the next try, and stays solv
   await page.reload();
   // The run comes back as it was, without a leader.
   await task.getByText("Well done.").waitFor();
-  await lab.show("Stories");
-  const listed = page.getByRole("button", { name: /Nobody leads/ });
+  await lab.go("Learn");
+  const listed = page.getByRole("link", { name: /Nobody leads/ });
   await listed.getByText("solved in 3 actions").waitFor({ state: "attached" });
   // The course goes on with the first lesson that is not done, and not after the last one that was open.
-  await page.getByRole("button", { name: "Go on: A crashed leader is replaced" }).waitFor();
-  await page.getByRole("searchbox", { name: "Search the stories" }).fill("two-phase");
-  await page.getByRole("list", { name: "Stories of Two phase commit" }).waitFor();
+  await page.getByRole("link", { name: "Continue: A crashed leader is replaced" }).waitFor();
+  await page.getByRole("searchbox", { name: "Search the lessons and stories" }).fill("two-phase");
+  await page.getByRole("list", { name: "Results" }).locator('[href="#story=two-phase-commit/blocked"]').waitFor();
+  expect(await listed.count()).toBe(0);
 });
 
 test("a rule that must stay on is called so in a task, and the rest of what is allowed has a name", async ({
@@ -199,11 +191,11 @@ test("a rule that must stay on is called so in a task, and the rest of what is a
 });
 
 test("two more challenges are solved, with a line through the network and with four timers", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive({ size: "laptop" }));
+  const lab = await Lab.at(await arrive({ size: "laptop", hash: "#story=challenges/one-line" }));
   const { page, story } = lab;
   const solved = story.getByRole("group", { name: "Task" }).getByText("Well done.");
-  await lab.openStory("One line");
   await lab.fast();
+  await page.locator("sb-page").focus();
   await page.keyboard.press("p");
   // The dialog proposes the leader alone. Four servers have no majority if each side has two.
   const dialog = page.getByRole("dialog", { name: "Partition the servers" });
@@ -231,16 +223,15 @@ test("two more challenges are solved, with a line through the network and with f
 });
 
 test("a visitor who returns is offered the next lesson, and damaged progress does no harm", async ({ arrive }) => {
-  const page = await arrive({ first: true });
+  const page = await arrive({ hash: "" });
   const lab = await Lab.at(page);
   await page.evaluate(() => localStorage.setItem("splitbrain.course", '{"done":[["raft/election",null]],"last":null}'));
   await page.reload();
   await lab.leader();
-  await page.getByRole("button", { name: "One vote a term" }).waitFor();
-  await page.getByRole("button", { name: "Dismiss the offer" }).click();
+  await page.getByRole("link", { name: "One vote a term" }).waitFor();
   await page.evaluate(() => localStorage.setItem("splitbrain.course", '{"done":[7,["raft/election","x"]'));
   await page.reload();
   await lab.leader();
-  await page.getByRole("button", { name: "Learn" }).click();
-  await page.getByRole("button", { name: /^Begin the course: / }).waitFor();
+  await lab.go("Learn");
+  await page.getByRole("link", { name: /^Start: / }).waitFor();
 });

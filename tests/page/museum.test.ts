@@ -1,31 +1,37 @@
 import { expect } from "vitest";
 import { Lab } from "./support/lab.js";
+import { comesIntoSight } from "./support/sight.js";
 import { test } from "./support/visit.js";
 
 test("the museum lists its stories, and each leads to its report without fetching it", async ({ arrive }) => {
-  const lab = await Lab.paused(await arrive());
+  const lab = new Lab(await arrive({ hash: "#learn" }));
   const { page, story } = lab;
   const elsewhere: string[] = [];
   page.on("request", (request) => {
     if (request.url().startsWith("https:")) elsewhere.push(request.url());
   });
-  await lab.show("Stories");
-  const museum = page.getByRole("list", { name: "Stories of Museum of real bugs" });
-  await museum.waitFor();
-  expect(await museum.getByRole("button").count()).toBe(12);
-  await lab.openStory("The vote that was forgotten");
+  await page.getByRole("navigation", { name: "Contents" }).getByRole("link", { name: "Museum of real bugs" }).click();
+  const museum = page.getByRole("list", { name: "Museum of real bugs" });
+  const first = museum.getByRole("link", { name: /^The vote that was forgotten/ });
+  await comesIntoSight(first, "the museum");
+  expect(new URL(page.url()).hash).toBe("#learn/museum");
+  expect(await museum.getByRole("link").count()).toBe(12);
+  await first.click();
   const link = story.getByRole("link", { name: "Report at github.com" });
   expect(await link.getAttribute("href")).toBe("https://github.com/microsoft/CCF/pull/8094");
   expect(await link.getAttribute("rel")).toContain("noreferrer");
   expect(elsewhere).toEqual([]);
 });
 
-test("the template for a bug report runs as it is", async ({ arrive }) => {
-  const lab = await Lab.paused(await arrive());
-  await lab.show("Stories");
+test("the template for a bug report and the example run as they are", async ({ arrive }) => {
+  const lab = new Lab(await arrive({ hash: "#learn/write" }));
   const own = lab.page.getByRole("region", { name: "Your own story" });
   await own.getByRole("button", { name: "Template for a bug report" }).click();
   await own.getByRole("button", { name: "Run the story" }).click();
   await lab.story.getByRole("link", { name: "Report at example.com" }).waitFor();
+  await lab.story.getByRole("link", { name: "Edit the story" }).click();
   expect(await own.getByRole("alert").count()).toBe(0);
+  await own.getByRole("button", { name: "Begin with an example" }).click();
+  await own.getByRole("button", { name: "Run the story" }).click();
+  await lab.story.getByText("Can they elect a new leader?").waitFor();
 });

@@ -16,9 +16,10 @@ for (const size of PHONE_IN_PROOFS) {
       "the leader crashes",
     );
 
-    await lab.show("Stories");
+    await lab.go("Learn");
+    await page.getByRole("link", { name: "Write a story" }).click();
     const own = page.getByRole("region", { name: "Your own story" });
-    await own.getByRole("button", { name: "Make this run a story" }).click();
+    await own.getByRole("button", { name: "Make my last run a story" }).click();
     const editor = own.getByRole("textbox", { name: "Story" });
     await until(
       () => editor.innerText(),
@@ -44,11 +45,12 @@ for (const size of PHONE_IN_PROOFS) {
     await lab.story.getByText("Say here what your readers see.").waitFor();
     await lab.story.getByRole("button", { name: "Skip to the next beat" }).click();
     await lab.story.getByText("Who comes next?").waitFor();
+    await lab.story.getByRole("link", { name: "Edit the story" }).click();
+    await editor.waitFor();
     expect(await problem.count()).toBe(0);
 
     // The text is still there on the next visit.
     await page.reload();
-    await lab.show("Stories");
     await until(
       () => editor.innerText(),
       (text) => text.includes("> Who comes next?") && text.includes("until a leader"),
@@ -63,10 +65,11 @@ test("a link opens a story of the page, or brings its own", async ({ arrive }) =
 
   const { page } = lab;
   await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
-  await lab.show("Stories");
+  await lab.button("Share").click();
+  await lab.button("Make this a story").click();
   const own = page.getByRole("region", { name: "Your own story" });
-  await own.getByRole("button", { name: "Make this run a story" }).click();
   const editor = own.getByRole("textbox", { name: "Story" });
+  await editor.getByText("My story").waitFor();
   await editor.press("Control+End");
   await page.keyboard.type("> That was all.");
   await own.getByRole("button", { name: "Copy link" }).click();
@@ -83,11 +86,9 @@ test("a link opens a story of the page, or brings its own", async ({ arrive }) =
 });
 
 test("a story without an end is cancelled, and the next one runs", async ({ arrive }) => {
-  const lab = await Lab.paused(await arrive());
+  const lab = new Lab(await arrive({ hash: "#learn/write" }));
   const { page } = lab;
-  await lab.show("Stories");
   const own = page.getByRole("region", { name: "Your own story" });
-  await own.getByRole("button", { name: "Make this run a story" }).click();
   const write = async (text: string) => {
     await own.getByRole("textbox", { name: "Story" }).press("Control+A");
     await page.keyboard.insertText(text);

@@ -13,7 +13,7 @@ for (const size of EVERY_SIZE) {
   test(`a story is told beat by beat, shows nothing of what comes next, and ends with something to do (${size})`, async ({
     arrive,
   }) => {
-    const lab = await Lab.at(await arrive({ size }));
+    const lab = new Lab(await arrive({ size, hash: "#learn" }));
     const { page, story } = lab;
     const [first] = await others(lab);
     await lab.openStory(first?.title ?? "");
@@ -24,8 +24,7 @@ for (const size of EVERY_SIZE) {
     const time = page.getByRole("slider", { name: "Time" });
     const [now, known] = ((await time.getAttribute("aria-valuetext")) ?? "").split(" of ");
     expect(known).toBe(now);
-    for (const what of ["election", "commit", "fault", "violation"])
-      expect(await page.getByRole("button", { name: `Next ${what}`, exact: true, disabled: false }).count()).toBe(0);
+    expect(await page.getByRole("button", { name: "Next event", disabled: false }).count()).toBe(0);
     // The end of the axis is a moment that the story has not reached, and the timeline does not lead there.
     await time.press("PageUp");
     await lab.settled();
@@ -63,9 +62,8 @@ for (const size of EVERY_SIZE) {
 test("a story without one of the rules opens on a paused page, and the page says that a property is violated while it is", async ({
   arrive,
 }) => {
-  const lab = await Lab.at(await arrive());
+  const lab = new Lab(await arrive({ hash: "#learn" }));
   const { page, story } = lab;
-  await lab.pause();
   const breaking = (await others(lab)).find(
     ({ text }) => /^breaks .*leader-completeness/m.test(text) && !/^goal /m.test(text),
   );
@@ -77,9 +75,9 @@ test("a story without one of the rules opens on a paused page, and the page says
     await story.getByRole("button", { name: "Skip to the next beat" }).click();
     await lab.settled();
   }
-  // Nothing covers the headline, the tabs or "Why?".
+  // Nothing covers the headline or "Why?".
   expect(await page.getByRole("alert").count()).toBe(0);
-  await page.getByRole("main").getByRole("button", { name: "Checks" }).click();
+  await page.locator("sb-headline").getByRole("button", { name: "Checks" }).click();
   await page.getByRole("button", { name: "Go to the violation" }).first().waitFor();
   // Its link leads to this moment, and not to the one at which the property broke.
   const now = await lab.now();

@@ -132,20 +132,21 @@ export async function everyState(lab: Lab, look: (state: string) => Promise<void
 /** The first lesson, with a wrong guess, up to its task; then a new run. */
 async function theCourse(lab: Lab, look: (state: string) => Promise<void>) {
   const { page, story } = lab;
-  await lab.show("Stories");
-  await page.getByRole("button", { name: /^Begin the course: / }).click();
+  await lab.go("Learn");
+  await page.getByRole("link", { name: /^Start: / }).click();
   const question = story.getByRole("group", { name: "Question" });
   await question.getByRole("radio").first().check({ force: true });
   await look("a question");
   await lab.fast();
   await question.getByRole("button", { name: "See what happens" }).click();
   await story.getByRole("button", { name: "Show me where and why" }).click();
+  await story.getByRole("button", { name: "Show its causes" }).click();
   await page.getByRole("region", { name: "Why" }).waitFor();
   await lab.settled();
   await look("a wrong guess");
   const task = story.getByRole("group", { name: "Task" });
   while ((await task.count()) === 0) {
-    await story.getByRole("button", { name: /^Skip/ }).click();
+    await story.getByRole("button", { name: /^(Skip|Continue)/ }).click();
     await lab.settled();
   }
   await task.getByRole("button", { name: /^Hint/ }).click();

@@ -79,6 +79,7 @@ for (const size of PHONE_IN_PROOFS) {
     await chosen(page).getByText("No order explains this answer.").waitFor();
 
     // The same for those who hear it.
+    if (size === "phone") await page.getByText("As a table").click();
     const table = page.getByRole("table", { name: "Operations of the history" });
     expect(await table.getByRole("row").count()).toBe(8);
     const bad = table.getByRole("row", { name: /nowhere/ });
@@ -102,6 +103,7 @@ for (const size of PHONE_IN_PROOFS) {
     expect(await page.getByLabel("File of a history").count()).toBe(0);
     expect(await saved(page, "EDN")).toContain(":append");
     await page.getByRole("link", { name: "Open in Histories" }).click();
+    if (size === "phone") await page.getByText("As a table").click();
     await page.getByRole("table", { name: "Operations of the history" }).getByText("x: read → 12").waitFor();
     await verdict(page).getByText("3 operations").waitFor();
     await page.goBack();

@@ -1,6 +1,6 @@
 // The button in the navigation that opens the command palette. It looks like a search field, and on a narrow page like an icon.
 
-import { html } from "lit";
+import { html, nothing } from "lit";
 
 const IS_APPLE = /Mac|iPhone|iPad/.test(navigator.userAgent);
 
@@ -14,6 +14,6 @@ export const isPaletteKey = ({ key, ctrlKey, metaKey, shiftKey, altKey }: Keyboa
 const KEY = IS_APPLE ? "⌘ K" : "Ctrl K";
 
 export const searchButton = (style: "search" | "icon more", open: () => void) =>
-  html`<button class=${style} aria-label="Search or run a command" aria-haspopup="dialog" aria-keyshortcuts="Control+K Meta+K"
+  html`<button class=${style} aria-label=${style === "search" ? nothing : "Search or run a command"} aria-haspopup="dialog" aria-keyshortcuts="Control+K Meta+K"
     title="Find any place, lesson, fault or rule (${KEY})" @click=${open}
     >${style === "search" ? html`<span>Search or run a command</span><kbd aria-hidden="true">${KEY}</kbd>` : SEARCH_ICON}</button>`;

@@ -6,12 +6,12 @@ export const GROUPS = {
   Actions: { bonus: 2, words: "command" },
   Views: { bonus: 2, words: "" },
   "Faults and repairs": { bonus: 2, words: "break" },
-  Lessons: { bonus: 1, words: "course" },
+  Lessons: { bonus: 2, words: "course" },
   Challenges: { bonus: 0, words: "exercise" },
-  Protocols: { bonus: 1, words: "example" },
+  Protocols: { bonus: 2.5, words: "example" },
   Tutorials: { bonus: 0, words: "essay" },
   Museum: { bonus: 0, words: "bug" },
-  Rules: { bonus: 0, words: "switch" },
+  Rules: { bonus: -1, words: "switch" },
   Stories: { bonus: 0, words: "story" },
 } as const;
 export type Group = keyof typeof GROUPS;

@@ -3,6 +3,7 @@
 import { cut } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";
+import { isNarrow } from "../../ui/dom/dom.js";
 import { Styled } from "../../ui/panel.js";
 import type { Theme } from "../../ui/style/palette.js";
 import { usersHistories as histories } from "./histories.js";
@@ -43,11 +44,7 @@ export class HistoriesPage extends Styled {
         border: 0;
       }
       .name {
-        margin-bottom: 4px;
-      }
-      .name h1 {
-        flex: 1 1 160px;
-        margin: 0;
+        margin: 0 0 4px;
         font-size: 13px;
         font-weight: 600;
         color: var(--soft);
@@ -149,14 +146,14 @@ export class HistoriesPage extends Styled {
   }
 
   #drawResult() {
-    const { source, operations, record, tests, judged, problem } = histories;
+    const { source, operations, record, tests } = histories;
     const name = source?.kind === "run" ? "The history of your run" : cut(source?.name ?? "Histories", 80);
-    return html`<div class="row name"><h1>${name}</h1>${judged && !problem ? drawSaveButtons(histories) : nothing}</div>
-      ${record ? headOf(record, tests, operations.length) : nothing} ${drawUnfinished(histories) ?? drawVerdict(histories)}
+    return html`<h1 class="name">${name}</h1>
+      ${record ? headOf(record, tests, operations.length) : nothing} ${drawUnfinished(histories) ?? drawVerdict(histories, drawSaveButtons(histories))}
       ${
         operations.length > 0 || record
           ? html`<sb-history-operations .histories=${histories} .theme=${this.theme}
-            .opensTable=${record === null}></sb-history-operations>`
+            .opensTable=${record === null && !isNarrow()}></sb-history-operations>`
           : nothing
       }`;
   }

@@ -80,8 +80,8 @@ interface Invitation {
 /** Draws what the place does, the ways to begin, and how to build the program of `lab`. */
 export function drawInstructions({ lab, choose, fileChoice, otherWays }: Invitation) {
   const { posix, powerShell } = buildCommands(lab.program);
-  return html`<section>
-      <h2 class="invitation">Test your own ${lab.noun}</h2>
+  return html`<section class="invitation">
+      <h2>Test your own ${lab.noun}</h2>
       <p class="soft">Splitbrain runs your Go solution to MIT's 6.5840 labs, and finds the crash, partition or lost message that breaks it.
         Nothing leaves this computer.</p>
       <label class="row" title="The lab that you want to test (arrow keys, or its first letter)">Your lab <select

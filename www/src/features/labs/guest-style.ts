@@ -39,7 +39,7 @@ export const guestStyle = css`
     font-size: 14px;
     color: var(--ink);
   }
-  h2.invitation {
+  .invitation h2 {
     margin-bottom: 4px;
     font-size: 20px;
     letter-spacing: -0.02em;
@@ -119,5 +119,19 @@ export const guestStyle = css`
   tbody th {
     color: var(--ink);
     font-weight: 400;
+  }
+  /* The column of a phone is short, and its visitor rarely has a program at hand. */
+  @container (max-width: 820px) {
+    .invitation {
+      display: grid;
+      grid-template-columns: minmax(0, 1fr);
+      padding-top: 8px;
+    }
+    .invitation > :is(h2, .ways) {
+      order: -1;
+    }
+    .ways {
+      margin-bottom: 12px;
+    }
   }
 `;

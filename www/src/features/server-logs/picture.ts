@@ -29,8 +29,7 @@ export class LogsPicture extends ReadingElement {
     diagramStyle,
     css`
       .tools {
-        margin-top: 0;
-        padding-right: 0;
+        flex-wrap: wrap;
       }
       .tools .legend {
         /* Two lines, so that the picture keeps its size while the count changes. */
@@ -42,6 +41,7 @@ export class LogsPicture extends ReadingElement {
         line-height: 1.3;
       }
       .told {
+        height: auto;
         min-height: 42px;
         line-height: 1.35;
         overflow-wrap: anywhere;
@@ -51,6 +51,7 @@ export class LogsPicture extends ReadingElement {
           margin: 0;
         }
         .box {
+          flex: none;
           height: 420px;
         }
         .told {

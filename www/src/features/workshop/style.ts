@@ -40,6 +40,14 @@ export const layoutStyle = css`
     border-width: 0 0 1px;
     border-radius: 0;
   }
+  @container (max-width: 820px) {
+    .bench .space {
+      display: none;
+    }
+    .bench > * {
+      flex: auto;
+    }
+  }
   @container (min-width: 1101px) {
     /* The task stays in sight beside the editor. */
     .layout.layout.layout:has(.panes > .challenge) {

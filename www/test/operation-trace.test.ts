@@ -1,6 +1,6 @@
-import type { Way } from "splitbrain";
+import type { PathEvent, Way } from "splitbrain";
 import { expect, test } from "vitest";
-import { highlightOf, isOperation, partsOf } from "../src/model/operation-trace.js";
+import { followedWay, highlightOf, isOperation, stopsOf } from "../src/model/operation-trace.js";
 
 const at = (step: number) => ({ at: step * 1000, step });
 const way: Way = {
@@ -9,6 +9,8 @@ const way: Way = {
   number: 7,
   text: "put x 1",
   key: "x",
+  asked: true,
+  path: [],
   called: at(10),
   attempts: [
     { node: 1, ...at(10) },
@@ -26,43 +28,62 @@ const way: Way = {
     { node: 0, done: true, ...at(18) },
   ],
   returned: { reply: "ok", kind: "ok", ...at(20) },
-  asked: true,
-  path: [],
 };
-const name = (node: number) => ["S1", "S2", "S3", "C1"][node] ?? "?";
-const told = (one: Way) =>
-  partsOf(one, name).map(({ name: stage, stops, empty }) => [
-    stage,
-    stops.length > 0 ? stops.map((stop) => `${name(stop.node)} ${stop.note}`.trim()).join(", ") : `(${empty})`,
-  ]);
 
-test("a way is told stage by stage, its place where it is first said or is another", () => {
-  expect(told(way)).toEqual([
-    ["called", "C1"],
-    ["asked", "S2 redirected, S1"],
-    ["in the log of", "S1 4, term 2, S3, S2 5, term 3"],
-    ["committed", "S1"],
-    ["applied", "S1"],
-    ["answered", "S1"],
-    ["returned", "C1"],
-  ]);
+type Event = [kind: PathEvent["kind"], node: number, index?: number];
+const stops = (...events: Event[]) =>
+  stopsOf(
+    { ...way, path: events.map(([kind, node, index = null], step) => ({ kind, node, index, ...at(step) })) },
+    (node) => `S${node + 1}`,
+  );
+const told = (...events: Event[]) =>
+  stops(...events)
+    .map(({ text }) => text)
+    .join(" → ");
+
+test("a retry after a lost reply is told without what the next stop implies, and each stop keeps its step", () => {
+  const first: Event[] = [
+    ["sent", 0],
+    ["logged", 0, 7],
+    ["committed", 0, 7],
+    ["executed", 0, 7],
+    ["reply-lost", 0],
+    ["timed-out", 0],
+  ];
+  const second: Event[] = [
+    ["sent", 1],
+    ["logged", 1, 8],
+    ["committed", 1, 8],
+    ["skipped", 1, 8],
+    ["returned", 3],
+  ];
+  expect(told(...first, ...second)).toBe(
+    "sent to S1 → committed at 7 → reply lost → sent again, to S2 → committed at 8 → duplicate: skipped → ok",
+  );
+  expect(stops(...first, ...second).map(({ step }) => step)).toEqual([0, 2, 4, 6, 8, 9, 10]);
 });
 
-test("what has not happened is said to be still to come, and what a spared read passes by is not", () => {
-  const begun = { ...way, logged: [], committed: null, applied: [], answers: [], returned: null };
-  expect(told(begun).slice(2)).toEqual([
-    ["in the log of", "(not yet)"],
-    ["committed", "(not yet)"],
-    ["applied", "(not yet)"],
-    ["answered", "(not yet)"],
-    ["returned", "(not yet)"],
-  ]);
-  const spared = { ...way, logged: [], committed: null, applied: [] };
-  expect(told(spared).slice(2)).toEqual([
-    ["in the log of", "(none: a read that needed no entry)"],
-    ["answered", "S1"],
-    ["returned", "C1"],
-  ]);
+test("an entry that was never committed, a time-out and a redirection are told", () => {
+  expect(told(["sent", 0], ["logged", 0, 7], ["timed-out", 0], ["sent", 1], ["redirected", 1], ["sent", 2])).toBe(
+    "sent to S1 → logged at 7 → no reply from S1 → redirected by S2 → sent again, to S3",
+  );
+});
+
+test("many attempts that came to nothing are one stop", () => {
+  const attempts = Array.from({ length: 20 }, (): Event[] => [
+    ["sent", 1],
+    ["redirected", 1],
+  ]).flat();
+  expect(told(["sent", 0], ["timed-out", 0], ...attempts, ["sent", 2], ["read", 2], ["returned", 3])).toBe(
+    "sent to S1 → no reply from S1 → 20 more attempts → sent again, to S3 → read at S3, without an entry → ok",
+  );
+});
+
+test("without a choice the user's newest operation is followed, and never one of the load", () => {
+  const load = { ...way, number: 8, asked: false };
+  expect(followedWay([load, way], null)).toBe(way);
+  expect(followedWay([load, way], { client: 3, number: 8 })).toBe(load);
+  expect(followedWay([load, way], { client: 3, number: 1 })).toBeUndefined();
 });
 
 test("an operation lights up everyone who had to do with it, and is meant by its name or by any of its entries", () => {

@@ -1,90 +1,87 @@
-// The trace of a client's operation: its stages, and the nodes and log entries that are highlighted with it.
+// The trace of a client's operation: the stops on its path, and the nodes and log entries that are highlighted with it.
 
-import type { Logged, NodeId, Way } from "splitbrain";
+import { cut } from "@splitbrain/shared/format.js";
+import type { Logged, NodeId, PathEvent, Way } from "splitbrain";
 
 export interface Highlight {
   readonly nodes: readonly NodeId[];
   readonly entries: readonly Pick<Logged, "node" | "index" | "term">[];
 }
 
-/** Something that happened to an operation at a node. */
+/** Something that happened to an operation, in a few words. */
 export interface Stop {
-  readonly node: NodeId;
   readonly at: number;
   readonly step: number;
-  /** What stands beside the node's name, such as the index in its log. */
-  readonly note: string;
-  readonly said: string;
+  readonly text: string;
+  readonly kind: "plain" | "fault" | "duplicate" | "answer";
 }
 
-/** One stage of the way, with what happened there, oldest first. */
-export interface TraceStage {
-  readonly name: string;
-  readonly stops: readonly Stop[];
-  /** The text while nothing has happened. */
-  readonly empty: string;
+/** The events of an attempt that has come to nothing. */
+const FRUITLESS: readonly PathEvent["kind"][] = ["sent", "request-lost", "redirected", "timed-out"];
+/** A row of more fruitless attempts than this is told as one stop. */
+const MAX_TOLD_ATTEMPTS = 2;
+
+/** Returns the stops of an operation's path, oldest first. It leaves out what the next stop implies. `name` gives a node's name. */
+export function stopsOf(way: Way, name: (node: NodeId) => string): Stop[] {
+  const { path } = way;
+  const stops: Stop[] = [];
+  for (let i = 0; i < path.length; i++) {
+    const event = path[i] as PathEvent;
+    const { at, step } = event;
+    const attempts = i > 0 && event.kind === "sent" ? fruitlessAttempts(path, i) : [];
+    if (attempts.length > MAX_TOLD_ATTEMPTS) {
+      stops.push({ at, step, text: `${attempts.length} more attempts`, kind: "fault" });
+      i = (attempts.at(-1) as number) - 1;
+    } else if (!isImplied(path, i)) stops.push({ at, step, ...inWords(way, event, i === 0, name(event.node)) });
+  }
+  return stops;
 }
 
-/** Returns the stages of an operation in order, from its call to its return, each with its events. `name` gives a node's name. */
-export function partsOf(way: Way, name: (node: NodeId) => string): TraceStage[] {
-  const client = name(way.client);
-  // An answer that is not `done` only names the leader to ask.
-  const redirected = new Set(way.answers.filter((one) => !one.done).map((one) => one.node));
-  const done = way.answers.filter((one) => one.done);
-  const logged = way.logged.map((one, i) => ({ ...one, note: indexAndTerm(way.logged, i) }));
-  // A read by ReadIndex or under a lease needs no log entry.
-  const needsNoEntry = way.logged.length === 0 && done.length > 0;
-  const emptyText = way.returned ? "" : "not yet";
-  const stages: TraceStage[] = [
-    { name: "called", stops: [{ node: way.client, ...way.called, note: "", said: `${client} begins` }], empty: "" },
-    {
-      name: "asked",
-      stops: way.attempts.map((one, i) => ({
-        ...one,
-        note: redirected.has(one.node) ? "redirected" : "",
-        said: `${client} asks ${name(one.node)}, attempt ${i + 1}`,
-      })),
-      empty: emptyText,
-    },
-    {
-      name: "in the log of",
-      stops: logged.map((one) => ({
-        ...one,
-        said: `it is appended to ${name(one.node)}'s log at index ${one.index}, in term ${one.term}`,
-      })),
-      empty: needsNoEntry ? "none: a read that needed no entry" : emptyText,
-    },
-    {
-      name: "committed",
-      stops: way.committed
-        ? [{ ...way.committed, note: "", said: `${name(way.committed.node)} knows that it is committed` }]
-        : [],
-      empty: emptyText,
-    },
-    {
-      name: "applied",
-      stops: way.applied.map((one) => ({ ...one, note: "", said: `${name(one.node)} applies it` })),
-      empty: emptyText,
-    },
-    {
-      name: "answered",
-      stops: done.map((one) => ({ ...one, note: "", said: `${name(one.node)} answers ${client}` })),
-      empty: emptyText,
-    },
-    {
-      name: "returned",
-      stops: way.returned ? [{ node: way.client, ...way.returned, note: "", said: `${client} has its answer` }] : [],
-      empty: "not yet",
-    },
-  ];
-  return needsNoEntry ? stages.filter((one) => one.name !== "committed" && one.name !== "applied") : stages;
+/** Returns the position after each attempt from position `from` on that ended with nothing but another attempt. */
+function fruitlessAttempts(path: readonly PathEvent[], from: number): number[] {
+  const ends: number[] = [];
+  for (const [i, { kind }] of path.entries()) {
+    if (i <= from) continue;
+    if (!FRUITLESS.includes(kind)) break;
+    if (kind === "sent") ends.push(i);
+  }
+  return ends;
 }
 
-/** Returns the index and term of log entry `i` as text; empty if they only repeat those of the first entry. */
-function indexAndTerm(logged: readonly Logged[], i: number): string {
-  const [first, one] = [logged[0], logged[i]];
-  if (!first || !one || (i > 0 && one.index === first.index && one.term === first.term)) return "";
-  return `${one.index}, term ${one.term}`;
+function isImplied(path: readonly PathEvent[], i: number): boolean {
+  const { kind, index, node } = path[i] as PathEvent;
+  const [before, next] = [path[i - 1], path[i + 1]];
+  switch (kind) {
+    case "sent":
+      return next?.kind === "redirected" && next.node === node;
+    case "logged":
+      return path.slice(i).some((later) => later.kind === "committed" && later.index === index);
+    case "executed":
+      return before?.kind === "committed" && next !== undefined;
+    case "timed-out":
+      return before?.kind === "reply-lost" || before?.kind === "request-lost";
+    default:
+      return false;
+  }
+}
+
+function inWords(way: Way, { kind, index }: PathEvent, isFirst: boolean, node: string): Pick<Stop, "text" | "kind"> {
+  const words: Record<PathEvent["kind"], [string, Stop["kind"]]> = {
+    sent: [isFirst ? `sent to ${node}` : `sent again, to ${node}`, "plain"],
+    "request-lost": ["request lost", "fault"],
+    redirected: [`redirected by ${node}`, "plain"],
+    "timed-out": [`no reply from ${node}`, "fault"],
+    logged: [`logged at ${index}`, "plain"],
+    committed: [`committed at ${index}`, "plain"],
+    executed: ["applied", "plain"],
+    skipped: ["duplicate: skipped", "duplicate"],
+    refused: ["changed nothing", "plain"],
+    remembered: [`duplicate: answered from ${node}'s table`, "duplicate"],
+    read: [`read at ${node}, without an entry`, "plain"],
+    "reply-lost": ["reply lost", "fault"],
+    returned: [cut(way.returned?.reply || "(empty)", 32), "answer"],
+  };
+  return { text: words[kind][0], kind: words[kind][1] };
 }
 
 export function highlightOf(way: Way): Highlight {
@@ -114,3 +111,7 @@ export const isOperation = (way: Way, reference: OperationRef): boolean =>
     : way.logged.some(
         (one) => one.node === reference.node && one.index === reference.index && one.term === reference.term,
       );
+
+/** Returns the operation that `followed` names, or the user's newest one if it is null; undefined if `operations` does not have it. */
+export const followedWay = (operations: readonly Way[], followed: OperationRef | null): Way | undefined =>
+  operations.find((way) => (followed ? isOperation(way, followed) : way.asked));

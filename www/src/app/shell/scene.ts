@@ -26,7 +26,10 @@ export const PICTURES: Readonly<Record<Scene, Picture>> = {
     name: "Service",
     title: "The clients, and each server's log and store",
     fits: ({ servers, clients, protocol, program }) => servers > 0 && clients > 0 && !protocol && !program,
-    draw: drawStage,
+    load: () => import("../../features/service/service.js"),
+    draw: ({ connection, selection, presenter }, theme) =>
+      html`<sb-service .connection=${connection} .view=${presenter.isOn ? null : connection.view} .selected=${selection.selected}
+        .followed=${selection.followed} .playing=${connection.playing} .theme=${theme}></sb-service>`,
   },
   diagram: {
     name: "Diagram",

@@ -11,7 +11,7 @@ import { PLACES } from "../../model/places.js";
 import { send } from "../../ui/dom/dom.js";
 import { Panel } from "../../ui/panel.js";
 import type { Theme } from "../../ui/style/palette.js";
-import { drawWay, wayStyle } from "../key-value/operation-trace.js";
+import { drawStops, stopsStyle } from "../service/stops.js";
 import { historiesOf, usersHistories } from "./histories.js";
 import "./operations.js";
 import { drawSaveButtons, drawUnfinished, drawVerdict, verdictStyle } from "./verdict.js";
@@ -22,7 +22,7 @@ const FOLLOWED = 256;
 @customElement("sb-history")
 export class HistoryPanel extends Panel {
   static override styles = [
-    wayStyle,
+    stopsStyle,
     verdictStyle,
     css`
       sb-history-operations + section {
@@ -68,7 +68,7 @@ export class HistoryPanel extends Panel {
       this.#checkedState = "";
     }
     // `connection.operations` is the number of recent operations whose traces the engine reports; 0 until a panel asks.
-    if (this.#isEmbedded && this.#histories.source && this.connection.operations === 0) {
+    if (this.#isEmbedded && this.#histories.source && this.connection.operations < FOLLOWED) {
       this.connection.operations = FOLLOWED;
       void this.connection.refresh();
     }
@@ -183,7 +183,7 @@ export class HistoryPanel extends Panel {
     const origin = operation?.origin;
     if (!origin) return nothing;
     const way = this.#chosenTrace;
-    if (way) return drawWay(way, this.connection, this.view);
+    if (way) return drawStops(way, this.connection, this.view);
     const [at, step] =
       operation.returned === null || origin.returnedStep === null
         ? [operation.called, origin.calledStep]

@@ -147,7 +147,7 @@ export function serverInWords(node: Node, membership: Part = "member"): string {
 const MEMBERSHIP_WORDS = { joining: "joins", leaving: "leaves", spare: "stands by" } as const;
 
 /** Returns the word for a server's state: crashed, paused or its Raft role. A follower that joins, leaves or is a spare says that. */
-function roleOf(node: Node, server: Shown, membership: Part) {
+export function roleOf(node: Node, server: Shown, membership: Part) {
   if (node.status !== "up") return node.status === "down" ? "crashed" : "paused";
   return membership !== "member" && server.role === "follower" ? MEMBERSHIP_WORDS[membership] : server.role;
 }

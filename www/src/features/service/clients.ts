@@ -1,0 +1,55 @@
+// The clients above the servers. A card shows the operation that its client waits for, and then the answer.
+
+import { html, nothing, type TemplateResult } from "lit";
+import type { Node } from "splitbrain";
+import type { ClientCard } from "../../model/service/client-cards.js";
+import { nodeOf } from "../../model/view.js";
+import { type Context, classes, isSelected } from "./context.js";
+
+/** Draws the cards. `showOthers` is called by the card that stands for the clients without room. */
+export function drawClients(context: Context, showOthers: () => void): TemplateResult {
+  const { cards, view } = context;
+  const hidden = view.frame.nodes.filter(({ kind }) => kind === "client").length - cards.length;
+  return html`<div class="clients">
+    ${cards.map((card) => drawClient(context, nodeOf(view.frame, card.id) as Node, card))}
+    ${
+      hidden > 0
+        ? html`<div class="client brief" role="button" tabindex="-1" aria-label="Show other clients: ${hidden} more"
+            title="Show other clients" @click=${showOthers}>+${hidden}</div>`
+        : nothing
+    }
+  </div>`;
+}
+
+function drawClient(context: Context, node: Node, { isWide }: ClientCard) {
+  const { operation, state, isWaiting, number } = activityOf(context, node);
+  const { followed } = context;
+  const isLit = followed?.client === node.id && followed.number === number;
+  const label = [node.name, "client", operation, state].filter(Boolean).join(", ");
+  const isTroubled = node.status !== "up" || (node.client?.pending?.attempt ?? 0) > 1;
+  const looks = classes("client", !isWide && "brief", isLit && "lit", isWaiting && "waiting", node.status);
+  const shortState = isWaiting && context.layout.isPhone ? "…" : state;
+  return html`<div class=${looks} role="button" tabindex="-1" data-node=${node.id} aria-label=${label} title=${label}
+    aria-pressed=${isSelected(context, node.id)} @click=${() => context.select(node.id)}>
+    <b>${node.name}</b>
+    ${isWide && operation ? html`<span class="command">${operation}</span>` : nothing}
+    ${isWide ? html`<span class=${classes("state", isTroubled && "hold", !!operation && !isWaiting && "answer")}>${shortState}</span>` : nothing}
+  </div>`;
+}
+
+/** Returns a client's pending or last operation with its number, and what has become of it. */
+function activityOf({ view }: Context, { id, client, status }: Node) {
+  const idle = { operation: "", isWaiting: false, number: null };
+  if (!client || status !== "up") return { ...idle, state: status === "down" ? "crashed" : "paused" };
+  const { pending, queued, locks, load, life } = client;
+  if (pending) {
+    const sent = pending.attempt === 1 ? "sent once" : `sent ${pending.attempt} times`;
+    const state = `${sent}${queued > 0 ? ` (+${queued})` : ""}`;
+    return { operation: pending.text, state, isWaiting: true, number: pending.number };
+  }
+  const lock = locks.find(({ held }) => held) ?? locks[0];
+  if (lock) return { ...idle, state: `${lock.held ? "has" : "awaits"} lock ${lock.key}` };
+  const last = view.operations.find((way) => way.client === id && way.life === life && way.number === client.next - 1);
+  if (!last?.returned) return { ...idle, state: load ? "steady load" : "idle" };
+  return { ...idle, operation: last.text, state: `→ ${last.returned.reply || "(empty)"}`, number: last.number };
+}

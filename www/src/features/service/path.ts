@@ -1,0 +1,34 @@
+// The path of the followed operation, below the servers.
+
+import { cut } from "@splitbrain/shared/format.js";
+import { html, type TemplateResult } from "lit";
+import type { Action, Way } from "splitbrain";
+import type { Connection } from "../../engine/connection.js";
+import { nameIn, type View } from "../../model/view.js";
+import { drawStops } from "./stops.js";
+
+export function drawPath(way: Way, connection: Connection, view: View): TemplateResult {
+  const request = `${nameIn(view.frame, way.client)} #${way.number}`;
+  return html`<div class="path">
+    <span class="subject" title=${way.text}>${request} <span class="mono">${cut(way.text, 18)}</span></span>
+    <div class="scroll">${drawStops(way, connection, view)}</div>
+  </div>`;
+}
+
+/** Draws what stands in place of a path while no operation is followed. `isForgotten`: the user has chosen one that is too old. */
+export function drawInvitation(connection: Connection, view: View, isForgotten: boolean): TemplateResult {
+  const client = view.frame.nodes.find((node) => node.client);
+  if (isForgotten) return html`<p class="path">The path of this operation is not known at this moment.</p>`;
+  if (view.logs.longest > 0)
+    return html`<p class="path">${client ? "Click an entry to follow its operation." : ""}</p>`;
+  if (!client || connection.story) return html`<p class="path">Each operation becomes an entry in the logs.</p>`;
+  const put = { client: client.id, key: "x", value: "1" };
+  const action: Action =
+    view.config.service === "versions" ? { do: "put-at", ...put, version: 0 } : { do: "put", ...put };
+  const start = async () => {
+    await connection.act(action);
+    connection.play();
+  };
+  return html`<p class="path"><button class="primary" title="${client.name} sends this operation" @click=${start}>Store x = 1</button>
+    <span>and watch it reach every log, then every store.</span></p>`;
+}

@@ -1,0 +1,44 @@
+// A server's snapshot, at the start of its log. It is also the button "Snapshot now".
+
+import { bytes } from "@splitbrain/shared/format.js";
+import { html, nothing, type TemplateResult } from "lit";
+import { keyed } from "lit/directives/keyed.js";
+import type { LogRow, Node, StateMachine } from "splitbrain";
+import { nameIn } from "../../model/view.js";
+import { type Context, classes } from "./context.js";
+
+export function drawSnapshot(context: Context, node: Node, row: LogRow, machine?: StateMachine): TemplateResult {
+  const { density, snapshot: width } = context.layout;
+  const base = row.first - 1;
+  const snapshot = machine?.snapshot;
+  const source = snapshot && snapshot.from !== null ? nameIn(context.view.frame, snapshot.from) : null;
+  const isOffered = node.asks?.some(({ name }) => name === "snapshot") ?? false;
+  const canTake = isOffered && node.status === "up" && row.lastApplied > base;
+  const receiving = node.server?.receiving ?? null;
+
+  const installed = source ? `installed from ${source}` : "";
+  const size = snapshot && bytes(snapshot.bytes);
+  const about = base === 0 ? "none yet" : [`up to entry ${base}`, size, installed].filter(Boolean).join(", ");
+  const label = `${canTake ? "Snapshot now. " : ""}${node.name}'s snapshot: ${about}`;
+  const offer = receiving !== null ? `${bytes(receiving)} received` : !canTake ? "" : width < 60 ? "+" : "Snapshot now";
+  const lines =
+    density === "card"
+      ? source
+        ? [`snapshot to ${base}`, installed]
+        : ["snapshot", `${width < 80 ? "to" : "up to"} ${base}`]
+      : [
+          source
+            ? `≤${base} ${width < 120 ? `from ${source}` : installed}`
+            : `${width < 90 ? "" : "snapshot "}≤${base}`,
+        ];
+  // A new element for each snapshot starts the animation of the fold again.
+  const block = keyed(
+    base,
+    html`<div class=${classes("block", source && "installed")}>${lines.map((line) => html`<span>${line}</span>`)}</div>`,
+  );
+  return html`<div class="snapshot" role="button" tabindex="-1" aria-label=${label} title=${label} aria-disabled=${!canTake}
+    @click=${() => canTake && context.act({ do: "ask", node: node.id, what: "snapshot" })}>
+    ${base > 0 ? block : html`<div class="block none"><span class=${offer ? "offer" : ""}>${offer || (width < 60 ? "" : "no snapshot")}</span></div>`}
+    ${density === "card" ? html`<div class="caption offer">${base === 0 ? "" : width < 80 && canTake ? "Take now" : offer}</div>` : nothing}
+  </div>`;
+}

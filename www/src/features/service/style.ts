@@ -1,0 +1,230 @@
+// The style of the key/value picture around its rows. sizes.ts sets the lengths.
+
+import { css } from "lit";
+
+export const serviceStyle = css`
+  :host {
+    position: relative;
+    min-height: 120px;
+  }
+  .box {
+    position: absolute;
+    inset: 0;
+    display: flex;
+    contain: strict;
+  }
+  .picture {
+    position: relative;
+    flex: none;
+    width: var(--width);
+    height: var(--height);
+    margin: auto;
+    zoom: var(--scale);
+    font-size: 12px;
+    line-height: 1.2;
+    font-variant-numeric: tabular-nums;
+  }
+  [role="button"] {
+    cursor: pointer;
+  }
+  [role="button"][aria-disabled="true"] {
+    cursor: default;
+  }
+  [role="button"]:focus-visible {
+    outline-offset: -1px;
+  }
+  .command {
+    font-family: var(--mono);
+  }
+
+  .cluster {
+    display: flow-root;
+  }
+  canvas,
+  .wires {
+    position: absolute;
+    top: 0;
+    left: 0;
+    pointer-events: none;
+  }
+  canvas {
+    width: var(--canvasWidth);
+    height: var(--canvasHeight);
+  }
+  .wires {
+    width: 100%;
+    height: var(--canvasHeight);
+    fill: none;
+    stroke: color-mix(in oklab, var(--line), var(--faint) 35%);
+    stroke-width: 1.5;
+  }
+  .wires .waiting {
+    stroke: var(--soft);
+  }
+  .wires :is(.border, .blocked) {
+    stroke: var(--hold);
+    stroke-dasharray: 3 4;
+  }
+  .wires .border {
+    stroke-width: 2;
+    stroke-dasharray: 8 5;
+  }
+  .blocked circle {
+    fill: var(--ground);
+    stroke: none;
+    pointer-events: auto;
+  }
+  .blocked .sign {
+    stroke-width: 2;
+    stroke-dasharray: none;
+  }
+
+  .clients {
+    display: grid;
+    grid-template-columns: var(--cards);
+    grid-auto-columns: 38px;
+    grid-auto-flow: column;
+    gap: 6px;
+    height: var(--clients);
+    margin-bottom: var(--lane);
+  }
+  .client {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    padding: 0 10px;
+    border: 1px solid var(--line);
+    border-radius: 9px;
+    background: var(--card);
+    white-space: nowrap;
+  }
+  .phone .client {
+    gap: 5px;
+    padding: 0 7px;
+    font-size: 11px;
+  }
+  .picture .client.brief {
+    justify-content: center;
+    padding: 0;
+    font-size: 11px;
+  }
+  .client span {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .client .state {
+    flex: none;
+    max-width: 55%;
+    font-size: 11px;
+  }
+  .client b + .state {
+    flex: 1;
+    max-width: none;
+  }
+  .client .state:not(.hold, .answer) {
+    color: var(--soft);
+  }
+  .client .answer {
+    font-weight: 600;
+  }
+  .client.waiting {
+    border-color: var(--soft);
+  }
+  .client:is(.down, .paused) {
+    border: 1px dashed var(--hold);
+    background: none;
+  }
+  .client.lit {
+    background: var(--lit);
+  }
+  .client.lit .state {
+    color: var(--ink) !important;
+  }
+  .client[aria-pressed="true"] {
+    box-shadow: 0 0 0 2px var(--accent);
+  }
+
+  .titles {
+    height: var(--titles);
+    border-inline: 1px solid transparent;
+    align-items: start;
+    font-size: 11px;
+    font-weight: 600;
+    color: var(--soft);
+    white-space: nowrap;
+  }
+  .titles .of-snapshot {
+    grid-area: snapshot;
+    padding-left: 3px;
+  }
+  .titles .log span {
+    text-align: center;
+    font-weight: 400;
+  }
+  .titles .machine span {
+    padding-left: 6px;
+  }
+  .phone .titles {
+    font-size: 10px;
+  }
+
+  .foot {
+    display: flex;
+    gap: 6px;
+    height: var(--path);
+  }
+  .path {
+    flex: 1;
+    min-width: 0;
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    margin: 0;
+    color: var(--soft);
+  }
+  p.path {
+    justify-content: center;
+    font-size: 13px;
+  }
+  .subject {
+    flex: none;
+    font-weight: 600;
+    color: var(--ink);
+  }
+  .subject .mono {
+    font-weight: 400;
+  }
+  .phone .subject {
+    display: none;
+  }
+  /* The reversed direction keeps the newest stop in view. */
+  .path .scroll {
+    flex: 1;
+    display: flex;
+    flex-direction: row-reverse;
+    height: 100%;
+    overflow-y: hidden;
+    scrollbar-width: none;
+  }
+  .path .stops {
+    flex: none;
+    flex-wrap: nowrap;
+    margin-right: auto;
+  }
+
+  .pager {
+    display: flex;
+    align-items: center;
+    gap: 4px;
+  }
+  .picture:not(.phone):has(.clients) .pager {
+    position: absolute;
+    top: 0;
+    right: 0;
+  }
+  .pager button {
+    min-height: max(26px, var(--touch));
+    padding: 0 10px;
+    font-size: 12px;
+  }
+`;

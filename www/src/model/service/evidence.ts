@@ -1,0 +1,78 @@
+// What the key/value picture says about a server: its troubles, and the lines of its store and its table that matter most now.
+
+import type { Entry, Frame, LogRow, Node, NodeId, StateMachine, Way } from "splitbrain";
+import { stateOf } from "../network.js";
+import { isOperation } from "../operation-trace.js";
+import { groups } from "../partition.js";
+import { nodeOf } from "../view.js";
+
+/** Why a line stands out: it belongs to the followed operation, or the server's last entry has changed it. */
+export type Emphasis = "followed" | "changed" | null;
+
+export type KeyLine = StateMachine["keys"][number] & { readonly emphasis: Emphasis };
+export type SessionLine = StateMachine["sessions"][number] & {
+  readonly emphasis: Emphasis;
+  /** Whether the server has recognised a repeated request by this line. */
+  readonly foundDuplicate: boolean;
+};
+
+/** Returns true if a server still acts as the leader although a later term has another one. */
+export const isDeposed = (frame: Frame, { server }: Node): boolean =>
+  server?.role === "leader" && (nodeOf(frame, frame.leader)?.server?.term ?? 0) > server.term;
+
+/** Returns the servers that a partition separates from a majority. */
+export function cutOff(frame: Frame): NodeId[] {
+  const sides = groups(frame);
+  const { voters } = frame.members;
+  const isMinority = (side: NodeId[]) => 2 * side.filter((id) => voters.includes(id)).length <= voters.length;
+  return sides.length > 1 ? sides.filter(isMinority).flat() : [];
+}
+
+/** Returns true if messages pass between two nodes in both directions. */
+export const isOpen = (frame: Pick<Frame, "links">, a: NodeId, b: NodeId): boolean =>
+  stateOf(frame, a, b) === "open" && stateOf(frame, b, a) === "open";
+
+export const isEntryOf = (way: Way | undefined, { client, number, life }: Entry): boolean =>
+  !!way && way.client === client && way.number === number && way.life === life;
+
+/** Returns at most `count` keys of a store in key order: the followed one, then those written last. */
+export function keyLines(machine: StateMachine, followed: Way | undefined, count: number): KeyLine[] {
+  const isReached = followed && [...followed.applied, ...reads(followed)].some(({ node }) => node === machine.server);
+  return machine.keys
+    .slice(0, count)
+    .map((line): KeyLine => {
+      const isChanged = !machine.onDisk && line.written === machine.applied;
+      return { ...line, emphasis: isReached && line.key === followed.key ? "followed" : isChanged ? "changed" : null };
+    })
+    .sort((a, b) => a.key.localeCompare(b.key, "en", { numeric: true }));
+}
+
+const reads = (way: Way) => way.path.filter(({ kind }) => kind === "read");
+
+/** Returns at most `count` lines of a server's table of last requests, in the order of the clients. Lines that stand out are preferred. */
+export function sessionLines(
+  machine: StateMachine,
+  row: LogRow,
+  operations: readonly Way[],
+  followed: Way | undefined,
+  count: number,
+): SessionLine[] {
+  const lines = machine.sessions.map((session): SessionLine => {
+    const own = row.entries.filter(
+      ({ client, life, number }) => client === session.client && life === session.life && number === session.number,
+    );
+    const path = operations.find((way) => isOperation(way, session))?.path ?? [];
+    const foundDuplicate =
+      own.some(({ outcome }) => outcome === "skipped") ||
+      path.some(({ kind, node }) => (kind === "remembered" || kind === "skipped") && node === machine.server);
+    const isChanged = foundDuplicate || (!machine.onDisk && own.some(({ index }) => index === machine.applied));
+    const emphasis = followed && isOperation(followed, session) ? "followed" : isChanged ? "changed" : null;
+    return { ...session, emphasis, foundDuplicate };
+  });
+  const rank = ({ client, emphasis, foundDuplicate }: SessionLine) =>
+    emphasis === "followed" ? 0 : foundDuplicate ? 1 : client === followed?.client ? 2 : emphasis ? 3 : 4;
+  return lines
+    .sort((a, b) => rank(a) - rank(b))
+    .slice(0, count)
+    .sort((a, b) => a.client - b.client);
+}

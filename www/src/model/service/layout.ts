@@ -1,0 +1,148 @@
+// The sizes of the key/value picture. They follow from its box and from the number of servers, so that drawing never measures the page.
+//
+// From the top: the clients, the lane of their messages, the column titles, a row for each server, and the path of the followed operation.
+// From the left: the gutter of the messages, then a server with its snapshot, its log, its store and its table of last requests.
+
+import type { Point } from "../geometry/geometry.js";
+
+/** How much an entry shows: a card has its client, its command and a caption; a line has a short command; a narrow cell has no client. */
+export type Density = "card" | "line" | "narrow";
+
+/** What the picture must find room for. */
+export interface Contents {
+  readonly servers: number;
+  readonly hasClients: boolean;
+  readonly hasStore: boolean;
+  readonly hasTable: boolean;
+  /** Whether a server has a snapshot from another server, which takes more words. */
+  readonly hasInstalled: boolean;
+}
+
+/** All lengths are pixels of the picture, which is enlarged by `scale`. */
+export interface ServiceLayout {
+  readonly scale: number;
+  readonly width: number;
+  /** More than the box has, if the rows are too many. The picture then scrolls. */
+  readonly height: number;
+  readonly isPhone: boolean;
+  /** Whether the store and the table stand below the log, and not beside it. */
+  readonly isStacked: boolean;
+  /** Whether the words for a server's state stand below its circle, beside it, or nowhere. */
+  readonly words: "below" | "beside" | "none";
+  readonly density: Density;
+  /** The heights of the parts, from the top. `row` includes `rowGap`. */
+  readonly clients: number;
+  readonly lane: number;
+  readonly titles: number;
+  readonly row: number;
+  readonly rowGap: number;
+  readonly path: number;
+  /** The widths of the parts, from the left. `margin` is on either side of the log, and marks entries that are out of view. */
+  readonly gutter: number;
+  readonly server: number;
+  readonly snapshot: number;
+  readonly margin: number;
+  readonly log: number;
+  readonly store: number;
+  readonly table: number;
+  /** The height of an entry without its caption. */
+  readonly entry: number;
+  /** The least width of an entry, and of one that was skipped as a duplicate. */
+  readonly column: number;
+  readonly duplicateColumn: number;
+  /** The number of lines that a store or a table has room for. */
+  readonly lines: number;
+  /** The radius of a server's circle, and its centre from the top left corner of its row. */
+  readonly radius: number;
+  readonly centre: Point;
+}
+
+export const LINE_HEIGHT = 17;
+const MIN_WIDTH = 300;
+const MIN_ROW = 21;
+const MAX_ROW = 124;
+/** The width of the empty edge around the picture, and the width that a row's border and padding take on its right. */
+const EDGE = 6;
+const ROW_END = 6;
+
+const clamp = (value: number, least: number, most: number) => Math.max(least, Math.min(most, value));
+
+export function layoutOfService(boxWidth: number, boxHeight: number, contents: Contents): ServiceLayout {
+  const { servers, hasClients, hasStore, hasTable, hasInstalled } = contents;
+  // A large box, such as a projector's, gets larger text before it gets more entries.
+  const scale = clamp(Math.min(boxWidth / 1020, boxHeight / (130 + servers * 84)), 1, 2);
+  const isPhone = boxWidth < 620;
+  const width = Math.max(MIN_WIDTH, Math.floor(boxWidth / scale) - 2 * EDGE * (isPhone ? 1 : 2));
+  const room = Math.floor(boxHeight / scale);
+
+  const isLow = isPhone || room < 130 + servers * 36;
+  const [clients, lane] = !hasClients ? [0, 0] : isLow ? [26, 16] : [32, 20];
+  const titles = isLow ? 14 : 18;
+  const path = isPhone ? 44 : isLow ? 32 : 42;
+  const fixed = clients + lane + titles + path;
+  const row = clamp(Math.floor((room - fixed) / Math.max(1, servers)), MIN_ROW, MAX_ROW);
+  const rowGap = row >= 80 ? 8 : row >= 50 ? 4 : 2;
+  const inside = row - rowGap - 2;
+
+  const isStacked = hasStore && width < 780 && inside >= 35;
+  const logHeight = isStacked ? inside - LINE_HEIGHT - (inside >= 70 ? 6 : 1) : inside;
+  const isCard = logHeight >= 42;
+  const words = inside >= (isPhone ? 46 : 76) ? "below" : isPhone ? "none" : "beside";
+  const wordsHeight = words !== "below" ? 0 : inside >= 58 ? 24 : 12;
+  const radius = clamp(Math.floor((inside - wordsHeight) / 2) - (inside < 30 ? 2 : 5), 8, isPhone ? 17 : 23);
+  const circle = 2 * radius + 12;
+  const server = words === "below" ? (isPhone ? 54 : 84) : words === "beside" ? circle + 62 : circle;
+  const centre = { x: words === "beside" ? circle / 2 + 1 : server / 2, y: (row - rowGap - wordsHeight) / 2 };
+
+  // One line on a phone has room for a few letters of each part.
+  const isTight = width < 620 && !isStacked && hasStore;
+  const gutter = clamp(Math.round(width * 0.1), 36, 104);
+  const snapshot = snapshotWidth(isCard, isPhone, isTight, hasInstalled);
+  const margin = isPhone ? 9 : 14;
+  const beside = (has: boolean, tight: number, part: number) =>
+    !has || isStacked ? 0 : isTight ? tight : clamp(Math.round(width * part), 92, 190);
+  const [store, table] = [beside(hasStore, 48, 0.125), beside(hasTable, 76, 0.14)];
+  const log = width - gutter - server - snapshot - 2 * margin - store - table - ROW_END;
+
+  const density = isCard && log >= 160 ? "card" : log >= 280 ? "line" : "narrow";
+  // The commands of a user's own service are long.
+  const column = density === "narrow" ? 42 : !hasStore ? 150 : isPhone ? 76 : 86;
+  return {
+    scale,
+    width,
+    height: fixed + servers * row,
+    isPhone,
+    isStacked,
+    words,
+    density,
+    clients,
+    lane,
+    titles,
+    row,
+    rowGap,
+    path,
+    gutter,
+    server,
+    snapshot,
+    margin,
+    log,
+    store,
+    table,
+    entry: density === "card" ? clamp(logHeight - 34, 28, 58) : clamp(logHeight - 4, 15, 26),
+    column,
+    duplicateColumn: Math.max(column, density === "narrow" && log < 160 ? 58 : isPhone ? 108 : 116),
+    lines: isStacked ? 1 : Math.max(1, Math.floor((inside - 12) / LINE_HEIGHT)),
+    radius,
+    centre,
+  };
+}
+
+function snapshotWidth(isCard: boolean, isPhone: boolean, isTight: boolean, hasInstalled: boolean): number {
+  if (isTight) return hasInstalled ? 78 : 38;
+  if (isCard) return hasInstalled ? 108 : isPhone ? 62 : 88;
+  return hasInstalled ? 138 : isPhone ? 62 : 92;
+}
+
+/** Returns the top of the row number `index`. */
+export const rowTop = ({ clients, lane, titles, row }: ServiceLayout, index: number): number =>
+  clients + lane + titles + index * row;

@@ -1,0 +1,57 @@
+// The log indexes that the key/value picture has room for.
+
+import type { LogRow } from "splitbrain";
+import type { ServiceLayout } from "./layout.js";
+
+export interface Column {
+  readonly index: number;
+  /** Whether a server has skipped this entry as a duplicate. The column is then wider. */
+  readonly hasDuplicate: boolean;
+}
+
+type Widths = Pick<ServiceLayout, "log" | "column" | "duplicateColumn">;
+
+/** Returns the most columns that the log has room for. */
+export const capacity = ({ log, column }: Widths): number => Math.max(1, Math.floor(log / column));
+
+/**
+ * Returns the columns that fill the log's width from the index `from`, or so that the longest log's end is in view. Indexes that all servers
+ * have folded into snapshots take no room.
+ */
+export function columnsOf(rows: readonly LogRow[], from: number | "latest", widths: Widths): Column[] {
+  const entries = rows.flatMap((row) => row.entries);
+  const duplicates = new Set(entries.filter(({ outcome }) => outcome === "skipped").map(({ index }) => index));
+  /** Returns the columns that fit, beginning at `start` and going in the direction `by`. There is at least one. */
+  const fitting = (start: number, by: 1 | -1) => {
+    const columns: Column[] = [];
+    for (let index = start, used = 0; index >= 1; index += by) {
+      const hasDuplicate = duplicates.has(index);
+      used += hasDuplicate ? widths.duplicateColumn : widths.column;
+      if (used > widths.log && columns.length > 0) break;
+      columns.push({ index, hasDuplicate });
+    }
+    return columns;
+  };
+  if (from !== "latest") return fitting(from, 1);
+  const longest = Math.max(0, ...rows.map((row) => row.lastIndex));
+  const earliest = fitting(longest, -1).at(-1)?.index ?? 1;
+  return fitting(Math.min(longest + 1, ...entries.map(({ index }) => index).filter((index) => index >= earliest)), 1);
+}
+
+/** Returns the lowest index that a log still has; infinity if all logs are empty. */
+export const oldestIndex = (rows: readonly LogRow[]): number =>
+  Math.min(...rows.filter((row) => row.lastIndex >= row.first).map((row) => row.first));
+
+/**
+ * Returns the first index to show so that the entries at `indexes` are in view, or the last of them if they are too far apart. Returns
+ * "latest" if the end of the logs shows them too, or if no log has them any longer.
+ */
+export function startShowing(indexes: readonly number[], rows: readonly LogRow[], widths: Widths): number | "latest" {
+  const kept = indexes.filter((index) => rows.some((row) => row.first <= index && index <= row.lastIndex));
+  if (kept.length === 0) return "latest";
+  // The later entry of an operation is a duplicate.
+  const count = capacity({ ...widths, log: widths.log - widths.duplicateColumn + widths.column });
+  const last = Math.max(...kept);
+  const first = Math.min(...kept.filter((index) => index > last - count));
+  return first > Math.max(...rows.map((row) => row.lastIndex)) - count ? "latest" : first;
+}

@@ -1,0 +1,148 @@
+import type { Entry, LogRow, StateMachine, Way } from "splitbrain";
+import { expect, test } from "vitest";
+import { clientCards } from "../src/model/service/client-cards.js";
+import { keyLines, sessionLines } from "../src/model/service/evidence.js";
+import { layoutOfService, rowTop } from "../src/model/service/layout.js";
+import { columnsOf, startShowing } from "../src/model/service/log-columns.js";
+import { along, routeOf } from "../src/model/service/routes.js";
+
+const BOXES = [
+  [390, 300],
+  [620, 330],
+  [870, 380],
+  [930, 400],
+  [1100, 580],
+  [1900, 900],
+] as const;
+const contents = (servers: number, hasInstalled = false) => ({
+  servers,
+  hasClients: true,
+  hasStore: true,
+  hasTable: true,
+  hasInstalled,
+});
+const range = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, i) => from + i);
+
+test("3 to 9 servers fit into each box, with room for a duplicate beside an installed snapshot", () => {
+  for (const [width, height] of BOXES)
+    for (const servers of range(3, 9)) {
+      const layout = layoutOfService(width, height, contents(servers, true));
+      const where = `${servers} servers in ${width}×${height}`;
+      expect(layout.width * layout.scale, where).toBeLessThanOrEqual(width);
+      expect(layout.height * layout.scale, where).toBeLessThanOrEqual(height);
+      expect(layout.log, where).toBeGreaterThanOrEqual(layout.duplicateColumn);
+    }
+});
+
+test("entries are cards while there is room, then lines, then narrow cells", () => {
+  const density = (width: number, height: number, servers: number) =>
+    layoutOfService(width, height, contents(servers)).density;
+  expect([density(930, 400, 3), density(930, 400, 5), density(930, 400, 9)]).toEqual(["card", "card", "line"]);
+  expect([density(390, 300, 3), density(390, 300, 9)]).toEqual(["card", "narrow"]);
+});
+
+test("a message stays in the lane or in the gutter, and a reply takes its request's route back", () => {
+  for (const [width, height] of BOXES) {
+    const layout = layoutOfService(width, height, contents(5));
+    const [request, reply] = [routeOf(layout, { x: 300 }, { row: 4 }), routeOf(layout, { row: 4 }, { x: 300 })];
+    for (const route of [request, routeOf(layout, { row: 0 }, { row: 4 })])
+      for (const part of range(0, 50)) {
+        const { x, y } = along(route, part / 50).at;
+        expect((x > 0 && x < layout.gutter) || (y > layout.clients && y < layout.clients + layout.lane)).toBe(true);
+      }
+    expect(along(request, 0).at.x).toBe(300);
+    expect(along(request, 1).at.y).toBeGreaterThan(rowTop(layout, 4));
+    expect(along(reply, 0.25).at.y).toBeCloseTo(along(request, 0.75).at.y);
+  }
+});
+
+const entry = (index: number, more: Partial<Entry> = {}): Entry => ({
+  index,
+  term: 1,
+  text: "put x 1",
+  key: "x",
+  client: 3,
+  life: 1,
+  number: index,
+  outcome: "executed",
+  ...more,
+});
+/** A log from `first` to `last`, of which the page has the entries from `from` on. */
+const log = (first: number, last: number, from = first): LogRow => ({
+  server: 0,
+  first,
+  lastIndex: last,
+  commitIndex: last,
+  lastApplied: last,
+  durableIndex: last,
+  entries: range(from, last).map((index) => entry(index)),
+  lost: null,
+});
+const widths = { log: 400, column: 100, duplicateColumn: 130 };
+const indexes = (...rows: LogRow[]) => columnsOf(rows, "latest", widths).map(({ index }) => index);
+
+test("the columns show the end of the longest log, and none for what all servers have folded", () => {
+  expect(indexes(log(1, 0))).toEqual([1, 2, 3, 4]);
+  expect(indexes(log(1, 5000, 4989), log(1, 2, 3))).toEqual([4997, 4998, 4999, 5000]);
+  expect(indexes(log(9, 8), log(1, 8))).toEqual([5, 6, 7, 8]);
+  expect(indexes(log(8, 8), log(9, 8))).toEqual([8, 9, 10, 11]);
+  expect(indexes({ ...log(1, 8), entries: [...log(1, 7).entries, entry(8, { outcome: "skipped" })] })).toEqual([
+    6, 7, 8,
+  ]);
+});
+
+test("the log stays at a followed operation's entries until a snapshot has them", () => {
+  expect(startShowing([7, 8], [log(1, 8)], widths)).toBe("latest");
+  expect(startShowing([7, 8], [log(1, 90)], widths)).toBe(7);
+  expect(startShowing([7, 40], [log(1, 90)], widths)).toBe(40);
+  expect(startShowing([7, 8], [log(50, 90)], widths)).toBe("latest");
+});
+
+test("of 32 clients the followed one has a wide card, and the others take turns", () => {
+  const shown = (start: number) => clientCards(range(1, 32), 378, 30, start);
+  expect(shown(0).map(({ id, isWide }) => [id, isWide])).toEqual([
+    [1, false],
+    [2, false],
+    [3, false],
+    [30, true],
+  ]);
+  expect(shown(3).map(({ id }) => id)).toEqual([4, 5, 6, 30]);
+  expect(clientCards([1, 2], 378, null).map(({ isWide }) => isWide)).toEqual([true, true]);
+});
+
+const machine: StateMachine = {
+  server: 0,
+  onDisk: false,
+  applied: 8,
+  snapshot: null,
+  keyCount: 1000,
+  keys: [
+    ["x", 3],
+    ["k10", 8],
+    ["k9", 7],
+    ["a", null],
+  ].map(([key, written]) => ({ key: key as string, value: "", version: 0, written: written as number | null })),
+  more: true,
+  sessions: range(3, 9).map((client) => ({ client, life: 1, number: 2, reply: "ok" })),
+};
+const followed = { client: 9, life: 1, number: 2, key: "x", applied: [{ node: 0 }], path: [] } as unknown as Way;
+
+test("a store shows the followed key and the last writes, and lights the key only where the operation has arrived", () => {
+  const lines = (server: number) =>
+    keyLines({ ...machine, server }, followed, 3).map(({ key, emphasis }) => [key, emphasis]);
+  expect(lines(0)).toEqual([
+    ["k9", null],
+    ["k10", "changed"],
+    ["x", "followed"],
+  ]);
+  expect(lines(1).at(-1)).toEqual(["x", null]);
+});
+
+test("a table shows the followed request and the one that found a duplicate before any other", () => {
+  const row = { ...log(1, 8), entries: [entry(8, { client: 6, number: 2, outcome: "skipped" })] };
+  const lines = sessionLines(machine, row, [], followed, 2);
+  expect(lines.map(({ client, emphasis, foundDuplicate }) => [client, emphasis, foundDuplicate])).toEqual([
+    [6, "changed", true],
+    [9, "followed", false],
+  ]);
+});

@@ -4,15 +4,12 @@ import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
 for (const size of PHONE_IN_PROOFS) {
   test(`the console remembers what was sent and completes verbs and keys (${size})`, async ({ arrive }) => {
-    const lab = await Lab.at(await arrive({ size }));
+    const lab = await Lab.paused(await arrive({ size, hash: "#kv" }));
     const { page } = lab;
-    await lab.fast();
-    await lab.show("Key/value");
     const line = page.getByRole("textbox", { name: "Operation" });
     await lab.send("C1", "put name Ishmael");
-    await lab.replied("C1", "put name Ishmael");
-    await lab.send("C1", "put number 7");
-    await lab.replied("C1", "put number 7");
+    await lab.send("C2", "put number 7");
+    await lab.transcript.getByText("put number 7").waitFor();
 
     await line.fill("half");
     await line.press("ArrowUp");
@@ -37,51 +34,49 @@ for (const size of PHONE_IN_PROOFS) {
     await offers.getByRole("button", { name: "number" }).click();
     expect(await line.inputValue()).toBe("get number ");
     await line.press("Enter");
-    expect((await lab.replied("C1", "get number"))[2]).toBe("7");
+    await page.getByRole("button", { name: "Run to the answer" }).click();
+    expect(await lab.replied("C2", "get number")).toBe('"7"');
+    await lab.rests();
     // Where there is nothing to complete, Tab goes on.
     await line.focus();
     await page.keyboard.press("Tab");
-    await until(
-      () => page.getByRole("button", { name: "Send", exact: true }).evaluate((one) => one.matches(":focus")),
-      (has) => has,
-      "the next control has the focus",
-    );
+    await lab.button("Send").and(page.locator(":focus")).waitFor();
+
+    await lab.send("C1", "help");
+    await page.getByText("removes the key").waitFor();
   });
 
-  test(`compare-and-set and delete, and an example to begin with (${size})`, async ({ arrive }) => {
-    const lab = await Lab.at(await arrive({ size }));
-    const { page } = lab;
-    await lab.fast();
-    await lab.show("Key/value");
-    const reply = async (operation: string, told = operation) => {
-      await lab.send("C1", operation);
-      return (await lab.replied("C1", told))[2];
-    };
-    expect(await reply("cas x nothing 1")).toBe("ok");
-    expect(await reply("cas x 2 3")).toBe("not equal");
-    // An example is written into the line, to be changed there.
-    await page.getByRole("button", { name: "Example: cas x 1 2" }).click();
-    expect(await page.getByRole("textbox", { name: "Operation" }).inputValue()).toBe("cas x 1 2");
-    expect(await reply("cas x 1 4")).toBe("ok");
-    expect(await reply("get x")).toBe("4");
-    expect(await reply("delete x")).toBe("ok");
-    expect(await reply("put x 1 at 0")).toBe("ok");
-    await page.getByText("The value is “1 at 0”, because keys have no versions here.").waitFor();
+  test(`an example is answered in a paused run, and the transcript rewinds with time (${size})`, async ({ arrive }) => {
+    const lab = await Lab.paused(await arrive({ size, hash: "#kv" }));
+    const start = await lab.now();
+    await lab.button("Example: put x 1").click();
+    expect(await lab.replied("C1", "put x 1")).toBe("ok");
+    await lab.rests();
+    await lab.page.getByRole("textbox", { name: "Operation" }).fill("C2 get x");
+    await lab.page.keyboard.press("Enter");
+    const followed = lab.transcript.locator("[aria-current=true]");
+    await followed.getByText("C2> get x").waitFor();
+    await lab.transcript.getByRole("button", { name: "put x 1" }).click();
+    await followed.getByText("put x 1").waitFor();
+
+    await lab.goTo(start + 1_000);
+    expect(await lab.transcript.getByRole("listitem").allInnerTexts()).toEqual([
+      expect.stringMatching(/put x 1\s+waiting: sent to S\d/),
+    ]);
   });
 
-  test(`a steady load is set by sliders, at once and as actions of the run (${size})`, async ({ arrive }) => {
-    const lab = await Lab.at(await arrive({ size }));
+  test(`steady traffic is set by sliders, and stays out of the transcript (${size})`, async ({ arrive }) => {
+    const lab = await Lab.paused(await arrive({ size, hash: "#kv" }));
     const { page } = lab;
-    await lab.pause();
-    await lab.show("Key/value");
-    await page.getByText(/^Steady load:/).click();
+    await lab.send("C1", "put mine 1");
+    await lab.button("Settings of the traffic").click();
     const slider = (name: string) => page.getByRole("slider", { name });
-    const fault = () => page.getByRole("switch", { name: /^Steady load by/ }).isChecked();
-    // What nobody is under yet is kept.
+    const isOn = () => page.getByRole("switch", { name: "Steady traffic" }).isChecked();
+    // Settings are kept while no client is under load.
     await slider("Keys").fill("2");
     await slider("Clients under load").fill("2");
     await page.getByText("2 clients, a pause of 60 ms, 2 keys, 60% writes").waitFor();
-    await until(fault, (on) => on, "the client is under load");
+    await until(isOn, (on) => on, "the clients are under load");
     await slider("Writes").fill("1000");
     await slider("Compare-and-sets").fill("500");
     await slider("Deletes").fill("800");
@@ -92,19 +87,76 @@ for (const size of PHONE_IN_PROOFS) {
     );
     await lab.fast();
     await lab.play();
-    const rows = page.getByRole("table", { name: /^Operations of C1/ }).getByRole("row");
-    await until(
-      async () => (await rows.allTextContents()).join("\n"),
-      (text) => /cas k[01]/.test(text) && /delete k[01]/.test(text),
-      "both kinds of write are seen",
-    );
-    // The first was drawn before it was said that everybody writes. Newest first, under a head.
-    const drawn = (await rows.allTextContents()).slice(1).filter((row) => !/^\s*1\s/.test(row));
-    expect(drawn.join("\n")).not.toMatch(/get k|k[2-9]/);
+    // The engine keeps only the last 256 operations of the traffic.
+    await lab.leader(({ committed }) => committed > 300);
     await lab.pause();
-    await slider("Clients under load").fill("0");
-    await until(fault, (on) => !on, "nobody is under load");
-    const script = await lab.link();
-    expect(script).toContain("#run=");
+    expect(await lab.transcript.getByRole("listitem").allInnerTexts()).toEqual([
+      expect.stringMatching(/put mine 1\s+ok/),
+    ]);
+
+    await page.getByRole("switch", { name: "Steady traffic" }).click();
+    await page.getByText("no client is under load").waitFor();
+    await lab.show("Steps");
+    const steps = (await lab.stepsAfter(0)).map(({ text }) => text).join("\n");
+    expect(steps).toMatch(/delete [xy]/);
+    expect(steps).not.toMatch(/get [xy]|(cas|delete) [zuvw]\b/);
   });
 }
+
+test("compare-and-set and delete, and a warning about a version", async ({ arrive }) => {
+  const lab = await Lab.at(await arrive({ hash: "#kv" }));
+  await lab.fast();
+  const reply = async (operation: string) => {
+    await lab.send("C1", operation);
+    return lab.replied("C1", operation);
+  };
+  expect(await reply("cas x nothing 1")).toBe("ok");
+  expect(await reply("cas x 2 3")).toBe("not equal");
+  expect(await reply("cas x 1 4")).toBe("ok");
+  expect(await reply("get x")).toBe('"4"');
+  expect(await reply("delete x")).toBe("ok");
+  expect(await reply("put x 1 at 0")).toBe("ok");
+  await lab.page.getByText("The value is “1 at 0”, because keys have no versions here.").waitFor();
+});
+
+test("a demonstration can be cancelled, and violates linearizability with a rule off", async ({ arrive }) => {
+  const lab = await Lab.paused(await arrive({ hash: "#kv" }));
+  const { page } = lab;
+  const card = page.getByRole("group", { name: "Demonstration" });
+  const traffic = page.getByRole("switch", { name: "Steady traffic" });
+  await traffic.click();
+  await lab.button("A snapshot for a server that fell behind").click();
+  await card.getByRole("listitem").filter({ hasText: "A follower crashes: done" }).waitFor();
+  await lab.button("Cancel").click();
+  await until(
+    async () => (await traffic.isChecked()) && (await lab.servers()).every(({ role }) => role !== "crashed"),
+    Boolean,
+    "the follower and the traffic are back",
+  );
+
+  await page.getByRole("switch", { name: "Read through the log" }).click();
+  await lab.button("A read from a deposed leader").click();
+  await card.getByText(/answered “old” from its own store .* not linearizable/).waitFor();
+  await lab.rests();
+  expect(await lab.replied("C1", "get doc")).toBe('"old"');
+  await lab.button("Continue").click();
+  await until(
+    () => lab.servers(),
+    (servers) => servers.filter(({ role }) => role === "leader").length === 1,
+    "the old leader steps down",
+  );
+});
+
+test("the users of a sharded service have a console, and one click moves shards", async ({ arrive }) => {
+  const lab = new Lab(await arrive({ hash: "#shards" }));
+  await lab.button("Example: put x 1 at 0").click();
+  expect(await lab.replied("U1", "put x 1 at 0")).toBe("ok");
+  await lab.button("A shard moves to another group").click();
+  await lab.page.getByText("Group 2 joined and took over 6 shards").waitFor();
+  await lab.button("Continue").click();
+  await lab.fast();
+  await lab.button("Leave: group 1").click();
+  await lab.page.getByRole("list", { name: "Groups" }).getByText("12 shards, 1 key").waitFor();
+  await lab.send("U2", "get x");
+  expect(await lab.replied("U2", "get x")).toBe("1 (version 1)");
+});

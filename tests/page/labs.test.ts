@@ -64,7 +64,7 @@ test("a new run after a test of Raft has clients again, which are served", async
   await lab.leader();
   await lab.show("Console");
   await lab.send("C1", "put x 1");
-  expect((await lab.replied("C1", "put x 1"))[2]).toBe("ok");
+  expect(await lab.replied("C1", "put x 1")).toBe("ok");
 });
 
 test("a student finds the lab of the week with two clicks, and the year is remembered", async ({ arrive }) => {

@@ -36,7 +36,7 @@ test("three servers become five and then three others, under three busy clients 
   await lab.newRun({ Servers: "3", "Spare servers": "5", Clients: "3", "MapReduce workers": "0" });
   await lab.fast();
   await lab.show("Key/value");
-  await page.getByText(/^Steady load/).click();
+  await lab.button("Settings of the traffic").click();
   await page.getByRole("slider", { name: "Clients under load" }).fill("3");
   const first = await lab.leader();
 

@@ -35,7 +35,7 @@ for (const { by, sizes, cut, heal } of CUTS) {
     test(`a minority parted by ${by} makes no progress and catches up when healed (${size})`, async ({ arrive }) => {
       const lab = await Lab.at(await arrive({ size }));
       await lab.show("Key/value");
-      await lab.page.getByRole("switch", { name: "Steady load by C1" }).press("Space");
+      await lab.page.getByRole("switch", { name: "Steady traffic" }).press("Space");
       await lab.leader((leader) => leader.committed >= 3);
       await lab.pause();
 

@@ -39,6 +39,6 @@ for (const size of PHONE_IN_PROOFS) {
     await lab.play();
     await lab.show("Console");
     await lab.send("C2", "get x");
-    expect((await lab.replied("C2", "get x"))[2]).toBe("1");
+    expect(await lab.replied("C2", "get x")).toBe('"1"');
   });
 }

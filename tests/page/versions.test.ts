@@ -5,7 +5,7 @@ import { test } from "./support/visit.js";
 test("a new run can have versions in place of sessions: a put names one, and a lock has one holder", async ({
   arrive,
 }) => {
-  const lab = await Lab.at(await arrive());
+  const lab = await Lab.at(await arrive({ hash: "#kv" }));
   const { page } = lab;
   await page.locator("sb-page").focus();
   await page.keyboard.press("n");
@@ -14,28 +14,23 @@ test("a new run can have versions in place of sessions: a put names one, and a l
   await dialog.getByRole("combobox", { name: "Key/value service" }).selectOption("versions");
   await dialog.getByRole("button", { name: "Start" }).click();
   await lab.leader();
-  await lab.show("Key/value");
-  const line = page.getByRole("textbox", { name: "Operation" });
+  await lab.fast();
   const told = async (client: string, typed: string, reply: RegExp) => {
-    await page.getByRole("group", { name: "Client" }).getByRole("button", { name: client, exact: true }).click();
-    await line.fill(typed);
-    await line.press("Enter");
-    await page.getByRole("row", { name: reply }).first().waitFor();
+    await lab.send(client, typed);
+    await lab.transcript.getByRole("button", { name: reply }).first().waitFor();
   };
-  await told("C1", "put x 1 at 0", /put x 1 at 0 done/);
+  await told("C1", "put x 1 at 0", /put x 1 at 0 ok/);
   await told("C1", "put x 2 at 0", /put x 2 at 0 another version \(ErrVersion\)/);
   await told("C1", "get x", /get x 1 \(version 1\)/);
   // An operation of the other service is answered with those of this one.
-  await line.fill("append x 1");
-  await line.press("Enter");
+  await lab.send("C1", "append x 1");
   await page.getByText("“append” needs a service with sessions").waitFor();
 
-  await told("C1", "lock l", /put l n\d+ at 0 done/);
+  await told("C1", "lock l", /put l n\d+ at 0 ok/);
   await page.getByText("C1 has it").waitFor();
   await told("C2", "lock l", /get l n\d+ \(version 1\)/);
   await page.getByText("C2 waits until it is free").waitFor();
-  await told("C1", "unlock l", /put l .* at 1 done/);
-  await page.getByRole("group", { name: "Client" }).getByRole("button", { name: "C2", exact: true }).click();
+  await told("C1", "unlock l", /put l .* at 1 ok/);
   await until(
     () => page.getByText("C2 has it").count(),
     (n) => n === 1,

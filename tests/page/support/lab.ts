@@ -290,21 +290,23 @@ export class Lab {
 
   /** Types an operation into the console of a client; the key/value panel is in view. */
   async send(client: string, operation: string) {
-    await this.page.getByRole("group", { name: "Client" }).getByRole("button", { name: client }).click();
+    await this.page.getByRole("combobox", { name: "Client", exact: true }).selectOption(client);
     await this.page.getByRole("textbox", { name: "Operation" }).fill(operation);
     await this.page.keyboard.press("Enter");
   }
 
-  /** A client's newest operation of that text, as its row reads, once it has its reply. */
-  async replied(client: string, operation: string): Promise<string[]> {
-    const row = this.page
-      .getByRole("table", { name: `Operations of ${client}` })
-      .getByRole("row")
-      .filter({ has: this.page.getByRole("cell", { name: operation, exact: true }) })
-      .first();
+  /** The console's list of operations. */
+  get transcript(): Locator {
+    return this.page.getByRole("list", { name: "Transcript" });
+  }
+
+  /** Waits until a client's newest operation of that text is answered, and returns the answer as the console prints it. */
+  async replied(client: string, operation: string): Promise<string> {
+    const command = this.page.getByText(`${client}> ${operation}`, { exact: true });
+    const answer = this.transcript.getByRole("listitem").filter({ has: command }).last().locator(".answer");
     return until(
-      async () => ((await row.count()) === 0 ? [] : row.getByRole("cell").allTextContents()),
-      (cells) => cells.length === 6 && cells[2] !== "waiting",
+      async () => (await answer.allTextContents())[0] ?? "waiting",
+      (text) => !text.startsWith("waiting"),
       `${client}'s ${operation} is answered`,
     );
   }

@@ -32,7 +32,7 @@ export async function everyState(lab: Lab, look: (state: string) => Promise<void
   await look("the key/value panel, and the chart of the clients");
   await clients.click();
   await page.getByRole("button", { name: "get name" }).click();
-  await page.getByText(/^Steady load:/).click();
+  await lab.button("Settings of the traffic").click();
   await page.getByRole("textbox", { name: "Operation" }).fill("get n");
   await look("the way of an operation, completions and the sliders of a load");
   await lab.show("History");

@@ -31,33 +31,28 @@ export function changed(mix: Mix, change: Partial<Mix>): Mix {
   return change.cas === undefined ? { ...next, cas: 1000 - next.deletes } : { ...next, deletes: 1000 - next.cas };
 }
 
-const startLoad = (node: Node, { every, keys, hot, writes, cas, deletes, locks }: Mix): Action => ({
-  do: "load",
-  client: node.id,
-  every,
-  keys,
-  hot,
-  writes,
-  cas,
-  deletes,
-  locks,
+/** Returns the action that puts a client under a load with readable values. The action `load` has the values of released runs. */
+export const startLoad = (node: Node, { every, keys, hot, writes, cas, deletes, locks }: Mix): Action => ({
+  do: "request",
+  node: node.id,
+  what: "load",
+  value: JSON.stringify({ every, keys, writes, hot, cas, deletes, locks }),
 });
 
 export const renewed = (clients: readonly Node[], mix: Mix): Action[] =>
-  clients.filter((node) => node.client?.load).map((node) => startLoad(node, mix));
+  clients.filter((node) => node.loaded).map((node) => startLoad(node, mix));
 
 /** Returns the actions that leave `wanted` clients under load. They start or stop as few clients as possible. */
 export function loaded(clients: readonly Node[], wanted: number, mix: Mix): Action[] {
-  // A crashed client has no `client` state. The action `quiet` ends a client's load.
-  const up = clients.filter((node) => node.client);
-  const busy = up.filter((node) => node.client?.load);
-  const idle = up.filter((node) => !node.client?.load);
+  const up = clients.filter((node) => node.status !== "down");
+  const busy = up.filter((node) => node.loaded);
+  const idle = up.filter((node) => !node.loaded);
   if (wanted >= busy.length) return idle.slice(0, wanted - busy.length).map((node) => startLoad(node, mix));
   return busy.slice(wanted).map((node) => ({ do: "quiet", client: node.id }));
 }
 
 export const toggled = (node: Node, mix: Mix): Action =>
-  node.client?.load ? { do: "quiet", client: node.id } : startLoad(node, mix);
+  node.loaded ? { do: "quiet", client: node.id } : startLoad(node, mix);
 
 /** Formats a share in thousandths as a percentage. */
 export const percent = (share: number): string => `${Math.round(share / 10)}%`;

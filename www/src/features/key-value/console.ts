@@ -1,174 +1,222 @@
-// The console of a client: a line as in a shell, with history and completion. As long as it is empty, examples stand below it.
+// The console: a transcript of the user's operations, and a prompt with history and completion, as in a shell.
 
 import { cut } from "@splitbrain/shared/format.js";
-import { css, html, nothing } from "lit";
+import { html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
-import type { Node } from "splitbrain";
-import {
-  choicesFor,
-  completed,
-  examplesOf,
-  parseOperation,
-  type Service,
-  warning,
-} from "../../model/console-command.js";
-import { textOf } from "../../ui/dom/dom.js";
-import { Connected } from "../../ui/panel.js";
+import { live } from "lit/directives/live.js";
+import { repeat } from "lit/directives/repeat.js";
+import type { Node, Way } from "splitbrain";
+import { choicesFor, commandsOf, completed, parseLine, type Service, warning } from "../../model/console-command.js";
+import { followedWay, type OperationRef } from "../../model/operation-trace.js";
+import { nameIn } from "../../model/view.js";
+import { send, textOf } from "../../ui/dom/dom.js";
+import { Panel } from "../../ui/panel.js";
+import { consoleStyle } from "./console-style.js";
+import { LineHistory } from "./line-history.js";
+import { heading } from "./style.js";
+import { answerTo, listed } from "./transcript.js";
 
-/** The last lines, refused ones too, oldest first. They are kept for other runs. */
-const sentLines: string[] = [];
-const REMEMBERED = 100;
 /** The number of completions shown. */
-const OFFERED = 8;
+const OFFERED = 5;
 
 @customElement("sb-console")
-export class Console extends Connected {
-  static override styles = css`
-    :host {
-      display: grid;
-      gap: 8px;
-    }
-    form {
-      gap: 8px;
-    }
-    .line {
-      display: grid;
-      grid-template-columns: 1fr auto;
-      gap: 8px;
-    }
-    .line input {
-      font-family: var(--mono);
-      width: 100%;
-    }
-    .hold {
-      margin: 0;
-    }
-  `;
+export class Console extends Panel {
+  static override styles = [heading, consoleStyle];
 
-  @property({ attribute: false }) node!: Node;
-  /** The known keys, for completion. */
-  @property({ attribute: false }) keys: readonly string[] = [];
-  @property({ attribute: false }) service: Service = "sessions";
-  /** The version of each key, as far as a server knows. */
-  @property({ attribute: false }) versions: ReadonlyMap<string, number> = new Map();
+  /** The clients, or the users of a sharded service. There is at least one. */
+  @property({ attribute: false }) clients: readonly Node[] = [];
+  @property({ attribute: false }) followed: OperationRef | null = null;
+  /** Whether a demonstration is playing. It needs the room of the examples, and decides when the run plays. */
+  @property({ attribute: false }) isStaging = false;
+  @state() private chosen = "";
   @state() private typed = "";
   /** What is wrong with the line, or what its sender may not expect. */
   @state() private remark = "";
-  @query("#line") private line!: HTMLInputElement | null;
+  @state() private showsHelp = false;
+  @query("input") private input!: HTMLInputElement | null;
 
-  /** The index in `sentLines` of the line shown; null for a new line. */
-  #historyIndex: number | null = null;
-  /** The new line, saved while the user goes through the history. */
-  #draft = "";
+  readonly #history = new LineHistory();
+  /** Whether the run plays only until the user's operations are answered. */
+  #pausesAtAnswer = false;
 
   override focus() {
-    this.line?.focus();
+    this.input?.focus();
   }
 
-  /** Draws the input line, with examples below it while it is empty and completions while the user types, and any remark. */
+  get #client(): Node {
+    return this.clients.find(({ name }) => name === this.chosen) ?? (this.clients[0] as Node);
+  }
+
+  get #service(): Service {
+    return this.view.frame.shards ? "shards" : (this.view.config.service ?? "sessions");
+  }
+
+  /** The keys with their versions, in the store that is furthest ahead. The servers of a sharded service hold only configurations. */
+  get #versions(): ReadonlyMap<string, number> {
+    const servers = this.view.frame.shards ? [] : this.view.frame.nodes.flatMap((node) => node.server ?? []);
+    const [ahead] = servers.sort((a, b) => b.lastApplied - a.lastApplied);
+    return new Map(ahead?.store.map(([key, , version]) => [key, version]));
+  }
+
+  get #choices(): string[] {
+    const keys = new Set([...this.#versions.keys(), ...this.view.operations.flatMap(({ key }) => key ?? [])]);
+    // The frame has a long key only shortened, so it cannot be offered.
+    const whole = [...keys].filter((key) => key !== "" && !key.endsWith("…")).sort();
+    return choicesFor(this.typed, whole, this.#service);
+  }
+
+  /** Whether a running client has not yet finished all that the user asked of it. */
+  get #isWaiting(): boolean {
+    return this.clients.some(({ id, status, client }) => {
+      const newest = this.view.operations.find((way) => way.client === id && way.asked);
+      const isOpen = newest && !newest.returned && newest.life === (client?.life ?? newest.life);
+      return status === "up" && (isOpen || (client?.queued ?? 0) > 0);
+    });
+  }
+
+  protected override updated() {
+    this.#pausesAtAnswer &&= this.connection.playing && !this.isStaging;
+    if (this.#pausesAtAnswer && !this.#isWaiting) this.connection.pause();
+  }
+
   override render() {
-    // The operation names or keys that the last word can become. A single one that is already typed in full is not offered.
-    const choices = choicesFor(this.typed, this.keys, this.service);
-    const isComplete = choices.length === 1 && this.typed.endsWith(choices[0] ?? "");
-    const examples = examplesOf(this.service);
-    return html`<form @submit=${this.#send}>
-        <div class="line">
-          <input
-            id="line"
-            aria-label="Operation"
-            placeholder=${examples[0]}
-            autocomplete="off"
-            autocapitalize="off"
-            spellcheck="false"
-            aria-describedby="remark"
-            title="↑ and ↓ bring back what was sent, Tab completes"
-            @input=${this.#onInput}
-            @keydown=${this.#keydown}
-          />
-          <button class="primary" title="Send (Enter)">Send</button>
-        </div>
-        ${
-          this.typed.trim() === ""
-            ? this.#suggestions("Example", examples, "Write this into the line", (example) =>
-                this.#setLineAndFocus(example),
-              )
-            : choices.length === 0 || isComplete
-              ? nothing
-              : this.#suggestions("Completion", choices, "Complete it (Tab)", (word) => this.#complete([word]))
-        }
-        <p id="remark" class="hold" role="alert" ?hidden=${this.remark === ""}>${this.remark}</p>
-      </form>`;
+    const { name } = this.#client;
+    return html`<h2>Console</h2>
+      <div class="terminal">
+        <div class="transcript"><div>${this.#transcript()}</div></div>
+        <form @submit=${this.#submit}>
+          <select aria-label="Client" title="The client that sends the command" @change=${(event: Event) => {
+            this.chosen = textOf(event);
+          }}>${this.clients.map((one) => html`<option value=${one.name} .selected=${live(one.name === name)}>${one.name}&gt;</option>`)}</select>
+          <input aria-label="Operation" placeholder="type a command" .value=${live(this.typed)} autocomplete="off" autocapitalize="off"
+            spellcheck="false" enterkeyhint="send" aria-describedby="remark" title="↑ and ↓ bring back earlier lines, and Tab completes"
+            @input=${this.#onInput} @keydown=${this.#onKey} />
+          <button title="Send (Enter)">Send</button>
+        </form>
+      </div>
+      <p id="remark" class="remark hold" role="alert" ?hidden=${this.remark === ""}>${this.remark}</p>
+      ${this.isStaging ? nothing : this.#chips()}${this.showsHelp ? this.#help() : nothing}`;
   }
 
-  /** Draws a button for each of the first `texts`. `name` labels them for screen readers, and `title` is their tooltip. */
-  #suggestions(name: string, texts: readonly string[], title: string, choose: (text: string) => void) {
-    return html`<div class="row small" role="group" aria-label="${name}s">${texts
-      .slice(0, OFFERED)
-      .map(
-        (text) =>
-          html`<button type="button" aria-label="${name}: ${text}" title=${title} class="mono" @click=${() => choose(text)}>${cut(text, 24)}</button>`,
-      )}</div>`;
+  #transcript() {
+    const { operations } = this.view;
+    const followed = followedWay(operations, this.followed);
+    const ways = listed(operations, followed);
+    const canPlay = !this.connection.playing && !this.isStaging && !this.connection.story && this.#isWaiting;
+    return html`${ways.length === 0 ? html`<p>Type a command, or click an example. The answer appears here.</p>` : nothing}
+      <ol aria-label="Transcript">${repeat(
+        ways,
+        ({ client, life, number }) => `${client} ${life} ${number}`,
+        (way) => this.#line(way, way === followed),
+      )}</ol>
+      ${this.clients.map(({ name, client }) => [
+        client?.locks.map((lock) => html`<p>Lock ${cut(lock.key, 24)}: ${name} ${lock.state}.</p>`),
+        client?.queue.map((text) => html`<p>${name}&gt; ${cut(text, 80)} <i>queued</i></p>`),
+        client && client.queued > client.queue.length
+          ? html`<p>and ${client.queued - client.queue.length} more</p>`
+          : nothing,
+      ])}
+      ${canPlay ? html`<button @click=${this.#playToAnswer}><span class="soft">The run is paused. <u>Run to the answer</u></span></button>` : nothing}`;
   }
 
-  /** Takes over what the user has typed, clears the remark, and ends browsing through the history. */
+  #line(way: Way, isFollowed: boolean) {
+    const { client, life, number, text, returned } = way;
+    const { frame } = this.view;
+    return html`<li><button aria-current=${isFollowed} title="Follow this operation" @click=${() => send(this, "sb-follow", { client, life, number })}>
+      <span class="command"><span class="soft">${nameIn(frame, client)}&gt;</span> ${cut(text, 80)}</span>
+      <span class="answer ${returned ? "" : "soft"}">${answerTo(way, this.view)}</span></button></li>`;
+  }
+
+  /** Draws the completions of the last word, or else the examples. */
+  #chips() {
+    const choices = this.#choices;
+    const chip = (label: string, title: string, text: string, choose: () => void) =>
+      html`<button class="mono" aria-label="${label}: ${text}" title=${title} @click=${choose}>${cut(text, 16)}</button>`;
+    if (choices.length > 1 || choices.some((word) => !this.typed.endsWith(word)))
+      return html`<div class="chips small" role="group" aria-label="Completions">${choices
+        .slice(0, OFFERED)
+        .map((word) => chip("Completion", "Complete it (Tab)", word, () => this.#complete([word])))}</div>`;
+    const examples = commandsOf(this.#service, this.#versions.get("x")).slice(0, 3);
+    return html`<div class="chips small" role="group" aria-label="Examples">${examples.map(({ example }) =>
+      chip("Example", "Send this command", example, () => void this.#sendExample(example)),
+    )}<button class="mono" aria-expanded=${this.showsHelp} title="List all commands" @click=${() => {
+      this.showsHelp = !this.showsHelp;
+    }}>help</button></div>`;
+  }
+
+  #help() {
+    const other = this.clients.at(-1)?.name;
+    return html`<dl class="help" aria-label="Commands">
+      ${commandsOf(this.#service).map(({ example, meaning }) => html`<dt>${example}</dt><dd>${meaning}</dd>`)}
+      <dt>${other} get x</dt><dd>sends the command from ${other}</dd>
+      <dt>↑ ↓</dt><dd>bring back earlier lines</dd>
+      <dt>Tab</dt><dd>completes a command or a key</dd></dl>`;
+  }
+
   #onInput(event: Event) {
     this.typed = textOf(event);
     this.remark = "";
-    this.#historyIndex = null;
+    this.#history.stopBrowsing();
   }
 
-  /** Handles keys in the input: the up and down arrows go through the history, and Tab completes the last word. */
-  #keydown(event: KeyboardEvent) {
-    if (event.key === "ArrowUp" || event.key === "ArrowDown")
-      this.#stepThroughHistory(event, event.key === "ArrowUp" ? -1 : 1);
-    if (event.key !== "Tab" || event.shiftKey) return;
-    const choices = choicesFor(this.typed, this.keys, this.service);
-    // If there is nothing to complete, Tab moves the focus as usual.
-    if (completed(this.typed, choices) === this.typed) return;
-    event.preventDefault();
-    this.#complete(choices);
-  }
-
-  /** Replaces the input with the previous (-1) or next (1) line of the command history. */
-  #stepThroughHistory(event: KeyboardEvent, by: number) {
-    if (sentLines.length === 0) return;
-    event.preventDefault();
-    if (this.#historyIndex === null) this.#draft = this.typed;
-    const at = Math.max(0, (this.#historyIndex ?? sentLines.length) + by);
-    this.#historyIndex = at < sentLines.length ? at : null;
-    this.#setLine(sentLines[at] ?? this.#draft);
-  }
-
-  /** Completes the last word of the input as far as all choices agree. */
-  #complete(choices: readonly string[]) {
-    this.#setLineAndFocus(completed(this.typed, choices));
-  }
-
-  #setLineAndFocus(line: string) {
-    this.#setLine(line);
-    this.line?.focus();
-  }
-
-  #setLine(line: string) {
-    this.typed = line;
-    if (this.line) this.line.value = line;
-  }
-
-  /** Adds the typed line to the history, parses it, and lets the client send the operation. A syntax error is shown instead. */
-  #send(event: Event) {
-    event.preventDefault();
-    if (!this.line) return;
-    if (sentLines.at(-1) !== this.line.value) sentLines.push(this.line.value);
-    if (sentLines.length > REMEMBERED) sentLines.shift();
-    this.#historyIndex = null;
-    const operation = parseOperation(this.line.value, this.service, this.versions);
-    if ("error" in operation) {
-      this.remark = operation.error;
-      return;
+  #onKey(event: KeyboardEvent) {
+    if (event.key === "ArrowUp" || event.key === "ArrowDown") {
+      event.preventDefault();
+      this.typed = this.#history.browse(event.key === "ArrowUp" ? -1 : 1, this.typed);
     }
-    this.#setLine("");
-    // The operation is sent in any case. A warning says that text such as `at 3` is stored as part of the value; usually it is empty.
-    this.remark = warning(operation);
-    void this.connection.act({ ...operation, client: this.node.id });
+    // If there is nothing to complete, Tab moves the focus as usual.
+    if (event.key !== "Tab" || event.shiftKey || completed(this.typed, this.#choices) === this.typed) return;
+    event.preventDefault();
+    this.#complete(this.#choices);
+  }
+
+  #complete(choices: readonly string[]) {
+    this.typed = completed(this.typed, choices);
+    this.focus();
+  }
+
+  async #submit(event: Event) {
+    event.preventDefault();
+    const line = this.typed;
+    this.typed = "";
+    // A line that was not sent comes back, unless the user has begun the next one.
+    if (!(await this.#execute(line)) && this.typed === "") this.typed = line;
+  }
+
+  async #sendExample(line: string) {
+    const isSent = await this.#execute(line);
+    // A story decides itself when its run plays.
+    if (isSent && !this.connection.playing && !this.connection.story) this.#playToAnswer();
+  }
+
+  #playToAnswer() {
+    this.connection.play();
+    this.#pausesAtAnswer = true;
+  }
+
+  /** Carries out a line. Returns false if it was refused; the remark or a notice then says why. */
+  async #execute(text: string): Promise<boolean> {
+    this.#history.add(text);
+    const names = this.clients.map(({ name }) => name);
+    const line = parseLine(text, names, this.#service, this.#versions);
+    this.showsHelp = "help" in line;
+    this.remark = "error" in line ? line.error : "";
+    if ("choose" in line) this.chosen = line.choose;
+    if (!("operation" in line)) return !("error" in line);
+
+    const client = this.clients.find(({ name }) => name === line.client) ?? this.#client;
+    if (client.status === "down") {
+      this.remark = `${client.name} has crashed. Restart it, or choose another client.`;
+      return false;
+    }
+    this.remark = warning(line.operation);
+    const { connection } = this;
+    const before = connection.recorded;
+    await connection.act({ ...line.operation, client: client.id }).catch(() => {});
+    if (connection.recorded === before) return false;
+    // With no operation chosen, the page follows the newest one.
+    send(this, "sb-follow", null);
+    this.renderRoot.querySelector(".transcript")?.scrollTo(0, 0);
+    return true;
   }
 }

@@ -1,13 +1,15 @@
-// The sliders of the steady load: how many clients are under load, and what they do. Releasing a slider is an action of the run.
+// The switch of the steady traffic, and its sliders: how many clients are under load, and what they do. Releasing a slider is an action.
 
 import { count, span } from "@splitbrain/shared/format.js";
-import { css, html } from "lit";
+import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
+import { live } from "lit/directives/live.js";
 import type { Node } from "splitbrain";
 import type { Service } from "../../model/console-command.js";
 import { changed, inBrief, loaded, type Mix, mixOf, notchOf, PAUSES, percent, renewed } from "../../model/load.js";
-import { textOf } from "../../ui/dom/dom.js";
+import { isChecked, textOf } from "../../ui/dom/dom.js";
 import { Connected } from "../../ui/panel.js";
+import { switches } from "./style.js";
 
 interface Slider {
   readonly name: string;
@@ -23,7 +25,7 @@ interface Slider {
 
 /** The settings that are shares, in thousandths. `only` names the service that has the setting, unless both do. */
 const SHARES: readonly { field: keyof Mix; name: string; title: string; only?: Service }[] = [
-  { field: "hot", name: "On the first key", title: "The share of operations that go to k0 in any case" },
+  { field: "hot", name: "On the first key", title: "The share of operations that go to the first key in any case" },
   { field: "writes", name: "Writes", title: "The share of operations that write; the others read" },
   { field: "cas", name: "Compare-and-sets", title: "The share of writes that compare and set", only: "sessions" },
   { field: "deletes", name: "Deletes", title: "The share of writes that delete", only: "sessions" },
@@ -37,40 +39,66 @@ const SHARES: readonly { field: keyof Mix; name: string; title: string; only?: S
 
 @customElement("sb-load")
 export class LoadSliders extends Connected {
-  static override styles = css`
-    summary {
-      text-wrap: pretty;
+  static override styles = [
+    switches,
+    css`
+    .row {
+      gap: 10px;
+    }
+    .row .link {
+      margin-right: auto;
+      min-height: var(--touch);
+      font-size: 12.5px;
+    }
+    p {
+      margin: 6px 0 0;
     }
     .sliders {
       display: grid;
       grid-template-columns: max-content minmax(80px, 1fr) 72px;
       gap: 4px 12px;
       align-items: center;
-      margin-top: 10px;
+      margin-top: 4px;
     }
     input[type="range"] {
       width: 100%;
       min-width: 0;
     }
-  `;
+  `,
+  ];
 
   @property({ attribute: false }) clients: readonly Node[] = [];
   @property({ attribute: false }) service: Service = "sessions";
+  /** Whether a demonstration keeps the clients quiet. */
+  @property({ attribute: false }) isSuspended = false;
+  @state() private showsSettings = false;
   /** The settings and the number of clients while a slider is moved; null once the run has them. */
   @state() private draggedMix: Mix | null = null;
   @state() private draggedClientCount: number | null = null;
 
   /** The settings for the next client that comes under load. */
-  get mix(): Mix {
+  private get mix(): Mix {
     return this.draggedMix ?? mixOf(this.clients);
   }
 
   get #loadedClientCount(): number {
-    return this.clients.filter((node) => node.client?.load).length;
+    return this.clients.filter((node) => node.loaded).length;
   }
 
-  /** Draws the folding section with a summary of the load, a slider for the number of clients under load, and one for each setting. */
   override render() {
+    return html`<div class="row">
+        <label class="switch" title=${this.isSuspended ? "The traffic rests during a demonstration" : "The clients send random operations"}>
+          <input type="checkbox" role="switch" .checked=${live(this.#loadedClientCount > 0)} ?disabled=${this.isSuspended}
+            @change=${(event: Event) => this.#setClients(isChecked(event) ? this.clients.length : 0)} />Steady traffic</label>
+        <button class="link" aria-label="Settings of the traffic" aria-expanded=${this.showsSettings} @click=${() => {
+          this.showsSettings = !this.showsSettings;
+        }}>Settings</button>
+        <slot></slot>
+      </div>
+      ${this.showsSettings ? this.#settings() : nothing}`;
+  }
+
+  #settings() {
     const { mix } = this;
     const sliders: Slider[] = [
       {
@@ -84,7 +112,7 @@ export class LoadSliders extends Connected {
       },
       {
         name: "Keys",
-        title: "Over how many keys: k0, k1, …",
+        title: "The number of different keys",
         min: 1,
         max: 20,
         value: mix.keys,
@@ -102,8 +130,8 @@ export class LoadSliders extends Connected {
       })),
     ];
     const busy = this.draggedClientCount ?? this.#loadedClientCount;
-    return html`<details><summary>Steady load: <span class="soft">${inBrief(busy, mix)}</span></summary>
-      <div class="sliders" role="group" aria-label="Steady load">
+    return html`<p class="fine">Now: ${inBrief(busy, mix)}.</p>
+      <div class="sliders" role="group" aria-label="Steady traffic">
         <label class="fine" for="clients">Clients under load</label>
         <input
           id="clients"
@@ -116,10 +144,10 @@ export class LoadSliders extends Connected {
           @input=${(event: Event) => {
             this.draggedClientCount = numberOf(event);
           }}
-          @change=${this.#setClients}
+          @change=${(event: Event) => this.#setClients(numberOf(event))}
         /><output class="number fine">${busy} of ${this.clients.length}</output>
         ${sliders.map((one, i) => this.#slider(one, i))}
-      </div></details>`;
+      </div>`;
   }
 
   /** Draws slider number `i`. Dragging it changes only the settings shown, and releasing it applies them to the run. */
@@ -131,9 +159,8 @@ export class LoadSliders extends Connected {
         }} @change=${() => void this.#applyMix()} /><output class="number fine">${format(value)}</output>`;
   }
 
-  /** Starts or stops clients' loads, so that as many clients are under load as the slider says. */
-  async #setClients(event: Event) {
-    const wanted = numberOf(event);
+  /** Starts or stops clients' loads, so that `wanted` clients are under load. */
+  async #setClients(wanted: number) {
     const actions = loaded(this.clients, wanted, this.mix);
     if (actions.length > 0) await this.connection.act(...actions).catch(() => {});
     if (this.draggedClientCount === wanted) this.draggedClientCount = null;
@@ -147,7 +174,8 @@ export class LoadSliders extends Connected {
     if (actions.length === 0) return;
     await this.connection.act(...actions).catch(() => {});
     // A slider that was moved meanwhile has settings that the run does not have yet.
-    if (this.draggedMix === mix) this.draggedMix = null;
+    // A user of a sharded service does not report its settings, so they stay here.
+    if (this.draggedMix === mix && this.service !== "shards") this.draggedMix = null;
   }
 }
 

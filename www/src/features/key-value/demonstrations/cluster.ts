@@ -1,0 +1,108 @@
+// What several demonstrations do to the cluster: calm it, write a key, and replace its leader.
+
+import type { Action, NodeId, Way } from "splitbrain";
+import type { Operation } from "../../../model/console-command.js";
+import { startLoad } from "../../../model/load.js";
+import { heal, repairAll } from "../../../model/repairs.js";
+import { CannotStage, type Scene, type Script, type Staging } from "./staging.js";
+
+interface Cast {
+  readonly leader: NodeId;
+  /** In the order in which a client asks them when the leader is silent. */
+  readonly followers: readonly [NodeId, ...NodeId[]];
+  readonly clients: readonly [NodeId, ...NodeId[]];
+}
+
+/** Returns only the repairs that the network and the nodes need, because each action is a mark on the timeline. */
+export function repairs(scene: Scene): Action[] {
+  const [ofNetwork, all] = [heal(scene), repairAll(scene)].map(({ effect }) => (Array.isArray(effect) ? effect : []));
+  return [...(ofNetwork ?? []), ...(all ?? []).filter((action) => "node" in action)];
+}
+
+/** Repairs earlier faults, suspends the steady traffic, and waits until all servers follow one leader and all clients are idle. */
+export function* calm(staging: Staging, clientsNeeded = 1): Script<Cast> {
+  const { config, frame } = staging.scene;
+  const clients = frame.nodes.filter(({ kind }) => kind === "client");
+  if (config.program || config.host === "tester")
+    throw new CannotStage("these servers do not run the built-in service");
+  if (clients.length < clientsNeeded)
+    throw new CannotStage(`it needs ${clientsNeeded} clients. Start a new run with more of them`);
+  if (frame.members.voters.length < 3)
+    throw new CannotStage(
+      "it needs 3 servers, so that a majority is left when one fails. Start a new run with more of them",
+    );
+
+  // Other operations would crowd the picture, and commit entries that must stay uncommitted.
+  const loaded = clients.flatMap((node) => (node.client?.load ? [{ node, load: node.client.load }] : []));
+  staging.restore.push(...loaded.map(({ node, load }) => startLoad(node, load)));
+  yield* staging.act(
+    ...repairs(staging.scene),
+    ...loaded.map(({ node }) => ({ do: "quiet" as const, client: node.id })),
+  );
+
+  const leader = yield* staging.until(
+    () => settledLeader(staging),
+    "the servers did not agree on a leader and its log",
+    "fast",
+  );
+  const ids = clients.map(({ id }) => id);
+  yield* staging.until(
+    () => ids.every((id) => staging.node(id).client?.pending === null),
+    "an earlier operation got no answer",
+    "fast",
+  );
+  const { voters } = staging.scene.frame.members;
+  const followers = [...voters.filter((id) => id > leader), ...voters.filter((id) => id < leader)];
+  return { leader, followers, clients: ids } as unknown as Cast;
+}
+
+/** Returns the leader if every member has its term and its whole log. */
+function settledLeader(staging: Staging): NodeId | null {
+  const { leader, members } = staging.scene.frame;
+  const server = leader === null ? undefined : staging.node(leader).server;
+  if (leader === null || !server || members.next || !members.voters.includes(leader)) return null;
+  const hasCaughtUp = (id: NodeId) =>
+    staging.node(id).server?.term === server.term &&
+    (id === leader || server.progress.some(({ peer, matchIndex }) => peer === id && matchIndex === server.lastIndex));
+  return members.voters.every(hasCaughtUp) ? leader : null;
+}
+
+/** Returns the value and the version of a key, on the server that has applied the most. */
+export function stored(staging: Staging, key: string): { value: string; version: number } {
+  const servers = staging.scene.frame.nodes.flatMap((node) => node.server ?? []);
+  const [ahead] = servers.sort((a, b) => b.lastApplied - a.lastApplied);
+  const [, value = "", version = 0] = ahead?.store.find(([name]) => name === key) ?? [];
+  return { value, version };
+}
+
+/** Returns a put in the form that the run's service takes. */
+export const put = (staging: Staging, key: string, value: string): Operation =>
+  staging.scene.config.service === "versions"
+    ? { do: "put-at", key, value, version: stored(staging, key).version }
+    : { do: "put", key, value };
+
+/** Sends an operation, and waits for its answer. */
+export function* complete(staging: Staging, client: NodeId, operation: Operation): Script<Way & { reply: string }> {
+  const way = yield* staging.send(client, operation);
+  const { reply } = yield* staging.until(() => way().returned, `“${way().text}” got no answer`, "brisk");
+  return { ...way(), reply };
+}
+
+/** Waits until one of the `followers` of a leader that is cut off has replaced it, and returns the new leader. */
+export function* elect(staging: Staging, followers: readonly NodeId[]): Script<NodeId> {
+  const { preVote, checkQuorum, reads } = staging.scene.config;
+  const lastIndex = (id: NodeId) => staging.node(id).server?.lastIndex ?? 0;
+  const successor = followers.reduce((best, id) => (lastIndex(id) > lastIndex(best) ? id : best));
+  // With these settings, servers refuse their votes until they have missed the leader for a while.
+  const mustWait = preVote || checkQuorum || reads === "lease";
+  if (!mustWait && staging.node(successor).timers.some(({ name }) => name === "election"))
+    yield* staging.act({ do: "fire", node: successor, timer: "election" });
+  return yield* staging.until(
+    () => followers.find((id) => staging.node(id).server?.role === "leader"),
+    "the other servers elected no leader",
+  );
+}
+
+/** Returns the end of a conclusion: the verdict of the checker, if it is negative. */
+export const verdict = ({ scene }: Staging): string =>
+  scene.frame.linearizability.verdict === "violated" ? ", which is not linearizable." : ".";

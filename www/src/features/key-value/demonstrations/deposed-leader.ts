@@ -1,0 +1,53 @@
+// A leader is cut off with one client, and does not learn that it was replaced. It must not answer that client's read (Raft §8).
+
+import { span } from "@splitbrain/shared/format.js";
+import type { NodeId } from "splitbrain";
+import { calm, complete, elect, put, verdict } from "./cluster.js";
+import type { Demonstration } from "./staging.js";
+
+const KEY = "doc";
+
+export const deposedLeader: Demonstration = {
+  title: "A read from a deposed leader",
+  steps: [
+    "The leader is cut off with one client",
+    "The other servers elect a new leader",
+    "Another client writes a new value",
+    "The first client reads from the old leader",
+  ],
+
+  *script(staging) {
+    const { clients } = yield* calm(staging, 2);
+    const [reader, writer] = clients as readonly [NodeId, NodeId];
+    yield* complete(staging, reader, put(staging, KEY, "old"));
+    // A server that was cut off earlier may have forced an election meanwhile.
+    const { leader, followers } = yield* calm(staging);
+    const others = staging.scene.frame.nodes.map(({ id }) => id).filter((id) => id !== leader && id !== reader);
+    yield* staging.act({ do: "partition", groups: [[leader, reader], others] });
+    yield* staging.stepDone();
+    const successor = yield* elect(staging, followers);
+    yield* staging.stepDone();
+    yield* complete(staging, writer, put(staging, KEY, "new"));
+    yield* staging.stepDone();
+
+    const read = yield* staging.send(reader, { do: "get", key: KEY });
+    const old = staging.name(leader);
+    const atLeader = (kind: string) => read().path.findLast((one) => one.kind === kind && one.node === leader);
+    // The client is still waiting for the old leader after this time. Later it would turn to other servers.
+    const patience = staging.scene.config.electionTimeout[0] / 2;
+    const hasWaited = () => staging.scene.now - (atLeader("sent")?.at ?? Number.POSITIVE_INFINITY) >= patience;
+    yield* staging.until(
+      () => read().returned ?? atLeader("redirected") ?? hasWaited(),
+      `the read did not reach ${old}`,
+    );
+
+    const { returned } = read();
+    if (returned)
+      return `${old} answered “${returned.reply}” from its own store after ${staging.name(successor)} had committed “new”${verdict(staging)}`;
+    if (staging.node(leader).server?.role !== "leader")
+      return `${old} stepped down when it heard from no majority, so it does not answer with the stale value “old”.`;
+    const waited = span(staging.scene.now - read().called.at);
+    const lacks = atLeader("logged") ? "commit the get" : "confirm that it leads";
+    return `${old} cannot ${lacks} without a majority, so ${staging.name(reader)} has waited ${waited} and never gets the stale “old”.`;
+  },
+};

@@ -1,0 +1,63 @@
+// A leader commits a write and is cut off with its reply. The client's retry puts the write into the log a second time (Raft §8).
+
+import type { PathEvent } from "splitbrain";
+import { calm, complete, elect, put, stored, verdict } from "./cluster.js";
+import { CannotStage, type Demonstration } from "./staging.js";
+
+const KEY = "bag";
+const LETTERS = "abcdefghijklmnopqrstuvwxyz";
+
+export const lostReply: Demonstration = {
+  title: "A lost reply and a retry",
+  steps: [
+    "The leader commits a write; its reply is lost",
+    "The leader is cut off and replaced",
+    "The client times out and retries",
+    "The new leader meets the duplicate",
+  ],
+
+  *script(staging) {
+    const { clients, followers } = yield* calm(staging);
+    const [client] = clients;
+    const hasVersions = staging.scene.config.service === "versions";
+    const value = LETTERS.charAt(stored(staging, KEY).value.length % LETTERS.length);
+    yield { drop: { client, isolate: true } };
+    const write = yield* staging.send(
+      client,
+      hasVersions ? put(staging, KEY, value) : { do: "append", key: KEY, value },
+    );
+    /** Finds the first event of these kinds after a step. */
+    const after = (step: number, ...kinds: PathEvent["kind"][]) => {
+      const event = write().path.find((one) => one.step > step && kinds.includes(one.kind));
+      if (!event && write().returned) throw new CannotStage("the client got its answer too early");
+      return event;
+    };
+
+    yield* staging.until(() => !staging.scene.frame.dropping, "the leader did not answer");
+    const lost = yield* staging.until(() => after(0, "reply-lost"), "the leader did not answer");
+    yield* staging.stepDone();
+    yield* elect(staging, followers);
+    yield* staging.stepDone();
+    yield* staging.until(() => after(lost.step, "sent"), "the client did not retry");
+    yield* staging.stepDone();
+
+    // The new leader may execute the first entry only now, so the duplicate is the event at another index.
+    const first = write().path.find(({ kind }) => kind === "committed")?.index;
+    const second = yield* staging.until(
+      () =>
+        write().path.find(
+          ({ kind, index, step }) =>
+            step > lost.step && index !== first && ["skipped", "executed", "refused", "remembered"].includes(kind),
+        ),
+      "no server recognised the retry",
+    );
+    const [sender, server] = [staging.name(client), staging.name(second.node)];
+    const twice = `${sender}’s ${hasVersions ? "put" : "append"} is in the log twice, at ${first} and ${second.index}`;
+    if (second.kind === "remembered")
+      return `${server} found the retry in its table of last requests and repeated the answer, so the write took effect once.`;
+    if (second.kind === "skipped") return `${twice}, but took effect once: ${server} skipped the duplicate.`;
+    if (second.kind === "refused") return `${twice}, but took effect once: ${server} refused the outdated version.`;
+    const { reply } = yield* complete(staging, client, { do: "get", key: KEY });
+    return `${twice}, and took effect twice: a get returns “${reply}”${verdict(staging)}`;
+  },
+};

@@ -1,0 +1,114 @@
+// Drives a demonstration in the page. It plays through the page's own player, so Pause, Play and the timeline keep working meanwhile.
+
+import type { Action, Micros } from "splitbrain";
+import type { Connection } from "../../../engine/connection.js";
+import type { View } from "../../../model/view.js";
+import { repairs } from "./cluster.js";
+import { CannotStage, type Demonstration, Staging } from "./staging.js";
+
+/** An animation frame counts as at most this much real time, so that a pause does not make the run jump. */
+const MAX_FRAME_MS = 200;
+
+export class Runner {
+  /** The demonstration that is playing, or standing at its decisive moment. */
+  staging: Staging | null = null;
+  /** Why the last demonstration stopped early; empty if it did not. */
+  failure = "";
+  #opened = 0;
+  /** The branch of the demonstration; null while its own action may be starting one. */
+  #branch: number | null = null;
+  /** The latest time that the demonstration has seen. */
+  #reached: Micros = 0;
+  #lastFrameAt = 0;
+
+  constructor(
+    readonly connection: Connection,
+    private readonly changed: () => void,
+  ) {}
+
+  start(demonstration: Demonstration): void {
+    const { view } = this.connection;
+    if (!view) return;
+    this.staging = new Staging(demonstration, view);
+    this.failure = "";
+    this.#opened = view.opened;
+    this.#branch = view.frame.moment.branch;
+    this.#reached = view.now;
+    this.#lastFrameAt = performance.now();
+    // Pausing drops the target at which playing would stop.
+    this.connection.pause();
+    this.connection.direct((latest) => this.#direct(latest));
+    this.connection.play();
+    this.changed();
+  }
+
+  /** Ends the demonstration wherever it stands, repairs the cluster, and plays on. */
+  async finish(): Promise<void> {
+    const { staging, connection } = this;
+    if (!staging) return;
+    this.#release();
+    // An action in the past would begin a branch without the demonstration.
+    if ((connection.view?.now ?? 0) < this.#reached) await connection.seek(this.#reached);
+    await connection.dropNextReply(null);
+    const actions: Action[] = connection.view ? [...repairs(connection.view), ...staging.restore] : [];
+    if (actions.length > 0) await connection.act(...actions);
+    connection.play();
+  }
+
+  /** Gives the demonstration up if the user has gone to another run or branch. That one is not ours to repair. */
+  leaveIfReplaced({ opened, frame }: View): void {
+    const isOtherBranch = this.#branch !== null && frame.moment.branch !== this.#branch;
+    if (this.staging && (opened !== this.#opened || isOtherBranch)) this.#release();
+    if (opened !== this.#opened) this.failure = "";
+  }
+
+  #release(): void {
+    this.staging = null;
+    this.connection.direct(null);
+    this.changed();
+  }
+
+  #direct(view: View): Micros | null {
+    const realMs = Math.min(performance.now() - this.#lastFrameAt, MAX_FRAME_MS);
+    this.#lastFrameAt = performance.now();
+    this.leaveIfReplaced(view);
+    const { staging, connection } = this;
+    // After a rewind the run replays what was recorded.
+    if (!staging || view.now < this.#reached) return null;
+    this.#reached = view.now;
+    if (staging.conclusion !== null) {
+      void this.finish();
+      return 0;
+    }
+    try {
+      const move = staging.next(view, realMs);
+      if (move === null) {
+        connection.pause();
+        this.changed();
+      } else if ("play" in move) return move.play;
+      else void this.#carryOut("act" in move ? connection.act(...move.act) : connection.dropNextReply(move.drop));
+    } catch (error) {
+      if (!(error instanceof CannotStage)) throw error;
+      this.#fail(error.message);
+    }
+    return 0;
+  }
+
+  async #carryOut(change: Promise<unknown>): Promise<void> {
+    this.#branch = null;
+    try {
+      await change;
+      this.#branch = this.connection.view?.frame.moment.branch ?? null;
+    } catch {
+      // A notice has the engine's reason.
+      this.#fail("the cluster refused an action");
+    }
+  }
+
+  #fail(reason: string): void {
+    if (!this.staging) return;
+    this.failure = `“${this.staging.demonstration.title}” could not be staged: ${reason}.`;
+    if (this.staging.hasActed) void this.finish();
+    else this.#release();
+  }
+}

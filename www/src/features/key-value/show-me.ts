@@ -1,0 +1,164 @@
+// The buttons that stage demonstrations, and the card with the steps and the conclusion of the one that is playing.
+
+import { css, html, nothing } from "lit";
+import { customElement, property } from "lit/decorators.js";
+import { send } from "../../ui/dom/dom.js";
+import { Panel } from "../../ui/panel.js";
+import { deposedLeader } from "./demonstrations/deposed-leader.js";
+import { lostReply } from "./demonstrations/lost-reply.js";
+import type { Runner } from "./demonstrations/runner.js";
+import { shardMove } from "./demonstrations/shard-move.js";
+import { snapshot } from "./demonstrations/snapshot.js";
+import type { Demonstration, Staging } from "./demonstrations/staging.js";
+import { heading, PHONE } from "./style.js";
+
+@customElement("sb-show-me")
+export class ShowMe extends Panel {
+  static override styles = [
+    heading,
+    css`
+      .choices {
+        display: grid;
+        gap: 4px;
+      }
+      .choices button {
+        justify-content: start;
+        text-align: left;
+        white-space: normal;
+      }
+      .choices button::before {
+        content: "";
+        flex: none;
+        width: 7px;
+        height: 9px;
+        background: var(--accent);
+        clip-path: polygon(0 0, 100% 50%, 0 100%);
+      }
+      .card {
+        border: 1px solid var(--accent);
+        border-radius: 10px;
+        padding: 8px 10px 10px;
+        font-size: 13px;
+      }
+      header {
+        display: flex;
+        align-items: center;
+        justify-content: space-between;
+        gap: 8px;
+        margin-bottom: 4px;
+      }
+      h3 {
+        margin: 0;
+      }
+      li {
+        display: flex;
+        gap: 7px;
+        color: var(--soft);
+        font-size: 12.5px;
+        line-height: 19px;
+      }
+      li i {
+        flex: none;
+        width: 12px;
+        font-style: normal;
+        text-align: center;
+      }
+      li.done i {
+        color: var(--ink);
+      }
+      li[aria-current] {
+        color: var(--ink);
+        font-weight: 600;
+      }
+      .conclusion {
+        margin: 6px 0 0;
+        padding: 6px 8px;
+        border-radius: 6px;
+        background: var(--lit);
+        line-height: 1.35;
+      }
+      .conclusion:empty {
+        margin: 0;
+        padding: 0;
+      }
+      .failure {
+        margin: 6px 0 0;
+        font-size: 12.5px;
+      }
+      @container ${PHONE} {
+        .choices {
+          grid-auto-flow: column;
+          grid-auto-columns: 1fr;
+          gap: 6px;
+        }
+        .choices button {
+          justify-content: center;
+          padding: 4px 6px;
+          font-size: 12px;
+          line-height: 1.25;
+          text-align: center;
+        }
+        .choices button::before {
+          display: none;
+        }
+      }
+    `,
+  ];
+
+  @property({ attribute: false }) runner!: Runner;
+  /** The runner's state. It is a property so that a change redraws this element. */
+  @property({ attribute: false }) staging: Staging | null = null;
+  @property({ attribute: false }) failure = "";
+  /** The demonstration whose button gets the focus back. */
+  #last: Demonstration | null = null;
+
+  override render() {
+    const offered = this.view.frame.shards ? [shardMove] : [lostReply, deposedLeader, snapshot];
+    if (this.staging) return this.#card(this.staging);
+    return html`<h2 id="title">Show me</h2>
+      <div class="choices" role="group" aria-labelledby="title">${offered.map(
+        (one) =>
+          html`<button class=${one === this.#last ? "last" : ""} @click=${() => this.#start(one)}>${one.title}</button>`,
+      )}</div>
+      ${this.failure ? html`<p class="failure hold" role="alert">${this.failure}</p>` : nothing}`;
+  }
+
+  #card({ demonstration, doneAt, conclusion }: Staging) {
+    const done = doneAt.filter((at) => at <= this.view.now).length;
+    return html`<div class="card" role="group" aria-label="Demonstration">
+      <header class="small">
+        <h3>${demonstration.title}</h3>
+        <button class=${conclusion ? "primary" : ""} title="Repair the cluster and play on" @click=${this.#finish}>${
+          conclusion ? "Continue" : "Cancel"
+        }</button>
+      </header>
+      <ol>${demonstration.steps.map(
+        (step, i) =>
+          html`<li class=${i < done ? "done" : ""} aria-current=${i === done ? "step" : nothing}><i aria-hidden="true">${
+            i < done ? "✓" : i === done ? "▸" : "·"
+          }</i>${step}${i < done ? html`<span class="hidden-text">: done</span>` : nothing}</li>`,
+      )}</ol>
+      <p class="conclusion" role="status">${done === demonstration.steps.length ? conclusion : nothing}</p>
+    </div>`;
+  }
+
+  #start(demonstration: Demonstration) {
+    this.#last = demonstration;
+    // With no operation chosen, the page follows the newest one, and that is the demonstration's.
+    send(this, "sb-follow", null);
+    this.runner.start(demonstration);
+    void this.#focus("button");
+  }
+
+  #finish() {
+    void this.runner.finish();
+    void this.#focus(".last");
+  }
+
+  /** The button that was pressed disappears, so another one takes the focus once the panel is redrawn. */
+  async #focus(selector: string) {
+    await new Promise(requestAnimationFrame);
+    this.renderRoot.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true });
+    this.scrollIntoView({ block: "nearest" });
+  }
+}

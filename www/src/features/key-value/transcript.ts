@@ -1,0 +1,61 @@
+// The lines of the console. They are made from the operations of the run, so they rewind with it.
+
+import { cut } from "@splitbrain/shared/format.js";
+import type { Frame, NodeId, Way } from "splitbrain";
+import { stateOf } from "../../model/network.js";
+import { nameIn, nodeOf, type View } from "../../model/view.js";
+
+/** Returns the operations that the user asked for, oldest first. Of a steady load, only the `followed` one is listed. */
+export const listed = (operations: readonly Way[], followed: Way | undefined): Way[] =>
+  operations.filter((way) => way.asked || way === followed).sort((a, b) => a.called.step - b.called.step);
+
+/** Returns what the console prints after an operation: its reply, or why it has none. */
+export function answerTo(way: Way, { frame, config }: Pick<View, "frame" | "config">): string {
+  if (way.returned) {
+    const hasVersions = config.service === "versions";
+    // Being redirected to the leader is no failure, so it is no further try.
+    const tries = 1 + way.path.filter(({ kind }) => kind === "timed-out").length;
+    const { kind, reply: text } = way.returned;
+    // The quotes tell the value “nothing” from a missing key. A value with a version has that after it.
+    const reply = kind === "value" && !hasVersions ? `"${cut(text, 80)}"` : cut(text, 80);
+    return tries > 1 ? `${reply}, after ${tries} tries` : reply;
+  }
+  const node = nodeOf(frame, way.client);
+  if (node?.status === "down" || (node?.client && node.client.life !== way.life))
+    return `no answer: ${node.name} crashed`;
+  const reason = node?.status === "paused" ? `${node.name} is paused` : waitsFor(way, frame);
+  return reason ? `waiting: ${reason}` : "waiting";
+}
+
+function waitsFor(way: Way, frame: Frame): string {
+  const last = way.path.at(-1);
+  if (!last) return "";
+  const server = nameIn(frame, last.node);
+  switch (last.kind) {
+    case "reply-lost":
+      return "the reply was lost";
+    case "committed":
+    case "executed":
+    case "skipped":
+    case "refused":
+    case "remembered":
+    case "read":
+      return "the reply is on its way";
+    case "logged":
+      return `${server} needs a majority`;
+    default:
+      if (frame.leader === null) return "there is no leader";
+      if (last.kind === "redirected") return `redirected by ${server}`;
+      if (last.kind === "timed-out") return `${server} did not answer`;
+      return (
+        obstacle(frame, way.client, last.node) ?? (last.kind === "sent" ? `sent to ${server}` : "the request was lost")
+      );
+  }
+}
+
+/** Says what keeps a client's request from a server; null if nothing does. */
+function obstacle(frame: Frame, client: NodeId, server: NodeId): string | null {
+  const { name, status } = nodeOf(frame, server) ?? {};
+  if (status !== "up") return `${name} ${status === "down" ? "has crashed" : "is paused"}`;
+  return stateOf(frame, client, server) === "open" ? null : `${name} is out of reach`;
+}

@@ -1,0 +1,235 @@
+// The demonstrations of the key/value service, staged in the real engine. `SEEDS=200` tries more runs.
+
+import { readFile } from "node:fs/promises";
+import type { Action, Config } from "splitbrain";
+import init, { Playground } from "splitbrain/extras";
+import { beforeAll, describe, expect, test } from "vitest";
+import { repairs } from "../src/features/key-value/demonstrations/cluster.js";
+import { deposedLeader } from "../src/features/key-value/demonstrations/deposed-leader.js";
+import { lostReply } from "../src/features/key-value/demonstrations/lost-reply.js";
+import { shardMove } from "../src/features/key-value/demonstrations/shard-move.js";
+import { snapshot } from "../src/features/key-value/demonstrations/snapshot.js";
+import { type Demonstration, type Scene, Staging } from "../src/features/key-value/demonstrations/staging.js";
+import { answerTo } from "../src/features/key-value/transcript.js";
+import { DEFAULT_MIX, loaded } from "../src/model/load.js";
+
+const SEEDS = Array.from({ length: Number(process.env.SEEDS ?? 14) }, (_, i) => i + 1);
+const PATIENT = { timeout: 60_000 + 2_000 * SEEDS.length };
+/** A slow machine draws a frame this often, in milliseconds. */
+const FRAME_MS = 80;
+const MAX_REAL_MS = 10_000;
+
+beforeAll(() => init({ module_or_path: readFile(new URL("../../web/pkg/labs_bg.wasm", import.meta.url)) }));
+
+/** Drives a run as the page does. */
+class Cluster {
+  readonly run: Playground;
+  readonly config: Config;
+  now = 0;
+
+  constructor(changes: Partial<Config>) {
+    this.run = Playground.open({ servers: 3, clients: 2, workers: 0, maxRaftState: 1_500, ...changes });
+    this.config = this.run.config();
+    this.play(1_000_000);
+  }
+
+  get scene(): Scene {
+    return { config: this.config, frame: this.run.frame(), now: this.now, operations: this.run.operations(8) };
+  }
+
+  play(micros: number) {
+    this.now += micros;
+    while (!this.run.seek(this.now, undefined, 1_000).done);
+  }
+
+  act(...actions: Action[]) {
+    for (const action of actions) this.run.act(action);
+  }
+
+  /** Plays a demonstration up to its decisive moment. */
+  stage(demonstration: Demonstration) {
+    const staging = new Staging(demonstration, this.scene);
+    for (let realMs = 0; ; realMs += FRAME_MS) {
+      const move = staging.next(this.scene, FRAME_MS);
+      if (move === null) return { staging, realMs, conclusion: staging.conclusion ?? "", scene: this.scene };
+      if ("act" in move) this.act(...move.act);
+      else if ("drop" in move) this.run.dropNextReply(move.drop);
+      else this.play(move.play);
+    }
+  }
+
+  finish(staging: Staging) {
+    this.act(...repairs(this.scene), ...staging.restore);
+  }
+}
+
+const READS = ["log", "read-index", "lease", "local"] as const;
+
+/** Returns a cluster whose size, reads, traffic and earlier faults all vary with the seed. */
+function varied(seed: number, changes: Partial<Config> = {}): Cluster {
+  const servers = 3 + (seed % 7);
+  const cluster = new Cluster({ seed, servers, reads: READS[seed % 4] ?? "log", ...changes });
+  const clients = cluster.scene.frame.nodes.filter(({ kind }) => kind === "client");
+  if (seed % 3 > 0) cluster.act(...loaded(clients, 2, DEFAULT_MIX));
+  cluster.play(700_000);
+  const leader = cluster.scene.frame.leader ?? 0;
+  const faults: Action[][] = [
+    [],
+    [{ do: "crash", node: leader }],
+    [{ do: "isolate", node: leader }],
+    [
+      { do: "pause", node: 1 },
+      { do: "crash", node: servers },
+    ],
+    [
+      { do: "quality", loss: 200 },
+      { do: "stall", node: 2 },
+    ],
+  ];
+  cluster.act(...(faults[seed % faults.length] ?? []));
+  cluster.play(400_000);
+  return cluster;
+}
+
+const newest = ({ operations }: Scene) => operations[0] as Scene["operations"][number];
+
+/** What the run itself must show at each decisive moment. */
+const EVIDENCE = new Map<Demonstration, (scene: Scene, conclusion: string) => void>([
+  [
+    lostReply,
+    (scene, conclusion) => {
+      const { path } = newest(scene);
+      const skipped = path.find(({ kind }) => kind === "skipped");
+      expect(path.map(({ kind }) => kind)).toContain("reply-lost");
+      expect(conclusion).toContain(`and ${skipped?.index}, but took effect once`);
+    },
+  ],
+  [
+    deposedLeader,
+    (scene, conclusion) => {
+      const leaders = scene.frame.nodes.filter(({ server }) => server?.role === "leader");
+      const values = leaders.map(({ server }) => server?.store.find(([key]) => key === "doc")?.[1]);
+      expect(values.sort()).toEqual(["new", "old"]);
+      if (scene.config.reads === "local") return expect(conclusion).toContain("answered “old” from its own store");
+      expect(newest(scene)).toMatchObject({ text: "get doc", returned: null });
+      expect(conclusion).toMatch(/^S\d cannot .* without a majority/);
+    },
+  ],
+  [snapshot, (_, conclusion) => expect(conclusion).toMatch(/S\d installed/)],
+]);
+
+describe.each([...EVIDENCE.keys()])("$title", (demonstration) => {
+  test("reaches its decisive moment in time from any state, and leaves a sound cluster", PATIENT, () => {
+    for (const seed of SEEDS) {
+      const cluster = varied(seed);
+      const hadTraffic = cluster.scene.frame.nodes.map((node) => node.client?.load ?? null);
+      const marksBefore = cluster.run.marks(0).length;
+      const { staging, realMs, conclusion, scene } = cluster.stage(demonstration);
+      EVIDENCE.get(demonstration)?.(scene, conclusion);
+      if (demonstration === snapshot)
+        expect(cluster.run.marks(marksBefore).findLast(({ kind }) => kind === "install")?.at).toBeGreaterThan(
+          scene.now - 30_000,
+        );
+      expect(staging.doneAt).toHaveLength(demonstration.steps.length);
+      expect(realMs, `seed ${seed}`).toBeLessThan(MAX_REAL_MS);
+
+      cluster.finish(staging);
+      cluster.play(3_000_000);
+      const { frame } = cluster.scene;
+      expect(frame.links).toEqual([]);
+      // Local reads are stale by design.
+      if (cluster.config.reads !== "local")
+        expect([frame.verdict.broken, frame.linearizability.verdict]).toEqual([0, "linearizable"]);
+      expect(frame.nodes.filter(({ status }) => status !== "up")).toEqual([]);
+      expect(frame.nodes.map((node) => node.client?.load ?? null)).toEqual(hadTraffic);
+    }
+  });
+
+  test("works with versions, pre-votes, a checked quorum and other timings", PATIENT, () => {
+    const settings: Partial<Config>[] = [
+      { service: "versions" },
+      { preVote: true, checkQuorum: true },
+      { spares: 1, snapshotChunk: 40, entriesPerMessage: 1, maxRaftState: null },
+      { latency: [500, 1_000], heartbeat: 50_000, electionTimeout: [150_000, 300_000] },
+    ];
+    for (const seed of SEEDS.slice(0, SEEDS.length / 2)) {
+      const { conclusion } = varied(seed, { ...settings[seed % settings.length], servers: 3 + (seed % 7) }).stage(
+        demonstration,
+      );
+      expect(conclusion).toMatch(/took effect once|stale|installed/);
+    }
+  });
+});
+
+test("one demonstration follows another at once, and the saved run replays them", PATIENT, () => {
+  const cluster = new Cluster({});
+  for (const demonstration of [
+    lostReply,
+    lostReply,
+    deposedLeader,
+    snapshot,
+    deposedLeader,
+    lostReply,
+    snapshot,
+    snapshot,
+  ]) {
+    const { staging, scene, conclusion } = cluster.stage(demonstration);
+    EVIDENCE.get(demonstration)?.(scene, conclusion);
+    cluster.finish(staging);
+  }
+  const replay = Playground.fromScript(cluster.run.script(), [], false);
+  while (!replay.seek(cluster.now, undefined, 1_000).done);
+  expect(replay.fingerprint()).toBe(cluster.run.fingerprint());
+});
+
+test.each([
+  ["duplicate-detection", lostReply, "took effect twice: a get returns “aa”, which is not linearizable."],
+  ["reads-through-the-log", deposedLeader, "had committed “new”, which is not linearizable."],
+])("without %s the same demonstration violates linearizability", PATIENT, (rule, demonstration, ending) => {
+  for (const seed of SEEDS.slice(0, SEEDS.length / 2)) {
+    const cluster = varied(seed);
+    cluster.act({ do: "rule", rule, on: false });
+    const { conclusion, scene, realMs } = cluster.stage(demonstration);
+    expect(conclusion).toContain(ending);
+    expect(scene.frame.linearizability.verdict).toBe("violated");
+    expect(realMs, `seed ${seed}`).toBeLessThan(MAX_REAL_MS);
+  }
+});
+
+test("a cluster that is too small is refused with the reason", () => {
+  expect(() => new Cluster({ servers: 2 }).stage(snapshot)).toThrow("it needs 3 servers");
+  expect(() => new Cluster({ clients: 1 }).stage(deposedLeader)).toThrow("it needs 2 clients");
+  expect(() => new Cluster({ loss: 1000 }).stage(lostReply)).toThrow("did not agree on a leader");
+});
+
+test("groups join until all are members, and then one leaves", PATIENT, () => {
+  const cluster = new Cluster({
+    servers: 1,
+    clients: 0,
+    service: "versions",
+    others: { replica: 9, controller: 2, user: 2 },
+  });
+  for (const expected of [
+    "Group 2 joined and took over 6 shards",
+    "Group 3 joined",
+    "Group 3 left and handed over 4 shards",
+  ]) {
+    const { conclusion, realMs, scene } = cluster.stage(shardMove);
+    expect(conclusion).toContain(expected);
+    expect(scene.frame.shards?.next).toBeNull();
+    expect(realMs).toBeLessThan(MAX_REAL_MS);
+  }
+});
+
+test("the console says what an operation waits for, and how many tries it took", () => {
+  const cluster = new Cluster({});
+  const printed = () => answerTo(newest(cluster.scene), cluster.scene);
+  cluster.stage(lostReply);
+  expect(printed()).toBe("waiting: the reply is on its way");
+  cluster.play(100_000);
+  expect(printed()).toBe("ok, after 2 tries");
+  cluster.stage(deposedLeader);
+  expect(printed()).toMatch(/^waiting: S\d needs a majority$/);
+  cluster.act({ do: "crash", node: newest(cluster.scene).client });
+  expect(printed()).toBe("no answer: C1 crashed");
+});

@@ -180,6 +180,8 @@ export class Workspace extends LitElement {
       this.#playsWhenShown = true;
       return this.connection.pause();
     }
+    const { system } = this;
+    this.connection.focus = this.place && system !== "shards" && system !== "protocol" ? system : null;
     const panelView = this.panels.refresh();
     if (panelView && this.isConnected) {
       this.surroundingTheme.read();

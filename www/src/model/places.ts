@@ -47,7 +47,7 @@ export const PLACES = {
     address: "#mapreduce",
     name: "MapReduce",
     about: "Workers share a job, and survive crashes",
-    config: { servers: 1, clients: 0, workers: 4 },
+    config: { servers: 0, clients: 0, workers: 4 },
   },
   learn: { address: "#learn", name: "Learn", about: "Short lessons, challenges and a museum of real bugs" },
   lesson: { address: "#story", name: "Lesson", about: "The lesson that was opened last", config: { workers: 0 } },

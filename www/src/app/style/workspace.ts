@@ -132,10 +132,7 @@ export const workspaceStyle = css`
     .layout {
       --column: 310px;
     }
-    .layout:has(sb-labs) {
-    --column: clamp(340px, 37cqw, 520px);
-  }
-  .layout.told {
+    .layout.told {
       --column: 350px;
     }
   }
@@ -145,10 +142,7 @@ export const workspaceStyle = css`
       grid-template: "main" minmax(0, 62fr) "side" minmax(0, 38fr) "time" auto / minmax(0, 1fr);
     }
     /* A lesson needs more room for its words. */
-    .layout:has(sb-labs) {
-    --column: clamp(340px, 37cqw, 520px);
-  }
-  .layout.told {
+    .layout.told {
       grid-template-rows: minmax(0, 56fr) minmax(0, 44fr) auto;
     }
     .top {

@@ -26,9 +26,6 @@ const formLook = css`
   .job > :first-child {
     grid-column: 1 / 3;
   }
-  .fields {
-    grid-template-columns: 1fr 1.32fr 0.6fr;
-  }
   form > p {
     margin: 0;
   }

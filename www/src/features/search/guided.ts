@@ -4,10 +4,11 @@ import { count, seconds } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import { openRun, type Start } from "../../engine/extras.js";
+import { perConnection } from "../../engine/per-connection.js";
 import { type Counterexample, type GuidedTotals, RunSearch } from "../../engine/run-search.js";
 import { SearchPanel, statusOf } from "../../ui/search-panel.js";
 import { propertyName, stepLimitWarning } from "./labels.js";
-import { shrinker } from "./shrink.js";
+import { shrinkerOf } from "./shrink.js";
 
 /** The limit for all workers together. */
 const MAX_RUNS = 1_000_000;
@@ -26,7 +27,7 @@ class GuidedSearch extends RunSearch<GuidedTotals & { readonly start: Start }> {
   }
 }
 
-const search = new GuidedSearch();
+const searchOf = perConnection(() => new GuidedSearch());
 
 @customElement("sb-hunt")
 export class GuidedSearchPanel extends SearchPanel {
@@ -43,10 +44,12 @@ export class GuidedSearchPanel extends SearchPanel {
   /** Whether only the button and what was found are shown. */
   @property({ type: Boolean, reflect: true }) brief = false;
 
-  protected readonly searches = [search, shrinker];
+  protected get searches() {
+    return [searchOf(this.connection), shrinkerOf(this.connection)];
+  }
 
   override render() {
-    const { isRunning, result, problem } = search;
+    const { isRunning, result, problem } = searchOf(this.connection);
     const isProtocol = !!this.view.frame.protocol;
     return html`<section aria-label="Guided search">
       ${
@@ -63,7 +66,7 @@ export class GuidedSearchPanel extends SearchPanel {
             title="Searches in the background for faults that violate a property from this moment on. The run shown does not change"
             @click=${this.begin}>Find a counterexample</button></div>`
       }
-      ${statusOf(search, { label: "Searching for a counterexample", bar: "Runs tried", cancel: "Stop here; what was found is kept" })}
+      ${statusOf(searchOf(this.connection), { label: "Searching for a counterexample", bar: "Runs tried", cancel: "Stop here; what was found is kept" })}
       ${result?.found ? this.#drawFinding(result.found) : nothing}
       ${
         result && !result.found && !isRunning && !problem
@@ -76,12 +79,13 @@ export class GuidedSearchPanel extends SearchPanel {
   }
 
   #drawFinding({ property, why, script }: Counterexample) {
-    const isShrunk = shrinker.result?.property === property && shrinker.result.shrunk !== null;
+    const isShrunk =
+      shrinkerOf(this.connection).result?.property === property && shrinkerOf(this.connection).result.shrunk !== null;
     return html`<div class="finding">
       <p role="status"><strong>${propertyName(this.view, property)}</strong>
         can be violated${isShrunk ? ". This counterexample shows it from the beginning:" : `: ${why}`}</p>
       ${
-        search.isRunning
+        searchOf(this.connection).isRunning
           ? html`<p class="soft" ?hidden=${!!this.view.frame.protocol}>This invariant is internal to the servers.
             The search continues, to find a violation that is visible outside them.</p>`
           : html`<sb-smaller .connection=${this.connection} broken=${property} .script=${script}></sb-smaller>`
@@ -90,8 +94,8 @@ export class GuidedSearchPanel extends SearchPanel {
   }
 
   readonly begin = async () => {
-    await search.begin(await this.startHere());
-    const found = search.result?.found;
-    if (found) await shrinker.begin(found.script, found.property);
+    await searchOf(this.connection).begin(await this.startHere());
+    const found = searchOf(this.connection).result?.found;
+    if (found) await shrinkerOf(this.connection).begin(found.script, found.property);
   };
 }

@@ -5,6 +5,7 @@ import { css, html, nothing } from "lit";
 import { customElement } from "lit/decorators.js";
 import type { WaitProgress } from "splitbrain/extras";
 import { openRun, type Start } from "../../engine/extras.js";
+import { perConnection } from "../../engine/per-connection.js";
 import { RunSearch } from "../../engine/run-search.js";
 import { SearchPanel, statusOf } from "../../ui/search-panel.js";
 
@@ -23,7 +24,7 @@ class LongWait extends RunSearch<{ readonly limit: number; readonly reached: Wai
   }
 }
 
-const longWait = new LongWait();
+const longWaitOf = perConnection(() => new LongWait());
 
 @customElement("sb-long-wait")
 export class LongWaitView extends SearchPanel {
@@ -36,11 +37,13 @@ export class LongWaitView extends SearchPanel {
     }
   `;
 
-  protected readonly searches = [longWait];
+  protected get searches() {
+    return [longWaitOf(this.connection)];
+  }
   protected override readonly scrollsTo = ".finding";
 
   override render() {
-    const { isRunning, result } = longWait;
+    const { isRunning, result } = longWaitOf(this.connection);
     const { limit = 1, reached } = result ?? {};
     return html`<section aria-label="A long wait">
       <h2>A long wait</h2>
@@ -50,7 +53,7 @@ export class LongWaitView extends SearchPanel {
           <input name="limit" type="number" required min="0.001" max="60" step="any" value=${limit} /> seconds</label>
         <button class="primary" title="The run itself does not change (Enter)" ?disabled=${isRunning}>Find the shortest run</button>
       </form>
-      ${statusOf(longWait, { label: "Looking for a long wait", bar: "Runs tried" })}
+      ${statusOf(longWaitOf(this.connection), { label: "Looking for a long wait", bar: "Runs tried" })}
       ${reached && !isRunning ? this.#result(reached, limit) : nothing}
     </section>`;
   }
@@ -71,6 +74,6 @@ export class LongWaitView extends SearchPanel {
   async #begin(event: SubmitEvent) {
     event.preventDefault();
     const limit = Number(new FormData(event.target as HTMLFormElement).get("limit"));
-    await longWait.begin(await this.startHere(), limit);
+    await longWaitOf(this.connection).begin(await this.startHere(), limit);
   }
 }

@@ -5,6 +5,7 @@ import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { OrderLimits, OrdersProgress } from "splitbrain/extras";
 import { prepare, type SavedRun } from "../../engine/extras.js";
+import { perConnection } from "../../engine/per-connection.js";
 import { RunSearch } from "../../engine/run-search.js";
 import { isChecked, textOf } from "../../ui/dom/dom.js";
 import { SearchPanel, statusOf } from "../../ui/search-panel.js";
@@ -43,7 +44,7 @@ class ModelChecker extends RunSearch<Result> {
   }
 }
 
-const checker = new ModelChecker();
+const checkerOf = perConnection(() => new ModelChecker());
 
 @customElement("sb-orders")
 export class ModelCheckingPanel extends SearchPanel {
@@ -65,11 +66,13 @@ export class ModelCheckingPanel extends SearchPanel {
   @state() private quiet = true;
   @state() private limits: OrderLimits = { depth: 12, states: MAX_STATES, alarms: 2, losses: 0, crashes: 0 };
 
-  protected readonly searches = [checker];
+  protected get searches() {
+    return [checkerOf(this.connection)];
+  }
   protected override readonly scrollsTo = ".answer, .finding, .broken";
 
   override render() {
-    const { isRunning, result, problem } = checker;
+    const { isRunning, result, problem } = checkerOf(this.connection);
     return html`<section aria-label="Model checking">
       <h2>Model checking</h2>
       <p>Tries everything that can happen from the moment shown, in every order, and checks each state.
@@ -97,7 +100,7 @@ export class ModelCheckingPanel extends SearchPanel {
       <div class="row" ?hidden=${isRunning}>
         <button class="primary" title="Search from the moment shown. The run itself does not change" @click=${this.#start}>Check the model</button>
       </div>
-      ${statusOf(checker, { label: "Checking the model", cancel: "Stop here; the count so far is kept" })}
+      ${statusOf(checkerOf(this.connection), { label: "Checking the model", cancel: "Stop here; the count so far is kept" })}
       ${!isRunning && !problem && result ? this.#drawResult(result) : nothing}
     </section>`;
   }
@@ -108,7 +111,7 @@ export class ModelCheckingPanel extends SearchPanel {
   }
 
   readonly #start = async () => {
-    await checker.begin(await this.startHere(), this.quiet, this.limits);
+    await checkerOf(this.connection).begin(await this.startHere(), this.quiet, this.limits);
   };
 
   /** Draws the result of the search: a property is violated, it was cancelled, it reached its limit of states, or all states are safe. */

@@ -5,6 +5,7 @@ import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import type { Future, Share, Terms } from "splitbrain/extras";
 import { ExtrasWorker, openRun, type SavedRun, type Start, seek } from "../../engine/extras.js";
+import { perConnection } from "../../engine/per-connection.js";
 import { RunSearch } from "../../engine/run-search.js";
 import type { Extras } from "../../engine/worker/contract.js";
 import type { RunPosition } from "../../model/narration.js";
@@ -163,7 +164,7 @@ async function withShares<T extends { readonly hits: number }>(extras: Extras, i
   return items.map((item, i) => ({ ...item, share: shares[i] as Share }));
 }
 
-const search = new RandomSearch();
+const searchOf = perConnection(() => new RandomSearch());
 
 @customElement("sb-futures")
 export class RandomSearchPanel extends SearchPanel {
@@ -214,10 +215,12 @@ export class RandomSearchPanel extends SearchPanel {
   /** What happened in the step that made the failure likely. */
   @state() private decisiveStepText: string | null = null;
 
-  protected readonly searches = [search];
+  protected get searches() {
+    return [searchOf(this.connection)];
+  }
 
   override render() {
-    const { isRunning, result } = search;
+    const { isRunning, result } = searchOf(this.connection);
     const isProtocol = !!this.view.frame.protocol;
     return html`<section aria-label="Random search">
       <h2>Random search</h2>
@@ -246,14 +249,14 @@ export class RandomSearchPanel extends SearchPanel {
         <button class="primary" ?disabled=${isRunning} title="Simulate these runs in the background. The run shown does not change"
           @click=${this.#search}>Search</button>
       </div>
-      ${statusOf(search, { label: "Searching", bar: "Runs done" })}
+      ${statusOf(searchOf(this.connection), { label: "Searching", bar: "Runs done" })}
       ${result ? this.#drawResult(result) : nothing}
     </section>
     ${this.#turningPointSection()}`;
   }
 
   #turningPointSection() {
-    const { isRunning, samples, traced } = search;
+    const { isRunning, samples, traced } = searchOf(this.connection);
     const broken = this.view.checks.find((check) => check.violation !== null);
     const currentFailure = broken?.violation && {
       ...broken.violation,
@@ -300,8 +303,8 @@ export class RandomSearchPanel extends SearchPanel {
   /** Searches for the step that made a failure likely, and stores that step's description in `decisiveStepText`. */
   async #trace(failure: Failure) {
     this.decisiveStepText = null;
-    await search.trace(await this.startHere(), failure);
-    const gap = decisive(search.samples);
+    await searchOf(this.connection).trace(await this.startHere(), failure);
+    const gap = decisive(searchOf(this.connection).samples);
     if (gap && gap.step > 0) this.decisiveStepText = (await this.connection.why(gap.step))[0]?.text ?? null;
   }
 
@@ -319,7 +322,7 @@ export class RandomSearchPanel extends SearchPanel {
 
   readonly #search = async () => {
     const options = { lasts: this.lasts * 1_000_000, troubles: [...this.faults], busy: this.busy };
-    await search.begin(await this.startHere(), options, this.runCount);
+    await searchOf(this.connection).begin(await this.startHere(), options, this.runCount);
   };
 
   /** Draws how the runs ended: the violations, the final leaders or a protocol's costs, and the clients' longest waits. */
@@ -330,7 +333,10 @@ export class RandomSearchPanel extends SearchPanel {
     const leaders = outcomes.filter(({ about }) => about === "leader" && !this.view.config.protocol);
     const waits = outcomes.filter(({ about }) => about === "wait" && costs?.perRequest !== null);
     const open = (seed: number) =>
-      this.openBranch(search.script(result, seed), `Random run ${seed} from ${seconds(start.place.at)}`);
+      this.openBranch(
+        searchOf(this.connection).script(result, seed),
+        `Random run ${seed} from ${seconds(start.place.at)}`,
+      );
     const shareWithExample = ({ share, seed }: Estimated<{ seed: number }>) => html`${this.#percent(share)}
       <button class="link" title="Open such a run as a branch of this run" @click=${() => void open(seed)}>Open one</button>
       <progress max="1000" .value=${share.seen} aria-hidden="true"></progress>`;
@@ -339,7 +345,7 @@ export class RandomSearchPanel extends SearchPanel {
     return html`<h3>Violations from ${seconds(start.place.at)}</h3>
       ${
         violations.length === 0
-          ? html`<p role="status">${search.isRunning ? "Nothing so far." : "No run violated a property. This is evidence, not proof."}</p>`
+          ? html`<p role="status">${searchOf(this.connection).isRunning ? "Nothing so far." : "No run violated a property. This is evidence, not proof."}</p>`
           : html`<ul aria-label="Violated properties">${violations.map(
               (one) =>
                 html`<li class="bad"><strong>${propertyName(this.view, one.property)}</strong>${shareWithExample(one)}<span class="why soft">${one.why}</span></li>`,

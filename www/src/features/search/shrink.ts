@@ -4,6 +4,7 @@ import { count } from "@splitbrain/shared/format.js";
 import { protocolIn } from "@splitbrain/shared/saved-run.js";
 import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
+import { perConnection } from "../../engine/per-connection.js";
 import { RunSearch, type Shrunk } from "../../engine/run-search.js";
 import { type CopyStatus, drawCopyButtons } from "../../ui/counterexample.js";
 import { Connected } from "../../ui/panel.js";
@@ -19,7 +20,7 @@ class Shrinker extends RunSearch<{ readonly property: string; readonly shrunk: S
   }
 }
 
-export const shrinker = new Shrinker();
+export const shrinkerOf = perConnection(() => new Shrinker());
 
 @customElement("sb-smaller")
 export class ShrinkView extends Connected {
@@ -56,19 +57,24 @@ export class ShrinkView extends Connected {
 
   constructor() {
     super();
-    shrinker.redraws(this);
+    shrinkerOf(this.connection).redraws(this);
   }
 
   protected override willUpdate() {
-    shrinker.follow(this.connection);
+    shrinkerOf(this.connection).follow(this.connection);
   }
 
   override render() {
-    const { result, isRunning, isStopping } = shrinker;
+    const { result, isRunning, isStopping } = shrinkerOf(this.connection);
     const isSameProperty = result?.property === this.broken;
     if (isSameProperty && result.shrunk) return this.#drawResult(result.shrunk);
     const cancel = "Keeps the smallest run so far";
-    const status = statusOf(shrinker, { label: "Shrinking this run", cancel, isStopping, isAnnounced: true });
+    const status = statusOf(shrinkerOf(this.connection), {
+      label: "Shrinking this run",
+      cancel,
+      isStopping,
+      isAnnounced: true,
+    });
     if (isSameProperty && isRunning) return status;
     return html`<button title="Looks for the fewest actions that violate the same property"
         ?disabled=${isRunning} @click=${this.#begin}>Shrink this run</button>
@@ -97,6 +103,6 @@ export class ShrinkView extends Connected {
   async #begin() {
     this.copyStatus = "";
     this.connection.pause();
-    await shrinker.begin(this.script ?? (await this.connection.script()), this.broken);
+    await shrinkerOf(this.connection).begin(this.script ?? (await this.connection.script()), this.broken);
   }
 }

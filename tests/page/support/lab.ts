@@ -170,7 +170,9 @@ export class Lab {
 
   /** Unfolds a detail of the column. */
   async show(name: Detail) {
-    const button = this.column.locator(".detail > h2").getByRole("button", { name, exact: true });
+    const button = this.column
+      .getByRole("group", { name: "Details", exact: true })
+      .getByRole("button", { name, exact: true });
     if ((await button.getAttribute("aria-expanded")) === "false") await button.click();
   }
 

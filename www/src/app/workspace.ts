@@ -23,7 +23,7 @@ import { type DialogName, drawDialogs } from "./shell/dialogs.js";
 import { drawFaults } from "./shell/faults.js";
 import { drawHeadline } from "./shell/headline.js";
 import { keyListener } from "./shell/keys.js";
-import { loadLater, logsLoader, panelsLoader } from "./shell/load-later.js";
+import { loadLater, panelsLoader } from "./shell/load-later.js";
 import { drawAchievement, drawBusy, drawNotice } from "./shell/messages.js";
 import { Opener } from "./shell/opener.js";
 import { Panels } from "./shell/panels.js";
@@ -74,7 +74,6 @@ export class Workspace extends LitElement {
   readonly workshop = new WorkshopLauncher(this);
   private readonly surroundingTheme = new SurroundingTheme(this);
   private readonly loadPanels = panelsLoader(this);
-  readonly #loadLogs = logsLoader();
   readonly #announcer = new Announcer(() => this.requestUpdate());
   #isShown = true;
   /** Whether the run was paused only because another place is shown. */
@@ -171,7 +170,8 @@ export class Workspace extends LitElement {
     const part = column?.querySelector(selector)?.getBoundingClientRect();
     if (!column || !part) return;
     const { top, bottom } = column.getBoundingClientRect();
-    column.scrollTop += Math.min(part.top - top, Math.max(0, part.bottom - bottom));
+    const covered = Number.parseFloat(getComputedStyle(column).scrollPaddingBottom) || 0;
+    column.scrollTop += Math.min(part.top - top, Math.max(0, part.bottom - bottom + covered));
   }
 
   #onConnectionChanged() {
@@ -187,10 +187,7 @@ export class Workspace extends LitElement {
       this.surroundingTheme.read();
       this.#announcer.look(panelView);
     }
-    if (view) {
-      void this.workshop.follow(view);
-      this.#loadLogs();
-    }
+    if (view) void this.workshop.follow(view);
     this.observer?.changed();
     this.requestUpdate();
   }

@@ -2,7 +2,7 @@
 
 import { FAILURE } from "@splitbrain/shared/failure-link.js";
 import { PREFIX, STORY } from "@splitbrain/shared/link.js";
-import type { Action, Config } from "splitbrain";
+import type { Config } from "splitbrain";
 import { LOGS, OWN_RAFT, PROTOCOL } from "./fragments.js";
 
 export interface Place {
@@ -138,7 +138,7 @@ export function addressOf({ place, link, scene, section }: Route): string {
 /** Returns the place that fits a saved run, which is JSON. A damaged run belongs to Raft, which shows the error. */
 export function placeFor(script: string): RunPlace {
   try {
-    const { config, acts = [] } = JSON.parse(script) as { config: Config; acts?: { act: Action }[] };
+    const { config, acts = [] } = JSON.parse(script) as { config: Config; acts?: { act: { do: string } }[] };
     if (config.protocol) return "protocol";
     if (config.program) return "labs";
     if (config.others?.replica) return "shards";

@@ -9,13 +9,23 @@ export type Section = Exclude<Tab, "stories"> | "raft";
 
 /** The sections that can be folded, in their order, each with the runs that have it. */
 export const DETAILS = [
-  { id: "raft", name: "Raft", about: "settings and members", fits: (run) => run.servers > 0 && !run.others?.replica },
-  { id: "kv", name: "Console", about: "put and get keys", fits: hasClients },
-  { id: "mapreduce", name: "Job", about: "run MapReduce", fits: (run) => run.workers > 0 },
-  { id: "history", name: "History", about: "is it linearizable?", fits: hasClients },
-  { id: "checks", name: "Checks", about: "what must always hold", fits: () => true },
-  { id: "steps", name: "Steps", about: "what happened, and why", fits: () => true },
-  { id: "rules", name: "Rules", about: "switch one off", fits: (run) => !run.protocol },
+  {
+    id: "raft",
+    name: "Raft",
+    about: "Commands, scenarios and members",
+    fits: (run) => run.servers > 0 && !run.others?.replica,
+  },
+  { id: "kv", name: "Console", about: "Put and get keys", fits: hasClients },
+  { id: "mapreduce", name: "Job", about: "Run a MapReduce job", fits: (run) => run.workers > 0 },
+  {
+    id: "history",
+    name: "History",
+    about: "The clients' operations, and whether they are linearizable (3)",
+    fits: hasClients,
+  },
+  { id: "checks", name: "Checks", about: "What must always hold (5)", fits: () => true },
+  { id: "steps", name: "Steps", about: "What happened, and why (6)", fits: () => true },
+  { id: "rules", name: "Rules", about: "Switch a rule of the protocol off (7)", fits: (run) => !run.protocol },
 ] as const satisfies readonly { id: Section; name: string; about: string; fits(run: Config): boolean }[];
 
 export function hasClients({ clients, others, protocol }: Config): boolean {

@@ -60,16 +60,18 @@ function drawHead(workspace: Workspace, place: RunPlace) {
 function drawSections(workspace: Workspace, view: View, theme: Theme) {
   const { panels } = workspace;
   const { tools, details, unfolded } = panels;
-  return html`${tools ? html`<div class="tools" id="section-${tools}">${drawSection(tools, workspace, view, theme)}</div>` : nothing}
-    <div class="details" part="panel">${repeat(
-      details,
+  return html`${tools ? html`<div class="tools" part="panel" id="section-${tools}">${drawSection(tools, workspace, view, theme)}</div>` : nothing}
+    ${repeat(
+      details.filter(({ id }) => unfolded.includes(id)),
       ({ id }) => id,
-      ({ id, name, about }) => {
-        const isOpen = unfolded.includes(id);
-        return html`<div class="detail" id="section-${id}">
-          <h2><button aria-expanded=${isOpen} @click=${() => panels.toggle(id)}>${name}<span aria-hidden="true">${about}</span></button></h2>
-          ${isOpen ? html`<div role="group" aria-label=${name}>${drawSection(id, workspace, view, theme)}</div>` : nothing}</div>`;
-      },
+      ({ id, name }) =>
+        html`<div class="detail" part="panel" id="section-${id}" role="group" aria-label=${name}>
+          <div class="fold"><h2>${name}</h2><button aria-label="Fold ${name}" title="Fold (Escape)" @click=${() => panels.fold(id)}>✕</button></div>
+          ${drawSection(id, workspace, view, theme)}</div>`,
+    )}
+    <div class="details" role="group" aria-label="Details">${details.map(
+      ({ id, name, about }) =>
+        html`<button aria-expanded=${unfolded.includes(id)} title=${about} @click=${() => panels.toggle(id)}>${name}</button>`,
     )}</div>`;
 }
 

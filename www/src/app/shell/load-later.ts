@@ -24,20 +24,10 @@ export function panelsLoader(workspace: Workspace) {
   let shownBefore = 0;
   return () => {
     const section = workspace.place ? panels.tools : panels.tab;
-    // The logs are not part of that code.
-    const isLogs = section === "raft" || section === "logs";
-    const shown = [section && !isLogs, connection.awaitingConsent, connection.story].filter(Boolean).length;
+    // Raft's tools are in the first load.
+    const shown = [section && section !== "raft", connection.awaitingConsent, connection.story].filter(Boolean).length;
     // Once for each thing that opens: without a network every attempt is an error in the console.
     if (shown > shownBefore) void loadLater();
     shownBefore = shown;
-  };
-}
-
-/** Returns a function to call with each view, which imports the logs panel once. */
-export function logsLoader() {
-  let hasStarted = false;
-  return () => {
-    if (!hasStarted) void import("../../features/raft/logs-panel.js").catch(() => null);
-    hasStarted = true;
   };
 }

@@ -20,6 +20,7 @@ export const columnStyle = css`
     overflow: hidden auto;
     overscroll-behavior: contain;
     scrollbar-width: thin;
+    scroll-padding-block: 36px 40px;
     /* Text for screen readers is positioned relative to the column, so that it does not make the page scroll. */
     position: relative;
   }
@@ -68,47 +69,60 @@ export const columnStyle = css`
     font-weight: 600;
     box-shadow: inset 0 -2px var(--accent);
   }
-  /* Folded details rest at the foot of a short column. */
-  .details {
-    margin-top: auto;
-  }
-  .detail > h2 {
+  .fold {
     position: sticky;
     top: 0;
     z-index: 2;
-    margin: 0;
-    border-top: 1px solid var(--line);
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    padding: 0 8px 0 18px;
+    border-block: 1px solid var(--line);
+    background: var(--ground);
   }
-  .detail > h2 > button {
-    width: 100%;
-    min-height: max(34px, var(--touch));
-    justify-content: start;
-    gap: 10px;
-    padding: 0 18px;
+  .fold h2 {
+    margin: 0;
+    font-size: 13px;
+    color: var(--ink);
+  }
+  :is(.fold, .details) button {
     border: 0;
-    border-radius: 0;
-    font-weight: 600;
+    background: none;
     outline-offset: -2px;
   }
-  .detail > h2 > button::before {
+  /* The details stay in sight, however long the tools are. */
+  .details {
+    position: sticky;
+    bottom: 0;
+    z-index: 3;
+    display: flex;
+    flex-wrap: wrap;
+    margin-top: auto;
+    padding: 2px 6px;
+    border-top: 1px solid var(--line);
+    background: var(--card);
+  }
+  .details button {
+    flex: auto;
+    max-width: 110px;
+    gap: 5px;
+    padding: 0 2px;
+    font-size: 12.5px;
+  }
+  .details button::before {
     content: "";
-    width: 6px;
-    height: 6px;
+    width: 5px;
+    height: 5px;
     border: solid var(--soft);
     border-width: 0 1.5px 1.5px 0;
     rotate: -45deg;
   }
-  .detail > h2 > [aria-expanded="true"] {
-    background: var(--ground);
+  .details [aria-expanded="true"] {
+    color: var(--accent);
   }
-  .detail > h2 > [aria-expanded="true"]::before {
-    rotate: 45deg;
-  }
-  .detail > h2 span {
-    margin-left: auto;
-    font-size: 12px;
-    font-weight: 400;
-    color: var(--soft);
+  .details [aria-expanded="true"]::before {
+    border-color: currentColor;
+    rotate: 225deg;
   }
   :host([home]) .side {
     border: 0;
@@ -123,8 +137,13 @@ export const columnStyle = css`
     .head {
       padding: 4px 8px 4px 14px;
     }
-    .detail > h2 > button {
-      padding: 0 14px;
+    /* A phone has no room for rows that stay. */
+    .details,
+    .fold {
+      position: static;
+    }
+    .column {
+      scroll-padding: 0;
     }
     :host([home]) .side {
       min-height: auto;

@@ -126,7 +126,7 @@ export class Host {
     // The engine records the drop of a reply by itself, which changes the run as an action does.
     const hasDropped = this.#wasDropping && frame.dropping === null;
     this.#wasDropping = frame.dropping !== null;
-    if (changed || hasDropped) answer.changed = { config: engine.config(), script: engine.script() };
+    if (changed || hasDropped) answer.changed = { config: withPlainOthers(engine.config()), script: engine.script() };
     // The notable events that will follow if the user does nothing more to the cluster.
     if (ask.ahead) answer.ahead = engine.ahead(frame.moment.at + HORIZON, AHEAD_BUDGET_MS);
     if (!ask.whole) return answer;
@@ -173,3 +173,7 @@ async function engineFor(config: Partial<Config>, programs: boolean): Promise<{ 
   await loadGuest();
   return loadExtras();
 }
+
+/** The engine returns `others` as a `Map`, although it takes an object and declares one. */
+const withPlainOthers = (config: Config): Config =>
+  config.others instanceof Map ? { ...config, others: Object.fromEntries(config.others) } : config;

@@ -60,11 +60,6 @@ const formLook = css`
       display: inline;
     }
   }
-  @container (max-width: 480px) {
-    .fields {
-      grid-template-columns: 1fr 1fr;
-    }
-  }
 `;
 
 @customElement("sb-job-form")

@@ -27,10 +27,15 @@ export function workersView(view: View, connection: Connection): TemplateResult 
       <th scope="col"><span class="hidden-text">Crash or restart</span></th>
     </tr></thead>
     <tbody>${nodes.map(
-      (node) => html`<tr><th scope="row" title=${node.name} aria-label=${node.name}><b>${displayName(node)}</b></th>
-      <td>${node.status === "down" ? html`<span class="hold">crashed</span>` : node.kind === "coordinator" ? coordinatorState(node) : workerState(node)}</td>
-      <td>${node.kind === "worker" ? doneBy(view.frame.job, node.id) : ""}</td>
-      <td>${node.kind === "worker" && node.status !== "down" ? speedChoice(node, connection) : nothing}</td>
+      (
+        node,
+      ) => html`<tr><th scope="row" colspan=${node.kind === "worker" ? 1 : 2} title=${node.name} aria-label=${node.name}><b>${displayName(node)}</b></th>
+      <td colspan=${node.kind === "worker" ? 1 : 2}>${node.status === "down" ? html`<span class="hold">crashed</span>` : node.kind === "coordinator" ? coordinatorState(node) : workerState(node)}</td>
+      ${
+        node.kind === "worker"
+          ? html`<td>${doneBy(view.frame.job, node.id)}</td><td>${node.status === "down" ? nothing : speedChoice(node, connection)}</td>`
+          : nothing
+      }
       <td>${crashButton(node, connection)}</td></tr>`,
     )}</tbody></table></section>`;
 }
@@ -82,9 +87,8 @@ export const workersLook = css`
     text-align: right;
     padding-right: 0;
   }
-  .workers td:nth-child(2) {
+  .workers td[colspan="1"] {
     width: 46%;
-    overflow-wrap: anywhere;
   }
   .workers.workers select {
     width: 76px;

@@ -79,8 +79,8 @@ export class GuidedSearchPanel extends SearchPanel {
   }
 
   #drawFinding({ property, why, script }: Counterexample) {
-    const isShrunk =
-      shrinkerOf(this.connection).result?.property === property && shrinkerOf(this.connection).result.shrunk !== null;
+    const shrinking = shrinkerOf(this.connection).result;
+    const isShrunk = shrinking?.property === property && shrinking.shrunk !== null;
     return html`<div class="finding">
       <p role="status"><strong>${propertyName(this.view, property)}</strong>
         can be violated${isShrunk ? ". This counterexample shows it from the beginning:" : `: ${why}`}</p>

@@ -9,34 +9,44 @@ for (const size of PHONE_IN_PROOFS) {
     await lab.fast();
     const card = page.getByRole("region", { name: "Achievement" });
     expect(await card.count()).toBe(0);
-    await lab.doBreak("Isolate the leader");
+    await lab.doBreak("Cut off the leader");
     await card.getByText("You made two servers lead at the same time.").waitFor();
     await page
       .getByRole("status", { name: "Announcements" })
       .getByText("You made two servers lead")
       .waitFor({ state: "attached" });
-    await lab.pause();
     await card.getByRole("button", { name: "Why?" }).click();
+    await lab.pause();
     await page.getByRole("region", { name: "Why" }).waitFor();
-    await card.getByRole("button", { name: "More ideas" }).click();
-    const ideas = page.getByRole("region", { name: "Free play" });
-    await ideas.getByText("1 of 12 achievements").click();
-    await ideas.getByText("Split vote").waitFor();
-    expect(await ideas.getByText("Two leaders").count()).toBe(0);
     await card.getByRole("button", { name: "Dismiss the achievement" }).click();
     await card.waitFor({ state: "detached" });
 
     // The mark stays on the timeline.
     const end = await lab.now();
     await page.getByRole("combobox", { name: "Jump to" }).selectOption("achievement");
-    await page.getByRole("button", { name: "Previous achievement" }).click();
-    await lab.settled();
+    await lab.back(size === "phone" ? "Previous event" : "Previous achievement");
     expect(await lab.now()).toBeLessThan(end);
     expect(await card.count()).toBe(0);
 
     await page.reload();
-    await lab.leader();
-    await lab.show("Stories");
-    await ideas.getByText("1 of 12 achievements").waitFor();
+    await lab.go("Learn");
+    const ideas = page.locator("sb-free-play");
+    await ideas.getByText("Achievements: 1 earned").click();
+    await ideas.getByText("Split vote").waitFor();
+    expect(await ideas.getByText("Two leaders").count()).toBe(0);
   });
 }
+
+test("an achievement covers no part of the picture, and goes when it has faded", async ({ arrive }) => {
+  const lab = await Lab.at(await arrive({ size: "laptop" }));
+  await lab.fast();
+  await lab.button("Split the vote").click();
+  const card = lab.page.getByRole("region", { name: "Achievement" });
+  await card.waitFor();
+  await lab.pause();
+  const [note, stage] = [await card.boundingBox(), await lab.stage.boundingBox()];
+  expect((note?.x ?? 0) + (note?.width ?? 0)).toBeLessThanOrEqual(stage?.x ?? 0);
+  expect(await card.getByRole("link", { name: "More ideas" }).getAttribute("href")).toBe("#learn/free-play");
+  await card.evaluate((one) => one.getAnimations()[0]?.finish());
+  await card.waitFor({ state: "detached" });
+});

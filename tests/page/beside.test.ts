@@ -14,15 +14,14 @@ for (const size of EVERY_SIZE) {
   test(`another branch is shown beside the run, with what differs (${size})`, async ({ arrive }) => {
     const lab = await Lab.at(await arrive({ size }));
     const { page } = lab;
-    await lab.show("Key/value");
     await lab.fast();
-    await lab.send("C1", "put x 1");
-    await lab.replied("C1", "put x 1");
+    await lab.button("Replicate a command").click();
+    await lab.leader(({ committed }) => committed > 0);
     await lab.pause();
     const { name } = await lab.leader();
     const forkedAt = await lab.now();
 
-    await page.getByRole("button", { name: "Side by side" }).click();
+    await lab.view("Compare");
     await page.getByText("There is only one run so far.").waitFor();
     await page.getByRole("button", { name: `What if ${name} crashed now?` }).click();
     const [ours, theirs] = [
@@ -44,8 +43,8 @@ for (const size of EVERY_SIZE) {
     };
     for (let i = 0; i < 40; i++) await look();
     await until(look, (moments) => moments > 5, "the clocks go on");
-    await lab.send("C1", "put y 2");
-    await lab.replied("C1", "put y 2");
+    await lab.button("Replicate a command").click();
+    await ours.getByRole("button", { name: /leader, .* committed 2/ }).waitFor();
     await lab.pause();
     const time = page.getByRole("slider", { name: "Time" });
     await time.press("PageDown");
@@ -61,7 +60,7 @@ for (const size of EVERY_SIZE) {
     // Only this run has the second entry.
     const logs = page.getByRole("table", { name: "Logs of both runs" });
     await logs
-      .getByRole("cell", { name: /y=2 differs/ })
+      .getByRole("cell", { name: /x=2 differs/ })
       .first()
       .waitFor();
     await logs.getByRole("cell", { name: "missing" }).first().waitFor();
@@ -87,7 +86,7 @@ test("two-phase commit and Raft go on beside each other by one clock", async ({ 
   const lab = await Lab.at(await arrive());
   const { page } = lab;
   await lab.openStory("Participants that must wait for the manager");
-  await page.getByRole("button", { name: "Side by side" }).click();
+  await lab.view("Compare");
   // Raft stands there where its leader has just crashed. A majority elects another one, and the participants still wait.
   const raft = page.getByRole("group", { name: "A crashed leader is replaced" });
   await raft.getByRole("button", { name: "S3, crashed" }).waitFor();

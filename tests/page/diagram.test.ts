@@ -18,7 +18,7 @@ for (const size of EVERY_SIZE) {
     );
     await lab.pause();
     await lab.goTo(MOMENT);
-    await page.getByRole("group", { name: "Picture" }).getByRole("button", { name: "Diagram" }).click();
+    await lab.view("Diagram");
     const diagram = page.getByRole("application", { name: "Space-time diagram" });
     const told = page.locator("sb-diagram").getByRole("status");
     await told.getByText("timer ran out").waitFor();
@@ -36,8 +36,7 @@ for (const size of EVERY_SIZE) {
       return until(sentence, (said) => said !== before && /^\d/.test(said), `${key} tells of another event`);
     };
     const now = await lab.now();
-    // Time runs to the right, and down on a phone.
-    const [back, forth] = size === "phone" ? ["ArrowUp", "ArrowDown"] : ["ArrowLeft", "ArrowRight"];
+    const [back, forth] = ["ArrowLeft", "ArrowRight"];
     await press(forth);
     await press(back);
     const effect = await press(back);
@@ -65,12 +64,10 @@ for (const size of EVERY_SIZE) {
     await diagram.press("0");
 
     // By pointer: with the whole run in view, there are messages all along the lanes.
-    await diagram.scrollIntoViewIfNeeded();
     const box = await diagram.boundingBox();
     if (!box) throw new Error("The diagram has no size.");
     for (let part = 0.2; !/^\d/.test(await sentence()) && part < 0.9; part += 0.01) {
-      const [x, y] = size === "phone" ? [0.4, part] : [part, 0.4];
-      const at = [box.x + x * box.width, box.y + y * box.height] as const;
+      const at = [box.x + part * box.width, box.y + 0.4 * box.height] as const;
       if (size === "phone") await page.touchscreen.tap(...at);
       else await page.mouse.move(...at);
       await page.waitForTimeout(30);

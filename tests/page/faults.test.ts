@@ -161,7 +161,7 @@ const TO_A_MESSAGE: readonly ActionButton[] = [
 ];
 
 const fromTheMenu = (item: string) => async (at: Place) => {
-  await at.hand.press(at.page.getByRole("banner").getByRole("button", { name: /^Break/ }));
+  await at.hand.press(at.page.getByRole("button", { name: "More faults" }));
   await at.hand.press(at.page.getByRole("menuitem", { name: new RegExp(`^${item}`) }));
 };
 
@@ -171,7 +171,7 @@ const TO_THE_CLUSTER: readonly ActionButton[] = [
   ["reordering everywhere", /The quality of every link was changed/, fromTheMenu("Reorder 20% of messages")],
   ["a slow network", /The quality of every link was changed/, fromTheMenu("Slow network")],
   ["a bridge", /The network was split: S1 S2 \| S4 S5\./, fromTheMenu("Build a bridge")],
-  ["healing", /The network healed/, fromTheMenu("Heal all links")],
+  ["healing", /The network healed/, (at) => at.hand.press(at.lab.button("Heal"))],
   ["links cut one way", /The link from S\d to S\d was cut/, fromTheMenu("Deafen the leader")],
   ["everything repaired", /The network healed|The quality .* was changed/, fromTheMenu("Repair all")],
   ["a new seed", /The run was reseeded with \d+/, fromTheMenu("Reseed from here")],
@@ -262,8 +262,8 @@ async function takeAMessage(at: Place) {
   throw new Error("No message is ever in flight");
 }
 
-async function step({ page, lab, hand }: Place) {
-  await hand.press(page.getByRole("banner").getByRole("button", { name: /^(Step$|One step forward)/ }));
+async function step({ lab, hand }: Place) {
+  await hand.press(lab.button("Step"));
   await lab.settled();
 }
 
@@ -360,10 +360,8 @@ test("the line of a partition is dragged: to other servers, and off the ring to 
 test("a follower that lost its disk stays behind, and the page says why", async ({ arrive }) => {
   const lab = await Lab.at(await arrive());
   const { page } = lab;
-  await lab.show("Key/value");
   await lab.fast();
-  await lab.send("C1", "put x 1");
-  await lab.replied("C1", "put x 1");
+  await lab.button("Replicate a command").click();
   await until(
     () => lab.servers(),
     (all) => all.every((one) => one.committed >= 1),

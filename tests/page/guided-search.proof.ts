@@ -67,7 +67,7 @@ const TIMEOUT_MS = 90_000;
 for (const [rule, settings] of RULES) {
   test(`without “${rule}” something breaks`, { timeout: 5 * TIMEOUT_MS }, async ({ arrive }) => {
     const lab = await Lab.at(await arrive());
-    await lab.newRun({ "MapReduce workers": "0", ...settings });
+    if (settings) await lab.newRun(settings);
     await lab.leader();
     const begun = performance.now();
     const seconds = () => `${((performance.now() - begun) / 1000).toFixed(1)} s`;

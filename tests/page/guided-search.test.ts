@@ -9,9 +9,6 @@ import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 for (const size of PHONE_IN_PROOFS) {
   test(`a counterexample is found, shrunk and opened (${size})`, async ({ arrive }) => {
     const lab = await Lab.at(await arrive({ size }));
-    // Without workers some settings have no use. They stay in their places, so that “Start” does too.
-    await lab.newRun({ "MapReduce workers": "0" });
-    await lab.leader();
     const region = await searchWithout(lab, "Log consistency check");
     await region.getByText(/ can be violated[:.] /).waitFor();
     await region.getByRole("button", { name: "Copy as a test" }).waitFor({ timeout: 120_000 });
@@ -46,7 +43,7 @@ test("nothing breaks in the real protocol, the page answers meanwhile, and the s
     "runs are tried",
   );
   const before = await lab.now();
-  await lab.page.getByTitle("One step forward (→)").click();
+  await lab.button("Step").click();
   await until(
     () => lab.now(),
     (now) => now > before,

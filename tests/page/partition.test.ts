@@ -34,7 +34,6 @@ for (const { by, sizes, cut, heal } of CUTS) {
   for (const size of sizes) {
     test(`a minority parted by ${by} makes no progress and catches up when healed (${size})`, async ({ arrive }) => {
       const lab = await Lab.at(await arrive({ size }));
-      await lab.show("Key/value");
       await lab.page.getByRole("switch", { name: "Steady traffic" }).press("Space");
       await lab.leader((leader) => leader.committed >= 3);
       await lab.pause();
@@ -44,9 +43,9 @@ for (const { by, sizes, cut, heal } of CUTS) {
       const minority = [0, 1].map((i) => before[(at + i) % before.length]?.name ?? "");
       const majority = before.map((server) => server.name).filter((name) => !minority.includes(name));
       await cut(lab, minority);
-      const chip = lab.page.getByText(/^Partition: .* \| /);
-      await chip.waitFor();
-      const sides = ((await chip.textContent()) ?? "").replace("Partition: ", "").split(" | ");
+      const status = lab.page.getByText(/^Partition: .* \| /);
+      await status.waitFor();
+      const sides = ((await status.textContent()) ?? "").replace("Partition: ", "").split(" | ");
       expect(sides.sort()).toEqual([[...minority].sort().join(" "), majority.join(" ")].sort());
 
       // A follower may still hear of a commit that its leader, on the same side, knew of before the cut.
@@ -64,7 +63,7 @@ for (const { by, sizes, cut, heal } of CUTS) {
 
       await heal(lab);
       await until(
-        () => chip.count(),
+        () => status.count(),
         (n) => n === 0,
         "no link is cut",
       );
@@ -81,13 +80,6 @@ for (const { by, sizes, cut, heal } of CUTS) {
 
 /** From outside the ring to outside it again, between the minority and the servers on either side of it. */
 async function drawLine(lab: Lab, minority: readonly string[]) {
-  // A phone's page may be scrolled down to its panels: back to the top, where the ring is.
-  await lab.page.mouse.wheel(0, -10_000);
-  await until(
-    () => lab.page.evaluate(() => window.scrollY),
-    (y) => y === 0,
-    "the page is scrolled to its top",
-  );
   const names = (await lab.servers()).map((server) => server.name);
   const places = new Map<string, { x: number; y: number }>();
   for (const name of names) {

@@ -8,7 +8,7 @@ const SMALLEST = 20;
 
 /** The texts of the presentation, and their sizes in pixels of the screen. */
 function texts(page: Page): Promise<{ text: string; size: number }[]> {
-  return page.evaluate(() => {
+  return page.locator("sb-present").evaluate((present) => {
     const found: { text: string; size: number }[] = [];
     const visit = (root: ParentNode) => {
       for (const one of root.querySelectorAll("*")) {
@@ -21,11 +21,7 @@ function texts(page: Page): Promise<{ text: string; size: number }[]> {
         found.push({ text, size: Number.parseFloat(getComputedStyle(one).fontSize) * zoom });
       }
     };
-    const present = document
-      .querySelector("split-brain")
-      ?.shadowRoot?.querySelector("sb-page")
-      ?.shadowRoot?.querySelector("sb-present");
-    if (present?.shadowRoot) visit(present.shadowRoot);
+    if (present.shadowRoot) visit(present.shadowRoot);
     return found;
   });
 }
@@ -123,9 +119,8 @@ test("in free play the headline is the subtitle, and the arrow keys step", async
   // Idle parts are away: no worker is shown without a job.
   expect(await page.locator("sb-present").getByRole("button", { name: /^W\d/ }).count()).toBe(0);
 
-  // Keys that would change the page behind it do nothing. The log panel is fetched late and adds a pressed button, so it is awaited first.
-  await page.locator("sb-logs [aria-pressed=true]").waitFor({ state: "attached" });
-  const behind = () => page.locator("sb-page").locator("[aria-pressed=true], [aria-selected=true]").allTextContents();
+  // Keys that would change the page behind it do nothing.
+  const behind = () => page.locator("sb-page").locator("[aria-expanded=true], [aria-current]").allTextContents();
   const before = await behind();
   for (const key of "d3fwe") await page.keyboard.press(key);
   expect(await behind()).toEqual(before);
@@ -150,6 +145,9 @@ test("in free play the headline is the subtitle, and the arrow keys step", async
     .getByRole("button", { name: /^Link S\d – S\d, (?!open)/ })
     .first()
     .waitFor();
+  const heal = page.locator("sb-present").getByRole("button", { name: "Heal" });
+  await heal.click();
+  await heal.waitFor({ state: "detached" });
   await page.keyboard.press("Escape");
   await lab.playButton("Play").waitFor();
 });

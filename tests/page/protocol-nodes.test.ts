@@ -130,7 +130,7 @@ test("steps, the diagram and the side-by-side view use the protocol's names", as
     .waitFor();
   expect(await page.getByRole("button", { name: /Elections|Next election|Next commit/ }).count()).toBe(0);
 
-  await lab.button("Diagram").click();
+  await lab.view("Diagram");
   await page.getByRole("toolbar", { name: "Diagram" }).getByRole("button", { name: "All" }).click();
   await page.getByText("Replaying the run:").waitFor({ state: "detached" });
   for (const [form, wanted] of [
@@ -142,7 +142,7 @@ test("steps, the diagram and the side-by-side view use the protocol's names", as
     expect(await text(await (await download).createReadStream())).toMatch(wanted);
   }
 
-  await lab.button("Side by side").click();
+  await lab.view("Compare");
   await lab.button("What if N1 crashed now?").click();
   await page.getByRole("group", { name: "This run" }).getByText("1 property violated").waitFor();
   const other = page.getByRole("group", { name: "The other branch" });
@@ -185,6 +185,7 @@ test("the three searches violate the property, and the counterexample opens with
   await broken.getByText(/s, step \d+: /).waitFor();
   await lab.button("Step back").click();
   await broken.waitFor({ state: "detached" });
+  await page.getByRole("combobox", { name: "Jump to" }).selectOption("violation");
   await lab.button("Next violation").click();
   await broken.waitFor();
 

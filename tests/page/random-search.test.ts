@@ -21,7 +21,7 @@ for (const size of PHONE_IN_PROOFS) {
     // The search runs beside the page, which goes on as before.
     await search.getByRole("button", { name: "Cancel" }).waitFor();
     const before = await lab.now();
-    await page.getByTitle("One step forward (→)").click();
+    await lab.button("Step").click();
     expect(await lab.now()).toBeGreaterThanOrEqual(before);
     await search.getByRole("list", { name: "Leaders" }).waitFor();
     const broken = search.getByRole("list", { name: "Violated properties" }).getByRole("listitem").first();

@@ -1,84 +1,99 @@
-import { expect, test } from "vitest";
-import { distance } from "../src/model/geometry/geometry.js";
-import { type Layout, layout } from "../src/model/geometry/layout.js";
+import { describe, expect, test } from "vitest";
+import { type Box, distance, nearestIn, overlap } from "../src/model/geometry/geometry.js";
+import { type Layout, layout, type Shape } from "../src/model/geometry/layout.js";
+import { columnsOf, writesEntries } from "../src/model/log-window.js";
 
+/** A laptop, a desk, a phone, half of a comparison, and some boxes in an author's page. */
 const SIZES = [
-  [920, 560],
-  [900, 480],
+  [930, 380],
+  [1100, 560],
+  [390, 300],
+  [420, 200],
+  [300, 160],
   [700, 620],
-  [640, 0],
-  [390, 0],
-  [360, 0],
+  [360, 600],
+  [1800, 300],
 ] as const;
-const boxes = (place: Layout) => [...place.cards.values()];
 
-for (const [width, height] of SIZES) {
-  for (const servers of [1, 2, 3, 5, 7, 9]) {
-    const shape = { servers, clients: 3, workers: 6, coordinators: 1 + (servers % 2), tasks: 145 };
-    const place = layout(width, height, shape);
+const isInside = ({ x, y, width, height }: Box, place: Layout) =>
+  x >= 0 && y >= 0 && x + width <= place.width + 0.01 && y + height <= place.height + 0.01;
 
-    test(`everything stands inside ${width}×${height} with ${servers} servers`, () => {
-      for (let id = 0; id < servers; id++) {
-        const at = place.at.get(id);
-        expect(at?.x).toBeGreaterThanOrEqual(place.timerR);
-        expect(at?.x).toBeLessThanOrEqual(width - place.timerR);
-        expect(at?.y).toBeGreaterThanOrEqual(place.timerR);
-        expect(at?.y).toBeLessThanOrEqual(place.height - place.timerR);
-      }
-      for (const box of boxes(place)) {
-        expect(box.x).toBeGreaterThanOrEqual(0);
-        expect(box.x + box.width).toBeLessThanOrEqual(width);
-        expect(box.y + box.height).toBeLessThanOrEqual(place.height);
-      }
-    });
-
-    test(`nothing overlaps at ${width}×${height} with ${servers} servers`, () => {
-      for (let a = 0; a < servers; a++) {
-        for (let b = a + 1; b < servers; b++) {
-          expect(distance(place.at.get(a) as never, place.at.get(b) as never)).toBeGreaterThan(2 * place.timerR);
-        }
-      }
-      const all = boxes(place);
-      all.forEach((one, i) => {
-        for (const other of all.slice(i + 1)) {
-          const apart =
-            one.x + one.width <= other.x ||
-            other.x + other.width <= one.x ||
-            one.y + one.height <= other.y ||
-            other.y + other.height <= one.y;
-          expect(apart).toBe(true);
-        }
-      });
-    });
-  }
+/** Returns what lies outside the stage, or over something else. */
+function misplaced(place: Layout, servers: number): string[] {
+  const found: string[] = [];
+  const r = place.timerR;
+  const circles = [...place.at].filter(([id]) => !place.cards.has(id)).map(([, at]) => at);
+  const labels = (place.labels ?? []).flatMap(({ term, count }) => [term, count]);
+  const boxes = [...place.cards.values(), ...labels, place.logs, place.ground?.tiles].filter((box) => !!box);
+  if (circles.length !== servers) found.push(`${circles.length} servers`);
+  circles.forEach((at, i) => {
+    if (!isInside({ x: at.x - r, y: at.y - r, width: 2 * r, height: 2 * r }, place))
+      found.push(`server ${i} is outside`);
+    if (circles.slice(i + 1).some((other) => distance(at, other) <= 2 * r)) found.push(`server ${i} touches another`);
+    if (boxes.some((box) => distance(at, nearestIn(box, at)) < r)) found.push(`a box lies over server ${i}`);
+  });
+  boxes.forEach((box, i) => {
+    if (!isInside(box, place) || box.width <= 0 || box.height <= 0) found.push(`box ${i} is outside`);
+    if (boxes.slice(i + 1).some((other) => overlap(box, other))) found.push(`box ${i} overlaps another`);
+  });
+  return found;
 }
 
-test("all tiles fit their ground", () => {
-  for (const [width, height] of SIZES) {
-    const { ground } = layout(width, height, { servers: 5, clients: 2, workers: 4, tasks: 235 });
+describe.each(SIZES)("a stage of %i × %i", (width, height) => {
+  test.each<Partial<Shape>>([{}, { logs: true }, { workers: 6, coordinators: 2, tasks: 145, hasJob: true }])(
+    "is filled, and nothing overflows or overlaps, with %o",
+    (more) => {
+      for (const servers of [1, 2, 3, 4, 5, 6, 7, 8, 9, 15]) {
+        for (const clients of [0, 1, 2, 3, 6]) {
+          const place = layout(width, height, { servers, clients, workers: 0, tasks: 0, ...more });
+          expect(place.width / place.height).toBeCloseTo(width / height, 5);
+          expect(misplaced(place, servers), `${servers} servers, ${clients} clients`).toEqual([]);
+        }
+      }
+    },
+  );
+
+  test("has room for the tiles of all tasks", () => {
+    const { ground } = layout(width, height, { servers: 5, clients: 2, workers: 4, tasks: 235, hasJob: true });
     const rows = Math.ceil(235 / (ground?.columns ?? 1));
-    expect(rows * (ground?.pitch.y ?? 0)).toBeLessThanOrEqual((ground?.tiles.height ?? 0) + 1);
-  }
+    expect(rows * (ground?.pitch.y ?? 1e6)).toBeLessThanOrEqual((ground?.tiles.height ?? 0) + 1);
+  });
+
+  test.each([0, 1])("gives a job with %i idle servers the whole box, and its workers the largest cards", (servers) => {
+    const place = layout(width, height, { servers, clients: 0, workers: 2, tasks: 6 });
+    expect(misplaced(place, 0)).toEqual([]);
+    const areas = [...place.cards].sort(([a], [b]) => a - b).map(([, box]) => box.width * box.height);
+    expect(areas).toHaveLength(servers + 4);
+    expect(Math.max(...areas)).toBe(areas.at(-1));
+  });
+
+  test("keeps a size for a server, however many there are", () => {
+    expect(
+      layout(width, height, { servers: 101, clients: 32, workers: 0, tasks: 0, logs: true }).nodeR,
+    ).toBeGreaterThan(0);
+  });
 });
 
-test("in a run about a job alone the workers are the largest, and its lone server is a small card", () => {
-  for (const [width, height] of SIZES) {
-    const place = layout(width, height, { servers: 1, clients: 0, workers: 2, tasks: 6 });
-    const area = (id: number) => {
-      const box = place.cards.get(id);
-      return (box?.width ?? 0) * (box?.height ?? 0);
-    };
-    // The server, the coordinator, the store, and the two workers.
-    for (const id of [0, 1, 2]) expect(area(id)).toBeGreaterThan(0);
-    for (const id of [0, 1, 2]) expect(area(id)).toBeLessThanOrEqual(area(3));
-    if (height > 0) expect(area(3)).toBeGreaterThan(2 * area(0));
-    expect(area(4)).toBe(area(3));
-    for (const box of boxes(place)) expect(box.y + box.height).toBeLessThanOrEqual(place.height);
-  }
+test("five servers are large beside their logs, and readable above them on a phone", () => {
+  const shape = { servers: 5, clients: 2, workers: 0, tasks: 0, logs: true };
+  const [laptop, phone] = [layout(930, 380, shape), layout(390, 300, shape)];
+  expect(laptop.nodeR).toBeGreaterThanOrEqual(42);
+  expect(laptop.logs?.width).toBeGreaterThan(380);
+  expect(phone.nodeR).toBeGreaterThanOrEqual(22);
+  expect(phone.logs?.y).toBeGreaterThan(phone.ring.centre.y);
 });
 
-test("a server keeps a size to be drawn with, however many there are", () => {
-  for (const [width, height] of SIZES) {
-    expect(layout(width, height, { servers: 101, clients: 2, workers: 4, tasks: 0 }).nodeR).toBeGreaterThan(0);
-  }
+test("a cluster is shown without its workers until a job is submitted", () => {
+  expect(layout(930, 380, { servers: 5, clients: 2, workers: 4, tasks: 0 }).at.size).toBe(7);
+});
+
+test("the grid of logs keeps a column free for the next entry, and one for all earlier entries", () => {
+  expect(columnsOf({ from: 1, longest: 7 }, 8, true)).toEqual({ first: 1, count: 8 });
+  expect(columnsOf({ from: 1, longest: 8 }, 8, true)).toEqual({ first: 3, count: 7 });
+  expect(columnsOf({ from: 20, longest: 90 }, 8, false)).toEqual({ first: 20, count: 7 });
+});
+
+test("a saved run writes entries only if an action does", () => {
+  const saved = (action: string) => JSON.stringify({ acts: [{ act: { do: action } }] });
+  expect([null, saved("crash"), saved("put")].map(writesEntries)).toEqual([false, false, true]);
 });

@@ -134,9 +134,15 @@ export class Lab {
     return rows.filter((row) => row.number > number).reverse();
   }
 
-  /** What the logs panel says of every server's entries. */
+  /** What the logs say of every server's entries. */
   async logs(): Promise<string> {
-    return (await this.column.getByRole("img").first().getAttribute("aria-label")) ?? "";
+    return (
+      (await this.page
+        .getByRole("group", { name: "Logs", exact: true })
+        .getByRole("img")
+        .first()
+        .getAttribute("aria-label")) ?? ""
+    );
   }
 
   // ── Doing ──────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -269,7 +275,14 @@ export class Lab {
     await this.speed.selectOption({ label: "1×" });
   }
 
-  /** Chooses from the menu of things to break. */
+  /** Shows a view of the run, by its link or, on a phone, from the list. */
+  async view(name: "Ring" | "Service" | "Diagram" | "Compare") {
+    const list = this.page.getByRole("combobox", { name: "View", exact: true });
+    if (await list.isVisible()) await list.selectOption({ label: name });
+    else await this.page.getByRole("navigation", { name: "Views" }).getByRole("link", { name }).click();
+  }
+
+  /** Chooses from the menu of all faults. */
   async doBreak(item: string) {
     await this.page.getByRole("button", { name: /^More faults/ }).click();
     await this.page.getByRole("menuitem", { name: new RegExp(`^${item}`) }).click();

@@ -46,14 +46,16 @@ export function nodeButtons(frame: Frame, node: Node): ActionButton[] {
     actions: [{ do: "fire", node: id, timer }],
     why: whyNoTimer,
   });
+  // The requests of a protocol have a value, and the inspector has a form for them.
+  const requests = ((!frame.protocol && node.asks) || []).map((ask) => ({
+    name: ask.title,
+    title: ask.name === "snapshot" ? "It replaces the entries that it has applied by a snapshot (§7)" : ask.title,
+    actions: [{ do: "ask" as const, node: id, what: ask.name }],
+    why: whyNotAsked(node, ask.name),
+  }));
   return [
-    // The requests of a protocol have a value, and the inspector has a form for them.
-    ...((!frame.protocol && node.asks) || []).map((ask) => ({
-      name: ask.title,
-      title: ask.name === "snapshot" ? "It replaces the entries that it has applied by a snapshot (§7)" : ask.title,
-      actions: [{ do: "ask" as const, node: id, what: ask.name }],
-      why: whyNotAsked(node, ask.name),
-    })),
+    // A node of another kind is mainly there to be asked, and a server to be broken.
+    ...(node.kind === "server" ? [] : requests),
     {
       name: isDown ? "Restart" : "Crash",
       title: isDown ? "It boots from its disk" : "It loses everything that is not on its disk",
@@ -79,6 +81,7 @@ export function nodeButtons(frame: Frame, node: Node): ActionButton[] {
           actions: [{ do: "pause", node: id }],
           why: isDown ? crashedReason(name) : null,
         },
+    ...(node.kind === "server" ? requests : []),
   ];
 }
 

@@ -72,7 +72,12 @@ export const diagramStyle = css`
     .tools {
       gap: 3px;
     }
+    select {
+      width: 84px;
+    }
     .length {
+      white-space: normal;
+      line-height: 1.15;
       margin-left: 2px;
     }
     .told {

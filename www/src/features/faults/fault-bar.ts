@@ -7,7 +7,7 @@ import { faultsOf, type Offer, type System, systemOf } from "../../model/fault-t
 import { heal, networkInWords, restart } from "../../model/repairs.js";
 import type { View } from "../../model/view.js";
 import { Connected, DOWNLOAD_FAILED } from "../../ui/panel.js";
-import { awaitsReply, carryOut } from "./carry-out.js";
+import { carryOut } from "./carry-out.js";
 import type { FaultMenu } from "./fault-menu.js";
 
 @customElement("sb-fault-bar")
@@ -100,12 +100,9 @@ export class FaultBar extends Connected {
   @property() system: System | null = null;
   /** Whether only the first fault and the repairs are offered. */
   @property({ type: Boolean }) brief = false;
-  /** Whether the next reply will be dropped, although no client waits for one yet. */
-  @state() private isArmed = false;
   @state() private isMenuOpen = false;
   @query("sb-fault-menu") private menu!: FaultMenu | null;
   @query(".more") private more!: HTMLElement | null;
-  #run = 0;
 
   /** Opens the menu of all faults, or closes it if it is open. */
   async show(): Promise<void> {
@@ -118,23 +115,13 @@ export class FaultBar extends Connected {
     this.isMenuOpen = true;
   }
 
-  protected override willUpdate() {
-    const { view } = this;
-    if (!view) return;
-    if (view.opened !== this.#run) this.isArmed = false;
-    this.#run = view.opened;
-    if (!this.isArmed || !awaitsReply(view.frame)) return;
-    this.isArmed = false;
-    void carryOut("next-reply", this.connection, this);
-  }
-
   override render() {
     const { view } = this;
     if (!view) return html`<div class="bar"></div>`;
     const chosen = this.system ? faultsOf(view, this.system) : [];
     const faults = chosen.length > 0 ? chosen : faultsOf(view, systemOf(view.frame));
-    return html`<div class="bar" role="group" aria-label="Faults">
-      <div class="state"><p class="hold">${this.isArmed ? "The next reply will be dropped" : networkInWords(view.frame)}</p></div>
+    return html`<div class="bar" role="group" aria-label="Break and repair">
+      <div class="state"><p class="hold">${view.frame.dropping ? "The next reply will be dropped" : networkInWords(view.frame)}</p></div>
       ${faults.slice(0, this.brief ? 1 : undefined).map((fault) => this.#drawButton(fault, "fault"))}
       ${this.#drawButton(restart(view), "repair restart")} ${this.#drawButton(heal(view), "repair")}
       <button class="more" ?hidden=${this.brief} aria-haspopup="menu" aria-expanded=${this.isMenuOpen} title="All faults of this run (f)" @click=${this.show}
@@ -152,14 +139,13 @@ export class FaultBar extends Connected {
       class=${classes}
       title=${offer.hint}
       ?disabled=${offer.effect === null}
-      aria-pressed=${offer.effect === "next-reply" ? this.isArmed : nothing}
+      aria-pressed=${offer.effect === "next-reply" ? !!this.view?.frame.dropping : nothing}
       @click=${() => this.#choose(offer)}
     ><span>${offer.label}</span></button>`;
   }
 
   readonly #choose = ({ effect }: Offer) => {
-    if (effect === "next-reply") this.isArmed = !this.isArmed;
-    else if (effect) void carryOut(effect, this.connection, this);
+    if (effect) void carryOut(effect, this.connection, this);
   };
 
   #onMenuClosed() {

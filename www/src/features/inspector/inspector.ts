@@ -20,9 +20,6 @@ import "./guest-node.js";
 import "./node-state.js";
 import { Panel } from "../../ui/panel.js";
 
-/** In a lower window the tables of state are folded. */
-const MIN_HEIGHT_FOR_STATE = 800;
-
 const isLinkChanged = (frame: Frame, from: NodeId, to: NodeId) =>
   // `frame.qualities` lists only the links whose quality differs from the configuration.
   stateOf(frame, from, to) !== "open" || frame.qualities.some((link) => link.from === from && link.to === to);
@@ -158,7 +155,7 @@ export class Inspector extends Panel {
     const allowed = this.#allowed;
     /** Returns true if no task is open, or if it allows one of the kinds of action with these keywords. */
     const isAllowed = (...words: string[]) => !allowed || allowed.some(...words);
-    const hasRoom = allowed === null && !isNarrow() && innerHeight >= MIN_HEIGHT_FOR_STATE;
+    const hasRoom = allowed === null && !isNarrow();
     return this.#drawWithHeading(
       title,
       html`${allowed ? this.#drawAllowedButtons(node.name, [...nodeButtons(this.view.frame, node), ...moreNodeButtons(node)], allowed) : this.#freePlayButtons(node)}

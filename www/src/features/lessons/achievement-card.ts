@@ -39,6 +39,10 @@ export class AchievementCard extends Panel {
         flex: 1;
         margin: 0;
       }
+      a {
+        color: var(--accent);
+        text-underline-offset: 3px;
+      }
       .star {
         color: var(--good);
       }
@@ -77,7 +81,7 @@ export class AchievementCard extends Panel {
       <p><b>${last.sentence}</b> ${text}
         <button class="link" title="Show the chain of causes" @click=${() => send(this, "sb-why", step)}>Why?</button>
         <span class="soft">· ${last.section} ·</span>
-        <button class="link" title="Show the other achievements" @click=${() => send(this, "sb-tab", "stories")}>More ideas</button></p>
+        <a href="#learn/free-play" title="Show the other achievements">More ideas</a></p>
       <button class="icon" aria-label="Dismiss the achievement" title="Dismiss" @click=${hide}>✕</button></div>`,
     );
   }

@@ -7,7 +7,7 @@ import type { Box } from "../../model/geometry/layout.js";
 import type { Bar } from "../../ui/bar-chart/bars.js";
 import { BAR, type Chart, drawChart, LANE, outline, xOf, yOf } from "../../ui/bar-chart/draw.js";
 import { FONT } from "../../ui/dom/canvas.js";
-import { fill, onFill, plain } from "../../ui/style/palette.js";
+import { plain } from "../../ui/style/palette.js";
 import { drawCircle, drawLines, type Line, type Pixel, tracePolygon } from "../diagram/shapes.js";
 import { reasonOf, signOf } from "./gantt.js";
 
@@ -41,8 +41,11 @@ export function drawAttempts(canvas: HTMLCanvasElement, picture: Picture): void 
   });
 }
 
-/** The fill colours of committed and running attempts, as numbers in the palette of Raft's terms. Other attempts are outlines. */
-const FILL_HUES: Partial<Record<Attempt["end"], number>> = { committed: 2, running: 4 };
+type Fill = "soft" | "ink" | "faint";
+
+/** Returns the grey that fills a committed or running attempt, as on the tiles of the tasks. Other attempts are outlines. */
+const fillOf = ({ end, phase }: Attempt): Fill | undefined =>
+  end === "running" ? "faint" : end !== "committed" ? undefined : phase === "reduce" ? "ink" : "soft";
 
 /** Draws one attempt with its top edge at pixel `y`: filled if it is running or committed, else as an outline. */
 function drawBar(ink: CanvasRenderingContext2D, picture: Picture, bar: Bar, y: number): void {
@@ -55,14 +58,14 @@ function drawBar(ink: CanvasRenderingContext2D, picture: Picture, bar: Bar, y: n
   const isReduce = attempt.phase === "reduce";
   const [top, height] = isReduce ? [y + 3, BAR - 6] : [y, BAR];
   const radius = isReduce ? Math.min(height, width) / 2 : Math.min(2.5, width / 2);
-  const hue = FILL_HUES[attempt.end];
+  const fill = fillOf(attempt);
   // After a seek back, attempts that begin later are faint.
   ink.globalAlpha = bar.from > now ? 0.35 : 1;
   ink.beginPath();
   ink.roundRect(left, top, width, height, radius);
-  ink.fillStyle = hue === undefined ? plain("card", theme) : fill(hue, theme);
+  ink.fillStyle = plain(fill ?? "card", theme);
   ink.fill();
-  if (hue === undefined) {
+  if (fill === undefined) {
     const bad = attempt.end === "failed" || attempt.end === "crashed";
     const colour = plain(bad ? "hold" : "soft", theme);
     if (!bad) hatch(ink, { x: left, y: top, width, height }, colour);
@@ -83,26 +86,26 @@ function drawBar(ink: CanvasRenderingContext2D, picture: Picture, bar: Bar, y: n
     }
   }
   if (bar.place === picture.chosen) outline(ink, theme, left, top, width, height, radius);
-  drawSigns(ink, picture, bar.place, { x: left + width / 2, y: top + height / 2, width }, hue);
+  drawSigns(ink, picture, bar.place, { x: left + width / 2, y: top + height / 2, width }, fill);
   ink.globalAlpha = 1;
 }
 
 /**
  * Writes the task's number and the symbols of the attempt with the index `place`, centred at `x` and `y`, as far as they fit in `width`
- * pixels. `hue` is the bar's colour from `FILL_HUES`; undefined for an outlined bar.
+ * pixels. `fill` is the bar's colour from `fillOf`; undefined for an outlined bar.
  */
 function drawSigns(
   ink: CanvasRenderingContext2D,
   { theme, attempts, ordinals }: Picture,
   place: number,
   { x, y, width }: { x: number; y: number; width: number },
-  hue: number | undefined,
+  fill: Fill | undefined,
 ): void {
   const attempt = attempts[place] as Attempt;
   /** Marks a retry (↻) or a backup (B); empty for a first attempt. */
   const reason = reasonOf(attempt, ordinals[place] ?? 1);
   /** Says how an attempt ended that is neither running nor committed, such as ✕ for a crash. */
-  const sign = hue === undefined ? signOf(attempt) : "";
+  const sign = fill === undefined ? signOf(attempt) : "";
   ink.font = `600 11px ${FONT}`;
   ink.textAlign = "center";
   const textsLongestFirst = [
@@ -113,7 +116,7 @@ function drawSigns(
   ];
   const fittingText = textsLongestFirst.find((text) => text !== "" && text.length * CHARACTER_WIDTH + 5 <= width);
   if (fittingText && width >= MIN_TEXT_WIDTH) {
-    ink.fillStyle = hue === undefined ? plain("ink", theme) : onFill(hue, theme);
+    ink.fillStyle = plain(fill === undefined || fill === "faint" ? "ink" : "card", theme);
     ink.fillText(fittingText, x, y + 0.5);
     return;
   }

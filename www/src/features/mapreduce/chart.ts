@@ -34,9 +34,10 @@ export class JobChart extends BarChart {
       }
       .legend i {
         border-radius: 2px;
-        background: var(--fill-2);
+        background: var(--soft);
       }
       .legend i.pill {
+        background: var(--ink);
         border-radius: 6px;
         height: 9px;
       }

@@ -10,7 +10,7 @@ export function rulesInRun({ rules, config, frame }: Pick<View, "rules" | "confi
     Raft: config.servers > 0 && (systemOf(frame) !== "mapreduce" || config.coordinator === "replicated"),
     "Key/value service": config.clients > 0 || !!frame.shards,
     MapReduce: config.workers > 0,
-    "Two-phase commit": !frame.shards && Object.values(config.others ?? {}).some(Boolean),
+    "Two-phase commit": frame.nodes.some(({ kind }) => kind === "participant"),
     "Sharded service": !!frame.shards,
   };
   const found = rules.filter(({ protocol, on }) => !on || (isInRun[protocol] ?? true));

@@ -82,7 +82,7 @@ export function drawCard(context: Context, node: Node): SVGTemplateResult {
           ? coordinatorRole(node)
           : (node.server?.role ?? taskInWords(node));
   const name = displayName(node);
-  const size = Math.min(17, Math.max(12, box.height * 0.26));
+  const size = Math.max(12, Math.min(17, box.height * 0.26, box.width / 8.6));
   const [x, middle, room] = [box.x + size * 0.8, box.y + box.height / 2, box.width - size * 1.5];
   const title = node.server ? serverInWords(node) : [...new Set([node.name, node.kind, activity])].join(", ");
   // The names of the coordinator and the storage already say what they do.

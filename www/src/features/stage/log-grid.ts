@@ -22,7 +22,7 @@ const TITLE_HEIGHT = 30;
 const FOOT_HEIGHT = 44;
 const MAX_ROW_HEIGHT = 54;
 /** The least width of a column with operations, with the long commands of a user's service, and with terms alone. */
-const COLUMN = { usual: 44, long: 100, terms: 26 };
+const COLUMN = { usual: 50, long: 100, terms: 26 };
 
 const MOVES: Readonly<Record<string, readonly [row: number, index: number]>> = {
   ArrowUp: [-1, 0],
@@ -49,6 +49,8 @@ export class LogGrid extends Panel {
   @state() private cursor: Cursor | null = null;
   @state() private width = 0;
   @state() private height = 0;
+  #drawn: Grid | null = null;
+  #pressedAt = 0;
 
   constructor() {
     super();
@@ -74,6 +76,7 @@ export class LogGrid extends Panel {
     const hasFoot = hasTitle && spare >= TITLE_HEIGHT + FOOT_HEIGHT;
     const rowsHeight = height - INDEXES_HEIGHT - (hasTitle ? TITLE_HEIGHT : 0) - (hasFoot ? FOOT_HEIGHT : 0);
     const grid = this.#grid(Math.min(MAX_ROW_HEIGHT, rowsHeight / rows.length));
+    this.#drawn = grid;
     const bottom = INDEXES_HEIGHT + rows.length * grid.rowHeight;
     const losses = describeLosses(rows, view.now, (node) => nameIn(view.frame, node)).join(" ");
     const commitX =
@@ -86,12 +89,13 @@ export class LogGrid extends Panel {
     return html`<div class="logs" role="group" aria-label="Logs">
       ${hasTitle ? this.#drawTitle(grid) : nothing}
       <div class="keys" role="application" tabindex="0" aria-label="Entries: arrow keys go from one to the next, Enter follows its operation"
-        @keydown=${this.#onKeyDown} @blur=${this.#dropCursor}>
+        @keydown=${this.#onKeyDown} @blur=${this.#dropCursor} @pointerdown=${this.#onPress} @pointerup=${this.#onRelease}>
         <svg viewBox="0 0 ${width} ${n(bottom)}" height=${n(bottom)} role="img" aria-label=${rows.map((row) => rowInWords(grid, row)).join(". ")}>
           <defs><pattern id="hatch" width="6" height="6" patternTransform="rotate(45)" patternUnits="userSpaceOnUse"
             ><line class="hatch" x1="0" x2="0" y1="0" y2="6" /></pattern></defs>
           ${indexes.map((index) => (index % every ? nothing : svg`<text class="head" x=${n(columnX(grid, index) + grid.columnWidth / 2 - 1.5)} y="7">${index}</text>`))}
           ${rows.map((row, i) => drawRow(grid, row, INDEXES_HEIGHT + i * grid.rowHeight))}
+          ${view.logs.longest === 0 && !hasFoot ? svg`<text class="head" x=${n(width / 2)} y=${n(INDEXES_HEIGHT + Math.floor(rows.length / 2) * grid.rowHeight + grid.entryHeight / 2)}>The logs are empty</text>` : nothing}
           ${commitX === null ? nothing : svg`<line class="commit" x1=${commitX} x2=${commitX} y1=${INDEXES_HEIGHT - 4} y2=${n(bottom - 1)} />`}
         </svg><span class="hidden-text" aria-live="polite">${this.#underCursor}</span></div>
       ${hasFoot ? html`<div class="foot">${losses ? html`<p>${losses}</p>` : this.#drawLegend(grid)}</div>` : html`<p class="hidden-text">${losses}</p>`}
@@ -125,17 +129,15 @@ export class LogGrid extends Panel {
   /** Draws the title and, once the logs are longer than the grid, the buttons that scroll them. */
   #drawTitle({ first, count, commit }: Grid) {
     const { connection } = this;
-    const { longest } = this.view.logs;
     const followsEnd = connection.logsFrom === "latest";
     const by = Math.max(1, count - 2);
-    const later = () => connection.showLogs(first + by + count > longest ? "latest" : first + by);
     return html`<div class="title small">
       <h2>Logs${commit > 0 && this.width > 330 ? html`<span>committed up to ${commit}</span>` : nothing}</h2>
       ${
         followsEnd && first === 1
           ? nothing
-          : html`<button aria-label="Earlier entries" title="Earlier entries" ?disabled=${first <= 1} @click=${() => connection.showLogs(Math.max(1, first - by))}>◂</button>
-            <button aria-label="Later entries" title="Later entries" ?disabled=${followsEnd} @click=${later}>▸</button>
+          : html`<button aria-label="Earlier entries" title="Earlier entries" ?disabled=${first <= 1} @click=${() => this.#scroll(-by)}>◂</button>
+            <button aria-label="Later entries" title="Later entries" ?disabled=${followsEnd} @click=${() => this.#scroll(by)}>▸</button>
             <button title="Follow the end of the logs" ?disabled=${followsEnd} @click=${() => connection.showLogs("latest")}>Latest</button>`
       }</div>`;
   }
@@ -148,6 +150,7 @@ export class LogGrid extends Panel {
       svg`<g class=${classes}><rect class="box" x="1" y="1" width="12" height="10" rx="3" /></g>`;
     return html`<ul class="legend">
       ${item(box("entry h0"), "committed")} ${item(box("entry open h0"), "not committed")}
+      ${this.view.logs.rows.some(({ first }) => first > 1) ? item(box("base"), "snapshot") : nothing}
       ${item(svg`<circle class="unsaved" cx="7" cy="6" r="3" />`, "not on disk")}
       ${
         rowHeight < HEIGHT_FOR_MARKS
@@ -158,6 +161,23 @@ export class LogGrid extends Panel {
               item(svg`<path class="next" d="M7 2l4 7H3z" />`, "nextIndex"),
             ]
       }</ul>`;
+  }
+
+  /** Scrolls by `by` entries. At the end of the logs, the grid follows new entries again. */
+  #scroll(by: number) {
+    if (!this.#drawn) return;
+    const first = Math.max(1, this.#drawn.first + by);
+    this.connection.showLogs(first + this.#drawn.count > this.view.logs.longest + 1 ? "latest" : first);
+  }
+
+  #onPress({ clientX }: PointerEvent) {
+    this.#pressedAt = clientX;
+  }
+
+  /** A swipe scrolls, because a small grid has no room for the buttons. */
+  #onRelease({ clientX }: PointerEvent) {
+    const by = Math.trunc((this.#pressedAt - clientX) / (this.#drawn?.columnWidth ?? COLUMN.usual));
+    if (by !== 0) this.#scroll(by);
   }
 
   // ── The arrow keys ─────────────────────────────────────────────────────────────────────────────────────────────────
@@ -181,6 +201,7 @@ export class LogGrid extends Panel {
     const move = Object.hasOwn(MOVES, event.key) ? MOVES[event.key] : undefined;
     const found = this.#atCursor;
     if (event.key === "Enter" && found) send(this, "sb-follow", { node: found.row.server, ...found.entry });
+    else if (event.key === "PageUp" || event.key === "PageDown") this.#scroll(event.key === "PageUp" ? -4 : 4);
     else if (move) this.cursor = this.cursor ? this.#moved(this.cursor, move) : this.#cursorOnNewest();
     else return;
     consume(event);

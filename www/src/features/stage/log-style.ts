@@ -47,6 +47,9 @@ export const logStyle = css`
   .keys {
     flex: none;
     border-radius: 6px;
+    touch-action: pan-y;
+    -webkit-user-select: none;
+    user-select: none;
   }
   .keys > svg {
     display: block;

@@ -86,12 +86,12 @@ function drawCopies(box: Box, at: Point, text: string, short: string) {
   return drawLabel(box, at, shown, "counted");
 }
 
-/** Draws a tag with the last index in a server's snapshot, if it has one. */
+/** Draws a tag on a server that has a snapshot. A small one has the sign of its block in the logs. */
 function drawSnapshot(node: Node, at: Point, r: number) {
   const base = node.server?.base ?? node.durable?.base ?? 0;
   if (base === 0 || r < RADIUS_FOR.one) return nothing;
-  const text = r >= 44 && base < 1000 ? `snapshot ${base}` : r >= RADIUS_FOR.two ? `≤ ${base}` : "≤";
-  const width = 8 + text.length * 5.8;
+  const text = r >= 40 ? "snapshot" : r >= RADIUS_FOR.two ? `≤ ${base}` : "≤";
+  const width = 7 + text.length * 5.6;
   return svg`<g class="snapshot"><title>A snapshot has replaced the entries 1 to ${base} (§7)</title>
     <rect x=${n(at.x - width / 2)} y=${n(at.y + r - 6)} width=${n(width)} height="14" rx="4" />
     ${drawText("", at.x, at.y + r + 4.5, 10, text)}</g>`;

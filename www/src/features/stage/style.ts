@@ -361,6 +361,7 @@ export const stageStyle = css`
     stroke: var(--ink);
   }
   .tile .sign {
+    stroke: none;
     fill: var(--ground);
   }
   .tile .cross {

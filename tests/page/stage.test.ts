@@ -1,0 +1,67 @@
+// The Raft place: the logs beside the ring, snapshots, and the fault bar.
+
+import { expect } from "vitest";
+import { barriers } from "./support/barriers.js";
+import { Lab, until } from "./support/lab.js";
+import { misplaced } from "./support/misplaced.js";
+import { test } from "./support/visit.js";
+
+for (const size of ["laptop", "phone"] as const) {
+  test(`a crashed server gets a snapshot, and neither the ring nor a button moves (${size})`, async ({ arrive }) => {
+    const lab = await Lab.at(await arrive({ size }));
+    const { page } = lab;
+    const bar = page.getByRole("group", { name: "Break and repair" });
+    const places = async () => [
+      await lab.server("S1").locator("circle.body").boundingBox(),
+      ...(await bar.getByRole("button").evaluateAll((all) => all.map((one) => one.getBoundingClientRect().x))),
+    ];
+    const before = await places();
+    await lab.fast();
+    const old = await lab.leader();
+    await lab.button("Crash the leader").click();
+    const { name } = await lab.leader(({ term }) => term > old.term);
+    await lab.button("Replicate a command").click();
+    await lab.leader(({ committed }) => committed > 0);
+    await lab.pause();
+
+    await lab.server(name).click();
+    await lab.button("Snapshot now").click();
+    await lab.stage.getByRole("button", { name: new RegExp(`^${name}, .*snapshot up to 1$`) }).waitFor();
+    expect(await lab.button("Snapshot now").isDisabled()).toBe(true);
+    expect(await places()).toEqual(before);
+    await lab.button(`Restart ${old.name}`).click();
+    await lab.play();
+    await until(
+      () => lab.logs(),
+      (logs) => logs.includes(`${old.name}, a snapshot to 1`),
+      "the restarted server has the snapshot",
+    );
+    await lab.pause();
+    const stage = await page.locator("sb-stage").boundingBox();
+    const lastRow = await page.locator("sb-log-grid .log").last().boundingBox();
+    expect((lastRow?.y ?? Infinity) + (lastRow?.height ?? 0)).toBeLessThanOrEqual(
+      (stage?.y ?? 0) + (stage?.height ?? 0),
+    );
+    expect(await misplaced(page)).toEqual([]);
+
+    // The menu leaves the whole picture in sight.
+    await lab.button("More faults").click();
+    const menu = page.getByRole("menu", { name: "More faults" });
+    expect((await menu.boundingBox())?.y).toBeGreaterThanOrEqual((stage?.y ?? 0) + (stage?.height ?? 0));
+    expect(await barriers(page)).toEqual([]);
+  });
+}
+
+test("a dropped reply makes the client send its request again", async ({ arrive }) => {
+  const lab = await Lab.paused(await arrive());
+  await lab.doBreak("Drop the next reply");
+  await lab.page.getByText("The next reply will be dropped").waitFor();
+  await lab.realTime();
+  await lab.button("Replicate a command").click();
+  await lab.page.getByText("The next reply will be dropped").waitFor({ state: "detached" });
+  await lab.show("Steps");
+  await lab
+    .section("Steps")
+    .getByText(/ to C1 .*was dropped/)
+    .waitFor();
+});

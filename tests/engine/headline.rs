@@ -198,7 +198,7 @@ fn while_the_texts_of_a_job_are_stored_the_headline_says_how_many_are() {
         said.insert(headline(timeline.world(), timeline.subject()).text);
     }
     let counts =
-        said.iter().filter(|text| text.starts_with("The store is loading the job's input files: it has "));
+        said.iter().filter(|text| text.starts_with("The storage is loading the job's input files: it has "));
     assert!(counts.count() > 3, "{said:?}");
 }
 

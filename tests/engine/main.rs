@@ -18,6 +18,7 @@ mod protocol_stories;
 mod protocols;
 mod random_search;
 mod sentences;
+mod service;
 mod shards;
 mod stories;
 mod swarm;

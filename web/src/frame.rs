@@ -17,7 +17,7 @@ use splitbrain::cluster::quorum::Quorum;
 use splitbrain::cluster::roster::leader;
 use splitbrain::cluster::rules::AllRules;
 use splitbrain::cluster::{Config, Watch};
-use splitbrain::describe::headline;
+use splitbrain::describe::{Focus, HeadlineKind, headline_for};
 use splitbrain::node::NodeId;
 use splitbrain::sim::{Gate, World};
 use tsify::Tsify;
@@ -36,6 +36,9 @@ pub struct Frame {
     pub members: Members,
     /// The latest event in one sentence.
     pub headline: String,
+    /// The importance of the headline, highest first. The page shows a more important one for longer.
+    #[tsify(type = "\"violation\" | \"decisive\" | \"event\" | \"step\" | \"state\"")]
+    pub headline_kind: HeadlineKind,
     /// An explanation of the event, or a suggestion what to try next.
     pub hint: String,
     /// The section of the paper that has the relevant rule.
@@ -129,10 +132,10 @@ pub struct Verdict {
     pub broken: u32,
 }
 
-pub(crate) fn frame(run: &Run) -> Frame {
+pub(crate) fn frame(run: &Run, focus: Option<Focus>) -> Frame {
     let timeline = run.timeline();
     let (world, watch) = (timeline.world(), timeline.subject());
-    let latest_event = headline(world, watch);
+    let (latest_event, headline_kind) = headline_for(world, watch, focus);
     let broken = watch.verdicts().violations().len() as u32;
     // A user's protocol has its own properties, and one more: that no node fails.
     let checked =
@@ -144,6 +147,7 @@ pub(crate) fn frame(run: &Run) -> Frame {
         leader: leader(world),
         members: members(world, watch),
         headline: latest_event.text,
+        headline_kind,
         hint: latest_event.hint,
         section: latest_event.section,
         headline_step: latest_event.step,

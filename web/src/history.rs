@@ -18,7 +18,7 @@ const MAX_OPERATIONS: u64 = 2_000;
 pub struct ClientHistory {
     /// The operations, in the order of their calls.
     pub operations: Vec<Interval>,
-    /// False if earlier operations of the range are left out.
+    /// False if some operations of the range are left out.
     pub complete: bool,
 }
 

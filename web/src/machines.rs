@@ -154,3 +154,42 @@ fn keys(store: &Store, recent: &[(&Text, u64)], query: &MachineQuery) -> (Vec<St
     }
     (keys, false)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use splitbrain::base::time::Time;
+    use splitbrain::cluster::{Act, Config};
+    use splitbrain::sim::Fault;
+
+    const SERVER: NodeId = NodeId(0);
+
+    fn put(run: &mut Run, keys: &[&str]) {
+        for &key in keys {
+            run.act(Act::Put { client: NodeId(1), key: key.into(), value: "1".into() }).unwrap();
+        }
+        run.run_until(Time(run.now().at + 2_000_000), || true).unwrap();
+    }
+
+    fn keys(run: &Run, keys: u32, key: Option<&str>, prefix: Option<&str>) -> (Vec<String>, bool) {
+        let query = MachineQuery { keys, key: key.map(String::from), prefix: prefix.map(String::from) };
+        let machine = machines(run, &query).remove(0);
+        (machine.keys.into_iter().map(|stored| stored.key).collect(), machine.more)
+    }
+
+    #[test]
+    fn the_named_key_and_the_latest_come_first_and_a_crashed_server_shows_its_snapshot() {
+        let mut run = Run::open(Config { servers: 1, clients: 1, workers: 0, ..Config::default() }).unwrap();
+        put(&mut run, &["ab", "b", "aa", "c"]);
+        run.act(Act::Ask { node: SERVER, what: "snapshot".into() }).unwrap();
+        put(&mut run, &["d"]);
+        assert_eq!(keys(&run, 3, Some("b"), None), (["b", "d", "c"].map(String::from).into(), true));
+        assert_eq!(keys(&run, 2, Some("none"), Some("a")), (["aa", "ab"].map(String::from).into(), false));
+        run.act(Fault::Crash { node: SERVER }.into()).unwrap();
+        let machine = machines(&run, &MachineQuery::default()).remove(0);
+        assert_eq!((machine.on_disk, machine.applied, machine.key_count), (true, 4, 4));
+        assert_eq!((machine.sessions[0].number, machine.snapshot.map(|one| one.from)), (4, Some(None)));
+        let marks = crate::marks::marks(&run, 0);
+        assert_eq!(marks.iter().find(|mark| mark.kind == "snapshot").unwrap().action, Some("ask"));
+    }
+}

@@ -173,7 +173,16 @@ impl Playground {
     /// Returns everything that the page draws of the present moment.
     #[wasm_bindgen(unchecked_return_type = "Frame")]
     pub fn frame(&self) -> Answer {
-        Ok(give(&frame::frame(&self.run))?)
+        Ok(give(&frame::frame(&self.run, None))?)
+    }
+
+    /// Like `frame`, with a hint that suits the system that the user looks at.
+    #[wasm_bindgen(js_name = frameFor, unchecked_return_type = "Frame")]
+    pub fn frame_for(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = "\"raft\" | \"kv\" | \"mapreduce\" | null")] focus: &JsValue,
+    ) -> Answer {
+        Ok(give(&frame::frame(&self.run, take_if_any("the name of a system", focus)?))?)
     }
 
     /// Returns up to `count` entries of every server's log, starting with index `from` (the first index is 1). More than 1,000

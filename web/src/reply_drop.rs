@@ -61,3 +61,58 @@ impl ReplyDrop {
         self.client.is_none_or(|wanted| wanted == client)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::machines::{MachineQuery, machines};
+    use crate::run::Run;
+    use crate::{logs, marks, operations};
+    use splitbrain::base::time::Time;
+    use splitbrain::cluster::service::replicas::ApplyResult::{Executed, Skipped};
+    use splitbrain::cluster::{Act, Config};
+
+    /// Returns a run in which the answer to an append was dropped, and the retry has returned.
+    fn retried(seed: u64, isolate: bool) -> Run {
+        let mut run = Run::open(Config { servers: 3, workers: 0, seed, ..Config::default() }).unwrap();
+        run.run_until(Time(2_000_000), || true).unwrap();
+        run.drop_next_reply(Some(ReplyDrop { client: None, isolate })).unwrap();
+        run.act(Act::Append { client: NodeId(3), key: "x".into(), value: "b".into() }).unwrap();
+        while !run.run_until(Time(8_000_000), || false).unwrap().done {}
+        assert_eq!(run.dropping(), None);
+        assert_eq!(
+            operations::operations(&run, 1, Default::default())[0].returned.as_ref().unwrap().kind,
+            "ok"
+        );
+        run
+    }
+
+    #[test]
+    fn the_retry_of_a_dropped_reply_takes_effect_once_and_is_logged_again_only_by_a_new_leader() {
+        for (seed, isolate) in (0..30).flat_map(|seed| [(seed, false), (seed, true)]) {
+            let run = retried(seed, isolate);
+            let row = logs::logs(&run, 1, 9).into_iter().max_by_key(|row| row.last_index).unwrap();
+            let outcomes: Vec<_> = row.entries.iter().filter_map(|entry| entry.outcome).collect();
+            assert_eq!(outcomes, [Executed, Skipped][..1 + usize::from(isolate)], "seed {seed}");
+            let query = MachineQuery { keys: 1, ..MachineQuery::default() };
+            assert!(machines(&run, &query).iter().all(|machine| machine.keys[0].value == "b"));
+            let kinds: Vec<_> = marks::marks(&run, 0).iter().map(|mark| mark.kind).collect();
+            assert!(
+                ["lost-reply", "retry", "duplicate"].iter().all(|kind| kinds.contains(kind)),
+                "{kinds:?}"
+            );
+        }
+    }
+
+    #[test]
+    fn a_dropped_reply_is_replayed_and_going_back_withdraws_a_request() {
+        let mut run = retried(1, true);
+        let mut again = Run::from_script(&run.script().unwrap(), Vec::new(), false).unwrap();
+        again.run_until(Time(8_000_000), || true).unwrap();
+        assert_eq!(again.timeline().world().fingerprint(), run.timeline().world().fingerprint());
+        assert!(run.drop_next_reply(Some(ReplyDrop { client: Some(NodeId(0)), isolate: false })).is_err());
+        run.drop_next_reply(Some(ReplyDrop::default())).unwrap();
+        run.step_back();
+        assert_eq!(run.dropping(), None);
+    }
+}

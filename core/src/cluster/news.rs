@@ -6,18 +6,22 @@
 use super::description::topic;
 use super::member::phrases::Topic;
 use crate::base::time::{Span, Time};
-use crate::cluster::member::Member;
+use crate::cluster::member::{Member, Message, Output};
+use crate::cluster::operations::{Operations, Traced};
 use crate::cluster::quorum::Quorum;
-use crate::cluster::roster::{Roster, leader};
-use crate::cluster::watch::{Lane, Mark, MarkKind};
+use crate::cluster::roster::{Roster, leader, server};
+use crate::cluster::service::events::{PathEvent, PathEventKind};
+use crate::cluster::watch::{Highlight, Highlighted, Lane, Mark, MarkKind};
+use crate::node::{Effect, NodeId};
+use crate::protocols::kv::{self, Op, clerk};
 use crate::protocols::mapreduce::Stage;
-use crate::protocols::raft::{Role, Term};
-use crate::sim::{Action, Cause, Fault, Step, World};
+use crate::protocols::raft::{self, Role, Term};
+use crate::sim::{Action, Cause, Fate, Fault, Gate, Status, Step, World, WorldEvent};
 use alloc::rc::Rc;
 
 /// For this long an event is not replaced by one that matters less. It is a second at the page's usual speed, which is a twentieth of
 /// real time.
-const MIN_EVENT_TIME: Span = Span::millis(50);
+pub(crate) const MIN_EVENT_TIME: Span = Span::millis(50);
 
 /// An event is shown for at most this long.
 const MAX_EVENT_TIME: Span = Span::millis(250);
@@ -27,23 +31,57 @@ const MAX_EVENT_TIME: Span = Span::millis(250);
 const MAX_OTHER_TIME: Span = Span::millis(100);
 
 /// The importance of an event, highest first.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Rank {
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Rank {
     /// A property was violated.
     Broken,
     /// A server was elected.
     Leader,
     /// Something was done to the cluster, or came of that: an election, a split vote, a committed operation, the end of a job.
     Notable,
+    /// An event that must not cut another one short: an answer after its commit, or what happens again and again under a load.
+    Minor,
     /// Anything else that is not routine. It is shown only while there is none of the events above.
     Other,
+}
+
+/// A step that the headline may tell.
+#[derive(Clone, Debug)]
+pub(crate) struct Report {
+    pub(crate) step: Rc<Step<Member>>,
+    pub(crate) rank: Rank,
+    pub(crate) decisive: Option<Decisive>,
+}
+
+/// A moment that has a headline of its own, because its step's sentence would miss the point.
+#[derive(Clone, Debug)]
+pub(crate) enum Decisive {
+    OfRequest {
+        what: Highlight,
+        event: PathEvent,
+        traced: Rc<Traced>,
+    },
+    OfNode {
+        what: Highlight,
+        node: NodeId,
+    },
+    SnapshotSent {
+        leader: NodeId,
+        follower: NodeId,
+    },
+    /// A get has reached a leader that can get no answers from a majority.
+    ReadBlocked {
+        leader: NodeId,
+        client: NodeId,
+        get: Op,
+    },
 }
 
 /// The latest events, and whether there is any progress.
 #[derive(Clone, Debug, Default)]
 pub struct News {
     /// The last step of each rank.
-    latest: [Option<Rc<Step<Member>>>; 4],
+    latest: [Option<Report>; 5],
     /// The time since which the cluster cannot commit; none while it can.
     stalled_since: Option<Time>,
     /// The last term in which the votes were split.
@@ -55,6 +93,19 @@ impl News {
     /// cannot commit. `marks` are the step's marks on the timeline. `answered` is true if an operation that a user asked for was committed
     /// in this step, or got a reply other than `Done`.
     pub fn observe(&mut self, world: &World<Member>, roster: Roster, marks: &[Mark], answered: bool) {
+        self.observe_with(world, roster, marks, answered, &[], &Operations::default());
+    }
+
+    /// Like [`News::observe`], for a step that has these highlights.
+    pub(super) fn observe_with(
+        &mut self,
+        world: &World<Member>,
+        roster: Roster,
+        marks: &[Mark],
+        answered: bool,
+        highlights: &[Highlighted],
+        operations: &Operations,
+    ) {
         let step = world.last_step();
         let acted = matches!(step.cause, Cause::Action(_));
         let ranks = marks.iter().filter_map(|mark| match mark.kind {
@@ -73,9 +124,17 @@ impl News {
             || changes_members(step)
             || self.is_forced_timer(step)
             || self.detect_new_split_vote(world, roster);
-        let rank = ranks.chain(is_notable.then_some(Rank::Notable)).min();
+        let decisive =
+            (highlights.iter().filter_map(|highlight| rank_highlight(highlight, acted, operations)))
+                .chain(snapshot_sent(world).or_else(|| read_blocked(world, roster, operations)))
+                .min_by_key(|&(rank, _)| rank);
+        let rank = (ranks.chain(is_notable.then_some(Rank::Notable)))
+            .chain(decisive.as_ref().map(|&(rank, _)| rank))
+            .chain(ends_plain_request(step, operations).then_some(Rank::Minor))
+            .min();
         if let Some(rank) = rank.or_else(|| self.is_worth_showing(step, roster).then_some(Rank::Other)) {
-            self.latest[rank as usize] = Some(step.clone());
+            let decisive = decisive.filter(|&(own, _)| own == rank).map(|(_, decisive)| decisive);
+            self.latest[rank as usize] = Some(Report { step: step.clone(), rank, decisive });
         }
         // A commit during a stall restarts the count of its length.
         if marks.iter().any(|mark| matches!(mark.kind, MarkKind::Commit(_))) {
@@ -94,7 +153,8 @@ impl News {
     /// nothing.
     fn is_forced_timer(&self, step: &Step<Member>) -> bool {
         let Cause::Alarm { node, .. } = step.cause else { return false };
-        let notable = self.latest[Rank::Notable as usize].as_ref().filter(|notable| notable.at == step.at);
+        let notable = self.latest[Rank::Notable as usize].as_ref().map(|notable| &notable.step);
+        let notable = notable.filter(|notable| notable.at == step.at);
         notable.is_some_and(|notable| matches!(&notable.cause, Cause::Action(Action::Fault(Fault::Fire { node: fired, .. })) if *fired == node))
     }
 
@@ -114,8 +174,7 @@ impl News {
     /// Returns true if a step should be shown although it is no event: it is not routine, and the last such step was shown long enough.
     /// `topic` is called last, because it takes longer than the step itself.
     fn is_worth_showing(&self, step: &Step<Member>, roster: Roster) -> bool {
-        let shown_long_enough =
-            |description: &Rc<Step<Member>>| step.at.since(description.at) >= MAX_OTHER_TIME;
+        let shown_long_enough = |shown: &Report| step.at.since(shown.step.at) >= MAX_OTHER_TIME;
         // A step is routine if it changed no node's state, or is about heartbeats and the like (`Quiet`) or a disk write.
         step.change.is_some()
             && self.latest[Rank::Other as usize].as_ref().is_none_or(shown_long_enough)
@@ -125,25 +184,97 @@ impl News {
     /// Returns the event for the headline: the most important one within `MIN_EVENT_TIME` before `now`, or else the latest one within
     /// `MAX_EVENT_TIME`. Returns none if all events are older.
     pub fn event(&self, now: Time) -> Option<&Step<Member>> {
+        self.report(now).map(|report| &*report.step)
+    }
+
+    /// Like [`News::event`], with what else is known of the step.
+    pub(crate) fn report(&self, now: Time) -> Option<&Report> {
         // `latest` is ordered by rank, highest first. Its last item has the rank `Other`, which is no event.
         let [events @ .., _] = &self.latest;
-        let within = |span| events.iter().flatten().filter(move |step| now.since(step.at) < span);
-        within(MIN_EVENT_TIME)
-            .next()
-            .or_else(|| within(MAX_EVENT_TIME).max_by_key(|step| step.number))
-            .map(|step| &**step)
+        let within = |span| events.iter().flatten().filter(move |event| now.since(event.step.at) < span);
+        within(MIN_EVENT_TIME).next().or_else(|| within(MAX_EVENT_TIME).max_by_key(|event| event.step.number))
     }
 
     /// Returns the last step of the rank `Other`, for a headline without an event; none if it is `MAX_OTHER_TIME` old or older.
     pub fn other(&self, now: Time) -> Option<&Step<Member>> {
         let [.., other] = &self.latest;
-        other.as_deref().filter(|step| now.since(step.at) < MAX_OTHER_TIME)
+        other.as_ref().map(|other| &*other.step).filter(|step| now.since(step.at) < MAX_OTHER_TIME)
     }
 
     /// Returns for how long the cluster has been unable to commit; none if it can.
     pub fn standstill(&self, now: Time) -> Option<Span> {
         self.stalled_since.map(|since| now.since(since))
     }
+}
+
+/// Returns the rank of a highlight; none if it only repeats an earlier one. `acted` is true if an action caused its step.
+fn rank_highlight(highlight: &Highlighted, acted: bool, operations: &Operations) -> Option<(Rank, Decisive)> {
+    let &Highlighted { what, node, request } = highlight;
+    let Some((request, event)) = request else {
+        let is_routine = what == Highlight::SnapshotTaken && !acted;
+        return Some((if is_routine { Rank::Minor } else { Rank::Notable }, Decisive::OfNode { what, node }));
+    };
+    let traced = operations.of_request(request)?.clone();
+    // While the cluster is stuck, its state says more than each further time-out.
+    let is_timeout = |event: &&PathEvent| event.kind == PathEventKind::TimedOut;
+    if what == Highlight::RequestTimedOut && traced.path.iter().filter(is_timeout).count() > 1 {
+        return None;
+    }
+    let is_notable = acted || traced.operation.asked || what == Highlight::DuplicateSkipped;
+    Some((if is_notable { Rank::Notable } else { Rank::Minor }, Decisive::OfRequest { what, event, traced }))
+}
+
+/// Recognises the first chunk of a snapshot that will reach its follower.
+fn snapshot_sent(world: &World<Member>) -> Option<(Rank, Decisive)> {
+    world.last_step().deeds.iter().find_map(|deed| match deed {
+        WorldEvent::Departed {
+            from,
+            to,
+            body: Message::Kv(kv::Message::Raft(raft::Message::InstallSnapshot { offset: 0, .. })),
+            fate: Fate::Arrives(_),
+            ..
+        } if world.status(*to) == Status::Up && world.gate(*to, *from) == Gate::Open => {
+            Some((Rank::Minor, Decisive::SnapshotSent { leader: *from, follower: *to }))
+        }
+        _ => None,
+    })
+}
+
+fn read_blocked(world: &World<Member>, roster: Roster, operations: &Operations) -> Option<(Rank, Decisive)> {
+    let step = world.last_step();
+    let Cause::Arrival { from, to, body: Message::Kv(kv::Message::Request { session, number, op }), .. } =
+        &step.cause
+    else {
+        return None;
+    };
+    let is_reply = |effect: &Effect<Member>| matches!(effect, Effect::Send { to, .. } if to == from);
+    let is_blocked = op.is_read()
+        && server(world, *to).is_some_and(|view| matches!(view.raft.role, Role::Leader { .. }))
+        && !step.effects.iter().any(is_reply)
+        && !Quorum::of(world, roster).reaches(*to);
+    if !is_blocked {
+        return None;
+    }
+    let is_asked = operations.of_request((*session, *number))?.operation.asked;
+    let decisive = Decisive::ReadBlocked { leader: *to, client: *from, get: op.clone() };
+    Some((if is_asked { Rank::Notable } else { Rank::Minor }, decisive))
+}
+
+/// Returns true if a client gets the answer to an operation that an action asked for. After a duplicate, that stays the headline.
+fn ends_plain_request(step: &Step<Member>, operations: &Operations) -> bool {
+    step.deeds.iter().any(|deed| {
+        let WorldEvent::Handed {
+            output: Output::Client(clerk::Output::Returned { session, number, .. }),
+            ..
+        } = deed
+        else {
+            return false;
+        };
+        let is_duplicate =
+            |event: &PathEvent| matches!(event.kind, PathEventKind::Skipped | PathEventKind::Remembered);
+        let traced = operations.of_request((*session, *number));
+        traced.is_some_and(|traced| traced.operation.asked && !traced.path.iter().any(is_duplicate))
+    })
 }
 
 /// Returns true if a leader appended a change of members to its log in this step.

@@ -148,6 +148,12 @@ impl Operations {
         self.earlier_asked.iter().chain(&self.recent).rev().map(|traced| &**traced)
     }
 
+    /// Returns the operation of a request, if it is still kept.
+    pub(super) fn of_request(&self, (session, number): RequestId) -> Option<&Rc<Traced>> {
+        let mut latest = self.earlier_asked.iter().chain(&self.recent).rev();
+        latest.find(|traced| (traced.operation.session, traced.operation.number) == (session, number))
+    }
+
     /// Returns the operations, the latest first.
     pub fn latest(&self) -> impl Iterator<Item = &Operation> {
         self.iter().rev()

@@ -101,10 +101,12 @@ impl Roster {
         }
     }
 
-    /// Returns a node's name for use in a sentence: S1, the store.
+    /// Returns a node's name for use in a sentence: S1, the coordinator, the storage.
     pub fn name_in_sentence(self, node: NodeId) -> String {
         let name = self.name(node);
         match self.kind(node).map(Kind::called) {
+            // In a sentence, “store” means the keys and values of a server.
+            _ if self.store() == Some(node) => "the storage".into(),
             // A name that is a word needs an article; a letter with a number does not.
             Some(Called::Names(_)) => format!("the {name}"),
             _ => name,

@@ -1,16 +1,19 @@
 //! The sentence on top of the page, and the hint below it: what just happened that matters, and what to try next.
 //!
 //! [`HEADLINES`] and [`HINTS`] list all possible sentences, each with its condition. The first one whose condition holds is shown. A
-//! test checks each sentence independently against the state, and fails for a sentence that it does not know.
+//! test checks each sentence independently against the state, and fails for a sentence that it does not know. The sentences of decisive
+//! moments, such as a skipped duplicate, are in `decisive`.
 
 use super::state::{ClusterState, Event, Remedy};
 use crate::base::time::Time;
 use crate::cluster::member::Member;
 use crate::cluster::watch::Watch;
+use crate::protocols::kv::Service;
 use crate::protocols::mapreduce::{JobView, Stage};
 use crate::sim::World;
 use alloc::format;
 use alloc::string::String;
+use serde::{Deserialize, Serialize};
 
 /// The headline of the page, with its hint.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -25,24 +28,67 @@ pub struct Headline {
     pub step: Option<u64>,
 }
 
+/// The importance of a headline, highest first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum HeadlineKind {
+    /// A property was violated.
+    Violation,
+    /// The moment that a lesson would stop at, such as a new leader, a skipped duplicate, a snapshot or a time-out.
+    Decisive,
+    /// An action or its result, such as a crash, an election or an answer.
+    Event,
+    /// One step among many.
+    Step,
+    /// The state of the cluster, or the phase of a job.
+    State,
+}
+
+/// The system that the user has chosen to look at.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "lowercase")]
+#[non_exhaustive]
+pub enum Focus {
+    /// Elections and logs.
+    Raft,
+    /// The key/value service.
+    Kv,
+    /// Jobs.
+    MapReduce,
+}
+
 /// Returns the headline: the most important recent event or else the cluster's state, and a hint for that state. `watch` has the run's
 /// records, such as its latest events and violated properties.
 pub fn headline(world: &World<Member>, watch: &Watch) -> Headline {
-    let now = ClusterState::of(world, watch);
+    headline_for(world, watch, None).0
+}
+
+/// Like [`headline`], with a hint that suits `focus`. Also returns the headline's importance.
+pub fn headline_for(world: &World<Member>, watch: &Watch, focus: Option<Focus>) -> (Headline, HeadlineKind) {
+    let now = ClusterState::of(world, watch, focus);
     // The text of the first sentence whose condition holds now; empty if there is none.
     let first = |sentences: &[Template]| sentences.iter().find_map(|one| (one.say)(&now)).unwrap_or_default();
     if let Some(sharding) = watch.sharding() {
         let (text, hint) = super::shards::state(world, now.roster, sharding);
         let hint = if now.last_violation().is_some() { first(HINTS) } else { hint.into() };
         // With several groups and users there is always some step to tell, so only an important one replaces the state.
-        return match now.event.filter(|_| watch.news().event(world.now()).is_some()) {
-            Some(Event { text, section, step }) => Headline { text, hint, section, step: Some(step) },
-            None => Headline { text, hint, section: None, step: None },
+        return match now.event.filter(|event| event.kind != HeadlineKind::Step) {
+            Some(Event { text, section, step, kind, .. }) => {
+                (Headline { text, hint, section, step: Some(step) }, kind)
+            }
+            None => (Headline { text, hint, section: None, step: None }, HeadlineKind::State),
         };
     }
     let (text, hint) = (first(HEADLINES), first(HINTS));
-    let (section, step) = now.event.as_ref().map_or((None, None), |event| (event.section, Some(event.step)));
-    Headline { text, hint, section, step }
+    let is_sound = now.last_violation().is_none();
+    match now.event {
+        Some(Event { section, step, kind, hint: explanation, .. }) => {
+            let hint = explanation.filter(|_| is_sound).unwrap_or(hint);
+            (Headline { text, hint, section, step: Some(step) }, kind)
+        }
+        None => (Headline { text, hint, section: None, step: None }, HeadlineKind::State),
+    }
 }
 
 /// A template for a sentence, with the condition under which it is shown.
@@ -85,12 +131,31 @@ sentences! {
             when (let Some(seconds) = now.seconds_without_commit() && now.none_reaches_majority());
         "Nothing committed for {seconds} s: no candidate has had the votes of a majority."
             when (let Some(seconds) = now.seconds_without_commit() && now.leader.is_none());
-        "The store is loading the job's input files: it has {loaded} of {all}."
+        "The storage is loading the job's input files: it has {loaded} of {all}."
             when (let Some(JobView { stage: Stage::Loading, loaded, job, .. }) = now.job())
             with (all = job.map_tasks());
-        "The workers have done {maps} of {all_maps} map tasks and {reduces} of {all_reduces} reduce tasks."
-            when (let Some(JobView { stage: Stage::Map | Stage::Reduce, maps_completed: maps, reduces_completed: reduces, job, .. }) = now.job())
-            with (all_maps = job.map_tasks(), all_reduces = job.reduce_tasks());
+        "The job waits for {task}: its worker, {worker}, is down."
+            when (let Some((task, worker)) = now.stuck_task())
+            with (worker = now.name(worker));
+        "Map phase: {done} of {all} map tasks are done."
+            when (let Some(JobView { stage: Stage::Map, maps_completed: done, job, .. }) = now.job())
+            with (all = job.map_tasks());
+        "Shuffle and reduce phase: {done} of {all} reduce tasks are done."
+            when (let Some(JobView { stage: Stage::Reduce, reduces_completed: done, job, .. }) = now.job())
+            with (all = job.reduce_tasks());
+        "The job is done."
+            when (now.is_for_jobs() && let Some(JobView { stage: Stage::Done, .. }) = now.job());
+        "The job failed: {task} failed too often."
+            when (now.is_for_jobs() && let Some(JobView { failure: Some(failure), .. }) = now.job())
+            with (task = failure.task);
+        "The coordinator is down, so no worker gets a task."
+            when (now.is_for_jobs() && now.is_coordinator_down());
+        "The job was lost when its coordinator crashed."
+            when (now.is_for_jobs() && now.has_job_died());
+        "The workers wait for a job."
+            when (now.is_for_jobs() && now.workers_up() > 0);
+        "All workers are down."
+            when (now.is_for_jobs());
         "The members change: {leader} can decide only with {old}, and with {new}."
             when (let Some((old, new)) = now.joint_majorities() && let Some(leader) = now.leader)
             with (leader = now.name(leader));
@@ -103,6 +168,9 @@ sentences! {
         "{leader} leads term {term}, but {other} is in term {later} already."
             when (let Some(leader) = now.leader && let Some(other) = now.member_in_later_term())
             with (leader = now.name(leader), term = now.term(leader), other = now.name(other), later = now.term(other));
+        "{leader} leads term {term}, and serves the steady load of {clients}."
+            when (let Some(leader) = now.leader && !now.loaded_clients().is_empty() && now.missing_heartbeats().is_empty())
+            with (leader = now.name(leader), term = now.term(leader), clients = now.names(&now.loaded_clients()));
         "{leader} leads term {term}. It is the only server."
             when (let Some(leader) = now.leader && now.members.len() == 1)
             with (leader = now.name(leader), term = now.term(leader));
@@ -134,6 +202,22 @@ sentences! {
         "This property was violated: {property}"
             when (let Some(violation) = now.last_violation())
             with (property = violation.property.sentence());
+        "Restart the coordinator: no job runs without it."
+            when (now.hints_at_jobs() && now.is_coordinator_down());
+        "Restart the storage: the tasks read and write their files there."
+            when (now.hints_at_jobs() && now.is_storage_down());
+        "Restart a worker: no task runs without one."
+            when (now.hints_at_jobs() && now.workers_up() == 0);
+        "The coordinator cannot see a crash. It reassigns a task {timeout} after it assigned it."
+            when (now.hints_at_jobs() && now.stuck_task().is_some() && let Some(timeout) = now.task_timeout());
+        "Try this: crash a worker half-way, and see its task go to another."
+            when (now.hints_at_jobs() && now.runs_job() && now.workers_up() > 1 && now.task_timeout().is_some());
+        "A worker runs one task at a time, and then asks the coordinator for the next."
+            when (now.hints_at_jobs() && now.runs_job());
+        "Try this: run a job, and crash a worker while it has a task."
+            when (now.hints_at_jobs() && now.workers_up() > 1);
+        "Try this: run a job."
+            when (now.hints_at_jobs());
         "Without a majority nothing is committed. Restart a server."
             when (now.remedy() == Some(Remedy::Restart));
         "Without a majority nothing is committed. Heal the network."
@@ -154,8 +238,12 @@ sentences! {
             with (leader = now.name(leader), others = now.names(&now.unreachable_members()));
         "A majority is enough to go on. Restart a crashed server to see it catch up."
             when (now.members_up() < now.members.len());
-        "Try this: crash a worker half-way, and see its task go to another."
-            when (now.job().is_some_and(JobView::is_running) && now.workers_up() > 1);
+        "Try this: put a key, and follow it through the logs into the stores."
+            when (now.focus == Some(Focus::Kv) && now.has_clients() && now.watch.applied_log().last_index() == 0);
+        "Try this: drop the next reply, then append to a key. The retry takes effect once."
+            when (now.focus == Some(Focus::Kv) && now.has_clients() && now.watch.service() == Service::Sessions);
+        "Try this: drop the next reply, then put a key. The client cannot tell if its put took effect."
+            when (now.focus == Some(Focus::Kv) && now.has_clients());
         "A single server is its own majority. Try this: let a client put a key, and see the store."
             when (now.members.len() == 1 && now.has_clients());
         "Try this: let a client put a key. A crash of either server would stop the cluster."

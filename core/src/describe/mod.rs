@@ -2,6 +2,8 @@
 
 mod headline;
 mod state;
+mod job_state;
+mod decisive;
 mod shards;
 pub mod diagram;
 
@@ -9,4 +11,4 @@ pub mod diagram;
 pub use crate::cluster::description::{Description, describe_step};
 pub use crate::cluster::member::phrases::Topic;
 pub use diagram::Diagram;
-pub use headline::{HEADLINES, HINTS, Headline, Template, headline};
+pub use headline::{Focus, HEADLINES, HINTS, Headline, HeadlineKind, Template, headline, headline_for};

@@ -1,17 +1,17 @@
 //! Queries about the present state of a cluster, for the conditions of headlines and hints.
 
-use super::describe_step;
+use super::{Focus, HeadlineKind, decisive, describe_step};
 use crate::check::Violation;
-use crate::cluster::member::Member;
 use crate::cluster::member::client;
-use crate::cluster::member::phrases::{join_with_and, upper};
+use crate::cluster::member::phrases::{Topic, join_with_and, upper};
+use crate::cluster::member::{Member, View};
+use crate::cluster::news::{Decisive, MIN_EVENT_TIME, Rank, Report};
 use crate::cluster::quorum::Quorum;
-use crate::cluster::roster::{Roster, coordinator, in_charge, leader, server};
+use crate::cluster::roster::{Roster, leader, server};
 use crate::cluster::watch::Watch;
 use crate::node::NodeId;
-use crate::protocols::mapreduce::JobView;
 use crate::protocols::raft::{Role, Term};
-use crate::sim::{Cause, Gate, Status, World};
+use crate::sim::{Action, Cause, Gate, Status, World};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -21,6 +21,7 @@ pub(super) struct ClusterState<'a> {
     pub(super) world: &'a World<Member>,
     pub(super) watch: &'a Watch,
     pub(super) roster: Roster,
+    pub(super) focus: Option<Focus>,
     quorum: Quorum<'a>,
     /// The members, in the order of their numbers.
     pub(super) members: Vec<NodeId>,
@@ -39,6 +40,9 @@ pub(super) struct Event {
     pub(super) text: String,
     pub(super) section: Option<&'static str>,
     pub(super) step: u64,
+    pub(super) kind: HeadlineKind,
+    /// The explanation of a decisive moment, which takes the place of the usual hint.
+    pub(super) hint: Option<String>,
 }
 
 /// The repair that is needed before anything can be committed: restart servers, resume servers and disks, or heal the network.
@@ -51,7 +55,7 @@ pub(super) enum Remedy {
 
 impl<'a> ClusterState<'a> {
     /// Collects the facts about the world's present state, and chooses the step for the headline.
-    pub(super) fn of(world: &'a World<Member>, watch: &'a Watch) -> ClusterState<'a> {
+    pub(super) fn of(world: &'a World<Member>, watch: &'a Watch, focus: Option<Focus>) -> ClusterState<'a> {
         let (roster, leader) = (watch.roster(), leader(world));
         let quorum = Quorum::of(world, roster);
         let leader_can_commit = leader.is_some_and(|leader| {
@@ -64,6 +68,7 @@ impl<'a> ClusterState<'a> {
             world,
             watch,
             roster,
+            focus,
             quorum,
             members,
             leader,
@@ -79,24 +84,66 @@ impl<'a> ClusterState<'a> {
     fn choose_event(&self) -> Option<Event> {
         let (news, now) = (self.watch.news(), self.world.now());
         // An event is an important recent step, such as an action, an election or a violated property.
-        let event = news.event(now);
-        // A split vote has its own headline, which is better than one about the write that saved the last
-        // vote.
-        if event.is_none_or(|step| matches!(step.cause, Cause::Durable { .. })) && self.split_vote().is_some()
-        {
+        let event = news.report(now);
+        // A split vote has its own headline, which is better than one about the write that saved the last vote.
+        let is_write = |event: &Report| matches!(event.step.cause, Cause::Durable { .. });
+        if event.is_none_or(is_write) && self.split_vote().is_some() {
             return None;
         }
-        // Without an event, a less important step is described, unless the cluster has been unable to commit for a second.
-        let step = event.or_else(|| news.other(now).filter(|_| self.seconds_without_commit().is_none()))?;
-        let mut violations = self.watch.verdicts().violations().iter().rev();
-        let (text, section) = match violations.find(|violation| violation.moment.step == step.number) {
-            Some(violation) => (upper(&violation.why), Some(violation.property.citation())),
-            None => {
-                let description = describe_step(step, self.roster);
-                (description.text, description.section)
-            }
+        // The sentence of a fault gives way to what has happened since.
+        let other = news.other(now);
+        let is_outdated = |Report { step, rank, .. }: &Report| {
+            matches!(step.cause, Cause::Action(Action::Fault(_)))
+                && *rank != Rank::Broken
+                && now.since(step.at) >= MIN_EVENT_TIME
+                && other.is_some_and(|other| other.at.since(step.at) >= MIN_EVENT_TIME)
         };
-        Some(Event { text, section, step: step.number })
+        if let Some(event) = event.filter(|event| event.decisive.is_some() || !is_outdated(event)) {
+            return Some(self.describe_event(event));
+        }
+        // Without an event, a less important step is described, unless the cluster has been unable to commit for a second.
+        let step = other.filter(|_| self.seconds_without_commit().is_none())?;
+        let description = describe_step(step, self.roster);
+        // A job and a load have too many steps to follow, so the headline tells their phase.
+        let is_one_of_many = match description.topic {
+            Topic::Mapreduce => true,
+            Topic::Client | Topic::Replication => !self.loaded_clients().is_empty() || self.runs_job(),
+            _ => self.is_for_jobs(),
+        };
+        let (text, section) = (description.text, description.section);
+        (!is_one_of_many).then_some(Event {
+            text,
+            section,
+            step: step.number,
+            kind: HeadlineKind::Step,
+            hint: None,
+        })
+    }
+
+    fn describe_event(&self, Report { step, rank, decisive }: &Report) -> Event {
+        let event = |kind, text, section| Event { text, section, step: step.number, kind, hint: None };
+        let mut violations = self.watch.verdicts().violations().iter().rev();
+        if let Some(violation) = violations.find(|violation| violation.moment.step == step.number) {
+            let text = decisive::stale_read(self, step, violation).unwrap_or_else(|| upper(&violation.why));
+            return event(HeadlineKind::Violation, text, Some(violation.property.citation()));
+        }
+        if let Some(told) = decisive.as_ref().and_then(|decisive| decisive::tell(self, step, decisive)) {
+            // The installation follows the sending at once, and must not wait for it to be read.
+            let is_prelude = matches!(decisive, Some(Decisive::SnapshotSent { .. }));
+            let kind =
+                if is_prelude || *rank == Rank::Minor { HeadlineKind::Event } else { HeadlineKind::Decisive };
+            return Event { hint: Some(told.hint), ..event(kind, told.text, Some(told.section)) };
+        }
+        let description = describe_step(step, self.roster);
+        let kind = if *rank == Rank::Leader { HeadlineKind::Decisive } else { HeadlineKind::Event };
+        event(kind, description.text, description.section)
+    }
+
+    /// Returns the clients that are under a steady load.
+    pub(super) fn loaded_clients(&self) -> Vec<NodeId> {
+        let has_load =
+            |&node: &NodeId| matches!(self.world.view(node), Some(View::Client(view)) if view.load.is_some());
+        self.roster.clients().filter(has_load).collect()
     }
 
     pub(super) fn last_violation(&self) -> Option<&Violation> {
@@ -118,7 +165,7 @@ impl<'a> ClusterState<'a> {
         term(self.world, node).unwrap_or_default()
     }
 
-    fn is_up(&self, node: NodeId) -> bool {
+    pub(super) fn is_up(&self, node: NodeId) -> bool {
         self.world.status(node) != Status::Down
     }
 
@@ -245,11 +292,6 @@ impl<'a> ClusterState<'a> {
         })
     }
 
-    /// Returns the latest MapReduce job of the coordinator in charge; none if there is no such coordinator or job.
-    pub(super) fn job(&self) -> Option<&JobView> {
-        coordinator(self.world, in_charge(self.world, self.roster)?)?.job.as_ref()
-    }
-
     /// Describes the old and the new majority, each like `2 of S1 S2 S3`; none unless a joint membership change is under way.
     pub(super) fn joint_majorities(&self) -> Option<(String, String)> {
         // Describes a majority of these voters: `2 of S1 S2 S3`.
@@ -267,10 +309,6 @@ impl<'a> ClusterState<'a> {
         let mut others =
             self.members.iter().copied().filter(|&node| Some(node) != self.leader && self.quorum.works(node));
         self.quorum.members().decide(&mut others)
-    }
-
-    pub(super) fn workers_up(&self) -> usize {
-        self.roster.workers().filter(|&node| self.is_up(node)).count()
     }
 
     pub(super) fn has_clients(&self) -> bool {

@@ -3,6 +3,7 @@
 //!
 //! The judgements know every sentence. One that they do not know fails, and so does one about a state that hardly occurs.
 
+mod decisive;
 mod reading;
 mod runs;
 mod states;
@@ -19,8 +20,27 @@ use steps::{Event, STEPS};
 /// States that random moments miss. [`taught`] brings about the first, the tests in `headline.rs` the second, and those of protocols the last.
 const SHORT: [&str; 3] = [
     "The members change: {leader} can decide only with {old}, and with {new}.",
-    "The store is loading the job's input files: it has {loaded} of {all}.",
+    "The storage is loading the job's input files: it has {loaded} of {all}.",
     "This property of the protocol was violated: {claim}.",
+];
+
+/// Sentences that need a load, a chosen system, or a fault of MapReduce. The random runs have none of these, so [`taught`] stages them.
+const STAGED: [&str; 15] = [
+    "The job waits for {task}: its worker, {worker}, is down.",
+    "The job failed: {task} failed too often.",
+    "The coordinator is down, so no worker gets a task.",
+    "The job was lost when its coordinator crashed.",
+    "All workers are down.",
+    "{leader} leads term {term}, and serves the steady load of {clients}.",
+    "Restart the coordinator: no job runs without it.",
+    "Restart the storage: the tasks read and write their files there.",
+    "Restart a worker: no task runs without one.",
+    "The coordinator cannot see a crash. It reassigns a task {timeout} after it assigned it.",
+    "A worker runs one task at a time, and then asks the coordinator for the next.",
+    "Try this: run a job.",
+    "Try this: put a key, and follow it through the logs into the stores.",
+    "Try this: drop the next reply, then append to a key. The retry takes effect once.",
+    "Try this: drop the next reply, then put a key. The client cannot tell if its put took effect.",
 ];
 
 /// The texts in the gaps of a sentence, if this is that sentence.
@@ -68,6 +88,19 @@ fn judge(moment: &Moment<'_>) -> Result<[&'static str; 2], String> {
     let now = Reading::of(moment.run, moment.committed);
     let said = headline(now.world, now.watch);
     let wrong = |what: &str| format!("{what}: {said:?}");
+    let event =
+        |number| Event { now: &now, step: moment.step(number), is_idle: moment.idle.contains(&number) };
+    let decisive = said.step.zip(known(&said.text, decisive::HEADLINES));
+    if let Some((number, (text, (explanation, is_true), gaps))) = &decisive {
+        if !is_true(&event(*number), gaps) || !is_plain(&said.text) {
+            return Err(wrong("false sentence about a decisive moment"));
+        }
+        // After a violation the hint names the property instead.
+        if now.watch.verdicts().violations().is_empty() {
+            let is_explained = self::gaps(explanation, &said.hint).is_some();
+            return if is_explained { Ok([text, explanation]) } else { Err(wrong("wrong explanation")) };
+        }
+    }
     let Some((hint, is_true, gaps)) = known(&said.hint, states::HINTS) else {
         return Err(wrong("unknown hint"));
     };
@@ -85,14 +118,13 @@ fn judge(moment: &Moment<'_>) -> Result<[&'static str; 2], String> {
     };
     let mut violations =
         now.watch.verdicts().violations().iter().filter(|violation| violation.moment.step == number);
-    if violations.any(|violation| violation.why.eq_ignore_ascii_case(&said.text)) {
+    if decisive.is_some() || violations.any(|violation| violation.why.eq_ignore_ascii_case(&said.text)) {
         return Ok(["{event}", hint]);
     }
     let Some((text, is_true, gaps)) = known(&said.text, STEPS) else {
         return Err(wrong("unknown sentence about a step"));
     };
-    let event = Event { now: &now, step: moment.step(number), is_idle: moment.idle.contains(&number) };
-    if is_true(&event, &gaps) { Ok([text, hint]) } else { Err(wrong("false sentence about a step")) }
+    if is_true(&event(number), &gaps) { Ok([text, hint]) } else { Err(wrong("false sentence about a step")) }
 }
 
 #[test]
@@ -111,7 +143,11 @@ fn every_headline_and_every_hint_is_true() {
         wrong.into_values().map(|(times, first)| format!("{times} times, first in {first}")).collect();
     let states = states::HEADLINES.iter().chain(states::HINTS).map(|(words, _)| *words);
     let rare: Vec<&str> = states
-        .filter(|words| !SHORT.contains(words) && said.get(words).is_none_or(|&times| times < 5))
+        .filter(|words| {
+            !SHORT.contains(words)
+                && !STAGED.contains(words)
+                && said.get(words).is_none_or(|&times| times < 5)
+        })
         .collect();
     assert!(
         wrong.is_empty() && rare.is_empty(),

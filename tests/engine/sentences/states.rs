@@ -5,7 +5,7 @@ use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::member::View;
 use splitbrain::cluster::quorum::durable;
 use splitbrain::node::NodeId;
-use splitbrain::protocols::mapreduce::JobView;
+use splitbrain::protocols::mapreduce::{JobView, Phase, Stage};
 use splitbrain::protocols::raft::Role;
 use splitbrain::sim::{Fault, Gate, Status};
 
@@ -40,6 +40,18 @@ fn is_still(now: &Reading<'_>, seconds: u64) -> bool {
 fn job<'a>(now: &Reading<'a>) -> Option<&'a JobView> {
     let view = now.world.view(now.roster.coordinators().next()?)?;
     if let View::Coordinator(view) = view { view.job.as_ref() } else { None }
+}
+
+fn runs_job(now: &Reading<'_>) -> bool {
+    job(now).is_some_and(JobView::is_running)
+}
+
+fn workers_up(now: &Reading<'_>) -> usize {
+    now.roster.workers().filter(|&node| now.is_up(node)).count()
+}
+
+fn is_coordinator_down(now: &Reading<'_>) -> bool {
+    !now.roster.coordinators().any(|node| now.is_up(node))
 }
 
 fn leads(now: &Reading<'_>, gaps: &Gaps<'_>) -> bool {
@@ -100,20 +112,38 @@ pub(crate) const HEADLINES: &[Judgement] = &[
     ("Nothing committed for {seconds} s: no candidate has had the votes of a majority.", |now, gaps| {
         is_still(now, gaps.number(0)) && now.leader.is_none()
     }),
-    ("The store is loading the job's input files: it has {loaded} of {all}.", |now, gaps| {
+    ("The storage is loading the job's input files: it has {loaded} of {all}.", |now, gaps| {
         job(now).is_some_and(|job| {
             u64::from(job.loaded) == gaps.number(0) && u64::from(job.job.map_tasks()) == gaps.number(1)
         })
     }),
-    (
-        "The workers have done {maps} of {all_maps} map tasks and {reduces} of {all_reduces} reduce tasks.",
-        |now, gaps| {
-            let job = job(now).expect("there is a job");
-            let done =
-                [job.maps_completed, job.job.map_tasks(), job.reduces_completed, job.job.reduce_tasks()];
-            done.iter().enumerate().all(|(place, &count)| u64::from(count) == gaps.number(place))
-        },
-    ),
+    ("The job waits for {task}: its worker, {worker}, is down.", |now, gaps| {
+        let job = job(now).expect("there is a job");
+        let tasks = [Phase::Map, Phase::Reduce].into_iter().flat_map(|phase| job.tasks(phase).iter());
+        let busy: Vec<NodeId> = tasks.flat_map(|(_, task)| task.runs()).map(|run| run.worker).collect();
+        busy.contains(&gaps.node(now, 1).unwrap()) && !busy.into_iter().any(|worker| now.is_up(worker))
+    }),
+    ("Map phase: {done} of {all} map tasks are done.", |now, gaps| {
+        let job = job(now).expect("there is a job");
+        job.stage == Stage::Map
+            && [job.maps_completed, job.job.map_tasks()].map(u64::from) == [gaps.number(0), gaps.number(1)]
+    }),
+    ("Shuffle and reduce phase: {done} of {all} reduce tasks are done.", |now, gaps| {
+        let job = job(now).expect("there is a job");
+        job.stage == Stage::Reduce
+            && [job.reduces_completed, job.job.reduce_tasks()].map(u64::from)
+                == [gaps.number(0), gaps.number(1)]
+    }),
+    ("The job is done.", |now, _| job(now).is_some_and(|job| job.stage == Stage::Done)),
+    ("The job failed: {task} failed too often.", |now, _| {
+        job(now).is_some_and(|job| job.stage == Stage::Failed)
+    }),
+    ("The coordinator is down, so no worker gets a task.", |now, _| is_coordinator_down(now)),
+    ("The job was lost when its coordinator crashed.", |now, _| {
+        job(now).is_none() && !is_coordinator_down(now)
+    }),
+    ("The workers wait for a job.", |now, _| !runs_job(now) && workers_up(now) > 0),
+    ("All workers are down.", |now, _| workers_up(now) == 0),
     ("The members change: {leader} can decide only with {old}, and with {new}.", |now, gaps| {
         now.members.next.is_some() && gaps.node(now, 0) == now.leader
     }),
@@ -130,6 +160,10 @@ pub(crate) const HEADLINES: &[Judgement] = &[
     ("{leader} leads term {term}, but {other} is in term {later} already.", |now, gaps| {
         let later = now.term(gaps.node(now, 2).unwrap());
         leads(now, gaps) && later == gaps.number(3) && later > gaps.number(1)
+    }),
+    ("{leader} leads term {term}, and serves the steady load of {clients}.", |now, gaps| {
+        let has_load = |node| matches!(now.world.view(node), Some(View::Client(view)) if view.load.is_some());
+        leads(now, gaps) && now.commits() && gaps.nodes(now, 2).into_iter().all(has_load)
     }),
     ("{leader} leads term {term}. It is the only server.", |now, gaps| {
         leads(now, gaps) && now.all().len() == 1
@@ -186,6 +220,24 @@ pub(crate) const HINTS: &[Judgement] = &[
     ("This property was violated: {property}", |now, gaps| {
         now.watch.verdicts().violations().iter().any(|violation| violation.property.sentence() == gaps.0[0])
     }),
+    ("Restart the coordinator: no job runs without it.", |now, _| is_coordinator_down(now)),
+    ("Restart the storage: the tasks read and write their files there.", |now, _| {
+        !now.is_up(now.roster.store().unwrap())
+    }),
+    ("Restart a worker: no task runs without one.", |now, _| workers_up(now) == 0),
+    ("The coordinator cannot see a crash. It reassigns a task {timeout} after it assigned it.", |now, _| {
+        runs_job(now) && workers_up(now) < now.roster.workers().count()
+    }),
+    ("Try this: crash a worker half-way, and see its task go to another.", |now, _| {
+        runs_job(now) && workers_up(now) > 1
+    }),
+    ("A worker runs one task at a time, and then asks the coordinator for the next.", |now, _| {
+        runs_job(now) && workers_up(now) > 0
+    }),
+    ("Try this: run a job, and crash a worker while it has a task.", |now, _| {
+        !runs_job(now) && workers_up(now) > 1
+    }),
+    ("Try this: run a job.", |now, _| !runs_job(now) && workers_up(now) == 1),
     ("Without a majority nothing is committed. Restart a server.", |now, _| {
         is_stuck(now) && !now.is_majority(&now.up())
     }),
@@ -215,10 +267,14 @@ pub(crate) const HINTS: &[Judgement] = &[
     ("A majority is enough to go on. Restart a crashed server to see it catch up.", |now, _| {
         now.commits() && now.up().len() < now.all().len()
     }),
-    ("Try this: crash a worker half-way, and see its task go to another.", |now, _| {
-        job(now).is_some_and(JobView::is_running)
-            && now.roster.workers().filter(|&node| now.is_up(node)).count() > 1
+    ("Try this: put a key, and follow it through the logs into the stores.", |now, _| now.commits()),
+    ("Try this: drop the next reply, then append to a key. The retry takes effect once.", |now, _| {
+        now.commits()
     }),
+    (
+        "Try this: drop the next reply, then put a key. The client cannot tell if its put took effect.",
+        |now, _| now.commits(),
+    ),
     (
         "A single server is its own majority. Try this: let a client put a key, and see the store.",
         |now, _| now.commits() && now.all().len() == 1,
@@ -231,12 +287,13 @@ pub(crate) const HINTS: &[Judgement] = &[
         |now, gaps| {
             let node = gaps.node(now, 0).unwrap();
             now.commits()
+                && !runs_job(now)
                 && now.roster.clients().next().is_some()
                 && will_commit(now, &[Fault::Crash { node }])
         },
     ),
     ("Try this: crash {leader}, the leader, and watch an election.", |now, gaps| {
-        will_commit(now, &[Fault::Crash { node: gaps.node(now, 0).unwrap() }])
+        !runs_job(now) && will_commit(now, &[Fault::Crash { node: gaps.node(now, 0).unwrap() }])
     }),
     ("Select a node to see its state and what it can be asked for.", |now, _| {
         now.all().is_empty() || now.roster.clients().next().is_none()

@@ -20,7 +20,7 @@ pub(crate) struct Event<'a> {
 
 pub(crate) type Judgement = (&'static str, fn(&Event<'_>, &Gaps<'_>) -> bool);
 
-type Raft = raft::View<Command>;
+pub(crate) type Raft = raft::View<Command>;
 
 impl Event<'_> {
     fn fault(&self) -> Option<&Fault> {
@@ -28,7 +28,7 @@ impl Event<'_> {
     }
 
     /// Whether the step happened at the node that the sentence names first.
-    fn at(&self, gaps: &Gaps<'_>) -> bool {
+    pub(crate) fn at(&self, gaps: &Gaps<'_>) -> bool {
         self.step.node().is_some() && self.step.node() == gaps.node(self.now, 0)
     }
 
@@ -41,20 +41,20 @@ impl Event<'_> {
         !self.is_idle && self.fault() == Some(&Fault::Link { from, to, state: gate })
     }
 
-    fn was(&self) -> Option<&Raft> {
+    pub(crate) fn was(&self) -> Option<&Raft> {
         raft(self.step.change.as_ref()?.views().0)
     }
 
-    fn is(&self) -> Option<&Raft> {
+    pub(crate) fn is(&self) -> Option<&Raft> {
         raft(self.step.change.as_ref()?.views().1)
     }
 
-    fn is_alarm(&self) -> bool {
+    pub(crate) fn is_alarm(&self) -> bool {
         matches!(self.step.cause, Cause::Alarm { .. })
     }
 
     /// Whether the message came from the node that fills this gap.
-    fn heard(&self, gaps: &Gaps<'_>, place: usize) -> bool {
+    pub(crate) fn heard(&self, gaps: &Gaps<'_>, place: usize) -> bool {
         matches!(self.step.cause, Cause::Arrival { from, .. } if Some(from) == gaps.node(self.now, place))
     }
 
@@ -292,6 +292,7 @@ pub(crate) const STEPS: &[Judgement] = &[
     }),
     // Clients, and the manager of transactions.
     ("{client}'s “{operation}” is done.", |event, gaps| event.at(gaps)),
+    ("{client} read {key}: {value}.", |event, gaps| event.at(gaps)),
     ("{manager} has waited long enough: transaction {number} aborts.", |event, gaps| {
         event.is_alarm() && event.at(gaps)
     }),
@@ -322,5 +323,5 @@ pub(crate) const STEPS: &[Judgement] = &[
     ("{worker} reported {task}, attempt {attempt}, which was complete already.", |event, gaps| {
         event.heard(gaps, 0)
     }),
-    ("The store renamed {worker}'s {count} files atomically.", |event, gaps| event.heard(gaps, 0)),
+    ("The storage renamed {worker}'s {count} files atomically.", |event, gaps| event.heard(gaps, 0)),
 ];

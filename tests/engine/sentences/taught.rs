@@ -3,9 +3,12 @@
 use splitbrain::base::time::Span;
 use splitbrain::cluster::roster::leader;
 use splitbrain::cluster::{Act, Config, Watch};
-use splitbrain::describe::{Headline, headline};
+use splitbrain::describe::{Focus, Headline, HeadlineKind, headline, headline_for};
 use splitbrain::node::NodeId;
+use splitbrain::protocols::kv::Service;
 use splitbrain::protocols::kv::server::Reads;
+use splitbrain::protocols::mapreduce::Program;
+use splitbrain::protocols::mapreduce::job::{Input, Job};
 use splitbrain::sim::Fault;
 use splitbrain::sim::timeline::Timeline;
 
@@ -26,6 +29,36 @@ impl Lab {
         let until = self.0.world().now() + Span::millis(millis);
         while self.0.step(until) {}
         headline(self.0.world(), self.0.subject())
+    }
+
+    /// Plays for some time, and returns each headline once, with its kind.
+    fn watch(&mut self, millis: u64) -> Vec<(String, HeadlineKind)> {
+        let mut said = Vec::new();
+        for _ in 0..=millis {
+            let (headline, kind) = headline_for(self.0.world(), self.0.subject(), None);
+            said.push((headline.text, kind));
+            self.play(1);
+        }
+        said.dedup();
+        said
+    }
+
+    /// A cluster with three workers and no servers, which has just been given a job.
+    fn with_job() -> Lab {
+        let config = Config { servers: 0, clients: 0, workers: 3, ..Config::default() };
+        let mut lab = Lab(Timeline::open(config).expect("a cluster for jobs needs no servers"));
+        let said = lab.play(2_000);
+        assert_eq!(
+            (&*said.text, &*said.hint),
+            ("The workers wait for a job.", "Try this: run a job, and crash a worker while it has a task.")
+        );
+        let inputs = (0..6).map(|i| Input::new(&format!("text-{i}"), &"some words ".repeat(10_000)));
+        lab.act(Act::Submit { job: Job::new(Program::WordCount, 2, inputs) });
+        lab
+    }
+
+    fn named(&self, name: &str) -> NodeId {
+        self.0.subject().roster().named(name).expect("there is such a node")
     }
 
     fn act(&mut self, act: impl Into<Act>) {
@@ -117,4 +150,160 @@ fn a_rule_that_is_off_is_told_in_words() {
         lab.play(0).text,
         "The servers no longer keep this rule: a server saves new entries before it acknowledges them."
     );
+}
+
+fn has(said: &[(String, HeadlineKind)], text: &str, kind: HeadlineKind) -> bool {
+    said.iter().any(|one| one.0.contains(text) && one.1 == kind)
+}
+
+#[test]
+fn a_put_is_told_from_its_commit_to_its_answer() {
+    let (mut lab, _) = Lab::open(Config::default());
+    lab.put("x");
+    let said = lab.watch(400);
+    let places = ["“put x 1” is committed", "C1's “put x 1” is done."]
+        .map(|text| said.iter().position(|one| one.0.starts_with(text)));
+    assert!(places[0].is_some() && places.is_sorted(), "{said:#?}");
+}
+
+#[test]
+fn a_lost_answer_a_time_out_and_a_duplicate_are_decisive() {
+    let (mut lab, node) = Lab::open(Config { servers: 3, ..Config::default() });
+    lab.act(Act::Append { client: NodeId(3), key: "x".into(), value: "b".into() });
+    while lab.0.subject().applied_log().last_index() == 0 {
+        lab.play(1);
+    }
+    lab.act(Fault::Isolate { node });
+    let said = lab.watch(4_000);
+    for text in [
+        "answer to C1's “append x b” is lost.",
+        "C1's “append x b” timed out",
+        "C1's append is in the log twice, and takes effect once.",
+    ] {
+        assert!(has(&said, text, HeadlineKind::Decisive), "{text}: {said:#?}");
+    }
+}
+
+#[test]
+fn a_healed_network_gives_way_to_the_snapshot_that_follows() {
+    let (mut lab, leader) = Lab::open(Config::default());
+    lab.act(Fault::Isolate { node: NodeId((leader.0 + 1) % 5) });
+    lab.put("x");
+    lab.play(200);
+    lab.act(Act::Ask { node: leader, what: "snapshot".into() });
+    assert!(has(
+        &lab.watch(0),
+        "took a snapshot, and dropped its log up to entry 1.",
+        HeadlineKind::Decisive
+    ));
+    lab.act(Fault::Heal);
+    let said = lab.watch(300);
+    assert!(has(&said, "'s snapshot up to entry 1.", HeadlineKind::Decisive), "{said:#?}");
+    assert_eq!(said.iter().filter(|one| one.0 == "The network healed.").count(), 1, "{said:#?}");
+}
+
+#[test]
+fn a_deposed_leader_cannot_answer_a_read_unless_it_reads_locally_and_then_the_read_is_stale() {
+    for reads in [Reads::Log, Reads::ReadIndex, Reads::Lease, Reads::Local] {
+        let (mut lab, old) = Lab::open(Config { reads, ..Config::default() });
+        // After this put the first client asks the old leader first.
+        lab.put("x");
+        lab.play(500);
+        let others = (0..7).map(NodeId).filter(|node| ![old, NodeId(5)].contains(node)).collect();
+        lab.act(Fault::Partition { groups: vec![vec![old, NodeId(5)], others] });
+        lab.act(Act::Put { client: NodeId(6), key: "x".into(), value: "2".into() });
+        lab.play(4_000);
+        lab.act(Act::Get { client: NodeId(5), key: "x".into() });
+        let said = lab.watch(100);
+        let (text, kind) = match reads {
+            Reads::Local => (
+                "A stale read: C1's “get x” returned 1, which was already out of date.",
+                HeadlineKind::Violation,
+            ),
+            _ => ("cannot answer C1's “get x”: it reaches no majority.", HeadlineKind::Decisive),
+        };
+        assert!(has(&said, text, kind), "{reads:?}: {said:#?}");
+    }
+}
+
+#[test]
+fn under_a_load_the_headline_stands_still() {
+    let (mut lab, _) = Lab::open(Config::default());
+    let value = r#"{"every":20000,"keys":5,"writes":600}"#.into();
+    lab.act(Act::Request { node: NodeId(5), what: "load".into(), value });
+    lab.play(500);
+    let said = lab.watch(2_000);
+    assert!(
+        said.len() == 1 && has(&said, ", and serves the steady load of C1.", HeadlineKind::State),
+        "{said:#?}"
+    );
+}
+
+#[test]
+fn the_hint_suits_the_chosen_system() {
+    let hint = |lab: &Lab, focus| headline_for(lab.0.world(), lab.0.subject(), Some(focus)).0.hint;
+    let (mut lab, _) = Lab::open(Config::default());
+    assert!(hint(&lab, Focus::Raft).contains("the leader, and watch an election"));
+    assert!(hint(&lab, Focus::Kv).starts_with("Try this: put a key"));
+    lab.put("x");
+    lab.play(1_000);
+    assert!(hint(&lab, Focus::Kv).ends_with("The retry takes effect once."));
+    let (mut lab, _) = Lab::open(Config { service: Service::Versions, ..Config::default() });
+    lab.act(Act::Get { client: NodeId(5), key: "x".into() });
+    lab.play(1_000);
+    assert!(hint(&lab, Focus::Kv).ends_with("cannot tell if its put took effect."));
+    let lab = Lab(Timeline::open(Config::default()).unwrap());
+    assert!(hint(&lab, Focus::MapReduce).starts_with("Try this: run a job"));
+}
+
+#[test]
+fn a_job_is_told_by_its_phases_and_by_what_it_waits_for() {
+    let mut lab = Lab::with_job();
+    let worker = lab.named("W1");
+    while lab.0.subject().attempts().iter().next().is_none() {
+        lab.play(1);
+    }
+    lab.play(100);
+    lab.act(Fault::Crash { node: worker });
+    let mut said = lab.watch(5_000);
+    assert_eq!(
+        lab.play(0).hint,
+        "The coordinator cannot see a crash. It reassigns a task 10 s after it assigned it."
+    );
+    said.extend(lab.watch(9_000));
+    assert!(has(&said, "timed out on W1", HeadlineKind::Decisive), "{said:#?}");
+    for phase in
+        ["Map phase: ", ": its worker, W1, is down.", "Shuffle and reduce phase: ", "The job is done."]
+    {
+        assert!(has(&said, phase, HeadlineKind::State), "{phase}: {said:#?}");
+    }
+    assert!(said.iter().all(|one| one.1 != HeadlineKind::Step), "{said:#?}");
+    assert!(lab.0.subject().verdicts().violations().is_empty());
+}
+
+#[test]
+fn the_hint_of_a_job_names_the_node_that_is_missing() {
+    let mut lab = Lab::with_job();
+    lab.play(100);
+    let mut after = |fault: fn(NodeId) -> Fault, names: &[&str]| {
+        names.iter().for_each(|name| lab.act(fault(lab.named(name))));
+        let said = lab.play(300);
+        [said.text, said.hint]
+    };
+    let (crash, restart) = (|node| Fault::Crash { node }, |node| Fault::Restart { node });
+    assert!(after(crash, &["store"])[1].starts_with("Restart the storage"));
+    after(restart, &["store"]);
+    assert!(after(crash, &["W1", "W2"])[1].starts_with("A worker runs one task at a time"));
+    assert_eq!(
+        after(crash, &["coordinator"]),
+        [
+            "The coordinator is down, so no worker gets a task.",
+            "Restart the coordinator: no job runs without it."
+        ]
+    );
+    assert_eq!(
+        after(restart, &["coordinator"]),
+        ["The job was lost when its coordinator crashed.", "Try this: run a job."]
+    );
+    assert_eq!(after(crash, &["W3"])[1], "Restart a worker: no task runs without one.");
 }

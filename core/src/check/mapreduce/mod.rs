@@ -286,15 +286,16 @@ impl Checker {
         self.equal.insert(id, equal);
         if !equal {
             verdicts.broken(Property::OutputEqualsSequential, &[node], || {
-                let first_difference = lines.iter().zip(expected).find(|(is, should)| *is != should);
-                let detail = first_difference.map_or(String::new(), |(is, should)| {
-                    format!("; the first difference in sorted order: expected `{should}`, got `{is}`")
-                });
-                format!(
-                    "the output of {id} has {} lines and a sequential run's has {}{detail}",
-                    lines.len(),
-                    expected.len()
-                )
+                let (count, expected_count) = (lines.len(), expected.len());
+                match lines.iter().zip(expected).find(|(is, should)| *is != should) {
+                    Some((is, should)) => {
+                        let difference = describe_difference(is, should);
+                        format!("the output of {id} differs from a sequential run's at {difference}")
+                    }
+                    None => format!(
+                        "the output of {id} has {count} lines, and a sequential run's has {expected_count}"
+                    ),
+                }
             });
         }
     }
@@ -323,6 +324,16 @@ fn completed(job: &JobView) -> impl Iterator<Item = TaskId> {
 
 fn is_completed(job: &JobView, task: TaskId) -> bool {
     job.task(task).is_some_and(|task| task.is_completed())
+}
+
+/// Describes a line of output that differs from the expected one: `"and": expected 4, got 3`.
+fn describe_difference(line: &str, expected: &str) -> String {
+    match (line.split_once(' '), expected.split_once(' ')) {
+        (Some((key, value)), Some((expected_key, expected))) if key == expected_key => {
+            format!("\"{key}\": expected {expected}, got {value}")
+        }
+        _ => format!("a line: expected \"{expected}\", got \"{line}\""),
+    }
 }
 
 #[cfg(test)]

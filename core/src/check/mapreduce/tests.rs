@@ -159,3 +159,9 @@ fn every_rule_that_is_switched_off_is_noticed_by_its_consequence() {
         assert!(noticed, "nobody noticed that `{}` is off", rule.name());
     }
 }
+
+#[test]
+fn a_wrong_line_is_told_by_its_key_if_that_is_right() {
+    assert_eq!(describe_difference("and 3", "and 4"), r#""and": expected 4, got 3"#);
+    assert_eq!(describe_difference("sea 3", "and 4"), r#"a line: expected "and 4", got "sea 3""#);
+}

@@ -40,7 +40,7 @@ pub fn op(op: &Op) -> String {
 /// Formats a reply: the value that was read, or the result of a write.
 pub fn reply(reply: &Reply) -> String {
     match reply {
-        Reply::Value(Some(value)) if value.is_empty() => "an empty text".into(),
+        Reply::Value(Some(value)) if value.is_empty() => "an empty string".into(),
         _ => reply.describe(short),
     }
 }

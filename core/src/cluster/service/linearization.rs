@@ -135,8 +135,8 @@ impl Linearization {
         &self.verdict
     }
 
-    /// Returns the latest `limit` operations that overlap the time from `from` to `to`, in the order of their calls. The flag is true if
-    /// these are all.
+    /// Returns the operations that overlap the time from `from` to `to`, in the order of their calls, and true if these are all. Of more
+    /// than `limit`, it returns those that are pending or ended last.
     pub fn between(&self, from: Time, to: Time, limit: usize) -> (Vec<&Interval>, bool) {
         let (mut found, mut is_complete) = (Vec::new(), true);
         for (_, client) in self.clients.iter() {
@@ -146,9 +146,11 @@ impl Linearization {
             is_complete &=
                 !client.is_truncated || client.intervals.first().is_some_and(|(key, _)| key.0 <= from);
         }
-        found.sort_unstable_by_key(|interval| interval.called);
+        found.sort_unstable_by_key(|interval| interval.end().map_or(u64::MAX, |end| end.step));
         let excess = found.len().saturating_sub(limit);
-        (found.split_off(excess), is_complete && excess == 0)
+        found.drain(..excess);
+        found.sort_unstable_by_key(|interval| interval.called.step);
+        (found, is_complete && excess == 0)
     }
 
     /// Records a step with its `events`. `log` is the longest log that any server has applied.

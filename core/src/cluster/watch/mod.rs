@@ -133,6 +133,10 @@ impl Watch {
         &self.records.achievements
     }
 
+    pub(crate) fn service(&self) -> kv::Service {
+        self.config.service
+    }
+
     /// The kinds and names of the nodes.
     pub fn roster(&self) -> Roster {
         self.checkers.roster

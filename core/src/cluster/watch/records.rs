@@ -65,7 +65,7 @@ impl Records {
         let highlights = self.observe_service(config, world, applied_log);
         self.attempts.observe(world);
         marks::append(world.last_step(), roster, violations, marks);
-        self.news.observe(world, roster, &marks[first..], answered);
+        self.news.observe_with(world, roster, &marks[first..], answered, &highlights, &self.operations);
         // The log of a guest is not known, and what a user's program does is no achievement of the user.
         if config.program.is_none() && config.protocol.is_none() {
             self.losses.observe(world);

@@ -29,7 +29,7 @@ impl Reply {
             Reply::Done => "done".into(),
             Reply::NotEqual => "not equal".into(),
             Reply::Versioned(text, version) if text.is_empty() => {
-                format!("an empty text (version {version})")
+                format!("an empty string (version {version})")
             }
             Reply::Versioned(text, version) => format!("{} (version {version})", shorten(text.as_str())),
             Reply::Maybe => "maybe".into(),

@@ -1,0 +1,153 @@
+//! The headlines of decisive moments, each with the hint that explains it.
+
+use super::state::ClusterState;
+use crate::check::{Property, Violation};
+use crate::cluster::member::Member;
+use crate::cluster::member::client::{op, reply};
+use crate::cluster::member::coordinator::Coordinator;
+use crate::cluster::member::phrases::upper;
+use crate::cluster::news::Decisive;
+use crate::cluster::operations::Traced;
+use crate::cluster::service::events::PathEventKind;
+use crate::cluster::watch::Highlight;
+use crate::node::NodeId;
+use crate::protocols::kv::{self, Op, Service};
+use crate::protocols::mapreduce::{Phase, TaskId};
+use crate::sim::Step;
+use alloc::format;
+use alloc::string::String;
+
+/// A decisive moment in words.
+pub(super) struct Told {
+    pub(super) text: String,
+    pub(super) hint: String,
+    pub(super) section: &'static str,
+}
+
+/// Describes the decisive moment of a step; none if the step's own sentence must do.
+pub(super) fn tell(now: &ClusterState<'_>, step: &Step<Member>, decisive: &Decisive) -> Option<Told> {
+    match decisive {
+        Decisive::OfRequest { what, event, traced } => tell_request(now, *what, event.node, traced),
+        Decisive::OfNode { what: Highlight::TaskTimedOut, .. } => tell_task_timeout(now, step),
+        Decisive::OfNode { what, node } => {
+            let (name, index) = (now.name(*node), step.raft_change()?.2.log.base_index());
+            let (text, hint) = match step.raft_arrival().filter(|_| *what == Highlight::SnapshotInstalled) {
+                Some((leader, _)) => (
+                    format!("{name} installed {}'s snapshot up to entry {index}.", now.name(leader)),
+                    "It gets the whole state at once, in place of the entries that it missed.",
+                ),
+                None => (
+                    format!("{name} took a snapshot, and dropped its log up to entry {index}."),
+                    "The snapshot holds the state that these entries led to, so the log no longer needs them.",
+                ),
+            };
+            Some(Told { text, hint: hint.into(), section: "§7" })
+        }
+        Decisive::SnapshotSent { leader, follower } => {
+            let (leader, follower) = (now.name(*leader), now.name(*follower));
+            Some(Told {
+                text: format!("{leader} sends its snapshot to {follower}, which has fallen behind."),
+                hint: format!("The entries that {follower} lacks are no longer in {leader}'s log."),
+                section: "§7",
+            })
+        }
+        Decisive::ReadBlocked { leader, client, get } => {
+            let (leader, client) = (now.name(*leader), now.name(*client));
+            Some(Told {
+                text: format!("{leader} cannot answer {client}'s “{}”: it reaches no majority.", op(get)),
+                hint: "Another leader may have newer values. So a leader answers a read only if a majority still follows it."
+                    .into(),
+                section: "§8",
+            })
+        }
+    }
+}
+
+fn tell_request(now: &ClusterState<'_>, what: Highlight, server: NodeId, traced: &Traced) -> Option<Told> {
+    let Traced { operation, path, .. } = traced;
+    let (client, server, verb) = (now.name(operation.session.client), now.name(server), verb(&operation.op));
+    let (text, hint) = match what {
+        Highlight::DuplicateSkipped => {
+            let mut entries = path.iter().filter(|event| event.kind == PathEventKind::Committed);
+            let times = match entries.clone().count() {
+                // The middle of a long path is left out.
+                0 | 1 => "again".into(),
+                2 => "twice".into(),
+                count => format!("{count} times"),
+            };
+            let index = entries.next_back()?.index?;
+            (
+                format!("{client}'s {verb} is in the log {times}, and takes effect once."),
+                format!("Each server remembers the last request of each client, so it skips entry {index}."),
+            )
+        }
+        Highlight::RetryRemembered => (
+            format!("{server} has executed {client}'s {verb} before, and only repeats the answer."),
+            "Each server remembers the last request of each client, with its answer.".into(),
+        ),
+        Highlight::ReplyLost => (
+            format!("{server}'s answer to {client}'s “{}” is lost.", op(&operation.op)),
+            format!("{client} cannot tell a lost answer from a lost request."),
+        ),
+        Highlight::RequestTimedOut => (
+            format!("{client}'s “{}” timed out: {server} did not answer.", op(&operation.op)),
+            match now.watch.service() {
+                _ if operation.op.is_read() => "A get changes nothing, so it is safe to send it again.",
+                Service::Sessions => {
+                    "It may have taken effect already, so the servers must recognise a retry."
+                }
+                Service::Versions => "It may have taken effect already. Then its version makes a retry fail.",
+            }
+            .into(),
+        ),
+        _ => return None,
+    };
+    Some(Told { text, hint, section: "§8" })
+}
+
+fn tell_task_timeout(now: &ClusterState<'_>, step: &Step<Member>) -> Option<Told> {
+    let (_, before, after) = step.change_of::<Coordinator>()?;
+    let (before, after) = (before.job.as_ref()?, after.job.as_ref()?);
+    let mut tasks = [Phase::Map, Phase::Reduce].into_iter().flat_map(|phase| {
+        before.tasks(phase).iter().map(move |(&number, &task)| (TaskId { phase, number }, task))
+    });
+    let (task, run) = tasks.find_map(|(id, task)| {
+        let goes_on = |run: &_| after.task(id).is_some_and(|task| task.runs().any(|other| other == *run));
+        Some((id, task.runs().find(|run| !goes_on(run))?))
+    })?;
+    Some(Told {
+        text: upper(&format!(
+            "{task} timed out on {}, so the coordinator gives up on that attempt.",
+            now.name(run.worker)
+        )),
+        hint: "The coordinator cannot tell a crashed worker from a slow one, so it can reassign the task."
+            .into(),
+        section: "MapReduce §3.3",
+    })
+}
+
+/// Returns a short headline for a violation of Fresh Reads. After another violation a read may return what was never written, which is
+/// not stale.
+pub(super) fn stale_read(
+    now: &ClusterState<'_>,
+    step: &Step<Member>,
+    violation: &Violation,
+) -> Option<String> {
+    if violation.property != Property::FreshReads || now.watch.verdicts().violations().len() > 1 {
+        return None;
+    }
+    let (client, _, after) = step.change_of::<kv::Clerk>()?;
+    let read = after.history.last()?;
+    let (client, get, value) = (now.name(client), op(&read.op), reply(&read.reply));
+    Some(format!("A stale read: {client}'s “{get}” returned {value}, which was already out of date."))
+}
+
+fn verb(op: &Op) -> &'static str {
+    match op {
+        Op::Get { .. } => "get",
+        Op::Put { .. } | Op::PutAt { .. } => "put",
+        Op::Append { .. } => "append",
+        Op::Cas { .. } => "compare-and-set",
+        Op::Delete { .. } => "delete",
+    }
+}

@@ -1,0 +1,73 @@
+//! Queries about MapReduce, for the conditions of headlines and hints.
+
+use super::Focus;
+use super::state::ClusterState;
+use crate::base::time::Span;
+use crate::cluster::member::MemberConfig;
+use crate::cluster::roster::{coordinator, in_charge};
+use crate::node::NodeId;
+use crate::protocols::mapreduce::{CoordinatorView, JobView, Phase, Rule, TaskId};
+
+impl ClusterState<'_> {
+    fn coordinator(&self) -> Option<&CoordinatorView> {
+        coordinator(self.world, in_charge(self.world, self.roster)?)
+    }
+
+    /// Returns the latest job of the coordinator in charge; none if there is no such coordinator or job.
+    pub(super) fn job(&self) -> Option<&JobView> {
+        self.coordinator()?.job.as_ref()
+    }
+
+    pub(super) fn runs_job(&self) -> bool {
+        self.job().is_some_and(JobView::is_running)
+    }
+
+    /// Returns true if MapReduce is the subject also while no job runs. A single server beside it only stands in for a cluster.
+    pub(super) fn is_for_jobs(&self) -> bool {
+        let is_only_subject = self.members.len() <= 1 && (!self.has_clients() || self.job().is_some());
+        self.roster.workers().next().is_some() && (self.focus == Some(Focus::MapReduce) || is_only_subject)
+    }
+
+    /// Returns true if the hint is about MapReduce: it is the subject, or a job runs and the servers need no repair.
+    pub(super) fn hints_at_jobs(&self) -> bool {
+        self.is_for_jobs() || self.runs_job() && self.remedy().is_none()
+    }
+
+    pub(super) fn is_coordinator_down(&self) -> bool {
+        self.coordinator().is_none()
+    }
+
+    pub(super) fn has_job_died(&self) -> bool {
+        self.coordinator().is_some_and(|view| view.died.is_some() && view.job.is_none())
+    }
+
+    pub(super) fn is_storage_down(&self) -> bool {
+        self.roster.store().is_some_and(|node| !self.is_up(node))
+    }
+
+    pub(super) fn workers_up(&self) -> usize {
+        self.roster.workers().filter(|&node| self.is_up(node)).count()
+    }
+
+    /// Returns a task and its worker if the workers of all attempts in progress are down.
+    pub(super) fn stuck_task(&self) -> Option<(TaskId, NodeId)> {
+        let job = self.job().filter(|job| job.is_running())?;
+        let mut attempts = [Phase::Map, Phase::Reduce].into_iter().flat_map(|phase| {
+            let tasks = job.tasks(phase).iter();
+            tasks.flat_map(move |(&number, task)| {
+                task.runs().map(move |run| (TaskId { phase, number }, run.worker))
+            })
+        });
+        let first = attempts.next().filter(|&(_, worker)| !self.is_up(worker))?;
+        attempts.all(|(_, worker)| !self.is_up(worker)).then_some(first)
+    }
+
+    /// Returns the time after which the coordinator reassigns a task; none if that rule is off.
+    pub(super) fn task_timeout(&self) -> Option<Span> {
+        let MemberConfig::Coordinator(config) = self.world.config(in_charge(self.world, self.roster)?)?
+        else {
+            return None;
+        };
+        config.coordinator.rules.has(Rule::ReissueAfterTimeout).then_some(config.coordinator.timeout)
+    }
+}

@@ -1,0 +1,105 @@
+//! What each sentence about a decisive moment claims, judged by its step.
+
+use super::states::Gaps;
+use super::steps::Event;
+use splitbrain::cluster::member::{Message, Note, View};
+use splitbrain::protocols::kv::{self, Command};
+use splitbrain::protocols::raft;
+use splitbrain::sim::{Cause, Fate, Found, WorldEvent};
+
+/// The hint that must explain the sentence, and whether the sentence is true.
+type Judgement = (&'static str, fn(&Event<'_>, &Gaps<'_>) -> bool);
+
+fn noted(event: &Event<'_>, note: kv::Note) -> bool {
+    event.step.notes().any(|given| *given == Note::Kv(note))
+}
+
+/// Returns the messages that left in the step, with their receivers and fates.
+fn departed<'a>(
+    event: &'a Event<'_>,
+) -> impl Iterator<Item = (splitbrain::node::NodeId, &'a kv::Message, Fate)> {
+    event.step.deeds.iter().filter_map(|deed| match deed {
+        WorldEvent::Departed { to, body: Message::Kv(body), fate, .. } => Some((*to, body, *fate)),
+        _ => None,
+    })
+}
+
+/// Returns true if the step applied a command of the client that is this often in the log up to there.
+fn is_repeated(event: &Event<'_>, gaps: &Gaps<'_>, times: u64) -> bool {
+    let log = event.now.watch.applied_log();
+    let commands = |upto| log.range(0, upto).into_iter().filter_map(|link| link.entry.command());
+    let is_told = |command: &Command, upto| {
+        Some(command.session.client) == gaps.node(event.now, 0)
+            && commands(upto).filter(|other| *other == command).count() as u64 == times
+    };
+    let mut applied = event.was().unwrap().last_applied + 1..=event.is().unwrap().last_applied;
+    noted(event, kv::Note::SkippedDuplicate)
+        && applied.any(|index| {
+            log.entry(index).and_then(|entry| entry.command()).is_some_and(|one| is_told(one, index))
+        })
+}
+
+const REMEMBERS: &str = "Each server remembers the last request of each client, so it skips entry {index}.";
+
+pub(crate) const HEADLINES: &[(&str, Judgement)] = &[
+    (
+        "{client}'s {verb} is in the log twice, and takes effect once.",
+        (REMEMBERS, |event, gaps| is_repeated(event, gaps, 2)),
+    ),
+    (
+        "{client}'s {verb} is in the log {count} times, and takes effect once.",
+        (REMEMBERS, |event, gaps| is_repeated(event, gaps, gaps.number(2))),
+    ),
+    (
+        "{server} has executed {client}'s {verb} before, and only repeats the answer.",
+        ("Each server remembers the last request of each client, with its answer.", |event, gaps| {
+            event.at(gaps) && event.heard(gaps, 1) && noted(event, kv::Note::AnsweredBefore)
+        }),
+    ),
+    (
+        "{server}'s answer to {client}'s “{operation}” is lost.",
+        ("{client} cannot tell a lost answer from a lost request.", |event, gaps| {
+            let client = gaps.node(event.now, 1);
+            matches!(event.step.cause, Cause::Missed { to, .. } if Some(to) == client)
+                || matches!(event.step.found, Some(Found::Message { to, .. }) if Some(to) == client)
+                || departed(event)
+                    .any(|(to, _, fate)| Some(to) == client && matches!(fate, Fate::Cut | Fate::Lost))
+        }),
+    ),
+    (
+        "{client}'s “{operation}” timed out: {server} did not answer.",
+        ("It may have taken effect already, so the servers must recognise a retry.", |event, gaps| {
+            let Some(View::Client(before)) = event.step.change.as_ref().unwrap().views().0 else {
+                return false;
+            };
+            let asked = before.pending.as_ref().filter(|pending| !pending.pausing).map(|pending| pending.to);
+            event.is_alarm() && event.at(gaps) && asked == gaps.node(event.now, 2)
+        }),
+    ),
+    (
+        "{server} took a snapshot, and dropped its log up to entry {index}.",
+        (
+            "The snapshot holds the state that these entries led to, so the log no longer needs them.",
+            |event, gaps| {
+                let (was, is) = (event.was().unwrap().log.base_index(), event.is().unwrap().log.base_index());
+                event.at(gaps) && was < is && is == gaps.number(1)
+            },
+        ),
+    ),
+    (
+        "{leader} sends its snapshot to {follower}, which has fallen behind.",
+        ("The entries that {follower} lacks are no longer in {leader}'s log.", |event, gaps| {
+            let is_snapshot =
+                |body: &_| matches!(body, kv::Message::Raft(raft::Message::InstallSnapshot { .. }));
+            event.at(gaps)
+                && departed(event)
+                    .any(|(to, body, _)| Some(to) == gaps.node(event.now, 1) && is_snapshot(body))
+        }),
+    ),
+    (
+        "{server} installed {leader}'s snapshot up to entry {index}.",
+        ("It gets the whole state at once, in place of the entries that it missed.", |event, gaps| {
+            event.at(gaps) && event.heard(gaps, 1) && event.is().unwrap().log.base_index() == gaps.number(2)
+        }),
+    ),
+];

@@ -217,7 +217,7 @@ pub(in crate::scenario) const STATEMENTS: &[Syntax<Reader<Statement>>] = &[
     // With a user's protocol this is a request that may have a value. Otherwise `Please` names a built-in node's request.
     Syntax::new(
         "ask manager begin",
-        "a node of another kind is asked for what it can do",
+        "a node is asked for something by name; `ask S1 snapshot` makes a server take a snapshot",
         |rest, program| {
             node_statement(rest, |more| {
                 if program.is_some() { request(more) } else { Ok(NodeStatement::Please(more.into())) }

@@ -121,7 +121,7 @@ export class Host {
   /** Collects the cluster's state and the data that `ask` requests. Steps and marks that the page has already are left out. */
   #answer(ask: Ask, changed = false): Answer {
     const engine = this.#openRun();
-    const frame = engine.frame();
+    const frame = engine.frameFor(ask.focus);
     const answer: Answer = { frame, done: true, fraction: 1 };
     // The engine records the drop of a reply by itself, which changes the run as an action does.
     const hasDropped = this.#wasDropping && frame.dropping === null;

@@ -40,7 +40,8 @@ for (const size of ["laptop", "phone"] satisfies Size[]) {
     // The other questions, by keys alone, until the task.
     await page.locator("sb-page").focus();
     const task = story.getByRole("group", { name: "Task" });
-    while ((await task.count()) === 0) {
+    for (let presses = 0; (await task.count()) === 0; presses++) {
+      expect(presses).toBeLessThan(20);
       if ((await question.count()) > 0) {
         await page.keyboard.press("3");
         await question.getByRole("radio", { checked: true }).waitFor({ state: "attached" });

@@ -38,6 +38,8 @@ function turnLink(which: "Previous" | "Next", lesson: Lesson | null) {
     >${which === "Next" ? "›" : "‹"}</a>`;
 }
 
+const hostOf = (element: Element) => (element.getRootNode() as ShadowRoot).host as HTMLElement;
+
 const isEnd = (card: Card) => "isEnd" in card && card.isEnd;
 
 @customElement("sb-narrator")
@@ -56,7 +58,9 @@ export class Narrator extends Panel {
   /** Listens to the keys of the whole page around the card, so that the story's keys work wherever the focus is. */
   override connectedCallback() {
     super.connectedCallback();
-    const page = (this.getRootNode() as ShadowRoot).host as HTMLElement;
+    const workspace = hostOf(this);
+    // After a click on a link the frame has the focus. An embedded cluster has no frame.
+    const page = this.#isEmbedded ? workspace : hostOf(workspace);
     page.addEventListener("keydown", this.#keys, { capture: true, signal: this.signal });
   }
 

@@ -19,6 +19,7 @@ const contents = (servers: number, hasInstalled = false) => ({
   hasClients: true,
   hasStore: true,
   hasTable: true,
+  hasLoad: false,
   hasInstalled,
 });
 const range = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, i) => from + i);

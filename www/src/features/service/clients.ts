@@ -6,6 +6,9 @@ import type { ClientCard } from "../../model/service/client-cards.js";
 import { nodeOf } from "../../model/view.js";
 import { type Context, classes, isSelected } from "./context.js";
 
+/** A narrower card does not say how often its request was sent. */
+const ROOM_FOR_ATTEMPTS = 220;
+
 /** Draws the cards. `showOthers` is called by the card that stands for the clients without room. */
 export function drawClients(context: Context, showOthers: () => void): TemplateResult {
   const { cards, view } = context;
@@ -21,14 +24,14 @@ export function drawClients(context: Context, showOthers: () => void): TemplateR
   </div>`;
 }
 
-function drawClient(context: Context, node: Node, { isWide }: ClientCard) {
+function drawClient(context: Context, node: Node, { isWide, width }: ClientCard) {
   const { operation, state, isWaiting, number } = activityOf(context, node);
   const { followed } = context;
   const isLit = followed?.client === node.id && followed.number === number;
   const label = [node.name, "client", operation, state].filter(Boolean).join(", ");
   const isTroubled = node.status !== "up" || (node.client?.pending?.attempt ?? 0) > 1;
   const looks = classes("client", !isWide && "brief", isLit && "lit", isWaiting && "waiting", node.status);
-  const shortState = isWaiting && context.layout.isPhone ? "…" : state;
+  const shortState = isWaiting && width < ROOM_FOR_ATTEMPTS ? "→ …" : state;
   return html`<div class=${looks} role="button" tabindex="-1" data-node=${node.id} aria-label=${label} title=${label}
     aria-pressed=${isSelected(context, node.id)} @click=${() => context.select(node.id)}>
     <b>${node.name}</b>

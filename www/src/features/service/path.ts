@@ -7,10 +7,13 @@ import type { Connection } from "../../engine/connection.js";
 import { nameIn, type View } from "../../model/view.js";
 import { drawStops } from "./stops.js";
 
+/** A path with more events needs the room of the operation's text. */
+const LONG_PATH = 8;
+
 export function drawPath(way: Way, connection: Connection, view: View): TemplateResult {
   const request = `${nameIn(view.frame, way.client)} #${way.number}`;
   return html`<div class="path">
-    <span class="subject" title=${way.text}>${request} <span class="mono">${cut(way.text, 18)}</span></span>
+    <span class="subject" title=${way.text}>${request} ${way.path.length > LONG_PATH ? "" : html`<span class="mono">${cut(way.text, 18)}</span>`}</span>
     <div class="scroll">${drawStops(way, connection, view)}</div>
   </div>`;
 }

@@ -158,6 +158,15 @@ export const rowStyle = css`
     height: var(--entry);
     border-radius: min(7px, var(--entry) / 4);
   }
+  .card .slot:not([role]) {
+    align-self: start;
+  }
+  .card .log {
+    min-height: calc(var(--entry) + 19px);
+  }
+  .phone.card .log {
+    min-height: calc(var(--entry) + 15px);
+  }
   .vacant {
     background: color-mix(in oklab, var(--line), transparent 72%);
   }
@@ -199,9 +208,8 @@ export const rowStyle = css`
     font-size: 10.5px;
   }
   .card.tall .entry {
-    gap: 3px;
+    gap: calc((var(--entry) - 42px) / 4);
     font-size: 11.5px;
-    line-height: 13px;
   }
   .card.tall .entry .command {
     display: -webkit-box;
@@ -381,6 +389,14 @@ export const rowStyle = css`
     min-width: 0;
     padding: 0 3px;
     border-radius: 4px;
+  }
+  .with-rest {
+    display: flex;
+    justify-content: space-between;
+    min-width: 0;
+  }
+  .with-rest .item {
+    flex-grow: 1;
   }
   .item span {
     overflow: hidden;

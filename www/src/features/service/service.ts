@@ -106,6 +106,7 @@ export class Service extends Connected {
       hasStore,
       hasTable: hasStore && config.service !== "versions",
       hasInstalled: this.#machines.some(({ snapshot }) => snapshot && snapshot.from !== null),
+      hasLoad: frame.nodes.some(({ client }) => client?.load),
     };
     const layout = layoutOfService(this.width, this.height, contents);
     const followed = followedWay(view.operations, this.followed);
@@ -154,7 +155,7 @@ export class Service extends Connected {
       layout.isPhone && "phone",
       layout.isStacked && "stacked",
       layout.lines === 1 && "one-line",
-      layout.entry >= 48 && "tall",
+      layout.entry >= 42 && "tall",
     );
     const showOthers = () => {
       this.firstClient += Math.max(1, cards.length - 1);

@@ -8,38 +8,24 @@ import { nameIn } from "../../model/view.js";
 import { type Context, classes } from "./context.js";
 
 /** The widths of a key with its value and of a client's last request, where they stand side by side below the log. */
-const KEY_WIDTH = 62;
-const SESSION_WIDTH = 105;
-
-/** Returns how many of `total` items a store or a table shows. If it has several lines, the last one counts the others. */
-function room({ layout }: Context, total: number, itemWidth: number): number {
-  if (layout.isStacked) return Math.max(1, Math.floor(((layout.log + layout.snapshot) / 2 - 34) / itemWidth));
-  return total > layout.lines ? Math.max(1, layout.lines - 1) : layout.lines;
-}
-
-/** Draws the number of items that have no room, where there is a line for it. */
-function drawRest({ layout }: Context, rest: number) {
-  if (rest <= 0 || (layout.lines === 1 && layout.store > 0 && layout.store < 90)) return nothing;
-  return html`<span class="rest">+${rest.toLocaleString("en")}${layout.lines > 1 ? " more" : ""}</span>`;
-}
+const KEY_WIDTH = 48;
+const SESSION_WIDTH = 95;
+/** The width of a letter of a value. */
+const LETTER = 7;
+/** With this many lines, the number of items without room has a line of its own. */
+const MANY_LINES = 4;
 
 export function drawStore(context: Context, node: Node, machine?: StateMachine): TemplateResult {
   const total = machine?.keyCount ?? 0;
   const lines = machine ? keyLines(machine, context.followed, room(context, total, KEY_WIDTH)) : [];
-  const isLost = node.status === "down" && total === 0;
-  const size = `${count(total, "key")}${node.status === "down" ? " in its snapshot" : ""}`;
+  const isDown = node.status === "down";
+  const size = `${count(total, "key")}${isDown ? " in its snapshot" : ""}`;
   const label = `${node.name}'s store, ${size}${lines.map(({ key, value }) => `, ${key} = ${value}`).join("")}`;
-  return html`<div class=${classes("store", machine?.onDisk && "on-disk")} role="button" tabindex="-1" aria-haspopup="dialog" aria-label=${label}
+  const items = lines.map((line, i) => drawKey(context, line, i === lines.length - 1 && total > lines.length));
+  return html`<div class=${classes("store", isDown && "on-disk")} role="button" tabindex="-1" aria-haspopup="dialog" aria-label=${label}
     title="Open ${node.name}'s store: ${size}" @click=${() => context.openStore(node.id)}>
-    <span class="name">store</span>
-    ${lines.length === 0 ? html`<span class="rest">${isLost ? "lost" : "empty"}</span>` : lines.map((line) => drawKey(context, line))}
-    ${drawRest(context, total - lines.length)}
+    <span class="name">store</span>${drawItems(context, items, total, isDown ? "lost" : "empty")}
   </div>`;
-}
-
-function drawKey({ layout }: Context, { key, value, version, emphasis }: KeyLine) {
-  const text = layout.lines > 1 ? `${key} = "${value}"` : `${key}=${value}`;
-  return html`<span class=${classes("item", emphasis)}><span>${text}</span>${version > 0 ? html`<small>v${version}</small>` : nothing}</span>`;
 }
 
 export function drawTable(context: Context, node: Node, row: LogRow, machine?: StateMachine): TemplateResult {
@@ -48,15 +34,42 @@ export function drawTable(context: Context, node: Node, row: LogRow, machine?: S
   const lines = machine
     ? sessionLines(machine, row, view.operations, followed, room(context, total, SESSION_WIDTH))
     : [];
-  const isLost = node.status === "down";
-  const hasSpareLine = total < layout.lines;
-  const explained = hasSpareLine ? lines.find((line) => line.foundDuplicate) : undefined;
-  return html`<div class=${classes("table", machine?.onDisk && "on-disk")} role="group" aria-label="${node.name}'s table of last requests">
-    <span class="name">last</span>
-    ${lines.length === 0 ? html`<span class="rest">${isLost ? "lost" : "none yet"}</span>` : nothing}
-    ${lines.map((line) => html`${drawSession(context, line)}${line === explained ? html`<span class="found">↑ seen before</span>` : nothing}`)}
-    ${drawRest(context, total - lines.length)}
+  const isDown = node.status === "down";
+  const explained = total < layout.lines ? lines.find((line) => line.foundDuplicate) : undefined;
+  const items = lines.map(
+    (line) =>
+      html`${drawSession(context, line)}${line === explained ? html`<span class="found">↑ seen before</span>` : nothing}`,
+  );
+  return html`<div class=${classes("table", isDown && "on-disk")} role="group" aria-label="${node.name}'s table of last requests">
+    <span class="name">last</span>${drawItems(context, items, total, isDown ? "lost" : "none yet")}
   </div>`;
+}
+
+/** Returns how many of `total` items a store or a table shows. */
+function room({ layout }: Context, total: number, itemWidth: number): number {
+  if (layout.isStacked) return Math.max(1, Math.floor(((layout.log + layout.snapshot) / 2 - 34) / itemWidth));
+  return total > layout.lines && layout.lines >= MANY_LINES ? layout.lines - 1 : layout.lines;
+}
+
+/** Draws some of `total` items and the number of the others, or the text `empty` if there are none. */
+function drawItems({ layout }: Context, items: readonly TemplateResult[], total: number, empty: string) {
+  if (items.length === 0) return html`<span class="rest">${empty}</span>`;
+  const rest = (total - items.length).toLocaleString("en");
+  if (total === items.length || (layout.store > 0 && layout.store < 90)) return items;
+  if (layout.lines >= MANY_LINES) return html`${items}<span class="rest">+${rest} more</span>`;
+  return html`${items.slice(0, -1)}<span class="with-rest">${items.at(-1)}<span class="rest">+${rest}</span></span>`;
+}
+
+function drawKey({ layout }: Context, { key, value, version, emphasis }: KeyLine, sharesLine: boolean) {
+  const [before, after] = layout.lines > 1 ? [`${key} = "`, '"'] : [`${key}=`, ""];
+  const width =
+    (layout.store || 110) - 12 - (version > 0 ? 20 : 0) - (sharesLine && layout.lines < MANY_LINES ? 24 : 0);
+  const letters = Math.max(3, Math.floor(width / LETTER) - before.length - after.length);
+  // An append changes the end of a value. The engine has cut the end off a very long one.
+  const shown = value.length <= letters || value.endsWith("…") ? value : `…${[...value].slice(1 - letters).join("")}`;
+  return html`<span class=${classes("item", emphasis)}><span>${before}${shown}${after}</span>${
+    version > 0 ? html`<small>v${version}</small>` : nothing
+  }</span>`;
 }
 
 function drawSession(context: Context, { client, life, number, reply, emphasis, foundDuplicate }: SessionLine) {
@@ -64,8 +77,7 @@ function drawSession(context: Context, { client, life, number, reply, emphasis, 
   const answer = reply || "(empty)";
   const label = `Last request of ${name}: #${number}, answered ${answer}${foundDuplicate ? ", recognised a duplicate" : ""}`;
   const { table } = context.layout;
+  const text = table > 0 && table < 90 ? `${name}#${number}→${answer}` : `${name} #${number} → ${answer}`;
   return html`<span class=${classes("item", emphasis, foundDuplicate && "duplicate")} role="button" tabindex="-1" aria-label=${label} title=${label}
-    @click=${() => context.follow({ client, life, number })}><span>${
-      table > 0 && table < 90 ? `${name}#${number}→${answer}` : `${name} #${number} → ${answer}`
-    }</span></span>`;
+    @click=${() => context.follow({ client, life, number })}><span>${text}</span></span>`;
 }

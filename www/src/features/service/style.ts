@@ -178,12 +178,12 @@ export const serviceStyle = css`
     min-width: 0;
     display: flex;
     align-items: center;
-    gap: 10px;
     margin: 0;
     color: var(--soft);
   }
   p.path {
     justify-content: center;
+    gap: 10px;
     font-size: 13px;
   }
   .subject {
@@ -204,11 +204,13 @@ export const serviceStyle = css`
     flex-direction: row-reverse;
     height: 100%;
     overflow-y: hidden;
+    mask: linear-gradient(90deg, transparent, #000 12px);
     scrollbar-width: none;
   }
   .path .stops {
     flex: none;
     flex-wrap: nowrap;
+    padding-left: 12px;
     margin-right: auto;
   }
 

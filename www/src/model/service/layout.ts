@@ -16,6 +16,8 @@ export interface Contents {
   readonly hasTable: boolean;
   /** Whether a server has a snapshot from another server, which takes more words. */
   readonly hasInstalled: boolean;
+  /** Whether a client is under steady load, whose commands are longer than most typed ones. */
+  readonly hasLoad: boolean;
 }
 
 /** All lengths are pixels of the picture, which is enlarged by `scale`. */
@@ -68,7 +70,7 @@ const ROW_END = 6;
 const clamp = (value: number, least: number, most: number) => Math.max(least, Math.min(most, value));
 
 export function layoutOfService(boxWidth: number, boxHeight: number, contents: Contents): ServiceLayout {
-  const { servers, hasClients, hasStore, hasTable, hasInstalled } = contents;
+  const { servers, hasClients, hasStore, hasTable, hasInstalled, hasLoad } = contents;
   // A large box, such as a projector's, gets larger text before it gets more entries.
   const scale = clamp(Math.min(boxWidth / 1020, boxHeight / (130 + servers * 84)), 1, 2);
   const isPhone = boxWidth < 620;
@@ -89,7 +91,11 @@ export function layoutOfService(boxWidth: number, boxHeight: number, contents: C
   const isCard = logHeight >= 42;
   const words = inside >= (isPhone ? 46 : 76) ? "below" : isPhone ? "none" : "beside";
   const wordsHeight = words !== "below" ? 0 : inside >= 58 ? 24 : 12;
-  const radius = clamp(Math.floor((inside - wordsHeight) / 2) - (inside < 30 ? 2 : 5), 8, isPhone ? 17 : 23);
+  const radius = clamp(
+    Math.floor((inside - wordsHeight) / 2) - (inside < 30 ? 2 : inside < 70 ? 5 : 8),
+    8,
+    isPhone ? 17 : 23,
+  );
   const circle = 2 * radius + 12;
   const server = words === "below" ? (isPhone ? 54 : 84) : words === "beside" ? circle + 62 : circle;
   const centre = { x: words === "beside" ? circle / 2 + 1 : server / 2, y: (row - rowGap - wordsHeight) / 2 };
@@ -106,7 +112,7 @@ export function layoutOfService(boxWidth: number, boxHeight: number, contents: C
 
   const density = isCard && log >= 160 ? "card" : log >= 280 ? "line" : "narrow";
   // The commands of a user's own service are long.
-  const column = density === "narrow" ? 42 : !hasStore ? 150 : isPhone ? 76 : 86;
+  const column = density === "narrow" ? 42 : !hasStore ? 150 : (isPhone ? 76 : 86) + (hasLoad ? 16 : 0);
   return {
     scale,
     width,

@@ -1,1 +1,0 @@
-export { drawStops as drawWay, stopsStyle as wayStyle } from "../service/stops.js";

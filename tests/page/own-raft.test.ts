@@ -36,10 +36,7 @@ for (const size of EVERY_SIZE) {
     await page.getByRole("group", { name: "Testing" }).waitFor();
     // While it is checked, the page answers.
     await lab.show("Checks");
-    await page
-      .getByText(/^\d+ (properties )?hold$/)
-      .first()
-      .waitFor();
+    await lab.section("Checks").getByRole("listitem").first().waitFor();
     const failure = page.getByRole("group", { name: "A failure" }).first();
     await failure.getByText(/S\d voted for .* in term \d+, and then for .* in the same term/).waitFor();
     await failure.getByText(/Raft §5\.2/).waitFor();

@@ -71,7 +71,7 @@ export class Page extends LitElement {
 
   override connectedCallback() {
     super.connectedCallback();
-    if (!this.hasAttribute("tabindex")) this.tabIndex = -1;
+    if (!this.hasAttribute("tabindex")) this.tabIndex = 0;
     window.addEventListener("pagehide", this.#saveForReload);
     this.workspace?.setShown(true);
   }
@@ -149,7 +149,7 @@ export class Page extends LitElement {
     const { workspace } = this;
     if (before !== workspace) before?.setShown(false);
     // The link that was clicked may be gone, and the keys belong to the new place.
-    if (placeBefore && placeBefore !== route.place) void this.updateComplete.then(() => this.focusPlace());
+    if (placeBefore && placeBefore !== route.place) void this.#focusWhenDrawn();
     if (!workspace?.place) return this.#load(route.place as FullPage, route.section);
     const { connection, place } = workspace;
     const isFirst = !connection.view;
@@ -173,6 +173,12 @@ export class Page extends LitElement {
     } catch {
       this.connection.say(DOWNLOAD_FAILED, "error");
     }
+  }
+
+  async #focusWhenDrawn(): Promise<void> {
+    await this.updateComplete;
+    await this.workspace?.updateComplete;
+    this.focusPlace();
   }
 
   focusPlace(): void {

@@ -87,9 +87,9 @@ export class Workspace extends LitElement {
     this.addEventListener("fullscreenchange", this.presenter.onFullscreenChange);
   }
 
-  override connectedCallback() {
-    super.connectedCallback();
-    if (!this.hasAttribute("tabindex")) this.tabIndex = -1;
+  /** Takes the keys. The element itself has no `tabindex`, because with -1 Tab would skip all of its controls. */
+  override focus(options?: FocusOptions) {
+    this.renderRoot?.querySelector<HTMLElement>(".root")?.focus(options);
   }
 
   /** The engine stays, because the element may be inserted again. */
@@ -215,7 +215,8 @@ export class Workspace extends LitElement {
     // In the page of an author nothing here is a landmark.
     return html`${this.presenter.draw(theme)}
       <div
-        class="events"
+        class="root"
+        tabindex="-1"
         @sb-select=${(event: CustomEvent<Selection>) => selection.select(event.detail)}
         @sb-tab=${(event: CustomEvent<Tab>) => void panels.open(event.detail)}
         @sb-follow=${(event: CustomEvent<OperationRef | null>) => selection.follow(event.detail)}

@@ -7,8 +7,9 @@ export const workspaceStyle = css`
   :host {
     height: 100%;
   }
-  .events {
-    display: contents;
+  .root.root {
+    height: 100%;
+    outline: none;
   }
   .announcements {
     top: 0;

@@ -187,7 +187,7 @@ for (const [size, width] of [
     const boxes = new Set<string>();
     for (const address of ["#raft", "#kv", "#shards", "#mapreduce", "#story=raft/election", "#your-raft"]) {
       await page.goto(new URL(address, page.url()).href);
-      await page.getByRole("group", { name: "Faults" }).waitFor();
+      await page.getByRole("group", { name: "Break and repair" }).waitFor();
       await lab.pause();
       boxes.add(JSON.stringify([await lab.playButton("Play").boundingBox(), await lab.button("Step").boundingBox()]));
       for (const part of [page.locator("html"), page.getByRole("banner"), lab.column])

@@ -24,10 +24,10 @@ async function guessWrong(arrive: Arrive, name: string) {
 test("a verdict stays although the task begins at the same moment, and the task lists its own rules first", async ({
   arrive,
 }) => {
-  const { lab, answer } = await guessWrong(arrive, "mapreduce/reduce-after-maps");
+  const { lab } = await guessWrong(arrive, "mapreduce/reduce-after-maps");
   const task = lab.story.getByRole("group", { name: "Task" });
   expect(await task.count()).toBe(0);
-  await answer.getByRole("button", { name: "Continue" }).click();
+  await lab.story.getByRole("button", { name: "Continue" }).click();
   await task.getByRole("button", { name: "switch a rule" }).click();
   await lab.section("Rules").getByRole("switch").first().click();
   await lab.play();

@@ -2,13 +2,18 @@ import { expect } from "vitest";
 import { Lab, until } from "./support/lab.js";
 import { test } from "./support/visit.js";
 
-/** Positions of the speed: a fiftieth, a tenth and a fifth of real time, and real time. */
-const [SLOW, CALM, QUICK, REAL] = [4, 6, 7, 9];
+const [SLOW, CALM, QUICK, REAL] = [1 / 50, 1 / 10, 1 / 5, 1];
+
+/** The speed that Auto shows, as a part of real time. */
+async function speedOf({ page }: Lab): Promise<number> {
+  const [above = "", below = "1"] = (await page.locator("sb-time-bar .speed small").innerText()).split("/");
+  return Number.parseFloat(above) / Number(below);
+}
 
 test("by itself a run follows a crash and an election slowly, and hurries in between", async ({ arrive }) => {
   const page = await arrive({ everyFrame: true });
   const lab = await Lab.at(page);
-  const speed = async () => Number(await page.getByRole("slider", { name: "Speed" }).inputValue());
+  const speed = () => speedOf(lab);
   const old = await lab.leader();
   await until(speed, (now) => now === CALM, "time passes calmly while nothing is expected");
 
@@ -26,12 +31,11 @@ test("by itself a run follows a crash and an election slowly, and hurries in bet
 });
 
 test("nobody waits for the input of a job: it is stored in real time", async ({ arrive }) => {
-  const page = await arrive({ everyFrame: true });
-  const lab = await Lab.at(page);
-  await lab.show("MapReduce");
+  const page = await arrive({ hash: "#mapreduce", everyFrame: true });
+  const lab = new Lab(page);
   await page.getByRole("button", { name: "Run", exact: true }).click();
   await until(
-    async () => Number(await page.getByRole("slider", { name: "Speed" }).inputValue()),
+    () => speedOf(lab),
     (now) => now === REAL,
     "virtual time passes like real time",
   );

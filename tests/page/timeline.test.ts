@@ -160,7 +160,7 @@ test("acting in the past starts a branch, and the old branch is still there", as
 });
 
 test("the chart of the clients tells how long they wait, up to the moment shown", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive());
+  const lab = new Lab(await arrive({ hash: "#kv" }));
   const { page } = lab;
   const timeline = page.getByRole("region", { name: "Timeline" });
   await timeline.getByRole("button", { name: "clients" }).click();
@@ -170,7 +170,6 @@ test("the chart of the clients tells how long they wait, up to the moment shown"
     (label) => /no client has had an answer yet/.test(label ?? ""),
     "the chart says that it is empty",
   );
-  await lab.show("Key/value");
   await lab.fast();
   await lab.send("C1", "put x 1");
   await lab.replied("C1", "put x 1");
@@ -203,3 +202,59 @@ test("the timeline of a story shows no fault before it has happened there", asyn
   );
   expect(names.filter((name) => name.endsWith(`since ${now} s`))).toEqual([]);
 });
+
+test("the clients' lanes show each operation, and a click or a key follows it", async ({ arrive }) => {
+  const lab = new Lab(await arrive({ hash: "#kv" }));
+  const { page } = lab;
+  await lab.fast();
+  const operations = page.getByRole("listbox", { name: "Operations of the clients" });
+  const followed = (name: RegExp) => operations.getByRole("option", { name, selected: true });
+  await lab.send("C1", "put x a");
+  const put = followed(/^C1: put x a, from .* to .*, takes effect at /);
+  await put.waitFor();
+  await lab.send("C2", "get x");
+  const get = followed(/^C2: get x → "?a"?, from /);
+  await get.waitFor();
+  await lab.pause();
+  await lab.button(/^Linearizable: the dots show one valid order/).waitFor();
+
+  const box = await get.boundingBox();
+  if (!box) throw new Error("the get is not drawn");
+  expect(box.width, "after much idle time a bar still has room for its text").toBeGreaterThan(45);
+  const now = await lab.now();
+  await operations.press("ArrowLeft");
+  await put.waitFor();
+  await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
+  await get.waitFor();
+  expect(await lab.now(), "following does not move the run").toBe(now);
+});
+
+for (const size of EVERY_SIZE) {
+  test(`the headline tells each step, and neither the picture nor a control moves (${size})`, async ({ arrive }) => {
+    const lab = await Lab.paused(await arrive({ size }));
+    const { page } = lab;
+    const fixed = [
+      page.locator("sb-stage"),
+      lab.playButton("Play"),
+      lab.button("Step"),
+      lab.speed,
+      lab.button("Next event"),
+    ];
+    const boxes = () => Promise.all(fixed.map((one) => one.boundingBox()));
+    const before = await boxes();
+    const headline = page.locator("sb-headline h1");
+    const saying = (wanted: (text: string) => boolean, claim: string) =>
+      until(() => headline.innerText(), wanted, claim);
+    await lab.doBreak("Crash the leader");
+    await saying((text) => text.includes("crashed"), "the crash is told");
+    await lab.pause();
+    await lab.button("Step").click();
+    const first = await saying((text) => !text.endsWith("crashed."), "the next step is told");
+    await lab.button("Step").click();
+    await saying((text) => text !== first, "the step after it is told");
+    await lab.button("Step back").click();
+    await saying((text) => text === first, "the earlier step is told again");
+    await lab.fast();
+    expect(await boxes()).toEqual(before);
+  });
+}

@@ -1,6 +1,6 @@
-import type { Job, Mark } from "splitbrain";
+import type { Frame, Job, Mark } from "splitbrain";
 import { describe, expect, test } from "vitest";
-import { basePace, nearby, paceAt, paced, QUICK, SLOW, slowStretches } from "../src/model/pace.js";
+import { askedStretches, basePace, nearby, paceAt, paced, QUICK, SLOW, slowStretches } from "../src/model/pace.js";
 
 const mark = (kind: Mark["kind"], at: number): Mark => ({
   kind,
@@ -34,6 +34,7 @@ describe("the pace by events", () => {
     expect(crashed).toBeGreaterThan(0.7);
     expect(stands - crashed).toBeLessThan(4);
     expect(leads - stands).toBeGreaterThan(1.2);
+    expect(leads).toBeLessThan(6);
   });
 
   test("an operation by hand is followed from its request to its answer", () => {
@@ -45,6 +46,34 @@ describe("the pace by events", () => {
   test("a steady load passes quickly after its first operation", () => {
     const marks = Array.from({ length: 40 }, (_, i) => mark("commit", 100_000 + 60_000 * i));
     expect(slowStretches(marks)).toHaveLength(1);
+  });
+
+  test("a duplicate, a snapshot and a time-out are followed slowly, also in a steady load", () => {
+    for (const kind of ["duplicate", "snapshot", "install", "retry", "task-timeout"] as const) {
+      const marks = [mark("commit", 400_000), mark("commit", 470_000), mark(kind, 500_000), mark("commit", 530_000)];
+      const [seen = 0, over = 0] = clock(marks, [500_000, 520_000]);
+      expect(over - seen, kind).toBeGreaterThan(0.8);
+    }
+  });
+
+  test("of many elections in a row, only the first and the successful one are followed", () => {
+    const marks = Array.from({ length: 9 }, (_, i) => mark("election", 500_000 * i));
+    expect(slowStretches(marks)).toHaveLength(1);
+    expect(slowStretches([...marks, mark("leader", 4_030_000)])).toHaveLength(2);
+  });
+
+  test("only the user's own operations are followed, and not through a long wait", () => {
+    const called = { at: 1_000, step: 1 };
+    const stretches = askedStretches([true, false].map((asked) => ({ asked, called, returned: null })));
+    expect(stretches).toEqual([{ from: 1_000, to: 81_000 }]);
+  });
+
+  test("a job that only waits for the task of a crashed worker hurries", () => {
+    const maps = [{ state: "done" }, { state: "running", worker: 0, backup: null }];
+    const frame = (status: string) =>
+      ({ job: { phase: "map", maps, reduces: [] }, nodes: [{ status }] }) as unknown as Frame;
+    expect(basePace(frame("up"))).toBeLessThan(0.2);
+    expect(basePace(frame("down"))).toBeGreaterThan(2);
   });
 
   test("no frame passes over the beginning of what is followed, however long frames and gaps are", () => {
@@ -77,16 +106,17 @@ describe("the pace by events", () => {
   });
 
   test("a job of many tasks runs in real time, and so does the storing of any input", () => {
-    const job = (phase: Job["phase"], tasks: number) => ({ phase, maps: Array(tasks), reduces: [] }) as unknown as Job;
+    const job = (phase: Job["phase"], tasks: number) =>
+      ({ job: { phase, maps: Array(tasks), reduces: [] }, nodes: [] }) as unknown as Frame;
     expect(basePace(job("map", 135))).toBe(1);
     expect(basePace(job("loading", 4))).toBe(1);
     expect(basePace(job("map", 4))).toBeLessThan(0.2);
-    expect(basePace(job("done", 135))).toBe(basePace(null));
+    expect(basePace(job("done", 135))).toBe(basePace({ job: null, nodes: [] }));
   });
 
   test("the marks just before a moment are found in a long list", () => {
-    const marks = Array.from({ length: 10_000 }, (_, i) => mark("commit", i * 50_000));
-    expect(nearby(marks, 100_000_000).map(({ at }) => at)).toEqual([99_850_000, 99_900_000, 99_950_000, 100_000_000]);
+    const marks = Array.from({ length: 10_000 }, (_, i) => mark("commit", i * 500_000));
+    expect(nearby(marks, 100_000_000).map(({ at }) => at)).toEqual([99_000_000, 99_500_000, 100_000_000]);
     expect(nearby([], 5)).toEqual([]);
   });
 });

@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
 import { packed } from "../src/features/timeline/rows.js";
-import { xOf } from "../src/features/timeline/scale.js";
+import { linear, xOf } from "../src/features/timeline/scale.js";
 
-const scale = { left: 0, right: 1000, end: 1000, edge: 1000 };
+const scale = linear(0, 1000, 1000);
+const room = { edge: 1000, maxRows: 3 };
 const wide = (text: string) => 6 * text.length;
 
 test("no bar covers the text of another one, however short and close the faults are", () => {
@@ -13,7 +14,7 @@ test("no bar covers the text of another one, however short and close the faults 
         until: i * apart + long,
         text: `S${i} crashed`,
       }));
-      const rows = packed(faults, scale, 1000, wide);
+      const rows = packed(faults, scale, 1000, room, wide);
       rows.forEach(({ row, name }, i) => {
         const { at, until, text } = faults[i] ?? { at: 0, until: 0, text: "" };
         const from = name === "within" ? xOf(scale, at) : Math.max(xOf(scale, at) + 9, xOf(scale, until));
@@ -28,6 +29,6 @@ test("no bar covers the text of another one, however short and close the faults 
 
 test("no text stands beyond the edge, where a story has not told what comes", () => {
   const fault = { at: 400, until: null, text: "S1 crashed" };
-  expect(packed([fault], { ...scale, edge: 410 }, 410, wide)[0]?.name).toBeNull();
-  expect(packed([fault], scale, 410, wide)[0]?.name).toBe("beside");
+  expect(packed([fault], scale, 410, { ...room, edge: 410 }, wide)[0]?.name).toBeNull();
+  expect(packed([fault], scale, 410, room, wide)[0]?.name).toBe("beside");
 });

@@ -326,12 +326,16 @@ export class Lab {
     );
   }
 
+  /** Chooses the kind of event for the jump buttons. A phone has no room for that choice, so there it is made unseen. */
+  async jumpTo(goal: string) {
+    await this.page.getByRole("combobox", { name: "Jump to", includeHidden: true }).selectOption(goal, { force: true });
+  }
+
   /** Goes back with a button of the timeline; where it came from. */
   async back(button: string): Promise<number> {
     const from = await this.now();
-    // A phone has no room for the choice, and jumps to events of any kind.
     const [, goal] = /^Previous (\w+)$/.exec(button) ?? [];
-    if (goal && goal !== "event") await this.page.getByRole("combobox", { name: "Jump to" }).selectOption(goal);
+    if (goal && goal !== "event") await this.jumpTo(goal);
     await this.button(button).click();
     await until(
       () => this.now(),

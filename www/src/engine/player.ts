@@ -1,7 +1,7 @@
 // Moves through the time of a run: plays, steps, seeks and runs ahead.
 
 import type { Micros } from "splitbrain";
-import { basePace, nearby, paced, type SlowStretch, slowStretches } from "../model/pace.js";
+import { basePace, paced, type SlowStretch, stretchesOf } from "../model/pace.js";
 import { DEFAULT_NOTCH, MAX_FRAME_MS, nearestNotch, virtualFor } from "../model/speed.js";
 import type { View } from "../model/view.js";
 import { type CallQueue, LONG_CALL_MS } from "./call-queue.js";
@@ -112,15 +112,12 @@ export class Player {
   /** Returns the virtual microseconds to play in `realMs`. At automatic speed it also moves the speed slider. */
   #virtualTimeFor(realMs: number, view: View): number {
     if (!this.auto) return virtualFor(realMs, this.notch);
-    const { now, ahead } = view;
-    // The marks of the recent past, and those that the engine foresees (`ahead`).
-    const marks = [...nearby(view.marks, now), ...(ahead?.marks.filter(({ at }) => at > now) ?? [])];
-    const stretches = [...slowStretches(marks), ...this.followed(view)];
+    const stretches = [...stretchesOf(view), ...this.followed(view)];
     // Playback slows down near each of the stretches, and also near the target.
     const target = this.#target;
     if (target) stretches.push({ from: target.at, to: target.at });
     const frameMs = Math.min(realMs, MAX_FRAME_MS);
-    const virtualMicros = paced(now, frameMs, stretches, basePace(view.frame.job));
+    const virtualMicros = paced(view.now, frameMs, stretches, basePace(view.frame));
     this.notch = nearestNotch(virtualMicros / frameMs / 1_000);
     return virtualMicros;
   }

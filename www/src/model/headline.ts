@@ -11,7 +11,9 @@ export interface Headline {
 /** Returns the step that the user has just stepped to (`before` is set), however quiet it is; else the most important recent event. */
 export function headline({ before, frame, steps }: Pick<View, "before" | "frame" | "steps">): Headline {
   const last = steps.at(-1);
-  if (before && last?.number === frame.moment.step)
+  // The sentence about a decisive step says more than the step's own.
+  const isDecisiveStep = frame.headlineKind === "decisive" && frame.headlineStep === frame.moment.step;
+  if (before && last?.number === frame.moment.step && !isDecisiveStep)
     return { text: last.text, step: last.number, section: last.section };
   return { text: frame.headline, step: frame.headlineStep, section: frame.section };
 }

@@ -17,7 +17,7 @@ export class MarkIndex {
     const [first] = marks;
     if (!first) return new MarkIndex();
     let index = MarkIndex.#known.get(first);
-    if (!index || !index.#agreesWith(marks)) index = new MarkIndex();
+    if (index === undefined || !index.#agreesWith(marks)) index = new MarkIndex();
     MarkIndex.#known.set(first, index);
     if (marks.length > index.#marks.length) index.#read(marks);
     return index;

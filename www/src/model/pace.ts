@@ -1,7 +1,8 @@
 // How fast virtual time passes by itself: slowly while something happens that is worth following, and quickly in between.
 
-import type { Job, Mark } from "splitbrain";
+import type { Frame, Mark, NodeId, Way } from "splitbrain";
 import { bisect } from "./bisect.js";
+import type { View } from "./view.js";
 
 /** A stretch of virtual time that is shown slowly. */
 export interface SlowStretch {
@@ -9,48 +10,81 @@ export interface SlowStretch {
   readonly to: number;
 }
 
-/** Virtual seconds for each real second while something is followed: a message travels for half a second. */
-export const SLOW = 1 / 50;
+/** Virtual seconds for each real second while something is followed: a message travels for about half a second. */
+export const SLOW = 1 / 45;
 /** The same between two events. */
 export const QUICK = 1 / 2;
 /** The same while nothing is expected: a heartbeat follows every second. */
 const CALM = 1 / 10;
 /** The same for a job of many tasks, which takes some ten seconds. */
 const JOB = 1;
+/** The same while a job only waits for the time-out of a task, which is ten seconds long. */
+const STALLED_JOB = 3;
 /** A job of more tasks is not followed task by task. */
 const FEW_TASKS = 16;
 
 /** Near a slow stretch the pace is `SLOW` plus the speed that would cover the distance to it in this many real seconds. */
-const APPROACH = 0.3;
+const APPROACH = 0.2;
+
+interface Followed {
+  /** The microseconds that are followed before and after the mark. */
+  readonly before: number;
+  readonly after: number;
+  /** A mark is routine, and is not followed, this soon after another one of its kind. */
+  readonly routine?: number;
+}
 
 /**
- * What is followed with a mark, in microseconds before and after it. An entry is on its way for some 50 milliseconds before it is
- * committed; votes come back some 30 milliseconds after a server stands for election.
+ * An entry is on its way for some 50 milliseconds before it is committed; votes come back some 30 milliseconds after a server stands for
+ * election. A duplicate and an installed snapshot are followed for as long as their headline takes to read.
  */
-const FOLLOWED: Partial<Record<Mark["kind"], readonly [before: number, after: number]>> = {
-  election: [3_000, 28_000],
-  leader: [16_000, 18_000],
-  commit: [45_000, 16_000],
-  fault: [0, 20_000],
-  violation: [20_000, 20_000],
+const FOLLOWED: Partial<Record<Mark["kind"], Followed>> = {
+  election: { before: 3_000, after: 28_000, routine: 1_000_000 },
+  leader: { before: 24_000, after: 16_000 },
+  commit: { before: 45_000, after: 16_000, routine: 150_000 },
+  fault: { before: 0, after: 14_000 },
+  violation: { before: 20_000, after: 20_000 },
+  duplicate: { before: 12_000, after: 45_000, routine: 300_000 },
+  snapshot: { before: 2_000, after: 20_000, routine: 300_000 },
+  install: { before: 20_000, after: 45_000, routine: 300_000 },
+  "lost-reply": { before: 6_000, after: 16_000, routine: 300_000 },
+  retry: { before: 3_000, after: 22_000, routine: 1_200_000 },
+  "task-timeout": { before: 5_000, after: 45_000, routine: 1_000_000 },
 };
 
-/** A commit this soon after another one is routine, in microseconds. */
-const ROUTINE = 150_000;
-
 /** Marks longer ago than this no longer matter to the pace, in microseconds. */
-const RECENT = 200_000;
+const RECENT = 1_400_000;
+
+/** An operation that the user has asked for is followed for at most this long from its call, in microseconds. */
+const ASKED = 80_000;
+
+/** Returns the slow stretches of the recent past, and those that the engine foresees. */
+export function stretchesOf(view: Pick<View, "now" | "marks" | "ahead" | "history" | "operations">): SlowStretch[] {
+  const { now, ahead } = view;
+  const marks = [...nearby(view.marks, now), ...(ahead?.marks.filter(({ at }) => at > now) ?? [])];
+  return [...slowStretches(marks), ...askedStretches(view.history?.operations ?? view.operations)];
+}
 
 /** Returns the time spans to play slowly, around notable events (`marks`) such as elections. `marks` must be sorted by time. */
 export function slowStretches(marks: readonly Mark[]): SlowStretch[] {
-  let lastCommitAt = Number.NEGATIVE_INFINITY;
+  const lastAt = new Map<Mark["kind"], number>();
   return marks.flatMap(({ kind, at }) => {
-    const isRoutine = kind === "commit" && at - lastCommitAt < ROUTINE;
-    if (kind === "commit") lastCommitAt = at;
-    const around = FOLLOWED[kind];
-    return around && !isRoutine ? [{ from: at - around[0], to: at + around[1] }] : [];
+    const followed = FOLLOWED[kind];
+    if (!followed) return [];
+    const isRoutine = at - (lastAt.get(kind) ?? Number.NEGATIVE_INFINITY) < (followed.routine ?? 0);
+    lastAt.set(kind, at);
+    return isRoutine ? [] : [{ from: at - followed.before, to: at + followed.after }];
   });
 }
+
+/** Returns the time spans of the user's own operations. They are followed also among the routine commits of a steady load. */
+export const askedStretches = (operations: readonly Pick<Way, "asked" | "called" | "returned">[]): SlowStretch[] =>
+  operations
+    .filter(({ asked }) => asked)
+    .map(({ called, returned }) => ({
+      from: called.at,
+      to: Math.min(called.at + ASKED, returned?.at ?? Number.POSITIVE_INFINITY),
+    }));
 
 /** Returns the marks of the last `RECENT` microseconds up to `now`. `marks` must be sorted by time. */
 export function nearby(marks: readonly Mark[], now: number): Mark[] {
@@ -58,10 +92,17 @@ export function nearby(marks: readonly Mark[], now: number): Mark[] {
   return marks.slice(firstAfter(now - RECENT), firstAfter(now));
 }
 
-/** Returns the virtual seconds for each real second while no notable event is near. A large MapReduce job plays faster. */
-export function basePace(job: Job | null): number {
+/** Returns the virtual seconds for each real second while no notable event is near. A large or a stalled MapReduce job plays faster. */
+export function basePace({ job, nodes }: Pick<Frame, "job" | "nodes">): number {
   if (job === null || job.phase === "done" || job.phase === "failed") return CALM;
-  return job.phase === "loading" || job.maps.length + job.reduces.length > FEW_TASKS ? JOB : CALM;
+  if (job.phase === "loading") return JOB;
+  const tasks = job.phase === "map" ? job.maps : job.reduces;
+  const isUp = (id: NodeId | null) => id !== null && nodes[id]?.status === "up";
+  const open = tasks.filter(({ state }) => state !== "done");
+  const isStalled =
+    open.length > 0 && open.every(({ state, worker, backup }) => state === "running" && !isUp(worker) && !isUp(backup));
+  if (isStalled) return STALLED_JOB;
+  return job.maps.length + job.reduces.length > FEW_TASKS ? JOB : CALM;
 }
 
 /**

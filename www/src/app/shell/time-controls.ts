@@ -2,7 +2,6 @@
 
 import { html, nothing } from "lit";
 import type { Control } from "../../model/parts.js";
-import { isNarrow } from "../../ui/dom/dom.js";
 import type { Theme } from "../../ui/style/palette.js";
 import type { Workspace } from "../workspace.js";
 import { drawHeal } from "./faults.js";
@@ -12,13 +11,13 @@ import "../../features/timeline/timeline.js";
 const ONLY_PLAY: ReadonlySet<Control> = new Set();
 
 export function drawTime(workspace: Workspace, theme: Theme) {
-  const { connection, parts, panels, isHome, system } = workspace;
+  const { connection, parts, panels, selection, isHome, system } = workspace;
   const lanes = system === "kv" ? "clients" : "servers";
   return html`<sb-time-bar .connection=${connection} .view=${panels.view} .controls=${isHome ? ONLY_PLAY : parts.controls} .lanes=${lanes}>${drawHeal(workspace)}</sb-time-bar>
     ${
       parts.controls.has("timeline")
         ? html`<sb-timeline role="region" aria-label="Timeline" .connection=${connection} .view=${panels.view} .theme=${theme}
-            .shows=${isHome || isNarrow() ? "slider" : "lanes"}></sb-timeline>`
+            .lanes=${lanes} .followed=${selection.followed} ?bare=${isHome}></sb-timeline>`
         : nothing
     }`;
 }

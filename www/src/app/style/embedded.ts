@@ -15,7 +15,6 @@ export const embeddedStyle = css`
   }
   :host([embedded]) .layout {
     --column: clamp(280px, 42cqw, 460px);
-    --time: auto;
     grid-template: "side main" minmax(0, 1fr) "time time" auto / auto minmax(0, 1fr);
     border: 1px solid var(--line);
     border-radius: var(--radius, 10px);
@@ -31,10 +30,6 @@ export const embeddedStyle = css`
   }
   kbd {
     display: none;
-  }
-  sb-timeline {
-    flex: none;
-    height: 120px;
   }
   /* The parts give the column its width, so that it disappears with a story that its author hides. */
   .side {

@@ -16,8 +16,6 @@ export const workspaceStyle = css`
   }
   .layout {
     --column: 340px;
-    /* The height of the footer. It is the same in every place, so that the time controls never move. */
-    --time: 168px;
     /* The links to the views are above the pictures, which need to keep no room for them. */
     --scenes-width: 0px;
     display: grid;
@@ -97,18 +95,12 @@ export const workspaceStyle = css`
     display: flex;
     flex-direction: column;
     min-width: 0;
-    height: var(--time);
     border-top: 1px solid var(--line);
     background: var(--card);
-  }
-  sb-timeline {
-    flex: 1;
-    min-height: 0;
   }
 
   :host([home]) .layout {
     --column: clamp(380px, 42cqw, 600px);
-    --time: 84px;
   }
   :host([home]) .picture {
     margin: 24px 24px 0 0;
@@ -124,11 +116,6 @@ export const workspaceStyle = css`
     text-wrap: balance;
   }
 
-  @media (max-height: 560px) {
-    .layout {
-      --time: 96px;
-    }
-  }
   @container (max-width: 1100px) {
     .layout {
       --column: 310px;
@@ -139,7 +126,6 @@ export const workspaceStyle = css`
   }
   @container (max-width: 820px) {
     .layout {
-      --time: 96px;
       grid-template: "main" minmax(0, 62fr) "side" minmax(0, 38fr) "time" auto / minmax(0, 1fr);
     }
     /* A lesson needs more room for its words. */

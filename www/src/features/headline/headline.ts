@@ -16,6 +16,7 @@ interface Told extends Headline, Sentence {
   readonly hint: string;
 }
 
+const DECISIVE = ["violation", "decisive"];
 const STARTING: Told = { text: "The cluster is starting.", hint: "", step: null, section: null, isDecisive: false };
 
 @customElement("sb-headline")
@@ -58,7 +59,7 @@ export class HeadlineBox extends Styled {
       connection.playing && view.now >= this.#shownAt && context.every((one, i) => one === this.#context[i]);
     const current: Told = this.instead
       ? { ...this.instead, section: null, isDecisive: true }
-      : { ...headline(view), hint: frame.hint, isDecisive: frame.headlineStep !== null };
+      : { ...headline(view), hint: frame.hint, isDecisive: DECISIVE.includes(frame.headlineKind) };
     this.#held = hold(playsOn ? this.#held : null, current, performance.now());
     this.#context = context;
     this.#shownAt = view.now;
@@ -88,7 +89,7 @@ export class HeadlineBox extends Styled {
     if (notice?.kind === "failure") return html`<span class="broken" role="alert">${notice.text}</span> ${warning}`;
     if (isBroken) return html`<span class=${this.instead ? "" : "broken"}>${hint}</span> ${warning}`;
     // In a story the hint could give away the answer to a question.
-    return html`${warning} ${story || this.embedded ? nothing : hint}`;
+    return html`${warning} ${story || this.embedded ? nothing : html`<span>${hint}</span>`}`;
   }
 
   protected override updated() {

@@ -29,13 +29,15 @@ export const headlineStyle = css`
   p {
     display: flex;
     align-items: end;
-    gap: 8px;
     margin: 0;
     line-height: 20px;
     color: var(--soft);
   }
   .hint {
     -webkit-line-clamp: 1;
+  }
+  .hint > span {
+    margin-right: 8px;
   }
   :host([short]) .hint {
     -webkit-line-clamp: 2;

@@ -1,13 +1,14 @@
 // A chart under the timeline: how many answers clients receive over time, and how long they wait for them, with the faults marked.
 
-import { span } from "@splitbrain/shared/format.js";
+import { sentence, span } from "@splitbrain/shared/format.js";
 import { css, html, LitElement } from "lit";
 import { customElement, property, query } from "lit/decorators.js";
 import type { Connection } from "../../engine/connection.js";
+import { MarkIndex } from "../../model/mark-index.js";
 import type { View } from "../../model/view.js";
 import { blank, FONT } from "../../ui/dom/canvas.js";
 import { plain, type Theme } from "../../ui/style/palette.js";
-import { type Scale, xOf } from "./scale.js";
+import { forVisible, type Scale, xOf } from "./scale.js";
 import { inWords, rates } from "./served.js";
 
 /** The heights of the two parts, in pixels. */
@@ -20,11 +21,19 @@ export class Clients extends LitElement {
   static override styles = css`
     :host {
       display: block;
-      height: 70px;
     }
     canvas {
+      display: block;
       width: 100%;
-      height: 100%;
+      height: 70px;
+    }
+    p {
+      height: 22px;
+      margin: 0 0 0 10px;
+      overflow: hidden;
+      text-align: center;
+      font-size: 12px;
+      color: var(--soft);
     }
   `;
 
@@ -41,20 +50,22 @@ export class Clients extends LitElement {
   }
 
   /** Asks the engine to include the clients' response times (`service`) in each view, and fetches a view that has them. */
-  protected override firstUpdated() {
+  override connectedCallback() {
+    super.connectedCallback();
     this.connection.service = true;
     void this.connection.refresh();
   }
 
   override render() {
     const { service } = this.view;
-    return html`<canvas role="img" aria-label="Answers to clients over time: ${service ? inWords(service) : "not known yet"}"></canvas>`;
+    return html`<canvas role="img" aria-label="Answers to clients over time: ${service ? inWords(service) : "not known yet"}"></canvas>
+      <p aria-hidden="true">${service ? sentence(inWords(service)) : ""}</p>`;
   }
 
   /** Paints the chart: for each period the longest and the average wait above, the rate of answers below, and a line at each fault. */
   protected override updated() {
     const { canvas, view, scale, theme } = this;
-    const { width, height } = this.getBoundingClientRect();
+    const { width, height } = canvas?.getBoundingClientRect() ?? { width: 0, height: 0 };
     const ink = canvas && width > 0 ? blank(canvas, width, height) : null;
     const { service, now } = view;
     if (!ink || !service) return;
@@ -65,9 +76,15 @@ export class Clients extends LitElement {
 
     ink.fillStyle = plain("hold", theme);
     ink.globalAlpha = 0.5;
-    for (const mark of view.marks) {
-      if (mark.kind === "fault" && mark.at <= now) ink.fillRect(xOf(scale, mark.at) - 0.5, 0, 1, height);
-    }
+    forVisible(
+      MarkIndex.of(view.marks).ofKind("fault"),
+      ({ at }) => at,
+      scale,
+      1,
+      ({ at }, x) => {
+        if (at <= now) ink.fillRect(x - 0.5, 0, 1, height);
+      },
+    );
 
     const longestWait = Math.max(1, ...service.longest);
     /** The y for a wait of this length; the longest wait is at the top. */
@@ -98,7 +115,7 @@ export class Clients extends LitElement {
     ink.textAlign = "right";
     ink.textBaseline = "middle";
     /** Writes a text left of the chart, at the height `at`. */
-    const label = (text: string, at: number) => ink.fillText(text, scale.left - 12, at, scale.left - 14);
+    const label = (text: string, at: number) => ink.fillText(text, scale.left - 4, at, scale.left - 8);
     label("wait", WAITS / 2 + 7);
     label("answers", bottom - ANSWERS / 2 + 6);
     label(service.answers.length > 0 ? `≤ ${span(longestWait)}` : "", WAITS / 2 - 7);

@@ -1,195 +1,214 @@
-// Draws the timeline: the role and term of each server, commits, faults, violations, branches, and the time that the page shows.
+// Paints the timeline: the lanes with their names, the marks of faults and violations, branches, the axis, and the time that the page shows.
 
-import { seconds, tickLabel, ticks } from "@splitbrain/shared/format.js";
-import type { Branch, Mark } from "splitbrain";
-import { lanesOf } from "../../model/lanes.js";
+import { seconds, span, tickLabel, ticks } from "@splitbrain/shared/format.js";
+import type { Mark } from "splitbrain";
 import { blank, FONT } from "../../ui/dom/canvas.js";
-import { edge, fill, type PLAIN, plain, type Theme } from "../../ui/style/palette.js";
-import { type Scale, type Track, xOf } from "./scale.js";
+import { plain } from "../../ui/style/palette.js";
+import { drawBars, drawRoles } from "./draw-lanes.js";
+import { BARE, isWindowed, laneMiddle, type Picture } from "./picture.js";
+import { forVisible, xOf } from "./scale.js";
 
-export interface Picture {
-  readonly width: number;
-  readonly height: number;
-  readonly scale: Scale;
-  readonly servers: readonly string[];
-  readonly marks: readonly Mark[];
-  readonly track: Track;
-  readonly branches: readonly Branch[];
-  readonly now: number;
-  /** The furthest time that this branch has reached. */
-  readonly known: number;
-  /** Why the rest of the axis is hidden; null if it is not. */
-  readonly hidden: string | null;
-  /** Whether it marks achievements. */
-  readonly feats: boolean;
-  readonly theme: Theme;
-}
+type Ink = CanvasRenderingContext2D;
 
-const MARKS_HEIGHT = 13;
-const AXIS_HEIGHT = 16;
-/** The height that the name of a server needs. */
-const NAME = 9;
-/** The thickness of a lane in each role, as a part of the lane's height. */
-const THICKNESS = { leader: 0.6, candidate: 0.38, follower: 0.24 };
+/** The height that the name of a lane needs. */
+const NAME_HEIGHT = 9;
+/** The width that the label of a fault's bar may take beside it. */
+const FAULT_LABEL_WIDTH = 120;
+const SMALL_FONT = `11px ${FONT}`;
 
 export function drawTimeline(canvas: HTMLCanvasElement, picture: Picture): void {
-  const { width, height, theme } = picture;
-  const ink = blank(canvas, width, height);
+  const ink = blank(canvas, picture.width, picture.rows.height);
   if (!ink) return;
-  ink.font = `11px ${FONT}`;
   ink.textBaseline = "middle";
-
-  const marks = marksAboveLanes(picture);
-  // The track is the fault bars, which another element draws over the top of the canvas.
-  const top = picture.track.height + (marks.length > 0 || picture.track.height === 0 ? MARKS_HEIGHT : 0) + 4;
-  const laneHeight = Math.max(2, Math.min(17, (height - top - AXIS_HEIGHT) / Math.max(1, picture.servers.length)));
-  drawLanes(ink, picture, top, laneHeight);
-  drawCommits(ink, picture, top, laneHeight);
-  drawMarks(ink, picture, marks, top - 6);
-  drawBranches(ink, picture, top + laneHeight * picture.servers.length - 6);
-  if (picture.hidden) drawHidden(ink, picture, height - AXIS_HEIGHT);
-  drawAxis(ink, picture, height - AXIS_HEIGHT / 2);
-
-  const x = xOf(picture.scale, picture.now);
-  ink.fillStyle = plain("accent", theme);
-  ink.fillRect(x - 1, 2, 2, height - AXIS_HEIGHT - 2);
-}
-
-/** Draws a lane for each server from pixel `top` down. The thickness shows its Raft role, the colour its term, and dots a crash. */
-function drawLanes(ink: CanvasRenderingContext2D, picture: Picture, top: number, laneHeight: number): void {
-  const { scale, theme } = picture;
-  // In lower lanes only every second or third server is named.
-  const nameEvery = Math.ceil(NAME / laneHeight);
-  lanesOf(picture.marks, picture.servers.length).forEach((lane, i) => {
-    const y = top + laneHeight * (i + 0.5);
-    ink.globalAlpha = 1;
-    ink.textAlign = "right";
-    ink.fillStyle = plain("soft", theme);
-    if (i % nameEvery === 0) ink.fillText(picture.servers[i] ?? "", scale.left - 12, y);
-    for (const stretch of lane) {
-      const from = xOf(scale, stretch.from);
-      const to = xOf(scale, stretch.to ?? picture.known);
-      const size = Math.max(0.8, to - from);
-      if (stretch.role === "down") {
-        ink.globalAlpha = 1;
-        ink.fillStyle = plain("faint", theme);
-        for (let x = from; x < to; x += 6) ink.fillRect(x, y - 0.5, Math.min(2, to - x), 1);
-        continue;
-      }
-      const thickness = laneHeight * THICKNESS[stretch.role];
-      ink.globalAlpha = stretch.role === "follower" ? 0.55 : 1;
-      ink.fillStyle = (stretch.role === "leader" ? fill : edge)(stretch.term, theme);
-      ink.beginPath();
-      ink.roundRect(from, y - thickness / 2, size, thickness, Math.min(2, size / 2));
-      ink.fill();
-    }
-  });
-  ink.globalAlpha = 1;
-}
-
-/** Draws each commit as a tick on the lane of the leader that made it. The lanes begin at pixel `top`. */
-function drawCommits(ink: CanvasRenderingContext2D, picture: Picture, top: number, laneHeight: number): void {
-  const { scale, theme } = picture;
-  ink.fillStyle = plain("ink", theme);
-  let last = -10;
-  for (const mark of picture.marks) {
-    if (mark.kind !== "commit" || mark.node === null) continue;
-    const x = xOf(scale, mark.at);
-    // Ticks less than three pixels apart are left out: they would only make a solid bar.
-    if (x - last < 3) continue;
-    ink.fillRect(x - 0.7, top + laneHeight * mark.node, 1.4, laneHeight * 0.35);
-    last = x;
+  drawAxis(ink, picture);
+  if (picture.rows.height >= BARE) {
+    drawNames(ink, picture);
+    if (picture.kind === "servers") drawRoles(ink, picture);
+    else drawBars(ink, picture);
+    ink.font = SMALL_FONT;
+    drawMarks(ink, picture);
+    drawBranches(ink, picture);
+    drawFuture(ink, picture);
   }
+  if (isWindowed(picture)) drawOverview(ink, picture);
+  drawPresent(ink, picture);
 }
 
-/** The marks above the lanes. */
-const COLOURS: Partial<Record<Mark["kind"], keyof typeof PLAIN>> = {
-  fault: "hold",
-  violation: "broken",
-  job: "accent",
-  feat: "good",
-};
-
-/** Returns the events to mark above the lanes. Faults that have a bar in the fault track are left out. */
-const marksAboveLanes = ({ marks, feats, track }: Picture): Mark[] =>
-  marks.filter(
-    ({ kind, at }) => kind in COLOURS && (kind !== "feat" || feats) && (kind !== "fault" || !track.times.includes(at)),
-  );
-
-/** Draws symbols at pixel `y`: a triangle for a fault, a square for a violation, a dot for a job, a star for an achievement. */
-function drawMarks(ink: CanvasRenderingContext2D, picture: Picture, marks: readonly Mark[], y: number): void {
-  const { scale, theme } = picture;
+/** Writes the name of each lane, and draws its line. In low lanes only every second or third is named. */
+function drawNames(ink: Ink, picture: Picture): void {
+  const { nodes, rows, scale, theme } = picture;
+  const nameEvery = Math.ceil(NAME_HEIGHT / rows.laneHeight);
+  const x = scale.left < 50 ? 10 : 18;
   ink.textAlign = "left";
-  marks.forEach((mark, i) => {
-    const x = xOf(scale, mark.at);
-    ink.fillStyle = plain(COLOURS[mark.kind] ?? "hold", theme);
-    ink.beginPath();
-    if (mark.kind === "violation") {
-      ink.rect(x - 4, y - 4, 8, 8);
-    } else if (mark.kind === "job") {
-      ink.arc(x, y, 3.5, 0, 2 * Math.PI);
-    } else if (mark.kind === "feat") {
-      ink.fillText("★", x - 5, y + 0.5);
-    } else {
-      ink.moveTo(x, y - 4);
-      ink.lineTo(x + 4.5, y + 4);
-      ink.lineTo(x - 4.5, y + 4);
-    }
-    ink.fill();
-    // The text of a mark is drawn only if it fits before the next mark and the edge.
-    const next = marks[i + 1];
-    const room = (next ? Math.min(xOf(scale, next.at) - 6, scale.edge) : scale.edge) - (x + 8);
-    const words = mark.label;
-    if (ink.measureText(words).width < room) ink.fillText(words, x + 8, y + 0.5);
+  ink.font = `600 ${rows.laneHeight < 12 ? 9.5 : rows.laneHeight < 18 ? 11 : 12}px ${FONT}`;
+  nodes.forEach(({ name }, lane) => {
+    const y = laneMiddle(picture, lane);
+    ink.fillStyle = plain("ink", theme);
+    if (lane % nameEvery === 0) ink.fillText(name, x, y + 0.5, scale.left - x - 4);
+    ink.fillStyle = plain("line", theme);
+    ink.fillRect(scale.left, Math.floor(y), scale.right - scale.left, 1);
+  });
+  ink.font = scale.left < 50 ? `9.5px ${FONT}` : SMALL_FONT;
+  ink.fillStyle = plain("soft", theme);
+  ink.fillText("faults", x, rows.faultsTop + rows.faultHeight / 2 + 0.5);
+}
+
+const SIGNS = {
+  violation: ["✕", "broken"],
+  fault: ["▲", "hold"],
+  job: ["●", "soft"],
+  feat: ["★", "good"],
+} as const;
+
+/** Draws a sign in the lane of faults for each event that has no bar there, with its label if that has room. */
+function drawMarks(ink: Ink, picture: Picture): void {
+  const { scale, rows, theme, faults } = picture;
+  const y = rows.faultsTop + rows.faultHeight / 2 + 0.5;
+  const withBar = new Set(faults.flatMap(({ from, to }) => [from, to]));
+  const signs: { mark: Mark; x: number; kind: keyof typeof SIGNS }[] = [];
+  for (const kind of Object.keys(SIGNS) as (keyof typeof SIGNS)[]) {
+    if (kind === "feat" && !picture.showsAchievements) continue;
+    forVisible(picture.marks.ofKind(kind), timeOf, scale, 6, (mark, x) => {
+      if (kind !== "fault" || !withBar.has(mark.at)) signs.push({ mark, x, kind });
+    });
+  }
+  signs.sort((a, b) => a.x - b.x);
+  const bars = faults
+    .filter(({ from, to }) => from <= scale.end && (to ?? scale.end) >= scale.start)
+    .map(({ from, to }) => {
+      const [left, right] = [xOf(scale, from), xOf(scale, to ?? picture.known)];
+      return { left, right: right - left < FAULT_LABEL_WIDTH ? right + FAULT_LABEL_WIDTH : right };
+    });
+  const edge = picture.hidden ? xOf(scale, picture.known) : scale.right;
+  signs.forEach(({ mark, x, kind }, i) => {
+    const [sign, colour] = SIGNS[kind];
+    ink.fillStyle = plain(colour, theme);
+    if (kind === "violation") ink.fillRect(x - 1, 0, 2, rows.faultsTop);
+    const end = Math.min(edge, (signs[i + 1]?.x ?? edge) - 6, ...bars.map((bar) => (bar.right > x ? bar.left : edge)));
+    ink.textAlign = "center";
+    // Where a fault's bar is in the way, the sign stands on the axis.
+    const isCovered = bars.some((bar) => bar.left < x + 5 && x < bar.right);
+    ink.strokeStyle = plain("card", theme);
+    ink.lineWidth = 4;
+    ink.strokeText(sign, x, isCovered ? rows.axis : y);
+    ink.fillText(sign, x, isCovered ? rows.axis : y);
+    ink.textAlign = "left";
+    if (x + 8 + ink.measureText(mark.label).width < end) ink.fillText(mark.label, x + 8, y);
   });
 }
 
-function drawBranches(ink: CanvasRenderingContext2D, picture: Picture, y: number): void {
-  const { scale, theme } = picture;
-  ink.strokeStyle = plain("faint", theme);
-  ink.fillStyle = plain("soft", theme);
-  ink.lineWidth = 1.4;
-  ink.setLineDash([4, 4]);
-  for (const branch of picture.branches) {
-    if (branch.current || !branch.forkedAt) continue;
-    const from = xOf(scale, branch.forkedAt.at);
-    const to = Math.min(scale.right, Math.max(from + 24, xOf(scale, branch.end.at)));
+const timeOf = ({ at }: Mark) => at;
+
+/** Draws each other branch as a dashed line that leaves the axis where it was forked. */
+function drawBranches(ink: Ink, { scale, rows, theme, branches }: Picture): void {
+  ink.strokeStyle = plain("soft", theme);
+  ink.lineWidth = 1;
+  ink.setLineDash([3, 3]);
+  for (const { current, forkedAt, end } of branches) {
+    if (current || !forkedAt || forkedAt.at < scale.start || forkedAt.at > scale.end) continue;
+    const from = xOf(scale, forkedAt.at);
     ink.beginPath();
-    ink.moveTo(from, y - 8);
-    ink.bezierCurveTo(from + 8, y + 6, from + 14, y + 6, from + 24, y + 6);
-    ink.lineTo(to, y + 6);
+    ink.moveTo(from, rows.axis);
+    ink.lineTo(from + 6, rows.axis - 3.5);
+    ink.lineTo(Math.min(scale.right, Math.max(from + 24, xOf(scale, end.at))), rows.axis - 3.5);
     ink.stroke();
   }
   ink.setLineDash([]);
 }
 
-/** Shades the part of the timeline that an open story has not reached yet, down to pixel `bottom`, and writes the reason in it. */
-function drawHidden(ink: CanvasRenderingContext2D, picture: Picture, bottom: number): void {
-  const { scale, theme, known, hidden } = picture;
-  const from = xOf(scale, known) + 4;
-  if (from >= scale.right) return;
+/** Fades what comes after the time shown. Covers the part that an open story has not reached, and writes the reason on it. */
+function drawFuture(ink: Ink, { scale, rows, theme, now, known, hidden }: Picture): void {
+  const here = xOf(scale, now);
+  if (now < known) {
+    ink.fillStyle = plain("card", theme);
+    ink.globalAlpha = 0.5;
+    ink.fillRect(here, 0, scale.right - here, rows.faultsTop);
+    ink.globalAlpha = 1;
+  }
+  const from = xOf(scale, known) + 6;
+  if (!hidden || from >= scale.right || scale.end < known) return;
   ink.fillStyle = plain("sunk", theme);
   ink.beginPath();
-  ink.roundRect(from, 4, scale.right - from, bottom - 8, 6);
+  ink.roundRect(from, 1, scale.right - from, rows.axis - 5, 6);
   ink.fill();
   ink.fillStyle = plain("soft", theme);
   ink.textAlign = "center";
-  if (hidden && ink.measureText(hidden).width < scale.right - from - 16)
-    ink.fillText(hidden, (from + scale.right) / 2, bottom / 2);
+  if (ink.measureText(hidden).width < scale.right - from - 16)
+    ink.fillText(hidden, (from + scale.right) / 2, rows.axis / 2 - 1);
 }
 
-function drawAxis(ink: CanvasRenderingContext2D, picture: Picture, y: number): void {
-  const { scale, theme, now } = picture;
-  ink.fillStyle = plain("soft", theme);
+/** A gap of the scale with fewer pixels for a microsecond than this is drawn as a break in the axis. */
+const BREAK_SLOPE = 0.4 / 1_000;
+
+/** Draws the axis as the track of a slider. A compressed axis is labelled at its knots, and dotted where it leaves time out. */
+function drawAxis(ink: Ink, picture: Picture): void {
+  const { scale, rows, theme, now } = picture;
   const here = xOf(scale, now);
-  for (const at of ticks(0, scale.end, (scale.right - scale.left) / 110)) {
-    const x = xOf(scale, at);
-    if (Math.abs(x - here) < 56) continue;
-    ink.textAlign = at === 0 ? "left" : "center";
-    ink.fillText(tickLabel(at, scale.end), x, y);
+  const isCompressed = scale !== picture.whole;
+  ink.fillStyle = plain("line", theme);
+  ink.fillRect(scale.left, rows.axis - 1.5, scale.right - scale.left, 3);
+  ink.fillStyle = plain("accent", theme);
+  ink.fillRect(scale.left, rows.axis - 1.5, here - scale.left, 3);
+  if (isCompressed && picture.kind === "clients") {
+    ink.fillStyle = plain("card", theme);
+    scale.xs.forEach((x, i) => {
+      const [to = x, from = 0, until = 0] = [scale.xs[i + 1], scale.times[i], scale.times[i + 1]];
+      if (to - x >= (until - from) * BREAK_SLOPE) return;
+      for (let gap = x + 4; gap < to - 4; gap += 6) ink.fillRect(gap, rows.axis - 2, 3, 4);
+    });
   }
-  ink.fillStyle = plain("ink", theme);
-  ink.font = `600 ${ink.font}`;
+  // On a phone the overview takes the place of the labels.
+  if (isWindowed(picture) && rows.height - rows.axis < 20) return;
+  ink.fillStyle = plain("soft", theme);
+  ink.font = `10px ${FONT}`;
+  let free = 0;
+  for (const at of isCompressed ? scale.times : ticks(0, scale.end, (scale.right - scale.left) / 100)) {
+    const x = xOf(scale, at);
+    if (Math.abs(x - Math.min(here, scale.right - 24)) < 54 || x < free || x > scale.right - 16) continue;
+    ink.textAlign = x === scale.left ? "left" : "center";
+    ink.fillText(
+      !isCompressed ? tickLabel(at, scale.end) : at < 1e6 ? (at ? span(at) : "0") : seconds(at),
+      x,
+      rows.axis + 10,
+    );
+    free = isCompressed ? x + 90 : 0;
+  }
+}
+
+/** Draws the whole run as a thin strip, like a scroll bar: its commits, its faults, and the part that the lanes show. */
+function drawOverview(ink: Ink, { whole, scale, rows, theme, marks, known }: Picture): void {
+  const top = rows.height - 6;
+  ink.fillStyle = plain("line", theme);
+  ink.fillRect(whole.left, top + 1, xOf(whole, known) - whole.left, 3);
+  for (const [kind, colour] of [
+    ["commit", "faint"],
+    ["fault", "hold"],
+    ["violation", "broken"],
+  ] as const) {
+    ink.fillStyle = plain(colour, theme);
+    forVisible(marks.ofKind(kind), timeOf, whole, 2, (_, x) => ink.fillRect(x - 1, top + 1, 2, 3));
+  }
+  const from = xOf(whole, scale.start);
+  ink.fillStyle = plain("accent", theme);
+  ink.beginPath();
+  ink.roundRect(from, top, Math.max(8, xOf(whole, scale.end) - from), 5, 2.5);
+  ink.fill();
+}
+
+/** Draws the time shown as a line through the lanes, with the slider's thumb on the axis. */
+function drawPresent(ink: Ink, picture: Picture): void {
+  const { scale, rows, theme, now } = picture;
+  const x = xOf(scale, now);
+  ink.fillStyle = plain("accent", theme);
+  if (rows.height >= BARE) ink.fillRect(x - 1, 0, 2, rows.axis);
+  ink.font = `600 10px ${FONT}`;
+  const text = seconds(now);
+  const width = ink.measureText(text).width + 12;
+  const left = Math.max(scale.left - 8, Math.min(x - width / 2, picture.width - width));
+  ink.beginPath();
+  ink.roundRect(left, rows.axis - 3, width, 14, 7);
+  ink.fill();
+  ink.fillStyle = plain("on-accent", theme);
   ink.textAlign = "center";
-  ink.fillText(seconds(now), Math.min(Math.max(here, scale.left + 24), scale.right - 24), y);
+  ink.fillText(text, left + width / 2, rows.axis + 4.5);
 }

@@ -1,8 +1,8 @@
-// The faults of the run as bars above the timeline. A bar can be moved, ended at another time or removed; then the run diverges from
+// The faults of the run as bars in the timeline. A bar can be moved, ended at another time or removed; then the run diverges from
 // there, as a new branch.
 
 import { count, seconds, span } from "@splitbrain/shared/format.js";
-import { css, html, LitElement, nothing, type PropertyValues } from "lit";
+import { html, LitElement, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Micros } from "splitbrain";
 import type { Connection } from "../../engine/connection.js";
@@ -11,15 +11,20 @@ import { FONT } from "../../ui/dom/canvas.js";
 import { send } from "../../ui/dom/dom.js";
 import { textWidth } from "../../ui/dom/measure.js";
 import { controls } from "../../ui/style/controls.js";
+import type { Span } from "./compress.js";
+import { faultTrackStyle } from "./fault-track-style.js";
 import { type FaultTimes, moved, type Period, periods, type Recorded } from "./periods.js";
+import type { Rows } from "./picture.js";
 import { packed, type Row } from "./rows.js";
-import { furthest, type Scale, type Track, xOf } from "./scale.js";
+import { furthest, type Scale, timeAt, xOf } from "./scale.js";
 
 /** The end of a bar that can be dragged on its own, in pixels. A finger needs more. */
 const GRIP = 9;
 const FINGER = 20;
 /** A shorter drag is a click, in pixels. */
 const CLICK = 4;
+/** An arrow key moves a bar this far. */
+const KEY_PIXELS = 6;
 /** After the last arrow key the run changes, in milliseconds. */
 const KEY_PAUSE_MS = 700;
 
@@ -33,100 +38,21 @@ interface Drag {
   readonly x: number;
 }
 
+/** What the fault track tells the timeline: the number of rows that it needs, and the times of its bars. */
+export interface Track {
+  readonly rows: number;
+  readonly faults: readonly Span[];
+}
+
 @customElement("sb-fault-track")
 export class FaultTrack extends LitElement {
-  static override styles = [
-    controls,
-    css`
-      :host {
-        --row: 15px;
-        position: absolute;
-        inset: 0 0 auto;
-        z-index: 1;
-      }
-      .fault {
-        position: absolute;
-        display: flex;
-        align-items: center;
-        white-space: nowrap;
-        min-width: 7px;
-        height: calc(var(--row) - 1px);
-        padding: 0 0 0 5px;
-        font-size: 10.5px;
-        line-height: 1;
-        border: 1px solid var(--hold);
-        border-left-width: 3px;
-        border-radius: 3px;
-        background: color-mix(in oklab, var(--hold), var(--card) 82%);
-        color: var(--ink);
-        touch-action: none;
-        cursor: grab;
-      }
-      /* A bar is as long as its fault and rather thin, so the pointer may miss it by a little. */
-      .fault::after {
-        content: "";
-        position: absolute;
-        inset: -3px -4px;
-      }
-      .fault:hover {
-        background: color-mix(in oklab, var(--hold), var(--card) 68%);
-        border-color: var(--hold);
-      }
-      .fault.open {
-        border-right-style: dashed;
-      }
-      .fault.drafted {
-        box-shadow: 0 2px 8px rgb(0 0 0 / 0.25);
-        z-index: 2;
-      }
-      .fault:focus-visible {
-        outline-offset: 1px;
-        z-index: 2;
-      }
-      .beside b {
-        position: absolute;
-        left: calc(100% + 4px);
-      }
-      .fault b {
-        font-weight: inherit;
-      }
-      .grip {
-        position: absolute;
-        inset: 0 -3px 0 auto;
-        width: 9px;
-        cursor: ew-resize;
-      }
-      .menu,
-      .tip {
-        position: absolute;
-        bottom: calc(100% + 6px);
-        z-index: 4;
-        padding: 6px 10px;
-        border-radius: 8px;
-        background: var(--card);
-        border: 1px solid var(--line);
-        box-shadow: 0 4px 16px rgb(0 0 0 / 0.16);
-        font-size: 12.5px;
-        white-space: nowrap;
-      }
-      .menu p {
-        margin: 0 0 6px;
-        white-space: normal;
-      }
-      @container (max-width: 760px) {
-        :host {
-          --row: 28px;
-        }
-        .fault::after {
-          inset: -8px;
-        }
-      }
-    `,
-  ];
+  static override styles = [controls, faultTrackStyle];
 
   @property({ attribute: false }) connection!: Connection;
   @property({ attribute: false }) view!: View;
   @property({ attribute: false }) scale!: Scale;
+  /** Where the bars may be. No label goes beyond the pixel `edge`, where a story hides what comes. */
+  @property({ attribute: false }) room!: { readonly rows: Rows; readonly edge: number; readonly maxRows: number };
   /** Where the bar that is being moved would go. */
   @state() private draft: { readonly period: Period; readonly to: Exclude<FaultTimes, null> } | null = null;
   @state() private drag: Drag | null = null;
@@ -139,8 +65,18 @@ export class FaultTrack extends LitElement {
   #lastTrackJson = "";
   #timer: ReturnType<typeof setTimeout> | undefined;
 
+  /** The faults that the scale has room for, and their places. */
+  #periods: Period[] = [];
+  #rows: Row[] = [];
+
+  protected override willUpdate() {
+    const { scale } = this;
+    this.#periods = this.#allPeriods.filter(({ at, until }) => at <= scale.end && (until ?? scale.end) >= scale.start);
+    this.#rows = packed(this.#periods, scale, furthest(this.view), this.room, widthOf);
+  }
+
   /** The faults that have begun by the furthest moment of this branch. The list is cached until the saved run or that moment changes it. */
-  get #periods(): Period[] {
+  get #allPeriods(): Period[] {
     const { frame, config } = this.view;
     const script = this.connection.recorded;
     if (script !== null && script !== this.#actionCache.script)
@@ -160,8 +96,7 @@ export class FaultTrack extends LitElement {
   /** Draws a bar for each fault, and the tooltip or menu. `updated` gives the bars their positions. */
   override render() {
     const list = this.#periods;
-    // Gives each bar a row and a place for its label, so that they do not overlap.
-    const rows = packed(list, this.scale, furthest(this.view), widthOf);
+    const rows = this.#rows;
     return html`<div role="group" aria-label="Faults">${list.map((one, i) => this.#drawBar(one, i, rows[i]?.name ?? null))}</div>${this.#tipOrMenu()}`;
   }
 
@@ -183,7 +118,7 @@ export class FaultTrack extends LitElement {
   }
 
   get #focused(): number {
-    return Math.min(this.focused, this.#periodCache.list.length - 1);
+    return Math.min(this.focused, this.#periods.length - 1);
   }
 
   /** Draws a tooltip that says what moving the dragged bar would change, or else the open menu of the focused bar. */
@@ -202,14 +137,16 @@ export class FaultTrack extends LitElement {
   }
 
   /**
-   * Positions the bars in their rows, tells the timeline their height and times (`sb-track`) if those changed, and focuses a menu that has
+   * Positions the bars in their rows, tells the timeline their rows and times (`sb-track`) if those changed, and focuses a menu that has
    * just opened.
    */
   protected override updated(changed: PropertyValues) {
     const list = this.#periods;
-    const rows = packed(list, this.scale, furthest(this.view), widthOf);
+    const rows = this.#rows;
     const bars = this.renderRoot.querySelectorAll<HTMLElement>(".fault");
-    const rowHeight = (bars[0]?.offsetHeight ?? 0) + 1;
+    const { faultsTop, faultHeight: rowHeight } = this.room.rows;
+    this.style.top = `${faultsTop + 1}px`;
+    this.style.setProperty("--row", `${rowHeight}px`);
     bars.forEach((bar, i) => {
       const period = list[i];
       const { at, until } = (this.draft?.period === period && this.draft?.to) || (period ?? { at: 0, until: 0 });
@@ -218,8 +155,10 @@ export class FaultTrack extends LitElement {
       bar.style.width = `${xOf(this.scale, until ?? Math.max(furthest(this.view), at)) - left}px`;
       bar.style.top = `${(rows[i]?.row ?? 0) * rowHeight}px`;
     });
-    const height = rowHeight * Math.max(0, ...rows.map(({ row }) => row + 1));
-    const track = { height, times: list.flatMap(({ at, until }) => [at, until]) };
+    const track = {
+      rows: Math.max(0, ...rows.map(({ row }) => row + 1)),
+      faults: list.map(({ at, until }) => ({ from: at, to: until })),
+    };
     if (JSON.stringify(track) !== this.#lastTrackJson) {
       this.#lastTrackJson = JSON.stringify(track);
       this.dispatchEvent(new CustomEvent<Track>("sb-track", { detail: track }));
@@ -257,8 +196,14 @@ export class FaultTrack extends LitElement {
     const by = event.clientX - x;
     if (Math.abs(by) < CLICK && !this.draft) return;
     this.menu = false;
-    this.#previewMove(period, grabbed, (by * this.scale.end) / (this.scale.right - this.scale.left));
+    this.#previewMove(period, grabbed, this.#timeOfShift(period, grabbed, by));
   };
+
+  /** Returns the time by which a fault's start or end moves if it is dragged by `pixels`. */
+  #timeOfShift({ at, until }: Pick<Period, "at" | "until">, grabbed: Grabbed, pixels: number): Micros {
+    const x = xOf(this.scale, grabbed === "bar" ? at : (until ?? furthest(this.view)));
+    return timeAt(this.scale, x + pixels) - timeAt(this.scale, x);
+  }
 
   readonly #onPointerUp = () => {
     this.#wasDragged = this.drag !== null && this.draft !== null;
@@ -291,10 +236,11 @@ export class FaultTrack extends LitElement {
     const next = { ArrowUp: index - 1, ArrowDown: index + 1 }[event.key];
     if (direction) {
       const from = this.draft?.period === period ? this.draft.to : period;
+      const grabbed = event.shiftKey ? "end" : "bar";
       this.#previewMove(
         { ...period, ...from },
-        event.shiftKey ? "end" : "bar",
-        (direction * this.scale.end) / 200,
+        grabbed,
+        this.#timeOfShift(from, grabbed, direction * KEY_PIXELS),
         period,
       );
       clearTimeout(this.#timer);
@@ -346,7 +292,7 @@ export class FaultTrack extends LitElement {
    * the run. `from` differs from `period` when keys move a preview further. The run does not change yet.
    */
   #previewMove(from: Period, grabbed: Grabbed, by: Micros, period = from) {
-    const minDuration = this.scale.end / 500;
+    const minDuration = (this.scale.end - this.scale.start) / 500;
     const { at, until } = from;
     const end = furthest(this.view);
     if (grabbed === "end") {
@@ -397,6 +343,7 @@ export class FaultTrack extends LitElement {
     }
     this.#isChanging = false;
     this.draft = null;
+    await this.updateComplete;
     const at = to?.at;
     const movedIndex = this.#periods.findIndex((one) => one.at === at && one.text === period.text);
     this.#focusBar(Math.max(0, movedIndex));
@@ -420,7 +367,7 @@ const widths = new Map<string, number>();
 
 /** The width of a bar's text in pixels. */
 function widthOf(text: string): number {
-  const width = widths.get(text) ?? textWidth(text, `10.5px ${FONT}`);
+  const width = widths.get(text) ?? textWidth(text, `11px ${FONT}`);
   widths.set(text, width);
   return width;
 }

@@ -4,7 +4,6 @@ import type { Micros } from "splitbrain";
 import type { Period } from "./periods.js";
 import { type Scale, xOf } from "./scale.js";
 
-const MAX_ROWS = 3;
 /** The width of the shortest bar, in pixels. */
 const MIN_BAR_WIDTH = 9;
 
@@ -16,12 +15,14 @@ export interface Row {
 
 /**
  * Returns the row and the label's position for each bar, so that bars cover neither each other nor a label. `list` must be sorted by start,
- * and open bars last until `end`. If `MAX_ROWS` are not enough, bars overlap and covered labels are left out.
+ * and open bars last until `end`. No label goes beyond the pixel `edge`. If `maxRows` are not enough, bars overlap and covered labels
+ * are left out.
  */
 export function packed(
   list: readonly Pick<Period, "at" | "until" | "text">[],
   scale: Scale,
   end: Micros,
+  { edge, maxRows }: { edge: number; maxRows: number },
   widthOf: (text: string) => number,
 ): Row[] {
   /** Where the last bar of each row and its text end, and which bar that is. */
@@ -31,10 +32,10 @@ export function packed(
     const left = xOf(scale, at);
     const right = Math.max(left + MIN_BAR_WIDTH, xOf(scale, until ?? end));
     const labelWidth = widthOf(text) + 12;
-    const name = right - left >= labelWidth ? "within" : right + labelWidth <= scale.edge ? "beside" : null;
+    const name = right - left >= labelWidth ? "within" : right + labelWidth <= edge ? "beside" : null;
     // Take the first row that is free here, else a new row, else the row whose bars end first.
     let row = rows.findIndex(({ bar, text }) => Math.max(bar, text) <= left);
-    if (row < 0 && rows.length < MAX_ROWS) row = rows.push({ bar: 0, text: 0, last: i }) - 1;
+    if (row < 0 && rows.length < maxRows) row = rows.push({ bar: 0, text: 0, last: i }) - 1;
     if (row < 0) row = rows.findIndex(({ bar }) => bar === Math.min(...rows.map((one) => one.bar)));
     const chosenRow = rows[row];
     const previousBar = placed[chosenRow?.last ?? i];

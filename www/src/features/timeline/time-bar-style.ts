@@ -76,6 +76,9 @@ export const timeBarStyle = css`
   .speed {
     width: 102px;
   }
+  .branch {
+    width: 112px;
+  }
   .time {
     width: 84px;
     padding-right: 8px;
@@ -118,6 +121,9 @@ export const timeBarStyle = css`
   .verdict.broken {
     border-color: currentColor;
   }
+  .brief {
+    display: none;
+  }
   .words {
     overflow: hidden;
     text-overflow: ellipsis;
@@ -138,11 +144,15 @@ export const timeBarStyle = css`
       width: max(36px, var(--touch));
     }
     .speed {
-      width: 66px;
+      width: 56px;
     }
-    .speed .face {
+    .branch {
+      width: 44px;
+    }
+    .face {
       gap: 0;
-      padding: 0 3px 0 8px;
+      padding: 0 2px 0 6px;
+      font-size: 12.5px;
     }
     .face small,
     .jumps .choice {
@@ -156,7 +166,21 @@ export const timeBarStyle = css`
       display: none;
     }
     button.verdict {
-      font-size: 17px;
+      flex-direction: column;
+      gap: 0;
+      padding: 0 4px;
+      font-size: 14px;
+      line-height: 1.1;
+    }
+    .brief {
+      display: block;
+      max-width: 100%;
+      overflow: hidden;
+      text-overflow: ellipsis;
+      font-size: 11px;
+    }
+    .branch ~ .verdict .brief {
+      display: none;
     }
   }
   @container (max-width: 339px) {
@@ -164,10 +188,15 @@ export const timeBarStyle = css`
       display: none;
     }
   }
+  @container (max-width: 375px) {
+    .jumps:has(+ .branch) {
+      display: none;
+    }
+  }
   @media (max-width: 760px) {
     :host {
-      gap: 4px;
-      padding: 4px 8px 2px;
+      gap: 2px;
+      padding: 4px 6px 2px;
     }
   }
 `;

@@ -1,6 +1,6 @@
 // The controls of time: play, step, speed and jumps, with the verdict of the checks at the right. Each has a fixed width and never moves.
 
-import { seconds } from "@splitbrain/shared/format.js";
+import { cut, seconds } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Mark } from "splitbrain";
@@ -16,7 +16,19 @@ import { verdictOf } from "./verdict.js";
 
 /** What the jump buttons can go to, with the kinds of mark that count. */
 const GOALS = {
-  event: ["election", "leader", "commit", "fault", "violation", "job"],
+  event: [
+    "election",
+    "leader",
+    "commit",
+    "fault",
+    "violation",
+    "job",
+    "duplicate",
+    "install",
+    "retry",
+    "lost-reply",
+    "task-timeout",
+  ],
   election: ["election"],
   commit: ["commit"],
   fault: ["fault"],
@@ -58,7 +70,7 @@ export class TimeBar extends Styled {
     return html`<button class="primary play" title="${verb} (space)" ?disabled=${!view} @click=${() => connection.toggle()}>
         ${connection.playing ? ICONS.pause : ICONS.play}<span class="word">${verb}</span></button>
       ${controls.has("step") ? this.#drawSteps() : nothing} ${controls.has("speed") ? this.#drawSpeed() : nothing}
-      ${controls.has("timeline") ? html`<span class="time">${seconds(view?.now ?? 0)}</span>${this.#drawJumps()}` : nothing}
+      ${controls.has("timeline") ? html`<span class="time">${seconds(view?.now ?? 0)}</span>${this.#drawJumps()}${this.#drawBranches()}` : nothing}
       <slot></slot>
       ${controls.has("checks") && view ? this.#drawVerdict(view) : nothing}`;
   }
@@ -66,9 +78,11 @@ export class TimeBar extends Styled {
   /** The user may have changed a select since Lit last set it, so the element itself is compared. */
   protected override updated() {
     const { auto, notch } = this.connection;
-    const select = this.renderRoot.querySelector<HTMLSelectElement>(".speed select");
-    const value = auto ? "auto" : String(notch);
-    if (select && select.value !== value) select.value = value;
+    const values = { speed: auto ? "auto" : notch, branch: this.view?.frame.moment.branch };
+    for (const [name, value] of Object.entries(values)) {
+      const select = this.renderRoot.querySelector<HTMLSelectElement>(`.${name} select`);
+      if (select && select.value !== String(value)) select.value = String(value);
+    }
   }
 
   #drawSteps() {
@@ -109,6 +123,17 @@ export class TimeBar extends Styled {
       ${button(`Next ${goal}`, ICONS.next, 1)}</span>`;
   }
 
+  #drawBranches() {
+    const branches = this.view?.branches ?? [];
+    if (branches.length < 2) return nothing;
+    const options = branches.map(
+      ({ id, label }) => html`<option value=${id}>${cut(label || `branch ${id}`, 60)}</option>`,
+    );
+    return html`<span class="branch choice" title="An action in the past starts a new branch; the others are kept">
+      <span class="face" aria-hidden="true"><span><span class="word">Branch </span>${branches.findIndex(({ current }) => current) + 1}/${branches.length}</span>${ICONS.open}</span>
+      ${this.#drawSelect("Branch", options, (event) => void this.connection.switchBranch(Number(textOf(event))))}</span>`;
+  }
+
   /** After a choice with the mouse the page gets the focus back, so that Space plays or pauses. */
   #drawSelect(label: string, options: readonly unknown[], choose: (event: Event) => void) {
     const noteDevice = (event: Event) => {
@@ -122,13 +147,13 @@ export class TimeBar extends Styled {
   }
 
   #drawVerdict(view: View) {
-    const { text, tally, isBroken, violation } = verdictOf(view, this.lanes);
+    const { text, brief, tally, isBroken, violation } = verdictOf(view, this.lanes);
     const open = () => {
       if (violation) this.connection.goTo(violation.at, violation.step);
       send(this, "sb-tab", "checks");
     };
     return html`<button class="verdict ${isBroken ? "broken" : "good"}" aria-label="${text}. ${tally}"
       title="${tally}. ${isBroken ? "Go to the violation" : "Show the checks"}" @click=${open}>
-      <span aria-hidden="true">${isBroken ? "✕" : "✓"}</span><span class="words">${text}</span></button>`;
+      <span aria-hidden="true">${isBroken ? "✕" : "✓"}</span><span class="words">${text}</span><span class="brief">${brief}</span></button>`;
   }
 }

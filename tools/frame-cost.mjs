@@ -1,0 +1,70 @@
+// Measures what a frame of the page costs while five servers serve three busy clients, in the places Raft and Key/value. The figure is
+// CPU time of the main thread, so other work on the machine hardly changes it. At 60 frames a second, a frame has 16.7 ms.
+//
+//   CHROME=/path/to/chromium node tools/frame-cost.mjs [--json]
+
+import { chromium } from "playwright-core";
+import { serve } from "./serve.mjs";
+
+const PLACES = ["#raft", "#kv"];
+/** Frames that are played before the measurement, so that the code is compiled and the logs are full; and frames that are measured. */
+const WARM_UP = 200;
+const FRAMES = 400;
+/** The microseconds between two operations of a client. */
+const EVERY = 60_000;
+/** A tenth of real time, which is the automatic speed of a steady load. */
+const SPEED = 6;
+
+const server = await serve("www/dist", 0);
+const browser = await chromium.launch({ executablePath: process.env.CHROME, args: ["--no-sandbox"] });
+
+/** Runs in the page: starts the cluster and its load. */
+async function start({ connection }, { every, speed }) {
+  await connection.start({ servers: 5, clients: 3 });
+  for (const { id, kind } of connection.view.frame.nodes)
+    if (kind === "client") await connection.act({ do: "load", client: id, every, keys: 8, writes: 600 });
+  await connection.seek(connection.view.now + 3_000_000);
+  connection.setSpeed(speed);
+  connection.play();
+}
+
+/** Runs in the page: waits until the cluster has moved in `frames` animation frames. */
+async function play({ connection }, frames) {
+  for (let left = frames, now = connection.view.now; left > 0; now = connection.view.now) {
+    await new Promise(requestAnimationFrame);
+    if (connection.view.now !== now) left--;
+  }
+}
+
+/** Returns the milliseconds of one frame: in all, and in style and layout. */
+async function measure(place) {
+  const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, serviceWorkers: "block" });
+  const page = await context.newPage();
+  await page.goto(server.address + place);
+  await page.getByRole("slider", { name: "Time" }).waitFor();
+  const workspace = page.locator("sb-workspace");
+  await workspace.evaluate(start, { every: EVERY, speed: SPEED });
+  await workspace.evaluate(play, WARM_UP);
+  const session = await context.newCDPSession(page);
+  await session.send("Performance.enable", { timeDomain: "threadTicks" });
+  const read = async () =>
+    new Map((await session.send("Performance.getMetrics")).metrics.map((one) => [one.name, one.value]));
+  const before = await read();
+  await workspace.evaluate(play, FRAMES);
+  const after = await read();
+  await context.close();
+  const ms = (name) => ((after.get(name) - before.get(name)) * 1_000) / FRAMES;
+  return { all: ms("TaskDuration"), layout: ms("LayoutDuration") + ms("RecalcStyleDuration") };
+}
+
+try {
+  for (const place of PLACES) {
+    const { all, layout } = await measure(place);
+    const name = `a frame of five busy servers in ${place}, main thread`;
+    if (process.argv.includes("--json")) console.log(JSON.stringify({ name, value: all, unit: "ms", aim: "≤ 16.7" }));
+    else console.log(`${all.toFixed(1).padStart(6)} ms  ${name} (${layout.toFixed(1)} ms of style and layout)`);
+  }
+} finally {
+  await browser.close();
+  await server.close();
+}

@@ -1,0 +1,88 @@
+// Decides what the timeline's lanes show, asks the engine for it, and keeps the place of the window on the clients' operations.
+
+import type { Micros, Node } from "splitbrain";
+import type { Connection } from "../../engine/connection.js";
+import { bisect } from "../../model/bisect.js";
+import { MarkIndex } from "../../model/mark-index.js";
+import type { View } from "../../model/view.js";
+import { type Bar, type Known, knownAttempts, knownOperations, stillKnown } from "./bars.js";
+import { compress, pageStart, windowOf } from "./compress.js";
+import { furthest, type Scale } from "./scale.js";
+
+export interface Lanes {
+  readonly kind: "servers" | "clients" | "workers";
+  readonly nodes: readonly Node[];
+  readonly bars: readonly Bar[];
+  readonly scale: Scale;
+  /** The time up to which the lanes are known. */
+  readonly until: Micros;
+}
+
+/** Enough operations for two windows. */
+const OPERATIONS_PER_CLIENT = 30;
+const MAX_OPERATIONS = 240;
+/** Only the latest faults get room on a compressed scale. */
+const MAX_FAULTS = 60;
+/** A narrower timeline draws shorter bars, so that it still has several. */
+const FULL_SIZE_WIDTH = 700;
+const MIN_ZOOM = 0.6;
+
+/** Returns the kind of lanes that suits the run, with their nodes. */
+function choose({ frame }: View, wanted: "servers" | "clients"): Pick<Lanes, "kind" | "nodes"> {
+  const ofKind = (...kinds: string[]) => frame.nodes.filter(({ kind }) => kinds.includes(kind));
+  const [servers, clients, workers] = [ofKind("server", "node"), ofKind("client"), ofKind("worker")];
+  if (wanted === "clients" && clients.length > 0 && !frame.protocol) return { kind: "clients", nodes: clients };
+  // A single server beside a job has nothing to show.
+  if (workers.length > 0 && servers.length <= (frame.job || clients.length === 0 ? 1 : 0))
+    return { kind: "workers", nodes: workers };
+  return { kind: "servers", nodes: servers };
+}
+
+export class LanesModel {
+  #known: Known | null = null;
+  /** What `#known` belongs to. */
+  #context: readonly unknown[] = [];
+  #start = 0;
+
+  /** `whole` is the linear scale of the whole run. */
+  lanesFor(connection: Connection, view: View, wanted: "servers" | "clients", whole: Scale): Lanes {
+    const { kind, nodes } = choose(view, wanted);
+    ask(connection, kind, nodes.length);
+    const plain = { kind, nodes, bars: [], scale: whole, until: furthest(view) };
+    if (kind === "servers") return plain;
+
+    const context = [kind, connection, view.opened, view.frame.moment.branch, connection.recorded];
+    const isSameRun = context.every((one, i) => one === this.#context[i]);
+    this.#context = context;
+    if (!isSameRun || !this.#known?.bars.length) this.#known = null;
+    const known =
+      stillKnown(this.#known, view.now) ?? (kind === "clients" ? knownOperations(view) : knownAttempts(view));
+    // A seek passes through earlier moments, whose shorter lists must not replace the longest one.
+    if (known.until >= (this.#known?.until ?? 0)) this.#known = known;
+    const { bars, from, until } = known;
+    if (bars.length === 0) return plain;
+
+    const allFaults = MarkIndex.of(view.marks).ofKind("fault");
+    const last = bisect(allFaults, ({ at }) => at > until);
+    const faults = allFaults.slice(Math.max(0, last - MAX_FAULTS), last).map(({ at }) => at);
+    const compressed = compress(bars, faults, from, until);
+    const width = whole.right - whole.left;
+    // A job is shown whole, however many tasks it has.
+    const zoom =
+      kind === "workers"
+        ? Math.min(1, width / compressed.right)
+        : Math.max(MIN_ZOOM, Math.min(1, width / FULL_SIZE_WIDTH));
+    this.#start = kind === "workers" ? from : pageStart(compressed, this.#start, view.now, width / zoom);
+    return { kind, nodes, bars, until, scale: windowOf(compressed, this.#start, whole.left, whole.right, zoom) };
+  }
+}
+
+/** Makes the next views have the data for lanes of this kind. */
+function ask(connection: Connection, kind: Lanes["kind"], lanes: number): void {
+  const limit = kind === "clients" ? Math.min(MAX_OPERATIONS, OPERATIONS_PER_CLIENT * Math.max(2, lanes)) : 0;
+  const lacksAttempts = kind === "workers" && !connection.attempts;
+  if (!lacksAttempts && limit === (connection.history?.limit ?? 0)) return;
+  connection.attempts ||= lacksAttempts;
+  connection.history = limit > 0 ? { from: 0, to: Number.MAX_SAFE_INTEGER, limit } : null;
+  void connection.refresh();
+}

@@ -114,9 +114,17 @@ export const consoleStyle = css`
     color: var(--soft);
     font-family: system-ui, sans-serif;
   }
+  @media (max-height: 800px) {
+    h2 {
+      display: none;
+    }
+  }
   @container ${PHONE} {
     h2 {
       display: none;
+    }
+    .chips {
+      margin-top: 5px;
     }
     .transcript {
       margin-top: 0;

@@ -28,14 +28,12 @@ export class KeyValue extends Panel {
     css`
       .tools {
         /* The transcript takes the height that the other tools leave in the window. */
-        --transcript: clamp(76px, 100dvh - 616px, 320px);
+        --transcript: clamp(104px, 100dvh - 680px, 320px);
         display: grid;
         grid-template-columns: minmax(0, 1fr);
         gap: 10px;
-        padding: 12px 16px;
-      }
-      .tools.staging {
-        --transcript: clamp(76px, 100dvh - 640px, 296px);
+        padding: 10px 16px 12px;
+        overflow-anchor: none;
       }
       .tools.story {
         --transcript: 100px;
@@ -58,10 +56,10 @@ export class KeyValue extends Panel {
       }
       @container ${PHONE} {
         .tools,
-        .tools:is(.staging, .story) {
-          --transcript: 88px;
-          gap: 8px;
-          padding: 8px 12px;
+        .tools.story {
+          --transcript: clamp(44px, 38dvh - 277px, 132px);
+          gap: 5px;
+          padding: 5px 12px 8px;
         }
         .staging sb-show-me {
           order: -1;
@@ -113,7 +111,8 @@ export class KeyValue extends Panel {
       }
       ${
         isFreePlay
-          ? html`<sb-show-me .connection=${connection} .view=${view} .runner=${runner} .staging=${runner.staging} .failure=${runner.failure}></sb-show-me>`
+          ? html`<sb-show-me .connection=${connection} .view=${view} .runner=${runner} .staging=${runner.staging}
+              .conclusion=${runner.staging?.conclusion ?? null} .failure=${runner.failure}></sb-show-me>`
           : nothing
       }
       ${keyed(

@@ -1,6 +1,6 @@
 // The buttons that stage demonstrations, and the card with the steps and the conclusion of the one that is playing.
 
-import { css, html, nothing } from "lit";
+import { css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import { send } from "../../ui/dom/dom.js";
 import { Panel } from "../../ui/panel.js";
@@ -86,31 +86,50 @@ export class ShowMe extends Panel {
         font-size: 12.5px;
       }
       @container ${PHONE} {
+        h2 {
+          display: none;
+        }
+        .card {
+          padding: 4px 4px 8px 10px;
+        }
+        header {
+          margin: 0;
+        }
         .choices {
           grid-auto-flow: column;
-          grid-auto-columns: 1fr;
-          gap: 6px;
+          grid-auto-columns: auto;
+          gap: 5px;
         }
         .choices button {
-          justify-content: center;
-          padding: 4px 6px;
+          gap: 5px;
+          padding: 3px 3px 3px 7px;
           font-size: 12px;
-          line-height: 1.25;
-          text-align: center;
-        }
-        .choices button::before {
-          display: none;
+          line-height: 1.2;
         }
       }
     `,
   ];
 
   @property({ attribute: false }) runner!: Runner;
-  /** The runner's state. It is a property so that a change redraws this element. */
+  /** The runner's state. These are properties so that a change redraws this element. */
   @property({ attribute: false }) staging: Staging | null = null;
+  @property({ attribute: false }) conclusion: string | null = null;
   @property({ attribute: false }) failure = "";
   /** The demonstration whose button gets the focus back. */
   #last: Demonstration | null = null;
+  #hadFocus = false;
+
+  protected override willUpdate() {
+    this.#hadFocus = this.matches(":focus-within");
+  }
+
+  protected override updated(changed: PropertyValues) {
+    if (!this.#last || !(changed.has("staging") || changed.has("conclusion"))) return;
+    // The button that was pressed has disappeared, so another one takes the focus.
+    if (this.#hadFocus)
+      this.renderRoot.querySelector<HTMLElement>(".card button, .last")?.focus({ preventScroll: true });
+    if (this.staging) this.scrollIntoView({ block: "nearest" });
+  }
 
   override render() {
     const offered = this.view.frame.shards ? [shardMove] : [lostReply, deposedLeader, snapshot];
@@ -123,12 +142,13 @@ export class ShowMe extends Panel {
       ${this.failure ? html`<p class="failure hold" role="alert">${this.failure}</p>` : nothing}`;
   }
 
-  #card({ demonstration, doneAt, conclusion }: Staging) {
+  #card({ demonstration, doneAt }: Staging) {
+    const { conclusion } = this;
     const done = doneAt.filter((at) => at <= this.view.now).length;
     return html`<div class="card" role="group" aria-label="Demonstration">
       <header class="small">
         <h3>${demonstration.title}</h3>
-        <button class=${conclusion ? "primary" : ""} title="Repair the cluster and play on" @click=${this.#finish}>${
+        <button class=${conclusion ? "primary" : ""} title="Repair the cluster and play on" @click=${() => void this.runner.finish()}>${
           conclusion ? "Continue" : "Cancel"
         }</button>
       </header>
@@ -147,18 +167,5 @@ export class ShowMe extends Panel {
     // With no operation chosen, the page follows the newest one, and that is the demonstration's.
     send(this, "sb-follow", null);
     this.runner.start(demonstration);
-    void this.#focus("button");
-  }
-
-  #finish() {
-    void this.runner.finish();
-    void this.#focus(".last");
-  }
-
-  /** The button that was pressed disappears, so another one takes the focus once the panel is redrawn. */
-  async #focus(selector: string) {
-    await new Promise(requestAnimationFrame);
-    this.renderRoot.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true });
-    this.scrollIntoView({ block: "nearest" });
   }
 }

@@ -13,7 +13,7 @@ export const deposedLeader: Demonstration = {
     "The leader is cut off with one client",
     "The other servers elect a new leader",
     "Another client writes a new value",
-    "The first client reads from the old leader",
+    "The first client asks the old leader",
   ],
 
   *script(staging) {

@@ -10,7 +10,7 @@ const LETTERS = "abcdefghijklmnopqrstuvwxyz";
 export const lostReply: Demonstration = {
   title: "A lost reply and a retry",
   steps: [
-    "The leader commits a write; its reply is lost",
+    "The reply to a committed write is lost",
     "The leader is cut off and replaced",
     "The client times out and retries",
     "The new leader meets the duplicate",

@@ -51,7 +51,7 @@ export class Runner {
     if ((connection.view?.now ?? 0) < this.#reached) await connection.seek(this.#reached);
     await connection.dropNextReply(null);
     const actions: Action[] = connection.view ? [...repairs(connection.view), ...staging.restore] : [];
-    if (actions.length > 0) await connection.act(...actions);
+    if (actions.length > 0) await this.#act(actions);
     connection.play();
   }
 
@@ -86,12 +86,18 @@ export class Runner {
         connection.pause();
         this.changed();
       } else if ("play" in move) return move.play;
-      else void this.#carryOut("act" in move ? connection.act(...move.act) : connection.dropNextReply(move.drop));
+      else void this.#carryOut("act" in move ? this.#act(move.act) : connection.dropNextReply(move.drop));
     } catch (error) {
       if (!(error instanceof CannotStage)) throw error;
       this.#fail(error.message);
     }
     return 0;
+  }
+
+  async #act(actions: readonly Action[]): Promise<void> {
+    await this.connection.act(...actions);
+    // What a demonstration brings about is no achievement of the user.
+    this.connection.hideAchievementsUpTo(Number.POSITIVE_INFINITY);
   }
 
   async #carryOut(change: Promise<unknown>): Promise<void> {

@@ -16,10 +16,10 @@ export function changeOf({ nodes, shards }: Frame, group: number): (Action & { d
 export const shardMove: Demonstration = {
   title: "A shard moves to another group",
   steps: [
-    "A controller saves the next configuration",
+    "A controller saves a new configuration",
     "The old group freezes the shard",
     "The new group installs it",
-    "The next configuration becomes current",
+    "The configuration becomes current",
   ],
 
   *script(staging) {

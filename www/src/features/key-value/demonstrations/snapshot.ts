@@ -15,8 +15,8 @@ export const snapshot: Demonstration = {
   steps: [
     "A follower crashes",
     "The others commit three writes",
-    "They replace their entries by a snapshot",
-    "The follower restarts and gets the snapshot",
+    "They replace the log by a snapshot",
+    "The follower restarts and installs it",
   ],
 
   *script(staging) {

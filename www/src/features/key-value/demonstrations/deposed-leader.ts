@@ -1,6 +1,5 @@
 // A leader is cut off with one client, and does not learn that it was replaced. It must not answer that client's read (Raft §8).
 
-import { span } from "@splitbrain/shared/format.js";
 import type { NodeId } from "splitbrain";
 import { calm, complete, elect, put, verdict } from "./cluster.js";
 import type { Demonstration } from "./staging.js";
@@ -46,8 +45,7 @@ export const deposedLeader: Demonstration = {
       return `${old} answered “${returned.reply}” from its own store after ${staging.name(successor)} had committed “new”${verdict(staging)}`;
     if (staging.node(leader).server?.role !== "leader")
       return `${old} stepped down when it heard from no majority, so it does not answer with the stale value “old”.`;
-    const waited = span(staging.scene.now - read().called.at);
     const lacks = atLeader("logged") ? "commit the get" : "confirm that it leads";
-    return `${old} cannot ${lacks} without a majority, so ${staging.name(reader)} has waited ${waited} and never gets the stale “old”.`;
+    return `${old} cannot ${lacks} without a majority, so ${staging.name(reader)} waits instead of reading the stale value “old”.`;
   },
 };

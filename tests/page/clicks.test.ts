@@ -1,0 +1,80 @@
+// The main things are two clicks away from a first load, and are in view when they happen.
+
+import type { Locator, Page } from "playwright-core";
+import { describe, expect } from "vitest";
+import { Lab } from "./support/lab.js";
+import { test } from "./support/visit.js";
+
+/** Returns the middle of an element. Fails unless all of it is in the viewport, and nothing covers or clips it. */
+async function seen(locator: Locator): Promise<{ x: number; y: number }> {
+  await locator.waitFor();
+  const { obstacles, x, y } = await locator.evaluate((element) => {
+    const { left, top, width, height } = element.getBoundingClientRect();
+    const obstacleAt = (x: number, y: number) => {
+      let hit = document.elementFromPoint(x, y);
+      if (!hit) return ["the edge of the window"];
+      for (let inner = hit.shadowRoot?.elementFromPoint(x, y); inner && inner !== hit; ) {
+        hit = inner;
+        inner = hit.shadowRoot?.elementFromPoint(x, y);
+      }
+      return element.contains(hit) ? [] : [hit.outerHTML.slice(0, 120)];
+    };
+    // The middle and the four edges. Corners may be round.
+    const [x, y] = [left + width / 2, top + height / 2];
+    const points = [[x, y], [left + 3, y], [left + width - 3, y], [x, top + 3], [x, top + height - 3]] as const;
+    return { obstacles: points.flatMap(([x, y]) => obstacleAt(x, y)), x, y };
+  });
+  expect(obstacles, `${locator} is in full view`).toEqual([]);
+  return { x, y };
+}
+
+/** Clicks with the mouse alone, because `Locator.click` would scroll. */
+async function click(locator: Locator) {
+  await locator.and(locator.page().locator(":not(:disabled, [aria-disabled=true])")).waitFor();
+  const { x, y } = await seen(locator);
+  await locator.page().mouse.click(x, y);
+}
+
+describe.each(["laptop", "phone"] as const)("two clicks from a first load (%s)", (size) => {
+  const home = { size, hash: "", first: true };
+  async function enter(page: Page, system: string): Promise<Lab> {
+    await click(page.getByRole("main").getByRole("link", { name: new RegExp(`^${system}`) }));
+    return new Lab(page);
+  }
+  const picture = (lab: Lab) => lab.page.locator("sb-service");
+  const conclusion = (lab: Lab, text: RegExp) => lab.page.getByRole("group", { name: "Demonstration" }).getByText(text);
+
+  test("a put is answered", async ({ arrive }) => {
+    const lab = await enter(await arrive(home), "Key/value");
+    await click(lab.button("Example: put x 1"));
+    await seen(lab.transcript.getByRole("button", { name: "C1> put x 1 ok" }));
+  });
+
+  test("a leader is replaced", async ({ arrive }) => {
+    const lab = await enter(await arrive(home), "Raft");
+    await lab.button("Crash the leader").waitFor();
+    const old = await lab.leader();
+    await click(lab.button("Crash the leader"));
+    const next = await lab.leader(({ term }) => term > old.term);
+    expect(next.name).not.toBe(old.name);
+    await seen(lab.server(next.name).locator(".body"));
+  });
+
+  test("a duplicate is seen being skipped", async ({ arrive }) => {
+    const lab = await enter(await arrive(home), "Key/value");
+    await click(lab.button("A lost reply and a retry"));
+    await seen(conclusion(lab, /skipped the duplicate/));
+    await lab.rests();
+    await seen(picture(lab).getByText(/skipped/).first());
+    await seen(lab.button("Continue"));
+  });
+
+  test("a snapshot is seen being installed", async ({ arrive }) => {
+    const lab = await enter(await arrive(home), "Key/value");
+    await click(lab.button("A snapshot for a server that fell behind"));
+    await seen(conclusion(lab, /installed its snapshot/));
+    await lab.rests();
+    await seen(picture(lab).getByText(/from S\d/).first());
+    await seen(lab.button("Continue"));
+  });
+});

@@ -1,9 +1,11 @@
 //! Tests of the search through the futures of a moment.
 
 use splitbrain::base::time::{Span, Time};
-use splitbrain::cluster::{Config, Watch};
+use splitbrain::cluster::{Act, Config, Watch};
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::Service;
+use splitbrain::protocols::mapreduce::Program;
+use splitbrain::protocols::mapreduce::job::{Input, Job};
 use splitbrain::search::odds::share;
 use splitbrain::search::random::{FaultCategory, Options, StartState};
 use splitbrain::sim::timeline::{Target, Timeline};
@@ -44,6 +46,18 @@ fn a_correct_cluster_breaks_nothing_in_any_random_run() {
     let terms = Options { lasts: Span::secs(3), troubles: FaultCategory::ALL.to_vec(), busy: true };
     let here = StartState::at(&run(Config { max_raft_state: Some(1_000), ..Config::default() }, 1_000));
     for seed in 1..=200 {
+        assert_eq!(here.random_run(&terms, seed).broken, None, "seed {seed}");
+    }
+}
+
+#[test]
+fn the_random_runs_of_a_job_need_no_servers() {
+    let terms = Options { lasts: Span::secs(3), troubles: FaultCategory::ALL.to_vec(), busy: true };
+    let mut run = run(Config { servers: 0, clients: 0, ..Config::default() }, 1_000);
+    let job = Job::new(Program::WordCount, 2, [Input::new("a", "sea whale"), Input::new("b", "sea")]);
+    run.act(Act::Submit { job }).expect("there is a coordinator");
+    let here = StartState::at(&run);
+    for seed in 1..=100 {
         assert_eq!(here.random_run(&terms, seed).broken, None, "seed {seed}");
     }
 }

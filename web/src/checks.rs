@@ -90,3 +90,19 @@ pub(crate) fn checks(run: &Run) -> Vec<Check> {
         .chain([check(NO_NODE_FAILS, "No handler throws an error or passes a limit.", "always", None)])
         .collect()
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use splitbrain::base::time::Time;
+    use splitbrain::cluster::Config;
+
+    #[test]
+    fn a_cluster_without_servers_lists_only_the_properties_of_jobs() {
+        let mut run = Run::open(Config { servers: 0, clients: 0, ..Config::default() }).unwrap();
+        run.run_until(Time(1_000_000), || true).unwrap();
+        let frame = crate::frame::frame(&run, None);
+        assert_eq!((frame.verdict.holds, frame.linearizability.verdict), (4, "not-checked"));
+        assert!(checks(&run).iter().all(|check| check.citation.starts_with("MapReduce")));
+    }
+}

@@ -16,7 +16,7 @@ use splitbrain::cluster::member::Member;
 use splitbrain::cluster::quorum::Quorum;
 use splitbrain::cluster::roster::leader;
 use splitbrain::cluster::rules::AllRules;
-use splitbrain::cluster::{Config, Watch};
+use splitbrain::cluster::{Config, Kind, Watch};
 use splitbrain::describe::{Focus, HeadlineKind, headline_for};
 use splitbrain::node::NodeId;
 use splitbrain::sim::{Gate, World};
@@ -176,10 +176,22 @@ fn members(world: &World<Member>, watch: &Watch) -> Members {
 /// Returns the properties that are checked while a user watches a run. Liveness properties are left out: something must happen
 /// within a time after the faults have stopped, and a user may cause more faults at any time. Sweeps check them, and runs that ask for them.
 pub(crate) fn watched(watch: &Watch) -> impl Iterator<Item = Property> {
+    use Property::{CountersEqualSequential, NoTaskForgotten, OutputEqualsSequential, TaskCommittedOnce};
+    let roster = watch.roster();
+    let is_of_jobs =
+        |node| matches!(roster.kind(NodeId(node)), Some(Kind::Coordinator | Kind::Store | Kind::Worker));
+    let only_runs_jobs = (0..roster.len()).all(is_of_jobs);
+    let is_about_jobs = |property: &Property| {
+        matches!(
+            property,
+            TaskCommittedOnce | OutputEqualsSequential | CountersEqualSequential | NoTaskForgotten
+        )
+    };
     // `checks` selects the properties for what the nodes run: our Raft, a user's own Raft, or a user's protocol.
     Property::ALL
         .iter()
         .copied()
+        .filter(move |property| !only_runs_jobs || is_about_jobs(property))
         .filter(|&property| watch.asks_for(property) || !property.is_liveness() && watch.checks(property))
 }
 

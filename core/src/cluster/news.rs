@@ -192,7 +192,14 @@ impl News {
         // `latest` is ordered by rank, highest first. Its last item has the rank `Other`, which is no event.
         let [events @ .., _] = &self.latest;
         let within = |span| events.iter().flatten().filter(move |event| now.since(event.step.at) < span);
-        within(MIN_EVENT_TIME).next().or_else(|| within(MAX_EVENT_TIME).max_by_key(|event| event.step.number))
+        // An event that a higher one has hidden gets its turn before a minor one follows.
+        let latest_major = || {
+            let major = within(MIN_EVENT_TIME + MIN_EVENT_TIME).filter(|event| event.rank != Rank::Minor);
+            major.max_by_key(|event| event.step.number)
+        };
+        (within(MIN_EVENT_TIME).find(|event| event.rank != Rank::Minor))
+            .or_else(latest_major)
+            .or_else(|| within(MAX_EVENT_TIME).max_by_key(|event| event.step.number))
     }
 
     /// Returns the last step of the rank `Other`, for a headline without an event; none if it is `MAX_OTHER_TIME` old or older.

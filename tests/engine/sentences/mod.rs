@@ -25,7 +25,8 @@ const SHORT: [&str; 3] = [
 ];
 
 /// Sentences that need a load, a chosen system, or a fault of MapReduce. The random runs have none of these, so [`taught`] stages them.
-const STAGED: [&str; 15] = [
+const STAGED: [&str; 16] = [
+    "The job is done.",
     "The job waits for {task}: its worker, {worker}, is down.",
     "The job failed: {task} failed too often.",
     "The coordinator is down, so no worker gets a task.",

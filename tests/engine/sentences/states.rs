@@ -18,7 +18,10 @@ impl Gaps<'_> {
     }
 
     pub(crate) fn node(&self, now: &Reading<'_>, place: usize) -> Option<NodeId> {
-        now.roster.named(self.0[place].trim_start_matches(['T', 't']).trim_start_matches("he "))
+        match self.0[place].trim_start_matches(['T', 't']).trim_start_matches("he ") {
+            "storage" => now.roster.store(),
+            name => now.roster.named(name),
+        }
     }
 
     fn nodes(&self, now: &Reading<'_>, place: usize) -> Vec<NodeId> {

@@ -6,7 +6,7 @@ use splitbrain::cluster::Member;
 use splitbrain::cluster::member::{Message, View};
 use splitbrain::cluster::quorum::durable;
 use splitbrain::node::NodeId;
-use splitbrain::protocols::kv::Command;
+use splitbrain::protocols::kv::{self, Command};
 use splitbrain::protocols::raft::{self, Role};
 use splitbrain::sim::{Action, Cause, Fault, Gate, Step, WorldEvent};
 
@@ -222,6 +222,12 @@ pub(crate) const STEPS: &[Judgement] = &[
                 && terms == (gaps.number(3), gaps.number(1))
         },
     ),
+    ("{node} found that {leader} leads term {term}: no longer candidate, it follows.", |event, gaps| {
+        let is = event.is().unwrap();
+        event.at(gaps)
+            && matches!((&event.was().unwrap().role, &is.role), (Role::Candidate { .. }, Role::Follower))
+            && (is.leader, is.current_term.0) == (gaps.node(event.now, 1), gaps.number(2))
+    }),
     ("No majority has answered {node} for too long, so it steps down.", |event, gaps| {
         event.at(gaps) && leads(event.was().unwrap()) && !leads(event.is().unwrap())
     }),
@@ -266,6 +272,32 @@ pub(crate) const STEPS: &[Judgement] = &[
     ("{node} appended entry {index} from {leader}.", |event, gaps| {
         event.at(gaps) && event.heard(gaps, 2) && event.is().unwrap().log.last_index() == gaps.number(1)
     }),
+    ("{node} appended entries {first} to {last} from {leader}.", |event, gaps| {
+        event.at(gaps) && event.heard(gaps, 3) && event.is().unwrap().log.last_index() == gaps.number(2)
+    }),
+    ("{node} appended entry {index} from {leader} and applied entry {applied}.", |event, gaps| {
+        event.heard(gaps, 2)
+            && event.is().unwrap().log.last_index() == gaps.number(1)
+            && event.applied(gaps, 3)
+    }),
+    ("{node} refused what {leader} sent: its log ends before them.", |event, gaps| {
+        let Cause::Arrival { body: Message::Kv(kv::Message::Raft(message)), .. } = &event.step.cause else {
+            return false;
+        };
+        let last = event.is().unwrap().log.last_index();
+        event.at(gaps)
+            && event.heard(gaps, 1)
+            && matches!(message, raft::Message::AppendEntries { prev_log_index, .. } if *prev_log_index > last)
+    }),
+    ("{node} learned that {follower}'s log ends at {index}, and backs up.", |event, gaps| {
+        let Cause::Arrival { body: Message::Kv(kv::Message::Raft(message)), .. } = &event.step.cause else {
+            return false;
+        };
+        let told = raft::Appended::TooShort { last_index: gaps.number(2) };
+        event.at(gaps)
+            && event.heard(gaps, 1)
+            && matches!(message, raft::Message::AppendReply { outcome, .. } if *outcome == told)
+    }),
     ("{node} applied entry {index}.", |event, gaps| event.applied(gaps, 1)),
     ("{node} applied entries {first} to {last}.", |event, gaps| event.applied(gaps, 2)),
     (
@@ -292,7 +324,9 @@ pub(crate) const STEPS: &[Judgement] = &[
     }),
     // Clients, and the manager of transactions.
     ("{client}'s “{operation}” is done.", |event, gaps| event.at(gaps)),
-    ("{client} read {key}: {value}.", |event, gaps| event.at(gaps)),
+    ("{participant} aborts transaction {number}, as {manager} decided.", |event, gaps| {
+        event.at(gaps) && event.heard(gaps, 2)
+    }),
     ("{manager} has waited long enough: transaction {number} aborts.", |event, gaps| {
         event.is_alarm() && event.at(gaps)
     }),

@@ -187,9 +187,10 @@ fn a_lost_answer_a_time_out_and_a_duplicate_are_decisive() {
 #[test]
 fn a_healed_network_gives_way_to_the_snapshot_that_follows() {
     let (mut lab, leader) = Lab::open(Config::default());
-    lab.act(Fault::Isolate { node: NodeId((leader.0 + 1) % 5) });
+    // The client asks S1 first, and the follower's election timer must not run out.
+    lab.act(Fault::Isolate { node: NodeId(if leader == NodeId(1) { 2 } else { 1 }) });
     lab.put("x");
-    lab.play(200);
+    lab.play(120);
     lab.act(Act::Ask { node: leader, what: "snapshot".into() });
     assert!(has(
         &lab.watch(0),
@@ -270,7 +271,7 @@ fn a_job_is_told_by_its_phases_and_by_what_it_waits_for() {
         lab.play(0).hint,
         "The coordinator cannot see a crash. It reassigns a task 10 s after it assigned it."
     );
-    said.extend(lab.watch(9_000));
+    said.extend(lab.watch(20_000));
     assert!(has(&said, "timed out on W1", HeadlineKind::Decisive), "{said:#?}");
     for phase in
         ["Map phase: ", ": its worker, W1, is down.", "Shuffle and reduce phase: ", "The job is done."]

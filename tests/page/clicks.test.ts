@@ -21,7 +21,13 @@ async function seen(locator: Locator): Promise<{ x: number; y: number }> {
     };
     // The middle and the four edges. Corners may be round.
     const [x, y] = [left + width / 2, top + height / 2];
-    const points = [[x, y], [left + 3, y], [left + width - 3, y], [x, top + 3], [x, top + height - 3]] as const;
+    const points = [
+      [x, y],
+      [left + 3, y],
+      [left + width - 3, y],
+      [x, top + 3],
+      [x, top + height - 3],
+    ] as const;
     return { obstacles: points.flatMap(([x, y]) => obstacleAt(x, y)), x, y };
   });
   expect(obstacles, `${locator} is in full view`).toEqual([]);
@@ -41,7 +47,6 @@ describe.each(["laptop", "phone"] as const)("two clicks from a first load (%s)",
     await click(page.getByRole("main").getByRole("link", { name: new RegExp(`^${system}`) }));
     return new Lab(page);
   }
-  const picture = (lab: Lab) => lab.page.locator("sb-service");
   const conclusion = (lab: Lab, text: RegExp) => lab.page.getByRole("group", { name: "Demonstration" }).getByText(text);
 
   test("a put is answered", async ({ arrive }) => {
@@ -65,7 +70,7 @@ describe.each(["laptop", "phone"] as const)("two clicks from a first load (%s)",
     await click(lab.button("A lost reply and a retry"));
     await seen(conclusion(lab, /skipped the duplicate/));
     await lab.rests();
-    await seen(picture(lab).getByText(/skipped/).first());
+    await seen(lab.stage.getByRole("button", { name: /^Entry .*duplicate/ }).first());
     await seen(lab.button("Continue"));
   });
 
@@ -74,7 +79,7 @@ describe.each(["laptop", "phone"] as const)("two clicks from a first load (%s)",
     await click(lab.button("A snapshot for a server that fell behind"));
     await seen(conclusion(lab, /installed its snapshot/));
     await lab.rests();
-    await seen(picture(lab).getByText(/from S\d/).first());
+    await seen(lab.button(/snapshot: .*installed from S\d/).filter({ hasText: /from S\d/ }));
     await seen(lab.button("Continue"));
   });
 });

@@ -88,7 +88,9 @@ export class Lab {
   async servers(): Promise<Server[]> {
     const names = await this.stage
       .getByRole("button", { name: /^S\d, / })
-      .evaluateAll((drawn) => drawn.map((one) => one.querySelector("title")?.textContent ?? ""));
+      .evaluateAll((drawn) =>
+        drawn.map((one) => one.querySelector("title")?.textContent ?? one.getAttribute("aria-label") ?? ""),
+      );
     return names.map((name) => {
       const [, server = "", role = "", term, log, committed] =
         /^(S\d), ([\w ]+)(?:, (?:on disk )?term (\d+), log (\d+)(?:, committed (\d+))?)?/.exec(name) ?? [];

@@ -22,26 +22,10 @@ export const switches = css`
     min-height: max(26px, var(--touch));
     cursor: pointer;
   }
-  .switch input[type="checkbox"] {
-    appearance: none;
+  .switch input {
     flex: none;
-    width: 30px;
-    height: 18px;
-    border: 0;
-    border-radius: 9px;
-    background: radial-gradient(circle, var(--card) 6px, transparent 7px) 0 0 / 18px 18px no-repeat var(--soft);
-    cursor: inherit;
-  }
-  .switch input[type="checkbox"]:checked {
-    background-color: var(--accent);
-    background-position: 100% 0;
   }
   .switch input:disabled {
     opacity: 0.45;
-  }
-  @media (forced-colors: active) {
-    .switch input[type="checkbox"] {
-      appearance: auto;
-    }
   }
 `;

@@ -51,11 +51,11 @@ test("a cluster fills its column, and what is opened in it stays inside, in a tr
     await leader(cluster).waitFor();
     const around = await box(cluster);
     // Nothing is left blank between the stage and the controls below it.
-    const [stage, below, controls] = await Promise.all(
-      ["sb-stage", "sb-timeline", "header"].map((part) => box(cluster.locator(part).first())),
+    const [stage, faults, controls] = await Promise.all(
+      ["sb-stage", "sb-fault-bar", "[part=controls]"].map((part) => box(cluster.locator(part).first())),
     );
-    assert.ok(Math.min(below.top, controls.top) - stage.bottom < 4, "the stage ends where the rest begins");
-    assert.ok(around.bottom - Math.max(below.bottom, controls.bottom) < 4, "the rest ends where the element ends");
+    assert.ok(faults.top - stage.bottom < 4 && controls.top - faults.bottom < 4, "the stage ends where the rest begins");
+    assert.ok(around.bottom - controls.bottom < 4, "the rest ends where the element ends");
     assert.ok(stage.height > 150, `the stage is ${stage.height} pixels high`);
 
     await leader(cluster).click();
@@ -69,7 +69,7 @@ test("a cluster fills its column, and what is opened in it stays inside, in a tr
     assert.equal(await inspector.evaluate((one) => getComputedStyle(one).position), "static");
     await inspector.getByRole("button", { name: "Close the inspector" }).click();
 
-    await cluster.getByRole("button", { name: /^Break/ }).click();
+    await cluster.getByRole("button", { name: /^More faults/ }).click();
     // The clicks may have scrolled the page, so the element is measured again.
     isInside(await box(cluster.getByRole("menu")), await box(cluster), "the menu");
     await tab.keyboard.press("Escape");
@@ -193,6 +193,30 @@ test("the panel History shows the history of this run, and nothing of files", as
     .first()
     .waitFor();
   assert.equal(await cluster.getByText(/Open a file|64 MiB/).count(), 0);
+  assert.deepEqual(wrong, []);
+  await tab.close();
+});
+
+test("the panel Key/value shows the stores", async () => {
+  const { tab, wrong } = await visit("stores.html", `<split-brain panel="kv"></split-brain>`);
+  const cluster = tab.locator("split-brain");
+  await cluster.evaluate((one) => one.do("put C1 colour red"));
+  await cluster.locator("sb-service").getByText(/^colour ?= ?"?red/).first().waitFor();
+  assert.deepEqual(wrong, []);
+  await tab.close();
+});
+
+test("the whole laboratory leaves the address, the history and the title to the page around it", async () => {
+  const style = "<style>split-brain::part(controls) { background: rgb(4, 5, 6); }</style>";
+  const { tab, wrong } = await visit("all.html", `<split-brain controls="all" story="${STORY}"></split-brain>`, style);
+  const windowState = () => tab.evaluate(() => [location.href, history.length, document.title]);
+  await tab.getByRole("region", { name: "Story" }).waitFor();
+  const before = await windowState();
+  await tab.getByRole("link", { name: "MapReduce" }).click();
+  await tab.getByRole("button", { name: /^W1, / }).waitFor();
+  const controls = tab.getByRole("group", { name: "Controls" });
+  assert.equal(await controls.evaluate((one) => getComputedStyle(one).backgroundColor), "rgb(4, 5, 6)");
+  assert.deepEqual(await windowState(), [`${address}all.html`, before[1], "A text"]);
   assert.deepEqual(wrong, []);
   await tab.close();
 });

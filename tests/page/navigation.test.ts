@@ -33,7 +33,7 @@ test("links, Back, Forward and the logo change the address and the title as on a
   await isAt(page, "#raft/diagram", "Raft");
   await lab.go("Server logs");
   await isAt(page, "#logs", "Server logs");
-  await page.getByRole("link", { name: "Splitbrain, home" }).click();
+  await page.getByRole("link", { name: "split/brain" }).click();
   await isAt(page, "", "");
   expect(page.url()).not.toContain("#");
 
@@ -145,7 +145,7 @@ test("a lesson has its own run and address, and Back returns to it where it was"
   await isAt(page, `#story=${second.name}`, second.title);
   await page.goBack();
   await lab.story.getByRole("heading", { name: first.title }).waitFor();
-  await page.getByRole("link", { name: "Splitbrain, home" }).click();
+  await page.getByRole("link", { name: "split/brain" }).click();
   await page.getByText("Continue with").getByRole("link", { name: first.title }).waitFor();
 });
 

@@ -68,7 +68,7 @@ keepsWorking(
       }
       expect((await framed.boundingBox())?.height, "height").toBe(420);
       expect(await element.getByRole("tab").count(), "panels").toBe(7);
-      for (const name of [/^Crash/, /^Break/, /hold$/]) await element.getByRole("button", { name }).first().waitFor();
+      for (const name of [/^Crash/, /^More faults/, /hold$/]) await element.getByRole("button", { name }).first().waitFor();
       await element.getByRole("combobox", { name: "Speed", exact: true }).waitFor();
       await element.getByRole("slider", { name: "Time", exact: true }).waitFor();
 
@@ -188,21 +188,17 @@ stillOpens("the page shows the progress, the story, the year and the theme that 
     JSON.parse(stored["splitbrain.feats"] ?? ""),
   ];
   return visit(release, stored, async (page) => {
-    // The first visit may migrate the storage, and the second reads the result.
-    for (const isFirst of [true, false]) {
+    for (const _ of ["migrates", "reads the result"]) {
       await load(page, "#your-raft");
       await page.getByLabel("Choose raft.wasm").waitFor({ state: "attached" });
       expect(await page.locator("html").getAttribute("data-theme")).toBe("dark");
-      if (isFirst && stored["splitbrain.details"] !== "all")
-        await page.getByRole("button", { name: "All details" }).click();
       await page.getByRole("button", { name: "2024", pressed: true }).waitFor();
-      await page.getByRole("tab", { name: "Stories" }).click();
+      await page.getByRole("banner").getByRole("link", { name: "Learn" }).click();
       await page.getByRole("switch", { name: "Quiz me", checked: true }).waitFor();
-      await page.locator("summary", { hasText: "Elections" }).getByText(`${lessons.length} of `).waitFor();
-      await page
-        .getByRole("region", { name: "Free play" })
-        .getByText(new RegExp(`\\b${feats.length} of \\d+`))
-        .waitFor();
+      const done = page.getByRole("list", { name: "Lessons of Elections" }).getByRole("img", { name: "done" });
+      await expect.poll(() => done.count(), { timeout: 60_000 }).toBe(lessons.length);
+      await page.getByText(`Achievements: ${feats.length} earned`).waitFor();
+      await page.getByRole("link", { name: "Write a story" }).click();
       await expectTyped(page.getByRole("textbox", { name: "Story" }), story);
     }
   });

@@ -60,8 +60,8 @@ export class TopBar extends Styled {
     const { page, hasRun } = this;
     const openPalette = () => void page.togglePalette();
     return html`<header @keydown=${this.#onKey} @click=${this.#onClick}>
-      <a class="logo" href="#" aria-label="Splitbrain, home" aria-current=${this.place === "home" ? "page" : nothing}
-        >s<span>plit</span><b>/</b>b<span>rain</span></a>
+      <a class="logo" href="#" title="Home (0)" aria-current=${this.place === "home" ? "page" : nothing}
+        ><span>s<i>plit</i><b>/</b>b<i>rain</i></span></a>
       <nav class="systems" aria-label="Systems">${SYSTEMS.map((id) => this.#link(id))}</nav>
       ${searchButton("icon more", openPalette)}
       ${this.#opener("Menu", "icon more", BARS)}

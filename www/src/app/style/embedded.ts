@@ -56,10 +56,22 @@ export const embeddedStyle = css`
     font-size: 12.5px;
     padding-inline: 5px;
   }
+  /* The story and the author's panel share the column, so that both are in sight. */
+  @container (min-width: 621px) {
+    .column:has(> sb-narrator):has(> .tabbed):not(:has(sb-desk)) > :is(sb-narrator, .tabbed) {
+      flex: 0 1 auto;
+      min-height: 40%;
+      overflow: auto;
+      position: relative;
+    }
+  }
   @container (max-width: 620px) {
     :host([embedded]) .layout {
       --column: 100%;
       grid-template: "main" minmax(52%, 1fr) "side" minmax(0, auto) "time" auto / minmax(0, 1fr);
+    }
+    :host([embedded]) .layout:has(sb-fault-bar) {
+      grid-template-rows: minmax(60%, 1fr) minmax(0, auto) auto;
     }
     .side {
       max-height: none;

@@ -42,6 +42,9 @@ export const topBarStyle = css`
     letter-spacing: -0.02em;
     outline-offset: -2px;
   }
+  .logo i {
+    font-style: normal;
+  }
   .logo b {
     color: var(--accent);
   }
@@ -252,14 +255,25 @@ export const topBarStyle = css`
       min-width: 44px;
       margin: 0;
     }
-    .logo span {
-      display: none;
+    /* Screen readers keep the whole name. */
+    .logo i {
+      font-size: 0;
     }
     .systems .tab {
       flex: auto;
       min-width: 44px;
       padding: 0;
-      font-size: min(14.5px, 4cqw);
+      font-size: min(14px, 4cqw);
+    }
+  }
+  /* The search moves into the menu. */
+  @container (max-width: 370px) {
+    .more[aria-haspopup] {
+      display: none;
+    }
+    .actions > .search {
+      display: flex;
+      flex: 1 0 100%;
     }
   }
 `;

@@ -26,7 +26,7 @@ function watch(run: Playground, isOver: (now: number) => boolean): number {
   for (; !isOver(now); frames++) {
     if (ahead.until - now < 300_000) ahead = { ...run.ahead(now + 1_000_000, BUDGET_MS), from: now };
     const stretches = stretchesOf({ now, ahead, marks: run.marks(0), history: null, operations: run.operations(2) });
-    now += paced(now, FRAME_MS, stretches, basePace({ job: null, nodes: [] }));
+    now += paced(now, FRAME_MS, stretches, basePace(run.frame()));
     run.runUntil(now, BUDGET_MS);
   }
   return (frames * FRAME_MS) / 1_000;
@@ -40,12 +40,15 @@ test.each(SEEDS)("a put is seen travelling, and is answered within four seconds 
   expect(seconds).toBeLessThan(4);
 });
 
-test.each(SEEDS)("a crashed leader is replaced within six seconds (seed %i)", (seed) => {
+test.each(SEEDS)("a crashed leader is replaced within five seconds, unless the vote splits (seed %i)", (seed) => {
   const run = open(seed);
+  const term = () => Math.max(...run.frame().nodes.map(({ server }) => server?.term ?? 0));
+  const oldTerm = term();
   run.act({ do: "crash", node: run.frame().leader ?? 0 });
   const seconds = watch(run, () => run.frame().leader !== null);
   expect(seconds).toBeGreaterThan(2);
-  expect(seconds).toBeLessThan(6);
+  const splitVotes = term() - oldTerm - 1;
+  expect(seconds).toBeLessThan(5 + 1.5 * splitVotes);
 });
 
 test("a steady load is neither a blur nor a crawl", () => {

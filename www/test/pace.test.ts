@@ -111,7 +111,7 @@ describe("the pace by events", () => {
     expect(basePace(job("map", 135))).toBe(1);
     expect(basePace(job("loading", 4))).toBe(1);
     expect(basePace(job("map", 4))).toBeLessThan(0.2);
-    expect(basePace(job("done", 135))).toBe(basePace({ job: null, nodes: [] }));
+    expect(basePace(job("done", 135))).toBe(basePace({ job: null, nodes: [], leader: null }));
   });
 
   test("the marks just before a moment are found in a long list", () => {

@@ -92,9 +92,13 @@ export function nearby(marks: readonly Mark[], now: number): Mark[] {
   return marks.slice(firstAfter(now - RECENT), firstAfter(now));
 }
 
-/** Returns the virtual seconds for each real second while no notable event is near. A large or a stalled MapReduce job plays faster. */
-export function basePace({ job, nodes }: Pick<Frame, "job" | "nodes">): number {
-  if (job === null || job.phase === "done" || job.phase === "failed") return CALM;
+/**
+ * Returns the virtual seconds for each real second while no notable event is near. A cluster that waits for a leader plays faster,
+ * and so does a large or a stalled MapReduce job.
+ */
+export function basePace({ job, nodes, leader }: Pick<Frame, "job" | "nodes" | "leader">): number {
+  if (job === null || job.phase === "done" || job.phase === "failed")
+    return leader === null && nodes.some(({ kind }) => kind === "server") ? QUICK : CALM;
   if (job.phase === "loading") return JOB;
   const tasks = job.phase === "map" ? job.maps : job.reduces;
   const isUp = (id: NodeId | null) => id !== null && nodes[id]?.status === "up";

@@ -119,7 +119,8 @@ for (const { by, visitor, hand } of HANDS) {
     const before = await fate(lab);
     const at = await mark(lab, from, to);
     const [a, b] = [await middle(lab, from), await middle(lab, to)];
-    const door = part(b, a, (b.r * 1.45) / Math.hypot(b.x - a.x, b.y - a.y));
+    const timerR = await lab.server(to).locator("circle.track").getAttribute("r").then(Number);
+    const door = part(b, a, (timerR + 3) / Math.hypot(b.x - a.x, b.y - a.y));
     const length = Math.hypot(b.x - a.x, b.y - a.y);
     const aside = {
       x: (a.x + b.x) / 2 - (70 * (b.y - a.y)) / length,

@@ -109,9 +109,11 @@ async function drawLine(lab: Lab, minority: readonly string[]) {
 
 test("a leader without a majority shows who holds its entry, and how many must", async ({ arrive }) => {
   const lab = await Lab.at(await arrive());
-  await lab.openStory("A command needs a majority");
+  await lab.realTime();
+  await lab.button("Make two leaders").click();
   await lab.stage.getByText("2 of 5, needs 3").waitFor();
   // Itself and the server on its side of the partition, and none of the three others.
-  expect(await lab.stage.locator(".pip.granted").count()).toBe(2);
-  expect(await lab.stage.locator(".pip").count()).toBe(5);
+  const old = lab.stage.getByRole("button", { name: /^S\d, leader, term 1,/ });
+  expect(await old.locator(".pip.granted").count()).toBe(2);
+  expect(await old.locator(".pip").count()).toBe(5);
 });

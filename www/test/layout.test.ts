@@ -77,7 +77,7 @@ describe.each(SIZES)("a stage of %i × %i", (width, height) => {
 test("five servers are large beside their logs, and readable above them on a phone", () => {
   const shape = { servers: 5, clients: 2, workers: 0, tasks: 0, logs: true };
   const [laptop, phone] = [layout(930, 380, shape), layout(390, 300, shape)];
-  expect(laptop.nodeR).toBeGreaterThanOrEqual(42);
+  expect(laptop.nodeR).toBeGreaterThanOrEqual(40);
   expect(laptop.logs?.width).toBeGreaterThan(380);
   expect(phone.nodeR).toBeGreaterThanOrEqual(22);
   expect(phone.logs?.y).toBeGreaterThan(phone.ring.centre.y);

@@ -136,6 +136,8 @@ const table = (frame: Frame): Record<string, readonly Fault[]> => ({
     fault("Crash a group's leader", STOPS, hasShards, to(groupLeader, "crash"), "shards"),
     fault("Crash the controller", "A change of groups stays unfinished", hasShards, to(firstRunning("controller"), "crash")),
     fault("Crash the store's leader", "The store keeps the configurations", hasShards, to(leader, "crash")),
+    fault("Crash the manager", STOPS, has("manager"), to(firstRunning("manager"), "crash"), "protocol"),
+    fault("Crash a participant", STOPS, has("participant"), to(firstRunning("participant"), "crash"), "protocol"),
     fault("Crash in mid-write", "Waits for the next write to a disk", (one) => hasRaft(one) || has("node")(one), () => "mid-write"),
     fault("Crash every server", "All of them at the same moment", hasFollowers, crashAll),
     fault("Crash every node", "All of them at the same moment", has("node"), crashAll),
@@ -200,5 +202,5 @@ function named(frame: Frame, effect: Effect, hint: string): string {
 export function systemOf(frame: Frame): System {
   if (frame.protocol) return "protocol";
   if (frame.shards) return "shards";
-  return hasRaft(frame) ? "raft" : "mapreduce";
+  return hasRaft(frame) ? "raft" : has("worker")(frame) ? "mapreduce" : "protocol";
 }

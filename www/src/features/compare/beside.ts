@@ -15,7 +15,6 @@ import { headline } from "../../model/headline.js";
 import type { Highlight } from "../../model/operation-trace.js";
 import { nodeOf, ringOf, type View } from "../../model/view.js";
 import { textOf } from "../../ui/dom/dom.js";
-import { Resized } from "../../ui/dom/resized.js";
 import { Panel } from "../../ui/panel.js";
 import { hues } from "../../ui/style/controls.js";
 import type { Theme } from "../../ui/style/palette.js";
@@ -31,9 +30,6 @@ import {
   TWO_PHASE_COMMIT,
 } from "./story.js";
 import { besideStyle } from "./style.js";
-
-/** The space on both sides of the scene, in pixels. */
-const MARGIN = 48;
 
 /** Both runs at one moment. */
 interface Pair {
@@ -61,7 +57,6 @@ export class Beside extends Panel {
   /** Null if the runs are equal; undefined until that is known. */
   @state() private difference: Difference | null | undefined;
   @state() private problem: string | null = null;
-  @state() private width = 0;
 
   #companion: Companion | null = null;
   /** The branch that the companion holds or opens, and whether it is open. */
@@ -71,13 +66,6 @@ export class Beside extends Panel {
   /** The two runs that were compared last. */
   #comparedKey = "";
   #comparedConfig: View["config"] | null = null;
-
-  constructor() {
-    super();
-    new Resized(this, (width) => {
-      this.width = Math.round(width) - MARGIN;
-    });
-  }
 
   /** Creates the companion, a second engine that holds the other run, and fetches the stories that can be shown there. */
   override connectedCallback() {
@@ -307,7 +295,7 @@ export class Beside extends Panel {
         <button title="Start a branch with new random numbers from this moment on" @click=${this.#branchWithNewSeed}>Reseed from here</button>
       </div>
       ${this.problem ? html`<p class="problem hold" role="alert">${this.problem}</p>` : nothing}
-      <div class="both ${here.frame.protocol ? "protocol" : ""}">
+      <div class="body"><div class="both ${here.frame.protocol ? "protocol" : ""}">
         ${this.#drawSide("This run", here, this.connection, what("here", here))}
         <div class="between">${
           start
@@ -321,10 +309,12 @@ export class Beside extends Panel {
         ${pair && pair.highlight.nodes.length > 0 ? html`<small class="soft">ringed: another ${differs}</small>` : nothing}</div>
         ${this.#drawSide("The other branch", there, this.#companion, what("there", there))}
       </div>
-      <div class="logs scroll">${
-        there && !here.frame.protocol
-          ? guard([here.logs, there.logs, this.width], () => drawLogs(here, there, this.width))
-          : nothing
+      ${
+        here.logs.rows.length === 0
+          ? nothing
+          : html`<div class="logs scroll" tabindex="0" role="group" aria-label="Logs of both runs">${
+              there ? guard([here.logs, there.logs], () => drawLogs(here, there)) : nothing
+            }</div>`
       }</div>`;
   }
 

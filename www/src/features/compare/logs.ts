@@ -11,22 +11,18 @@ const SIGNS = { same: "", differs: "≠", missing: "∅", saved: "", none: "" } 
 const WORDS = { same: "", differs: "differs", missing: "missing", saved: "in a snapshot", none: "" } as const;
 
 /** The width of the names before the entries, and the least width of an entry, in pixels. */
-const NAMES_WIDTH = 66;
-const MIN_ENTRY_WIDTH = 46;
-const MAX_ENTRIES = 12;
+const COLUMNS = 4;
+/** The number of characters that fit into a cell. */
+const MAX_CHARS = 6;
 
-/** Draws a table, at most `width` pixels wide, that compares the log entries of this run (`here`) and the other (`there`). */
-export function drawLogs(here: View, there: View, width: number) {
-  const columns = Math.max(3, Math.min(MAX_ENTRIES, Math.floor((width - NAMES_WIDTH) / MIN_ENTRY_WIDTH)));
-  const columnWidth = (width - NAMES_WIDTH) / columns;
-  // A cell has 6 pixels of padding, and a character is 6.4 pixels wide.
-  const maxChars = Math.floor((columnWidth - 6) / 6.4);
+/** Draws a table that compares the last log entries of this run (`here`) and the other (`there`). */
+export function drawLogs(here: View, there: View) {
   const longest = Math.max(here.logs.longest, there.logs.longest);
   if (longest === 0) return html`<p class="soft quiet">Every log is empty in both runs.</p>`;
   // A view has only `WINDOW` entries of each log, from the index `logs.from` on. The table shows the last ones that both views have.
   const from = Math.max(here.logs.from, there.logs.from);
   const last = Math.min(longest, from + WINDOW - 1);
-  const first = Math.max(from, last - columns + 1);
+  const first = Math.max(from, last - COLUMNS + 1);
   const count = last - first + 1;
   const compared = compareLogs(here.logs.rows, there.logs.rows, first, count);
   // Draws the log of the server `name` in one run as a table row. Only the first of a server's two rows shows the name.
@@ -37,9 +33,9 @@ export function drawLogs(here: View, there: View, width: number) {
     isFirst: boolean,
   ) => html`<tr class=${isFirst ? "first" : ""}>
     <th scope="row">${isFirst ? html`<b>${name}</b>` : html`<span class="hidden-text">${name}</span>`} <span>${run}</span></th>
-    ${cells.map((cell) => drawCell(cell, maxChars))}</tr>`;
-  return html`<table .style=${`width: ${NAMES_WIDTH + count * columnWidth}px`}>
-    <caption>Logs of both runs, entry by entry${first > 1 ? html`<span class="fine">: ◂ in the panel Logs shows earlier ones</span>` : ""}</caption>
+    ${cells.map((cell) => drawCell(cell))}</tr>`;
+  return html`<table>
+    <caption>Logs of both runs</caption>
     <thead><tr><td></td>${Array.from({ length: count }, (_, i) => html`<th scope="col">${first + i}</th>`)}</tr></thead>
     <tbody>${compared.map((row) => {
       const name = nameIn(here.frame, row.server);
@@ -47,20 +43,20 @@ export function drawLogs(here: View, there: View, width: number) {
     })}</tbody></table>`;
 }
 
-/** Draws one log entry as a table cell. `maxChars` is the number of characters that fit. */
-function drawCell({ entry, committed, state }: Cell, maxChars: number) {
+/** Draws one log entry as a table cell. */
+function drawCell({ entry, committed, state }: Cell) {
   const words = [entry && !committed ? "not committed" : "", WORDS[state]].filter(Boolean).join(", ");
   // This CSS class gives the cell the colour of the entry's term. `shorthand` below turns `put x 1` into `x=1`.
   const term = entry ? `h${hue(entry.term)}` : "";
   const title = entry ? `term ${entry.term}: ${entry.text}${words && `, ${words}`}` : words;
   return html`<td><span class=${`cell ${state} ${term} ${committed ? "" : "open"}`} title=${title}><i aria-hidden="true">${SIGNS[state]}</i>${
-    entry ? cut(shorthand(entry.text), maxChars - (state === "differs" ? 2 : 0)) : ""
+    entry ? cut(shorthand(entry.text), MAX_CHARS - (state === "differs" ? 2 : 0)) : ""
   }<span class="hidden-text"> ${words}</span></span></td>`;
 }
 
 export const logsStyle = css`
   table {
-    table-layout: fixed;
+    width: auto;
     font-size: 11px;
     line-height: 15px;
   }
@@ -99,6 +95,7 @@ export const logsStyle = css`
   }
   .cell {
     display: block;
+    width: 44px;
     height: 17px;
     border: 1px solid transparent;
     border-radius: 4px;

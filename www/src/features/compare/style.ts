@@ -18,11 +18,18 @@ export const besideStyle = css`
   .bar select {
     max-width: 190px;
   }
+  .body {
+    flex: 1;
+    display: flex;
+    gap: 14px;
+    min-height: 230px;
+  }
   .both {
-    flex: 1 0 230px;
+    flex: 1;
+    min-width: 0;
     display: grid;
     grid-template: auto auto minmax(0, 1fr) / minmax(0, 1fr) auto minmax(0, 1fr);
-    gap: 0 10px;
+    gap: 0 4px;
     min-height: 0;
   }
   section,
@@ -41,19 +48,18 @@ export const besideStyle = css`
     font-size: 13px;
   }
   section h2 > * {
-    white-space: nowrap;
+    display: inline-block;
     margin-left: 10px;
     color: var(--soft);
     font-weight: 400;
   }
   /* The steps of a user's protocol are long sentences, which must not take the room of the clusters. */
   .both.protocol {
-    flex-basis: auto;
     grid-template-rows: auto auto minmax(180px, 1fr);
   }
   .what {
     margin: 0;
-    min-height: 32px;
+    min-height: 66px;
     font-size: 12px;
     line-height: 1.35;
   }
@@ -78,7 +84,7 @@ export const besideStyle = css`
     justify-items: center;
     gap: 6px;
     position: relative;
-    width: 90px;
+    width: 84px;
   }
   .between::before {
     content: "";
@@ -104,6 +110,8 @@ export const besideStyle = css`
   }
   .logs {
     flex: none;
+    width: 258px;
+    font-size: 12px;
   }
   .empty {
     margin: auto;
@@ -111,6 +119,16 @@ export const besideStyle = css`
   }
   .empty .row {
     justify-content: center;
+  }
+  /* Without room beside the clusters, the logs follow below them. */
+  @container (max-width: 1150px) {
+    .body {
+      flex: 1 0 auto;
+      flex-direction: column;
+    }
+    .body .both {
+      min-height: 290px;
+    }
   }
   @container (max-width: 760px) {
     :host {

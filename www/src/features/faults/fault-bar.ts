@@ -51,6 +51,8 @@ export class FaultBar extends Connected {
     .restart {
       width: 104px;
       padding: 0 4px;
+      line-height: 1.05;
+      white-space: normal;
     }
     .restart span {
       overflow: hidden;

@@ -78,7 +78,7 @@ export class AchievementCard extends Panel {
       step,
       html`<div class="line" role="region" aria-label="Achievement" @animationend=${hide}>
       <span class="star" aria-hidden="true">★</span>
-      <p><b>${last.sentence}</b> ${text}
+      <p><b title=${text}>${last.sentence}</b>
         <button class="link" title="Show the chain of causes" @click=${() => send(this, "sb-why", step)}>Why?</button>
         <span class="soft">· ${last.section} ·</span>
         <a href="#learn/free-play" title="Show the other achievements">More ideas</a></p>

@@ -28,7 +28,7 @@ export function drawServer(context: Context, node: Node): SVGTemplateResult {
   // While a lesson asks a question, the text leaves out how many copies are needed.
   const copies = uncommitted && !context.asks ? inWords(uncommitted) : held;
   // The last line of a leader without room outside says how many servers hold its entry.
-  const lastLine = held && !labels?.count ? held.replaceAll(" of ", "/") : term;
+  const lastLine = !held || labels?.count ? term : held.includes(",") ? held.replaceAll(" of ", "/") : held;
   const line = (classes: string, down: number, size: number, text: string) =>
     drawText(classes, at.x, at.y + r * down, size, text);
   const small = Math.max(10, r * 0.25);

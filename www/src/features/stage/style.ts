@@ -112,7 +112,6 @@ export const stageStyle = css`
   }
   .server.candidate .body {
     stroke-dasharray: 5 4;
-    fill-opacity: 0.9;
   }
   .server.down .body {
     fill: var(--card);
@@ -124,12 +123,12 @@ export const stageStyle = css`
     fill: var(--soft);
   }
   .server.paused .body {
-    fill-opacity: 0.5;
+    fill: color-mix(in srgb, var(--fill) 50%, var(--ground));
   }
   /* A server that does not vote. */
-  .server.spare .body,
-  .server.joining .body {
-    fill-opacity: 0.35;
+  .server.spare:not(.down) .body,
+  .server.joining:not(.down) .body {
+    fill: color-mix(in srgb, var(--fill) 35%, var(--ground));
   }
   .server.spare text,
   .server.joining text {

@@ -38,7 +38,7 @@ export function ringWithClients(box: Box, count: number, clients: number, side: 
 
 /** Returns the ring with the largest servers that leave room for messages between them. */
 function largestRing(box: Box, count: number, side: number): Ring {
-  const spacing = count > 12 ? 0.2 : count > 6 ? 0.65 : count < 5 ? 1.7 : box.height < 260 ? 0.9 : 1.15;
+  const spacing = count > 12 ? 0.2 : count > 6 ? 0.65 : count < 5 ? 1.7 : box.height < 260 ? 0.9 : 1.45;
   let ring = ringOf(
     box,
     count,

@@ -84,7 +84,7 @@ const STILL: Visitor = { reducedMotion: "reduce" };
 async function opened(editor: Editor, page: Page): Promise<Locator> {
   const text = await editor.open(page);
   await text.waitFor();
-  const pause = page.locator("sb-page button.play").filter({ hasText: "Pause" });
+  const pause = page.locator("sb-time-bar button.play").filter({ hasText: "Pause" });
   if (await pause.isVisible()) await pause.click();
   return text;
 }

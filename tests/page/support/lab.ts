@@ -203,7 +203,7 @@ export class Lab {
 
   /** The button that plays or pauses, by what it would do now. */
   playButton(name: "Play" | "Pause"): Locator {
-    return this.page.locator("sb-workspace button.play").filter({ hasText: name });
+    return this.page.locator("sb-time-bar button.play").filter({ hasText: name });
   }
 
   async pause() {
@@ -225,7 +225,7 @@ export class Lab {
 
   /** Waits until the run plays no more, and shows where it stopped. */
   async rests() {
-    const play = this.page.locator("sb-workspace button.play");
+    const play = this.page.locator("sb-time-bar button.play");
     await until(
       async () => (await play.textContent()) ?? "",
       (text) => text.includes("Play"),

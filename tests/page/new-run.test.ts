@@ -1,0 +1,28 @@
+import { expect } from "vitest";
+import { Lab } from "./support/lab.js";
+import { test } from "./support/visit.js";
+
+test("a new run shows the settings of its place first, and can mix the systems", async ({ arrive }) => {
+  const lab = await Lab.paused(await arrive({ hash: "#kv" }));
+  const { page } = lab;
+  const dialog = page.getByRole("dialog", { name: "New run" });
+  const field = (label: string) => dialog.getByLabel(label, { exact: true });
+  await lab.button("New run").click();
+  expect(await field("Servers").inputValue()).toBe("3");
+  expect([await field("Reads").isVisible(), await field("Pre-votes").isVisible()]).toEqual([true, false]);
+  await field("MapReduce workers").fill("2");
+  await dialog.getByRole("button", { name: "Start" }).click();
+  await lab.show("Job");
+
+  await page.getByRole("link", { name: "Shards", exact: true }).click();
+  await lab.button("New run").click();
+  await field("Groups").fill("2");
+  await dialog.getByRole("button", { name: "Start" }).click();
+  const groupsOfLastRun = async () => {
+    await dialog.getByRole("button", { name: "Like the last run" }).click();
+    return field("Groups").inputValue();
+  };
+  await lab.button("New run").click();
+  await expect.poll(() => field("Groups").inputValue()).toBe("3");
+  await expect.poll(groupsOfLastRun, { timeout: 30_000 }).toBe("2");
+});

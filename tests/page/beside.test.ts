@@ -66,7 +66,10 @@ for (const size of EVERY_SIZE) {
     await logs.getByRole("cell", { name: "missing" }).first().waitFor();
     expect(await barriers(page)).toEqual([]);
 
-    await page.getByRole("button", { name: /^≠? ?\d+\.\d{3} s$/ }).click();
+    await page
+      .locator("sb-beside")
+      .getByRole("button", { name: /^≠? ?\d+\.\d{3} s$/ })
+      .click();
     await until(
       () => lab.now(),
       (now) => Math.abs(now - forkedAt) < 1_000,

@@ -62,6 +62,6 @@ test("a dropped reply makes the client send its request again", async ({ arrive 
   await lab.show("Steps");
   await lab
     .section("Steps")
-    .getByText(/ to C1 .*was dropped/)
+    .getByText(/to C1 was dropped/)
     .waitFor();
 });

@@ -60,7 +60,7 @@ function isPartitionLine(
 ): boolean {
   const message = frame.flights.find(({ id }) => id === flight);
   const ends = message && [layout.at.get(message.from), layout.at.get(message.to)];
-  if (!ends?.[0] || !ends[1] || distance(from, to) < layout.ring.r) return false;
+  if (!ends?.[0] || !ends[1] || distance(from, to) < layout.ring.r * Math.max(1, layout.ring.wide ?? 1)) return false;
   return isAside({ from: ends[0], to: ends[1] }, to) && split(from, to, servers) !== null;
 }
 

@@ -53,6 +53,8 @@ describe.each(["laptop", "phone"] as const)("two clicks from a first load (%s)",
     const lab = await enter(await arrive(home), "Key/value");
     await click(lab.button("Example: put x 1"));
     await seen(lab.transcript.getByRole("button", { name: "C1> put x 1 ok" }));
+    // It is the last of the tools, and a laptop has room for all of them.
+    if (size === "laptop") await seen(lab.page.getByRole("switch", { name: "Read through the log" }));
   });
 
   test("a leader is replaced", async ({ arrive }) => {

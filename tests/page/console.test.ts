@@ -149,6 +149,8 @@ test("a demonstration can be cancelled, and violates linearizability with a rule
 
 test("the users of a sharded service have a console, and one click moves shards", async ({ arrive }) => {
   const lab = new Lab(await arrive({ hash: "#shards" }));
+  await lab.button("Example: get x").waitFor();
+  await lab.pause();
   await lab.button("Example: put x 1 at 0").click();
   expect(await lab.replied("U1", "put x 1 at 0")).toBe("ok");
   await lab.button("A shard moves to another group").click();
@@ -156,7 +158,11 @@ test("the users of a sharded service have a console, and one click moves shards"
   await lab.button("Continue").click();
   await lab.fast();
   await lab.button("Leave: group 1").click();
-  await lab.page.getByRole("list", { name: "Groups" }).getByText("12 shards, 1 key").waitFor();
+  await lab.page
+    .getByRole("listitem")
+    .filter({ hasText: /Group 1\s+no shards/ })
+    .waitFor();
+  await lab.page.getByRole("list", { name: "Groups" }).getByText("12 shards").waitFor();
   await lab.send("U2", "get x");
   expect(await lab.replied("U2", "get x")).toBe("1 (version 1)");
 });

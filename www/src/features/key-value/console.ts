@@ -5,10 +5,10 @@ import { html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
 import { repeat } from "lit/directives/repeat.js";
-import type { Node, Way } from "splitbrain";
+import type { Moment, Node, Way } from "splitbrain";
 import { choicesFor, commandsOf, completed, parseLine, type Service, warning } from "../../model/console-command.js";
 import { followedWay, type OperationRef } from "../../model/operation-trace.js";
-import { nameIn } from "../../model/view.js";
+import { nameIn, nodeOf } from "../../model/view.js";
 import { send, textOf } from "../../ui/dom/dom.js";
 import { Panel } from "../../ui/panel.js";
 import { consoleStyle } from "./console-style.js";
@@ -38,6 +38,8 @@ export class Console extends Panel {
   readonly #history = new LineHistory();
   /** Whether the run plays only until the user's operations are answered. */
   #pausesAtAnswer = false;
+  /** The last sender as it was then, and the position of the run. The frame does not show the queue of a sharded service's user. */
+  #lastSent: { sender: Node; moment: Moment; opened: number } | null = null;
 
   override focus() {
     this.input?.focus();
@@ -70,8 +72,19 @@ export class Console extends Panel {
     return this.clients.some(({ id, status, client }) => {
       const newest = this.view.operations.find((way) => way.client === id && way.asked);
       const isOpen = newest && !newest.returned && newest.life === (client?.life ?? newest.life);
-      return status === "up" && (isOpen || (client?.queued ?? 0) > 0);
+      return status === "up" && (isOpen || (client ? client.queued > 0 : this.#isQueuedAt(id, newest)));
     });
+  }
+
+  /** Whether the last line went to this user of a sharded service, and waits behind an operation of its load. */
+  #isQueuedAt(user: number, newest: Way | undefined): boolean {
+    if (this.#lastSent?.sender.id !== user) return false;
+    const { sender, moment, opened } = this.#lastSent;
+    const { frame } = this.view;
+    const isSameCourse =
+      opened === this.view.opened && moment.branch === frame.moment.branch && moment.step <= frame.moment.step;
+    const isSameLife = nodeOf(frame, user)?.incarnation === sender.incarnation;
+    return isSameCourse && isSameLife && (newest?.called.step ?? 0) < moment.step;
   }
 
   protected override updated() {
@@ -209,11 +222,14 @@ export class Console extends Panel {
       this.remark = `${client.name} has crashed. Restart it, or choose another client.`;
       return false;
     }
-    this.remark = warning(line.operation);
     const { connection } = this;
     const before = connection.recorded;
     await connection.act({ ...line.operation, client: client.id }).catch(() => {});
     if (connection.recorded === before) return false;
+    const { frame, opened } = connection.view ?? this.view;
+    this.#lastSent = { sender: client, moment: frame.moment, opened };
+    this.requestUpdate();
+    this.remark = warning(line.operation);
     // With no operation chosen, the page follows the newest one.
     send(this, "sb-follow", null);
     this.renderRoot.querySelector(".transcript")?.scrollTo(0, 0);

@@ -86,11 +86,13 @@ export class LoadSliders extends Connected {
   }
 
   override render() {
+    // The users of a sharded service do not report their settings, so sliders could not show them.
+    const hasSettings = this.service !== "shards";
     return html`<div class="row">
         <label class="switch" title=${this.isSuspended ? "The traffic rests during a demonstration" : "The clients send random operations"}>
           <input type="checkbox" role="switch" .checked=${live(this.#loadedClientCount > 0)} ?disabled=${this.isSuspended}
             @change=${(event: Event) => this.#setClients(isChecked(event) ? this.clients.length : 0)} />Steady traffic</label>
-        <button class="link" aria-label="Settings of the traffic" aria-expanded=${this.showsSettings} @click=${() => {
+        <button class="link" ?hidden=${!hasSettings} aria-label="Settings of the traffic" aria-expanded=${this.showsSettings} @click=${() => {
           this.showsSettings = !this.showsSettings;
         }}>Settings</button>
         <slot></slot>
@@ -174,8 +176,7 @@ export class LoadSliders extends Connected {
     if (actions.length === 0) return;
     await this.connection.act(...actions).catch(() => {});
     // A slider that was moved meanwhile has settings that the run does not have yet.
-    // A user of a sharded service does not report its settings, so they stay here.
-    if (this.draggedMix === mix && this.service !== "shards") this.draggedMix = null;
+    if (this.draggedMix === mix) this.draggedMix = null;
   }
 }
 

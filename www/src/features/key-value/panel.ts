@@ -28,20 +28,15 @@ export class KeyValue extends Panel {
     css`
       .tools {
         /* The transcript takes the height that the other tools leave in the window. */
-        --transcript: clamp(104px, 100dvh - 680px, 320px);
+        --transcript: clamp(98px, 100dvh - 648px, 360px);
         display: grid;
         grid-template-columns: minmax(0, 1fr);
-        gap: 10px;
-        padding: 10px 16px 12px;
+        gap: 8px;
+        padding: 8px 16px 10px;
         overflow-anchor: none;
       }
       .tools.story {
         --transcript: 100px;
-      }
-      h2 span {
-        font-weight: 400;
-        letter-spacing: 0;
-        text-transform: none;
       }
       .groups li {
         display: flex;

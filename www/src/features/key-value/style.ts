@@ -8,9 +8,6 @@ export const PHONE = unsafeCSS("(max-width: 820px)");
 export const heading = css`
   h2 {
     margin: 0 0 5px;
-    font-size: 11.5px;
-    letter-spacing: 0.04em;
-    text-transform: uppercase;
   }
 `;
 

@@ -20,7 +20,7 @@ function rulesOf({ service, reads }: Config): Record<string, string> {
 
 export function drawWhatIf({ config, rules }: View, act: (...actions: Action[]) => void) {
   return html`<div role="group" aria-labelledby="what-if">
-    <h2 id="what-if">What if <span>a rule is off?</span></h2>
+    <h2 id="what-if">What if a rule is off?</h2>
     ${Object.entries(rulesOf(config)).map(([name, label]) => {
       const rule = rules.find((one) => one.name === name);
       return html`<label class="switch" title=${rule?.sentence ?? ""}>

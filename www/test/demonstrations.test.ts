@@ -153,9 +153,7 @@ describe.each([...EVIDENCE.keys()])("$title", (demonstration) => {
       { latency: [500, 1_000], heartbeat: 50_000, electionTimeout: [150_000, 300_000] },
     ];
     for (const seed of SEEDS.slice(0, SEEDS.length / 2)) {
-      const { conclusion } = varied(seed, { ...settings[seed % settings.length], servers: 3 + (seed % 7) }).stage(
-        demonstration,
-      );
+      const { conclusion } = varied(seed, { ...settings[seed % settings.length], reads: "log" }).stage(demonstration);
       expect(conclusion).toMatch(/took effect once|stale|installed/);
     }
   });

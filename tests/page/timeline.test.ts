@@ -213,7 +213,7 @@ test("the clients' lanes show each operation, and a click or a key follows it", 
   const put = followed(/^C1: put x a, from .* to .*, takes effect at /);
   await put.waitFor();
   await lab.send("C2", "get x");
-  const get = followed(/^C2: get x → "?a"?, from /);
+  const get = followed(/^C2: get x → "a", from /);
   await get.waitFor();
   await lab.pause();
   await lab.button(/^Linearizable: the dots show one valid order/).waitFor();

@@ -66,7 +66,7 @@ describe("the bars of operations", () => {
   });
 
   test("a bar has its answer, is open while it waits, and is marked if it is the violation", () => {
-    expect(barOfOperation(operation(1), null)).toMatchObject({ text: "get x → a", to: 150, tone: "plain" });
+    expect(barOfOperation(operation(1), null)).toMatchObject({ text: 'get x → "a"', to: 150, tone: "plain" });
     expect(barOfOperation(operation(1, { returned: null }), null)).toMatchObject({ text: "get x", to: null });
     expect(barOfOperation(operation(1), operation(1)).tone).toBe("broken");
     expect(barOfOperation(operation(1), operation(2)).tone).toBe("plain");

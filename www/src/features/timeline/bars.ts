@@ -42,7 +42,7 @@ export function barOfOperation(operation: Interval, violating: Named | null): Ba
 /** The end of a bar shows that a write was answered, so `ok` is left out. */
 function answerOf(returned: Interval["returned"]): string {
   if (!returned || returned.kind === "ok") return "";
-  return ` → ${returned.reply}`;
+  return returned.kind === "value" ? ` → "${returned.reply}"` : ` → ${returned.reply}`;
 }
 
 function barOfAttempt({ worker, from, to, phase, number, end }: Attempt): Bar {

@@ -1,106 +1,73 @@
 import { expect } from "vitest";
 import { Lab, until } from "./support/lab.js";
+import { ServiceRun } from "./support/service-run.js";
 import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
-/** The nodes that are lit on the stage. */
-const lit = (lab: Lab) =>
+/** The nodes that are lit on the ring. */
+const litNodes = (lab: Lab) =>
   lab.stage
     .locator("[data-node].highlighted title")
     .allTextContents()
     .then((names) => names.map((name) => name.split(",")[0] ?? "").sort());
 
+const pathOf = (lab: Lab, operation: string) => lab.page.getByRole("list", { name: `Path of ${operation}` });
+const litEntries = (lab: Lab) => lab.stage.getByRole("button", { name: /^Entry/, pressed: true });
+
 for (const size of PHONE_IN_PROOFS) {
   test(`an operation is followed from its call to its reply, and back from the logs (${size})`, async ({ arrive }) => {
-    const lab = await Lab.at(await arrive({ size }));
+    const run = new ServiceRun().put("x", "1", 1).put("y", "2", 1).wait(100);
+    const lab = await Lab.at(await arrive({ size, hash: await run.link() }));
     const { page } = lab;
-    await lab.fast();
-    await lab.show("Key/value");
-    await lab.send("C2", "put x 1");
-    const put = await lab.replied("C2", "put x 1");
-    await lab.send("C2", "append x 2");
-    await lab.replied("C2", "append x 2");
-    await lab.pause();
+    const leader = (await lab.leader()).name;
+    await pathOf(lab, "put y 2").waitFor();
 
-    const row = page.getByRole("button", { name: "put x 1", exact: true });
-    await row.click();
-    expect(await row.getAttribute("aria-expanded")).toBe("true");
+    await lab.transcript.getByRole("button", { name: /put x 1/ }).click();
+    await pathOf(lab, "put x 1").waitFor();
+    expect(await litEntries(lab).allTextContents()).toEqual(Array(3).fill(expect.stringContaining("put x 1")));
+
+    // On the ring, every node that had to do with it is lit, and an entry leads back to its operation.
+    await lab.view("Ring");
     await until(
-      () => lit(lab),
-      (names) => names.join() === "C2,S1,S2,S3,S4,S5",
+      () => litNodes(lab),
+      (names) => names.join() === "C2,S1,S2,S3",
       "everyone who had to do with it is lit",
     );
-    const stations = page.getByRole("row").filter({ has: page.getByText("in the log of") });
-    const leader = (await lab.leader()).name;
-    const logged = stations.getByRole("button", { name: new RegExp(`^${leader} ?${put[5]}, term`) });
-    // One station lights up alone, by the focus as well.
-    await logged.focus();
-    await until(
-      () => lit(lab),
-      (names) => names.join() === leader,
-      "the leader alone is lit",
-    );
-    const before = await lab.now();
-    await logged.press("Enter");
-    await until(
-      () => lab.now(),
-      (now) => now < before,
-      "the moment is shown at which it came into the log",
-    );
-    expect(await logged.getAttribute("class")).toContain("now");
-    const then = (await lab.servers()).find((one) => one.name === leader);
-    expect([then?.log, then?.committed]).toEqual([Number(put[5]), Number(put[5]) - 1]);
-
-    // Its entry is lit in the logs, and leads back to it.
-    await lab.show("Logs");
-    const rings = page.getByRole("tabpanel").locator(".ring");
-    await rings.first().waitFor();
-    await page.getByRole("application", { name: /^Entries/ }).focus();
-    await page.keyboard.press("ArrowRight");
-    await page.keyboard.press("Enter");
-    await page.getByRole("table", { name: /^Operations of C2/ }).waitFor();
-    expect(await page.getByRole("tab", { name: "Key/value" }).getAttribute("aria-selected")).toBe("true");
-    await until(
-      () =>
-        page
-          .getByRole("button", { expanded: true })
-          .filter({ hasText: /^put x 1$/ })
-          .count(),
-      (n) => n === 1,
-      "the operation is open",
-    );
-    await lab.show("Logs");
-    await page.getByRole("tabpanel").locator(".entry.asked").first().click();
-    await page.getByRole("table", { name: /^Operations of C2/ }).waitFor();
+    if (size === "desk") {
+      await page.getByRole("application", { name: /^Entries/ }).focus();
+      await page.keyboard.press("ArrowRight");
+      await page.keyboard.press("Enter");
+      await lab.transcript.locator("[aria-current=true]").filter({ hasText: "put y 2" }).waitFor();
+    }
     await page.locator("sb-page").focus();
     await page.keyboard.press("Escape");
-    expect(await lit(lab)).toEqual([]);
+    expect(await litNodes(lab)).toEqual([]);
+
+    await lab.view("Service");
+    await lab.stage.getByRole("button", { name: /^Entry 1 of S3/ }).click();
+    await lab.transcript.locator("[aria-current=true]").filter({ hasText: "put x 1" }).waitFor();
+    const committed = pathOf(lab, "put x 1").getByRole("button", { name: "committed at 1" });
+    await committed.press("Enter");
+    await until(
+      () => committed.getAttribute("aria-current"),
+      (current) => current === "step",
+      "its moment is shown",
+    );
+    const then = await lab.servers();
+    expect(then.filter(({ committed }) => committed === 1).map(({ name }) => name)).toEqual([leader]);
+    expect(Math.max(...then.map(({ log }) => log))).toBe(1);
   });
 }
 
-test("a client's pending operation leads to its way, which shows what is still to come", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive());
-  const { page } = lab;
-  await lab.pause();
-  await lab.show("Key/value");
-  await lab.send("C1", "put x 1");
-  await lab.show("Logs");
-  await lab.stage.getByRole("button", { name: /^C1, client, put x 1/ }).click();
-  await page.getByRole("region", { name: "Inspector" }).getByRole("button", { name: "#1 put x 1" }).click();
-  const way = page.getByRole("row").filter({ has: page.getByText("in the log of") });
-  await way.getByText("not yet").first().waitFor();
-  expect(await lit(lab)).toContain("C1");
-});
+test("a client's pending operation and a server's table lead to their operations", async ({ arrive }) => {
+  const run = new ServiceRun().put("y", "2", 1).wait(100);
+  run.act({ do: "put", client: run.clients[0] as number, key: "x", value: "1" });
+  const lab = await Lab.at(await arrive({ hash: await run.link() }));
+  const table = lab.stage.getByRole("group", { name: "S2's table of last requests" });
+  await table.getByRole("button", { name: "Last request of C2: #1, answered ok" }).click();
+  await pathOf(lab, "put y 2").getByRole("button", { name: "ok", exact: true }).waitFor();
 
-test("the session table of a server leads to the operation it remembers", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive());
-  const { page } = lab;
-  await lab.fast();
-  await lab.show("Key/value");
-  await lab.send("C1", "put x 1");
-  await lab.replied("C1", "put x 1");
-  const store = page.getByRole("article", { name: "S2's store" });
-  await store.getByText("last of C1: operation 1").waitFor();
-  await lab.pause();
-  await store.getByRole("button", { name: "operation 1" }).click();
-  await page.getByRole("button", { name: "put x 1", exact: true, expanded: true }).waitFor();
+  await lab.stage.getByRole("button", { name: /^C1, client, put x 1/ }).click();
+  await lab.page.getByRole("region", { name: "Inspector" }).getByRole("button", { name: "#1 put x 1" }).click();
+  await pathOf(lab, "put x 1").getByText("no answer yet").waitFor();
+  expect(await litEntries(lab).count()).toBe(0);
 });

@@ -70,8 +70,8 @@ export class ServiceRun {
     );
   }
 
-  /** Returns the fragment of a link to this moment. */
+  /** Returns the fragment of a link to this moment, in the view Service. */
   async link(): Promise<string> {
-    return `#run=${await encoded(this.#run.script())}`;
+    return `#run=${await encoded(this.#run.script())}&view=service`;
   }
 }

@@ -53,7 +53,7 @@ function drawStage({ connection, selection, presenter, place, isHome }: Workspac
     .connection=${connection}
     .view=${presenter.isOn ? null : connection.view}
     .selected=${selection.selected}
-    .highlight=${selection.highlight}
+    .highlight=${selection.lit}
     .playing=${connection.playing}
     .theme=${theme}
     ?logs=${place !== null && !isHome}

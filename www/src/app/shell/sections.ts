@@ -12,7 +12,7 @@ export function drawSection(section: Section, { connection, selection }: Workspa
     case "raft":
       return html`<sb-raft-tools .connection=${connection} .view=${view}></sb-raft-tools>`;
     case "logs":
-      return html`<sb-logs .connection=${connection} .view=${view} .highlight=${selection.highlight}></sb-logs>`;
+      return html`<sb-logs .connection=${connection} .view=${view} .highlight=${selection.lit}></sb-logs>`;
     case "kv":
       return html`<sb-key-value .connection=${connection} .view=${view} .followed=${selection.followed}></sb-key-value>`;
     case "history":

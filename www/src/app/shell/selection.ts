@@ -1,6 +1,6 @@
 // What the user has picked out of the run: a node or a message for the inspector, a traced operation, and highlighted log entries.
 
-import type { Highlight, OperationRef } from "../../model/operation-trace.js";
+import { followedWay, type Highlight, highlightOf, type OperationRef } from "../../model/operation-trace.js";
 import type { Selection } from "../../model/selection.js";
 import { toggles, whyNothing } from "../../model/toggles.js";
 import type { View } from "../../model/view.js";
@@ -10,9 +10,15 @@ import { loadLater } from "./load-later.js";
 
 export class SelectionState extends Controller {
   @redraws selected: Selection = null;
-  /** The operation whose path through the cluster is shown in the key/value panel. */
+  /** The operation that the console, the picture and the timeline light up. */
   @redraws followed: OperationRef | null = null;
   @redraws highlight: Highlight | null = null;
+
+  /** What the ring and the logs light up: the highlight, or else the followed operation. */
+  get lit(): Highlight | null {
+    const way = this.followed && followedWay(this.workspace.connection.view?.operations ?? [], this.followed);
+    return this.highlight ?? (way ? highlightOf(way) : null);
+  }
 
   select(selection: Selection): void {
     const { connection } = this.workspace;

@@ -1,0 +1,133 @@
+import type { Locator } from "playwright-core";
+import { expect } from "vitest";
+import { barriers } from "./support/barriers.js";
+import { Lab, until } from "./support/lab.js";
+import { misplaced } from "./support/misplaced.js";
+import { ServiceRun } from "./support/service-run.js";
+import { EVERY_SIZE, test } from "./support/visit.js";
+
+const rowOf = (lab: Lab, server: number) => lab.stage.getByRole("group", { name: `Server S${server + 1}` });
+
+/** Checks that a text is inside the picture's box, and that no ellipsis hides a part of it. */
+async function expectReadable(text: Locator) {
+  const isReadable = await text.evaluate((element) => {
+    const box = (element.getRootNode() as ShadowRoot).host.getBoundingClientRect();
+    const { left, right, top, bottom } = element.getBoundingClientRect();
+    const isInside = left >= box.left && right <= box.right && top >= box.top && bottom <= box.bottom;
+    return isInside && right > left && element.scrollWidth <= element.clientWidth + 1;
+  });
+  expect(isReadable, `${text} is readable`).toBe(true);
+}
+
+for (const size of EVERY_SIZE) {
+  test(`a retried append is in the log twice, and the picture shows why it takes effect once (${size})`, async ({
+    arrive,
+  }) => {
+    const run = new ServiceRun().put("x", "a");
+    const old = run.leader;
+    run.loseReply().answered().wait(100);
+    const lab = await Lab.at(await arrive({ size, hash: await run.link() }));
+    const row = rowOf(lab, run.leader);
+    await expectReadable(row.getByText("duplicate: skipped"));
+    await expectReadable(row.getByText("C1 #2 → ok"));
+    await expectReadable(row.getByText(/^x ?= ?"?ab"?$/));
+    await row.getByRole("button", { name: /^Last request of C1: #2.*recognised a duplicate/ }).waitFor();
+    expect(await row.getByRole("button", { name: /^Entry \d.*append x b/, pressed: true }).count()).toBe(2);
+    expect(
+      await rowOf(lab, old)
+        .getByRole("button", { name: /duplicate/ })
+        .count(),
+    ).toBe(0);
+    await expectReadable(rowOf(lab, old).getByText("deposed"));
+    await expectReadable(rowOf(lab, old).getByText("cut off"));
+    const stops = await lab.page
+      .getByRole("list", { name: "Path of append x b" })
+      .getByRole("button")
+      .allTextContents();
+    expect(stops.join(" → ")).toMatch(
+      /^sent to S\d → committed at 2 → reply lost → .*sent again, to S\d → committed at 3 → duplicate: skipped → ok$/,
+    );
+    expect(await misplaced(lab.page)).toEqual([]);
+    expect(await barriers(lab.page)).toEqual([]);
+  });
+
+  test(`a snapshot folds the log, and a server that fell behind says where it got it (${size})`, async ({ arrive }) => {
+    const run = new ServiceRun();
+    const { leader, follower } = run;
+    run.act({ do: "crash", node: follower }).put("x", "1").put("y", "2");
+    const lab = await Lab.at(await arrive({ size, hash: await run.link() }));
+    const entries = rowOf(lab, leader).getByRole("button", { name: /^Entry/ });
+    expect(await entries.count()).toBe(2);
+    await rowOf(lab, leader)
+      .getByRole("button", { name: /^Snapshot now/ })
+      .click();
+    await rowOf(lab, leader)
+      .getByRole("button", { name: /^S\d's snapshot: up to entry 2/ })
+      .waitFor();
+    expect(await entries.count()).toBe(0);
+
+    await lab.server(`S${follower + 1}`).click();
+    await lab.page.keyboard.press("c");
+    await lab.play();
+    const installed = rowOf(lab, follower).getByText(`installed from S${leader + 1}`);
+    await installed.waitFor();
+    await lab.pause();
+    await expectReadable(installed);
+    await rowOf(lab, follower)
+      .getByRole("button", { name: /store, 2 keys, .*y = 2/ })
+      .waitFor();
+  });
+}
+
+test("the empty cluster offers a first operation, which reaches every store", async ({ arrive }) => {
+  const lab = await Lab.at(await arrive({ hash: "#kv" }));
+  await lab.button("Store x = 1").click();
+  const stores = lab.stage.getByRole("button", { name: /store, 1 key, x = 1$/ });
+  await until(
+    () => stores.count(),
+    (count) => count === 3,
+    "every store has the key",
+  );
+  await lab.stage.getByRole("button", { name: "C1, client, put x 1, → ok" }).waitFor();
+});
+
+test("nine servers under load fit the box; the log is paged, and a store is searched, also by keys", async ({
+  arrive,
+}) => {
+  const run = new ServiceRun({ servers: 9, clients: 32 });
+  run.put("needle", "found");
+  for (const client of run.clients) run.act({ do: "load", client, every: 5_000, keys: 1000, writes: 1000 });
+  const lab = await Lab.at(await arrive({ hash: await run.wait(400).link() }));
+  const { page } = lab;
+  const { name, log } = await lab.leader();
+  const row = rowOf(lab, run.leader);
+  const entry = (index: number) => row.getByRole("button", { name: new RegExp(`^Entry ${index} of`) });
+  await entry(log).waitFor();
+  const overflow = await page
+    .locator("sb-service .box")
+    .evaluate((box) => box.scrollHeight - box.clientHeight + box.scrollWidth - box.clientWidth);
+  expect(overflow).toBe(0);
+  expect(await misplaced(page)).toEqual([]);
+
+  const shown = await row.getByRole("button", { name: /^Entry/ }).count();
+  await lab.button("Earlier entries").click();
+  await entry(log - shown).waitFor();
+  expect(await entry(log).count()).toBe(0);
+  await lab.button("Latest entries").click();
+  await entry(log).focus();
+  await page.keyboard.press("ArrowRight");
+  await page.keyboard.press("Enter");
+
+  const dialog = page.getByRole("dialog", { name: `${name}'s store` });
+  await dialog.getByText("The first 200 are listed").waitFor();
+  await dialog.getByRole("searchbox").fill("need");
+  await until(
+    () => dialog.getByRole("cell").allTextContents(),
+    (cells) => cells.join() === "needle,found",
+    "the key is found",
+  );
+  await dialog.getByRole("button", { name: "Close" }).click();
+  await dialog.waitFor({ state: "hidden" });
+  await lab.settled();
+  expect(await row.getByRole("button", { name: /store, \d+ keys, k\d+/ }).count()).toBe(1);
+});

@@ -34,6 +34,7 @@ export class Goal extends Connected {
         display: inline-flex;
         align-items: center;
         gap: 5px;
+        position: relative;
       }
       .allowed i {
         width: 10px;
@@ -142,7 +143,8 @@ export class Goal extends Connected {
         const left = most === null ? "as often as you like" : `${most - spent} of ${most} left`;
         return html`<li title=${left}>${this.#drawActionName(what)}
         ${most !== null && most <= MAX_DOTS ? Array.from({ length: most }, (_, n) => html`<i class=${n < spent ? "spent" : ""}></i>`) : nothing}
-        <span class=${most === null || most > MAX_DOTS ? "" : "hidden-text"}>${left}</span></li>`;
+        ${most === null ? html`<span aria-hidden="true">∞</span>` : nothing}
+        <span class=${most !== null && most > MAX_DOTS ? "" : "hidden-text"}>${left}</span></li>`;
       },
     )}${forbidden.map((what) => html`<li>${what === "rule" ? "Rules stay on" : `You may not ${kindOf(what).name}`}</li>`)}</ul>`;
   }

@@ -67,7 +67,10 @@ export class Narrator extends Panel {
   protected override willUpdate() {
     const { story } = this.connection;
     if (story) story.changed = () => this.requestUpdate();
+    const wasVerdict = this.#card?.shows === "verdict";
     this.#card = story && cardOf(story, this.view);
+    // The verdict may have followed an operation. What comes next is about others.
+    if (wasVerdict && this.#card?.shows !== "verdict") send(this, "sb-follow", null);
     // An embedded cluster on a phone puts an open question before everything else.
     this.toggleAttribute("asks", this.#card?.shows === "question");
   }
@@ -88,7 +91,7 @@ export class Narrator extends Panel {
     const key = `${story.title} ${card.shows} ${scene} ${isEnd(card)} ${story.judged?.state === "failed"}`;
     if (key === this.#contentKey) return;
     // A phone has little room, so the header and the title scroll away once they have been read.
-    const skipsTitle = isNarrow() && this.#contentKey.startsWith(`${story.title} `);
+    const skipsTitle = isNarrow() && (scene > 0 || card.shows === "verdict" || isEnd(card));
     this.#contentKey = key;
     if (isEnd(card)) send(this, "sb-select", null);
     if (this.#isEmbedded) return;

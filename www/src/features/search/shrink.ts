@@ -55,12 +55,9 @@ export class ShrinkView extends Connected {
   @property({ attribute: false }) script: string | null = null;
   @state() private copyStatus: CopyStatus = "";
 
-  constructor() {
-    super();
-    shrinkerOf(this.connection).redraws(this);
-  }
-
   protected override willUpdate() {
+    // The element has no connection yet while it is constructed.
+    if (!this.hasUpdated) shrinkerOf(this.connection).redraws(this);
     shrinkerOf(this.connection).follow(this.connection);
   }
 

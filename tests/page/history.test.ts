@@ -121,8 +121,14 @@ test("in an embedded cluster the history has a chart, and a bar leads to its way
     .waitFor();
   await lab.pause();
   await verdict(page).getByText("Linearizable.").waitFor();
-  const moment = await lab.now();
   await page.getByRole("application", { name: "Operations over time" }).press("Home");
+  const end = await lab.now();
+  await chosen(page).getByTitle("Go to its answer").click();
+  const moment = await until(
+    () => lab.now(),
+    (now) => now < end,
+    "the answer is shown",
+  );
   await chosen(page)
     .getByRole("button", { name: /^S\d ?\d+, term/ })
     .first()

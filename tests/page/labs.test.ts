@@ -60,7 +60,6 @@ test("a new run after a test of Raft has clients again, which are served", async
   await page.getByRole("button", { name: "Open basic agreement" }).click();
   await lab.leader((one) => one.log > 0);
   await lab.newRun({});
-  await lab.play();
   await lab.leader();
   await lab.show("Console");
   await lab.send("C1", "put x 1");

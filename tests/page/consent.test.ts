@@ -44,7 +44,6 @@ async function opened(arrive: Visits["arrive"], choice: string) {
     (servers) => servers.length === 1,
     "the run with a program is open",
   );
-  await lab.show("Job");
   return { page, lab, jobs: new JobPanel(page) };
 }
 
@@ -148,7 +147,6 @@ test("a run agreed to before the engine has started is not replaced by the first
   await page.getByRole("button", { name: "Run this code" }).click();
   sendEngine();
   const lab = await Lab.at(page);
-  await lab.show("Job");
   await new JobPanel(page).equal.waitFor();
   await lab.settled();
   expect(await lab.servers()).toHaveLength(1);

@@ -27,6 +27,8 @@ type Ink = CanvasRenderingContext2D;
 
 /** The average width of a letter of a label, in pixels. */
 const LETTER = 6.2;
+/** With fewer square pixels of the gutter for each message, the marks would hide each other. */
+const ROOM_FOR_MARK = 1200;
 
 /** Returns the size of the canvas. It covers the routes and the servers' circles, and no more, because it is cleared in every frame. */
 export function canvasSize({ layout, ports, view }: Context): { width: number; height: number } {
@@ -42,6 +44,7 @@ export function paint(canvas: HTMLCanvasElement, context: Context, moment: Momen
   ink.textAlign = "center";
   ink.textBaseline = "middle";
   drawTimers(ink, context, moment);
+  const isCrowded = moment.frame.flights.length * ROOM_FOR_MARK > context.layout.gutter * height;
   const labelled: [Flight, Spot, string][] = [];
   for (const flight of moment.frame.flights) {
     const spot = spotOf(context, flight, moment.now);
@@ -51,7 +54,9 @@ export function paint(canvas: HTMLCanvasElement, context: Context, moment: Momen
     else if (label !== null) labelled.push([flight, spot, label]);
     else {
       if (carriesFollowed(context, flight)) drawGlow(ink, spot.at, moment.theme);
-      drawFlight(ink, flight, spot, { selected: context.selected, still: moment.still }, moment.theme);
+      // A message without a letter is a dot.
+      const mark = isCrowded ? { ...flight, letter: "" } : flight;
+      drawFlight(ink, mark, spot, { selected: context.selected, still: moment.still && !isCrowded }, moment.theme);
     }
   }
   ink.globalAlpha = 1;

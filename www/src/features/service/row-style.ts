@@ -123,8 +123,9 @@ export const rowStyle = css`
   }
   .behind {
     grid-column: 1 / -1;
+    align-self: center;
     padding-left: 4px;
-    color: var(--hold);
+    color: var(--soft);
     white-space: nowrap;
     overflow: hidden;
     text-overflow: ellipsis;

@@ -1,6 +1,6 @@
 // What a server has made of its log: its store, and its table of each client's last request.
 
-import { count } from "@splitbrain/shared/format.js";
+import { count, cut } from "@splitbrain/shared/format.js";
 import { html, nothing, type TemplateResult } from "lit";
 import type { LogRow, Node, StateMachine } from "splitbrain";
 import { type KeyLine, keyLines, type SessionLine, sessionLines } from "../../model/service/evidence.js";
@@ -17,7 +17,9 @@ const MANY_LINES = 4;
 
 export function drawStore(context: Context, node: Node, machine?: StateMachine): TemplateResult {
   const total = machine?.keyCount ?? 0;
-  const lines = machine ? keyLines(machine, context.followed, room(context, total, KEY_WIDTH)) : [];
+  const lines = machine
+    ? keyLines(machine, context.followed, room(context, total, context.contents.hasLoad ? SESSION_WIDTH : KEY_WIDTH))
+    : [];
   const isDown = node.status === "down";
   const size = `${count(total, "key")}${isDown ? " in its snapshot" : ""}`;
   const label = `${node.name}'s store, ${size}${lines.map(({ key, value }) => `, ${key} = ${value}`).join("")}`;
@@ -61,13 +63,17 @@ function drawItems({ layout }: Context, items: readonly TemplateResult[], total:
 }
 
 function drawKey({ layout }: Context, { key, value, version, emphasis }: KeyLine, sharesLine: boolean) {
-  const [before, after] = layout.lines > 1 ? [`${key} = "`, '"'] : [`${key}=`, ""];
   const width =
     (layout.store || 110) - 12 - (version > 0 ? 20 : 0) - (sharesLine && layout.lines < MANY_LINES ? 24 : 0);
-  const letters = Math.max(3, Math.floor(width / LETTER) - before.length - after.length);
+  const letters = Math.floor(width / LETTER);
+  const quoted = `${key} = "${value}"`;
+  const name = cut(key, Math.max(4, letters - 1 - Math.min(value.length, 5)));
+  const left = Math.max(3, letters - name.length - 1);
   // An append changes the end of a value. The engine has cut the end off a very long one.
-  const shown = value.length <= letters || value.endsWith("…") ? value : `…${[...value].slice(1 - letters).join("")}`;
-  return html`<span class=${classes("item", emphasis)}><span>${before}${shown}${after}</span>${
+  const shown =
+    value.length <= left || value.endsWith("…") ? cut(value, left) : `…${[...value].slice(1 - left).join("")}`;
+  const text = layout.lines > 1 && quoted.length <= letters ? quoted : `${name}=${shown}`;
+  return html`<span class=${classes("item", emphasis)}><span>${text}</span>${
     version > 0 ? html`<small>v${version}</small>` : nothing
   }</span>`;
 }

@@ -41,11 +41,15 @@ export function keyLines(machine: StateMachine, followed: Way | undefined, count
   return machine.keys
     .slice(0, count)
     .map((line): KeyLine => {
-      const isChanged = !machine.onDisk && line.written === machine.applied;
+      const isChanged = showsChanges(machine, followed) && line.written === machine.applied;
       return { ...line, emphasis: isReached && line.key === followed.key ? "followed" : isChanged ? "changed" : null };
     })
     .sort((a, b) => a.key.localeCompare(b.key, "en", { numeric: true }));
 }
+
+/** While the followed operation is on its way, the change before it would look like its own. */
+const showsChanges = (machine: StateMachine, followed: Way | undefined) =>
+  !machine.onDisk && followed?.returned !== null;
 
 const reads = (way: Way) => way.path.filter(({ kind }) => kind === "read");
 
@@ -65,7 +69,8 @@ export function sessionLines(
     const foundDuplicate =
       own.some(({ outcome }) => outcome === "skipped") ||
       path.some(({ kind, node }) => (kind === "remembered" || kind === "skipped") && node === machine.server);
-    const isChanged = foundDuplicate || (!machine.onDisk && own.some(({ index }) => index === machine.applied));
+    const isChanged =
+      foundDuplicate || (showsChanges(machine, followed) && own.some(({ index }) => index === machine.applied));
     const emphasis = followed && isOperation(followed, session) ? "followed" : isChanged ? "changed" : null;
     return { ...session, emphasis, foundDuplicate };
   });

@@ -110,7 +110,7 @@ export function layoutOfService(boxWidth: number, boxHeight: number, contents: C
   const [store, table] = [beside(hasStore, 48, 0.125), beside(hasTable, 76, 0.14)];
   const log = width - gutter - server - snapshot - 2 * margin - store - table - ROW_END;
 
-  const density = isCard && log >= 160 ? "card" : log >= 280 ? "line" : "narrow";
+  const density = isCard ? "card" : log >= 280 ? "line" : "narrow";
   // The commands of a user's own service are long.
   const column = density === "narrow" ? 42 : !hasStore ? 150 : (isPhone ? 76 : 86) + (hasLoad ? 16 : 0);
   return {

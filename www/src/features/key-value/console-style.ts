@@ -35,10 +35,9 @@ export const consoleStyle = css`
   }
   .transcript button {
     display: flex;
-    flex-wrap: wrap;
-    align-content: center;
-    justify-content: space-between;
-    gap: 0 14px;
+    flex-direction: column;
+    align-items: start;
+    gap: 0;
     width: 100%;
     min-height: max(24px, var(--touch));
     padding: 1px 6px;
@@ -46,6 +45,7 @@ export const consoleStyle = css`
     border-radius: 5px;
     background: none;
     font: inherit;
+    line-height: 15px;
     text-align: left;
     white-space: normal;
     overflow-wrap: anywhere;
@@ -59,12 +59,10 @@ export const consoleStyle = css`
     color: inherit;
   }
   .answer {
-    margin-left: auto;
     font-weight: 600;
   }
   .answer.soft {
     font-weight: 400;
-    font-style: italic;
   }
   form {
     grid-template-columns: auto minmax(0, 1fr) auto;

@@ -124,7 +124,7 @@ export class Console extends Panel {
       )}</ol>
       ${this.clients.map(({ name, client }) => [
         client?.locks.map((lock) => html`<p>Lock ${cut(lock.key, 24)}: ${name} ${lock.state}.</p>`),
-        client?.queue.map((text) => html`<p>${name}&gt; ${cut(text, 80)} <i>queued</i></p>`),
+        client?.queue.map((text) => html`<p>${name}&gt; ${cut(text, 80)} (queued)</p>`),
         client && client.queued > client.queue.length
           ? html`<p>and ${client.queued - client.queue.length} more</p>`
           : nothing,

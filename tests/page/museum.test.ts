@@ -1,4 +1,5 @@
 import { expect } from "vitest";
+import { barriers } from "./support/barriers.js";
 import { Lab } from "./support/lab.js";
 import { comesIntoSight } from "./support/sight.js";
 import { test } from "./support/visit.js";
@@ -16,6 +17,7 @@ test("the museum lists its stories, and each leads to its report without fetchin
   await comesIntoSight(first, "the museum");
   expect(new URL(page.url()).hash).toBe("#learn/museum");
   expect(await museum.getByRole("link").count()).toBe(12);
+  expect(await barriers(page)).toEqual([]);
   await first.click();
   const link = story.getByRole("link", { name: "Report at github.com" });
   expect(await link.getAttribute("href")).toBe("https://github.com/microsoft/CCF/pull/8094");

@@ -54,7 +54,10 @@ test("a cluster fills its column, and what is opened in it stays inside, in a tr
     const [stage, faults, controls] = await Promise.all(
       ["sb-stage", "sb-fault-bar", "[part=controls]"].map((part) => box(cluster.locator(part).first())),
     );
-    assert.ok(faults.top - stage.bottom < 4 && controls.top - faults.bottom < 4, "the stage ends where the rest begins");
+    assert.ok(
+      faults.top - stage.bottom < 4 && controls.top - faults.bottom < 4,
+      "the stage ends where the rest begins",
+    );
     assert.ok(around.bottom - controls.bottom < 4, "the rest ends where the element ends");
     assert.ok(stage.height > 150, `the stage is ${stage.height} pixels high`);
 
@@ -86,17 +89,19 @@ test("the timeline of a cluster as high as the manual's has a row for each serve
     style,
   );
   const cluster = tab.locator("split-brain");
+  await cluster.locator("sb-timeline").evaluate((timeline) => {
+    const { fillText } = CanvasRenderingContext2D.prototype;
+    window.rows = {};
+    CanvasRenderingContext2D.prototype.fillText = function (text, x, y) {
+      if (/^S\d$/.test(text) && timeline.shadowRoot.contains(this.canvas)) window.rows[text] = y;
+      fillText.call(this, text, x, y);
+    };
+  });
   await cluster.evaluate((one) => one.do("beat 4"));
-  // The bars of the faults lie over the top of the picture.
-  await cluster.locator('sb-timeline[style*="--track"]').waitFor();
-  const room = await cluster
-    .locator("sb-timeline")
-    .evaluate(
-      (one) =>
-        one.shadowRoot.querySelector("canvas").clientHeight - Number.parseFloat(one.style.getPropertyValue("--track")),
-    );
-  // The marks and the axis take 33 pixels, and the name of a server 11.
-  assert.ok(room >= 33 + 5 * 11, `${room} pixels`);
+  await tab.waitForFunction(() => Object.keys(window.rows).length === 5);
+  const rows = await tab.evaluate(() => Object.values(window.rows).sort((a, b) => a - b));
+  // The name of a server takes 11 pixels.
+  assert.ok(rows[4] - rows[0] >= 4 * 11, `rows at ${rows}`);
   isInside(await box(cluster.locator("sb-timeline")), await box(cluster), "the timeline");
   await tab.close();
 });
@@ -201,7 +206,11 @@ test("the panel Key/value shows the stores", async () => {
   const { tab, wrong } = await visit("stores.html", `<split-brain panel="kv"></split-brain>`);
   const cluster = tab.locator("split-brain");
   await cluster.evaluate((one) => one.do("put C1 colour red"));
-  await cluster.locator("sb-service").getByText(/^colour ?= ?"?red/).first().waitFor();
+  await cluster
+    .locator("sb-service")
+    .getByText(/^colour ?= ?"?red/)
+    .first()
+    .waitFor();
   assert.deepEqual(wrong, []);
   await tab.close();
 });

@@ -49,7 +49,7 @@ for (const redirects of [false, true])
     await page.reload();
     await page.getByRole("link", { name: "Test your own Raft" }).first().click();
     await page.getByRole("heading", { name: "Three steps" }).waitFor();
-    await page.getByRole("link", { name: "Splitbrain, the laboratory" }).click();
+    await page.getByRole("link", { name: "Splitbrain", exact: true }).click();
     await page.getByRole("button", LEADER).waitFor();
     await page.goto(`${address}embed.html`);
     await page.getByRole("button", LEADER).waitFor();

@@ -68,7 +68,8 @@ keepsWorking(
       }
       expect((await framed.boundingBox())?.height, "height").toBe(420);
       expect(await element.getByRole("tab").count(), "panels").toBe(7);
-      for (const name of [/^Crash/, /^More faults/, /hold$/]) await element.getByRole("button", { name }).first().waitFor();
+      for (const name of [/^Crash/, /^More faults/, /hold$/])
+        await element.getByRole("button", { name }).first().waitFor();
       await element.getByRole("combobox", { name: "Speed", exact: true }).waitFor();
       await element.getByRole("slider", { name: "Time", exact: true }).waitFor();
 

@@ -262,7 +262,7 @@ export class Lab {
   }
 
   get speed(): Locator {
-    return this.page.getByRole("combobox", { name: "Speed" });
+    return this.page.getByRole("combobox", { name: "Speed", exact: true });
   }
 
   /** Ten times real time; a test has no eyes to strain. */

@@ -57,11 +57,12 @@ export class Router {
       this.page.connection.say(`There is no page at “${address.slice(0, 60)}”. This is the home page.`, "error");
   }
 
-  /** Whether a link goes on with its run: that of a protocol does, and so does that of a view of the lesson that is shown. */
+  /** Whether a link goes on with its run: that of a named protocol does, and so does that of a view of the lesson or protocol that is shown. */
   #continues(route: Route | null): boolean {
     const { workspace } = this.page;
     if (route?.link?.startsWith(PROTOCOL)) return true;
-    return route?.place === "lesson" && workspace?.place === "lesson" && workspace.story !== null;
+    if (!workspace || route?.place !== workspace.place) return false;
+    return workspace.story !== null || workspace.system === "protocol";
   }
 
   /** Goes to the lessons' workspace, under the story's address, when something other than an address has opened a story there. */

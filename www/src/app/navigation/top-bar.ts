@@ -85,7 +85,7 @@ export class TopBar extends Styled {
   }
 
   #opener(menu: Menu, classes: string, content: unknown) {
-    return html`<button class=${classes} aria-label=${menu} title=${classes.includes("icon") ? menu : nothing} data-name=${menu}
+    return html`<button class=${classes} aria-label=${menu} title=${classes.includes("icon") ? menu : `${menu}: more places`}
       aria-expanded=${this.open === menu} @click=${() => {
         this.open = this.open === menu ? null : menu;
       }}>${content}</button>`;

@@ -39,7 +39,7 @@ function drawHead(workspace: Workspace, place: RunPlace) {
   const name = SIBLINGS.includes(place)
     ? html`<nav aria-label="Key/value services">${SIBLINGS.map(
         (id) =>
-          html`<a href=${PLACES[id].address} title=${PLACES[id].about} aria-current=${id === place ? "page" : nothing}>${id === "kv" ? "One group" : PLACES[id].name}</a>`,
+          html`<a href=${PLACES[id].address} title=${PLACES[id].about} aria-current=${id === place ? "page" : nothing}>${id === "kv" ? "Single cluster" : PLACES[id].name}</a>`,
       )}</nav>`
     : html`<h2>${place === "lesson" ? "Free play" : PLACES[place].name}</h2>`;
   return html`<div class="head small">${name}

@@ -11,7 +11,7 @@ import { Styled } from "../../ui/panel.js";
 /** The room between the menu and the edge of the page, in pixels. */
 const MARGIN = 6;
 /** If less room than this is below the button, the menu also takes room above it. */
-const MIN_HEIGHT = 200;
+const MIN_HEIGHT = 290;
 const COLUMN_WIDTH = 216;
 
 @customElement("sb-fault-menu")
@@ -40,7 +40,7 @@ export class FaultMenu extends Styled {
     }
     button {
       min-height: max(24px, var(--touch));
-      padding: 0 8px;
+      padding: 2px 8px;
       border-color: transparent;
       border-radius: 6px;
       font-size: 12.5px;

@@ -145,18 +145,20 @@ export class LogGrid extends Panel {
   #drawLegend({ rowHeight }: Grid) {
     if (this.view.logs.longest === 0)
       return html`<p class="soft">Every log is empty. A command goes to the leader's log first, and then to the others.</p>`;
+    // The legend has two lines.
+    const isWide = this.width >= 380;
     const item = (mark: unknown, name: string) => html`<li><svg viewBox="0 0 14 12">${mark}</svg>${name}</li>`;
     const box = (classes: string) =>
       svg`<g class=${classes}><rect class="box" x="1" y="1" width="12" height="10" rx="3" /></g>`;
     return html`<ul class="legend">
       ${item(box("entry h0"), "committed")} ${item(box("entry open h0"), "not committed")}
       ${this.view.logs.rows.some(({ first }) => first > 1) ? item(box("base"), "snapshot") : nothing}
-      ${item(svg`<circle class="unsaved" cx="7" cy="6" r="3" />`, "not on disk")}
+      ${isWide ? item(svg`<circle class="unsaved" cx="7" cy="6" r="3" />`, "not on disk") : nothing}
       ${
         rowHeight < HEIGHT_FOR_MARKS
           ? nothing
           : [
-              item(svg`<line class="applied" x1="2" x2="12" y1="6" y2="6" />`, "applied"),
+              isWide ? item(svg`<line class="applied" x1="2" x2="12" y1="6" y2="6" />`, "applied") : nothing,
               item(svg`<path class="match" d="M7 2l4 7H3z" />`, "matchIndex"),
               item(svg`<path class="next" d="M7 2l4 7H3z" />`, "nextIndex"),
             ]

@@ -141,7 +141,7 @@ function drawEntry(grid: Grid, row: LogRow, entry: Entry, y: number, replaces: b
             ? [text("term", free / 2, 0.3, entry.term), text("", free / 2, 0.72, operation)]
             : [text("term", termWidth / 2 + 1, 0.5, entry.term), text("", (termWidth + free) / 2, 0.5, operation)]
     }
-    ${entry.index > row.durableIndex ? svg`<circle class="unsaved" cx=${n(x + width - 3)} cy=${n(y + 3)} r="3.2" />` : nothing}
+    ${entry.index > row.durableIndex ? svg`<circle class="unsaved" cx=${n(x + width - 3)} cy=${n(y + 3)} r="3.2"><title>Not on disk yet</title></circle>` : nothing}
   </g>`;
 }
 

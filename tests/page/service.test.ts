@@ -45,7 +45,7 @@ for (const size of EVERY_SIZE) {
       .getByRole("button")
       .allTextContents();
     expect(stops.join(" → ")).toMatch(
-      /^sent to S\d → committed at 2 → reply lost → .*sent again, to S\d → committed at 3 → duplicate: skipped → ok$/,
+      /^sent to S\d → committed at 2 → reply lost → sent again, to S\d → committed at 3 → duplicate: skipped → ok$/,
     );
     expect(await misplaced(lab.page)).toEqual([]);
     expect(await barriers(lab.page)).toEqual([]);
@@ -81,7 +81,7 @@ for (const size of EVERY_SIZE) {
 
 test("the empty cluster offers a first operation, which reaches every store", async ({ arrive }) => {
   const lab = await Lab.at(await arrive({ hash: "#kv" }));
-  await lab.button("Store x = 1").click();
+  await lab.button("Try put x 1").click();
   const stores = lab.stage.getByRole("button", { name: /store, 1 key, x = 1$/ });
   await until(
     () => stores.count(),
@@ -97,9 +97,9 @@ test("nine servers under load fit the box; the log is paged, and a store is sear
   const run = new ServiceRun({ servers: 9, clients: 32 });
   run.put("needle", "found");
   for (const client of run.clients) run.act({ do: "load", client, every: 5_000, keys: 1000, writes: 1000 });
-  const lab = await Lab.at(await arrive({ hash: await run.wait(400).link() }));
+  const lab = await Lab.at(await arrive({ hash: await run.wait(1500).link() }));
   const { page } = lab;
-  const { name, log } = await lab.leader();
+  const [name, log] = [`S${run.leader + 1}`, run.frame.nodes[run.leader]?.server?.lastIndex ?? 0];
   const row = rowOf(lab, run.leader);
   const entry = (index: number) => row.getByRole("button", { name: new RegExp(`^Entry ${index} of`) });
   await entry(log).waitFor();

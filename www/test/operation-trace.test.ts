@@ -63,10 +63,12 @@ test("a retry after a lost reply is told without what the next stop implies, and
   expect(stops(...first, ...second).map(({ step }) => step)).toEqual([0, 2, 4, 6, 8, 9, 10]);
 });
 
-test("an entry that was never committed, a time-out and a redirection are told", () => {
+test("an entry that was never committed, and a time-out are told, and a redirection only until the next attempt", () => {
   expect(told(["sent", 0], ["logged", 0, 7], ["timed-out", 0], ["sent", 1], ["redirected", 1], ["sent", 2])).toBe(
-    "sent to S1 → logged at 7 → no reply from S1 → redirected by S2 → sent again, to S3",
+    "sent to S1 → logged at 7 → no reply from S1 → sent again, to S3",
   );
+  expect(told(["sent", 1], ["redirected", 1])).toBe("redirected by S2");
+  expect(told(["sent", 1], ["redirected", 1], ["sent", 2])).toBe("sent to S3");
 });
 
 test("many attempts that came to nothing are one stop", () => {

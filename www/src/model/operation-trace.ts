@@ -28,11 +28,12 @@ export function stopsOf(way: Way, name: (node: NodeId) => string): Stop[] {
   for (let i = 0; i < path.length; i++) {
     const event = path[i] as PathEvent;
     const { at, step } = event;
-    const attempts = i > 0 && event.kind === "sent" ? fruitlessAttempts(path, i) : [];
+    const attempts = stops.length > 0 && event.kind === "sent" ? fruitlessAttempts(path, i) : [];
     if (attempts.length > MAX_TOLD_ATTEMPTS) {
       stops.push({ at, step, text: `${attempts.length} more attempts`, kind: "fault" });
       i = (attempts.at(-1) as number) - 1;
-    } else if (!isImplied(path, i)) stops.push({ at, step, ...inWords(way, event, i === 0, name(event.node)) });
+    } else if (!isImplied(path, i))
+      stops.push({ at, step, ...inWords(way, event, stops.length === 0, name(event.node)) });
   }
   return stops;
 }
@@ -54,6 +55,8 @@ function isImplied(path: readonly PathEvent[], i: number): boolean {
   switch (kind) {
     case "sent":
       return next?.kind === "redirected" && next.node === node;
+    case "redirected":
+      return next !== undefined;
     case "logged":
       return path.slice(i).some((later) => later.kind === "committed" && later.index === index);
     case "executed":

@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import type { Node } from "splitbrain";
 import type { ClientCard } from "../../model/service/client-cards.js";
 import { nodeOf } from "../../model/view.js";
-import { type Context, classes, isSelected } from "./context.js";
+import { type Context, classes, isSelected, named } from "./context.js";
 
 /** A narrower card does not say how often its request was sent. */
 const ROOM_FOR_ATTEMPTS = 220;
@@ -17,8 +17,8 @@ export function drawClients(context: Context, showOthers: () => void): TemplateR
     ${cards.map((card) => drawClient(context, nodeOf(view.frame, card.id) as Node, card))}
     ${
       hidden > 0
-        ? html`<div class="client brief" role="button" tabindex="-1" aria-label="Show other clients: ${hidden} more"
-            title="Show other clients" @click=${showOthers}>+${hidden}</div>`
+        ? html`<div class="client brief" role="button" tabindex="-1" title="Show other clients"
+            @click=${showOthers}>${named(`Show other clients: ${hidden} more`, html`+${hidden}`)}</div>`
         : nothing
     }
   </div>`;
@@ -32,12 +32,12 @@ function drawClient(context: Context, node: Node, { isWide, width }: ClientCard)
   const isTroubled = node.status !== "up" || (node.client?.pending?.attempt ?? 0) > 1;
   const looks = classes("client", !isWide && "brief", isLit && "lit", isWaiting && "waiting", node.status);
   const shortState = isWaiting && width < ROOM_FOR_ATTEMPTS ? "→ …" : state;
-  return html`<div class=${looks} role="button" tabindex="-1" data-node=${node.id} aria-label=${label} title=${label}
-    aria-pressed=${isSelected(context, node.id)} @click=${() => context.select(node.id)}>
-    <b>${node.name}</b>
+  const stateLooks = classes("state", isTroubled && "hold", !!operation && !isWaiting && "answer");
+  const drawing = html`<b>${node.name}</b>
     ${isWide && operation ? html`<span class="command">${operation}</span>` : nothing}
-    ${isWide ? html`<span class=${classes("state", isTroubled && "hold", !!operation && !isWaiting && "answer")}>${shortState}</span>` : nothing}
-  </div>`;
+    ${isWide ? html`<span class=${stateLooks}>${shortState}</span>` : nothing}`;
+  return html`<div class=${looks} role="button" tabindex="-1" data-node=${node.id} title=${label}
+    aria-pressed=${isSelected(context, node.id)} @click=${() => context.select(node.id)}>${named(label, drawing)}</div>`;
 }
 
 /** Returns a client's pending or last operation with its number, and what has become of it. */

@@ -1,5 +1,6 @@
-// What the drawing functions of the key/value picture get.
+// What the drawing functions of the key/value picture get, and the helpers that they share.
 
+import { html, type TemplateResult } from "lit";
 import type { Action, NodeId, StateMachine, Way } from "splitbrain";
 import type { OperationRef } from "../../model/operation-trace.js";
 import type { Selection } from "../../model/selection.js";
@@ -30,6 +31,10 @@ export interface Context {
 
 export const isSelected = ({ selected }: Context, node: NodeId): boolean =>
   selected !== null && "node" in selected && selected.node === node;
+
+/** Wraps the drawing inside a button. Screen readers get `name` in place of its abbreviations. */
+export const named = (name: string, drawing: TemplateResult): TemplateResult =>
+  html`<div class="drawing" role="img" aria-label=${name}>${drawing}</div>`;
 
 /** Joins the class names that are given. */
 export const classes = (...names: (string | false | null | undefined)[]): string => names.filter(Boolean).join(" ");

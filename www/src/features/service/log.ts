@@ -7,7 +7,7 @@ import { shorthand } from "../../model/log-window.js";
 import { isEntryOf } from "../../model/service/evidence.js";
 import { nameIn } from "../../model/view.js";
 import { hue } from "../../ui/style/palette.js";
-import { type Context, classes } from "./context.js";
+import { type Context, classes, named } from "./context.js";
 
 const OUTCOMES = { executed: "applied", skipped: "duplicate: skipped", refused: "no change" } as const;
 
@@ -57,9 +57,8 @@ function drawEntry(context: Context, node: Node, row: LogRow, entry: Entry) {
       : isDuplicate
         ? html`<span class="verdict">${duplicateColumn < 100 ? "skipped" : state}</span>`
         : html`${density === "line" ? html`<span class="request">${request.replace(" ", "")}</span>` : nothing}<span class="command">${shorthand(text)}</span>`;
-  return html`<div class=${classes("slot", isLit && "lit", isDuplicate && "duplicate")} role="button" tabindex="-1" aria-label=${label}
-    title=${label} aria-pressed=${isLit} aria-disabled=${!operation} @click=${() => operation && context.follow(operation)}>
-    <div class=${classes("entry", `h${hue(term)}`, !isCommitted && "open", isApplied && "applied")}>${face}</div>
-    ${density === "card" ? html`<div class="caption">${state}</div>` : nothing}
-  </div>`;
+  const drawing = html`<div class=${classes("entry", `h${hue(term)}`, !isCommitted && "open", isApplied && "applied")}>${face}</div>
+    ${density === "card" ? html`<div class="caption">${state}</div>` : nothing}`;
+  return html`<div class=${classes("slot", isLit && "lit", isDuplicate && "duplicate")} role="button" tabindex="-1"
+    title=${label} aria-pressed=${isLit} aria-disabled=${!operation} @click=${() => operation && context.follow(operation)}>${named(label, drawing)}</div>`;
 }

@@ -32,6 +32,6 @@ export function drawInvitation(connection: Connection, view: View, isForgotten: 
     await connection.act(action);
     connection.play();
   };
-  return html`<p class="path"><button class="primary" title="${client.name} sends this operation" @click=${start}>Store x = 1</button>
+  return html`<p class="path"><button class="primary" title="${client.name} sends this operation" @click=${start}>Try <span class="mono">put x 1</span></button>
     <span>and watch it reach every log, then every store.</span></p>`;
 }

@@ -59,7 +59,7 @@ export const rowStyle = css`
   }
   .server.leader circle {
     stroke: var(--ink);
-    stroke-width: 3;
+    stroke-width: min(3px, var(--radius) / 5);
   }
   .server.candidate circle {
     stroke: var(--ink);
@@ -143,6 +143,9 @@ export const rowStyle = css`
     padding: 3px 3px 1px;
     border-radius: 9px;
   }
+  .card .slot {
+    margin-inline: 1px;
+  }
   .picture .snapshot {
     padding-right: 0;
   }
@@ -201,7 +204,7 @@ export const rowStyle = css`
     align-items: stretch;
     justify-content: center;
     gap: 0;
-    padding: 0 5px;
+    padding: 0 2px 0 4px;
     line-height: 12.5px;
   }
   .phone.card .entry {
@@ -306,11 +309,15 @@ export const rowStyle = css`
   .offer {
     color: var(--accent);
   }
+  .snapshot:not(.prominent, :hover, :focus) .offer,
+  .snapshot:is(.prominent, :hover, :focus) .instead {
+    display: none;
+  }
   .snapshot:hover .offer {
     text-decoration: underline;
   }
   .folded {
-    margin-inline: -3px;
+    margin-inline: -4px;
     border-radius: 0;
     background: repeating-linear-gradient(90deg, var(--faint) 0 1px, transparent 1px 5px) center / 100% 30% no-repeat;
     animation: fold 0.6s ease-out;

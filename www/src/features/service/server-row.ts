@@ -55,14 +55,14 @@ function drawServer(context: Context, node: Node, isTabStop: boolean) {
   const hasCrown = node.status === "up" && state.role === "leader" && radius >= 14;
   const crown = `translate(${centre.x} ${centre.y - radius * 0.52}) scale(${radius / 40})`;
   return html`<div class=${classes("server", node.status, state.role, membership)} role="button" data-node=${node.id}
-    tabindex=${isTabStop ? 0 : -1} aria-label=${name} aria-pressed=${isSelected(context, node.id)}
+    tabindex=${isTabStop ? 0 : -1} aria-pressed=${isSelected(context, node.id)}
     aria-description=${[deposed && "deposed", trouble].filter(Boolean).join(", ") || nothing} @click=${() => context.select(node.id)}>
-    <svg aria-hidden="true">
+    <svg role="img">
       <title>${name}</title>
       <circle cx=${centre.x} cy=${centre.y} r=${radius} />
       ${hasCrown ? svg`<path transform=${crown} d="M-9-5.5l4.5 4.5 4.5-6.5 4.5 6.5 4.5-4.5-1.8 9h-14.4z" />` : nothing}
       <text x=${centre.x} y=${centre.y + (hasCrown ? radius * 0.14 : 0)} font-size=${Math.max(9, Math.round(radius * 0.72))}>${node.name}</text>
     </svg>
-    ${words === "none" ? nothing : html`<div class="words">${shown}</div>`}
+    ${words === "none" ? nothing : html`<div class="words" aria-hidden="true">${shown}</div>`}
   </div>`;
 }

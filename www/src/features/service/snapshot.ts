@@ -5,7 +5,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import { keyed } from "lit/directives/keyed.js";
 import type { LogRow, Node, StateMachine } from "splitbrain";
 import { nameIn } from "../../model/view.js";
-import { type Context, classes } from "./context.js";
+import { type Context, classes, isSelected, named } from "./context.js";
 
 export function drawSnapshot(context: Context, node: Node, row: LogRow, machine?: StateMachine): TemplateResult {
   const { density, snapshot: width } = context.layout;
@@ -20,7 +20,8 @@ export function drawSnapshot(context: Context, node: Node, row: LogRow, machine?
   const size = snapshot && bytes(snapshot.bytes);
   const about = base === 0 ? "none yet" : [`up to entry ${base}`, size, installed].filter(Boolean).join(", ");
   const label = `${canTake ? "Snapshot now. " : ""}${node.name}'s snapshot: ${about}`;
-  const offer = receiving !== null ? `${bytes(receiving)} received` : !canTake ? "" : width < 60 ? "+" : "Snapshot now";
+  const action = width < 60 ? "+" : width < 80 && base > 0 ? "Take now" : "Snapshot now";
+  const offer = receiving !== null ? `${bytes(receiving)} received` : canTake ? action : "";
   const lines =
     density === "card"
       ? source
@@ -36,9 +37,14 @@ export function drawSnapshot(context: Context, node: Node, row: LogRow, machine?
     base,
     html`<div class=${classes("block", source && "installed")}>${lines.map((line) => html`<span>${line}</span>`)}</div>`,
   );
-  return html`<div class="snapshot" role="button" tabindex="-1" aria-label=${label} title=${label} aria-disabled=${!canTake}
+  const offerText = html`<span class=${receiving === null ? "offer" : ""}>${offer}</span>`;
+  const none = html`<div class="block none">
+    <span class=${offer ? "instead" : ""} ?hidden=${receiving !== null}>${width < 60 ? "–" : "no snapshot"}</span>${offerText}</div>`;
+  const caption = html`<div class="caption">${base === 0 ? "" : offerText}</div>`;
+  // Only one row makes the offer at all times. The others do under the pointer and with the focus.
+  const isProminent = context.selected ? isSelected(context, node.id) : context.view.frame.leader === node.id;
+  return html`<div class=${classes("snapshot", isProminent && "prominent")} role="button" tabindex="-1" title=${label} aria-disabled=${!canTake}
     @click=${() => canTake && context.act({ do: "ask", node: node.id, what: "snapshot" })}>
-    ${base > 0 ? block : html`<div class="block none"><span class=${offer ? "offer" : ""}>${offer || (width < 60 ? "" : "no snapshot")}</span></div>`}
-    ${density === "card" ? html`<div class="caption offer">${base === 0 ? "" : width < 80 && canTake ? "Take now" : offer}</div>` : nothing}
+    ${named(label, html`${base > 0 ? block : none}${density === "card" ? caption : nothing}`)}
   </div>`;
 }

@@ -5,7 +5,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import type { LogRow, Node, StateMachine } from "splitbrain";
 import { type KeyLine, keyLines, type SessionLine, sessionLines } from "../../model/service/evidence.js";
 import { nameIn } from "../../model/view.js";
-import { type Context, classes } from "./context.js";
+import { type Context, classes, named } from "./context.js";
 
 /** The widths of a key with its value and of a client's last request, where they stand side by side below the log. */
 const KEY_WIDTH = 48;
@@ -24,9 +24,9 @@ export function drawStore(context: Context, node: Node, machine?: StateMachine):
   const size = `${count(total, "key")}${isDown ? " in its snapshot" : ""}`;
   const label = `${node.name}'s store, ${size}${lines.map(({ key, value }) => `, ${key} = ${value}`).join("")}`;
   const items = lines.map((line, i) => drawKey(context, line, i === lines.length - 1 && total > lines.length));
-  return html`<div class=${classes("store", isDown && "on-disk")} role="button" tabindex="-1" aria-haspopup="dialog" aria-label=${label}
+  return html`<div class=${classes("store", isDown && "on-disk")} role="button" tabindex="-1" aria-haspopup="dialog"
     title="Open ${node.name}'s store: ${size}" @click=${() => context.openStore(node.id)}>
-    <span class="name">store</span>${drawItems(context, items, total, isDown ? "lost" : "empty")}
+    ${named(label, html`<span class="name">store</span>${drawItems(context, items, total, isDown ? "lost" : "empty")}`)}
   </div>`;
 }
 
@@ -84,6 +84,6 @@ function drawSession(context: Context, { client, life, number, reply, emphasis, 
   const label = `Last request of ${name}: #${number}, answered ${answer}${foundDuplicate ? ", recognised a duplicate" : ""}`;
   const { table } = context.layout;
   const text = table > 0 && table < 90 ? `${name}#${number}→${answer}` : `${name} #${number} → ${answer}`;
-  return html`<span class=${classes("item", emphasis, foundDuplicate && "duplicate")} role="button" tabindex="-1" aria-label=${label} title=${label}
-    @click=${() => context.follow({ client, life, number })}><span>${text}</span></span>`;
+  return html`<div class=${classes("item", emphasis, foundDuplicate && "duplicate")} role="button" tabindex="-1" title=${label}
+    @click=${() => context.follow({ client, life, number })}>${named(label, html`<span>${text}</span>`)}</div>`;
 }

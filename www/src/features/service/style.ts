@@ -33,6 +33,9 @@ export const serviceStyle = css`
   [role="button"]:focus-visible {
     outline-offset: -1px;
   }
+  .drawing {
+    display: contents;
+  }
   .command {
     font-family: var(--mono);
   }
@@ -155,11 +158,14 @@ export const serviceStyle = css`
   }
   .titles .of-snapshot {
     grid-area: snapshot;
-    padding-left: 3px;
+    text-align: center;
   }
   .titles .log span {
     text-align: center;
     font-weight: 400;
+  }
+  .titles b {
+    font-weight: 600;
   }
   .titles .machine span {
     padding-left: 6px;

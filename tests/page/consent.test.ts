@@ -65,7 +65,7 @@ test("a run opened without its code still runs none after a new run was refused"
   await page.keyboard.press("n");
   await page.getByText("More settings").click();
   await page.getByLabel("Election timeout, ms, shortest").fill("60000");
-  await page.getByRole("button", { name: "Start" }).click();
+  await page.getByRole("button", { name: "Start", exact: true }).click();
   await told(lab, /\w/);
   await stillRunsNoCode(lab, jobs);
 });

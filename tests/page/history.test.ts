@@ -129,14 +129,15 @@ test("in an embedded cluster the history has a chart, and a bar leads to its way
     (now) => now < end,
     "the answer is shown",
   );
-  await chosen(page)
-    .getByRole("button", { name: /^S\d ?\d+, term/ })
+  await page
+    .getByRole("list", { name: /^Path of/ })
+    .getByRole("button")
     .first()
     .click();
   await until(
     () => lab.now(),
     (now) => now < moment,
-    "the moment is shown at which it came into a log",
+    "the moment is shown at which it was sent",
   );
 });
 

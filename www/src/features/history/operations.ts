@@ -73,14 +73,23 @@ export class HistoryOperations extends Styled {
   @query("sb-history-chart") private chart!: HistoryChart | null;
 
   /** The history and the verdict that the chart shows, and the standings made from them. */
-  #drawn: { operations: unknown; judged: unknown; standings: Standings } | null = null;
+  #drawn: { operations: readonly HistoryOperation[]; judged: unknown; standings: Standings } | null = null;
 
   /** For a new history or verdict, chooses the key whose order is drawn: the first that failed, or the only one. */
   protected override willUpdate(changed: PropertyValues) {
     if (changed.has("histories")) this.histories.redraws(this);
     const { operations, judged } = this.histories;
     if (this.#drawn?.operations === operations && this.#drawn.judged === judged) return;
-    if (this.#drawn?.operations !== operations) [this.chosen, this.page] = [null, 0];
+    if (this.#drawn?.operations !== operations) {
+      // A check of a later moment of the run may end just after the user has selected an operation.
+      const origin = this.#drawn?.operations[this.chosen ?? -1]?.origin;
+      const same = origin
+        ? operations.findIndex(
+            (one) => one.origin?.calledStep === origin.calledStep && one.origin.client === origin.client,
+          )
+        : -1;
+      [this.chosen, this.page] = [same < 0 ? null : same, 0];
+    }
     this.#drawn = { operations, judged, standings: standingsOf(operations, judged) };
     const keys = judged?.keys ?? [];
     const failed = keys.findIndex((one) => one.verdict === "no");

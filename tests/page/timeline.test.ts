@@ -231,8 +231,15 @@ test("the clients' lanes show each operation, and a click or a key follows it", 
 
 for (const size of EVERY_SIZE) {
   test(`the headline tells each step, and neither the picture nor a control moves (${size})`, async ({ arrive }) => {
-    const lab = await Lab.paused(await arrive({ size }));
+    const lab = await Lab.at(await arrive({ size }));
     const { page } = lab;
+    await lab.fast();
+    await until(
+      () => lab.now(),
+      (now) => now > 1_000_000,
+      "the election is old news",
+    );
+    await lab.pause();
     const fixed = [
       page.locator("sb-stage"),
       lab.playButton("Play"),
@@ -247,14 +254,13 @@ for (const size of EVERY_SIZE) {
       until(() => headline.innerText(), wanted, claim);
     await lab.doBreak("Crash the leader");
     await saying((text) => text.includes("crashed"), "the crash is told");
-    await lab.pause();
     await lab.button("Step").click();
     const first = await saying((text) => !text.endsWith("crashed."), "the next step is told");
     await lab.button("Step").click();
     await saying((text) => text !== first, "the step after it is told");
     await lab.button("Step back").click();
     await saying((text) => text === first, "the earlier step is told again");
-    await lab.fast();
+    await lab.speed.selectOption("auto");
     expect(await boxes()).toEqual(before);
   });
 }

@@ -39,7 +39,7 @@ export class HeadlineBox extends Styled {
   #held: Held<Told> | null = null;
   /** What the held sentence belongs to. After a change of one of these, the headline follows at once. */
   #context: readonly unknown[] = [];
-  #shownAt = 0;
+  #step = 0;
   #measured = "";
 
   constructor() {
@@ -55,14 +55,14 @@ export class HeadlineBox extends Styled {
     }
     const { frame } = view;
     const context = [connection, view.opened, frame.moment.branch, frame.verdict.broken, connection.recorded];
-    const playsOn =
-      connection.playing && view.now >= this.#shownAt && context.every((one, i) => one === this.#context[i]);
+    const hasChanged = context.some((one, i) => one !== this.#context[i]);
+    const playsOn = connection.playing && !hasChanged && frame.moment.step >= this.#step;
     const current: Told = this.instead
       ? { ...this.instead, section: null, isDecisive: true }
       : { ...headline(view), hint: frame.hint, isDecisive: DECISIVE.includes(frame.headlineKind) };
     this.#held = hold(playsOn ? this.#held : null, current, performance.now());
     this.#context = context;
-    this.#shownAt = view.now;
+    this.#step = frame.moment.step;
   }
 
   override render() {

@@ -16,6 +16,7 @@ export const headlineStyle = css`
     display: -webkit-box;
     -webkit-box-orient: vertical;
     overflow: hidden;
+    text-overflow: ellipsis;
     overflow-wrap: anywhere;
   }
   h1 {

@@ -93,10 +93,6 @@ export function drawBars(ink: Ink, picture: Picture): void {
   const { scale, theme, rows, followed } = picture;
   ink.font = `${rows.laneHeight < 20 ? 10 : 12}px ${FONT}`;
   ink.textAlign = "left";
-  if (picture.bars.length === 0) {
-    if (!picture.hidden && picture.now >= picture.known) drawInvitation(ink, picture);
-    return;
-  }
   /** For each lane, the pixel at which its next bar begins: the bars are drawn from right to left. */
   const nextBar = new Map<number, number>();
   const edgeOfText = picture.hidden ? xOf(scale, picture.known) : scale.right;
@@ -114,7 +110,10 @@ export function drawBars(ink: Ink, picture: Picture): void {
   drawIncidents(ink, picture);
 }
 
-function drawInvitation(ink: Ink, { kind, scale, rows, theme }: Picture): void {
+/** Says what the lanes will show, while they have no bar. */
+export function drawInvitation(ink: Ink, { kind, scale, rows, theme }: Picture): void {
+  ink.font = `12px ${FONT}`;
+  ink.textAlign = "left";
   const text = kind === "clients" ? "Each operation becomes a bar here." : "Each task becomes a bar here.";
   const width = ink.measureText(text).width;
   const [x, y] = [(scale.left + scale.right - width) / 2, rows.faultsTop / 2];

@@ -4,7 +4,7 @@ import { seconds, span, tickLabel, ticks } from "@splitbrain/shared/format.js";
 import type { Mark } from "splitbrain";
 import { blank, FONT } from "../../ui/dom/canvas.js";
 import { plain } from "../../ui/style/palette.js";
-import { drawBars, drawRoles } from "./draw-lanes.js";
+import { drawBars, drawInvitation, drawRoles } from "./draw-lanes.js";
 import { BARE, isWindowed, laneMiddle, type Picture } from "./picture.js";
 import { forVisible, xOf } from "./scale.js";
 
@@ -32,6 +32,8 @@ export function drawTimeline(canvas: HTMLCanvasElement, picture: Picture): void 
   }
   if (isWindowed(picture)) drawOverview(ink, picture);
   drawPresent(ink, picture);
+  const { kind, bars, hidden, now, known } = picture;
+  if (kind !== "servers" && bars.length === 0 && !hidden && now >= known) drawInvitation(ink, picture);
 }
 
 /** Writes the name of each lane, and draws its line. In low lanes only every second or third is named. */

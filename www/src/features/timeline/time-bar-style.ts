@@ -21,6 +21,7 @@ export const timeBarStyle = css`
   }
   button {
     height: var(--size);
+    position: relative;
     padding: 0;
     gap: 6px;
   }
@@ -89,22 +90,26 @@ export const timeBarStyle = css`
   }
   .jumps {
     display: flex;
+    border-radius: 8px;
+    box-shadow: inset 0 0 0 1px var(--line);
   }
   .jumps button {
     width: var(--size);
   }
   .jumps .choice {
-    width: 108px;
+    width: 100px;
   }
   .jumps :is(button, .face) {
     border-color: transparent;
     background: none;
-    color: var(--soft);
   }
   .jumps .face {
     justify-content: center;
     gap: 2px;
-    padding: 0 0 0 4px;
+    padding: 0 0 0 2px;
+    border-radius: 0;
+    border-inline-color: var(--line);
+    font-size: 12px;
   }
   .jumps .face svg {
     margin: 0;
@@ -136,9 +141,6 @@ export const timeBarStyle = css`
       overflow: hidden;
       clip-path: inset(50%);
     }
-    button {
-      position: relative;
-    }
     .play,
     .step {
       width: max(36px, var(--touch));
@@ -161,9 +163,14 @@ export const timeBarStyle = css`
   }
   /* The timeline's axis has the time too. */
   @container (max-width: 520px) {
-    .time,
-    .words {
+    .time {
       display: none;
+    }
+    .words {
+      position: absolute;
+      width: 1px;
+      height: 1px;
+      clip-path: inset(50%);
     }
     button.verdict {
       flex-direction: column;

@@ -152,8 +152,9 @@ export class TimeBar extends Styled {
       if (violation) this.connection.goTo(violation.at, violation.step);
       send(this, "sb-tab", "checks");
     };
-    return html`<button class="verdict ${isBroken ? "broken" : "good"}" aria-label="${text}. ${tally}"
+    return html`<button class="verdict ${isBroken ? "broken" : "good"}"
       title="${tally}. ${isBroken ? "Go to the violation" : "Show the checks"}" @click=${open}>
-      <span aria-hidden="true">${isBroken ? "✕" : "✓"}</span><span class="words">${text}</span><span class="brief">${brief}</span></button>`;
+      <span aria-hidden="true">${isBroken ? "✕" : "✓"}</span><span class="words">${text}</span><span class="brief" aria-hidden="true">${brief}</span>
+      <span class="hidden-text">${tally}</span></button>`;
   }
 }

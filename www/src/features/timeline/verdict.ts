@@ -15,7 +15,7 @@ export interface Verdict {
   readonly violation: Pick<Violation, "at" | "step"> | null;
 }
 
-export function verdictOf({ frame, checks, config }: View, lanes: "servers" | "clients"): Verdict {
+export function verdictOf({ frame, checks, config, history }: View, lanes: "servers" | "clients"): Verdict {
   const { holds, broken } = frame.verdict;
   const { verdict, operation } = frame.linearizability;
   if (verdict === "violated" && operation && (lanes === "clients" || broken === 0)) {
@@ -42,7 +42,7 @@ export function verdictOf({ frame, checks, config }: View, lanes: "servers" | "c
   const isOwnService = !!config.seating?.service;
   const isLinearizable = lanes === "clients" && frame.linearizability.verdict === "linearizable";
   const text = isLinearizable
-    ? "Linearizable: the dots show one valid order"
+    ? `Linearizable${history?.operations.some(({ point }) => point) ? ": the dots show one valid order" : ""}`
     : `No check${isOwnService ? " of Raft" : ""} has failed`;
   const tally = `${properties}${isOwnService ? " of Raft" : ""} ${holds === 1 ? "holds" : "hold"}`;
   return { text, brief: isLinearizable ? "Linearizable" : "Checks pass", tally, isBroken: false, violation: null };

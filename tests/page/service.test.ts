@@ -126,8 +126,11 @@ test("nine servers under load fit the box; the log is paged, and a store is sear
     (cells) => cells.join() === "needle,found",
     "the key is found",
   );
+  await dialog.getByRole("searchbox").fill("absent");
+  await dialog.getByText("Found: 0.").waitFor();
+  // The search does not filter the picture, which shows the key of the followed operation.
   await dialog.getByRole("button", { name: "Close" }).click();
   await dialog.waitFor({ state: "hidden" });
   await lab.settled();
-  expect(await row.getByRole("button", { name: /store, \d+ keys, k\d+/ }).count()).toBe(1);
+  expect(await row.getByRole("button", { name: /store, \d+ keys, needle = found/ }).count()).toBe(1);
 });

@@ -196,8 +196,9 @@ stillOpens("the page shows the progress, the story, the year and the theme that 
       await page.getByRole("button", { name: "2024", pressed: true }).waitFor();
       await page.getByRole("banner").getByRole("link", { name: "Learn" }).click();
       await page.getByRole("switch", { name: "Quiz me", checked: true }).waitFor();
-      const done = page.getByRole("list", { name: "Lessons of Elections" }).getByRole("img", { name: "done" });
-      await expect.poll(() => done.count(), { timeout: 60_000 }).toBe(lessons.length);
+      for (const [name] of lessons)
+        await page.locator(`a[href="#story=${name}"]`).getByRole("img", { name: "done" }).first().waitFor();
+      expect(await page.getByRole("img", { name: "done" }).count()).toBe(lessons.length);
       await page.getByText(`Achievements: ${feats.length} earned`).waitFor();
       await page.getByRole("link", { name: "Write a story" }).click();
       await expectTyped(page.getByRole("textbox", { name: "Story" }), story);

@@ -120,7 +120,8 @@ export class HistoryPanel extends Panel {
 
   override render() {
     const histories = this.#histories;
-    if (!this.#hasOperations) return this.#drawNoOperationsYet();
+    // The way back to a selected operation may lead through a moment before the first one.
+    if (!this.#hasOperations && this.chosen === null) return this.#drawNoOperationsYet();
     // The verdict of a moment ago stays while the next one is computed, so that the panel does not flicker.
     const unfinished = histories.isRunning && histories.lastVerdict ? null : drawUnfinished(histories);
     if (this.#isEmbedded) return html`${this.#drawOperations()}${unfinished ?? drawVerdict(histories)}`;

@@ -22,11 +22,13 @@ import { FINGER } from "../stage/flights.js";
 import { onPictureKey } from "./arrow-keys.js";
 import { drawClients } from "./clients.js";
 import { type Context, classes } from "./context.js";
+import { logStyle } from "./log-style.js";
 import { flightAt, type Moment, paint } from "./motion.js";
 import { drawInvitation, drawPath } from "./path.js";
 import { rowStyle } from "./row-style.js";
 import { drawRow } from "./server-row.js";
 import { setSizes } from "./sizes.js";
+import { stateMachineStyle } from "./state-machine-style.js";
 import { stopsStyle } from "./stops.js";
 import "./store-dialog.js";
 import type { StoreDialog } from "./store-dialog.js";
@@ -40,7 +42,7 @@ const PAGER_WIDTH = 150;
 
 @customElement("sb-service")
 export class Service extends Connected {
-  static override styles = [hues, stopsStyle, serviceStyle, rowStyle];
+  static override styles = [hues, stopsStyle, serviceStyle, rowStyle, logStyle, stateMachineStyle];
 
   @property({ attribute: false }) view: View | null = null;
   @property({ attribute: false }) selected: Selection = null;

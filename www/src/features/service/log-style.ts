@@ -1,0 +1,239 @@
+// The style of a server's log and snapshot.
+
+import { css } from "lit";
+
+export const logStyle = css`
+  .log {
+    grid-area: log;
+    display: grid;
+    grid-template-columns: var(--columns);
+  }
+  .beyond {
+    grid-area: earlier;
+    text-align: center;
+    color: var(--soft);
+  }
+  .beyond.later {
+    grid-area: later;
+  }
+  .behind {
+    grid-column: 1 / -1;
+    align-self: center;
+    padding-left: 4px;
+    color: var(--soft);
+    white-space: nowrap;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .snapshot {
+    grid-area: snapshot;
+  }
+  .slot,
+  .snapshot {
+    min-width: 0;
+    padding: 2px;
+    border-radius: 6px;
+  }
+  .card:not(.phone) :is(.slot, .snapshot) {
+    padding: 3px 3px 1px;
+    border-radius: 9px;
+  }
+  .card .slot {
+    margin-inline: 1px;
+  }
+  .picture .snapshot {
+    padding-right: 0;
+  }
+  .slot.lit {
+    background: var(--lit);
+  }
+  .picture:not(.card) .slot.lit .entry {
+    box-shadow: 0 0 0 1px var(--lit), 0 0 0 2px var(--hold);
+  }
+  .entry,
+  .vacant,
+  .folded,
+  .block {
+    height: var(--entry);
+    border-radius: min(7px, var(--entry) / 4);
+  }
+  .card .slot:not([role]) {
+    align-self: start;
+  }
+  .card .log {
+    min-height: calc(var(--entry) + 19px);
+  }
+  .phone.card .log {
+    min-height: calc(var(--entry) + 15px);
+  }
+  .vacant {
+    background: color-mix(in oklab, var(--line), transparent 72%);
+  }
+  .entry {
+    display: flex;
+    align-items: center;
+    gap: 4px;
+    padding: 0 3px;
+    border: 1.5px solid var(--edge);
+    background: var(--fill);
+    color: var(--on);
+    font-size: 11px;
+    white-space: nowrap;
+  }
+  .entry span {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .entry .request {
+    flex: none;
+    max-width: 100%;
+    font-size: 10px;
+  }
+  .narrow .entry {
+    justify-content: center;
+    padding: 0 1px;
+    font-size: 10px;
+  }
+  .card .entry {
+    flex-direction: column;
+    align-items: stretch;
+    justify-content: center;
+    gap: 0;
+    padding: 0 2px 0 4px;
+    line-height: 12.5px;
+  }
+  .phone.card .entry {
+    padding: 0 3px;
+    font-size: 10.5px;
+  }
+  .card.tall .entry {
+    gap: calc((var(--entry) - 42px) / 4);
+    font-size: 11.5px;
+  }
+  .card.tall .entry .command {
+    display: -webkit-box;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    white-space: normal;
+    overflow-wrap: anywhere;
+  }
+  .entry.open {
+    border-style: dashed;
+    background: color-mix(in oklab, var(--fill) 12%, var(--card));
+    color: var(--ink);
+  }
+  /* Without a caption, a line below an entry says that it is applied. */
+  .picture:not(.card) .entry.applied {
+    border-bottom-color: var(--ink);
+  }
+  .card .duplicate .command {
+    text-decoration: line-through;
+    text-decoration-thickness: 1px;
+  }
+  .picture:not(.card) .duplicate .entry {
+    justify-content: center;
+    padding: 0;
+    background: var(--card);
+    color: var(--hold);
+    font-size: 10px;
+    font-weight: 600;
+    letter-spacing: -0.04em;
+  }
+  .caption {
+    height: 15px;
+    font-size: 10.5px;
+    line-height: 15px;
+    text-align: center;
+    color: var(--soft);
+    white-space: nowrap;
+  }
+  .phone .caption {
+    height: 11px;
+    font-size: 9.5px;
+    line-height: 12px;
+  }
+  .lit .caption {
+    color: var(--ink);
+  }
+  .duplicate .caption {
+    color: var(--hold);
+    font-weight: 600;
+    letter-spacing: -0.03em;
+  }
+
+  .block {
+    display: grid;
+    place-content: center;
+    justify-items: center;
+    border: 1px solid var(--faint);
+    background: var(--sunk);
+    font-size: 10.5px;
+    white-space: nowrap;
+    /* The edges of the folded entries. */
+    box-shadow:
+      2px 0 0 -1px var(--card),
+      3px 0 0 -1px var(--faint),
+      6px 0 0 -3px var(--card),
+      7px 0 0 -3px var(--faint);
+    animation: arrive 0.9s ease-out;
+  }
+  .block.installed {
+    border-color: var(--ink);
+    background: var(--ink);
+    color: var(--card);
+  }
+  .block.none {
+    border-color: transparent;
+    background: none;
+    box-shadow: none;
+    color: var(--soft);
+    animation: none;
+    text-align: center;
+  }
+  .card .block.none {
+    white-space: normal;
+  }
+  .phone .block {
+    font-size: 10px;
+  }
+  .phone:not(.card) .block.none {
+    font-size: 9px;
+    line-height: 1;
+    white-space: normal;
+  }
+  .offer {
+    color: var(--accent);
+  }
+  .snapshot:not(.prominent, :hover, :focus) .offer,
+  .snapshot:is(.prominent, :hover, :focus) .instead {
+    display: none;
+  }
+  .snapshot:hover .offer {
+    text-decoration: underline;
+  }
+  .folded {
+    margin-inline: -4px;
+    border-radius: 0;
+    background: repeating-linear-gradient(90deg, var(--faint) 0 1px, transparent 1px 5px) center / 100% 30% no-repeat;
+    animation: fold 0.6s ease-out;
+  }
+  @keyframes arrive {
+    from {
+      outline: 6px solid var(--lit);
+    }
+    to {
+      outline: 0 solid var(--lit);
+    }
+  }
+  @keyframes fold {
+    from {
+      background-size: 100% 100%;
+    }
+  }
+  @media (prefers-reduced-motion: reduce) {
+    .block,
+    .folded {
+      animation: none;
+    }
+  }
+`;

@@ -1,0 +1,108 @@
+// The style of a server's store and its table of last requests.
+
+import { css } from "lit";
+
+export const stateMachineStyle = css`
+  .machine {
+    grid-area: machine;
+    display: grid;
+    grid-template-columns: var(--store) var(--table);
+  }
+  .server-row .machine {
+    align-self: stretch;
+    align-items: center;
+  }
+  .stacked .machine {
+    grid-template-columns: none;
+    grid-auto-flow: column;
+    grid-auto-columns: minmax(0, 1fr);
+    padding-bottom: 1px;
+  }
+  .store,
+  .table {
+    display: flex;
+    flex-direction: column;
+    justify-content: center;
+    min-width: 0;
+    height: calc(100% - 10px);
+    padding: 0 3px;
+    border-radius: 7px;
+    background: var(--ground);
+    font: 11.5px / var(--lineHeight) var(--mono);
+    white-space: nowrap;
+  }
+  .picture:not(.one-line) .table {
+    margin-left: 6px;
+  }
+  .one-line :is(.store, .table) {
+    flex-direction: row;
+    justify-content: start;
+    gap: 2px;
+    height: var(--lineHeight);
+    padding: 0;
+    background: none;
+    font-size: 11px;
+  }
+  .phone :is(.store, .table) {
+    font-size: 10.5px;
+  }
+  .store:hover {
+    box-shadow: 0 0 0 1px var(--faint);
+  }
+  .on-disk {
+    color: var(--soft);
+  }
+  .item {
+    display: flex;
+    gap: 4px;
+    min-width: 0;
+    padding: 0 3px;
+    border-radius: 4px;
+  }
+  .with-rest {
+    display: flex;
+    justify-content: space-between;
+    min-width: 0;
+  }
+  .with-rest .item {
+    flex-grow: 1;
+  }
+  .item span {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .item.changed {
+    background: color-mix(in oklab, var(--lit), transparent 50%);
+  }
+  .item.followed,
+  .item.duplicate {
+    background: var(--lit);
+    color: var(--ink);
+  }
+  .one-line .item:is(.followed, .duplicate) {
+    flex-shrink: 0.1;
+  }
+  .item.duplicate {
+    box-shadow: inset 0 0 0 1px var(--hold);
+  }
+  .name,
+  .rest,
+  .found {
+    flex: none;
+    padding: 0 3px;
+    font: 10.5px / var(--lineHeight) system-ui, sans-serif;
+    color: var(--soft);
+  }
+  .found {
+    color: var(--hold);
+    font-weight: 600;
+  }
+  .name {
+    display: none;
+    font-weight: 600;
+    font-size: 9.5px;
+  }
+  .stacked .name {
+    display: block;
+  }
+`;

@@ -257,7 +257,7 @@ Given the logs of Raft servers, it reports what happened, and whether terms, vot
     examples: [["story.txt", "run a story, and print its narration and its link"]],
     usage: "<file> [options]",
     description:
-      "Runs a story, and prints its narration and its link. The Stories tab of the page describes the language.",
+      "Runs a story, and prints its narration and its link. The page's story editor, at #learn/write, describes the language.",
     options: {
       base: {
         value: "address",

@@ -73,7 +73,7 @@ export class Beside extends Panel {
     this.#companion = new Companion(() =>
       this.connection.say(
         this.comparedStory
-          ? "The story beside your run is only shown. Open it in the Stories tab to do something there."
+          ? "The story beside your run is only shown. Open it in Learn to do something there."
           : "The other branch is only shown. Swap the two to do something there.",
       ),
     );

@@ -88,7 +88,7 @@ export class PatternEditor extends ReadingElement {
             ? this.#drawVerdicts()
             : html`<p class="soft">Find those that say who <b>leads</b>, who <b>votes</b> and who <b>stands</b> for election.
                 Check the guess, and confirm it. Skip all others.</p>
-              <p class="fine">A history of operations, such as Jepsen's, is not a log: open it in the cluster's History panel.</p>`
+              <p class="fine">A history of operations, such as Jepsen's, is not a log: open it in Histories, under Analyze.</p>`
         }
         <div class="row small">
           <input type="search" aria-label="Search the kinds of line" placeholder="Search, for example “vote”" title="Shows only lines with this text"

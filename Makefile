@@ -96,7 +96,7 @@ $(PAGE): $(DIST)
 
 # ---- Commands ------------------------------------------------------------------------------------------------------------------
 
-.PHONY: help play build package archive check test test-page test-hosts proofs bench clean
+.PHONY: help play build package archive check test test-page test-hosts proofs bench manuals screenshot clean
 
 help: ## this list
 	@echo "Splitbrain: a distributed-systems laboratory in a browser tab"
@@ -186,7 +186,8 @@ $(OUT)/rust-unit.ok: $(ENGINE) $(call files,core/src core/mit/src core/logs/src 
 $(OUT)/stories.ok: $(RUNNERS) $(call files,core/scenarios core/example-protocols) $(wildcard tests/engine/main.rs tests/engine/*stories.rs)
 	@$(tests) "stories" $(cargo_test) --test engine -- --quiet stories::
 
-$(OUT)/page-unit.ok: $(WASM) $(GO) $(NODE) $(PAGE_SOURCES) $(call files,www/test www/vite.config.ts) docs/embedding.md
+$(OUT)/page-unit.ok: $(WASM) $(GO) $(NODE) $(PAGE_SOURCES) $(call files,www/test www/vite.config.ts) docs/embedding.md \
+		docs/playground.md docs/raft.md docs/key-value.md
 	@$(tests) "unit tests of the page" $(BIN)/vitest run --root www
 
 $(OUT)/web-unit.ok: $(WASM) $(GO) $(NODE) $(CLI_SOURCES) $(call files,web/cli/test web/go-host/test web/shared/test)
@@ -299,3 +300,12 @@ proofs: $(GO) $(WASM) $(CLI) $(PAGE) ## what takes longer than a test may: more 
 bench: build ## measure, and print one table
 	@tools/setup.sh browser
 	@env CHROME="$$(tools/browser.sh)" node tools/bench.mjs
+
+# ---- make manuals, make screenshot ---------------------------------------------------------------------------------------------
+
+manuals: $(WASM) $(NODE) ## write the tables of docs/playground.md, raft.md and key-value.md from the code
+	@$(BIN)/vitest run --root www manuals.test.ts --update
+
+screenshot: $(DIST) ## take the README's picture, docs/screenshot.png
+	@tools/setup.sh browser
+	@$(in_chrome) node tools/screenshot.mjs

@@ -1,0 +1,139 @@
+// The manuals' tables of places, settings, rules, checks and commands are written from the code's own tables. A table stands between
+// `<!-- table: NAME -->` and `<!-- end -->`. `make manuals` writes them anew.
+
+import { span } from "@splitbrain/shared/format.js";
+import init, { type Config, Playground } from "splitbrain";
+import { expect, test } from "vitest";
+import keyValue from "../../docs/key-value.md?raw";
+import playground from "../../docs/playground.md?raw";
+import raft from "../../docs/raft.md?raw";
+import { GROUPS, type Group, NODES, type Setting } from "../src/features/runs/settings.js";
+import { commandsOf, type Service } from "../src/model/console-command.js";
+import { PLACES } from "../src/model/places.js";
+
+await init();
+
+const MS = 1_000;
+const MINUTE = 60_000 * MS;
+
+/** The engine has no table of its limits, so a test below compares these with what it accepts. */
+const LIMITS: { readonly [K in keyof Config]?: readonly [least: number, most?: number] } = {
+  servers: [1, 101],
+  spares: [0, 96],
+  clients: [0, 32],
+  heartbeat: [MS, MINUTE],
+  electionTimeout: [MS, MINUTE],
+  entriesPerMessage: [1],
+  leaseLook: [MS, MINUTE],
+  maxRaftState: [256, 2 ** 32],
+  snapshotChunk: [1],
+  latency: [0, MINUTE],
+  diskLatency: [0, MINUTE],
+  loss: [0, 1000],
+  duplication: [0, 1000],
+  reordering: [0, 1000],
+};
+
+const LIVENESS = ["leader-in-time", "followers-in-time", "leader-stays", "hand-over-in-time"];
+const SERVICE_CHECKS = ["same-state", "exactly-once", "fresh-reads", "one-lock-holder"];
+
+const run = Playground.open({ judged: LIVENESS });
+const [rules, checks] = [run.rules(), run.checks()];
+run.free();
+// The engine leaves these two out while they have their defaults.
+const defaults: Config = { spares: 0, service: "sessions", ...Playground.defaultConfig() };
+
+const code = (text: string) => `\`${text}\``;
+
+function table(heads: readonly string[], rows: readonly (readonly string[])[]): string {
+  expect(rows).not.toHaveLength(0);
+  return [heads, heads.map(() => "---"), ...rows].map((cells) => `| ${cells.join(" | ")} |`).join("\n");
+}
+
+function settingRow(name: keyof Config, { label, title = "", choices, unit, empty }: Setting): string[] {
+  const number = (value: number) => (unit && value > 0 ? span(value) : value.toLocaleString("en"));
+  const names: Readonly<Record<string, string>> | undefined = choices;
+  const value = defaults[name];
+  const [least = 0, most] = LIMITS[name] ?? [];
+  const allowed = names
+    ? Object.values(names).join("; ")
+    : `${number(least)} ${most === undefined ? "or more" : `to ${number(most)}`}`;
+  const usual = value == null ? empty : (names?.[String(value)] ?? [value].flat().map(Number).map(number).join(" to "));
+  expect(names ?? LIMITS[name], `the limits of ${name}`).toBeDefined();
+  expect(usual, `the default of ${name}`).toBeDefined();
+  return [label, code(name), String(usual), allowed, title];
+}
+
+const settingsTable = (group: Group) =>
+  table(
+    ["setting", "in `Config`", "default", "values", "notes"],
+    Object.entries(group).map(([name, setting]) => settingRow(name as keyof Config, setting as Setting)),
+  );
+
+const rulesTable = (protocol: string) =>
+  table(
+    ["rule", "source", "protects", "what it says"],
+    rules
+      .filter((rule) => rule.protocol === protocol)
+      .map(({ name, section, kind, sentence }) => [code(name), section, kind, sentence]),
+  );
+
+const checksTable = (isListed: (name: string, citation: string) => boolean) =>
+  table(
+    ["property", "source", "what must hold"],
+    checks
+      .filter(({ name, citation }) => isListed(name, citation))
+      .map(({ name, citation, sentence }) => [code(name), citation.replace(/^Raft /, ""), sentence]),
+  );
+
+const SERVICES: readonly Service[] = ["sessions", "versions", "shards"];
+
+function commandsTable(): string {
+  const all = SERVICES.flatMap((service) => commandsOf(service).map((command) => ({ ...command, service })));
+  const meanings = new Map(all.map(({ example, meaning }) => [example, meaning]));
+  const servicesOf = (example: string) => all.filter((one) => one.example === example).map(({ service }) => service);
+  return table(
+    ["command", "what it does", "with"],
+    [...meanings].map(([example, meaning]) => [code(example), meaning, servicesOf(example).join(", ")]),
+  );
+}
+
+const TABLES: Readonly<Record<string, () => string>> = {
+  places: () =>
+    table(
+      ["place", "address", "what it is for"],
+      Object.values(PLACES).map(({ name, address, about }) => [name, address ? code(address) : "none", about]),
+    ),
+  commands: commandsTable,
+  "raft settings": () =>
+    settingsTable({ servers: NODES.servers, spares: NODES.spares, ...GROUPS.Raft, ...GROUPS["Network and disks"] }),
+  "raft rules": () => rulesTable("Raft"),
+  "raft invariants": () =>
+    checksTable((name, citation) => citation.startsWith("Raft") && ![...SERVICE_CHECKS, ...LIVENESS].includes(name)),
+  "raft liveness": () => checksTable((name) => LIVENESS.includes(name)),
+  "service settings": () => settingsTable({ clients: NODES.clients, ...GROUPS["Key/value service"] }),
+  "service rules": () => rulesTable("Key/value service"),
+  "service invariants": () => checksTable((name) => SERVICE_CHECKS.includes(name)),
+};
+
+const MANUALS = { playground, raft, "key-value": keyValue };
+const MARKED = /<!-- table: (.+?) -->.*?<!-- end -->/gs;
+
+test.each(Object.entries(MANUALS))("docs/%s.md is up to date; if not, run `make manuals`", async (name, text) => {
+  const fresh = text.replace(MARKED, (_, id: string) => `<!-- table: ${id} -->\n\n${TABLES[id]?.()}\n\n<!-- end -->`);
+  await expect(fresh).toMatchFileSnapshot(`../../docs/${name}.md`);
+});
+
+test("each table stands in the manuals once", () => {
+  const marked = Object.values(MANUALS).flatMap((text) => [...text.matchAll(MARKED)].map(([, id]) => id));
+  expect(marked.sort()).toEqual(Object.keys(TABLES).sort());
+});
+
+test.each(Object.entries(LIMITS))("the engine accepts %s within the manual's limits only", (name, [least, most]) => {
+  const isRange = Array.isArray(defaults[name as keyof Config]);
+  const open = (value: number) => () => Playground.open({ [name]: isRange ? [value, value] : value }).free();
+  expect(open(least)).not.toThrow();
+  expect(open(least - 1)).toThrow();
+  expect(open(most ?? 1e9)).not.toThrow();
+  if (most !== undefined) expect(open(most + 1)).toThrow();
+});

@@ -6,7 +6,7 @@ import { chromium } from "playwright-core";
 import { serve } from "./serve.mjs";
 
 const FILE = "docs/screenshot.png";
-const VIEWPORT = { width: 1280, height: 800 };
+const VIEWPORT = { width: 1400, height: 830 };
 /** A demonstration plays at a pace that people can follow, and slower on a busy machine. */
 const TIMEOUT_MS = 90_000;
 /** The headline and the timeline follow the pause with a short delay. */

@@ -36,8 +36,10 @@ export class TopBar extends Styled {
 
   override connectedCallback() {
     super.connectedCallback();
-    for (const name of ["pointerdown", "focusin"])
-      document.addEventListener(name, this.#closeUnlessInside, { capture: true, signal: this.signal });
+    const options = { capture: true, signal: this.signal };
+    document.addEventListener("pointerdown", this.#closeUnlessInside, options);
+    // The document hears nothing of a focus that moves within a shadow root.
+    this.getRootNode().addEventListener("focusin", this.#closeUnlessInside, options);
   }
 
   readonly #closeUnlessInside = (event: Event) => {
@@ -52,8 +54,10 @@ export class TopBar extends Styled {
   };
 
   /** A menu closes when a link or an action is chosen. It stays open for a setting. */
-  readonly #onClick = ({ target }: Event) => {
-    if ((target as Element).closest("a, button:not([aria-expanded])")) this.open = null;
+  readonly #onClick = (event: Event) => {
+    if ((event.target as Element).closest("a, button:not([aria-expanded])")) this.open = null;
+    // After a click the page takes the focus, but an open menu needs it for Escape.
+    else if (this.open !== null) event.stopPropagation();
   };
 
   override render() {

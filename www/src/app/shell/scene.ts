@@ -109,7 +109,7 @@ export class Scenes extends Controller {
         html`<a href=${this.#addressOf(scene)} aria-current=${scene === shown ? "true" : nothing}
           title="${PICTURES[scene].title} (d)">${PICTURES[scene].name}</a>`,
     )}</nav>
-      <select class="scene-choice" aria-label="View" @change=${(event: Event) => this.choose(textOf(event) as Scene)}>${this.offered.map(
+      <select class="scene-choice" aria-label="View" title="How the run is pictured" @change=${(event: Event) => this.choose(textOf(event) as Scene)}>${this.offered.map(
         (scene) => html`<option value=${scene} .selected=${scene === shown}>${PICTURES[scene].name}</option>`,
       )}</select>`;
   }

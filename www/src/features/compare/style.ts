@@ -15,7 +15,7 @@ export const besideStyle = css`
   .bar {
     flex: none;
   }
-  .bar select {
+  select {
     max-width: 190px;
   }
   .body {

@@ -224,6 +224,7 @@ export class Workspace extends LitElement {
           selection.highlight = event.detail;
         }}
         @sb-why=${(event: CustomEvent<number>) => void panels.showCauses(event.detail)}
+        @sb-count-words=${() => void panels.countWords()}
         @sb-beside=${() => scenes.choose("compare")}
         @sb-members=${() => this.openDialog("sb-members")}
         @sb-partition=${() => this.openDialog("sb-partition")}

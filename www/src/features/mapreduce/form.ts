@@ -103,6 +103,11 @@ export class JobForm extends LitElement {
     this.dispatchEvent(new Event("submitted"));
   }
 
+  /** Counts the words of Moby Dick. The form keeps the application and the text that the user has chosen. */
+  countWords(): Promise<void> {
+    return this.#run({ ...this.#fields, app: "word-count", text: "chapters" });
+  }
+
   protected override willUpdate() {
     if (this.#fields.app === "script") void this.#fetchEditor();
   }
@@ -122,7 +127,7 @@ export class JobForm extends LitElement {
       html`<option value=${app.name} ?selected=${this.#fields.app === app.name}>${app.label}</option>`;
     const { about } = application(this.#fields.app);
     return html`<h2>${job ? "Another job" : "A job"}</h2>
-      <form @submit=${this.#run}>
+      <form @submit=${this.#onSubmit}>
         <div class="fields job">
           <label>Application<select
             aria-label="Application"
@@ -227,7 +232,7 @@ export class JobForm extends LitElement {
         <code>combine</code>, <code>partition(key, n)</code> and <code>count(name)</code> if you like. Keys are strings.
         Values are strings, numbers, booleans, arrays or plain objects, and <code>reduce</code> gets them as they were emitted.
         <kbd class="shown">Ctrl Enter</kbd> (<kbd class="shown">⌘ Enter</kbd>) runs it. Tab indents: press Escape, then Tab, to leave the editor.</p>
-      ${problem ? html`<p class="hold problem" role=${this.failedCheck ? "alert" : nothing}>${positionText(problem) || "The program failed: "}${problem.message}</p>` : nothing}
+      ${problem ? html`<p class="hold problem" role=${this.failedCheck ? "alert" : nothing}>The program failed${problem.line === null ? ": " : ` at ${positionText(problem)}`}${problem.message}</p>` : nothing}
       ${
         problem && this.failedCheck?.job
           ? html`<p class="fine">The program was tried on “${sampleInput(this.failedCheck.job).name}” alone, before the job begins.
@@ -289,18 +294,22 @@ export class JobForm extends LitElement {
     this.#change({ reduceTasks: Math.min(100, Math.max(1, wanted)) });
   }
 
-  /** Handles “Run”: builds the job from the form, checks a user program, and submits the job unless one is running. */
-  async #run(event: Event) {
+  #onSubmit(event: Event) {
     event.preventDefault();
+    void this.#run(this.#fields);
+  }
+
+  /** Builds a job, checks a user program, and submits the job unless one is running. */
+  async #run(fields: JobFields) {
     if (this.preparing || this.claiming || !isOver(this.job)) return;
     this.error = "";
     this.failedCheck = null;
     this.preparing = true;
     try {
-      const { reduceTasks, records, combine, skipBadRecords } = this.#fields;
-      const inputs = await inputsOf(this.#fields);
-      const job = { app: appOf(this.#fields), reduceTasks, records, combine, skipBadRecords, inputs };
-      if (this.#fields.app === "script" && !(await this.#checkProgram(job))) return;
+      const { reduceTasks, records, combine, skipBadRecords } = fields;
+      const inputs = await inputsOf(fields);
+      const job = { app: appOf(fields), reduceTasks, records, combine, skipBadRecords, inputs };
+      if (fields.app === "script" && !(await this.#checkProgram(job))) return;
       await this.submit(job);
     } catch (error) {
       // A `Handled` error was already shown in a notice.

@@ -99,6 +99,11 @@ export class MapReduce extends Panel {
       ${job ? nothing : workersView(view, connection)}`;
   }
 
+  async countWords(): Promise<void> {
+    await this.updateComplete;
+    await this.form?.countWords();
+  }
+
   /** Draws a job: its progress, output, chart of attempts, workers, counters and files. */
   #job(job: Job) {
     const { connection, view, theme } = this;
@@ -153,7 +158,8 @@ export class MapReduce extends Panel {
     // `keyOf` identifies a view's job. The panel's view can lag behind the connection's, so this waits until both have the same job.
     if (!this.#submitted || !this.connection.view || keyOf(this.view) !== keyOf(this.connection.view)) return;
     this.#submitted = false;
-    this.renderRoot.querySelector("section")?.scrollIntoView({ block: "nearest" });
+    // If the section is taller than the column, its heading and bars matter most.
+    for (const part of ["section", "h2"]) this.renderRoot.querySelector(part)?.scrollIntoView({ block: "nearest" });
   }
 
   /** Runs as fast as possible until the job has its verdict, or every coordinator is down, for at most `MAX_RUN_TIME`. */

@@ -77,7 +77,7 @@ function crashButton(node: Node, connection: Connection) {
 export const workersLook = css`
   .workers td,
   .workers th {
-    padding-right: 5px;
+    padding-right: 8px;
     vertical-align: middle;
   }
   .workers tbody th {

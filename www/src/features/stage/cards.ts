@@ -114,7 +114,7 @@ function taskInWords(node: Node): string {
 /** Returns `crashed` or `paused` for a node that does not run; empty for one that does. */
 const stateWord = (node: Node) => (node.status === "down" ? "crashed" : node.status === "paused" ? "paused" : "");
 
-/** Draws the MapReduce area while there is no job: its title, and a button that calls `start` to open the form for a job. */
+/** Draws the MapReduce area while there is no job: its title, and a button that calls `start` to start one. */
 export function drawStart(context: Context, start: () => void): SVGTemplateResult | typeof nothing {
   const { ground } = context.layout;
   if (!ground) return nothing;
@@ -125,6 +125,6 @@ export function drawStart(context: Context, start: () => void): SVGTemplateResul
         if (event.key === "Enter" || event.key === " ") consume(event, start);
       }}>
       ${drawCardBox({ ...tiles, width: Math.min(260, tiles.width), height: Math.min(44, tiles.height) }, 9)}
-      ${drawText("", tiles.x + 14, tiles.y + Math.min(44, tiles.height) / 2 + 4.5, 12.5, "Count the words of Moby Dick…")}
+      ${drawText("", tiles.x + 14, tiles.y + Math.min(44, tiles.height) / 2 + 4.5, 12.5, "Count the words of Moby Dick")}
     </g>`;
 }

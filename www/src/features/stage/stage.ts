@@ -224,7 +224,7 @@ export class Stage extends LitElement {
           </g>
           ${frame.nodes.map((node) => drawWaiting(context, node))} ${drawPartition(context, moved)}
           <g role="group" aria-label="Nodes">${frame.nodes.map((node) => this.#drawNode(context, node))}</g>
-          ${frame.job ? this.tiles?.drawTiles(context, frame.job) : drawStart(context, () => send(this, "sb-tab", "mapreduce"))}
+          ${frame.job ? this.tiles?.drawTiles(context, frame.job) : drawStart(context, () => send(this, "sb-count-words", null))}
           ${meaning?.drawn ? svg`<path class="drawing" d=${meaning.drawn} />` : nothing}
         </svg>
         <canvas aria-hidden="true"></canvas>

@@ -23,6 +23,8 @@ interface PageEvents {
   "sb-beside": null;
   /** Opens the dialog for the members. */
   "sb-members": null;
+  /** Starts the example job. */
+  "sb-count-words": null;
   /** Opens the partition dialog. */
   "sb-partition": null;
   /** Announces a sentence to screen readers. */

@@ -12,6 +12,8 @@ test("the first job after long play starts at once, in the engine that has run t
 }) => {
   const lab = await Lab.at(await arrive());
   const { page } = lab;
+  await lab.newRun({ "MapReduce workers": "4" });
+  await lab.show("Job");
   await lab.fast();
   await until(
     () => lab.now(),
@@ -19,7 +21,6 @@ test("the first job after long play starts at once, in the engine that has run t
     "half a minute of virtual time has passed",
   );
   await lab.pause();
-  await lab.show("MapReduce");
   const jobs = new JobPanel(page);
   await jobs.text("one two two");
   const run = async () => JSON.parse(await decoded(new URL(await lab.link()).hash));

@@ -11,7 +11,7 @@ test("a word count of one's own counts 233 addresses: cancelled on the way, it s
 }) => {
   const { lab, jobs } = await atJobs(arrive);
   const { page } = lab;
-  await lab.newRun({ "Intermediate files": "workers' disks", Coordinator: "replicated" });
+  await lab.newRun({ "Intermediate files": "workers' disks", Coordinator: "replicated", Servers: "3" });
   await page.getByRole("combobox", { name: "Text", exact: true }).selectOption("233 addresses, 11 MB");
   await jobs.program(WORD_COUNT);
   await jobs.run.click();
@@ -23,7 +23,7 @@ test("a word count of one's own counts 233 addresses: cancelled on the way, it s
   await busy.waitFor({ state: "hidden" });
   expect(await jobs.equal.count()).toBe(0);
   for (const one of ["W1", "W3", "coordinator"]) await page.getByRole("button", { name: `Crash ${one}` }).click();
-  await page.getByRole("button", { name: "Restart coordinator" }).click();
+  await lab.column.getByRole("button", { name: "Restart coordinator" }).click();
   await jobs.toTheEnd();
   expect(await jobs.tasks()).toMatch(/233 of 233 maps and 10 of 10 reduces done/);
   const duties = await occurrences("duty", "addresses");

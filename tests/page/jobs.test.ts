@@ -35,9 +35,9 @@ for (const size of PHONE_IN_PROOFS) {
       (lines) => lines.includes(`whale ${whales}`),
       `the ${whales} whales of the text are counted`,
     );
-    // The program is still there after other panels were looked at.
-    await lab.show("Logs");
-    await lab.show("MapReduce");
+    // The program is still there after a visit to another place.
+    await lab.go("Learn");
+    await lab.go("MapReduce");
     expect(await jobs.editor.innerText()).toContain("return values.length");
   });
 
@@ -50,7 +50,7 @@ for (const size of PHONE_IN_PROOFS) {
     await jobs.run.click();
     await page
       .getByRole("alert")
-      .filter({ hasText: /^line 2, column \d+: / })
+      .filter({ hasText: /^The program failed at line 2, column \d+: / })
       .waitFor();
     await page.locator(".cm-lintRange-error").waitFor();
     expect(await jobs.phase("map").count()).toBe(0);
@@ -62,7 +62,7 @@ for (const size of PHONE_IN_PROOFS) {
     // It is tried on one text, so a mistake in reduce shows before any map has run.
     await page
       .getByRole("alert")
-      .filter({ hasText: /^line 5, column \d+: / })
+      .filter({ hasText: /^The program failed at line 5, column \d+: / })
       .waitFor();
     await page.locator(".cm-lintRange-error").waitFor();
     expect(await jobs.phase("map").count()).toBe(0);
@@ -96,12 +96,12 @@ test("Tab indents in the editor, and Escape before it leaves; no key typed there
   const { page } = lab;
   await jobs.program("");
   await jobs.editor.click();
-  await page.keyboard.type("fn hsw?");
+  await page.keyboard.type("fn hsl1?");
   expect(await page.getByRole("dialog").count()).toBe(0);
-  expect(await page.getByRole("tab", { name: "MapReduce" }).getAttribute("aria-selected")).toBe("true");
+  expect(new URL(page.url()).hash).toBe("#mapreduce");
   await page.keyboard.press("Home");
   await page.keyboard.press("Tab");
-  expect(await jobs.editor.innerText()).toBe("  fn hsw?");
+  expect(await jobs.editor.innerText()).toBe("  fn hsl1?");
   await page.keyboard.press("Escape");
   await page.keyboard.press("Tab");
   expect(await jobs.editor.evaluate((one) => one.matches(":focus"))).toBe(false);
@@ -171,13 +171,13 @@ test("a plain coordinator takes its job with it, a replicated one does not", asy
   await jobs.phase("map").waitFor();
   await jobs.toTheEnd();
 
-  await lab.newRun({ Coordinator: "replicated" });
+  await lab.newRun({ Coordinator: "replicated", Servers: "3" });
   await lab.realTime();
   await jobs.program(WORD_COUNT);
   await jobs.run.click();
   await jobs.reach("map", 20);
   await page.getByRole("button", { name: "Crash coordinator" }).click();
-  await page.getByRole("button", { name: "Restart coordinator" }).click();
+  await lab.column.getByRole("button", { name: "Restart coordinator" }).click();
   await jobs.toTheEnd();
 });
 
@@ -249,10 +249,8 @@ test("the output shown is that of the run in view", async ({ arrive }) => {
   const page = await arrive({ hash: await run("one") });
   const agree = page.getByRole("button", { name: "Run this code" });
   await agree.click();
-  const lab = await Lab.at(page);
   const jobs = new JobPanel(page);
   const output = page.getByLabel("Output", { exact: true });
-  await lab.show("MapReduce");
   await jobs.equal.waitFor();
   await output.getByText("whale one").waitFor();
 
@@ -284,11 +282,10 @@ test("code in a link is shown first and runs after a click only", async ({ arriv
       await until(
         () => friend.now(),
         (now) => now === 0,
-        "the run is open at its beginning, without a leader",
+        "the run is open at its beginning",
       );
-    else await friend.leader();
-    await friend.show("MapReduce");
     const theirs = new JobPanel(page);
+    await theirs.run.waitFor();
     if (choice === "Run this code") {
       await theirs.equal.waitFor({ timeout: 60_000 });
       expect(await theirs.lines("two")).toEqual(["two 2"]);

@@ -1,5 +1,5 @@
-// What must hold however the page looks: one tour through every panel, dialog and state at each size, whose
-// findings the tests below read.
+// What must hold however the page looks: one tour through every panel, menu, dialog and state at each size, whose
+// findings the tests below read. everywhere.test.ts checks how each address opens, and that these checks can fail.
 
 import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, inject } from "vitest";
@@ -14,43 +14,15 @@ import { EVERY_SIZE, test, visits } from "./support/visit.js";
 /** The smallest button, list, text area or tab: WCAG 2.2's 24 pixels with a mouse, the page's own 44 with a finger. */
 const SMALLEST = { desk: 24, phone: 44 } as const;
 
-test("what is wrong with the looks of a page is seen", async ({ arrive }) => {
-  const page = await arrive();
-  const lab = await Lab.at(page);
-  await lab.pause();
-  expect(await misplaced(page)).toEqual([]);
-  const harm = async (locator: Locator, style: string, seen: RegExp) => {
-    const before = (await locator.getAttribute("style")) ?? "";
-    await locator.evaluate((one, css) => {
-      (one as HTMLElement).style.cssText += css;
-    }, style);
-    expect((await misplaced(page)).join("\n")).toMatch(seen);
-    await locator.evaluate((one, css) => {
-      (one as HTMLElement).style.cssText = css;
-    }, before);
-  };
-  const banner = page.getByRole("banner");
-  await harm(
-    page.getByRole("heading", { level: 1 }),
-    "width:60px;overflow:hidden;white-space:nowrap",
-    /is cut off by h1/,
-  );
-  await harm(banner.getByRole("button", { name: "Share" }), "transform:translateX(60px)", /Share.* overlap/);
-  await harm(lab.server("S1").locator("circle.track"), "transform:translate(60px,80px)", /overlap/);
-  await harm(page.locator("sb-page"), "width:1600px", /the page is 1600 wide/);
-  expect(await misplaced(page)).toEqual([]);
-  expect(await barriers(page)).toEqual([]);
-  await page.getByRole("heading", { level: 1 }).evaluate((one) => {
-    (one as HTMLElement).style.color = "#ddd";
-  });
-  expect((await barriers(page)).join()).toMatch(/color-contrast/);
-  expect((await barriers(page, false, COLOUR_RULES)).join()).toMatch(/color-contrast/);
-});
-
-test("every tab is in sight on a small laptop, and the inspector on a phone", async ({ arrive }) => {
+test("the navigation and the details are in sight on a small laptop, and the inspector on a phone", async ({
+  arrive,
+}) => {
   const page = await arrive({ size: "laptop" });
   await Lab.at(page);
-  for (const tab of await page.getByRole("tab").all()) await inSight(page, tab);
+  const links = page.getByRole("banner").getByRole("link");
+  const details = page.getByRole("group", { name: "Details" }).getByRole("button");
+  await details.first().waitFor();
+  for (const one of await links.or(details).all()) await inSight(page, one);
   // The header is one row, here and on a larger screen.
   for (const wide of [page, await arrive()])
     expect((await wide.getByRole("banner").boundingBox())?.height).toBeLessThan(60);
@@ -79,16 +51,19 @@ test("logs of thousands of entries have room on the stage", async ({ arrive }) =
     // What a server shows on its body stays within it.
     for (const server of await lab.stage.locator("g.server").all()) {
       const body = await server.locator("circle.body").boundingBox();
-      const disk = await server.locator("text.disk").boundingBox();
-      expect(disk?.width).toBeLessThan(body?.width ?? 0);
+      const widths = await server
+        .locator("text")
+        .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().width));
+      expect(widths).not.toEqual([]);
+      expect(Math.max(...widths)).toBeLessThan(body?.width ?? 0);
     }
   }
 });
 
 test("a story about a job shows its workers, and no lone server in the middle", async ({ arrive }) => {
   for (const size of ["desk", "laptop", "phone"] as const) {
-    const page = await arrive({ size });
-    const lab = await Lab.at(page);
+    const page = await arrive({ size, hash: "#learn" });
+    const lab = new Lab(page);
     await lab.openStory("A job survives a crashed worker");
     await lab.stage.getByRole("button", { name: /^W1, worker/ }).waitFor();
     await lab.settled();
@@ -126,7 +101,7 @@ for (const size of EVERY_SIZE) {
 
     beforeAll(async () => {
       const page = await arrive({ size, colorScheme: "light", reducedMotion: "reduce" });
-      await everyState(await Lab.at(page), async (state) => {
+      await everyState(await Lab.paused(page), async (state) => {
         states.push(state);
         const moving = await page.evaluate(() => document.getAnimations().map((one) => one.constructor.name));
         for (const one of moving) found.moving.add(`${state}: ${one}`);
@@ -138,6 +113,7 @@ for (const size of EVERY_SIZE) {
           for (const one of await barriers(page, false, onlyColours ? COLOUR_RULES : undefined))
             found.barriers.add(`${where}: ${one}`);
         }
+        await page.emulateMedia({ colorScheme: "light" });
         for (const one of await inventory(page)) {
           const where = `${state}: ${one.name} ${one.width}×${one.height} ${one.markup}`;
           if (one.name === "" || !one.explained) found.nameless.add(where);

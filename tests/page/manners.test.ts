@@ -1,29 +1,31 @@
 import { expect } from "vitest";
+import { atJobs } from "./support/job.js";
 import { Lab, until } from "./support/lab.js";
 import { test } from "./support/visit.js";
 
 test("the theme follows the system until it is chosen, and the choice is kept", async ({ arrive }) => {
   const page = await arrive({ colorScheme: "dark" });
-  await Lab.at(page);
+  const lab = await Lab.paused(page);
   const background = () => page.locator("sb-page").evaluate((one) => getComputedStyle(one).backgroundColor);
   const dark = await background();
   await page.emulateMedia({ colorScheme: "light" });
   await until(background, (now) => now !== dark, "the page turns light with the system");
   const light = await background();
-  await page.getByRole("button", { name: "Theme: system" }).click();
-  await page.getByRole("button", { name: "Theme: light" }).click();
-  await page.getByRole("button", { name: "Theme: dark" }).waitFor();
+  const theme = (name: string) => page.getByRole("radiogroup", { name: "Theme" }).getByRole("radio", { name });
+  await lab.openMenu("Settings");
+  await theme("Dark").check();
   await until(background, (now) => now === dark, "dark is chosen");
   await page.reload();
-  await page.getByRole("button", { name: "Theme: dark" }).click();
-  await page.getByRole("button", { name: "Theme: system" }).waitFor();
+  await lab.openMenu("Settings");
+  expect([await theme("Dark").isChecked(), await background()]).toEqual([true, dark]);
+  await theme("System").check();
   await until(background, (now) => now === light, "the system's theme is back");
 });
 
 test("a finger does what a mouse does: taps select and crash, a stroke parts the servers", async ({ arrive }) => {
   const page = await arrive({ size: "phone", hasTouch: true, isMobile: true });
   const lab = await Lab.at(page);
-  await page.getByRole("banner").getByRole("button", { name: "Pause" }).tap();
+  await lab.playButton("Pause").tap();
   await lab.playButton("Play").waitFor();
   await lab.settled();
   const leader = await lab.leader();
@@ -37,8 +39,7 @@ test("a finger does what a mouse does: taps select and crash, a stroke parts the
   );
   await inspector.getByRole("button", { name: "Close the inspector" }).tap();
 
-  // Across, just under S1, which stands alone at the top. Up and down, a finger scrolls the page instead.
-  await page.evaluate(() => scrollTo(0, 0));
+  // Across, just under S1, which stands alone at the top.
   const box = await lab.server("S1").locator("circle.track").boundingBox();
   if (!box) throw new Error("S1 is not drawn");
   const y = box.y + box.height + 12;
@@ -50,7 +51,7 @@ test("a finger does what a mouse does: taps select and crash, a stroke parts the
   await touch("touchEnd");
   await page.getByText(/^Partition: .*\bS1\b.* \| |^Partition: .* \| S1$/).waitFor();
   // A tap this soon after a stroke may only end what the browser takes for a fling: a person taps again.
-  const heal = lab.button(/^Heal/);
+  const heal = lab.button(/^Heal/).and(page.locator(":enabled"));
   await until(
     async () => {
       if ((await heal.count()) > 0) await heal.tap();
@@ -80,9 +81,8 @@ test("after the first visit the page works without a network", async ({ arrive }
 });
 
 test("a long job shows how far it is and can be cancelled", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive());
+  const { lab } = await atJobs(arrive);
   const { page } = lab;
-  await lab.show("MapReduce");
   await page.getByRole("button", { name: "Run", exact: true }).click();
   await page.getByRole("button", { name: "Run to the end" }).click();
   const busy = page.getByRole("group", { name: "Running the job" });
@@ -101,7 +101,7 @@ test("a long job shows how far it is and can be cancelled", async ({ arrive }) =
 test("a rule switched off brands the run wherever it goes", async ({ arrive }) => {
   const lab = await Lab.at(await arrive());
   await lab.show("Rules");
-  await lab.page.getByRole("switch", { name: "Election restriction" }).press("Space");
+  await lab.section("Rules").getByRole("switch", { name: "Election restriction" }).press("Space");
   const brand = lab.page.getByRole("note").filter({ hasText: "Not the real protocol" });
   await brand.waitFor();
   const hash = new URL(await lab.link()).hash;

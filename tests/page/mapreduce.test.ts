@@ -1,13 +1,32 @@
 import { expect, inject } from "vitest";
-import { Lab, until } from "./support/lab.js";
+import { atJobs, JobPanel } from "./support/job.js";
+import { until } from "./support/lab.js";
+import { comesIntoSight } from "./support/sight.js";
 import { PHONE_IN_PROOFS, test } from "./support/visit.js";
+
+for (const size of ["laptop", "phone"] as const) {
+  test(`a job starts in two clicks from the first screen, and its progress is in sight (${size})`, async ({
+    arrive,
+  }) => {
+    const page = await arrive({ size, hash: "" });
+    const jobs = new JobPanel(page);
+    await page
+      .getByRole("main")
+      .getByRole("link", { name: /^MapReduce/ })
+      .click();
+    const start = page.getByRole("button", { name: "Count the words of Moby Dick" });
+    await comesIntoSight(start, "the button that starts a job");
+    await start.click();
+    await comesIntoSight(jobs.phase("map"), "the progress");
+    await jobs.reach("map", 1);
+  });
+}
 
 for (const size of PHONE_IN_PROOFS) {
   test(`Moby Dick's words are counted right although a worker is crashed half-way (${size})`, async ({ arrive }) => {
-    const lab = await Lab.at(await arrive({ size }));
+    const { lab } = await atJobs(arrive, { size });
     const { page } = lab;
     await lab.realTime();
-    await lab.show("MapReduce");
     expect(await page.getByRole("spinbutton", { name: "Reduce tasks" }).inputValue()).toBe("10");
     await page.getByRole("button", { name: "Run", exact: true }).click();
     const workers = page.getByRole("table", { name: "Workers" });
@@ -54,10 +73,9 @@ for (const size of PHONE_IN_PROOFS) {
 }
 
 test("an inverted index of text pasted by hand names the inputs of every word", async ({ arrive }) => {
-  const lab = await Lab.at(await arrive());
+  const { lab } = await atJobs(arrive);
   const { page } = lab;
   await lab.fast();
-  await lab.show("MapReduce");
   await page.getByRole("combobox", { name: "Application" }).selectOption("Inverted index");
   await page.getByRole("combobox", { name: "Text" }).selectOption("My own…");
   await page.getByRole("textbox", { name: "Text to run on" }).fill("red green\n\ngreen blue");

@@ -30,7 +30,7 @@ export async function runHostile(arrive: Arrive, these: readonly Hostile[]) {
     await jobs.program(code);
     await longestTask(page);
     await jobs.run.click();
-    await changeTheme(page);
+    await toggleMenu(page);
     const over = ends === "fine" ? jobs.equal : jobs.trouble;
     const told = await until(
       async () => ((await over.isVisible()) ? over.textContent() : null),
@@ -59,16 +59,9 @@ async function goodJob(jobs: JobPanel, claim: string) {
   );
 }
 
-/** Clicks the button for the theme, and waits until the page has handled that. */
-async function changeTheme(page: Page) {
-  const button = page.getByRole("button", { name: /^Theme:/ });
-  const before = await button.getAttribute("aria-label");
-  await button.click();
-  await until(
-    () => button.getAttribute("aria-label"),
-    (now) => now !== before,
-    "a click is handled",
-  );
+/** Opens and closes a menu, which shows that the page handles clicks. */
+async function toggleMenu(page: Page) {
+  for (const expanded of [false, true]) await page.getByRole("button", { name: "Settings", expanded }).click();
 }
 
 /** Begins to measure the tasks of the page's thread. */

@@ -14,11 +14,12 @@ function reduce(key, values) {
 }
 `;
 
-/** Opens the page where jobs are. */
+/** Opens the place MapReduce. */
 export async function atJobs(arrive: Arrive, visitor?: Visitor): Promise<{ lab: Lab; jobs: JobPanel }> {
-  const lab = await Lab.at(await arrive(visitor));
-  await lab.show("MapReduce");
-  return { lab, jobs: new JobPanel(lab.page) };
+  const lab = new Lab(await arrive({ hash: "#mapreduce", ...visitor }));
+  const jobs = new JobPanel(lab.page);
+  await jobs.run.waitFor();
+  return { lab, jobs };
 }
 
 /** How often a word stands in texts that come with the page, counted here. */

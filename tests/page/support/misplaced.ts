@@ -70,7 +70,8 @@ export function misplaced(page: Page): Promise<string[]> {
     for (const element of all) {
       for (const node of element.childNodes) {
         if (node.nodeType !== Node.TEXT_NODE || !node.textContent?.trim()) continue;
-        if (element.matches("title, style, script, option") || !shown(element)) continue;
+        // The code editor scrolls both ways, and lays its lines out only when they come into view.
+        if (element.matches("title, style, script, option, .cm-scroller *") || !shown(element)) continue;
         const range = document.createRange();
         range.selectNodeContents(node);
         for (const box of range.getClientRects()) {
@@ -84,7 +85,7 @@ export function misplaced(page: Page): Promise<string[]> {
     const layer = (element: Element) =>
       [element, ...ancestors(element)].find(
         (one) =>
-          one.matches("dialog, [role=menu], [role=dialog], .notice, .busy") ||
+          one.matches("dialog, [role=menu], [role=dialog], header .open, .notice, .busy") ||
           ["fixed", "sticky"].includes(getComputedStyle(one).position),
       ) ?? null;
     const visible = (element: Element): Box => {
@@ -106,10 +107,18 @@ export function misplaced(page: Page): Promise<string[]> {
     const meet = (a: Box, b: Box) =>
       Math.min(a.right, b.right) - Math.max(a.left, b.left) > SLACK &&
       Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > SLACK;
-    // The boxes around two circles may meet where the circles do not.
-    const circles = (a: Element, b: Element) => {
-      if (!(a instanceof SVGCircleElement && b instanceof SVGCircleElement)) return true;
+    // Something may reach into a corner of the box around a circle, and miss the circle.
+    const circles = (a: Element, b: Element): boolean => {
+      if (!(a instanceof SVGCircleElement)) return b instanceof SVGCircleElement ? circles(b, a) : true;
       const [one, other] = [a.getBoundingClientRect(), b.getBoundingClientRect()];
+      if (!(b instanceof SVGCircleElement)) {
+        const [x, y] = [one.x + one.width / 2, one.y + one.height / 2];
+        const gap = Math.hypot(
+          Math.max(other.left - x, 0, x - other.right),
+          Math.max(other.top - y, 0, y - other.bottom),
+        );
+        return gap < one.width / 2 - SLACK;
+      }
       const [dx, dy] = [
         one.x + one.width / 2 - other.x - other.width / 2,
         one.y + one.height / 2 - other.y - other.height / 2,

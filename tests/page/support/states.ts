@@ -1,109 +1,142 @@
-// Everything the page can look like that a rule about looks must hold in: every panel, every dialog, an election, a partition,
-// a job half done and done.
+// The states that the page has only after some clicks: every detail, menu and dialog, a lesson, an election, a partition, a
+// demonstration, and a job half done and done.
 
 import type { Lab } from "./lab.js";
 
+type Look = (state: string) => Promise<void>;
+
+/** The keys that open a dialog, and its name. */
 const DIALOGS = [
-  ["Share", "Share this run"],
-  [/^New run/, "New run"],
-  ["Keys", "Keys"],
+  ["s", "Share this run"],
+  ["n", "New run"],
+  ["m", "Members of the cluster"],
+  ["?", /^(Keys|Help)/],
+  ["ControlOrMeta+k", "Search or run a command"],
 ] as const;
 
-/** Brings the page into each state in turn and calls `look` there. Paused throughout, so that what is looked at holds still. */
-export async function everyState(lab: Lab, look: (state: string) => Promise<void>): Promise<void> {
+/** Brings the page from a paused Raft into each state in turn, and calls `look` there. The run is then paused, so that it holds still. */
+export async function everyState(lab: Lab, look: Look): Promise<void> {
+  for (const part of [menusAndDialogs, raft, theCourse, keyValue, histories, job]) await part(lab, look);
+}
+
+async function press(lab: Lab, key: string) {
+  await lab.page.locator("sb-page").focus();
+  await lab.page.keyboard.press(key);
+}
+
+async function menusAndDialogs(lab: Lab, look: Look) {
   const { page } = lab;
-  const banner = page.getByRole("banner");
-  await lab.pause();
-  await look("the first moment");
-  await theCourse(lab, look);
+  const menus = (await lab.button("Menu").isVisible()) ? ["Menu"] : ["Your code", "Analyze", "Settings"];
+  for (const menu of menus) {
+    await lab.openMenu(menu);
+    await look(`the menu ${menu}`);
+    await page.keyboard.press("Escape");
+    await page.getByRole("button", { name: menu, exact: true, expanded: false }).waitFor();
+  }
+  for (const [key, name] of DIALOGS) {
+    const dialog = page.getByRole("dialog", { name });
+    await press(lab, key);
+    await dialog.waitFor();
+    await look(`the dialog ${name}`);
+    await page.keyboard.press("Escape");
+    await dialog.waitFor({ state: "hidden" });
+  }
 
-  await lab.show("Key/value");
-  await look("the key/value panel, empty");
-  await lab.fast();
-  await lab.play();
-  await lab.send("C1", "put name Ishmael");
-  await lab.send("C1", "append name , some years ago never mind how long precisely having little money in my purse");
-  await lab.send("C1", "get name");
-  await lab.replied("C1", "get name");
-  await lab.pause();
-  const clients = page.getByRole("region", { name: "Timeline" }).getByRole("button", { name: "clients" });
-  await clients.click();
-  await page.getByRole("img", { name: /^Answers to clients over time: 3/ }).waitFor();
-  await look("the key/value panel, and the chart of the clients");
-  await clients.click();
-  await page.getByRole("button", { name: "get name" }).click();
-  await lab.button("Settings of the traffic").click();
-  await page.getByRole("textbox", { name: "Operation" }).fill("get n");
-  await look("the way of an operation, completions and the sliders of a load");
-  await lab.show("History");
-  await page.getByRole("region", { name: "Verdict" }).waitFor();
-  await page.getByRole("application", { name: "Operations over time" }).press("Home");
-  await look("the history of the run");
-  await page.getByRole("button", { name: "A stale read" }).click();
-  await page.getByRole("button", { name: "Jump to the first error" }).click();
-  await page.getByText("As a table").click();
-  await look("a history with an error");
+  await lab.button(/^More faults/).click();
+  await page.getByRole("menu").waitFor();
+  await look("the menu of faults");
+  await page.keyboard.press("Escape");
 
+  await page.getByRole("button", { name: "Link S1 – S2" }).press("Enter");
+  await page.getByRole("dialog", { name: "Link S1 – S2" }).waitFor();
+  await look("the menu of a link");
+  await page.keyboard.press("Escape");
+}
+
+async function raft(lab: Lab, look: Look) {
+  const { page } = lab;
   await lab.doBreak("Crash the leader");
   // Step by step: an election is over in milliseconds.
   const candidates = lab.stage.getByRole("button", { name: /^S\d, candidate/ });
-  while ((await candidates.count()) === 0)
-    await banner.getByRole("button", { name: /^(Step$|One step forward)/ }).click();
+  while ((await candidates.count()) === 0) await lab.button("Step").click();
   await lab.settled();
-  await lab.show("Logs");
   await look("an election");
 
   await lab.server("S1").click();
   await page.getByRole("region", { name: "Inspector" }).waitFor();
   await look("the inspector of a server");
-  await page
-    .getByRole("button", { name: /^Close/ })
-    .or(page.getByRole("button", { name: "Deselect" }))
-    .first()
-    .click();
+  await lab.button("Close the inspector").click();
 
-  await page.locator("sb-page").focus();
-  await page.keyboard.press("e");
-  await page.getByRole("button", { name: "Esc leaves" }).waitFor();
+  await press(lab, "e");
+  await lab.button("Esc leaves").waitFor();
   await look("the presentation");
   await page.keyboard.press("Escape");
 
-  await banner.getByRole("button", { name: /^Break/ }).click();
-  await page.getByRole("menu").waitFor();
-  await look("the menu of faults");
-  await page.keyboard.press("Escape");
-
-  await page.locator("sb-page").focus();
-  await page.keyboard.press("p");
+  await press(lab, "p");
   await page.getByRole("dialog").waitFor();
   await look("the partition dialog");
-  await page.getByRole("button", { name: "Partition", exact: true }).click();
-  await lab.button(/^Heal/).waitFor();
+  await page.getByRole("dialog").getByRole("button", { name: "Partition", exact: true }).click();
+  await page
+    .getByText(/^Partition: /)
+    .first()
+    .waitFor();
   await look("a partition");
-  for (const tab of ["Checks", "Steps", "Rules", "Stories", "Labs", "MapReduce"] as const) {
-    await lab.show(tab);
-    // These two fetch what they list.
-    if (tab === "Stories") await page.getByRole("list", { name: "Stories of Raft" }).waitFor();
-    if (tab === "Labs") await page.getByRole("table", { name: "Tests of 3A" }).waitFor();
-    await look(`the panel ${tab}`);
+  for (const detail of ["Checks", "Steps", "Rules"] as const) {
+    await lab.show(detail);
+    await lab.section(detail).waitFor();
+    await look(`the detail ${detail}`);
+    await lab.button(`Fold ${detail}`).click();
   }
-  for (const [button, name] of DIALOGS) {
-    await banner.getByRole("button", { name: button }).click();
-    await page.getByRole("dialog", { name }).waitFor();
-    await look(`the dialog ${name}`);
-    await page.getByRole("button", { name: "Close", exact: true }).click();
+}
+
+async function keyValue(lab: Lab, look: Look) {
+  const { page } = lab;
+  await lab.go("Key/value");
+  await page.getByRole("textbox", { name: "Operation" }).waitFor();
+  await lab.fast();
+  await lab.send("C1", "put name Ishmael");
+  await lab.send("C1", "append name , some years ago never mind how long precisely having little money in my purse");
+  await lab.send("C1", "get name");
+  await lab.replied("C1", "get name");
+  await lab.pause();
+  const larger = lab.button(/^Larger timeline/);
+  if (await larger.isVisible()) {
+    await larger.click();
+    await page.getByRole("img", { name: /^Answers to clients over time: 3/ }).waitFor();
+    await look("the chart of the clients");
+    await larger.click();
   }
+  await lab.transcript.getByRole("button", { name: "get name" }).click();
+  await lab.button("Settings of the traffic").click();
+  await page.getByRole("textbox", { name: "Operation" }).fill("get n");
+  await look("a followed operation, completions and the sliders of the traffic");
+  await lab.show("History");
+  await page.getByRole("region", { name: "Verdict" }).waitFor();
+  await look("the history of the run");
+  await lab.button("Fold History").click();
 
-  await page.getByRole("button", { name: "Link S1 – S2", exact: false }).focus();
-  await page.keyboard.press("Enter");
-  await page.getByRole("dialog", { name: "Link S1 – S2" }).waitFor();
-  await look("the menu of a link");
-  await page.keyboard.press("Escape");
+  await lab.button(/lost reply/i).click();
+  await page.getByRole("group", { name: "Demonstration" }).getByRole("button", { name: "Continue" }).waitFor();
+  await lab.pause();
+  await look("a demonstration");
+}
 
+async function histories(lab: Lab, look: Look) {
+  await lab.go("Histories");
+  await lab.page.getByRole("button", { name: "A stale read" }).click();
+  await lab.button("Jump to the first error").click();
+  await lab.page.getByText("As a table").click();
+  await look("a history with an error");
+}
+
+async function job(lab: Lab, look: Look) {
+  const { page } = lab;
+  await lab.go("MapReduce");
   await page.getByRole("combobox", { name: "Application" }).selectOption("My own program");
   await page.getByRole("textbox", { name: "Program" }).fill("function map(key, value, emit) {\n  emit(key,\n}\n");
   await page.getByRole("button", { name: "Run", exact: true }).click();
-  await page.getByText(/^line \d+, column \d+: /).waitFor();
+  await lab.pause();
+  await page.getByText(/^The program failed at line \d+, column \d+: /).waitFor();
   await page.getByRole("combobox", { name: "Text" }).selectOption("My own…");
   await look("a program with an error");
   await page.getByRole("combobox", { name: "Text" }).selectOption("Moby Dick, 135 chapters");
@@ -129,8 +162,8 @@ export async function everyState(lab: Lab, look: (state: string) => Promise<void
   await look("a job's attempts and files");
 }
 
-/** The first lesson, with a wrong guess, up to its task; then a new run. */
-async function theCourse(lab: Lab, look: (state: string) => Promise<void>) {
+/** The first lesson, with a wrong guess, up to its task. */
+async function theCourse(lab: Lab, look: Look) {
   const { page, story } = lab;
   await lab.go("Learn");
   await page.getByRole("link", { name: /^Start: / }).click();
@@ -153,12 +186,6 @@ async function theCourse(lab: Lab, look: (state: string) => Promise<void>) {
   await look("a task");
   await task.getByRole("button", { name: "Watch a solution" }).click();
   await task.getByRole("list", { name: "Solution" }).waitFor();
-  await lab.playButton("Play").waitFor();
+  await lab.rests();
   await look("a solution");
-  await story.getByRole("button", { name: "Free play" }).click();
-  await lab.newRun({});
-  // The run before it has a leader too, and is paused.
-  await lab.playButton("Pause").waitFor();
-  await lab.leader();
-  await lab.pause();
 }

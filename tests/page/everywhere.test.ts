@@ -1,0 +1,143 @@
+// Visits every place, view, lesson and challenge by its address, at three sizes. The addresses come from the page's own tables.
+
+import type { Locator, Page } from "playwright-core";
+import { expect, inject } from "vitest";
+import challenges from "../../core/example-protocols/challenges/challenges.json";
+import examples from "../../core/example-protocols/index.json";
+import { addressOf, hasRun, PLACES, type PlaceId, routeOf, SCENES } from "../../www/src/model/places.js";
+import { barriers } from "./support/barriers.js";
+import { coveredNodes } from "./support/covered.js";
+import { Lab, until } from "./support/lab.js";
+import { misplaced } from "./support/misplaced.js";
+import { SIZES, type Size, test } from "./support/visit.js";
+
+/** What this test reads of the element `sb-page`. */
+interface Frame {
+  route: object | null;
+  connection: { notice: { kind: string } | null };
+  workspace: {
+    opener: { isOpening: boolean };
+    scenes: { shown: string };
+    connection: { view: object | null; playing: boolean; pause(): void };
+  } | null;
+}
+
+const PLACE_IDS = Object.keys(PLACES) as PlaceId[];
+const PLACES_AND_VIEWS = PLACE_IDS.flatMap((place) => [
+  addressOf({ place }),
+  ...(hasRun(place) && place !== "lesson" ? SCENES.map((scene) => addressOf({ place, scene })) : []),
+]);
+const PROTOCOLS = [
+  ...examples.map(({ name }) => name),
+  "new",
+  ...challenges.map(({ name }) => `challenge/${name}`),
+].map((key) => `#protocol=${key}`);
+
+/** Changes the address, and waits until its place is drawn whole and paused. Returns its view; null for a full page. */
+async function open(page: Page, address: string): Promise<string | null> {
+  await page.evaluate((hash) => {
+    location.hash = hash;
+  }, address);
+  const missing = async (frame: Element, wanted: object) => {
+    const { route, workspace } = frame as unknown as Frame;
+    const sorted = (value: object | null) => JSON.stringify(Object.entries(value ?? {}).sort());
+    if (sorted(route) !== sorted(wanted)) return "the place";
+    if (workspace && (workspace.opener.isOpening || !workspace.connection.view)) return "the run";
+    if (workspace?.connection.playing) workspace.connection.pause();
+    const within = (root: ParentNode): Element[] =>
+      [...root.querySelectorAll("*")].flatMap((one) => [one, ...(one.shadowRoot ? within(one.shadowRoot) : [])]);
+    const before = within(document).length;
+    // An element measures its box in one frame, and fills it in the next.
+    for (const _ of [1, 2]) await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+    const all = within(document);
+    const content = all.find((one) => one.matches(workspace ? ".main > .picture" : "main"));
+    if (!content?.firstElementChild?.shadowRoot) return "the content";
+    const pending = all.find(
+      (one) => one.matches(".layout :not(:defined)") || (one as { isUpdatePending?: boolean }).isUpdatePending,
+    );
+    return pending?.localName ?? (all.length === before ? null : "more elements");
+  };
+  const frame = page.locator("sb-page");
+  await until(
+    () => frame.evaluate(missing, routeOf(address) ?? {}),
+    (part) => part === null,
+    `“${address}” is drawn`,
+  );
+  return frame.evaluate((one) => (one as unknown as Frame).workspace?.scenes.shown ?? null);
+}
+
+async function faultsOf(page: Page, withAxe: boolean): Promise<string[]> {
+  const { faults } = await coveredNodes(page);
+  return [...faults, ...(await misplaced(page)), ...(withAxe ? await barriers(page) : [])];
+}
+
+/** Visits each address, and lists what is wrong there. */
+async function tour(page: Page, addresses: readonly string[], withAxe: (index: number) => boolean): Promise<string[]> {
+  const found: string[] = [];
+  const seen = new Set<string>();
+  for (const [i, address] of addresses.entries()) {
+    const scene = await open(page, address);
+    // Several addresses lead to the usual view of a place: its own, that view's, and that of a view which the place lacks.
+    const route = routeOf(address);
+    const shown = [route?.place, route?.link, scene].join();
+    if (seen.has(shown)) continue;
+    seen.add(shown);
+    if (scene === "ring" || scene === "service") await page.locator("[data-node]").first().waitFor();
+    if (address.startsWith("#story=")) await new Lab(page).story.waitFor();
+    const hasFailed = await page
+      .locator("sb-page")
+      .evaluate((one) => (one as unknown as Frame).connection.notice?.kind === "error");
+    const faults = [...(hasFailed ? ["it opens with an error"] : []), ...(await faultsOf(page, withAxe(i)))];
+    found.push(...faults.map((fault) => `${address || "home"}: ${fault}`));
+  }
+  return found;
+}
+
+const sizes = Object.keys(SIZES) as Size[];
+for (const [turn, size] of sizes.entries()) {
+  // axe takes most of the time, so `make test` runs it on each story and protocol at one size only.
+  const inTurn = (index: number) => inject("proofs") || index % sizes.length === turn;
+
+  test(`every place, view, story and protocol fits the window, shows its nodes and has no barriers (${size})`, {
+    timeout: 900_000,
+  }, async ({ arrive }) => {
+    const page = await arrive({ size, hash: "", reducedMotion: "reduce" });
+    const lab = await Lab.paused(page);
+    const stories = (await lab.listing()).stories.map(({ name }) => `#story=${name}`);
+    expect(stories.length).toBeGreaterThan(50);
+    const found = [
+      ...(await tour(page, PLACES_AND_VIEWS, () => true)),
+      ...(await tour(page, [...PROTOCOLS, ...stories], inTurn)),
+    ];
+    expect(found.join("\n")).toBe("");
+  });
+}
+
+test("each kind of fault is found when it is planted", async ({ arrive }) => {
+  const page = await arrive({ size: "laptop", reducedMotion: "reduce" });
+  const lab = await Lab.paused(page);
+  const plant = async (locator: Locator, css: string, expected: RegExp, withAxe = false) => {
+    const setStyle = (one: HTMLElement, text: string) => {
+      const before = one.style.cssText;
+      one.style.cssText = text;
+      return before;
+    };
+    const before = await locator.evaluate(setStyle, css);
+    expect((await faultsOf(page, withAxe)).join("\n")).toMatch(expected);
+    await locator.evaluate(setStyle, before);
+  };
+  const heading = page.getByRole("heading", { level: 1 });
+  const cover = "position:fixed;inset:0;z-index:9;background:white;pointer-events:none";
+  expect((await coveredNodes(page)).count).toBeGreaterThanOrEqual(5);
+  await plant(page.locator("sb-page"), "width:1600px", /the page is 1600 wide/);
+  await plant(lab.button("New run"), "width:30px;overflow:hidden;white-space:nowrap", /is cut off by button/);
+  await plant(lab.button("Share"), "transform:translateX(40px)", /Share.* overlap/);
+  await plant(lab.button("New run"), cover, /“S1, .*” is under button/);
+  await plant(page.locator("sb-fault-bar"), cover, /“S1, .*” is under sb-fault-bar/);
+  await plant(lab.server("S1"), "transform:translateY(-120px)", /“S1, .*” is outside the picture/);
+  await plant(heading, "color:#ddd", /color-contrast/, true);
+  expect(await faultsOf(page, false)).toEqual([]);
+
+  await open(page, "#kv");
+  await plant(lab.button("New run"), cover, /“S1, .*” is under button/);
+});

@@ -3,7 +3,6 @@
 import { html, nothing } from "lit";
 import type { Parts } from "../../model/parts.js";
 import type { Workspace } from "../workspace.js";
-import "../../features/faults/fault-bar.js";
 
 const hasBar = ({ controls }: Parts) => controls.has("crash") || controls.has("break");
 

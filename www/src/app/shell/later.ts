@@ -11,6 +11,7 @@ import "../../features/raft/rules-panel.js";
 import "../../features/steps/panel.js";
 import "../../features/lessons/achievement-card.js";
 import "../../features/runs/consent.js";
+import "./beside-ring.js";
 import "./help.js";
 import "../../features/faults/link-menu.js";
 import "../../features/lessons/narrator.js";

@@ -22,9 +22,12 @@ export function loadRestSoon({ connection }: Workspace): void {
 export function panelsLoader(workspace: Workspace) {
   const { connection, panels } = workspace;
   let shownBefore = 0;
+  let wasHome = true;
   return () => {
+    if (wasHome && !workspace.isHome) import("./beside-ring.js").catch(() => connection.say(DOWNLOAD_FAILED, "error"));
+    wasHome = workspace.isHome;
     const section = workspace.place ? panels.tools : panels.tab;
-    // Raft's tools are in the first load.
+    // Raft's tools come with the ring's surroundings.
     const shown = [section && section !== "raft", connection.awaitingConsent, connection.story].filter(Boolean).length;
     // Once for each thing that opens: without a network every attempt is an error in the console.
     if (shown > shownBefore) void loadLater();

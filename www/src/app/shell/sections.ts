@@ -5,7 +5,6 @@ import type { Section } from "../../model/sections.js";
 import type { View } from "../../model/view.js";
 import type { Theme } from "../../ui/style/palette.js";
 import type { Workspace } from "../workspace.js";
-import "../../features/raft/tools.js";
 
 export function drawSection(section: Section, { connection, selection }: Workspace, view: View, theme: Theme) {
   switch (section) {

@@ -166,7 +166,8 @@ const DIFFERENCES = html`<section class="differences">
         sends one heartbeat to all, and crashes at a uniformly distributed time before its next. The heartbeat interval is half the shortest time-out.</p></li>
     <li><h3>Narrow ranges depend on the network</h3>
       <p>The paper does not say how much its delays varied. That variation spreads the time-outs too, and matters when the range is narrower than
-        a message's delay. Compare 150–155 ms under both delays, and then 150–150 ms: neither delay gives both of the paper's results.</p></li>
+        a message's delay. Compare 150–155 ms under both delays, and then 150–150 ms: neither delay gives both of the paper's results. The worst of 1,000 trials is a single
+        trial, so expect it to differ by a few split votes.</p></li>
     <li><h3>Short time-outs are slower here</h3>
       <p>At 12–24 ms a candidate often times out before its votes arrive, 15 ms later. The paper does not say how its 15 ms divide between
         network and disk. Here nearly all of it is network. No setting was tuned towards the paper's figures.</p></li>

@@ -24,7 +24,6 @@ import type { Context, Look } from "./context.js";
 import { drawPartition } from "./cut-line.js";
 import { FINGER, fate, MARKS } from "./flights.js";
 import { drawLinks } from "./links.js";
-import "./log-grid.js";
 import type * as Others from "./other.js";
 import { drawServer } from "./server.js";
 import type * as Strokes from "./strokes.js";

@@ -11,7 +11,7 @@ test("a word count of one's own counts 233 addresses: cancelled on the way, it s
 }) => {
   const { lab, jobs } = await atJobs(arrive);
   const { page } = lab;
-  await lab.newRun({ "Intermediate files": "workers' disks", Coordinator: "replicated", Servers: "3" });
+  await lab.newRun({ "Intermediate files": "workers' disks", Coordinator: "replicated" });
   await page.getByRole("combobox", { name: "Text", exact: true }).selectOption("233 addresses, 11 MB");
   await jobs.program(WORD_COUNT);
   await jobs.run.click();

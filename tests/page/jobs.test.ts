@@ -171,7 +171,7 @@ test("a plain coordinator takes its job with it, a replicated one does not", asy
   await jobs.phase("map").waitFor();
   await jobs.toTheEnd();
 
-  await lab.newRun({ Coordinator: "replicated", Servers: "3" });
+  await lab.newRun({ Coordinator: "replicated" });
   await lab.realTime();
   await jobs.program(WORD_COUNT);
   await jobs.run.click();

@@ -150,7 +150,10 @@ export class NewRun extends Dialog {
 
   /** Changes settings in the form. The open run is not affected. */
   #set(change: Partial<Config>) {
-    if (this.config) this.config = { ...this.config, ...change };
+    if (!this.config) return;
+    // A replicated coordinator keeps its state in the servers' log.
+    const needsServers = change.coordinator === "replicated" && this.config.servers === 0;
+    this.config = { ...this.config, ...change, ...(needsServers && { servers: 3 }) };
   }
 
   async #drawSeed() {

@@ -176,6 +176,17 @@ test("a run with servers and a job opens whole, and the visitor's own run there 
   await hasServers(lab, 2);
 });
 
+test("a shared run opens in the place and the view of its sender", async ({ arrive }) => {
+  const mine = await Lab.at(await arrive({ hash: "#kv" }));
+  await mine.newRun({ Servers: "5" });
+  await mine.page.getByRole("link", { name: "Ring" }).click();
+  await hasServers(mine, 5);
+  const { hash } = new URL(await mine.link());
+  const theirs = await arrive({ hash });
+  await isAt(theirs, hash, "Key/value");
+  await hasServers(new Lab(theirs), 5);
+});
+
 for (const [size, width] of [
   ["laptop", 1280],
   ["phone", 320],

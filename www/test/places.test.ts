@@ -1,6 +1,6 @@
 import type { Config } from "splitbrain";
 import { expect, test } from "vitest";
-import { addressOf, PLACES, type PlaceId, placeFor, type Route, routeOf } from "../src/model/places.js";
+import { addressOf, PLACES, type PlaceId, placeFor, type Route, routeOf, sharedAddress } from "../src/model/places.js";
 import { systemOf } from "../src/model/sections.js";
 
 test("every place is found at its address", () => {
@@ -43,6 +43,15 @@ test.each<[PlaceId, string]>([
   ["raft", "no JSON"],
 ])("a saved run opens in %s: %s", (place, script) => {
   expect(placeFor(script)).toBe(place);
+});
+
+test("a shared run opens in its sender's place and view, unless only one place can show it", () => {
+  const script = saved(PLACES.raft.config);
+  expect(sharedAddress(script, "abc", "raft")).toBe("#run=abc");
+  const route = routeOf(sharedAddress(script, "abc", "kv", "diagram"));
+  expect(route).toMatchObject({ link: "#run=abc", scene: "diagram" });
+  expect(placeFor(script, route?.origin)).toBe("kv");
+  expect(placeFor(saved({ program: { name: "raft.wasm" } }), "kv")).toBe("labs");
 });
 
 test("a run that lacks the nodes of its place shows the system that it has", () => {

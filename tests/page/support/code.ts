@@ -1,7 +1,7 @@
 // What a link carries, made and read without the page's help: JSON, deflated, in base64url.
 
 export async function decoded(hash: string): Promise<string> {
-  const code = hash.slice("#run=".length).replaceAll("-", "+").replaceAll("_", "/");
+  const code = hash.slice("#run=".length).replace(/&.*/, "").replaceAll("-", "+").replaceAll("_", "/");
   const bytes = Uint8Array.from(atob(code), (char) => char.charCodeAt(0));
   return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw"))).text();
 }

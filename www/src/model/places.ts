@@ -83,11 +83,17 @@ export const hasRun = (place: PlaceId): place is RunPlace => "config" in PLACES[
 export const SCENES = ["ring", "service", "diagram", "compare"] as const;
 export type Scene = (typeof SCENES)[number];
 
+/** The places among which a run's configuration does not decide for certain. */
+const ORIGINS = ["raft", "kv", "mapreduce"] as const;
+type Origin = (typeof ORIGINS)[number];
+
 /** What an address means. */
 export interface Route {
   readonly place: PlaceId;
   /** The fragment that names or holds the run to open, such as `#story=raft/election`. */
   readonly link?: string;
+  /** The place from which a saved run was shared, if its configuration suggests another one. */
+  readonly origin?: Origin;
   /** Without it, the run has its usual picture. */
   readonly scene?: Scene;
   /** A part of a full page: what follows `#learn/` or `#logs=`. */
@@ -101,6 +107,7 @@ const LINKS: readonly (readonly [string, RunPlace])[] = [
   [PROTOCOL, "protocol"],
   [FAILURE, "labs"],
 ];
+const PLACE = "&place=";
 const VIEW = "&view=";
 const ALIASES: Readonly<Record<string, string>> = { "#": "", "#labs": OWN_RAFT };
 
@@ -112,9 +119,9 @@ export function routeOf(address: string): Route | null {
   const linked = LINKS.find(([prefix]) => address.startsWith(prefix))?.[1];
   if (linked) {
     const scene = SCENES.find((name) => address.endsWith(VIEW + name));
-    return scene
-      ? { place: linked, link: address.slice(0, -(VIEW + scene).length), scene }
-      : { place: linked, link: address };
+    const rest = scene ? address.slice(0, -(VIEW + scene).length) : address;
+    const origin = ORIGINS.find((name) => rest.startsWith(PREFIX) && rest.endsWith(PLACE + name));
+    return { place: linked, link: origin ? rest.slice(0, -(PLACE + origin).length) : rest, origin, scene };
   }
   if (address.startsWith(`${LOGS}=`)) return { place: "logs", section: address.slice(LOGS.length + 1) };
   const whole = placeAt(address);
@@ -129,23 +136,31 @@ export function routeOf(address: string): Route | null {
 const placeAt = (address: string) =>
   (Object.keys(PLACES) as PlaceId[]).find((id) => PLACES[id].address === (ALIASES[address] ?? address));
 
-export function addressOf({ place, link, scene, section }: Route): string {
-  if (link) return scene ? link + VIEW + scene : link;
+export function addressOf({ place, link, origin, scene, section }: Route): string {
+  if (link) return link + (origin ? PLACE + origin : "") + (scene ? VIEW + scene : "");
   const rest = scene ?? section;
   return rest ? `${PLACES[place].address}${place === "logs" ? "=" : "/"}${rest}` : PLACES[place].address;
 }
 
 /** Returns the place that fits a saved run, which is JSON. A damaged run belongs to Raft, which shows the error. */
-export function placeFor(script: string): RunPlace {
+export function placeFor(script: string, origin?: Origin): RunPlace {
   try {
     const { config, acts = [] } = JSON.parse(script) as { config: Config; acts?: { act: { do: string } }[] };
     if (config.protocol) return "protocol";
     if (config.program) return "labs";
     if (config.others?.replica) return "shards";
+    if (origin) return origin;
     if (config.workers > 0 && (config.servers === 0 || acts.some(({ act }) => act.do === "submit"))) return "mapreduce";
     const isService = config.servers <= PLACES.kv.config.servers || config.service === "versions";
     return config.clients > 0 && isService ? "kv" : "raft";
   } catch {
     return "raft";
   }
+}
+
+/** Returns the address that opens a saved run as its sender sees it. `code` is the encoded `script`, and `system` what the sender's place shows. */
+export function sharedAddress(script: string, code: string, system: string | null, scene?: Scene): string {
+  const place = placeFor(script);
+  const origin = ORIGINS.find((name) => name === system && placeFor(script, name) !== place);
+  return addressOf({ place, link: PREFIX + code, origin, scene });
 }

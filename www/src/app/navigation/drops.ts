@@ -6,7 +6,7 @@ import { PLACES, placeFor } from "../../model/places.js";
 import { DROP_EVENTS, dropped, droppedHistories, dropZone, type Inbox } from "../../ui/files/drops.js";
 import { kindOf } from "../../ui/files/kind.js";
 import { LIMITS } from "../../ui/files/limits.js";
-import { readText } from "../../ui/files/read.js";
+import { type RunFile, readText } from "../../ui/files/read.js";
 import type { Page } from "../page.js";
 import { loadWorkshop } from "../shell/load-later.js";
 
@@ -26,7 +26,7 @@ async function open(page: Page, files: readonly File[]): Promise<void> {
   const kinds = await Promise.all(files.map(kindOf));
   const [first] = files;
   if (first && files.length === 1) {
-    if (kinds[0] === "run") return openRunFile(page, first);
+    if (kinds[0] === "run") return openRunFile(page, { file: first, ...(await readText(first, LIMITS.run)) });
     if (kinds[0] === "story") return openStory(page, first);
     if (kinds[0] === "protocol") return openProgram(page, first);
   }
@@ -50,8 +50,7 @@ async function deliver(page: Page, files: readonly File[], inbox: Inbox, place: 
 }
 
 /** Opens a saved run in the place that fits it. A run of a user's program goes to the Go labs, which ask for that program. */
-async function openRunFile(page: Page, file: File): Promise<void> {
-  const { text, note } = await readText(file, LIMITS.run);
+export async function openRunFile(page: Page, { file, text, note }: RunFile): Promise<void> {
   if (raftIn(text) || jobIn(text)) return deliver(page, [file], dropped, "labs");
   const { connection } = await page.visit(placeFor(text));
   await connection.openScript(text);

@@ -108,6 +108,6 @@ export class Router {
 /** Gives the route of a saved run the place that fits the run. A damaged link keeps its place, which shows the error. */
 const withFittingPlace = (route: Route, link: string): Promise<Route> =>
   decode(link.slice(PREFIX.length)).then(
-    (script) => ({ ...route, place: placeFor(script) }),
+    (script) => ({ ...route, place: placeFor(script, route.origin) }),
     () => route,
   );

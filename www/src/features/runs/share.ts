@@ -1,9 +1,11 @@
 // The dialog that shares a run as a link, a QR code or a file, and opens files.
 
 import { bytes, errorText, inWords, seconds } from "@splitbrain/shared/format.js";
-import { encode, isReachable, MAX_QR_LENGTH, PREFIX, ShareError } from "@splitbrain/shared/link.js";
+import { encode, isReachable, MAX_QR_LENGTH, ShareError } from "@splitbrain/shared/link.js";
 import { css, html, nothing, type TemplateResult } from "lit";
-import { customElement, state } from "lit/decorators.js";
+import { customElement, property, state } from "lit/decorators.js";
+import type { System } from "../../model/fault-table.js";
+import { type Scene, sharedAddress } from "../../model/places.js";
 import { Dialog } from "../../ui/dialog.js";
 import { copyOrShow, snippet } from "../../ui/dom/copy.js";
 import { download, fileOf, send } from "../../ui/dom/dom.js";
@@ -34,6 +36,10 @@ export class Share extends Dialog {
   `;
 
   protected readonly heading = "Share this run";
+  /** What the place shows; null in an author's page, which has no places. */
+  @property({ attribute: false }) system: System | null = null;
+  /** The view that the user has chosen; null for the usual one. */
+  @property({ attribute: false }) scene: Scene | null = null;
   @state() private link: string | null = null;
   @state() private problem: string | null = null;
   @state() private status: string | TemplateResult = "";
@@ -53,9 +59,9 @@ export class Share extends Dialog {
   async #makeLink() {
     this.connection.pause();
     try {
-      // The link has the saved run in its fragment, after `PREFIX`, which is `#run=`.
-      const code = await encode(await this.connection.script());
-      this.link = `${location.origin}${location.pathname}${location.search}${PREFIX}${code}`;
+      const script = await this.connection.script();
+      const address = sharedAddress(script, await encode(script), this.system, this.scene ?? undefined);
+      this.link = `${location.origin}${location.pathname}${location.search}${address}`;
     } catch (error) {
       this.problem =
         error instanceof ShareError ? error.message : "The link could not be made. Save the run as a file instead.";
@@ -138,6 +144,7 @@ export class Share extends Dialog {
     try {
       const { text, note } = await readText(file, LIMITS.run);
       this.close();
+      if (this.system) return send(this, "sb-open-run", { file, text, note });
       // The connection has shown any error as a notice.
       await this.connection.openScript(text).catch(() => {});
       this.connection.remark(note);

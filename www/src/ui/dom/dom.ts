@@ -2,9 +2,12 @@
 
 import type { Highlight, OperationRef } from "../../model/operation-trace.js";
 import type { Selection } from "../../model/selection.js";
+import type { RunFile } from "../files/read.js";
 
 /** The events that elements send to the page, with their details. */
 interface PageEvents {
+  /** Asks the frame to open a saved run in the place that fits it. */
+  "sb-open-run": RunFile;
   /** Selects a node or a message; null deselects. */
   "sb-select": Selection;
   /** Goes to an address of the application, such as `#learn`. */

@@ -59,3 +59,10 @@ async function decode(content: Uint8Array): Promise<DecodedText> {
     if (--readsUnderWay === 0) decoder.discard();
   }
 }
+
+/** A saved run that the user has chosen, with what `readText` returned for it. */
+export interface RunFile {
+  readonly file: File;
+  readonly text: string;
+  readonly note: string;
+}

@@ -236,16 +236,23 @@ export class ServerLogsView extends ReadingElement {
   });
 
   /** A key that went to the body comes a second time, because `main.ts` passes it on to the page. */
-  readonly #onKeyDown = (event: KeyboardEvent) => event.target === document.body || this.#keys(event);
+  readonly #onKeyDown = (event: KeyboardEvent) =>
+    event.target === document.body || !isForLaboratory(event) || this.#keys(event);
 
   /** Reads what is pasted outside a field: files, or the text of a log. */
   readonly #onPaste = (event: ClipboardEvent) => {
     const [target] = event.composedPath();
+    if (!isForLaboratory(event)) return;
     if (!event.clipboardData || (target instanceof Element && target.matches("input, textarea"))) return;
     if (event.clipboardData.files.length > 0) void reading.add([...event.clipboardData.files]);
     else addText(event.clipboardData.getData("text"));
   };
 }
+
+/** In an author's page, the keys and the pasted text outside the laboratory are the author's. */
+const isForLaboratory = ({ target }: Event) =>
+  target instanceof Element &&
+  (target.matches("split-brain") || document.querySelector("split-brain[standalone]") !== null);
 
 const playedToTheEnd = ({ elections }: LogPlay) =>
   elections === 0

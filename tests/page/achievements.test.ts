@@ -40,12 +40,14 @@ for (const size of PHONE_IN_PROOFS) {
 test("an achievement covers no part of the picture, and goes when it has faded", async ({ arrive }) => {
   const lab = await Lab.at(await arrive({ size: "laptop" }));
   await lab.fast();
+  const column = await lab.column.boundingBox();
   await lab.button("Split the vote").click();
   const card = lab.page.getByRole("region", { name: "Achievement" });
   await card.waitFor();
   await lab.pause();
   const [note, stage] = [await card.boundingBox(), await lab.stage.boundingBox()];
-  expect((note?.x ?? 0) + (note?.width ?? 0)).toBeLessThanOrEqual(stage?.x ?? 0);
+  expect(note?.y).toBeGreaterThanOrEqual((stage?.y ?? 0) + (stage?.height ?? 0));
+  expect(await lab.column.boundingBox()).toEqual(column);
   expect(await card.getByRole("link", { name: "More ideas" }).getAttribute("href")).toBe("#learn/free-play");
   await card.evaluate((one) => one.getAnimations()[0]?.finish());
   await card.waitFor({ state: "detached" });

@@ -1,13 +1,14 @@
 // The one object through which the page uses the engine. It joins the parts, each of which documents its own methods, and forwards to
 // them. The engine alone decides what happens next.
 
-import type { Action, Config, JobInput, MachineQuery, Micros, NodeId, OperationId, ReplyDrop, Way } from "splitbrain";
+import type { Action, Config, JobInput, MachineQuery, Micros, NodeId, OperationId, ReplyDrop } from "splitbrain";
 import { WINDOW } from "../model/log-window.js";
 import type { RunPosition } from "../model/narration.js";
 import type { SlowStretch } from "../model/pace.js";
 import type { Notice, View } from "../model/view.js";
 import { CallQueue, LONG_CALL_MS, type Run } from "./call-queue.js";
 import { ConsentPrompt, type PendingRun } from "./consent.js";
+import { Demonstrated } from "./demonstrated.js";
 import { Notices } from "./notices.js";
 import { type Director, Player } from "./player.js";
 import { RunEditor } from "./run-editor.js";
@@ -68,6 +69,7 @@ export class Connection {
       opened: () => {
         notices.dropInfo();
         this.#editor.achievementsAfter = Number.POSITIVE_INFINITY;
+        this.#editor.demonstrated = new Demonstrated();
       },
       mismatch: (difference) => this.#reportMismatch(difference),
       changed,
@@ -132,6 +134,7 @@ export class Connection {
   get achievementsAfter() {
     return this.#editor.achievementsAfter;
   }
+  readonly isDemonstrated = (at: Micros) => this.#editor.demonstrated.includes(at);
 
   // Notices
 
@@ -171,24 +174,15 @@ export class Connection {
   readonly seekWithin: Player["seekWithin"] = (...all) => this.#player.seekWithin(...all);
   readonly runUntil: Player["runUntil"] = (...all) => this.#player.runUntil(...all);
 
-  /** Lets `director` set the pace of playing; null gives it back to the player. */
+  /** Lets a demonstration's `director` set the pace of playing; null gives it back to the player. */
   direct(director: Director | null): void {
     this.#player.director = director;
+    this.#editor.demonstrated[director ? "begin" : "end"](this.view?.now ?? 0);
   }
 
   showLogs(from: number | "latest"): void {
     this.logsFrom = from;
     void this.refresh();
-  }
-
-  /** Moves the window of the logs to an operation's entries. If they lie too far apart, it shows the last one. */
-  showLogsOf({ logged }: Way): void {
-    if (logged.length === 0) return;
-    const indexes = logged.map(({ index }) => index);
-    const last = Math.max(...indexes);
-    const first = Math.max(Math.min(...indexes), last - this.logsCount + 1);
-    const margin = Math.ceil((this.logsCount - (last - first + 1)) / 2);
-    this.showLogs(Math.max(1, first - margin));
   }
 
   // Opening runs

@@ -4,6 +4,7 @@ import { savedMoment } from "@splitbrain/shared/saved-run.js";
 import type { Action, JobInput, ReplyDrop, ScriptProblem } from "splitbrain";
 import type { View } from "../model/view.js";
 import { type CallQueue, LONG_CALL_MS, type Run } from "./call-queue.js";
+import { Demonstrated } from "./demonstrated.js";
 import type { Notices } from "./notices.js";
 import type { Player } from "./player.js";
 import type { RunLoader } from "./run-loader.js";
@@ -14,6 +15,7 @@ import type { ViewStore } from "./view-store.js";
 export class RunEditor {
   /** The step of the user's first own action. Only later achievements are the user's, and are announced. */
   achievementsAfter = Number.POSITIVE_INFINITY;
+  demonstrated = new Demonstrated();
 
   constructor(
     private readonly queue: CallQueue,
@@ -71,6 +73,7 @@ export class RunEditor {
   /** Applies actions in order. The achievements that follow are announced. Without an open story, the run becomes the visitor's own. */
   async #applyActions(actions: readonly Action[]): Promise<void> {
     this.achievementsAfter = Math.min(this.achievementsAfter, this.store.view?.frame.moment.step ?? 0);
+    this.demonstrated.forgetAfter(this.store.view?.now ?? 0);
     this.loader.isOwnRun ||= this.stories.story === null;
     await this.#changeRun(async (run) => {
       for (const action of actions) await run.act(action);

@@ -1,8 +1,9 @@
-import { html } from "lit";
+import { html, nothing } from "lit";
 import type { Workspace } from "../workspace.js";
 import "../../features/headline/headline.js";
 
-export function drawHeadline({ connection, place, workshop }: Workspace) {
+export function drawHeadline({ connection, place, scenes, workshop }: Workspace) {
   const { view } = connection;
-  return html`<sb-headline .connection=${connection} .view=${view} .instead=${workshop.layout?.headline(view) ?? null} ?embedded=${!place}></sb-headline>`;
+  return html`<sb-headline .connection=${connection} .view=${view} .instead=${workshop.layout?.headline(view) ?? null} ?embedded=${!place}
+    >${place ? scenes.drawLinks() : nothing}</sb-headline>`;
 }

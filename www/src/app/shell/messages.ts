@@ -3,6 +3,7 @@
 import { html, nothing } from "lit";
 import type { Connection } from "../../engine/connection.js";
 import { doneAfter } from "../../features/lessons/achievements.js";
+import { bisect } from "../../model/bisect.js";
 
 export function drawNotice(connection: Connection) {
   if (!connection.notice || connection.notice.kind === "failure") return nothing;
@@ -23,6 +24,11 @@ export function drawBusy(connection: Connection) {
 
 export function drawAchievement(connection: Connection) {
   const { view, story, achievementsAfter } = connection;
-  const done = view && !story ? doneAfter(view.feats, achievementsAfter) : [];
+  if (!view || story) return nothing;
+  // An achievement has only its step, and its mark has the time.
+  const timeOf = (step: number) => view.marks[bisect(view.marks, (mark) => mark.step >= step)]?.at ?? view.now;
+  const done = doneAfter(view.feats, achievementsAfter).filter(
+    ({ managed }) => !connection.isDemonstrated(timeOf(managed.step)),
+  );
   return done.length > 0 ? html`<sb-feat .connection=${connection} .view=${view} .done=${done}></sb-feat>` : nothing;
 }

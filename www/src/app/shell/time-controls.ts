@@ -5,6 +5,7 @@ import type { Control } from "../../model/parts.js";
 import type { Theme } from "../../ui/style/palette.js";
 import type { Workspace } from "../workspace.js";
 import { drawHeal } from "./faults.js";
+import { drawAchievement } from "./messages.js";
 import "../../features/timeline/time-bar.js";
 import "../../features/timeline/timeline.js";
 
@@ -13,7 +14,7 @@ const ONLY_PLAY: ReadonlySet<Control> = new Set();
 export function drawTime(workspace: Workspace, theme: Theme) {
   const { connection, parts, panels, selection, isHome, system } = workspace;
   const lanes = system === "kv" ? "clients" : "servers";
-  return html`<sb-time-bar .connection=${connection} .view=${panels.view} .controls=${isHome ? ONLY_PLAY : parts.controls} .lanes=${lanes}>${drawHeal(workspace)}</sb-time-bar>
+  return html`<sb-time-bar .connection=${connection} .view=${panels.view} .controls=${isHome ? ONLY_PLAY : parts.controls} .lanes=${lanes}>${drawHeal(workspace)}${workspace.place && !isHome ? drawAchievement(connection) : nothing}</sb-time-bar>
     ${
       parts.controls.has("timeline")
         ? html`<sb-timeline role="region" aria-label="Timeline" .connection=${connection} .view=${panels.view} .theme=${theme}

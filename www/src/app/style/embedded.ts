@@ -25,9 +25,6 @@ export const embeddedStyle = css`
     min-height: var(--stage, 0);
     background: var(--ground);
   }
-  .top {
-    padding: 0;
-  }
   kbd {
     display: none;
   }

@@ -125,9 +125,13 @@ export const homeStyle = css`
       align-content: center;
       min-height: var(--touch);
     }
-    /* The menu has these, and the cluster needs the room. */
     dl {
-      display: none;
+      align-items: center;
+      gap: 0;
+    }
+    dd a {
+      align-content: center;
+      min-height: var(--touch);
     }
   }
 `;

@@ -16,8 +16,6 @@ export const workspaceStyle = css`
   }
   .layout {
     --column: 340px;
-    /* The links to the views are above the pictures, which need to keep no room for them. */
-    --scenes-width: 0px;
     display: grid;
     grid-template: "side main" minmax(0, 1fr) "time time" auto / auto minmax(0, 1fr);
     height: 100%;
@@ -36,19 +34,9 @@ export const workspaceStyle = css`
     min-height: 0;
     position: relative;
   }
-  .top {
-    flex: none;
-    display: flex;
-    align-items: start;
-    padding-right: 20px;
-  }
-  sb-headline {
-    flex: 1;
-  }
   .scenes {
-    flex: none;
     display: flex;
-    margin-top: 12px;
+    margin: -4px 0 0 16px;
     padding: 2px;
     border-radius: 8px;
     background: color-mix(in oklab, var(--ink) 7%, var(--ground));
@@ -56,7 +44,7 @@ export const workspaceStyle = css`
   .scenes a {
     display: grid;
     place-content: center;
-    min-height: 26px;
+    min-height: 24px;
     padding: 0 10px;
     border-radius: 6px;
     font-size: 12.5px;
@@ -71,12 +59,19 @@ export const workspaceStyle = css`
     background: var(--card);
     box-shadow: 0 0 0 1px var(--line);
   }
-  /* A phone has no room for the row of links. */
+  /* A phone has no room for the row of links. The list is as high as a finger needs, but takes room from one line only. */
   .scene-choice {
     display: none;
-    flex: none;
-    margin-top: 10px;
-    padding: 0 2px 0 6px;
+    position: relative;
+    height: 44px;
+    margin: -4px -8px -24px 0;
+    padding: 4px 18px 20px 6px;
+    border: 0;
+    /* The browser would draw its arrow in the middle of the height. */
+    appearance: none;
+    background: conic-gradient(from -45deg at 50% 100%, currentColor 90deg, transparent 0) right 6px top 13px / 8px 4px no-repeat;
+    color: var(--accent);
+    outline-offset: -2px;
     font-size: 12px;
     field-sizing: content;
   }
@@ -131,9 +126,6 @@ export const workspaceStyle = css`
     /* A lesson needs more room for its words. */
     .layout.told {
       grid-template-rows: minmax(0, 56fr) minmax(0, 44fr) auto;
-    }
-    .top {
-      padding-right: 8px;
     }
     .scenes {
       display: none;

@@ -1,8 +1,9 @@
-// The sentence above the picture, with a hint. The box has a fixed height, so the picture never moves.
+// The sentence above the picture, with a hint. The box has a fixed height, so the picture never moves. The text flows around the
+// element's children.
 
 import { inWords } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
-import { customElement, property, query, state } from "lit/decorators.js";
+import { customElement, property, query } from "lit/decorators.js";
 import type { Connection } from "../../engine/connection.js";
 import { type Headline, headline } from "../../model/headline.js";
 import type { View } from "../../model/view.js";
@@ -17,6 +18,8 @@ interface Told extends Headline, Sentence {
 }
 
 const DECISIVE = ["violation", "decisive"];
+/** The values of the attribute `size`, in the order in which they are tried. The last one cuts the text off. */
+const SIZES = ["large", "medium", "small", "cut"];
 const STARTING: Told = { text: "The cluster is starting.", hint: "", step: null, section: null, isDecisive: false };
 
 @customElement("sb-headline")
@@ -30,8 +33,7 @@ export class HeadlineBox extends Styled {
   @property({ type: Boolean, reflect: true }) embedded = false;
   /** A sentence that takes the place of the run's own. */
   @property({ attribute: false }) instead: Pick<Told, "text" | "hint" | "step"> | null = null;
-  /** Whether some of the text does not fit. */
-  @state() private isClamped = false;
+  @query(".text") private text!: HTMLElement;
   @query("h1") private heading!: HTMLElement;
   @query(".hint") private hint!: HTMLElement;
   @query("[popover]") private whole!: HTMLElement;
@@ -68,14 +70,14 @@ export class HeadlineBox extends Styled {
   override render() {
     const { text, hint, step, section } = this.#held?.shown ?? STARTING;
     const isBroken = (this.view?.frame.verdict.broken ?? 0) > 0;
-    return html`<h1 role=${this.embedded ? "presentation" : nothing}>${text}</h1>
+    return html`<div class="text"><slot></slot><h1 role=${this.embedded ? "presentation" : nothing}>${text}</h1>
       <p><span class="hint">${this.#drawHint(hint, isBroken)}</span>
         <span class="links">
-          ${this.isClamped ? html`<button class="link" title="Show the whole text" @click=${this.#showWhole}>More</button>` : nothing}
+          <button class="link more" title="Show the whole text" @click=${this.#showWhole}>More</button>
           ${isBroken && !this.embedded ? html`<button class="link" title="Show the violated property and its step" @click=${() => send(this, "sb-tab", "checks")}>Checks</button>` : nothing}
           ${step === null || this.embedded ? nothing : html`<button class="link" title="Show the chain of causes (w)" @click=${() => send(this, "sb-why", step)}>Why?</button>`}
           ${section === null || this.embedded ? nothing : html`<span class="section">${section}</span>`}
-        </span></p>
+        </span></p></div>
       <div popover role="status"></div>`;
   }
 
@@ -93,30 +95,24 @@ export class HeadlineBox extends Styled {
   }
 
   protected override updated() {
-    if (this.#words !== this.#measured) this.#measure();
+    if (this.text.textContent !== this.#measured) this.#measure();
   }
 
-  get #words(): string {
-    return `${this.heading.textContent}\n${this.hint.textContent?.trim()}`;
-  }
-
-  /** Gives the hint a line that the sentence does not need, and finds out whether all of the text fits. */
+  /** Chooses the largest size at which all of the text fits. */
   #measure() {
-    const { heading, hint } = this;
-    if (!heading) return;
-    this.#measured = this.#words;
-    this.toggleAttribute("short", heading.clientHeight < 1.5 * Number.parseFloat(getComputedStyle(heading).lineHeight));
-    const isClamped = [heading, hint].some((one) => one.scrollHeight > one.clientHeight + 4);
-    // Lit warns of a change of state during an update.
-    queueMicrotask(() => {
-      this.isClamped = isClamped;
-    });
+    const { text } = this;
+    if (!text) return;
+    this.#measured = text.textContent ?? "";
+    for (const size of SIZES) {
+      this.setAttribute("size", size);
+      if (text.offsetHeight <= this.clientHeight) break;
+    }
   }
 
   /** Shows a copy of the text, which stays as it is while the run plays on. */
   readonly #showWhole = () => {
     const { left, top, width } = this.getBoundingClientRect();
-    this.whole.textContent = this.#words;
+    this.whole.textContent = `${this.heading.textContent}\n${this.hint.textContent?.trim()}`;
     Object.assign(this.whole.style, { left: `${left + 8}px`, top: `${top + 4}px`, width: `${width - 16}px` });
     this.whole.showPopover();
   };

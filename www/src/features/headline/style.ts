@@ -1,55 +1,72 @@
-// The headline has room for three lines: two of the sentence and one of the hint, or one and two.
+// The sentence and the hint share the lines of the box. At the smallest size all lines are equally high, so the box cuts none in half.
 
 import { css } from "lit";
 
 export const headlineStyle = css`
   :host {
-    box-sizing: border-box;
+    --sentence: 20px;
+    --sentence-line: 24px;
+    --hint: 14px;
+    --hint-line: 20px;
     flex: none;
     min-width: 0;
     height: 82px;
-    padding: 12px 20px 0;
     contain: strict;
   }
-  h1,
-  .hint {
-    display: -webkit-box;
-    -webkit-box-orient: vertical;
-    overflow: hidden;
-    text-overflow: ellipsis;
+  :host([size="medium"]) {
+    --sentence: 17px;
+    --sentence-line: 24px;
+    --hint: 13px;
+    --hint-line: 16px;
+  }
+  :host(:is([size="small"], [size="cut"])) {
+    --sentence: 15px;
+    --sentence-line: 18px;
+    --hint: 13px;
+    --hint-line: 18px;
+  }
+  .text {
+    padding: 10px 20px 0;
     overflow-wrap: anywhere;
   }
+  ::slotted(*) {
+    float: right;
+  }
   h1 {
-    -webkit-line-clamp: 2;
-    margin: 0 0 2px;
-    font-size: 20px;
-    line-height: 24px;
+    margin: 0;
+    font-size: var(--sentence);
+    line-height: var(--sentence-line);
     font-weight: 600;
     letter-spacing: -0.01em;
   }
   p {
-    display: flex;
-    align-items: end;
     margin: 0;
-    line-height: 20px;
+    font-size: var(--hint);
+    line-height: var(--hint-line);
     color: var(--soft);
   }
-  .hint {
-    -webkit-line-clamp: 1;
-  }
   .hint > span {
-    margin-right: 8px;
-  }
-  :host([short]) .hint {
-    -webkit-line-clamp: 2;
+    margin-right: 6px;
   }
   .links {
-    display: flex;
-    flex: none;
+    display: inline-flex;
     gap: 10px;
+    white-space: nowrap;
+    vertical-align: top;
+  }
+  :host([size="cut"]) .links {
+    position: absolute;
+    right: 0;
+    bottom: 0;
+    padding: 0 14px 0 32px;
+    background: linear-gradient(to right, transparent, var(--ground) 26px);
+  }
+  :host(:not([size="cut"])) .links .more {
+    display: none;
   }
   .links button.link {
     position: relative;
+    font: inherit;
   }
   /* A finger needs more room than the word has. */
   .links button::after {
@@ -75,32 +92,45 @@ export const headlineStyle = css`
   }
   @container (max-width: 760px) {
     :host {
+      --sentence: 16px;
+      --sentence-line: 20px;
+      --hint: 13px;
+      --hint-line: 18px;
       height: 68px;
-      padding: 8px 14px 0;
     }
-    h1 {
-      font-size: 16px;
-      line-height: 20px;
+    :host([size="medium"]) {
+      --sentence: 14px;
+      --sentence-line: 17px;
+      --hint: 12px;
+      --hint-line: 15px;
     }
-    p {
-      font-size: 13px;
-      line-height: 18px;
+    :host(:is([size="small"], [size="cut"])) {
+      --sentence: 13px;
+      --sentence-line: 16px;
+      --hint: 12px;
+      --hint-line: 16px;
+    }
+    .text {
+      padding: 4px 12px 0;
     }
     .section {
       display: none;
     }
   }
   :host([embedded]) {
+    --sentence: 15px;
+    --sentence-line: 19px;
+    --hint: 12px;
+    --hint-line: 16px;
     height: 60px;
+  }
+  :host([embedded]:not([size="large"])) {
+    --sentence: 13px;
+    --sentence-line: 18px;
+    --hint: 12px;
+    --hint-line: 18px;
+  }
+  :host([embedded]) .text {
     padding: 6px 14px 0;
-  }
-  :host([embedded]) h1 {
-    margin: 0;
-    font-size: 15px;
-    line-height: 19px;
-  }
-  :host([embedded]) p {
-    font-size: 12px;
-    line-height: 16px;
   }
 `;

@@ -1,4 +1,5 @@
-// The note that announces an achievement in free play, says where to read more, and then fades.
+// The note that announces an achievement in free play, says where to read more, and then fades. It stands in the time bar and takes no room, so no
+// control moves.
 
 import { css, html } from "lit";
 import { customElement, property } from "lit/decorators.js";
@@ -11,15 +12,39 @@ import { type Achieved, remember } from "./achievements.js";
 export class AchievementCard extends Panel {
   static override styles = [
     css`
+      :host {
+        flex: 1;
+        align-self: start;
+        position: relative;
+        min-width: 0;
+      }
       .line {
+        position: absolute;
+        inset: 0 0 auto;
+        z-index: 3;
+        max-width: max-content;
+        min-height: 32px;
+        box-sizing: border-box;
         display: flex;
         gap: 8px;
-        align-items: start;
-        padding: 8px 8px 8px 18px;
+        align-items: center;
+        padding: 2px 2px 2px 10px;
         font-size: 12.5px;
+        line-height: 16px;
         background: var(--card);
-        border-top: 1px solid var(--line);
+        border: 1px solid var(--good);
+        border-radius: 8px;
         animation: fade 1s 14s both;
+      }
+      /* A shorter bar has no gap, so the note lies over the timeline. */
+      @container (max-width: 1200px) {
+        :host {
+          display: contents;
+        }
+        .line {
+          inset: calc(100% + 2px) auto auto 6px;
+          width: calc(100% - 12px);
+        }
       }
       /* It stays while it is being read or used. */
       .line:is(:hover, :focus-within) {

@@ -15,6 +15,9 @@ const THICKNESS = { leader: 0.92, candidate: 0.5, follower: 0.26 };
 /** Text needs a bar of this height. */
 const MIN_TEXT_HEIGHT = 9.5;
 
+/** In a lower bar, an outline would run through the letters. */
+const MIN_OUTLINED_HEIGHT = 14;
+
 const timeOf = ({ at }: Mark) => at;
 
 /** Draws a lane for each server. The thickness shows its Raft role, the colour its term, dots a crash, and ticks its commits. */
@@ -79,7 +82,7 @@ export const visibleBars = ({ bars, scale }: Picture): Bar[] =>
 
 export function boxOf(picture: Picture, { node, from, to }: Bar): Box {
   const { scale, nodes, rows } = picture;
-  const height = Math.max(3, Math.min(22, rows.laneHeight - (rows.laneHeight < 16 ? 2 : 5)));
+  const height = Math.max(3, Math.min(22, rows.laneHeight - (rows.laneHeight < 16 ? 1 : 5)));
   const middle = laneMiddle(
     picture,
     nodes.findIndex(({ id }) => id === node),
@@ -129,14 +132,16 @@ function drawBox(ink: Ink, { scale, theme, followed }: Picture, bar: Bar, { x, y
   const [isOpenLeft, isOpenRight] = [bar.from < scale.start, bar.to === null || bar.to > scale.end];
   const [left, right] = [isOpenLeft ? 0 : radius, isOpenRight ? 0 : radius];
   ink.beginPath();
-  ink.roundRect(x + 0.5, y + 0.5, width - 1, height - 1, [left, right, right, left]);
-  ink.fillStyle = plain(bar === followed ? "lit" : theme === "light" ? "sunk" : "line", theme);
+  const isOutlined = height >= MIN_OUTLINED_HEIGHT || bar.tone !== "plain";
+  const inset = isOutlined ? 0.5 : 0;
+  ink.roundRect(x + 0.5, y + inset, width - 1, height - 2 * inset, [left, right, right, left]);
+  ink.fillStyle = plain(bar === followed ? "lit" : theme === "light" && isOutlined ? "sunk" : "line", theme);
   ink.fill();
   const colour = bar.tone === "broken" ? "broken" : bar.tone === "failed" ? "hold" : bar === followed ? "ink" : "soft";
   ink.strokeStyle = plain(colour, theme);
   ink.lineWidth = bar.tone === "broken" ? 2 : 1;
   ink.setLineDash(bar.tone === "failed" ? [3, 2] : []);
-  ink.stroke();
+  if (isOutlined) ink.stroke();
   ink.setLineDash([]);
   if (isOpenLeft) ink.fillRect(x, y + 1, 1.5, height - 2);
   if (isOpenRight) ink.fillRect(x + width - 1.5, y + 1, 1.5, height - 2);
@@ -161,7 +166,7 @@ function drawText(ink: Ink, { text, brief }: Bar, { x, y, width, height }: Box, 
 /** Draws a linearization point on the lower edge of its bar, where it covers no text. */
 function drawPoint(ink: Ink, { theme }: Picture, x: number, { y, height }: Box): void {
   ink.beginPath();
-  ink.arc(x, y + height - 0.5, height > 16 ? 4.2 : 3, 0, 2 * Math.PI);
+  ink.arc(x, y + height - 0.5, height > 16 ? 4.2 : height < MIN_OUTLINED_HEIGHT ? 2.4 : 3, 0, 2 * Math.PI);
   ink.fillStyle = plain("ink", theme);
   ink.strokeStyle = plain("card", theme);
   ink.lineWidth = 1.2;

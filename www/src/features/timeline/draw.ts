@@ -69,8 +69,8 @@ function drawMarks(ink: Ink, picture: Picture): void {
   const withBar = new Set(faults.flatMap(({ from, to }) => [from, to]));
   const signs: { mark: Mark; x: number; kind: keyof typeof SIGNS }[] = [];
   for (const kind of Object.keys(SIGNS) as (keyof typeof SIGNS)[]) {
-    if (kind === "feat" && !picture.showsAchievements) continue;
     forVisible(picture.marks.ofKind(kind), timeOf, scale, 6, (mark, x) => {
+      if (kind === "feat" && !picture.isEarned(mark.at)) return;
       if (kind !== "fault" || !withBar.has(mark.at)) signs.push({ mark, x, kind });
     });
   }

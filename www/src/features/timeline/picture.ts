@@ -23,7 +23,8 @@ export interface Picture extends Lanes {
   readonly known: Micros;
   /** Why the rest of the axis is hidden; null if it is not. */
   readonly hidden: string | null;
-  readonly showsAchievements: boolean;
+  /** Whether an achievement at this time is the user's own. */
+  readonly isEarned: (at: Micros) => boolean;
   readonly theme: Theme;
 }
 

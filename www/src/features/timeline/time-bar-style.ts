@@ -11,6 +11,8 @@ export const timeBarStyle = css`
     box-sizing: border-box;
     min-width: 0;
     padding: 7px 16px 5px;
+    position: relative;
+    z-index: 2;
     container-type: inline-size;
   }
   button,

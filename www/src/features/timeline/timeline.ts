@@ -93,7 +93,7 @@ export class Timeline extends Connected {
       now: this.dragging ?? view.now,
       known,
       hidden: story && `What comes next is not shown ${story.asked(view) ? "before you have answered" : "yet"}.`,
-      showsAchievements: !connection.story,
+      isEarned: (at) => !connection.story && !connection.isDemonstrated(at),
       theme,
     };
   }

@@ -83,6 +83,10 @@ export const layoutStyle = css`
     max-height: 42%;
     margin: 0 20px;
   }
+  /* In a low window the card scrolls, so that the cluster stays readable. */
+  :host(:not([embedded])) .main > sb-claims {
+    max-height: clamp(124px, 100% - 400px, 42%);
+  }
   sb-two-protocols {
     flex: 1;
     min-height: 0;

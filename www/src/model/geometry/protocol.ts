@@ -8,7 +8,7 @@ import { emptyPlaces, type Layout, NARROW } from "./layout.js";
 const MARGIN = 12;
 const MAX_NODE_RADIUS = 42;
 const MIN_NODE_RADIUS = 5;
-export const LINE = 18;
+const LINE = 18;
 /** Up to this number of nodes each has its label below it. With more, the labels stand outside the ring. */
 const FEW_NODES = 8;
 const MAX_STRETCH = 1.6;

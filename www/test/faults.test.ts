@@ -5,7 +5,7 @@ import init, { Playground } from "splitbrain/extras";
 import { expect, test } from "vitest";
 import { rulesInRun } from "../src/features/raft/rules-in-run.js";
 import { TRIES } from "../src/features/raft/tries.js";
-import { faultsOf, systemOf } from "../src/model/fault-table.js";
+import { faultsOf, mainSystemOf } from "../src/model/fault-table.js";
 import { heal, networkInWords, repairAll, restart } from "../src/model/repairs.js";
 
 await init();
@@ -40,7 +40,7 @@ test.each([
   [SHARDS, ["Crash a group's leader", "Cut off a group"], /follower|worker/],
 ])("%o has its own faults, which the engine accepts and “Repair all” undoes", (config, inBar, foreign) => {
   const { view } = open(config);
-  expect(faultsOf(view(), systemOf(view().frame)).map(({ label }) => label)).toEqual(inBar);
+  expect(faultsOf(view(), mainSystemOf(view().frame)).map(({ label }) => label)).toEqual(inBar);
   for (const { label, effect } of faultsOf(view())) {
     expect(label).not.toMatch(foreign);
     if (typeof effect === "string") continue;

@@ -199,7 +199,7 @@ function named(frame: Frame, effect: Effect, hint: string): string {
 }
 
 /** Returns the system that a run is mainly about. */
-export function systemOf(frame: Frame): System {
+export function mainSystemOf(frame: Frame): System {
   if (frame.protocol) return "protocol";
   if (frame.shards) return "shards";
   return hasRaft(frame) ? "raft" : has("worker")(frame) ? "mapreduce" : "protocol";

@@ -24,7 +24,7 @@ export const experimentStyle = css`
   .verdict { margin: 12px 0 0; padding-left: 10px; border-left: 3px solid var(--hold); }
   .verdict.right { border-color: var(--good); }
   .range { display: grid; grid-template-columns: 1fr 1fr auto; gap: 8px; align-items: end; margin-bottom: 12px; }
-  .switch { display: flex; gap: 8px; align-items: center; min-height: max(32px, var(--touch)); margin-top: 6px; }
+  .switch { margin-top: 9px; }
   .status { min-height: 50px; margin-top: 8px; }
   tr > :last-child { padding: 3px 0 3px 8px; }
   table { margin: 4px 0 14px; font-size: 13px; }

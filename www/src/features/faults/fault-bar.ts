@@ -3,7 +3,7 @@
 
 import { css, html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
-import { faultsOf, type Offer, type System, systemOf } from "../../model/fault-table.js";
+import { faultsOf, mainSystemOf, type Offer, type System } from "../../model/fault-table.js";
 import { heal, networkInWords, restart } from "../../model/repairs.js";
 import type { View } from "../../model/view.js";
 import { Connected, DOWNLOAD_FAILED } from "../../ui/panel.js";
@@ -121,7 +121,7 @@ export class FaultBar extends Connected {
     const { view } = this;
     if (!view) return html`<div class="bar"></div>`;
     const chosen = this.system ? faultsOf(view, this.system) : [];
-    const faults = chosen.length > 0 ? chosen : faultsOf(view, systemOf(view.frame));
+    const faults = chosen.length > 0 ? chosen : faultsOf(view, mainSystemOf(view.frame));
     return html`<div class="bar" role="group" aria-label="Break and repair">
       <div class="state"><p class="hold">${view.frame.dropping ? "The next reply will be dropped" : networkInWords(view.frame)}</p></div>
       ${faults.slice(0, this.brief ? 1 : undefined).map((fault) => this.#drawButton(fault, "fault"))}

@@ -86,7 +86,7 @@ export class HeadlineBox extends Styled {
     const { notice, story } = this.connection;
     const rulesOff = this.view?.frame.rulesOff.map((rule) => inWords(rule).toLowerCase()).join(", ");
     const warning = rulesOff
-      ? html`<span class="warning" role="note">⚠ ${rulesOff} switched off: not the real protocol.</span>`
+      ? html`<span class="warning" role="note">⚠&nbsp;${rulesOff} switched off: not the real protocol.</span>`
       : nothing;
     if (notice?.kind === "failure") return html`<span class="broken" role="alert">${notice.text}</span> ${warning}`;
     if (isBroken) return html`<span class=${this.instead ? "" : "broken"}>${hint}</span> ${warning}`;

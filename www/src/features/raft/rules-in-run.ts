@@ -1,13 +1,13 @@
 // Which rules matter in a run.
 
 import type { Rule } from "splitbrain";
-import { systemOf } from "../../model/fault-table.js";
+import { mainSystemOf } from "../../model/fault-table.js";
 import type { View } from "../../model/view.js";
 
 /** Returns the rules of the systems that a run has. A rule that is off is always among them, so that it can be switched on again. */
 export function rulesInRun({ rules, config, frame }: Pick<View, "rules" | "config" | "frame">): Rule[] {
   const isInRun: Readonly<Record<string, boolean>> = {
-    Raft: config.servers > 0 && (systemOf(frame) !== "mapreduce" || config.coordinator === "replicated"),
+    Raft: config.servers > 0 && (mainSystemOf(frame) !== "mapreduce" || config.coordinator === "replicated"),
     "Key/value service": config.clients > 0 || !!frame.shards,
     MapReduce: config.workers > 0,
     "Two-phase commit": frame.nodes.some(({ kind }) => kind === "participant"),

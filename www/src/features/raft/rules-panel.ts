@@ -3,6 +3,7 @@
 import { count, inWords } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
+import { live } from "lit/directives/live.js";
 import type { Rule } from "splitbrain";
 import { isChecked, textOf } from "../../ui/dom/dom.js";
 import type { GuidedSearchPanel } from "../search/guided.js";
@@ -153,7 +154,7 @@ export class Rules extends Panel {
   /** Draws a rule with its switch. A rule that is off has a button that searches for a failing run. */
   #rule(rule: Rule) {
     return html`<label class=${rule.on ? "" : "off"}>
-      <input type="checkbox" role="switch" .checked=${rule.on} aria-label=${inWords(rule.name)}
+      <input type="checkbox" role="switch" .checked=${live(rule.on)} aria-label=${inWords(rule.name)}
         @change=${(event: Event) => void this.connection.act({ do: "rule", rule: rule.name, on: isChecked(event) })} />
       <b>${inWords(rule.name)}${rule.on ? nothing : " (off)"}</b>
       <span class="meaning fine">${rule.sentence} (${rule.section})</span>

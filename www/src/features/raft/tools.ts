@@ -2,6 +2,7 @@
 
 import { css, html, nothing } from "lit";
 import { customElement } from "lit/decorators.js";
+import { live } from "lit/directives/live.js";
 import type { Action } from "splitbrain";
 import { loaded, mixOf } from "../../model/load.js";
 import { isChecked, send } from "../../ui/dom/dom.js";
@@ -44,16 +45,6 @@ export class RaftTools extends Panel {
       .tries .first {
         grid-column: 1 / -1;
         font-size: 13.5px;
-      }
-      label {
-        display: flex;
-        align-items: center;
-        gap: 10px;
-        min-height: max(27px, var(--touch));
-        cursor: pointer;
-      }
-      label input {
-        flex: none;
       }
       label .fine {
         margin-left: auto;
@@ -106,7 +97,7 @@ export class RaftTools extends Panel {
         ${
           clients.length === 0
             ? nothing
-            : html`<label class="traffic"><input type="checkbox" role="switch" .checked=${clients.some(({ client }) => client?.load)}
+            : html`<label class="switch traffic"><input type="checkbox" role="switch" .checked=${live(clients.some(({ client }) => client?.load))}
                 @change=${setTraffic} />Steady traffic</label>`
         }
       </section>
@@ -137,7 +128,7 @@ export class RaftTools extends Panel {
       const rule = this.view.rules.find((one) => one.name === name);
       if (!rule) return nothing;
       const toggle = (event: Event) => void this.connection.act({ do: "rule", rule: name, on: isChecked(event) });
-      return html`<label title=${rule.sentence}><input type="checkbox" role="switch" .checked=${rule.on} aria-label=${label} @change=${toggle} />
+      return html`<label class="switch" title=${rule.sentence}><input type="checkbox" role="switch" .checked=${live(rule.on)} aria-label=${label} @change=${toggle} />
           ${label}<span class="fine">${rule.section.replace("Raft ", "")}</span></label>
         ${rule.on ? nothing : html`<p class="advice hold">${advice}</p>`}`;
     };

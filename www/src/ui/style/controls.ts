@@ -112,6 +112,16 @@ export const controls = css`
     padding: 0;
     accent-color: var(--accent);
   }
+  .switch {
+    display: flex;
+    align-items: center;
+    gap: 9px;
+    min-height: max(26px, var(--touch));
+    cursor: pointer;
+  }
+  .switch input {
+    flex: none;
+  }
   input[role="switch"] {
     appearance: none;
     width: 30px;

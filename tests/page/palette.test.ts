@@ -18,6 +18,7 @@ test("the palette finds places, lessons, faults and rules, also from a page with
     ["linearizable", /^Histor|lineariz/i],
     ["paxos", /^Paxos/],
     ["museum", /^Museum/],
+    ["9 servers", /^New run/],
     ["shards", /^Shards/],
     ["snapshot", /snapshot/i],
   ] as const) {

@@ -23,6 +23,8 @@ export interface Entry extends Findable {
 }
 
 const SUGGESTED_PLACES: readonly PlaceId[] = ["raft", "kv", "shards", "mapreduce", "learn"];
+/** Every typed word must match, and people search for “9 servers”. */
+const SIZES = "1 2 3 4 5 6 7 8 9 three five seven nine";
 /** The lessons have entries of their own, and so has the experiment. */
 const UNLISTED_PLACES: readonly PlaceId[] = ["lesson", "experiment"];
 
@@ -87,14 +89,22 @@ function pageActions(page: Page): Entry[] {
 function runActions(workspace: Workspace): Entry[] {
   const { connection, panels, scenes, system } = workspace;
   const action = (title: string, about: string, run: () => unknown): Entry => ({ group: "Actions", title, about, run });
-  const newRun = action("New run…", "Choose the nodes, the network and the disks", () =>
+  const newRun = action("New run…", "Choose the number of servers and clients, the network and the disks", () =>
     workspace.openDialog("sb-new-run"),
   );
   return [
     { ...action(connection.playing ? "Pause" : "Play", "", () => connection.toggle()), keywords: "play pause stop" },
     action("Step forward", "Run one step", () => connection.step()),
     action("Step back", "Undo one step", () => connection.stepBack()),
-    ...(system === "protocol" ? [] : [{ ...newRun, keywords: "settings seed reset", isSuggested: true }]),
+    ...(system === "protocol"
+      ? []
+      : [
+          {
+            ...newRun,
+            keywords: `settings reset seed network cluster size more add servers clients workers nodes ${SIZES}`,
+            isSuggested: true,
+          },
+        ]),
     {
       ...action("Share…", "A link, a QR code or a file", () => workspace.openDialog("sb-share")),
       keywords: "save export open",

@@ -1,6 +1,6 @@
 // The column beside the picture: a story's card, the inspector, the place's tools, and the details that unfold.
 
-import { seconds } from "@splitbrain/shared/format.js";
+import { count, seconds } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { TABS } from "../../model/parts.js";
@@ -36,6 +36,7 @@ const SIBLINGS: readonly PlaceId[] = ["kv", "shards"];
 function drawHead(workspace: Workspace, place: RunPlace) {
   const { connection, system } = workspace;
   const left = connection.replacedRuns.at(-1);
+  const size = connection.view ? sizeOf(connection.view) : "";
   const name = SIBLINGS.includes(place)
     ? html`<nav aria-label="Key/value services">${SIBLINGS.map(
         (id) =>
@@ -52,9 +53,15 @@ function drawHead(workspace: Workspace, place: RunPlace) {
     ${
       system === "protocol"
         ? nothing
-        : html`<button title="Choose the nodes, the network and the disks of a new run (n)" ?disabled=${!connection.view}
-            @click=${() => workspace.openDialog("sb-new-run")}>New run</button>`
+        : html`<button class="new-run" aria-description=${size || nothing} title="Choose the nodes, the network and the disks of a new run (n)" ?disabled=${!connection.view}
+            @click=${() => workspace.openDialog("sb-new-run")}>${size ? html`<small aria-hidden="true">${size}</small>` : nothing}New run</button>`
     }</div>`;
+}
+
+/** Counts the nodes that a user would want more of. */
+function sizeOf({ config, frame }: View): string {
+  if (frame.shards) return count(frame.shards.groups.length, "group");
+  return config.servers > 0 ? count(config.servers, "server") : count(config.workers, "worker");
 }
 
 function drawSections(workspace: Workspace, view: View, theme: Theme) {

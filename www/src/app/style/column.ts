@@ -49,6 +49,16 @@ export const columnStyle = css`
     color: var(--ink);
     white-space: nowrap;
   }
+  /* The size stands above the label, because the links of Key/value leave no room beside it. */
+  .head.small button.new-run {
+    flex-direction: column;
+    gap: 0;
+    line-height: 14px;
+  }
+  .new-run small {
+    font-size: 11px;
+    color: var(--soft);
+  }
   .head nav {
     display: flex;
     align-self: stretch;

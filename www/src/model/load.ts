@@ -7,6 +7,9 @@ export type Mix = Pick<Load, "every" | "keys" | "hot" | "writes" | "cas" | "dele
 
 export const DEFAULT_MIX: Mix = { every: 60_000, keys: 5, hot: 0, writes: 600, cas: 0, deletes: 0, locks: 0 };
 
+/** A sharded service needs keys in every shard. */
+export const SHARDS_MIX: Mix = { ...DEFAULT_MIX, every: 20_000, keys: 48, writes: 900 };
+
 /** Pauses between two operations, in microseconds. */
 export const PAUSES = [5_000, 10_000, 20_000, 60_000, 120_000, 250_000, 500_000, 1_000_000] as const;
 
@@ -16,8 +19,9 @@ export const notchOf = (every: number): number => {
   return notch < 0 ? PAUSES.length - 1 : notch;
 };
 
-/** Returns the load settings of the first client that is under load; `DEFAULT_MIX` if none is. */
+/** Returns the load settings of the first client that is under load; the default if none is. */
 export function mixOf(clients: readonly Node[]): Mix {
+  if (clients.some(({ kind }) => kind === "user")) return SHARDS_MIX;
   return clients.find((node) => node.client?.load)?.client?.load ?? DEFAULT_MIX;
 }
 

@@ -2,6 +2,7 @@
 
 import { savedSession } from "../../engine/session-run.js";
 import { PROTOCOL } from "../../model/fragments.js";
+import { SHARDS_MIX, startLoad } from "../../model/load.js";
 import { PLACES, type RunPlace } from "../../model/places.js";
 import { openLink } from "./address.js";
 import { Controller } from "./controller.js";
@@ -63,8 +64,7 @@ export class Opener extends Controller {
   async loadShards(): Promise<void> {
     const { connection } = this.workspace;
     const users = connection.view?.frame.nodes.filter(({ kind }) => kind === "user") ?? [];
-    if (users.length > 0)
-      await connection.act(...users.map(({ id }) => ({ do: "ask", node: id, what: "load" }) as const)).catch(() => {});
+    if (users.length > 0) await connection.act(...users.map((user) => startLoad(user, SHARDS_MIX))).catch(() => {});
   }
 
   /** Reopens the run that the place had before a reload. If `link` then replaces it, the visitor can go back to it. */

@@ -28,7 +28,7 @@ export function drawShards(context: Context, shards: ShardsFrame, act: (action: 
   const row = { ...configurations, height: configurations.height / 2 - 3 };
   return svg`${drawCardBox(store, 12, "region")}
     <text class="bold" x=${n(store.x + PADDING + 2)} y=${n(store.y + 22)} font-size="13">Configurations
-      <tspan class="soft" font-weight="400">· the groups of shards 0 to 11</tspan></text>
+      <tspan class="soft" font-weight="400">· the group of each shard, 0 to 11</tspan></text>
     ${drawConfiguration("current", shards.current, row)}
     ${drawConfiguration("next", shards.next, { ...row, y: row.y + configurations.height / 2 }, shards.current)}
     ${shards.groups.map((group, i) => {
@@ -51,7 +51,12 @@ function drawConfiguration(
   const owners = configuration?.owners.map((owner, shard) => {
     const box = { ...row, x: row.x + labelWidth + shard * step, width: step - 2 };
     const look = before && before.owners[shard] !== owner ? "moves" : `owned shade-${owner % SHADES}`;
-    return drawTile(box, look, String(owner), `Shard ${shard} belongs to group ${owner}`);
+    return drawTile(
+      box,
+      look,
+      box.width < 24 ? String(owner) : `G${owner}`,
+      `Shard ${shard} belongs to group ${owner}`,
+    );
   });
   return svg`<text class="soft" x=${n(row.x)} y=${y} font-size="12">${label}</text>
     ${owners ?? svg`<text class="soft" x=${n(row.x + labelWidth)} y=${y} font-size="12">no reconfiguration in progress</text>`}`;
@@ -62,7 +67,7 @@ function drawGroup(
   context: Context,
   shards: ShardsFrame,
   { group, shards: held }: ShardGroup,
-  { box, slots }: ShardsLayout["groups"][number],
+  { box, title: top, slots }: ShardsLayout["groups"][number],
   act: (action: Action) => void,
 ): SVGTemplateResult {
   const tiles = held.map(({ state, keys }, shard) => {
@@ -70,10 +75,13 @@ function drawGroup(
     return drawTile(slots[shard] as Box, state, state === "absent" ? "" : String(shard), title);
   });
   const isMember = shards.current.owners.includes(group) || held.some(({ state }) => state !== "absent");
+  const swatch = { x: box.x + PADDING, y: top + 12, width: box.width < 175 ? 0 : 12, height: 12 };
   return svg`<g class="shade-${group % SHADES}" role="group" aria-label="Group ${group}">
     ${drawCardBox(box, 12, isMember ? "region member" : "region")}
-    <text class="bold" x=${n(box.x + PADDING)} y=${n(box.y + 22)} font-size=${box.width < 140 ? 12 : 13}>Group ${group}</text>
-    ${drawChangeButton(context.frame, shards, group, box, act)}${tiles}</g>`;
+    ${swatch.width > 0 ? drawTile(swatch, "owned", "", `The shade of group ${group} in the configurations`) : nothing}
+    <text class="bold" x=${n(swatch.x + swatch.width * 1.5)} y=${n(top + 22)} font-size=${box.width < 140 ? 12 : 13}>Group ${group}
+      ${box.width < 260 ? nothing : svg`<tspan class="soft" font-weight="400">· ${isMember ? "its shards" : "has no shards"}</tspan>`}</text>
+    ${drawChangeButton(context.frame, shards, group, { ...box, y: top }, act)}${tiles}</g>`;
 }
 
 /** Draws the button that lets a group join or leave. There is none for the only member, or while no controller runs. */
@@ -108,10 +116,13 @@ export function drawShardNode(context: Context, node: Node): SVGTemplateResult {
 
 /** Draws the card of a controller or a user. `fault` says why it cannot work, if so, and `activity` what it does. */
 function drawAgent(context: Context, node: Node, box: Box, fault: string, activity: string): SVGTemplateResult {
+  // In a command, the number after “at” is a version.
+  const spelled =
+    node.kind === "user" && box.width >= 170 ? activity.replace(/ at (\d+)$/, " at version $1") : activity;
   const drawing = svg`${drawCardBox(box, 10)}
     <text class="bold" x=${n(box.x + 11)} y=${n(box.y + 19)} font-size="13">${node.name}
       <tspan class=${fault ? "trouble" : "soft"} font-weight="400" font-size="12">${fault || node.kind}</tspan></text>
-    <text class=${activity === "idle" ? "soft" : ""} x=${n(box.x + 11)} y=${n(box.y + 36)} font-size="12">${fitted(activity, box.width - 20, 12)}</text>`;
+    <text class=${activity === "idle" ? "soft" : ""} x=${n(box.x + 11)} y=${n(box.y + 36)} font-size="12">${fitted(spelled, box.width - 20, 12)}</text>`;
   return nodeButton(
     context,
     node,

@@ -15,8 +15,8 @@ export interface ShardsLayout extends Layout {
   /** The box of the store of configurations, and the part of it that shows the configurations. */
   readonly store: Box;
   readonly configurations: Box;
-  /** The box of each group, and the place of each shard in it. */
-  readonly groups: readonly { readonly box: Box; readonly slots: readonly Box[] }[];
+  /** The box of each group, the top of its title, and the place of each shard. The title is below the replicas, where no message passes. */
+  readonly groups: readonly { readonly box: Box; readonly title: number; readonly slots: readonly Box[] }[];
 }
 
 export const SHARDS = 12;
@@ -88,12 +88,12 @@ function place(width: number, spare: number, cast: ShardNodes, sizes: Sizes): Sh
   const boxes = grid(cast.groups.length, width, bottomOf(cardBoxes) + between, sizes.group, heightOf, sizes);
   const groups = boxes.map((box, i) => {
     const [first, second, third] = cast.groups[i] ?? [];
-    const [centre, y] = [box.x + box.width / 2, box.y + TITLE + r + 2];
+    const [centre, y] = [box.x + box.width / 2, box.y + PADDING + r + 2];
     const reach = Math.min(box.width / 2 - r - PADDING, 84);
     putCircle(first, centre, y);
     putCircle(second, centre - reach, y + sizes.rise);
     putCircle(third, centre + reach, y + sizes.rise);
-    return { box, slots: slotsIn(box, box.y + TITLE + replicasHeight, sizes.slot) };
+    return { box, title: box.y + replicasHeight - 2, slots: slotsIn(box, box.y + TITLE + replicasHeight, sizes.slot) };
   });
 
   const height = bottomOf(boxes) + 6 + (spare - 2 * (between - sizes.between)) / 2;

@@ -30,7 +30,7 @@ for (const size of EVERY_SIZE) {
     const row = rowOf(lab, run.leader);
     await expectReadable(row.getByText("duplicate: skipped"));
     await expectReadable(row.getByText("C1 #2 → ok"));
-    await expectReadable(row.getByText(/^x ?= ?"?ab"?$/));
+    await expectReadable(row.getByText("x: ab", { exact: true }));
     await row.getByRole("button", { name: /^Last request of C1: #2.*recognised a duplicate/ }).waitFor();
     expect(await row.getByRole("button", { name: /^Entry \d.*append x b/, pressed: true }).count()).toBe(2);
     expect(
@@ -99,10 +99,12 @@ test("nine servers under load fit the box; the log is paged, and a store is sear
   for (const client of run.clients) run.act({ do: "load", client, every: 5_000, keys: 1000, writes: 1000 });
   const lab = await Lab.at(await arrive({ hash: await run.wait(1500).link() }));
   const { page } = lab;
-  const [name, log] = [`S${run.leader + 1}`, run.frame.nodes[run.leader]?.server?.lastIndex ?? 0];
+  const { commitIndex = 0, lastIndex = 0 } = run.frame.nodes[run.leader]?.server ?? {};
+  const name = `S${run.leader + 1}`;
   const row = rowOf(lab, run.leader);
   const entry = (index: number) => row.getByRole("button", { name: new RegExp(`^Entry ${index} of`) });
-  await entry(log).waitFor();
+  await entry(commitIndex).waitFor();
+  expect(await entry(lastIndex).count()).toBe(0);
   const overflow = await page
     .locator("sb-service .box")
     .evaluate((box) => box.scrollHeight - box.clientHeight + box.scrollWidth - box.clientWidth);
@@ -110,6 +112,7 @@ test("nine servers under load fit the box; the log is paged, and a store is sear
   expect(await misplaced(page)).toEqual([]);
 
   const shown = await row.getByRole("button", { name: /^Entry/ }).count();
+  const log = commitIndex + Math.floor(shown / 2);
   await lab.button("Earlier entries").click();
   await entry(log - shown).waitFor();
   expect(await entry(log).count()).toBe(0);

@@ -1,10 +1,11 @@
 import type { Entry, LogRow, StateMachine, Way } from "splitbrain";
 import { expect, test } from "vitest";
 import { clientCards } from "../src/model/service/client-cards.js";
-import { keyLines, sessionLines } from "../src/model/service/evidence.js";
+import { isAppliedTwice, keyLines, sessionLines } from "../src/model/service/evidence.js";
 import { layoutOfService, rowTop } from "../src/model/service/layout.js";
 import { columnsOf, startShowing } from "../src/model/service/log-columns.js";
 import { along, routeOf } from "../src/model/service/routes.js";
+import { commandIn, pairIn } from "../src/model/service/wording.js";
 
 const BOXES = [
   [390, 300],
@@ -89,6 +90,37 @@ test("the columns show the end of the longest log, and none for what all servers
   expect(indexes(log(8, 8), log(9, 8))).toEqual([8, 9, 10, 11]);
   expect(indexes({ ...log(1, 8), entries: [...log(1, 7).entries, entry(8, { outcome: "skipped" })] })).toEqual([
     6, 7, 8,
+  ]);
+});
+
+test("the last committed entry stays in view, however many entries wait", () => {
+  const shown = (commitIndex: number) =>
+    columnsOf([{ ...log(1, 20), commitIndex }], "commit", widths).map(({ index }) => index);
+  expect(shown(10)).toEqual([9, 10, 11, 12]);
+  expect(shown(19)).toEqual([17, 18, 19, 20]);
+  expect(shown(0)).toEqual([1, 2, 3, 4]);
+});
+
+test("only the second execution of a write counts as applied twice, also if the first is out of view", () => {
+  const marks = (...entries: Entry[]) => entries.map((one) => isAppliedTwice(one, { ...log(1, 2), entries }, []));
+  expect(marks(entry(1), entry(2, { number: 1 }))).toEqual([false, true]);
+  for (const other of [{ outcome: "skipped" }, { life: 2 }, { client: 4 }, { text: "get x" }] as const)
+    expect(marks(entry(1), entry(2, { number: 1, ...other }))).toEqual([false, false]);
+  const way = { client: 3, life: 1, number: 9, path: [{ kind: "executed", index: 1 }] } as Way;
+  expect(isAppliedTwice(entry(9), log(9, 9), [way])).toBe(true);
+});
+
+test("commands shrink to words, and the lines of a store have one form", () => {
+  expect([11, 8, 5, 4].map((letters) => commandIn("append v c5", letters))).toEqual([
+    "append v c5",
+    "append v",
+    "app v",
+    "app",
+  ]);
+  expect([pairIn("city", "New York", 14), pairIn("x", "", 14), pairIn("x", "abcdefgh", 8)]).toEqual([
+    "city: New York",
+    'x: ""',
+    "x: …efgh",
   ]);
 });
 

@@ -130,7 +130,7 @@ export const logStyle = css`
     text-decoration: line-through;
     text-decoration-thickness: 1px;
   }
-  .picture:not(.card) .duplicate .entry {
+  .picture:not(.card) :is(.duplicate, .twice) .entry {
     justify-content: center;
     padding: 0;
     background: var(--card);
@@ -159,6 +159,17 @@ export const logStyle = css`
     color: var(--hold);
     font-weight: 600;
     letter-spacing: -0.03em;
+  }
+  .picture .slot.twice .entry {
+    box-shadow: 0 0 0 1px var(--card), 0 0 0 3px var(--broken);
+  }
+  .twice :is(.caption, .verdict) {
+    color: var(--broken);
+    font-weight: 700;
+    letter-spacing: -0.04em;
+  }
+  .twice .caption {
+    translate: 0 2px;
   }
 
   .block {

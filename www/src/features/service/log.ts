@@ -4,12 +4,17 @@ import { count } from "@splitbrain/shared/format.js";
 import { html, nothing, type TemplateResult } from "lit";
 import type { Entry, LogRow, Node } from "splitbrain";
 import { shorthand } from "../../model/log-window.js";
-import { isEntryOf } from "../../model/service/evidence.js";
+import { isAppliedTwice, isEntryOf } from "../../model/service/evidence.js";
+import { commandIn } from "../../model/service/wording.js";
 import { nameIn } from "../../model/view.js";
 import { hue } from "../../ui/style/palette.js";
 import { type Context, classes, named } from "./context.js";
 
 const OUTCOMES = { executed: "applied", skipped: "duplicate: skipped", refused: "no change" } as const;
+
+/** The width of a letter of a command, and the width of a column that is not left for the command. */
+const LETTER = { line: 6.7, narrow: 6.1 } as const;
+const TAKEN = { line: 46, narrow: 9 } as const;
 
 export function drawLog(context: Context, node: Node, row: LogRow): TemplateResult {
   const { columns } = context;
@@ -40,12 +45,13 @@ const drawHidden = (side: "earlier" | "later", entries: number) =>
 
 function drawEntry(context: Context, node: Node, row: LogRow, entry: Entry) {
   const { index, term, text, client, life, number, outcome } = entry;
-  const { density, duplicateColumn } = context.layout;
+  const { density, duplicateColumn, log } = context.layout;
+  const isTwice = isAppliedTwice(entry, row, context.view.operations);
   const isCommitted = index <= row.commitIndex;
   const isApplied = index <= row.lastApplied;
   // A crashed server does not know which of its entries are committed.
   const waiting = node.status === "down" ? "on disk" : isCommitted ? "committed" : "uncommitted";
-  const state = outcome ? OUTCOMES[outcome] : isApplied ? OUTCOMES.executed : waiting;
+  const state = isTwice ? "applied twice" : outcome ? OUTCOMES[outcome] : isApplied ? OUTCOMES.executed : waiting;
   const operation = client === null || number === null ? null : { client, number, ...(life !== null && { life }) };
   const request = operation ? `${nameIn(context.view.frame, client)} #${number}` : "";
   const label = `Entry ${index} of ${node.name}: ${[text, request, `term ${term}`, state].filter(Boolean).join(", ")}`;
@@ -54,11 +60,13 @@ function drawEntry(context: Context, node: Node, row: LogRow, entry: Entry) {
   const face =
     density === "card"
       ? html`<span class="request">${request}</span><span class="command">${text.startsWith("{") ? shorthand(text) : text}</span>`
-      : isDuplicate
-        ? html`<span class="verdict">${duplicateColumn < 100 ? "skipped" : state}</span>`
-        : html`${density === "line" ? html`<span class="request">${request.replace(" ", "")}</span>` : nothing}<span class="command">${shorthand(text)}</span>`;
+      : isTwice
+        ? html`<span class="verdict">${density === "narrow" ? "twice" : state}</span>`
+        : isDuplicate
+          ? html`<span class="verdict">${duplicateColumn < 100 ? "skipped" : state}</span>`
+          : html`${density === "line" ? html`<span class="request">${request.replace(" ", "")}</span>` : nothing}<span class="command">${commandIn(text, (log / context.columns.length - TAKEN[density]) / LETTER[density])}</span>`;
   const drawing = html`<div class=${classes("entry", `h${hue(term)}`, !isCommitted && "open", isApplied && "applied")}>${face}</div>
     ${density === "card" ? html`<div class="caption">${state}</div>` : nothing}`;
-  return html`<div class=${classes("slot", isLit && "lit", isDuplicate && "duplicate")} role="button" tabindex="-1"
+  return html`<div class=${classes("slot", isLit && "lit", isDuplicate && "duplicate", isTwice && "twice")} role="button" tabindex="-1"
     title=${label} aria-pressed=${isLit} aria-disabled=${!operation} @click=${() => operation && context.follow(operation)}>${named(label, drawing)}</div>`;
 }

@@ -27,6 +27,10 @@ export const rowStyle = css`
     border-color: var(--edge);
     box-shadow: 0 0 0 0.5px var(--edge);
   }
+  .words-none .server-row.leads {
+    border-color: var(--ink);
+    box-shadow: 0 0 0 1px var(--ink);
+  }
   .server-row.away {
     background: var(--sunk);
   }
@@ -45,6 +49,7 @@ export const rowStyle = css`
     position: absolute;
     width: 100%;
     height: 100%;
+    overflow: visible;
   }
   .server circle {
     fill: var(--fill);
@@ -56,6 +61,12 @@ export const rowStyle = css`
     font-weight: 700;
     text-anchor: middle;
     dominant-baseline: central;
+  }
+  .server path.worn {
+    fill: var(--ink);
+    stroke: var(--card);
+    stroke-width: 2.5;
+    paint-order: stroke;
   }
   .server.leader circle {
     stroke: var(--ink);

@@ -52,15 +52,19 @@ function drawServer(context: Context, node: Node, isTabStop: boolean) {
   const hasTwoLines = row >= (words === "beside" ? 30 : isPhone ? 64 : 0);
   const shown = hasTwoLines ? lines : [lines[trouble && node.status === "up" && !deposed ? 1 : 0]];
   const name = serverInWords(node, membership);
-  const hasCrown = node.status === "up" && state.role === "leader" && radius >= 14;
-  const crown = `translate(${centre.x} ${centre.y - radius * 0.52}) scale(${radius / 40})`;
+  const leads = node.status === "up" && state.role === "leader";
+  const hasCrown = leads && radius >= 14;
+  // A small circle has no room for the crown inside, so it wears it.
+  const crown = hasCrown
+    ? `translate(${centre.x} ${centre.y - radius * 0.52}) scale(${radius / 40})`
+    : `translate(${centre.x} ${centre.y - radius - 2}) scale(0.8)`;
   return html`<div class=${classes("server", node.status, state.role, membership)} role="button" data-node=${node.id}
     tabindex=${isTabStop ? 0 : -1} aria-pressed=${isSelected(context, node.id)}
     aria-description=${[deposed && "deposed", trouble].filter(Boolean).join(", ") || nothing} @click=${() => context.select(node.id)}>
     <svg role="img">
       <title>${name}</title>
       <circle cx=${centre.x} cy=${centre.y} r=${radius} />
-      ${hasCrown ? svg`<path transform=${crown} d="M-9-5.5l4.5 4.5 4.5-6.5 4.5 6.5 4.5-4.5-1.8 9h-14.4z" />` : nothing}
+      ${leads ? svg`<path class=${hasCrown ? "" : "worn"} transform=${crown} d="M-9-5.5l4.5 4.5 4.5-6.5 4.5 6.5 4.5-4.5-1.8 9h-14.4z" />` : nothing}
       <text x=${centre.x} y=${centre.y + (hasCrown ? radius * 0.14 : 0)} font-size=${Math.max(9, Math.round(radius * 0.72))}>${node.name}</text>
     </svg>
     ${words === "none" ? nothing : html`<div class="words" aria-hidden="true">${shown}</div>`}

@@ -10,7 +10,7 @@ import type { Selection } from "../../model/selection.js";
 import { CARD_GAP, type ClientCard, clientCards, NAME_CARD } from "../../model/service/client-cards.js";
 import { cutOff } from "../../model/service/evidence.js";
 import { type Contents, layoutOfService, type ServiceLayout } from "../../model/service/layout.js";
-import { columnsOf, oldestIndex, startShowing } from "../../model/service/log-columns.js";
+import { columnsOf, type LogPage, oldestIndex, startShowing } from "../../model/service/log-columns.js";
 import { type Port, trunkX } from "../../model/service/routes.js";
 import type { View } from "../../model/view.js";
 import { send } from "../../ui/dom/dom.js";
@@ -22,6 +22,7 @@ import { FINGER } from "../stage/flights.js";
 import { onPictureKey } from "./arrow-keys.js";
 import { drawClients } from "./clients.js";
 import { type Context, classes } from "./context.js";
+import { drawLegend, legendStyle } from "./legend.js";
 import { logStyle } from "./log-style.js";
 import { flightAt, type Moment, paint } from "./motion.js";
 import { drawInvitation, drawPath } from "./path.js";
@@ -42,7 +43,7 @@ const PAGER_WIDTH = 150;
 
 @customElement("sb-service")
 export class Service extends Connected {
-  static override styles = [hues, stopsStyle, serviceStyle, rowStyle, logStyle, stateMachineStyle];
+  static override styles = [hues, stopsStyle, serviceStyle, rowStyle, logStyle, stateMachineStyle, legendStyle];
 
   @property({ attribute: false }) view: View | null = null;
   @property({ attribute: false }) selected: Selection = null;
@@ -54,7 +55,7 @@ export class Service extends Connected {
   @state() private width = 0;
   @state() private height = 0;
   /** The first log index that the user has paged to; null leaves the choice to the picture. */
-  @state() private page: number | "latest" | null = null;
+  @state() private page: LogPage | null = null;
   /** The position of the first client in view, if not all have room. */
   @state() private firstClient = 0;
 
@@ -114,11 +115,12 @@ export class Service extends Connected {
     const followed = followedWay(view.operations, this.followed);
     const room = layout.width - (layout.isPhone ? 0 : PAGER_WIDTH);
     const cards = clientCards(clients, room, followed?.client ?? null, this.firstClient);
+    const start = this.#logStart(view, layout, followed);
     return {
       view,
       contents,
       layout,
-      columns: columnsOf(logs.rows, this.#logStart(view, layout, followed) === "latest" ? "latest" : logs.from, layout),
+      columns: columnsOf(logs.rows, typeof start === "number" ? logs.from : start, layout),
       cards,
       ports: portsOf(view, layout, clients, cards),
       machines: this.#machines,
@@ -132,18 +134,15 @@ export class Service extends Connected {
     };
   }
 
-  /** Returns the first log index to show: the user's choice, the entries of an operation that the user has chosen, or the end. */
-  #logStart({ logs }: View, layout: ServiceLayout, followed: Way | undefined): number | "latest" {
+  /** Returns where the log is shown: at the user's page, at the entries of the followed operation, or at the last committed entry. */
+  #logStart({ logs }: View, layout: ServiceLayout, followed: Way | undefined): LogPage {
     const { page } = this;
-    if (page === "latest" || (page !== null && page > logs.longest)) return "latest";
+    if (typeof page === "string") return page;
+    if (page !== null && page > logs.longest) return "latest";
     if (page !== null) return Math.max(page, Math.min(oldestIndex(logs.rows), logs.longest));
-    return this.followed && followed
-      ? startShowing(
-          followed.logged.map(({ index }) => index),
-          logs.rows,
-          layout,
-        )
-      : "latest";
+    const indexes = followed?.logged.map(({ index }) => index) ?? [];
+    if (this.followed && followed) return startShowing(indexes, logs.rows, layout);
+    return indexes.length > 0 && !followed?.returned ? "latest" : "commit";
   }
 
   override render() {
@@ -162,7 +161,7 @@ export class Service extends Connected {
     const showOthers = () => {
       this.firstClient += Math.max(1, cards.length - 1);
     };
-    const turn = (page: number | "latest") => {
+    const turn = (page: LogPage) => {
       this.page = page;
     };
     return html`<div class="box scroll"><div class=${looks}>
@@ -175,7 +174,8 @@ export class Service extends Connected {
         </div>
         <div class="foot">
           ${followed ? drawPath(followed, this.connection, view) : drawInvitation(this.connection, view, this.followed !== null)}
-          ${drawPager(context, turn)}
+          ${drawLegend(context)}
+          ${drawPager(context, this.#logStart(view, layout, followed), this.playing, turn)}
         </div>
       </div></div>
       <sb-store .connection=${this.connection} .view=${view} .closed=${this.#redraw}></sb-store>`;
@@ -189,7 +189,7 @@ export class Service extends Connected {
     setSizes(this.renderRoot.querySelector(".picture") as HTMLElement, context);
     this.#paint();
     const from = this.#logStart(context.view, context.layout, context.followed);
-    subscribe(this.connection, context, this.followed, from, !this.dialog?.isOpen);
+    subscribe(this.connection, context, this.followed, from === "commit" ? "latest" : from, !this.dialog?.isOpen);
   }
 
   get #moment(): Moment | null {

@@ -93,6 +93,27 @@ export const stateMachineStyle = css`
     font: 10.5px / var(--lineHeight) system-ui, sans-serif;
     color: var(--soft);
   }
+  .with-rest .rest {
+    padding: 0 0 0 2px;
+    font-size: 9.5px;
+  }
+  .with-rest .badge {
+    align-self: center;
+    margin-left: 2px;
+    padding: 0 3px;
+    border: 1px solid var(--faint);
+    border-radius: 7px;
+    line-height: 11px;
+  }
+  .one-line .with-rest {
+    flex: 1 1 auto;
+  }
+  .one-line .store {
+    padding-right: 8px;
+  }
+  .phone.one-line .store {
+    padding-right: 0;
+  }
   .found {
     color: var(--hold);
     font-weight: 600;

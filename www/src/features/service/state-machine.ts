@@ -1,14 +1,15 @@
 // What a server has made of its log: its store, and its table of each client's last request.
 
-import { count, cut } from "@splitbrain/shared/format.js";
+import { count } from "@splitbrain/shared/format.js";
 import { html, nothing, type TemplateResult } from "lit";
 import type { LogRow, Node, StateMachine } from "splitbrain";
 import { type KeyLine, keyLines, type SessionLine, sessionLines } from "../../model/service/evidence.js";
+import { pairIn } from "../../model/service/wording.js";
 import { nameIn } from "../../model/view.js";
 import { type Context, classes, named } from "./context.js";
 
 /** The widths of a key with its value and of a client's last request, where they stand side by side below the log. */
-const KEY_WIDTH = 48;
+const KEY_WIDTH = 54;
 const SESSION_WIDTH = 95;
 /** The width of a letter of a value. */
 const LETTER = 7;
@@ -40,7 +41,7 @@ export function drawTable(context: Context, node: Node, row: LogRow, machine?: S
   const explained = total < layout.lines ? lines.find((line) => line.foundDuplicate) : undefined;
   const items = lines.map(
     (line) =>
-      html`${drawSession(context, line)}${line === explained ? html`<span class="found">↑ seen before</span>` : nothing}`,
+      html`${drawSession(context, line, total > lines.length && !layout.isPhone && hasCountBeside(layout))}${line === explained ? html`<span class="found">↑ seen before</span>` : nothing}`,
   );
   return html`<div class=${classes("table", isDown && "on-disk")} role="group" aria-label="${node.name}'s table of last requests">
     <span class="name">last</span>${drawItems(context, items, total, isDown ? "lost" : "none yet")}
@@ -59,31 +60,37 @@ function drawItems({ layout }: Context, items: readonly TemplateResult[], total:
   const rest = (total - items.length).toLocaleString("en");
   if (total === items.length || (layout.store > 0 && layout.store < 90)) return items;
   if (layout.lines >= MANY_LINES) return html`${items}<span class="rest">+${rest} more</span>`;
-  return html`${items.slice(0, -1)}<span class="with-rest">${items.at(-1)}<span class="rest">+${rest}</span></span>`;
+  // A bare “+3” after a value would read as a sum.
+  const others = layout.isPhone
+    ? html`<span class="rest badge">+${rest}</span>`
+    : html`<span class="rest">+${rest} more</span>`;
+  return html`${items.slice(0, -1)}<span class="with-rest">${items.at(-1)}${others}</span>`;
 }
+
+const hasCountBeside = ({ lines, store }: Context["layout"]) => lines < MANY_LINES && (store === 0 || store >= 90);
 
 function drawKey({ layout }: Context, { key, value, version, emphasis }: KeyLine, sharesLine: boolean) {
   const width =
-    (layout.store || 110) - 12 - (version > 0 ? 20 : 0) - (sharesLine && layout.lines < MANY_LINES ? 24 : 0);
-  const letters = Math.floor(width / LETTER);
-  const quoted = `${key} = "${value}"`;
-  const name = cut(key, Math.max(4, letters - 1 - Math.min(value.length, 5)));
-  const left = Math.max(3, letters - name.length - 1);
-  // An append changes the end of a value. The engine has cut the end off a very long one.
-  const shown =
-    value.length <= left || value.endsWith("…") ? cut(value, left) : `…${[...value].slice(1 - left).join("")}`;
-  const text = layout.lines > 1 && quoted.length <= letters ? quoted : `${name}=${shown}`;
+    (layout.store || 110) -
+    12 -
+    (version > 0 ? 20 : 0) -
+    (sharesLine && hasCountBeside(layout) ? (layout.isPhone ? 26 : 44) : 0);
+  const text = pairIn(key, value, Math.floor(width / LETTER));
   return html`<span class=${classes("item", emphasis)}><span>${text}</span>${
     version > 0 ? html`<small>v${version}</small>` : nothing
   }</span>`;
 }
 
-function drawSession(context: Context, { client, life, number, reply, emphasis, foundDuplicate }: SessionLine) {
+function drawSession(
+  context: Context,
+  { client, life, number, reply, emphasis, foundDuplicate }: SessionLine,
+  isTight: boolean,
+) {
   const name = nameIn(context.view.frame, client);
   const answer = reply || "(empty)";
   const label = `Last request of ${name}: #${number}, answered ${answer}${foundDuplicate ? ", recognised a duplicate" : ""}`;
   const { table } = context.layout;
-  const text = table > 0 && table < 90 ? `${name}#${number}→${answer}` : `${name} #${number} → ${answer}`;
+  const text = isTight || (table > 0 && table < 90) ? `${name}#${number}→${answer}` : `${name} #${number} → ${answer}`;
   return html`<div class=${classes("item", emphasis, foundDuplicate && "duplicate")} role="button" tabindex="-1" title=${label}
     @click=${() => context.follow({ client, life, number })}>${named(label, html`<span>${text}</span>`)}</div>`;
 }

@@ -21,7 +21,8 @@ export function subscribe(
   const key = followed?.key ?? null;
   const wanted = {
     logsFrom,
-    logsCount: Math.max(WINDOW, capacity(layout)),
+    // Each client may have an entry after the last committed one.
+    logsCount: Math.max(WINDOW, capacity(layout) + view.config.clients),
     // Other panels may need more operations.
     operations: Math.max(connection.operations, 2 * view.config.clients + 4),
     askedOperations: Math.max(connection.askedOperations, 4),

@@ -1,7 +1,7 @@
 // The titles of the columns with the log's indexes, and the buttons that page through the log.
 
 import { html, nothing, type TemplateResult } from "lit";
-import { oldestIndex } from "../../model/service/log-columns.js";
+import { type LogPage, oldestIndex } from "../../model/service/log-columns.js";
 import type { Context } from "./context.js";
 
 export function drawTitles({ layout, columns }: Context): TemplateResult {
@@ -16,13 +16,21 @@ export function drawTitles({ layout, columns }: Context): TemplateResult {
   </div>`;
 }
 
-/** Draws nothing while all entries are in view. `turn` gets the first index to show. */
-export function drawPager({ view, columns, layout }: Context, turn: (from: number | "latest") => void) {
+/** Draws nothing while all entries are in view. `page` is what is shown now, and `turn` gets what to show. */
+export function drawPager(
+  { view, columns, layout }: Context,
+  page: LogPage,
+  isPlaying: boolean,
+  turn: (page: LogPage) => void,
+) {
   const { rows, longest } = view.logs;
   const [first, last] = [columns[0]?.index ?? 1, columns.at(-1)?.index ?? 1];
   const oldest = oldestIndex(rows);
-  const [hasEarlier, hasLater] = [oldest < first, last < longest];
+  // Under load, entries come and go beyond the last column, and the buttons would flicker.
+  const isMoving = isPlaying && page === "commit";
+  const [hasEarlier, hasLater] = [oldest < first, last < longest && !isMoving];
   if (!hasEarlier && !hasLater) return nothing;
+  const isAway = page !== "commit" && (hasLater || rows.every((row) => row.commitIndex < first));
   // A server that is far behind has entries before a long stretch that all others have folded into snapshots.
   const before = Math.max(
     ...rows
@@ -34,11 +42,11 @@ export function drawPager({ view, columns, layout }: Context, turn: (from: numbe
     <button aria-label="Earlier entries" title="Earlier entries" ?disabled=${!hasEarlier}
       @click=${() => turn(Math.max(oldest, before - columns.length + 1))}>◂</button>
     ${
-      layout.isPhone && !hasLater
+      layout.isPhone && !hasLater && !isAway
         ? nothing
         : html`<button aria-label="Later entries" title="Later entries" ?disabled=${!hasLater}
             @click=${() => turn(after + columns.length > longest ? "latest" : after)}>▸</button>
-          <button aria-label="Latest entries" title="Follow the end of the logs" ?disabled=${!hasLater} @click=${() => turn("latest")}>${
+          <button aria-label="Latest entries" title="Follow the last committed entry" ?disabled=${!isAway} @click=${() => turn("commit")}>${
             layout.isPhone ? "▸▸" : "Latest"
           }</button>`
     }

@@ -14,7 +14,7 @@ export const CARD_GAP = 6;
 export const NAME_CARD = 38;
 const MIN_WIDE_CARD = 112;
 const WIDE_CARD = 170;
-const MAX_WIDE_CARD = 250;
+const MAX_WIDE_CARD = 340;
 
 /**
  * Places cards in a row of `room` pixels. If not all can be wide, only the card of `followed` is. If not all names fit, they are shown from

@@ -35,6 +35,18 @@ export const isOpen = (frame: Pick<Frame, "links">, a: NodeId, b: NodeId): boole
 export const isEntryOf = (way: Way | undefined, { client, number, life }: Entry): boolean =>
   !!way && way.client === client && way.number === number && way.life === life;
 
+/** Returns true if a server has executed this write although it had executed the same request before. A repeated read does no harm. */
+export function isAppliedTwice(entry: Entry, row: LogRow, operations: readonly Way[]): boolean {
+  const { client, life, number, index, outcome, text } = entry;
+  if (outcome !== "executed" || client === null || number === null || text.startsWith("get ")) return false;
+  const isSame = (one: Entry | Way) => one.client === client && one.life === life && one.number === number;
+  // The first entry may be out of view, or in a snapshot. The operation's path still has it.
+  return (
+    row.entries.some((one) => one.index < index && one.outcome === "executed" && isSame(one)) ||
+    !!operations.find(isSame)?.path.some((one) => one.kind === "executed" && (one.index ?? index) < index)
+  );
+}
+
 /** Returns at most `count` keys of a store in key order: the followed one, then those written last. */
 export function keyLines(machine: StateMachine, followed: Way | undefined, count: number): KeyLine[] {
   const isReached = followed && [...followed.applied, ...reads(followed)].some(({ node }) => node === machine.server);

@@ -14,11 +14,11 @@ type Widths = Pick<ServiceLayout, "log" | "column" | "duplicateColumn">;
 /** Returns the most columns that the log has room for. */
 export const capacity = ({ log, column }: Widths): number => Math.max(1, Math.floor(log / column));
 
-/**
- * Returns the columns that fill the log's width from the index `from`, or so that the longest log's end is in view. Indexes that all servers
- * have folded into snapshots take no room.
- */
-export function columnsOf(rows: readonly LogRow[], from: number | "latest", widths: Widths): Column[] {
+/** Where the log is shown: from an index, at the longest log's end, or as near to the end as keeps the last committed entry in view. */
+export type LogPage = number | "latest" | "commit";
+
+/** Returns the columns that fill the log's width. Indexes that all servers have folded into snapshots take no room. */
+export function columnsOf(rows: readonly LogRow[], from: LogPage, widths: Widths): Column[] {
   const entries = rows.flatMap((row) => row.entries);
   const duplicates = new Set(entries.filter(({ outcome }) => outcome === "skipped").map(({ index }) => index));
   /** Returns the columns that fit, beginning at `start` and going in the direction `by`. There is at least one. */
@@ -32,9 +32,11 @@ export function columnsOf(rows: readonly LogRow[], from: number | "latest", widt
     }
     return columns;
   };
-  if (from !== "latest") return fitting(from, 1);
+  if (typeof from === "number") return fitting(from, 1);
   const longest = Math.max(0, ...rows.map((row) => row.lastIndex));
-  const earliest = fitting(longest, -1).at(-1)?.index ?? 1;
+  const committed = Math.max(0, ...rows.map((row) => row.commitIndex));
+  const end = from === "commit" ? Math.min(longest, committed + Math.floor(capacity(widths) / 2)) : longest;
+  const earliest = fitting(end, -1).at(-1)?.index ?? 1;
   return fitting(Math.min(longest + 1, ...entries.map(({ index }) => index).filter((index) => index >= earliest)), 1);
 }
 

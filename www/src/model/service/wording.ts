@@ -1,0 +1,25 @@
+// Shortens commands and the lines of a store to the room that the key/value picture has for them.
+
+import { cut } from "@splitbrain/shared/format.js";
+import { shorthand } from "../log-window.js";
+
+const VERBS = ["put", "get", "append", "cas", "delete"];
+
+/** Returns the longest form of a command that has at most `letters` letters: `append x 1`, `append x`, `app x` or `app`. */
+export function commandIn(text: string, letters: number): string {
+  const [verb = "", key = ""] = text.split(" ");
+  if (!VERBS.includes(verb)) return shorthand(text);
+  const brief = verb.slice(0, 3);
+  return [text, `${verb} ${key}`, `${brief} ${key}`].find((form) => form.length <= letters) ?? brief;
+}
+
+/** Returns `key: value` in about `letters` letters. */
+export function pairIn(key: string, value: string, letters: number): string {
+  const colon = letters < 7 ? ":" : ": ";
+  const name = cut(key, Math.max(4, letters - colon.length - Math.min(value.length, 5)));
+  const left = Math.max(3, letters - name.length - colon.length);
+  // An append changes the end of a value. The engine has cut the end off a very long one.
+  const shown =
+    value.length <= left || value.endsWith("…") ? cut(value, left) : `…${[...value].slice(1 - left).join("")}`;
+  return `${name}${colon}${shown || '""'}`;
+}

@@ -147,6 +147,40 @@ test("a demonstration can be cancelled, and violates linearizability with a rule
   );
 });
 
+test("a demonstration repeats without its rule, warns of that, and never undoes the user's crash", async ({
+  arrive,
+}) => {
+  const lab = await Lab.paused(await arrive({ hash: "#kv" }));
+  const { page } = lab;
+  const card = page.getByRole("group", { name: "Demonstration" });
+  await page.getByRole("textbox", { name: "Operation" }).fill("ptu x 1");
+  await page.keyboard.press("Enter");
+  const error = page.getByRole("alert").filter({ hasText: "ptu" });
+  await error.waitFor();
+  await lab.button("A lost reply and a retry").click();
+  await error.waitFor({ state: "hidden" });
+  await lab.button("Try it without “Detect duplicates”").click();
+  await card.getByText("took effect twice: a get returns “abb”").waitFor();
+  await lab.stage.getByText("applied twice", { exact: true }).first().waitFor();
+  await lab.rests();
+
+  const crashedAt = await lab.now();
+  await lab.button("Crash the leader").click();
+  await card.waitFor({ state: "hidden" });
+  await until(
+    () => lab.now(),
+    (now) => now > crashedAt + 100_000,
+    "the run plays on",
+  );
+  expect((await lab.servers()).filter(({ role }) => role === "crashed")).toHaveLength(1);
+
+  const warning = page.getByText("“Detect duplicates” is off. A property was violated earlier.");
+  await warning.waitFor();
+  await lab.button("Start a clean run").click();
+  await warning.waitFor({ state: "hidden" });
+  expect(await page.getByRole("switch", { name: "Detect duplicates" }).isChecked()).toBe(true);
+});
+
 test("the users of a sharded service have a console, and one click moves shards", async ({ arrive }) => {
   const lab = new Lab(await arrive({ hash: "#shards" }));
   await lab.button("Example: get x").waitFor();

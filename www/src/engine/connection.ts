@@ -60,6 +60,7 @@ export class Connection {
   readonly #stories: StoryGuard;
   readonly #loader: RunLoader;
   readonly #editor: RunEditor;
+  #beforeAction: () => void = () => {};
 
   /** `changed` is called whenever the page must be redrawn. */
   constructor(changed: () => void) {
@@ -174,8 +175,9 @@ export class Connection {
   readonly seekWithin: Player["seekWithin"] = (...all) => this.#player.seekWithin(...all);
   readonly runUntil: Player["runUntil"] = (...all) => this.#player.runUntil(...all);
 
-  /** Lets a demonstration's `director` set the pace of playing; null gives it back to the player. */
-  direct(director: Director | null): void {
+  /** Lets a demonstration's `director` set the pace; null gives it back to the player. `beforeAction` is called whenever anyone acts meanwhile. */
+  direct(director: Director | null, beforeAction: () => void = () => {}): void {
+    this.#beforeAction = beforeAction;
     this.#player.director = director;
     this.#editor.demonstrated[director ? "begin" : "end"](this.view?.now ?? 0);
   }
@@ -222,14 +224,19 @@ export class Connection {
     return this.#stories.allows(actions) ? this.enact(...actions) : Promise.resolve();
   }
 
-  readonly enact = (...actions: Action[]) => this.#editor.enact(actions, () => this.acted(actions));
-  readonly dropNextReply = (how: ReplyDrop | null = {}) => this.#editor.dropNextReply(how);
-  readonly actWhen: RunEditor["actWhen"] = (...all) => this.#editor.actWhen(...all);
-  readonly submit = (job: JobInput) => this.#editor.submit(job);
+  readonly enact = (...actions: Action[]) => this.#acting().enact(actions, () => this.acted(actions));
+  readonly dropNextReply = (how: ReplyDrop | null = {}) => this.#acting().dropNextReply(how);
+  readonly actWhen: RunEditor["actWhen"] = (...all) => this.#acting().actWhen(...all);
+  readonly submit = (job: JobInput) => this.#acting().submit(job);
   readonly tryJob = (job: JobInput) => this.#editor.tryJob(job);
   readonly checkScript = (code: string) => this.#editor.checkScript(code);
   readonly switchBranch = (id: number) => this.#editor.switchBranch(id);
   readonly branchAs = (json: string, label: string) => this.#editor.branchAs(json, label);
+
+  #acting(): RunEditor {
+    this.#beforeAction();
+    return this.#editor;
+  }
 
   /** Hides the visitor's achievements up to this step. Later ones are still announced. */
   hideAchievementsUpTo(step: number): void {

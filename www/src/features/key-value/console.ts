@@ -1,7 +1,7 @@
 // The console: a transcript of the user's operations, and a prompt with history and completion, as in a shell.
 
 import { cut } from "@splitbrain/shared/format.js";
-import { html, nothing } from "lit";
+import { html, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
 import { repeat } from "lit/directives/repeat.js";
@@ -87,6 +87,14 @@ export class Console extends Panel {
     return isSameCourse && isSameLife && (newest?.called.step ?? 0) < moment.step;
   }
 
+  protected override willUpdate(changed: PropertyValues) {
+    if (!changed.has("isStaging") || !this.isStaging) return;
+    // The refused line goes with its error. The arrow key brings it back.
+    if (this.remark !== "") this.typed = "";
+    this.remark = "";
+    this.showsHelp = false;
+  }
+
   protected override updated() {
     this.#pausesAtAnswer &&= this.connection.playing && !this.isStaging;
     if (this.#pausesAtAnswer && !this.#isWaiting) this.connection.pause();
@@ -116,7 +124,7 @@ export class Console extends Panel {
     const followed = followedWay(operations, this.followed);
     const ways = listed(operations, followed);
     const canPlay = !this.connection.playing && !this.isStaging && !this.connection.story && this.#isWaiting;
-    return html`${ways.length === 0 ? html`<p>Type a command, or click an example. The answer appears here.</p>` : nothing}
+    return html`${ways.length === 0 ? html`<p>Type a command, or click an example. ${this.#service === "sessions" ? "The answer appears here." : "A put ends with the version that it replaces: “at 0” for a new key."}</p>` : nothing}
       <ol aria-label="Transcript">${repeat(
         ways,
         ({ client, life, number }) => `${client} ${life} ${number}`,

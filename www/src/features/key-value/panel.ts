@@ -11,11 +11,12 @@ import type { Console } from "./console.js";
 import "./console.js";
 import { Runner } from "./demonstrations/runner.js";
 import { snapshotNow } from "./demonstrations/snapshot.js";
+import { isViolated } from "./demonstrations/staging.js";
 import { drawGroups } from "./groups.js";
 import "./load.js";
 import "./show-me.js";
-import { heading, PHONE, switches } from "./style.js";
-import { drawWhatIf } from "./what-if.js";
+import { heading, PHONE, switches, warning } from "./style.js";
+import { drawWarning, drawWhatIf } from "./what-if.js";
 
 /** The number of the user's own operations that the console lists. */
 const LISTED = 64;
@@ -25,6 +26,7 @@ export class KeyValue extends Panel {
   static override styles = [
     heading,
     switches,
+    warning,
     css`
       .tools {
         /* The transcript takes the height that the other tools leave in the window. */
@@ -37,6 +39,9 @@ export class KeyValue extends Panel {
       }
       .tools.story {
         --transcript: 100px;
+      }
+      .tools > .warning {
+        margin-top: -4px;
       }
       .groups li {
         display: flex;
@@ -110,6 +115,8 @@ export class KeyValue extends Panel {
               .conclusion=${runner.staging?.conclusion ?? null} .failure=${runner.failure}></sb-show-me>`
           : nothing
       }
+      ${isFreePlay && !frame.shards ? drawWhatIf(view, act) : nothing}
+      ${isFreePlay && !isStaging ? drawWarning(view, isViolated(frame), "Start a clean run", () => void runner.startClean()) : nothing}
       ${keyed(
         // Another run may have another service, which refuses the settings that were chosen for this one.
         view.opened,
@@ -121,7 +128,7 @@ export class KeyValue extends Panel {
               : nothing
           }</sb-load>`,
       )}
-      ${frame.shards ? drawGroups(frame, act) : isFreePlay ? drawWhatIf(view, act) : nothing}
+      ${frame.shards ? drawGroups(frame, act) : nothing}
     </div>`;
   }
 }

@@ -10,12 +10,14 @@ import type { Runner } from "./demonstrations/runner.js";
 import { shardMove } from "./demonstrations/shard-move.js";
 import { snapshot } from "./demonstrations/snapshot.js";
 import type { Demonstration, Staging } from "./demonstrations/staging.js";
-import { heading, PHONE } from "./style.js";
+import { heading, PHONE, warning } from "./style.js";
+import { drawWarning, rulesOf } from "./what-if.js";
 
 @customElement("sb-show-me")
 export class ShowMe extends Panel {
   static override styles = [
     heading,
+    warning,
     css`
       .choices {
         display: grid;
@@ -46,6 +48,14 @@ export class ShowMe extends Panel {
         justify-content: space-between;
         gap: 8px;
         margin-bottom: 4px;
+      }
+      header button {
+        flex: none;
+      }
+      .without button {
+        width: 100%;
+        margin-top: 6px;
+        white-space: normal;
       }
       h3 {
         margin: 0;
@@ -142,8 +152,9 @@ export class ShowMe extends Panel {
       ${this.failure ? html`<p class="failure hold" role="alert">${this.failure}</p>` : nothing}`;
   }
 
-  #card({ demonstration, doneAt }: Staging) {
-    const { conclusion } = this;
+  #card({ demonstration, doneAt, wasViolated }: Staging) {
+    const { conclusion, runner, view } = this;
+    const rule = view.rules.find(({ name, on }) => on && name === demonstration.rule?.(view.config));
     const done = doneAt.filter((at) => at <= this.view.now).length;
     return html`<div class="card" role="group" aria-label="Demonstration">
       <header class="small">
@@ -159,6 +170,13 @@ export class ShowMe extends Panel {
           }</i>${step}${i < done ? html`<span class="hidden-text">: done</span>` : nothing}</li>`,
       )}</ol>
       <p class="conclusion" role="status">${done === demonstration.steps.length ? conclusion : nothing}</p>
+      ${
+        conclusion && rule
+          ? html`<div class="without small"><button title="Switch this rule off, and play the demonstration again"
+              @click=${() => void runner.repeatWithout(rule.name)}>Try it without “${rulesOf(view.config)[rule.name]}”</button></div>`
+          : nothing
+      }
+      ${drawWarning(view, wasViolated, "Repeat in a clean run", () => void runner.startClean())}
     </div>`;
   }
 

@@ -11,12 +11,24 @@ export const heading = css`
   }
 `;
 
+export const warning = css`
+  .warning {
+    margin: 4px 0 0;
+    font-size: 12.5px;
+    line-height: 1.35;
+  }
+  .warning .link {
+    min-height: var(--touch);
+    font-size: inherit;
+  }
+`;
+
 export const switches = css`
   .switch {
     display: flex;
     align-items: center;
     gap: 9px;
-    min-height: max(26px, var(--touch));
+    min-height: max(24px, var(--touch));
     cursor: pointer;
   }
   .switch input {

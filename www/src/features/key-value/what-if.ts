@@ -1,13 +1,14 @@
-// The switches of the rules on which the demonstrations depend.
+// The switches of the rules on which the demonstrations depend, and the warning that a run is no longer a clean one.
 
-import { html } from "lit";
+import { count } from "@splitbrain/shared/format.js";
+import { html, nothing } from "lit";
 import { live } from "lit/directives/live.js";
 import type { Action, Config } from "splitbrain";
 import type { View } from "../../model/view.js";
 import { isChecked } from "../../ui/dom/dom.js";
 
 /** Returns the rules by name, each with its label. */
-function rulesOf({ service, reads }: Config): Record<string, string> {
+export function rulesOf({ service, reads }: Config): Record<string, string> {
   const skipsLog = reads === "read-index" || reads === "lease";
   return {
     ...(service === "versions"
@@ -16,6 +17,19 @@ function rulesOf({ service, reads }: Config): Record<string, string> {
     // Without this rule any server answers from its store, however reads are configured.
     "reads-through-the-log": skipsLog ? "Confirm reads with a majority" : "Read through the log",
   };
+}
+
+/** Draws nothing if all rules are on and `isViolated` is false. `label` and `startClean` belong to its button. */
+export function drawWarning({ config, rules }: View, isViolated: boolean, label: string, startClean: () => void) {
+  const off = rules.filter(({ on }) => !on).map(({ name }) => rulesOf(config)[name]);
+  const subject = off.length === 1 && off[0] ? `“${off[0]}”` : count(off.length, "rule");
+  const facts = [
+    off.length > 0 && `${subject} ${off.length === 1 ? "is" : "are"} off.`,
+    isViolated && "A property was violated earlier.",
+  ].filter(Boolean);
+  if (facts.length === 0) return nothing;
+  return html`<p class="warning"><span class="hold">${facts.join(" ")}</span>
+    <button class="link" title="Replace this run by a new one with the same settings and all rules on" @click=${startClean}>${label}</button></p>`;
 }
 
 export function drawWhatIf({ config, rules }: View, act: (...actions: Action[]) => void) {

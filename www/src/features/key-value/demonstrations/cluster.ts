@@ -56,6 +56,18 @@ export function* calm(staging: Staging, clientsNeeded = 1): Script<Cast> {
   return { leader, followers, clients: ids } as unknown as Cast;
 }
 
+/** Switches a rule off once all servers have applied the same entries. Else some would apply an earlier entry with it, and some without. */
+export function* switchOff(staging: Staging, rule: string): Script {
+  const { leader, followers } = yield* calm(staging);
+  const applied = (id: NodeId) => staging.node(id).server?.lastApplied;
+  yield* staging.until(
+    () => followers.every((id) => applied(id) === applied(leader)),
+    "a server stayed behind",
+    "fast",
+  );
+  yield* staging.act({ do: "rule", rule, on: false });
+}
+
 /** Returns the leader if every member has its term and its whole log. */
 function settledLeader(staging: Staging): NodeId | null {
   const { leader, members } = staging.scene.frame;

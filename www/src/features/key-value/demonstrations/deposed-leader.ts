@@ -14,6 +14,7 @@ export const deposedLeader: Demonstration = {
     "Another client writes a new value",
     "The first client asks the old leader",
   ],
+  rule: () => "reads-through-the-log",
 
   *script(staging) {
     const { clients } = yield* calm(staging, 2);

@@ -15,6 +15,7 @@ export const lostReply: Demonstration = {
     "The client times out and retries",
     "The new leader meets the duplicate",
   ],
+  rule: ({ service }) => (service === "versions" ? "versions-checked" : "duplicate-detection"),
 
   *script(staging) {
     const { clients, followers } = yield* calm(staging);

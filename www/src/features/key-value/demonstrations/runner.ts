@@ -3,7 +3,7 @@
 import type { Action, Micros } from "splitbrain";
 import type { Connection } from "../../../engine/connection.js";
 import type { View } from "../../../model/view.js";
-import { repairs } from "./cluster.js";
+import { repairs, switchOff } from "./cluster.js";
 import { CannotStage, type Demonstration, Staging } from "./staging.js";
 
 /** An animation frame counts as at most this much real time, so that a pause does not make the run jump. */
@@ -20,16 +20,19 @@ export class Runner {
   /** The latest time that the demonstration has seen. */
   #reached: Micros = 0;
   #lastFrameAt = 0;
+  /** Tells the demonstration's own actions from the user's. */
+  #isActing = false;
 
   constructor(
     readonly connection: Connection,
     private readonly changed: () => void,
   ) {}
 
-  start(demonstration: Demonstration): void {
+  /** Plays a demonstration. The rule `without` is switched off first. */
+  start(demonstration: Demonstration, without?: string): void {
     const { view } = this.connection;
     if (!view) return;
-    this.staging = new Staging(demonstration, view);
+    this.staging = new Staging(demonstration, view, without ? (staging) => switchOff(staging, without) : undefined);
     this.failure = "";
     this.#opened = view.opened;
     this.#branch = view.frame.moment.branch;
@@ -37,7 +40,10 @@ export class Runner {
     this.#lastFrameAt = performance.now();
     // Pausing drops the target at which playing would stop.
     this.connection.pause();
-    this.connection.direct((latest) => this.#direct(latest));
+    this.connection.direct(
+      (latest) => this.#direct(latest),
+      () => this.#yieldToUser(),
+    );
     this.connection.play();
     this.changed();
   }
@@ -53,6 +59,34 @@ export class Runner {
     const actions: Action[] = connection.view ? [...repairs(connection.view), ...staging.restore] : [];
     if (actions.length > 0) await this.#act(actions);
     connection.play();
+  }
+
+  /** Plays the demonstration again, with a rule switched off. */
+  async repeatWithout(rule: string): Promise<void> {
+    const demonstration = this.staging?.demonstration;
+    await this.finish();
+    if (demonstration) this.start(demonstration, rule);
+  }
+
+  /** Opens a new run with the same settings and all rules. A demonstration that is open plays again there. */
+  async startClean(): Promise<void> {
+    const { connection } = this;
+    const demonstration = this.staging?.demonstration;
+    if (!connection.view) return;
+    this.#release();
+    await connection.open({ ...connection.view.config, without: [] });
+    if (demonstration) this.start(demonstration);
+  }
+
+  /** Ends the demonstration just before an action of the user. Nothing is repaired, because the user acts on the cluster as it is shown. */
+  #yieldToUser(): void {
+    const { staging, connection } = this;
+    if (!staging || this.#isActing) return;
+    this.#release();
+    if (connection.view?.frame.dropping) void connection.dropNextReply(null);
+    if (staging.restore.length > 0) void connection.act(...staging.restore);
+    // The pause at the decisive moment was not the user's, and would hide what the action does.
+    if (staging.conclusion !== null) connection.play();
   }
 
   /** Gives the demonstration up if the user has gone to another run or branch. That one is not ours to repair. */
@@ -86,7 +120,7 @@ export class Runner {
         connection.pause();
         this.changed();
       } else if ("play" in move) return move.play;
-      else void this.#carryOut("act" in move ? this.#act(move.act) : connection.dropNextReply(move.drop));
+      else void this.#carryOut(() => ("act" in move ? this.#act(move.act) : connection.dropNextReply(move.drop)));
     } catch (error) {
       if (!(error instanceof CannotStage)) throw error;
       this.#fail(error.message);
@@ -100,10 +134,13 @@ export class Runner {
     this.connection.hideAchievementsUpTo(Number.POSITIVE_INFINITY);
   }
 
-  async #carryOut(change: Promise<unknown>): Promise<void> {
+  async #carryOut(change: () => Promise<unknown>): Promise<void> {
     this.#branch = null;
+    this.#isActing = true;
+    const changed = change();
+    this.#isActing = false;
     try {
-      await change;
+      await changed;
       this.#branch = this.connection.view?.frame.moment.branch ?? null;
     } catch {
       // A notice has the engine's reason.

@@ -1,6 +1,6 @@
 // Stages a demonstration in a running cluster. It only looks at the run and says what to do next, so the page and the tests drive it alike.
 
-import type { Action, Micros, Node, NodeId, ReplyDrop, Way } from "splitbrain";
+import type { Action, Config, Frame, Micros, Node, NodeId, ReplyDrop, Way } from "splitbrain";
 import type { Operation } from "../../../model/console-command.js";
 import { nameIn, nodeOf, type View } from "../../../model/view.js";
 
@@ -16,9 +16,14 @@ export type Script<Result = void> = Generator<Move, Result, void>;
 export interface Demonstration {
   readonly title: string;
   readonly steps: readonly string[];
+  /** Returns the name of the rule without which it ends badly. */
+  rule?(config: Config): string;
   /** Plays up to the decisive moment, and returns the conclusion. Throws `CannotStage`. */
   script(staging: Staging): Script<string>;
 }
+
+export const isViolated = ({ verdict, linearizability }: Frame): boolean =>
+  verdict.broken > 0 || linearizability.verdict === "violated";
 
 /** Its message tells the user why. */
 export class CannotStage extends Error {}
@@ -44,6 +49,8 @@ export class Staging {
   readonly restore: Action[] = [];
   /** False as long as there is nothing to repair. */
   hasActed = false;
+  /** Whether a property was violated before the demonstration began. */
+  readonly wasViolated: boolean;
   readonly #script: Script<string>;
   #realMs = 0;
   #actedAt: Micros = 0;
@@ -51,8 +58,15 @@ export class Staging {
   constructor(
     readonly demonstration: Demonstration,
     public scene: Scene,
+    prelude?: (staging: Staging) => Script,
   ) {
-    this.#script = demonstration.script(this);
+    this.wasViolated = isViolated(scene.frame);
+    this.#script = this.#play(prelude);
+  }
+
+  *#play(prelude?: (staging: Staging) => Script): Script<string> {
+    if (prelude) yield* prelude(this);
+    return yield* this.demonstration.script(this);
   }
 
   /** Returns the next move, or null at the decisive moment. `realMs` is the real time since the last call. */

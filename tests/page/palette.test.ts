@@ -18,7 +18,6 @@ test("the palette finds places, lessons, faults and rules, also from a page with
     ["linearizable", /^Histor|lineariz/i],
     ["paxos", /^Paxos/],
     ["museum", /^Museum/],
-    ["9 servers", /^New run/],
     ["shards", /^Shards/],
     ["snapshot", /snapshot/i],
   ] as const) {
@@ -48,6 +47,8 @@ test("the palette finds places, lessons, faults and rules, also from a page with
   }
 
   await page.keyboard.press("ControlOrMeta+k");
+  await field.fill("9 servers");
+  await selected(/^New run/);
   await field.fill("split vote");
   await palette.getByRole("group", { name: "Lessons" }).getByRole("option").first().click();
   await lab.story.waitFor();

@@ -25,10 +25,11 @@ struct Call<'a> {
     returned: Option<(&'a Reply, u64)>,
 }
 
-/// Returns true if no order explains `history`, the operations on one key in the order of their calls. `is_complete` is true if the key
-/// had no others.
-pub(super) fn refutes(history: &[&Interval], is_complete: bool) -> bool {
-    let (earlier, window) = history.split_at(history.len().saturating_sub(WINDOW));
+/// Returns true if no order explains `history`, the operations on one key in the order of their calls. If it may lack operations,
+/// `complete_from` is a step by which all of these had returned.
+pub(super) fn refutes(history: &[&Interval], complete_from: Option<u64>) -> bool {
+    let among_gaps = history.partition_point(|one| complete_from.is_some_and(|step| one.called.step < step));
+    let (earlier, window) = history.split_at(history.len().saturating_sub(WINDOW).max(among_gaps));
     let Some(start) = window.first().map(|first| first.called) else { return false };
     let overlapping = earlier.iter().filter(|one| answer(one).is_none_or(|(_, step)| step >= start.step));
     let calls: Vec<Call<'_>> = (overlapping.map(|one| (one, None)))
@@ -40,7 +41,7 @@ pub(super) fn refutes(history: &[&Interval], is_complete: bool) -> bool {
         return false;
     }
     // A state is the set of calls that have taken effect, and the store after them; none while the key's value is not known.
-    let mut open = vec![(0u64, (is_complete && earlier.is_empty()).then(Store::default))];
+    let mut open = vec![(0u64, (complete_from.is_none() && earlier.is_empty()).then(Store::default))];
     let mut seen = BTreeSet::new();
     while let Some((done, store)) = open.pop() {
         let remaining = || calls.iter().enumerate().filter(|(position, _)| done & 1 << position == 0);
@@ -62,7 +63,8 @@ pub(super) fn refutes(history: &[&Interval], is_complete: bool) -> bool {
     true
 }
 
-fn answer(interval: &Interval) -> Option<(&Reply, u64)> {
+/// Returns the reply to an operation and the step of its return; none if it is open whether the operation took effect.
+pub(super) fn answer(interval: &Interval) -> Option<(&Reply, u64)> {
     let (reply, moment) = interval.returned.as_ref()?;
     (*reply != Reply::Maybe).then_some((reply, moment.step))
 }
@@ -72,7 +74,8 @@ fn execute(store: Option<Store>, call: &Call<'_>) -> Option<Option<Store>> {
     let reply = call.returned.map(|(reply, _)| reply);
     let mut store = match (store, call.op) {
         (Some(store), _) => store,
-        (None, Op::Put { .. } | Op::Delete { .. }) => Store::default(),
+        // A put that was refused as too long leaves the value unknown.
+        (None, Op::Put { .. } | Op::Delete { .. }) if reply != Some(&Reply::TooLong) => Store::default(),
         (None, Op::PutAt { key, value, version }) if reply == Some(&Reply::Done) => {
             let mut store = Store::default();
             store.restore(key.clone(), Held { value: value.clone(), version: version.saturating_add(1) });

@@ -6,7 +6,7 @@
 //! another order than the log's may explain it. Only then is there a search.
 
 use super::events::{PathEvent, PathEventKind, RequestId};
-use super::refutation::refutes;
+use super::refutation::{answer, refutes};
 use crate::base::fingerprint::fingerprint;
 use crate::base::time::Time;
 use crate::base::tree::Tree;
@@ -27,9 +27,6 @@ const KEPT: u64 = 2_048;
 
 /// The number of time-outs that are kept of each operation.
 const MAX_RETRIES: usize = 8;
-
-/// The number of a client's latest operations among which the operation of a log entry is looked for.
-const MAX_LOOKUP: usize = 64;
 
 /// The number of searches in one run. With some rules off, a run has unexplained answers without end.
 const MAX_SEARCHES: u32 = 64;
@@ -98,9 +95,13 @@ pub struct Linearization {
 
 #[derive(Clone, Debug, Default)]
 struct Client {
-    intervals: Tree<(Time, u64), Rc<Interval>>,
+    /// Its last operation. Nearly every step that needs one needs this one, so it is not in the tree.
+    latest: Option<Rc<Interval>>,
+    earlier: Tree<(Time, u64), Rc<Interval>>,
     /// True if its first operations are no longer kept.
     is_truncated: bool,
+    /// True if one of those is a write without a clear answer. It may take effect at any time, so no search can do without it.
+    lacks_open_write: bool,
     /// The points at which its pending operation may have taken effect without changing the store, by the fingerprint of the reply.
     candidates: Tree<u64, (Basis, Point)>,
 }
@@ -140,11 +141,13 @@ impl Linearization {
     pub fn between(&self, from: Time, to: Time, limit: usize) -> (Vec<&Interval>, bool) {
         let (mut found, mut is_complete) = (Vec::new(), true);
         for (_, client) in self.clients.iter() {
-            let earlier = client.intervals.range(..=(to, u64::MAX)).rev().map(|(_, interval)| &**interval);
-            let overlapping = earlier.take_while(|interval| interval.end().is_none_or(|end| end.at >= from));
+            let earlier = client.earlier.range(..=(to, u64::MAX)).rev().map(|(_, interval)| &**interval);
+            let called =
+                client.latest.as_deref().filter(|latest| latest.called.at <= to).into_iter().chain(earlier);
+            let overlapping = called.take_while(|interval| interval.end().is_none_or(|end| end.at >= from));
             found.extend(overlapping.take(limit.saturating_add(1)));
             is_complete &=
-                !client.is_truncated || client.intervals.first().is_some_and(|(key, _)| key.0 <= from);
+                !client.is_truncated || client.earlier.first().is_some_and(|(key, _)| key.0 <= from);
         }
         found.sort_unstable_by_key(|interval| interval.end().map_or(u64::MAX, |end| end.step));
         let excess = found.len().saturating_sub(limit);
@@ -199,13 +202,6 @@ impl Linearization {
     }
 
     fn call(&mut self, (session, number): RequestId, op: &Op, asked: bool, now: StepTime) {
-        let mut client = self.clients.remove(&session.client).unwrap_or_default();
-        if client.intervals.len() == KEPT
-            && let Some((&oldest, _)) = client.intervals.first()
-        {
-            client.intervals.remove(&oldest);
-            client.is_truncated = true;
-        }
         let interval = Interval {
             session,
             number,
@@ -218,18 +214,25 @@ impl Linearization {
             point: None,
             unexplained: false,
         };
-        client.intervals.insert((now.at, now.step), Rc::new(interval));
-        client.candidates.clear();
-        self.clients.insert(session.client, client);
+        let latest = Rc::new(interval);
+        match self.clients.get_mut(&session.client) {
+            Some(client) => client.begin(latest),
+            None => self.clients.insert(session.client, Client { latest: Some(latest), ..Client::default() }),
+        }
         self.offer_read(session.client, Basis::KeyHadValue, now);
     }
 
     /// Executes a committed command. With versions a repeated command is executed again, and its version makes the store refuse it.
     fn execute(&mut self, command: &Command, service: Service, now: StepTime) {
         let Command { session, ref op, .. } = *command;
-        let owner = self.clients.get(&session.client).and_then(|client| client.owner_of(command));
+        let client = self.clients.get(&session.client);
+        let owner = client.and_then(|client| client.owner_of(command));
+        // Its operation is no longer kept, and may have been refused long ago. So the command must not explain any answer.
+        if client.is_some() && owner.is_none() {
+            return;
+        }
         let number = owner.map_or(command.number, |owner| owner.number);
-        let owner = owner.map(|owner| ((owner.called.at, owner.called.step), owner.end().is_none()));
+        let owner = owner.map(|owner| (owner.called, owner.end().is_none()));
         if service == Service::Sessions {
             if self.executed.get(&session).is_some_and(|&last| number <= last) {
                 return;
@@ -244,9 +247,9 @@ impl Linearization {
             return;
         }
         let point = self.new_point(now);
-        if let Some((key, _)) = owner
+        if let Some((called, _)) = owner
             && let Some(interval) =
-                self.clients.get_mut(&session.client).and_then(|one| one.intervals.get_mut(&key))
+                self.clients.get_mut(&session.client).and_then(|one| one.called_at(called))
         {
             match interval.returned {
                 // “Maybe” leaves open whether and when a put takes effect.
@@ -318,12 +321,16 @@ impl Linearization {
                 (Op::Put { .. } | Op::Append { .. }, Some((Reply::Done, _)))
             )
             && !matches!(self.verdict, Linearizability::Violated(_))
+            && !self.clients.iter().any(|(_, client)| client.lacks_open_write)
             && self.searches < MAX_SEARCHES;
         if is_worth_it {
             self.searches += 1;
-            let (mut history, is_complete) = self.between(Time::ZERO, Time(u64::MAX), usize::MAX);
+            let (mut history, _) = self.between(Time::ZERO, Time(u64::MAX), usize::MAX);
             history.retain(|interval| interval.op.key() == unexplained.op.key());
-            if refutes(&history, is_complete) {
+            let truncated = self.clients.iter().filter(|(_, client)| client.is_truncated);
+            let complete_from =
+                truncated.filter_map(|(_, client)| Some(client.earlier.first()?.1.called.step)).max();
+            if refutes(&history, complete_from) {
                 self.verdict = Linearizability::Violated(unexplained);
                 return;
             }
@@ -335,20 +342,42 @@ impl Linearization {
 }
 
 impl Client {
+    fn begin(&mut self, interval: Rc<Interval>) {
+        self.candidates.clear();
+        if let Some(last) = self.latest.replace(interval) {
+            self.earlier.insert((last.called.at, last.called.step), last);
+        }
+        if self.earlier.len() == KEPT
+            && let Some((&oldest, interval)) = self.earlier.first()
+        {
+            self.lacks_open_write |= !interval.op.is_read() && answer(interval).is_none();
+            self.is_truncated = true;
+            self.earlier.remove(&oldest);
+        }
+    }
+
     fn pending(&self) -> Option<&Interval> {
-        self.intervals.last().map(|(_, last)| &**last).filter(|last| last.end().is_none())
+        self.latest.as_deref().filter(|latest| latest.end().is_none())
     }
 
     fn pending_mut(&mut self) -> Option<&mut Interval> {
-        let called = self.pending()?.called;
-        self.intervals.get_mut(&(called.at, called.step)).map(Rc::make_mut)
+        self.latest.as_mut().filter(|latest| latest.end().is_none()).map(Rc::make_mut)
+    }
+
+    fn called_at(&mut self, called: StepTime) -> Option<&mut Rc<Interval>> {
+        let latest = self.latest.as_mut().filter(|latest| latest.called == called);
+        latest.or_else(|| self.earlier.get_mut(&(called.at, called.step)))
     }
 
     /// Returns the operation for which a command was sent. With the rule `retry-keeps-number` off, a retry has a higher number.
     fn owner_of(&self, command: &Command) -> Option<&Interval> {
-        let mut latest = self.intervals.iter().rev().take(MAX_LOOKUP).map(|(_, interval)| &**interval);
-        latest.find(|one| {
+        let owns = |one: &&Interval| {
             one.session == command.session && one.number <= command.number && one.op == command.op
-        })
+        };
+        let earlier = || self.earlier.iter().map(|(_, interval)| &**interval).rfind(owns);
+        self.latest.as_deref().filter(owns).or_else(earlier)
     }
 }
+
+#[cfg(test)]
+mod tests;

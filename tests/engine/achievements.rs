@@ -157,9 +157,7 @@ fn a_seek_a_step_back_and_a_branch_know_the_achievements_of_their_moment() {
         run.seek(Target { at: Time(1_000), step: None }, &mut || true);
         run.act(Fault::Heal).expect("links can always be opened");
         assert_eq!((run.branches().count(), managed(&run)), (2, Vec::new()));
-        assert!(
-            run.marks().all(|mark| mark.highlight().is_some() || !matches!(mark.kind, MarkKind::Feat(_)))
-        );
+        assert!(run.marks().all(|mark| !matches!(mark.kind, MarkKind::Feat(_))));
     }
 }
 

@@ -24,7 +24,9 @@ type Run = Timeline<Watch>;
 
 /// Three servers and three clients, two seconds old, and the leader.
 fn open(config: Config) -> (Run, NodeId) {
-    let mut run = Run::open(Config { servers: 3, clients: 3, workers: 0, ..config }).unwrap();
+    let mut run =
+        Run::open_with(Config { servers: 3, clients: 3, workers: 0, ..config }, Watch::with_highlights)
+            .unwrap();
     play(&mut run, 2_000);
     let leader = leader(run.world()).unwrap_or(NodeId(0));
     (run, leader)
@@ -52,6 +54,15 @@ fn history(run: &Run) -> Vec<&Interval> {
 
 /// Plays a run under a load and random faults, and calls `look` after each step that no action caused.
 fn play_with_faults(config: Config, look: &mut dyn FnMut(&Run)) -> Run {
+    play_with_more_faults(config, &mut || None, look)
+}
+
+/// Like `play_with_faults`, with an action from `more` after each fault.
+fn play_with_more_faults(
+    config: Config,
+    more: &mut dyn FnMut() -> Option<Act>,
+    look: &mut dyn FnMut(&Run),
+) -> Run {
     let mut rng = Rng::new(config.seed, 3);
     let shares = if config.service == Service::Versions { "" } else { r#","cas":200,"deletes":100"# };
     let mix = format!(r#"{{"every":20000,"keys":2,"writes":500{shares}}}"#);
@@ -77,7 +88,7 @@ fn play_with_faults(config: Config, look: &mut dyn FnMut(&Run)) -> Run {
             .into(),
         };
         // Some actions are not possible at this moment.
-        for act in (3..6).map(|client| load(NodeId(client), &mix)).chain([act]) {
+        for act in (3..6).map(|client| load(NodeId(client), &mix)).chain([act]).chain(more()) {
             let _ = run.act(act);
         }
         let until = run.world().now() + rng.within(Span::millis(50), Span::millis(900));
@@ -107,6 +118,28 @@ fn assert_valid_order(run: &Run) {
             "{one:?} got {given:?}"
         );
     }
+}
+
+/// Checks that the verdict does not contradict the full checker, and returns whether that finds the history linearizable.
+fn check_verdict(run: &Run) -> Option<bool> {
+    let convert = |one: &&Interval| {
+        let process = u64::from(one.session.client.0) | one.session.incarnation << 16;
+        let returned = one.returned.as_ref().map(|(reply, moment)| (reply, moment.step * 2));
+        seen(process, &one.op, one.called.step * 2 + 1, returned)
+    };
+    let operations: Vec<_> = history(run).iter().filter_map(convert).collect();
+    let &Config { seed, service, .. } = run.config();
+    let model = if service == Service::Versions { Model::Versions } else { Model::KeyValue };
+    let truth = linearizable::check(&operations, model, 1_000_000).is_linearizable();
+    match run.subject().linearization().unwrap().verdict() {
+        Linearizability::Holds => {
+            assert_valid_order(run);
+            assert_ne!(truth, Some(false), "seed {seed}");
+        }
+        Linearizability::Violated(_) => assert_ne!(truth, Some(true), "seed {seed}"),
+        _ => {}
+    }
+    truth
 }
 
 #[test]
@@ -140,27 +173,75 @@ fn with_a_rule_off_the_verdict_never_contradicts_the_full_checker() {
             Config { seed, service, without: vec![rule.into()], ..Config::default() },
             &mut |_| {},
         );
-        let convert = |one: &&Interval| {
-            let process = u64::from(one.session.client.0) | one.session.incarnation << 16;
-            let returned = one.returned.as_ref().map(|(reply, moment)| (reply, moment.step * 2));
-            seen(process, &one.op, one.called.step * 2 + 1, returned)
-        };
-        let operations: Vec<_> = history(&run).iter().filter_map(convert).collect();
-        let model = if service == Service::Versions { Model::Versions } else { Model::KeyValue };
-        let truth = linearizable::check(&operations, model, 1_000_000).is_linearizable();
+        let truth = check_verdict(&run);
         match run.subject().linearization().unwrap().verdict() {
-            Linearizability::Holds => {
-                assert_valid_order(&run);
-                assert_ne!(truth, Some(false), "seed {seed}");
-            }
-            Linearizability::Violated(_) => {
-                violated += 1;
-                assert_ne!(truth, Some(true), "seed {seed}");
-            }
+            Linearizability::Violated(_) => violated += 1,
             _ => missed += usize::from(truth == Some(false)),
         }
     }
     assert!(violated >= 30 && missed * 4 <= violated, "{violated} found, {missed} missed");
+}
+
+#[test]
+fn the_verdict_is_right_with_wiped_disks_locks_and_switched_rules_also_after_a_seek_and_in_a_branch() {
+    let rules = [
+        "reads-through-the-log",
+        "duplicate-detection",
+        "answer-after-apply",
+        "answer-only-own-operation",
+        "retry-keeps-number",
+        "sessions-in-snapshot",
+        "restore-before-delivery",
+        "new-session-after-crash",
+        "versions-checked",
+        "maybe-after-retry",
+    ];
+    let (mut holds, mut violated) = (0, 0);
+    for seed in 0..100 {
+        let mut rng = Rng::new(seed, 4);
+        let mut more = || {
+            let (node, key) = (NodeId(rng.below(6) as u16), "x".into());
+            Some(match rng.below(8) {
+                0 => Fault::Wipe { node }.into(),
+                1 | 2 => Act::Lock { client: node, key },
+                3 => Act::Unlock { client: node, key },
+                kind => Act::Rule { rule: rules[seed as usize % rules.len()].into(), on: kind == 4 },
+            })
+        };
+        let service = if seed % 3 == 0 { Service::Versions } else { Service::Sessions };
+        let config = Config { seed, service, ..Config::default() };
+        let mut run = play_with_more_faults(config, &mut more, &mut |_| {});
+        check_verdict(&run);
+        let state = |run: &Run| {
+            let verdict = run.subject().linearization().unwrap().verdict().clone();
+            (verdict, history(run).into_iter().cloned().collect::<Vec<_>>())
+        };
+        let (end, at_end) = (run.now().at, state(&run));
+        holds += usize::from(at_end.0 == Linearizability::Holds);
+        violated += usize::from(matches!(at_end.0, Linearizability::Violated(_)));
+        let seek = |run: &mut Run, at| run.seek(Target { at, step: None }, &mut || true);
+        seek(&mut run, Time(end.0 / 2));
+        check_verdict(&run);
+        seek(&mut run, end);
+        assert_eq!(state(&run), at_end, "seed {seed}");
+        seek(&mut run, Time(end.0 / 2));
+        run.act(Fault::Heal).unwrap();
+        play(&mut run, 1_000);
+        check_verdict(&run);
+    }
+    assert!(holds >= 10 && violated >= 10, "{holds} hold, {violated} are violated");
+}
+
+#[test]
+fn a_run_has_the_marks_of_highlights_only_if_it_asks_for_them() {
+    let asking = play_with_faults(Config::default(), &mut |_| {});
+    let (highlights, others): (Vec<_>, Vec<_>) =
+        asking.marks().cloned().partition(|mark| mark.highlight().is_some());
+    assert!(!highlights.is_empty());
+    let mut plain = Run::from_saved_run(asking.saved_run()).unwrap();
+    assert_eq!(plain.ahead(asking.now().at, &mut || true).1, others);
+    plain.seek(Target { at: asking.now().at, step: None }, &mut || true);
+    assert!(plain.marks().eq(&others));
 }
 
 #[test]

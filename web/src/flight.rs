@@ -2,7 +2,7 @@
 
 use crate::moment::Micros;
 use crate::operations::OperationId;
-use crate::server::reply;
+use crate::server::console_reply;
 use serde::Serialize;
 use splitbrain::cluster::member::{Member, Message};
 use splitbrain::node::{Message as _, NodeId};
@@ -114,7 +114,7 @@ pub(crate) fn flights(world: &World<Member>) -> Vec<Flight> {
                 },
                 answer: match of_service {
                     Some(kv::Message::Reply { outcome: Outcome::Done(answer), .. }) => {
-                        Some(reply(answer, None))
+                        Some(console_reply(answer, None))
                     }
                     _ => None,
                 },

@@ -2,6 +2,7 @@
 
 use crate::moment::Micros;
 use crate::operations::{Returned, When};
+use crate::server::console_reply;
 use serde::Serialize;
 use splitbrain::base::time::Time;
 use splitbrain::cluster::Watch;
@@ -121,7 +122,10 @@ fn interval(interval: &linearization::Interval) -> Interval {
         asked: interval.asked,
         called: interval.called.into(),
         retries: interval.retries.iter().map(|at| at.0).collect(),
-        returned: interval.returned.as_ref().map(|returned| Returned::new(&interval.op, returned)),
+        returned: interval
+            .returned
+            .as_ref()
+            .map(|returned| Returned::new(&interval.op, returned, console_reply)),
         abandoned: interval.abandoned.map(When::from),
         point: interval.point.map(|point| LinearizationPoint {
             at: point.moment.at.0,

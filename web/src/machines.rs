@@ -2,7 +2,7 @@
 
 use crate::moment::Micros;
 use crate::run::Run;
-use crate::server::{Session, cut, durable, sessions};
+use crate::server::{Session, console_reply, cut, durable, sessions};
 use serde::{Deserialize, Serialize};
 use splitbrain::cluster::Watch;
 use splitbrain::cluster::roster::server as running_server;
@@ -114,7 +114,7 @@ pub(crate) fn machines(run: &Run, query: &MachineQuery) -> Vec<StateMachine> {
             key_count: store.len(),
             keys,
             more,
-            sessions: sessions(table),
+            sessions: sessions(table, console_reply),
         }
     };
     watch.roster().servers().map(machine).collect()
@@ -185,10 +185,18 @@ mod tests {
         put(&mut run, &["d"]);
         assert_eq!(keys(&run, 3, Some("b"), None), (["b", "d", "c"].map(String::from).into(), true));
         assert_eq!(keys(&run, 2, Some("none"), Some("a")), (["aa", "ab"].map(String::from).into(), false));
+        let server = crate::frame::frame(&run, None).nodes.remove(0).server.unwrap();
+        assert_eq!(server.sessions[0].reply.as_deref(), Some("done"));
+        let latest = [
+            crate::operations::operations(&run, 1),
+            crate::operations::operations_with(&run, 1, Default::default()),
+        ];
+        assert_eq!(latest.map(|mut ways| ways.remove(0).returned.unwrap().reply), ["done", "ok"]);
         run.act(Fault::Crash { node: SERVER }.into()).unwrap();
         let machine = machines(&run, &MachineQuery::default()).remove(0);
         assert_eq!((machine.on_disk, machine.applied, machine.key_count), (true, 4, 4));
         assert_eq!((machine.sessions[0].number, machine.snapshot.map(|one| one.from)), (4, Some(None)));
+        assert_eq!(machine.sessions[0].reply.as_deref(), Some("ok"));
         let marks = crate::marks::marks(&run, 0);
         assert_eq!(marks.iter().find(|mark| mark.kind == "snapshot").unwrap().action, Some("ask"));
     }

@@ -5,6 +5,7 @@ use crate::run::Run;
 use serde::Serialize;
 use splitbrain::base::tagged::Tagged;
 use splitbrain::base::time::Time;
+use splitbrain::cluster::member::phrases::upper;
 use splitbrain::cluster::watch::{Highlight, Lane};
 use splitbrain::cluster::{Act, Kind};
 use splitbrain::cluster::{Mark as CoreMark, MarkKind, Roster};
@@ -115,9 +116,10 @@ fn mark(event: &CoreMark, action: Option<&Act>, roster: Roster) -> Mark {
             }
             mark
         }
-        MarkKind::Violation(property) => {
-            basic_mark("violation", format!("{} is broken", property.replace('-', " ")))
-        }
+        MarkKind::Violation(property) => basic_mark(
+            "violation",
+            format!("the property “{}” is violated", upper(&property.replace('-', " "))),
+        ),
         MarkKind::Job(stage) => {
             let text = match stage {
                 Stage::Loading => "a job was submitted",

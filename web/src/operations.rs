@@ -2,7 +2,7 @@
 
 use crate::moment::Micros;
 use crate::run::Run;
-use crate::server::reply;
+use crate::server::{DescribeReply, console_reply, reply};
 use serde::{Deserialize, Serialize};
 use splitbrain::check::StepTime;
 use splitbrain::cluster::member::client::{op, short};
@@ -174,7 +174,7 @@ impl From<StepTime> for When {
 }
 
 impl Returned {
-    pub(crate) fn new(op: &Op, (answer, moment): &(Reply, StepTime)) -> Returned {
+    pub(crate) fn new(op: &Op, (answer, moment): &(Reply, StepTime), describe: DescribeReply) -> Returned {
         let kind = match answer {
             Reply::Done => "ok",
             Reply::Value(Some(_)) | Reply::Versioned(..) => "value",
@@ -182,7 +182,7 @@ impl Returned {
             Reply::Value(None) | Reply::NotEqual | Reply::TooLong => "refused",
             Reply::Maybe => "maybe",
         };
-        Returned { reply: reply(answer, Some(op)), kind, at: moment.at.0, step: moment.step }
+        Returned { reply: describe(answer, Some(op)), kind, at: moment.at.0, step: moment.step }
     }
 }
 
@@ -197,8 +197,17 @@ pub(crate) fn service(run: &Run) -> Service {
     }
 }
 
-/// Returns the latest `count` operations and the `further` ones, newest first.
-pub(crate) fn operations(run: &Run, count: u64, further: FurtherOperations) -> Vec<Way> {
+/// Returns the latest `count` operations, newest first.
+pub(crate) fn operations(run: &Run, count: u64) -> Vec<Way> {
+    select(run, count, FurtherOperations::default(), reply)
+}
+
+/// Returns the latest `count` operations and the `further` ones, newest first, with the replies that a console prints.
+pub(crate) fn operations_with(run: &Run, count: u64, further: FurtherOperations) -> Vec<Way> {
+    select(run, count, further, console_reply)
+}
+
+fn select(run: &Run, count: u64, further: FurtherOperations, describe: DescribeReply) -> Vec<Way> {
     let mut asked_left = further.asked.unwrap_or(0);
     let latest = (0..).zip(run.timeline().subject().operations().traced());
     let wanted = latest.filter(|(position, operations::Traced { operation, .. })| {
@@ -207,10 +216,13 @@ pub(crate) fn operations(run: &Run, count: u64, further: FurtherOperations) -> V
         let id = OperationId::new(operation.session, operation.number);
         *position < count.min(operations::KEPT as u64) || is_asked || further.pinned == Some(id)
     });
-    wanted.map(|(_, traced)| operation_with_path(traced)).collect()
+    wanted.map(|(_, traced)| operation_with_path(traced, describe)).collect()
 }
 
-fn operation_with_path(operations::Traced { operation, path, .. }: &operations::Traced) -> Way {
+fn operation_with_path(
+    operations::Traced { operation, path, .. }: &operations::Traced,
+    describe: DescribeReply,
+) -> Way {
     // These three convert a node on the path, an entry in a log and a server's reply for the page.
     let station = |&operations::Station { node, moment }: &operations::Station| Station {
         node,
@@ -242,7 +254,10 @@ fn operation_with_path(operations::Traced { operation, path, .. }: &operations::
         committed: operation.committed.as_ref().map(station),
         applied: operation.applied.iter().map(station).collect(),
         answers: operation.answers.iter().map(answer).collect(),
-        returned: operation.returned.as_ref().map(|returned| Returned::new(&operation.op, returned)),
+        returned: operation
+            .returned
+            .as_ref()
+            .map(|returned| Returned::new(&operation.op, returned, describe)),
         asked: operation.asked,
         path: (path.iter())
             .map(|event| PathEvent {

@@ -202,10 +202,10 @@ impl Playground {
     #[wasm_bindgen(unchecked_return_type = "Way[]")]
     pub fn operations(&self, #[wasm_bindgen(unchecked_param_type = "number")] count: &JsValue) -> Answer {
         let count = whole("a number of operations", count)?;
-        Ok(give(&operations::operations(&self.run, count, Default::default()))?)
+        Ok(give(&operations::operations(&self.run, count))?)
     }
 
-    /// Like `operations`, with further ones that a steady load would push out of that list.
+    /// Like `operations`, with further ones that a steady load would push out of that list. The reply to a write is `ok`, not `done`.
     #[wasm_bindgen(js_name = operationsWith, unchecked_return_type = "Way[]")]
     pub fn operations_with(
         &self,
@@ -213,7 +213,7 @@ impl Playground {
         #[wasm_bindgen(unchecked_param_type = "FurtherOperations")] further: &JsValue,
     ) -> Answer {
         let count = whole("a number of operations", count)?;
-        Ok(give(&operations::operations(&self.run, count, take("a choice of operations", further)?))?)
+        Ok(give(&operations::operations_with(&self.run, count, take("a choice of operations", further)?))?)
     }
 
     /// Returns the operations that overlap the time from `from` to `to`, with their linearization points, up to the present moment. If

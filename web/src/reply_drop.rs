@@ -80,10 +80,7 @@ mod tests {
         run.act(Act::Append { client: NodeId(3), key: "x".into(), value: "b".into() }).unwrap();
         while !run.run_until(Time(8_000_000), || false).unwrap().done {}
         assert_eq!(run.dropping(), None);
-        assert_eq!(
-            operations::operations(&run, 1, Default::default())[0].returned.as_ref().unwrap().kind,
-            "ok"
-        );
+        assert_eq!(operations::operations(&run, 1)[0].returned.as_ref().unwrap().kind, "ok");
         run
     }
 

@@ -44,7 +44,8 @@ impl Run {
         config.guests = current_guest();
         config.runtime = runtime();
         Ok(Run::from_timeline(
-            Timeline::open(config).map_err(|why| Code::InvalidArgument.because(why))?,
+            Timeline::open_with(config, Watch::with_highlights)
+                .map_err(|why| Code::InvalidArgument.because(why))?,
             BTreeSet::new(),
         ))
     }
@@ -64,7 +65,8 @@ impl Run {
         }
         script.config.guests = current_guest();
         let bundled = resolve_texts(&mut script, texts)?;
-        let timeline = Timeline::from_saved_run(script).map_err(|why| Code::InvalidSavedRun.because(why))?;
+        let timeline = Timeline::from_saved_run_with(script, Watch::with_highlights)
+            .map_err(|why| Code::InvalidSavedRun.because(why))?;
         Ok(Run::from_timeline(timeline, bundled))
     }
 

@@ -190,7 +190,7 @@ pub(crate) fn server(view: &ServerView, durable: Option<&HardState<Command>>) ->
             .take(KEYS)
             .map(|(key, stored)| (cut(key.as_str()), cut(stored.value.as_str()), stored.version))
             .collect(),
-        sessions: sessions(&view.sessions),
+        sessions: sessions(&view.sessions, reply),
         waiting: view
             .waiting
             .iter()
@@ -230,8 +230,8 @@ fn follower_progress(progress: &[(NodeId, raft::Progress)]) -> Vec<FollowerProgr
 }
 
 /// Returns the latest session of each client. A client that crashed begins a new session. This relies on `table` being sorted by
-/// client, and then oldest first.
-pub(crate) fn sessions(table: &Sessions) -> Vec<Session> {
+/// client, and then oldest first. `describe` is [`reply`] or [`console_reply`].
+pub(crate) fn sessions(table: &Sessions, describe: DescribeReply) -> Vec<Session> {
     let mut latest: Vec<Session> = Vec::new();
     for (session, last) in table.iter() {
         latest.pop_if(|before| before.client == session.client);
@@ -239,7 +239,7 @@ pub(crate) fn sessions(table: &Sessions) -> Vec<Session> {
             client: session.client,
             life: session.incarnation,
             number: last.number,
-            reply: Some(reply(&last.reply, None)),
+            reply: Some(describe(&last.reply, None)),
         });
     }
     latest
@@ -249,7 +249,6 @@ pub(crate) fn sessions(table: &Sessions) -> Vec<Session> {
 /// gets its name from MIT's labs.
 pub(crate) fn reply(reply: &Reply, op: Option<&Op>) -> String {
     match reply {
-        Reply::Done => "ok".to_owned(),
         Reply::NotEqual if matches!(op, Some(Op::PutAt { .. })) => "another version (ErrVersion)".to_owned(),
         Reply::Value(None) if matches!(op, Some(Op::PutAt { .. })) => "no such key (ErrNoKey)".to_owned(),
         // `ErrMaybe` in MIT's labs: the client cannot know whether its put was executed.
@@ -257,6 +256,13 @@ pub(crate) fn reply(reply: &Reply, op: Option<&Op>) -> String {
         _ => reply.describe(cut),
     }
 }
+
+/// Like [`reply`], but a write gets `ok`. The released calls keep `done`, because programs have had no other way to recognise success.
+pub(crate) fn console_reply(answer: &Reply, op: Option<&Op>) -> String {
+    if *answer == Reply::Done { "ok".to_owned() } else { reply(answer, op) }
+}
+
+pub(crate) type DescribeReply = fn(&Reply, Option<&Op>) -> String;
 
 /// Cuts a text after 120 characters (`SHOWN`), and marks the cut with "…".
 pub fn cut(text: &str) -> String {

@@ -256,7 +256,9 @@ impl Operations {
                     answers: Vec::new(),
                     returned: None,
                 };
-                self.recent.push_back(Rc::new(Traced { operation, path: Vec::new(), is_sharded }));
+                // Room for the events of an operation that meets no fault.
+                let path = Vec::with_capacity(5);
+                self.recent.push_back(Rc::new(Traced { operation, path, is_sharded }));
                 false
             }
             clerk::Output::Returned { session, number, reply, .. } => {
@@ -358,19 +360,19 @@ impl Operations {
     /// the rule `retry-keeps-number` off, a client retries under new numbers, and those belong to the operation before them.
     fn find_traced(&mut self, session: Session, number: u64) -> Option<&mut Traced> {
         let mut found: Option<&mut Rc<Traced>> = None;
-        let oldest_recent = self.recent.front()?.operation.called;
-        let all = self.earlier_asked.iter_mut().chain(&mut self.recent);
-        for traced in all.rev().filter(|traced| traced.operation.session == session) {
+        for traced in self.recent.iter_mut().rev().filter(|traced| traced.operation.session == session) {
             let own = traced.operation.number;
             if own == number {
                 return Some(Rc::make_mut(traced));
             }
-            // The operations between those in `earlier_asked` are gone, so a lower number means nothing there.
-            let is_recent = traced.operation.called >= oldest_recent;
-            if is_recent && own < number && found.as_ref().is_none_or(|found| found.operation.number < own) {
+            if own < number && found.as_ref().is_none_or(|found| found.operation.number < own) {
                 found = Some(traced);
             }
         }
+        // The operations between those in `earlier_asked` are gone, so a lower number means nothing there.
+        let mut earlier = self.earlier_asked.iter_mut();
+        let found =
+            earlier.rfind(|one| (one.operation.session, one.operation.number) == (session, number)).or(found);
         found.map(Rc::make_mut)
     }
 }

@@ -12,7 +12,7 @@ use crate::cluster::roster::{Roster, coordinator, in_charge, leader, leaders, se
 use crate::cluster::shards::Sharding;
 use crate::cluster::watch::Watch;
 use crate::node::NodeId;
-use crate::protocols::kv::{Clerk, ClerkView, ServerView};
+use crate::protocols::kv::{Clerk, ClerkView, Reply, ServerView};
 use crate::protocols::mapreduce::{JobView, Stage, Task, TaskState};
 use crate::protocols::raft::members::Members;
 use crate::protocols::raft::{self, Role};
@@ -284,7 +284,7 @@ impl Scene<'_> {
             Fact::Waits(user) if let Some(view) = self.user(user)? => view.pending.is_some(),
             Fact::Answer { client, answer } if let Some(view) = self.user(client)? => {
                 view.pending.is_none()
-                    && view.history.last().is_some_and(|last| reply(&last.reply) == *answer)
+                    && view.history.last().is_some_and(|last| is_answer(&last.reply, answer))
             }
             Fact::Configuration(number) => self.sharding()?.current().number == *number,
             Fact::Shard { group, shard, state } => {
@@ -334,10 +334,7 @@ impl Scene<'_> {
     /// Returns true if this is the last answer that the client received, even if it now waits for another one.
     pub(super) fn was_answered(&self, client: &NodeName, answer: &str) -> bool {
         let Ok(view) = self.client(client) else { return false };
-        view.history
-            .recent()
-            .last()
-            .is_some_and(|last| crate::cluster::member::client::reply(&last.reply) == answer)
+        view.history.recent().last().is_some_and(|last| is_answer(&last.reply, answer))
     }
 
     /// Describes the cluster's actual state, for the error about the fact `instead_of`, which does not hold. The members are listed only if
@@ -478,4 +475,26 @@ pub(super) fn follower(world: &World<Member>) -> Option<NodeId> {
 
 pub(super) fn busy_worker(world: &World<Member>) -> Option<NodeId> {
     world.ids().find(|&node| matches!(world.view(node), Some(View::Worker(view)) if view.attempt.is_some()))
+}
+
+/// Returns true if a story may write the reply `given` as `answer`. Released stories call an empty value `an empty text`.
+fn is_answer(given: &Reply, answer: &str) -> bool {
+    let is_empty =
+        matches!(given, Reply::Value(Some(value)) | Reply::Versioned(value, _) if value.is_empty());
+    let described = reply(given);
+    described == answer || is_empty && described.replace("an empty string", "an empty text") == answer
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_answers_of_released_stories_keep_their_meaning() {
+        let empty = Reply::Value(Some("".into()));
+        assert!(is_answer(&empty, "an empty text") && is_answer(&empty, "an empty string"));
+        assert!(is_answer(&Reply::Versioned("".into(), 2), "an empty text (version 2)"));
+        assert!(!is_answer(&Reply::Value(Some("an empty string".into())), "an empty text"));
+        assert!(is_answer(&Reply::Done, "done"));
+    }
 }

@@ -42,7 +42,8 @@ pub enum MarkKind {
     Violation(&'static str),
     /// A job changed its stage.
     Job(mapreduce::Stage),
-    /// The visitor caused something instructive, such as a split vote, or the mark is a [highlight](Mark::highlight). Holds a sentence about it.
+    /// The visitor caused something instructive, such as a split vote. Holds a sentence about it. In a run that asks for
+    /// [highlights](super::Watch::with_highlights), they have this kind too.
     Feat(&'static str),
 }
 

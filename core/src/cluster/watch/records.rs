@@ -7,16 +7,16 @@ use crate::cluster::achievements::Achievements;
 use crate::cluster::attempts::Attempts;
 use crate::cluster::config::Config;
 use crate::cluster::losses::Losses;
-use crate::cluster::member::Member;
+use crate::cluster::member::{Member, Message};
 use crate::cluster::news::News;
 use crate::cluster::operations::Operations;
 use crate::cluster::roster::Roster;
 use crate::cluster::service::linearization::Linearization;
 use crate::cluster::service::replicas::Replicas;
 use crate::cluster::service::{events, replicas};
-use crate::protocols::kv::Command;
+use crate::protocols::kv::{self, Command};
 use crate::protocols::raft::log::{Index, Log};
-use crate::sim::World;
+use crate::sim::{Cause, Step, World, WorldEvent};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 
@@ -31,6 +31,7 @@ pub(super) struct Records {
     pub(super) attempts: Attempts,
     pub(super) news: News,
     pub(super) achievements: Achievements,
+    pub(super) marks_highlights: bool,
     is_stopped: bool,
 }
 
@@ -62,7 +63,10 @@ impl Records {
         }
         let first = marks.len();
         let answered = self.operations.observe(world);
-        let highlights = self.observe_service(config, world, applied_log);
+        let highlights = match is_raft_only(world.last_step()) {
+            true => Vec::new(),
+            false => self.observe_service(config, world, applied_log),
+        };
         self.attempts.observe(world);
         marks::append(world.last_step(), roster, violations, marks);
         self.news.observe_with(world, roster, &marks[first..], answered, &highlights, &self.operations);
@@ -71,7 +75,9 @@ impl Records {
             self.losses.observe(world);
             self.achievements.observe(world, roster, &self.operations, marks, first);
         }
-        marks.extend(highlights.iter().map(|highlight| highlight.mark(world.last_step())));
+        if self.marks_highlights {
+            marks.extend(highlights.iter().map(|highlight| highlight.mark(world.last_step())));
+        }
     }
 
     /// Updates the records of the key/value service, and returns the step's highlights.
@@ -97,4 +103,28 @@ impl Records {
         }
         highlight::find(step, &events, snapshot.as_deref())
     }
+}
+
+/// Returns true if a step is certain to have nothing for the records of the service and no highlight. Most steps are such.
+fn is_raft_only(step: &Step<Member>) -> bool {
+    let is_of_raft = |body: &Message| matches!(body, Message::Kv(kv::Message::Raft(_)));
+    let has_plain_cause = match &step.cause {
+        Cause::Arrival { body, .. } => is_of_raft(body),
+        Cause::Missed { .. } | Cause::Action(_) | Cause::Alarm { .. } => false,
+        _ => true,
+    };
+    let applies_nothing = || match step.change_of::<kv::Server>() {
+        Some((_, before, after)) => {
+            before.last_applied == after.last_applied
+                && before.raft.snapshot.as_ref().map(|one| one.index)
+                    == after.raft.snapshot.as_ref().map(|one| one.index)
+        }
+        None => step.change.is_none(),
+    };
+    let is_plain = |deed: &WorldEvent<Member>| match deed {
+        WorldEvent::Departed { body, .. } => is_of_raft(body),
+        WorldEvent::Handed { .. } => false,
+        _ => true,
+    };
+    has_plain_cause && applies_nothing() && step.deeds.iter().all(is_plain)
 }

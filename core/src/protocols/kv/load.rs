@@ -19,9 +19,12 @@ const DRAW_KIND_OF_WRITE: u64 = 3;
 const DRAW_HOT: u64 = 4;
 const DRAW_LOCK: u64 = 5;
 
-/// The bit of `Mix::keys` that asks for readable keys and values. `Mix` is released and gains no field, and the loads of earlier runs must
-/// keep their values.
+/// The number that is added to `Mix::keys` to ask for readable keys and values. `Mix` is released and gains no field, and the loads of
+/// earlier runs must keep their values.
 const READABLE: u32 = 1 << 31;
+
+/// The most keys of a readable mix. The range is narrow, so that a program that asks for `1 << 31` or `u32::MAX` keys still gets them.
+const MAX_READABLE_KEYS: u32 = 10_000;
 
 /// The mix of operations in a load. All shares are in thousandths.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -47,19 +50,23 @@ pub struct Mix {
 
 impl Mix {
     /// Returns this mix with keys and values that are easy to read. The keys are `x`, `y`, `z`, `u`, `v`, `w`, `k7` and so on. A value is a
-    /// letter for the client and the number of its request: `b12`.
+    /// letter for the client and the number of its request: `b12`. A mix with more than 10,000 keys stays as it is.
     #[must_use]
     pub fn readable(self) -> Mix {
-        Mix { keys: self.keys | READABLE, ..self }
+        if (1..=MAX_READABLE_KEYS).contains(&self.keys) {
+            Mix { keys: READABLE + self.keys, ..self }
+        } else {
+            self
+        }
     }
 
     /// Returns the number of keys.
     pub fn key_count(&self) -> u32 {
-        self.keys & !READABLE
+        if self.is_readable() { self.keys - READABLE } else { self.keys }
     }
 
     fn is_readable(&self) -> bool {
-        self.keys & READABLE != 0
+        (READABLE + 1..=READABLE + MAX_READABLE_KEYS).contains(&self.keys)
     }
 
     /// Returns the key with this number, counted from zero.
@@ -161,4 +168,19 @@ fn last_known_value(history: &History, key: &Text) -> Option<Text> {
             _ => None,
         });
     found.last().flatten()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_huge_number_of_keys_does_not_make_a_mix_readable() {
+        for keys in [1 << 31, 3_000_000_000, u32::MAX] {
+            let mix = Mix { keys, ..Mix::default() };
+            assert_eq!((mix.key_count(), mix.key(0)), (keys, "k0".into()));
+        }
+        let mix = Mix { keys: 10_000, ..Mix::default() }.readable();
+        assert_eq!((mix.key_count(), mix.key(0)), (10_000, "x".into()));
+    }
 }

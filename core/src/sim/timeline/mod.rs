@@ -138,15 +138,25 @@ pub struct Target {
 impl<S: Subject> Timeline<S> {
     /// Creates a new run at time zero. Fails if the subject cannot build a cluster from `config`.
     pub fn open(config: S::Config) -> Result<Self, String> {
-        Self::with_acts(config, Vec::new(), None)
+        Self::open_with(config, |subject| subject)
+    }
+
+    /// Like [`Timeline::open`], but `prepare` changes the checkers before the first step.
+    pub fn open_with(config: S::Config, prepare: fn(S) -> S) -> Result<Self, String> {
+        Self::with_acts(config, Vec::new(), None, prepare)
     }
 
     /// Creates a run from a saved run. It stands at its beginning: seek to [`Timeline::saved`] for the moment at which it
     /// was saved.
     pub fn from_saved_run(saved_run: SavedRun<S>) -> Result<Self, String> {
+        Self::from_saved_run_with(saved_run, |subject| subject)
+    }
+
+    /// Like [`Timeline::from_saved_run`], but `prepare` changes the checkers before the first step.
+    pub fn from_saved_run_with(saved_run: SavedRun<S>, prepare: fn(S) -> S) -> Result<Self, String> {
         let saved =
             Saved { at: saved_run.saved.at, step: saved_run.saved.step, fingerprint: saved_run.fingerprint };
-        Self::with_acts(saved_run.config, saved_run.acts, Some(saved))
+        Self::with_acts(saved_run.config, saved_run.acts, Some(saved), prepare)
     }
 
     /// Creates a run at time zero that will do `acts`. `saved` is the position at which it was saved, if it was.
@@ -154,9 +164,10 @@ impl<S: Subject> Timeline<S> {
         config: S::Config,
         acts: Vec<Recorded<S::Act>>,
         saved: Option<Saved>,
+        prepare: fn(S) -> S,
     ) -> Result<Self, String> {
         let (subject, world) = S::open(&config)?;
-        let live = Live { world, subject, done: 0 };
+        let live = Live { world, subject: prepare(subject), done: 0 };
         let root = Track {
             about: Branch::root(),
             acts,

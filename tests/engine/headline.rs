@@ -34,6 +34,7 @@ struct Event {
     matter: Matter,
     at: Time,
     step: u64,
+    node: Option<NodeId>,
     told: bool,
 }
 
@@ -53,8 +54,15 @@ impl Viewer {
     /// Reads the last step: what happened in it that must be told?
     fn read(&mut self) {
         let step = self.timeline.world().last_step().clone();
-        let mut happened =
-            |matter| self.events.push(Event { matter, at: step.at, step: step.number, told: false });
+        // Once the latest winner has crashed, no election is news any more.
+        let winner =
+            self.events.iter().rfind(|event| event.matter == Matter::Elected).and_then(|event| event.node);
+        if step.change.as_ref().is_some_and(|change| change.after.is_none() && Some(change.node) == winner) {
+            self.events.retain(|event| event.matter != Matter::Elected || step.at.since(event.at) >= SECOND);
+        }
+        let mut happened = |matter| {
+            self.events.push(Event { matter, at: step.at, step: step.number, node: step.node(), told: false })
+        };
         let broken = self.timeline.subject().verdicts().violations().len();
         if broken > self.broken {
             self.broken = broken;

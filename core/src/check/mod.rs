@@ -122,7 +122,7 @@ properties! {
     RestartsFromDisk "restarts-from-disk" Always "Raft Figure 2"
         "A server restarts with the state that it saved last, or with the whole write that the crash interrupted.";
     TrueSnapshots "true-snapshots" Always "Raft §7, Figure 13"
-        "A snapshot holds exactly the state at its last index, and covers only applied entries.";
+        "A snapshot replaces only applied entries, and holds the state that results from executing each of their commands once.";
     SameState "same-state" Always "Raft §2"
         "Servers that have applied the same number of entries hold the same state.";
     ExactlyOnce "exactly-once" Always "Raft §8"

@@ -124,14 +124,25 @@ impl News {
             || changes_members(step)
             || self.is_forced_timer(step)
             || self.detect_new_split_vote(world, roster);
-        let decisive =
-            (highlights.iter().filter_map(|highlight| rank_highlight(highlight, acted, operations)))
-                .chain(snapshot_sent(world).or_else(|| read_blocked(world, roster, operations)))
-                .min_by_key(|&(rank, _)| rank);
-        let rank = (ranks.chain(is_notable.then_some(Rank::Notable)))
-            .chain(decisive.as_ref().map(|&(rank, _)| rank))
-            .chain(ends_plain_request(step, operations).then_some(Rank::Minor))
-            .min();
+        let mut decisive = snapshot_sent(world).or_else(|| read_blocked(world, roster, operations));
+        // Of several with the highest rank, the first highlight is told.
+        for highlight in highlights.iter().rev() {
+            if let Some(ranked) = rank_highlight(highlight, acted, operations)
+                && decisive.as_ref().is_none_or(|(known, _)| ranked.0 <= *known)
+            {
+                decisive = Some(ranked);
+            }
+        }
+        let of_step = match is_notable {
+            true => Some(Rank::Notable),
+            false => ends_plain_request(step, operations).then_some(Rank::Minor),
+        };
+        let higher = |one: Option<Rank>, other: Option<Rank>| one.min(other).or(one).or(other);
+        let rank = higher(higher(ranks.min(), of_step), decisive.as_ref().map(|&(rank, _)| rank));
+        // The headline must not say that a crashed server leads.
+        if acted && let Some(crashed) = step.change.as_ref().filter(|change| change.after.is_none()) {
+            self.latest[Rank::Leader as usize].take_if(|elected| elected.step.node() == Some(crashed.node));
+        }
         if let Some(rank) = rank.or_else(|| self.is_worth_showing(step, roster).then_some(Rank::Other)) {
             let decisive = decisive.filter(|&(own, _)| own == rank).map(|(_, decisive)| decisive);
             self.latest[rank as usize] = Some(Report { step: step.clone(), rank, decisive });

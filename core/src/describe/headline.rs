@@ -231,7 +231,7 @@ sentences! {
             with (leader = now.name(leader));
         "The next server whose election timer runs out asks the others for their votes."
             when (now.leader.is_none() && !now.members.is_empty());
-        "It learns that by committing an entry of its own term. Let a client put a key."
+        "A new leader learns what is committed once it commits an entry of its own term. Let a client put a key."
             when (now.commits_unknown_to_leader().is_some() && now.has_clients());
         "{leader} reaches a majority, so it can commit without {others}."
             when (let Some(leader) = now.leader && !now.unreachable_members().is_empty())

@@ -260,9 +260,10 @@ pub(crate) const HINTS: &[Judgement] = &[
     ("The next server whose election timer runs out asks the others for their votes.", |now, _| {
         now.leader.is_none() && will_commit(now, &[])
     }),
-    ("It learns that by committing an entry of its own term. Let a client put a key.", |now, _| {
-        now.raft(now.leader.unwrap()).unwrap().commit_index < now.committed.index && now.commits()
-    }),
+    (
+        "A new leader learns what is committed once it commits an entry of its own term. Let a client put a key.",
+        |now, _| now.raft(now.leader.unwrap()).unwrap().commit_index < now.committed.index && now.commits(),
+    ),
     ("{leader} reaches a majority, so it can commit without {others}.", |now, gaps| {
         let (reached, others) = (now.together(now.leader.unwrap()), gaps.nodes(now, 1));
         now.commits() && now.up().into_iter().all(|node| reached.contains(&node) != others.contains(&node))

@@ -7,8 +7,8 @@ use splitbrain::describe::{Focus, Headline, HeadlineKind, headline, headline_for
 use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::Service;
 use splitbrain::protocols::kv::server::Reads;
-use splitbrain::protocols::mapreduce::Program;
 use splitbrain::protocols::mapreduce::job::{Input, Job};
+use splitbrain::protocols::mapreduce::{Phase, Program, TaskId};
 use splitbrain::sim::Fault;
 use splitbrain::sim::timeline::Timeline;
 
@@ -146,10 +146,7 @@ fn while_the_members_change_both_majorities_are_named() {
 fn a_rule_that_is_off_is_told_in_words() {
     let (mut lab, _) = Lab::open(Config::default());
     lab.act(Act::Rule { rule: "entries-persisted".into(), on: false });
-    assert_eq!(
-        lab.play(0).text,
-        "The servers no longer keep this rule: a server saves new entries before it acknowledges them."
-    );
+    assert_eq!(lab.play(0).text, "This rule is off: a server saves new entries before it acknowledges them.");
 }
 
 fn has(said: &[(String, HeadlineKind)], text: &str, kind: HeadlineKind) -> bool {
@@ -307,4 +304,44 @@ fn the_hint_of_a_job_names_the_node_that_is_missing() {
         ["The job was lost when its coordinator crashed.", "Try this: run a job."]
     );
     assert_eq!(after(crash, &["W3"])[1], "Restart a worker: no task runs without one.");
+}
+
+#[test]
+fn a_failed_job_names_the_task_that_failed() {
+    let mut lab = Lab::with_job();
+    assert_eq!(lab.play(30_000).text, "The job is done.");
+    // The built-in programs fail on a record with a replacement character.
+    let inputs = [Input::new("whole", "the cat"), Input::new("torn", "the \u{fffd} dog")];
+    lab.act(Act::Submit { job: Job::new(Program::WordCount, 1, inputs) });
+    let said = lab.play(30_000);
+    let task = TaskId { phase: Phase::Map, number: 1 };
+    assert_eq!(said.text, format!("The job failed: {task} failed too often."));
+    assert!(said.hint.starts_with("Try this: run a job"), "{said:?}");
+}
+
+#[test]
+fn a_crash_replaces_the_news_of_an_election_at_once() {
+    let mut lab = Lab(Timeline::open(Config::default()).unwrap());
+    while leader(lab.0.world()).is_none() {
+        lab.play(1);
+    }
+    lab.act(Fault::Crash { node: leader(lab.0.world()).unwrap() });
+    assert!(lab.play(0).text.contains("crashed"));
+}
+
+#[test]
+fn a_read_after_a_repeated_append_is_compared_with_a_correct_store() {
+    let (mut lab, node) =
+        Lab::open(Config { without: vec!["duplicate-detection".into()], ..Config::default() });
+    let client = lab.named("C1");
+    lab.act(Act::Append { client, key: "x".into(), value: "b".into() });
+    while lab.0.subject().applied_log().last_index() == 0 {
+        lab.play(1);
+    }
+    lab.act(Fault::Isolate { node });
+    lab.play(5_000);
+    lab.act(Act::Get { client, key: "x".into() });
+    let text = r#"Get x returned "bb", but a store that executes each write once has "b"."#;
+    let said = lab.watch(500);
+    assert!(has(&said, text, HeadlineKind::Violation), "{said:#?}");
 }

@@ -307,9 +307,18 @@ impl Checker {
         } else if !pending.op.is_read() {
             self.check_write(clerk, before.session, pending, &returned.reply, verdicts);
         } else if !self.may_read(clerk, &returned.reply) {
+            // After a repeated write the servers may well hold the value that was read, so it would be wrong to say that the key never had it.
+            let follows_repeat =
+                self.model.last_repeat().is_some() && verdicts.of(Property::ExactlyOnce).is_some();
             verdicts.broken(Property::FreshReads, &[clerk], || {
+                let but = match follows_repeat {
+                    true => "a store that executes each write once has",
+                    false => {
+                        "the key never had that value between the call and the answer; at the end it was"
+                    }
+                };
                 format!(
-                    "{} returned {}, but the key never had that value between the call and the answer; at the end it was {}.",
+                    "{} returned {}, but {but} {}.",
                     pending.op.describe(shorten),
                     describe_reply(&returned.reply),
                     quoted(self.model.store().get(pending.op.key()))

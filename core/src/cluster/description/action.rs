@@ -82,6 +82,7 @@ fn describe_configuration(name: &str, config: &MemberConfig) -> String {
     // A rule is switched for all nodes of a kind at once, and this sentence is about the last of them.
     let (who, keep) = match config {
         MemberConfig::Server(_) => ("the servers".into(), "keep"),
+        MemberConfig::Client(_) => ("the clients".into(), "keep"),
         MemberConfig::Replica(_) | MemberConfig::Controller(_) | MemberConfig::User(_) => {
             ("the nodes of the sharded service".into(), "keep")
         }
@@ -96,7 +97,7 @@ fn describe_configuration(name: &str, config: &MemberConfig) -> String {
         (_, []) => format!("{who} now {keep} every rule."),
         (_, [rule]) => {
             let meaning = AnyRule::named(rule).map_or("", |rule| rule.about().meaning);
-            format!("{who} no longer {keep} this rule: {}", lower(meaning))
+            format!("this rule is off: {}", lower(meaning))
         }
         (_, rules) => format!("{who} no longer {keep} {} of the rules.", rules.len()),
     };

@@ -22,6 +22,8 @@ import { drawCircle, drawLines, type Line, type Pixel } from "./shapes.js";
 const WIDTHS: Record<Stretch["role"], number> = { follower: 2, candidate: 5, leader: 9, down: 0 };
 /** With more marks than this in view, their circles would be a solid line. */
 const MAX_MARKS = 600;
+/** The kinds of mark that get a label, the most important first. */
+const LABELLED: readonly Sign["kind"][] = ["violation", "fault", "leader", "election", "job", "remark"];
 
 /** Draws each node's line. For a server, the thickness shows its Raft role and the colour its term. */
 export function drawLanes(ink: Ink, picture: Picture): void {
@@ -123,14 +125,13 @@ export function drawMarks(ink: Ink, picture: Picture): void {
     ink.fillText(text, left, y);
     return true;
   };
-  // Commits are drawn above. A mark of the kind "role" (a server follows or is down) shows only in its lane's line.
   const events = thinned(
-    marksInView.filter(({ kind }) => kind !== "commit" && kind !== "role"),
+    marksInView.filter(({ kind }) => LABELLED.includes(kind)),
     scale,
   );
   for (const mark of events)
     if (["violation", "fault", "job"].includes(mark.kind)) drawLineAcross(ink, picture, mark, along(scale, mark.at));
-  for (const kind of ["violation", "fault", "leader", "election", "job", "remark"] as const) {
+  for (const kind of LABELLED) {
     ink.fillStyle = plain(kind === "violation" ? "broken" : kind === "fault" ? "hold" : "ink", theme);
     // A label stands after its mark. So of two candidacies close together, the later one must get it.
     for (const mark of kind === "election" ? events.toReversed() : events) {

@@ -1,7 +1,7 @@
 // The sentence above the picture, with a hint. The box has a fixed height, so the picture never moves. The text flows around the
 // element's children.
 
-import { inWords } from "@splitbrain/shared/format.js";
+import { inWords, list } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
 import { customElement, property, query } from "lit/decorators.js";
 import type { Connection } from "../../engine/connection.js";
@@ -84,10 +84,11 @@ export class HeadlineBox extends Styled {
   /** Draws the second line, with its most urgent part first, because its end may be cut off. */
   #drawHint(hint: string, isBroken: boolean) {
     const { notice, story } = this.connection;
-    const rulesOff = this.view?.frame.rulesOff.map((rule) => inWords(rule).toLowerCase()).join(", ");
-    const warning = rulesOff
-      ? html`<span class="warning" role="note">⚠&nbsp;${rulesOff} switched off: not the real protocol.</span>`
-      : nothing;
+    const rulesOff = this.view?.frame.rulesOff.map((rule) => `“${inWords(rule)}”`) ?? [];
+    const warning =
+      rulesOff.length > 0
+        ? html`<span class="warning" role="note">⚠&nbsp;${rulesOff.length > 1 ? "Rules" : "Rule"} off: ${list(rulesOff)}.</span>`
+        : nothing;
     if (notice?.kind === "failure") return html`<span class="broken" role="alert">${notice.text}</span> ${warning}`;
     if (isBroken) return html`<span class=${this.instead ? "" : "broken"}>${hint}</span> ${warning}`;
     // In a story the hint could give away the answer to a question.

@@ -36,7 +36,7 @@ async function play({ connection }, frames) {
   }
 }
 
-/** Returns the milliseconds of one frame: in all, and in style and layout. */
+/** Returns the milliseconds of one frame: in all, and in style and layout. The frame rate holds only on an idle machine. */
 async function measure(place) {
   const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, serviceWorkers: "block" });
   const page = await context.newPage();
@@ -50,19 +50,24 @@ async function measure(place) {
   const read = async () =>
     new Map((await session.send("Performance.getMetrics")).metrics.map((one) => [one.name, one.value]));
   const before = await read();
+  const began = performance.now();
   await workspace.evaluate(play, FRAMES);
+  const rate = (FRAMES * 1_000) / (performance.now() - began);
   const after = await read();
   await context.close();
   const ms = (name) => ((after.get(name) - before.get(name)) * 1_000) / FRAMES;
-  return { all: ms("TaskDuration"), layout: ms("LayoutDuration") + ms("RecalcStyleDuration") };
+  return { all: ms("TaskDuration"), layout: ms("LayoutDuration") + ms("RecalcStyleDuration"), rate };
 }
 
 try {
   for (const place of PLACES) {
-    const { all, layout } = await measure(place);
+    const { all, layout, rate } = await measure(place);
     const name = `a frame of five busy servers in ${place}, main thread`;
     if (process.argv.includes("--json")) console.log(JSON.stringify({ name, value: all, unit: "ms", aim: "≤ 16.7" }));
-    else console.log(`${all.toFixed(1).padStart(6)} ms  ${name} (${layout.toFixed(1)} ms of style and layout)`);
+    else
+      console.log(
+        `${all.toFixed(1).padStart(6)} ms  ${name} (${layout.toFixed(1)} ms of style and layout; ${rate.toFixed(0)} frames a second)`,
+      );
   }
 } finally {
   await browser.close();

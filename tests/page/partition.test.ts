@@ -98,8 +98,9 @@ async function drawLine(lab: Lab, minority: readonly string[]) {
     const middle = { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
     return { x: centre.x + (middle.x - centre.x) * 1.12, y: centre.y + (middle.y - centre.y) * 1.12 };
   };
-  const from = gap(minority[0] ?? "", -1);
-  const to = gap(minority[1] ?? "", 1);
+  // The line begins between two followers. Beside the leader the pointer could pick up a message instead.
+  const from = gap(minority[1] ?? "", 1);
+  const to = gap(minority[0] ?? "", -1);
   await lab.page.mouse.move(from.x, from.y);
   await lab.page.mouse.down();
   await lab.page.mouse.move((from.x + to.x) / 2, (from.y + to.y) / 2, { steps: 4 });

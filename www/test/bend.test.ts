@@ -11,8 +11,8 @@ const along = (a: Point, via: Point, b: Point, t: number): Point => ({
 
 for (const [name, width, height] of [
   ["a desk", 920, 560],
-  ["a phone", 390, 0],
-  ["a small phone", 360, 0],
+  ["a phone", 390, 300],
+  ["a small phone", 360, 300],
 ] as const) {
   for (const servers of [3, 4, 5, 7]) {
     test(`a partition's line crosses no server's timer on ${name} with ${servers} servers`, () => {

@@ -34,7 +34,7 @@ class Cluster {
   }
 
   get scene(): Scene {
-    return { config: this.config, frame: this.run.frame(), now: this.now, operations: this.run.operations(8) };
+    return { config: this.config, frame: this.run.frame(), now: this.now, operations: this.run.operationsWith(8, {}) };
   }
 
   play(micros: number) {

@@ -18,8 +18,8 @@ export type Tab = (typeof TABS)[number]["id"];
 export const CONTROLS = {
   step: "one step forward, one step back",
   speed: "how fast time passes",
-  crash: "crashes the leader, and restarts a crashed server",
-  break: "the menu of all that can go wrong",
+  crash: "buttons below the picture that crash the leader, restart a crashed server and heal the network",
+  break: "the same, with the menu of all faults that apply to the run",
   checks: "how many properties hold",
   timeline: "the run over time, to go back in",
   editor: "the code of a protocol",

@@ -114,7 +114,7 @@ function runActions(workspace: Workspace): Entry[] {
     ...scenes.offered.map(
       (scene): Entry => ({
         group: "Views",
-        title: PICTURES[scene].name,
+        title: scenes.nameOf(scene),
         about: PICTURES[scene].title,
         note: scene === scenes.shown ? "Shown" : "",
         run: () => scenes.choose(scene),

@@ -81,6 +81,12 @@ export class Scenes extends Controller {
     return this.#downloads.get(scene) === "failed" ? "ring" : scene;
   }
 
+  /** The nodes of a job or of shards stand in no ring. */
+  nameOf(scene: Scene): string {
+    const { system } = this.workspace;
+    return scene === "ring" && (system === "mapreduce" || system === "shards") ? "Cluster" : PICTURES[scene].name;
+  }
+
   /** Shows a view. In the laboratory that changes the address. */
   choose(scene: Scene): void {
     if (this.workspace.place) send(this.workspace, "sb-go", this.#addressOf(scene));
@@ -107,10 +113,10 @@ export class Scenes extends Controller {
     return html`<nav class="scenes" aria-label="Views">${this.offered.map(
       (scene) =>
         html`<a href=${this.#addressOf(scene)} aria-current=${scene === shown ? "true" : nothing}
-          title="${PICTURES[scene].title} (d)">${PICTURES[scene].name}</a>`,
+          title="${PICTURES[scene].title} (d)">${this.nameOf(scene)}</a>`,
     )}</nav>
       <select class="scene-choice" aria-label="View" title="How the run is pictured" @change=${(event: Event) => this.choose(textOf(event) as Scene)}>${this.offered.map(
-        (scene) => html`<option value=${scene} .selected=${scene === shown}>${PICTURES[scene].name}</option>`,
+        (scene) => html`<option value=${scene} .selected=${scene === shown}>${this.nameOf(scene)}</option>`,
       )}</select>`;
   }
 

@@ -29,3 +29,10 @@ test("the search needs every word, in any order, and puts titles first", () => {
   expect(search(catalogue, "two phase").map(({ name }) => name)).toContain("two-phase-commit/blocked");
   expect(search(catalogue, "snapshot zebra")).toEqual([]);
 });
+
+test("a search result says what kind of thing it is, and describes it in more than a few words", () => {
+  const found = search(catalogue, "snapshot");
+  const kinds = new Set(found.map(({ label }) => label.split(" · ")[0]));
+  expect([...kinds].sort()).toEqual(["Challenge", "Lesson", "Real bug", "Story", "Tutorial"]);
+  expect(found.filter(({ about }) => about.length < 30)).toEqual([]);
+});

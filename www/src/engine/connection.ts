@@ -221,7 +221,8 @@ export class Connection {
 
   /** Applies actions at the moment shown. A notice shows an error, or why the open task does not allow them. */
   act(...actions: Action[]): Promise<void> {
-    return this.#stories.allows(actions) ? this.enact(...actions) : Promise.resolve();
+    const fitted = this.#stories.fit(actions);
+    return this.#stories.allows(fitted) ? this.enact(...fitted) : Promise.resolve();
   }
 
   readonly enact = (...actions: Action[]) => this.#acting().enact(actions, () => this.acted(actions));

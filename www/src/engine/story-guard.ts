@@ -1,10 +1,17 @@
 // How an open story restricts the user: where playing stops, and which actions its task allows.
 
-import type { Action } from "splitbrain";
+import type { Action, Frame } from "splitbrain";
 import type { View } from "../model/view.js";
 import type { Notices } from "./notices.js";
 import type { Player } from "./player.js";
 import type { ViewStore } from "./view-store.js";
+
+interface TaskRules {
+  /** Returns the actions that a control's actions stand for within the task. */
+  fit(actions: readonly Action[], frame: Frame): Action[];
+  /** Returns the reason against some actions, or null. */
+  refusal(actions: readonly Action[]): string | null;
+}
 
 /** What this layer needs of a story. */
 interface StoryRules {
@@ -16,8 +23,8 @@ interface StoryRules {
   asked(view: View): object | null;
   /** Submits the picked choice and plays to the next text. Returns false if none follows or the user has changed the run. */
   goOn(): boolean;
-  /** Returns null unless a task is open. `refusal` returns the reason against some actions, or null. */
-  allowed(view: View): { refusal(actions: readonly Action[]): string | null } | null;
+  /** Returns null unless a task is open. */
+  allowed(view: View): TaskRules | null;
 }
 
 /** The application names its class of stories here by declaration merging, so that this layer need not import it. */
@@ -46,6 +53,12 @@ export class StoryGuard {
     else if (hasOpenQuestion && story?.picked === null)
       this.notices.say("Choose an answer first, or skip the question.");
     else if (!story?.goOn()) this.player.play();
+  }
+
+  /** Returns the actions in the form that the story's task, if there is one, knows and counts. */
+  fit(actions: readonly Action[]): readonly Action[] {
+    const { view } = this.store;
+    return (view && this.story?.allowed(view)?.fit(actions, view.frame)) ?? actions;
   }
 
   /** Returns true if the story's task, if there is one, allows these actions. Otherwise shows a notice with the reason. */

@@ -43,6 +43,12 @@ export const startLoad = (node: Node, { every, keys, hot, writes, cas, deletes, 
   value: JSON.stringify({ every, keys, writes, hot, cas, deletes, locks }),
 });
 
+/** Returns an action of `startLoad` as the action `load`, whose keys are k0, k1 and so on. Returns any other action unchanged. */
+export function withPlainLoad(action: Action): Action {
+  if (action.do !== "request" || action.what !== "load") return action;
+  return { do: "load", client: action.node, ...(JSON.parse(action.value) as Mix) };
+}
+
 export const renewed = (clients: readonly Node[], mix: Mix): Action[] =>
   clients.filter((node) => node.loaded).map((node) => startLoad(node, mix));
 

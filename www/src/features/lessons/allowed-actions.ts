@@ -1,9 +1,10 @@
 // The actions that a task allows: what they are called, what the visitor clicks for them, and how many are left.
 
 import { count, inWords, list } from "@splitbrain/shared/format.js";
-import type { Action } from "splitbrain";
+import type { Action, Frame } from "splitbrain";
 import type { Goal } from "splitbrain/extras";
 import { wordOf } from "../../model/action-buttons.js";
+import { withPlainLoad } from "../../model/load.js";
 
 /** What an action is done to, or with which part of the page. */
 export type ActionTarget =
@@ -15,6 +16,7 @@ export type ActionTarget =
   | "partition"
   | "members"
   | "kv"
+  | "load"
   | "rules"
   | "mapreduce";
 
@@ -84,9 +86,8 @@ const ACTIONS: ReadonlyMap<string, Kind> = new Map([
     "put-at": "put a key at a version",
     lock: "take a lock",
     unlock: "release a lock",
-    load: "start a steady load",
-    quiet: "end a steady load",
   }),
+  ...actionsAt("load", { load: "start a steady load", quiet: "end a steady load" }),
   ...actionsAt("rules", { rule: "switch a rule" }),
   ...actionsAt("mapreduce", { speed: "change the speed of a worker", submit: "submit a job" }),
 ]);
@@ -138,6 +139,20 @@ export class Allowed {
   /** Returns true if the task allows these kinds of action, even if their number is used up. */
   has(actions: readonly Action[]): boolean {
     return actions.every((action) => this.most(wordOf(action)) > 0);
+  }
+
+  /**
+   * Returns what a control of the page does within the task. A control may send more than the user asks for: Heal also resets the quality of
+   * the links, and a partition heals first. Such an addition stays only if it is free, so that one click counts as one action.
+   */
+  fit(actions: readonly Action[], { protocol }: Pick<Frame, "protocol">): Action[] {
+    const isAddition = (action: Action, next?: Action) =>
+      (action.do === "quality" && next?.do === "heal" && this.some("heal")) ||
+      (action.do === "heal" && next?.do === "partition");
+    const isFree = (action: Action) => this.most(wordOf(action)) === Number.POSITIVE_INFINITY;
+    const wanted = actions.filter((action, i) => isFree(action) || !isAddition(action, actions[i + 1]));
+    // The page's own load writes to x and y, which tasks are about. In a user's protocol, `load` is a request like any other.
+    return protocol ? wanted : wanted.map(withPlainLoad);
   }
 
   /** Returns a sentence that says why the task forbids these actions, or that too few are left; null if they are allowed. */

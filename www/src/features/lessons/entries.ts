@@ -62,9 +62,14 @@ const HEADINGS = new Map([
 
 const folderOf = ({ name }: Listed) => name.slice(0, name.indexOf("/"));
 
-const firstSentence = (text: string) => text.split(/(?<=\.) /)[0] ?? "";
+/** A shorter description, such as “S1 has two entries.”, says too little about its story. */
+const MIN_ABOUT_LENGTH = 60;
 
-function entryOf(story: Listed, label = story.paper, about = firstSentence(story.claim)): Entry {
+/** Returns as few of the first sentences as make a description. */
+const opening = (text: string) =>
+  text.split(/(?<=\.) /).reduce((about, next) => (about.length < MIN_ABOUT_LENGTH ? `${about} ${next}` : about));
+
+function entryOf(story: Listed, label = story.paper, about = opening(story.claim)): Entry {
   const { name, title, text } = story;
   return { name, address: addressOf(story), title, label, about, minutes: minutes(story), text: `${name} ${text}` };
 }
@@ -110,13 +115,21 @@ export const lessonsIn = ({ systems }: Catalogue): Entry[] => systems.flatMap(({
 
 const normalize = (text: string) => text.toLowerCase().replaceAll(/[-‑–\s]+/g, " ");
 
+/** Search results come from all sections, so the label of each begins with its kind. */
+const asKind = (kind: string, entries: readonly Entry[]): Entry[] =>
+  entries.map((entry) => ({ ...entry, label: entry.label ? `${kind} · ${entry.label}` : kind }));
+
 /** Returns the entries that contain every word of the query. Those with all words in their title come first. */
 export function search(catalogue: Catalogue, query: string): Entry[] {
   const { challenges, tutorials, museum, stories } = catalogue;
   const words = normalize(query).trim().split(" ");
   const hasAll = (text: string) => words.every((word) => normalize(text).includes(word));
-  const found = [...lessonsIn(catalogue), ...challenges, ...tutorials, ...museum, ...entriesIn(stories)].filter(
-    ({ title, label, about, text }) => hasAll(`${title} ${label} ${about} ${text}`),
-  );
+  const found = [
+    ...asKind("Lesson", lessonsIn(catalogue)),
+    ...asKind("Challenge", challenges),
+    ...tutorials,
+    ...asKind("Real bug", museum),
+    ...asKind("Story", entriesIn(stories)),
+  ].filter(({ title, label, about, text }) => hasAll(`${title} ${label} ${about} ${text}`));
   return found.sort((a, b) => Number(hasAll(b.title)) - Number(hasAll(a.title)));
 }

@@ -4,6 +4,7 @@ import { count, list, span } from "@splitbrain/shared/format.js";
 import { css, html, nothing, type TemplateResult } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { Judged, Goal as Task } from "splitbrain/extras";
+import { loaded, mixOf } from "../../model/load.js";
 import { send } from "../../ui/dom/dom.js";
 import { Connected } from "../../ui/panel.js";
 import { type ActionTarget, kindOf } from "./allowed-actions.js";
@@ -161,6 +162,10 @@ export class Goal extends Connected {
         return link("Choose the sides of the partition (p)", () => send(this, "sb-partition", null));
       case "members":
         return link("Choose who votes (m)", () => send(this, "sb-members", null));
+      case "load":
+        return what === "load"
+          ? link("One more client sends random operations", () => this.#changeLoad(1))
+          : link("One client stops its random operations", () => this.#changeLoad(-1));
       case "kv":
       case "rules":
       case "mapreduce":
@@ -168,6 +173,17 @@ export class Goal extends Connected {
       default:
         return name;
     }
+  }
+
+  /** Changes the number of clients under load by one, which is one action. */
+  #changeLoad(by: 1 | -1) {
+    const { connection } = this;
+    const frame = connection.view?.frame;
+    const clients = frame?.nodes.filter(({ kind }) => kind === (frame.shards ? "user" : "client")) ?? [];
+    const busy = clients.filter((node) => node.loaded).length;
+    const actions = loaded(clients, Math.max(0, busy + by), mixOf(clients));
+    if (actions.length > 0) void connection.act(...actions);
+    else connection.say(by > 0 ? "Every running client is under load already." : "No client is under load.");
   }
 
   /** Draws the card of a solved task. It compares `spent`, the number of actions used, with the number in our solution. */

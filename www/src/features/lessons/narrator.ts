@@ -105,14 +105,22 @@ export class Narrator extends Panel {
     const card = this.#card;
     if (!story || !card) return nothing;
     if (story.isQuiz) return html`<div role="region" aria-label="Quiz">${this.#content(story, card)}</div>`;
-    const beat = story.sceneAt(this.view) + 1;
     return html`<div role="region" aria-label=${this.#isEmbedded ? `Story: ${story.title}` : "Story"}>
       ${this.#isEmbedded ? nothing : this.#header(story)}
       <h2>${story.title}</h2>
-      <progress max=${story.scenes.length} .value=${beat} aria-label="Beat" title="Beat ${beat} of ${story.scenes.length}"></progress>
+      ${this.#progressBar(story, card)}
       <div class="words" aria-live="polite">${"paragraphs" in card ? card.paragraphs.map((one) => html`<p>${one}</p>`) : nothing}</div>
       ${this.#content(story, card)} ${isEnd(card) ? this.#ending(story) : nothing}
     </div>`;
+  }
+
+  /** A task is one more part of the bar, after the beats. */
+  #progressBar(story: OpenStory, card: Card) {
+    const beat = story.sceneAt(this.view) + 1;
+    const { length } = story.scenes;
+    const isTaskDone = card.shows === "task" && card.isEnd;
+    return html`<progress max=${length + (story.goal ? 1 : 0)} .value=${beat + (isTaskDone ? 1 : 0)} aria-label="Beat"
+      title="Beat ${beat} of ${length}${story.goal ? ", and a task" : ""}"></progress>`;
   }
 
   #content(story: OpenStory, card: Card) {

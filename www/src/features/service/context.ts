@@ -26,6 +26,8 @@ export interface Context {
   select(node: NodeId): void;
   follow(operation: OperationRef): void;
   act(action: Action): void;
+  /** Returns false if a lesson's task forbids this kind of action. */
+  allows(action: Action): boolean;
   openStore(server: NodeId): void;
 }
 

@@ -3,7 +3,7 @@
 import { bytes } from "@splitbrain/shared/format.js";
 import { html, nothing, type TemplateResult } from "lit";
 import { keyed } from "lit/directives/keyed.js";
-import type { LogRow, Node, StateMachine } from "splitbrain";
+import type { Action, LogRow, Node, StateMachine } from "splitbrain";
 import { nameIn } from "../../model/view.js";
 import { type Context, classes, isSelected, named } from "./context.js";
 
@@ -13,7 +13,8 @@ export function drawSnapshot(context: Context, node: Node, row: LogRow, machine?
   const snapshot = machine?.snapshot;
   const source = snapshot && snapshot.from !== null ? nameIn(context.view.frame, snapshot.from) : null;
   const isOffered = node.asks?.some(({ name }) => name === "snapshot") ?? false;
-  const canTake = isOffered && node.status === "up" && row.lastApplied > base;
+  const take: Action = { do: "ask", node: node.id, what: "snapshot" };
+  const canTake = isOffered && context.allows(take) && node.status === "up" && row.lastApplied > base;
   const receiving = node.server?.receiving ?? null;
 
   const installed = source ? `installed from ${source}` : "";
@@ -44,7 +45,7 @@ export function drawSnapshot(context: Context, node: Node, row: LogRow, machine?
   // Only one row makes the offer at all times. The others do under the pointer and with the focus.
   const isProminent = context.selected ? isSelected(context, node.id) : context.view.frame.leader === node.id;
   return html`<div class=${classes("snapshot", isProminent && "prominent")} role="button" tabindex="-1" title=${label} aria-disabled=${!canTake}
-    @click=${() => canTake && context.act({ do: "ask", node: node.id, what: "snapshot" })}>
+    @click=${() => canTake && context.act(take)}>
     ${named(label, html`${base > 0 ? block : none}${density === "card" ? caption : nothing}`)}
   </div>`;
 }

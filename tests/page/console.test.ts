@@ -159,9 +159,12 @@ test("a demonstration repeats without its rule, warns of that, and never undoes 
   await error.waitFor();
   await lab.button("A lost reply and a retry").click();
   await error.waitFor({ state: "hidden" });
+  await card.getByText("skipped the duplicate").waitFor();
+  await lab.stage.getByText("sent 2 times", { exact: true }).waitFor();
   await lab.button("Try it without “Detect duplicates”").click();
   await card.getByText("took effect twice: a get returns “abb”").waitFor();
   await lab.stage.getByText("applied twice", { exact: true }).first().waitFor();
+  await lab.transcript.locator("[aria-current=true]").getByText("append x b").waitFor();
   await lab.rests();
 
   const crashedAt = await lab.now();
@@ -172,9 +175,17 @@ test("a demonstration repeats without its rule, warns of that, and never undoes 
     (now) => now > crashedAt + 100_000,
     "the run plays on",
   );
+  const leftovers = page.getByText("The network is still cut.");
+  await leftovers.waitFor();
+  await lab.button("Repair").click();
+  await leftovers.waitFor({ state: "hidden" });
   expect((await lab.servers()).filter(({ role }) => role === "crashed")).toHaveLength(1);
 
   const warning = page.getByText("“Detect duplicates” is off. A property was violated earlier.");
+  await warning.waitFor();
+  await lab.button("A read from a deposed leader").click();
+  await card.getByText("this is a new one with all rules on").waitFor();
+  await lab.button("Go back").click();
   await warning.waitFor();
   await lab.button("Start a clean run").click();
   await warning.waitFor({ state: "hidden" });

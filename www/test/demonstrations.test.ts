@@ -194,6 +194,16 @@ test.each([
   }
 });
 
+test("the lost reply appends to x, unless x has another value", () => {
+  const cluster = new Cluster({});
+  const first = cluster.stage(lostReply);
+  expect(newest(first.scene).text).toBe("append x a");
+  cluster.finish(first.staging);
+  cluster.act({ do: "put", client: newest(first.scene).client, key: "x", value: "1" });
+  cluster.play(2_000_000);
+  expect(newest(cluster.stage(lostReply).scene).text).toBe("append y a");
+});
+
 test("a cluster that is too small is refused with the reason", () => {
   expect(() => new Cluster({ servers: 2 }).stage(snapshot)).toThrow("it needs 3 servers");
   expect(() => new Cluster({ clients: 1 }).stage(deposedLeader)).toThrow("it needs 2 clients");

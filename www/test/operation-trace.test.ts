@@ -77,7 +77,14 @@ test("many attempts that came to nothing are one stop", () => {
     ["redirected", 1],
   ]).flat();
   expect(told(["sent", 0], ["timed-out", 0], ...attempts, ["sent", 2], ["read", 2], ["returned", 3])).toBe(
-    "sent to S1 → no reply from S1 → 20 more attempts → sent again, to S3 → read at S3, without an entry → ok",
+    "sent to S1 → no reply from S1 → 20 redirects → sent again, to S3 → read at S3, without an entry → ok",
+  );
+  const silent: Event[] = [
+    ["sent", 0],
+    ["timed-out", 0],
+  ];
+  expect(told(...silent, ...silent, ...attempts, ...silent, ["sent", 2])).toBe(
+    "sent to S1 → no reply from S1 → 2 more tries → sent again, to S3",
   );
 });
 

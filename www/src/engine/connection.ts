@@ -192,6 +192,7 @@ export class Connection {
   readonly start = (changes?: Partial<Config>) => this.#loader.start(changes);
   readonly defaults = () => this.#loader.defaults();
   readonly open = (config: Config) => this.#loader.open(config);
+  readonly openAside = (config: Config) => this.#loader.openAside(config);
   readonly openScript = (json: string, how?: "run" | "refuse" | null) => this.#loader.openScript(json, how);
   readonly openFound = (json: string, how?: "run" | null) => this.#loader.openFound(json, how);
   readonly openProtocol = (json: string, to: { at: Micros; step?: number }) => this.#loader.openProtocol(json, to);

@@ -59,11 +59,13 @@ export class RunLoader {
     return this.queue.exclusive("opening a new run", () => this.#openNew(config));
   }
 
-  /**
-   * Opens a new run with this configuration, closes any story, and plays. If the servers run the visitor's own Raft, the visitor can go
-   * back to the previous run.
-   */
-  async #openNew(config: Config): Promise<void> {
+  /** Opens a new run that the visitor did not ask for, so they can go back to the previous one. */
+  openAside(config: Config): Promise<void> {
+    return this.queue.exclusive("opening a new run", () => this.#openNew(config, true));
+  }
+
+  /** Opens a new run with this configuration, closes any story, and plays. */
+  async #openNew(config: Config, keepsPrevious = Boolean(config.program)): Promise<void> {
     const previous = this.#savedOwnRun();
     const consent = config.protocol ? "run" : null;
     this.queue.engine.interprets ||= consent !== null;
@@ -72,7 +74,7 @@ export class RunLoader {
       consent,
     );
     // An ordinary new run discards the previous one. A run of the visitor's own Raft keeps it, so that they can go back.
-    if (config.program) this.#rememberReplaced(previous);
+    if (keepsPrevious) this.#rememberReplaced(previous);
     this.isOwnRun = true;
     this.stories.story = null;
     this.player.play();

@@ -1,6 +1,6 @@
 // The trace of a client's operation: the stops on its path, and the nodes and log entries that are highlighted with it.
 
-import { cut } from "@splitbrain/shared/format.js";
+import { count, cut } from "@splitbrain/shared/format.js";
 import type { Logged, NodeId, PathEvent, Way } from "splitbrain";
 
 export interface Highlight {
@@ -21,6 +21,11 @@ const FRUITLESS: readonly PathEvent["kind"][] = ["sent", "request-lost", "redire
 /** A row of more fruitless attempts than this is told as one stop. */
 const MAX_TOLD_ATTEMPTS = 2;
 
+const timeOuts = (path: readonly PathEvent[]): number => path.filter(({ kind }) => kind === "timed-out").length;
+
+/** Returns how often a client has tried an operation. Being redirected to the leader is no failure, so it is no further try. */
+export const triesOf = (way: Way): number => 1 + timeOuts(way.path);
+
 /** Returns the stops of an operation's path, oldest first. It leaves out what the next stop implies. `name` gives a node's name. */
 export function stopsOf(way: Way, name: (node: NodeId) => string): Stop[] {
   const { path } = way;
@@ -30,8 +35,11 @@ export function stopsOf(way: Way, name: (node: NodeId) => string): Stop[] {
     const { at, step } = event;
     const attempts = stops.length > 0 && event.kind === "sent" ? fruitlessAttempts(path, i) : [];
     if (attempts.length > MAX_TOLD_ATTEMPTS) {
-      stops.push({ at, step, text: `${attempts.length} more attempts`, kind: "fault" });
-      i = (attempts.at(-1) as number) - 1;
+      const end = attempts.at(-1) as number;
+      const tries = timeOuts(path.slice(i, end));
+      const text = tries > 0 ? `${tries} more ${tries === 1 ? "try" : "tries"}` : count(attempts.length, "redirect");
+      stops.push({ at, step, text, kind: "fault" });
+      i = end - 1;
     } else if (!isImplied(path, i))
       stops.push({ at, step, ...inWords(way, event, stops.length === 0, name(event.node)) });
   }

@@ -103,7 +103,7 @@ export class KeyValue extends Panel {
     const isFreePlay = !isStory && !config.program && config.host !== "tester";
     const act = (...actions: Action[]) => void connection.act(...actions);
     const snapshots = snapshotNow(frame);
-    return html`<div class="tools ${isStaging ? "staging" : ""} ${isStory ? "story" : ""}">
+    return html`<div class="tools ${isStaging || runner.leftovers ? "staging" : ""} ${isStory ? "story" : ""}">
       ${
         clients.length > 0
           ? html`<sb-console .connection=${connection} .view=${view} .clients=${clients} .followed=${this.followed} .isStaging=${isStaging}></sb-console>`
@@ -112,7 +112,7 @@ export class KeyValue extends Panel {
       ${
         isFreePlay
           ? html`<sb-show-me .connection=${connection} .view=${view} .runner=${runner} .staging=${runner.staging}
-              .conclusion=${runner.staging?.conclusion ?? null} .failure=${runner.failure}></sb-show-me>`
+              .conclusion=${runner.staging?.conclusion ?? null} .failure=${runner.failure} .leftovers=${runner.leftovers}></sb-show-me>`
           : nothing
       }
       ${isFreePlay && !frame.shards ? drawWhatIf(view, act) : nothing}

@@ -5,6 +5,7 @@ import { customElement, property } from "lit/decorators.js";
 import { send } from "../../ui/dom/dom.js";
 import { Panel } from "../../ui/panel.js";
 import { deposedLeader } from "./demonstrations/deposed-leader.js";
+import { type Leftovers, remaining } from "./demonstrations/leftovers.js";
 import { lostReply } from "./demonstrations/lost-reply.js";
 import type { Runner } from "./demonstrations/runner.js";
 import { shardMove } from "./demonstrations/shard-move.js";
@@ -91,6 +92,14 @@ export class ShowMe extends Panel {
         margin: 0;
         padding: 0;
       }
+      .ended {
+        margin-bottom: 8px;
+        border-color: var(--hold);
+      }
+      .ended p {
+        margin: 0;
+        line-height: 1.35;
+      }
       .failure {
         margin: 6px 0 0;
         font-size: 12.5px;
@@ -125,26 +134,35 @@ export class ShowMe extends Panel {
   @property({ attribute: false }) staging: Staging | null = null;
   @property({ attribute: false }) conclusion: string | null = null;
   @property({ attribute: false }) failure = "";
+  @property({ attribute: false }) leftovers: Leftovers | null = null;
   /** The demonstration whose button gets the focus back. */
   #last: Demonstration | null = null;
   #hadFocus = false;
+  /** Whether the page follows an operation because a conclusion cites it. */
+  #isCiting = false;
 
   protected override willUpdate() {
     this.#hadFocus = this.matches(":focus-within");
   }
 
   protected override updated(changed: PropertyValues) {
+    const cited = this.conclusion ? (this.staging?.cited ?? null) : null;
+    if (this.#isCiting !== (cited !== null)) {
+      this.#isCiting = cited !== null;
+      // The picture keeps the entries of the followed operation in view.
+      send(this, "sb-follow", cited);
+    }
     if (!this.#last || !(changed.has("staging") || changed.has("conclusion"))) return;
     // The button that was pressed has disappeared, so another one takes the focus.
     if (this.#hadFocus)
       this.renderRoot.querySelector<HTMLElement>(".card button, .last")?.focus({ preventScroll: true });
-    if (this.staging) this.scrollIntoView({ block: "nearest" });
+    if (this.staging || this.leftovers) this.scrollIntoView({ block: "nearest" });
   }
 
   override render() {
     const offered = this.view.frame.shards ? [shardMove] : [lostReply, deposedLeader, snapshot];
     if (this.staging) return this.#card(this.staging);
-    return html`<h2 id="title">Show me</h2>
+    return html`${this.leftovers ? this.#endedCard(this.leftovers) : nothing}<h2 id="title">Show me</h2>
       <div class="choices" role="group" aria-labelledby="title">${offered.map(
         (one) =>
           html`<button class=${one === this.#last ? "last" : ""} @click=${() => this.#start(one)}>${one.title}</button>`,
@@ -152,7 +170,25 @@ export class ShowMe extends Panel {
       ${this.failure ? html`<p class="failure hold" role="alert">${this.failure}</p>` : nothing}`;
   }
 
-  #card({ demonstration, doneAt, wasViolated }: Staging) {
+  #endedCard(leftovers: Leftovers) {
+    const faults = remaining(leftovers, this.view.frame).map(({ text }) => text);
+    return html`<div class="card ended">
+      <header class="small">
+        <h3>The demonstration has ended</h3>
+        <button class="primary" title="End the faults of the demonstration, and play on" @click=${() => void this.runner.healLeftovers()}>Repair</button>
+      </header>
+      <p role="status">Your action ended “${leftovers.title}”. <span class="hold">${faults.join(" ")}</span></p>
+    </div>`;
+  }
+
+  #cleanRunNote() {
+    const { runner, view } = this;
+    if (!runner.cleanRun) return nothing;
+    return html`<p class="warning">The last run had a violation, so this is a new one${view.rules.every(({ on }) => on) ? " with all rules on" : ""}.
+      ${runner.cleanRun.canGoBack ? html`<button class="link" title="Go on with the last run" @click=${() => void runner.goBack()}>Go back</button>` : nothing}</p>`;
+  }
+
+  #card({ demonstration, doneAt }: Staging) {
     const { conclusion, runner, view } = this;
     const rule = view.rules.find(({ name, on }) => on && name === demonstration.rule?.(view.config));
     const done = doneAt.filter((at) => at <= this.view.now).length;
@@ -176,7 +212,8 @@ export class ShowMe extends Panel {
               @click=${() => void runner.repeatWithout(rule.name)}>Try it without “${rulesOf(view.config)[rule.name]}”</button></div>`
           : nothing
       }
-      ${drawWarning(view, wasViolated, "Repeat in a clean run", () => void runner.startClean())}
+      ${this.#cleanRunNote()}
+      ${drawWarning(view, false, "Repeat in a clean run", () => void runner.startClean())}
     </div>`;
   }
 
@@ -184,6 +221,6 @@ export class ShowMe extends Panel {
     this.#last = demonstration;
     // With no operation chosen, the page follows the newest one, and that is the demonstration's.
     send(this, "sb-follow", null);
-    this.runner.start(demonstration);
+    void this.runner.start(demonstration);
   }
 }

@@ -3,6 +3,7 @@
 import { cut } from "@splitbrain/shared/format.js";
 import type { Frame, NodeId, Way } from "splitbrain";
 import { stateOf } from "../../model/network.js";
+import { triesOf } from "../../model/operation-trace.js";
 import { nameIn, nodeOf, type View } from "../../model/view.js";
 
 /** Returns the operations that the user asked for, oldest first. Of a steady load, only the `followed` one is listed. */
@@ -13,8 +14,7 @@ export const listed = (operations: readonly Way[], followed: Way | undefined): W
 export function answerTo(way: Way, { frame, config }: Pick<View, "frame" | "config">): string {
   if (way.returned) {
     const hasVersions = config.service === "versions";
-    // Being redirected to the leader is no failure, so it is no further try.
-    const tries = 1 + way.path.filter(({ kind }) => kind === "timed-out").length;
+    const tries = triesOf(way);
     const { kind, reply: text } = way.returned;
     // The quotes tell the value “nothing” from a missing key. A value with a version has that after it.
     const reply = kind === "value" && !hasVersions ? `"${cut(text, 80)}"` : cut(text, 80);

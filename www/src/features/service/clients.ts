@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from "lit";
 import type { Node } from "splitbrain";
+import { triesOf } from "../../model/operation-trace.js";
 import type { ClientCard } from "../../model/service/client-cards.js";
 import { nodeOf } from "../../model/view.js";
 import { type Context, classes, isSelected, named } from "./context.js";
@@ -25,11 +26,11 @@ export function drawClients(context: Context, showOthers: () => void): TemplateR
 }
 
 function drawClient(context: Context, node: Node, { isWide, width }: ClientCard) {
-  const { operation, state, isWaiting, number } = activityOf(context, node);
+  const { operation, state, isWaiting, number, tries } = activityOf(context, node);
   const { followed } = context;
   const isLit = followed?.client === node.id && followed.number === number;
   const label = [node.name, "client", operation, state].filter(Boolean).join(", ");
-  const isTroubled = node.status !== "up" || (node.client?.pending?.attempt ?? 0) > 1;
+  const isTroubled = node.status !== "up" || tries > 1;
   const looks = classes("client", !isWide && "brief", isLit && "lit", isWaiting && "waiting", node.status);
   const shortState = isWaiting && width < ROOM_FOR_ATTEMPTS ? "→ …" : state;
   const stateLooks = classes("state", isTroubled && "hold", !!operation && !isWaiting && "answer");
@@ -42,17 +43,22 @@ function drawClient(context: Context, node: Node, { isWide, width }: ClientCard)
 
 /** Returns a client's pending or last operation with its number, and what has become of it. */
 function activityOf({ view }: Context, { id, client, status }: Node) {
-  const idle = { operation: "", isWaiting: false, number: null };
+  const idle = { operation: "", isWaiting: false, number: null, tries: 0 };
   if (!client || status !== "up") return { ...idle, state: status === "down" ? "crashed" : "paused" };
   const { pending, queued, locks, load, life } = client;
+  const wayOf = (number: number) =>
+    view.operations.find((way) => way.client === id && way.life === life && way.number === number);
   if (pending) {
-    const sent = pending.attempt === 1 ? "sent once" : `sent ${pending.attempt} times`;
+    // `pending.attempt` also counts redirects. The view may lack an old operation of the steady traffic.
+    const way = wayOf(pending.number);
+    const tries = way ? triesOf(way) : 0;
+    const sent = ["waiting", "sent once"][tries] ?? `sent ${tries} times`;
     const state = `${sent}${queued > 0 ? ` (+${queued})` : ""}`;
-    return { operation: pending.text, state, isWaiting: true, number: pending.number };
+    return { operation: pending.text, state, isWaiting: true, number: pending.number, tries };
   }
   const lock = locks.find(({ held }) => held) ?? locks[0];
   if (lock) return { ...idle, state: `${lock.held ? "has" : "awaits"} lock ${lock.key}` };
-  const last = view.operations.find((way) => way.client === id && way.life === life && way.number === client.next - 1);
+  const last = wayOf(client.next - 1);
   if (!last?.returned) return { ...idle, state: load ? "steady load" : "idle" };
   return { ...idle, operation: last.text, state: `→ ${last.returned.reply || "(empty)"}`, number: last.number };
 }

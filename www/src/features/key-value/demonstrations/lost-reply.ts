@@ -4,7 +4,8 @@ import type { PathEvent } from "splitbrain";
 import { calm, complete, elect, put, stored, verdict } from "./cluster.js";
 import { CannotStage, type Demonstration } from "./staging.js";
 
-const KEY = "bag";
+/** The later ones are for runs in which the user or the steady traffic has written the earlier ones. */
+const KEYS = ["x", "y", "z", "s", "t"];
 const LETTERS = "abcdefghijklmnopqrstuvwxyz";
 
 export const lostReply: Demonstration = {
@@ -21,12 +22,10 @@ export const lostReply: Demonstration = {
     const { clients, followers } = yield* calm(staging);
     const [client] = clients;
     const hasVersions = staging.scene.config.service === "versions";
-    const value = LETTERS.charAt(stored(staging, KEY).value.length % LETTERS.length);
+    const key = KEYS.find((one) => LETTERS.startsWith(stored(staging, one).value)) ?? "q";
+    const value = LETTERS.charAt(stored(staging, key).value.length % LETTERS.length);
     yield { drop: { client, isolate: true } };
-    const write = yield* staging.send(
-      client,
-      hasVersions ? put(staging, KEY, value) : { do: "append", key: KEY, value },
-    );
+    const write = yield* staging.send(client, hasVersions ? put(staging, key, value) : { do: "append", key, value });
     /** Finds the first event of these kinds after a step. */
     const after = (step: number, ...kinds: PathEvent["kind"][]) => {
       const event = write().path.find((one) => one.step > step && kinds.includes(one.kind));
@@ -58,7 +57,8 @@ export const lostReply: Demonstration = {
       return `${server} found the retry in its table of last requests and repeated the answer, so the write took effect once.`;
     if (second.kind === "skipped") return `${twice}, but took effect once: ${server} skipped the duplicate.`;
     if (second.kind === "refused") return `${twice}, but took effect once: ${server} refused the outdated version.`;
-    const { reply } = yield* complete(staging, client, { do: "get", key: KEY });
+    staging.cited = { client, life: write().life, number: write().number };
+    const { reply } = yield* complete(staging, client, { do: "get", key });
     return `${twice}, and took effect twice: a get returns “${reply}”${verdict(staging)}`;
   },
 };

@@ -4,7 +4,8 @@ import type { Action, Micros } from "splitbrain";
 import type { Connection } from "../../../engine/connection.js";
 import type { View } from "../../../model/view.js";
 import { repairs, switchOff } from "./cluster.js";
-import { CannotStage, type Demonstration, Staging } from "./staging.js";
+import { type Leftovers, leftoversOf, remaining } from "./leftovers.js";
+import { CannotStage, type Demonstration, isViolated, Staging } from "./staging.js";
 
 /** An animation frame counts as at most this much real time, so that a pause does not make the run jump. */
 const MAX_FRAME_MS = 200;
@@ -14,6 +15,11 @@ export class Runner {
   staging: Staging | null = null;
   /** Why the last demonstration stopped early; empty if it did not. */
   failure = "";
+  /** Set if the demonstration has opened a new run, because the last one had a violation. `canGoBack`: the page has kept that one. */
+  cleanRun: { readonly canGoBack: boolean } | null = null;
+  /** The faults of a demonstration that the user has interrupted, as long as one of them remains. */
+  leftovers: Leftovers | null = null;
+  #isOpening = false;
   #opened = 0;
   /** The branch of the demonstration; null while its own action may be starting one. */
   #branch: number | null = null;
@@ -28,12 +34,45 @@ export class Runner {
     private readonly changed: () => void,
   ) {}
 
-  /** Plays a demonstration. The rule `without` is switched off first. */
-  start(demonstration: Demonstration, without?: string): void {
+  /** Plays a demonstration. The rule `without` is switched off first. An earlier violation would be taken for its result, so it gets a new run then. */
+  async start(demonstration: Demonstration, without?: string): Promise<void> {
+    const { connection } = this;
+    const { view } = connection;
+    if (!view || this.#isOpening) return;
+    this.cleanRun = null;
+    if (isViolated(view.frame)) {
+      const kept = connection.replacedRuns.at(-1);
+      this.#isOpening = true;
+      try {
+        await connection.openAside({ ...view.config, without: [] });
+      } finally {
+        this.#isOpening = false;
+      }
+      this.cleanRun = { canGoBack: connection.replacedRuns.at(-1) !== kept };
+    }
+    this.#stage(demonstration, without);
+  }
+
+  /** Ends the demonstration, and reopens the run that it replaced. */
+  goBack(): Promise<void> {
+    this.#release();
+    return this.connection.takeBack();
+  }
+
+  /** Ends the faults that an interrupted demonstration has left, and plays on. The user's own crashes stay. */
+  async healLeftovers(): Promise<void> {
+    const { connection, leftovers } = this;
+    if (!leftovers || !connection.view) return;
+    await this.#act(remaining(leftovers, connection.view.frame).map(({ repair }) => repair));
+    connection.play();
+  }
+
+  #stage(demonstration: Demonstration, without?: string): void {
     const { view } = this.connection;
     if (!view) return;
     this.staging = new Staging(demonstration, view, without ? (staging) => switchOff(staging, without) : undefined);
     this.failure = "";
+    this.leftovers = null;
     this.#opened = view.opened;
     this.#branch = view.frame.moment.branch;
     this.#reached = view.now;
@@ -65,7 +104,7 @@ export class Runner {
   async repeatWithout(rule: string): Promise<void> {
     const demonstration = this.staging?.demonstration;
     await this.finish();
-    if (demonstration) this.start(demonstration, rule);
+    if (demonstration) await this.start(demonstration, rule);
   }
 
   /** Opens a new run with the same settings and all rules. A demonstration that is open plays again there. */
@@ -75,13 +114,15 @@ export class Runner {
     if (!connection.view) return;
     this.#release();
     await connection.open({ ...connection.view.config, without: [] });
-    if (demonstration) this.start(demonstration);
+    if (demonstration) await this.start(demonstration);
   }
 
   /** Ends the demonstration just before an action of the user. Nothing is repaired, because the user acts on the cluster as it is shown. */
   #yieldToUser(): void {
     const { staging, connection } = this;
     if (!staging || this.#isActing) return;
+    if (staging.hasActed && connection.view)
+      this.leftovers = leftoversOf(staging.demonstration.title, connection.view.frame);
     this.#release();
     if (connection.view?.frame.dropping) void connection.dropNextReply(null);
     if (staging.restore.length > 0) void connection.act(...staging.restore);
@@ -94,6 +135,8 @@ export class Runner {
     const isOtherBranch = this.#branch !== null && frame.moment.branch !== this.#branch;
     if (this.staging && (opened !== this.#opened || isOtherBranch)) this.#release();
     if (opened !== this.#opened) this.failure = "";
+    if (this.leftovers && (opened !== this.#opened || remaining(this.leftovers, frame).length === 0))
+      this.leftovers = null;
   }
 
   #release(): void {

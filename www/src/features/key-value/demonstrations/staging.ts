@@ -1,6 +1,6 @@
 // Stages a demonstration in a running cluster. It only looks at the run and says what to do next, so the page and the tests drive it alike.
 
-import type { Action, Config, Frame, Micros, Node, NodeId, ReplyDrop, Way } from "splitbrain";
+import type { Action, Config, Frame, Micros, Node, NodeId, OperationId, ReplyDrop, Way } from "splitbrain";
 import type { Operation } from "../../../model/console-command.js";
 import { nameIn, nodeOf, type View } from "../../../model/view.js";
 
@@ -49,8 +49,8 @@ export class Staging {
   readonly restore: Action[] = [];
   /** False as long as there is nothing to repair. */
   hasActed = false;
-  /** Whether a property was violated before the demonstration began. */
-  readonly wasViolated: boolean;
+  /** The operation whose log entries the conclusion cites, if that is not the newest one. */
+  cited: OperationId | null = null;
   readonly #script: Script<string>;
   #realMs = 0;
   #actedAt: Micros = 0;
@@ -60,7 +60,6 @@ export class Staging {
     public scene: Scene,
     prelude?: (staging: Staging) => Script,
   ) {
-    this.wasViolated = isViolated(scene.frame);
     this.#script = this.#play(prelude);
   }
 

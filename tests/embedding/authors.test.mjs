@@ -208,7 +208,7 @@ test("the panel Key/value shows the stores", async () => {
   await cluster.evaluate((one) => one.do("put C1 colour red"));
   await cluster
     .locator("sb-service")
-    .getByText(/^colour ?= ?"?red/)
+    .getByText(/^colour: red/)
     .first()
     .waitFor();
   assert.deepEqual(wrong, []);

@@ -113,7 +113,7 @@ test("a rule that is off is noticed by the course's tests, and the failed run is
   await lab.show("Rules");
   await page.getByRole("searchbox", { name: "Search the rules" }).fill("majority");
   await page.getByRole("switch", { name: "Majority to win" }).press("Space");
-  await page.getByText(/Rule off: “Majority to win”/).waitFor();
+  await page.getByText(/Not the real protocol: “Majority to win” is off/).waitFor();
   expect(await page.getByRole("checkbox", { name: /without the rule “majority to win”/ }).isChecked()).toBe(true);
   await page.getByRole("button", { name: "Run 3A" }).click();
   const failed = page
@@ -129,7 +129,7 @@ test("a rule that is off is noticed by the course's tests, and the failed run is
     (n) => n > 0,
     "the run shows where it broke",
   );
-  await page.getByText(/Rule off: “Majority to win”/).waitFor();
+  await page.getByText(/Not the real protocol: “Majority to win” is off/).waitFor();
   // Beside the red rows stands why, and how to see Raft itself.
   await page.getByText("These ran without the rule “majority to win”").waitFor();
   await page.getByRole("button", { name: "Run them with all rules on" }).click();

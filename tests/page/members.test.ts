@@ -53,5 +53,5 @@ test("three servers become five and then three others, under three busy clients 
   await lab.pause();
   await lab.show("History");
   await page.getByRole("region", { name: "Verdict" }).getByText("Linearizable.").waitFor();
-  await lab.button(/\. \d\d properties hold$/).waitFor();
+  await lab.button(/^No check has failed \d\d properties hold$/).waitFor();
 });

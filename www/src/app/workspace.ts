@@ -24,7 +24,7 @@ import { drawFaults } from "./shell/faults.js";
 import { drawHeadline } from "./shell/headline.js";
 import { keyListener } from "./shell/keys.js";
 import { loadLater, panelsLoader } from "./shell/load-later.js";
-import { drawBusy, drawNotice } from "./shell/messages.js";
+import { drawAchievement, drawBusy, drawNotice } from "./shell/messages.js";
 import { Opener } from "./shell/opener.js";
 import { Panels } from "./shell/panels.js";
 import { Presenter } from "./shell/presenter.js";
@@ -211,7 +211,7 @@ export class Workspace extends LitElement {
     const workshop = this.workshop.layout;
     const theme = this.theme === "system" ? this.surroundingTheme.value : this.theme;
     const column = drawColumn(this, theme);
-    const messages = html`<div class="messages">${drawBusy(connection)}${drawNotice(connection)}</div>`;
+    const messages = html`<div class="messages">${drawBusy(connection)}${drawNotice(connection)}${drawAchievement(this, "column")}</div>`;
     // In the page of an author nothing here is a landmark.
     return html`${this.presenter.draw(theme)}
       <div

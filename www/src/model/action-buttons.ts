@@ -85,7 +85,7 @@ export function nodeButtons(frame: Frame, node: Node): ActionButton[] {
   ];
 }
 
-/** Returns the less common buttons for a node: postpone a timer, and stop or resume its disk. */
+/** Returns the less common buttons for a node: postpone a timer, and the faults of its disk. */
 export function moreNodeButtons(node: Node): ActionButton[] {
   const { id, kind, stalled, status, name } = node;
   const timers = timersOf(node).map((timer) => ({
@@ -108,6 +108,7 @@ export function moreNodeButtons(node: Node): ActionButton[] {
           title: "Writes begin but never complete",
           actions: [{ do: "stall", node: id }],
         },
+    { name: "Let its disk lie", title: "It reports a write before it is made", actions: [{ do: "lie", node: id }] },
   ];
 }
 

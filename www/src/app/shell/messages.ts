@@ -4,6 +4,7 @@ import { html, nothing } from "lit";
 import type { Connection } from "../../engine/connection.js";
 import { doneAfter } from "../../features/lessons/achievements.js";
 import { bisect } from "../../model/bisect.js";
+import type { Workspace } from "../workspace.js";
 
 export function drawNotice(connection: Connection) {
   if (!connection.notice || connection.notice.kind === "failure") return nothing;
@@ -22,13 +23,19 @@ export function drawBusy(connection: Connection) {
     <progress max="1" .value=${fraction} aria-label=${label}></progress></div>`;
 }
 
-export function drawAchievement(connection: Connection) {
+/** The width in pixels from which the time bar has a gap for an achievement. */
+const WIDTH_WITH_GAP = 1_200;
+
+/** Draws a new achievement if `where` is its place: the time bar if that has room, and else the foot of the column. */
+export function drawAchievement(workspace: Workspace, where: "bar" | "column") {
+  const { connection, place, isHome } = workspace;
   const { view, story, achievementsAfter } = connection;
-  if (!view || story) return nothing;
+  if (!view || story || !place || isHome) return nothing;
   // An achievement has only its step, and its mark has the time.
   const timeOf = (step: number) => view.marks[bisect(view.marks, (mark) => mark.step >= step)]?.at ?? view.now;
   const done = doneAfter(view.feats, achievementsAfter).filter(
     ({ managed }) => !connection.isDemonstrated(timeOf(managed.step)),
   );
-  return done.length > 0 ? html`<sb-feat .connection=${connection} .view=${view} .done=${done}></sb-feat>` : nothing;
+  if (done.length === 0 || where !== (workspace.clientWidth > WIDTH_WITH_GAP ? "bar" : "column")) return nothing;
+  return html`<sb-feat where=${where} .connection=${connection} .view=${view} .done=${done}></sb-feat>`;
 }

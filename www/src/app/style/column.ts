@@ -79,6 +79,10 @@ export const columnStyle = css`
     font-weight: 600;
     box-shadow: inset 0 -2px var(--accent);
   }
+  /* The column scrolls to a detail before its content has arrived from the engine. */
+  .detail {
+    min-height: min(360px, 100%);
+  }
   .fold {
     position: sticky;
     top: 0;

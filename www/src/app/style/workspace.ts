@@ -64,7 +64,7 @@ export const workspaceStyle = css`
     display: none;
     position: relative;
     height: 44px;
-    margin: -4px -8px -24px 0;
+    margin: -4px -8px 0 0;
     padding: 4px 18px 20px 6px;
     border: 0;
     /* The browser would draw its arrow in the middle of the height. */

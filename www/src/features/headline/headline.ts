@@ -87,7 +87,7 @@ export class HeadlineBox extends Styled {
     const rulesOff = this.view?.frame.rulesOff.map((rule) => `“${inWords(rule)}”`) ?? [];
     const warning =
       rulesOff.length > 0
-        ? html`<span class="warning" role="note">⚠&nbsp;${rulesOff.length > 1 ? "Rules" : "Rule"} off: ${list(rulesOff)}.</span>`
+        ? html`<span class="warning" role="note">⚠&nbsp;Not the real protocol: ${list(rulesOff)} ${rulesOff.length > 1 ? "are" : "is"} off.</span>`
         : nothing;
     if (notice?.kind === "failure") return html`<span class="broken" role="alert">${notice.text}</span> ${warning}`;
     if (isBroken) return html`<span class=${this.instead ? "" : "broken"}>${hint}</span> ${warning}`;

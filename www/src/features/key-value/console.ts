@@ -124,7 +124,7 @@ export class Console extends Panel {
     const followed = followedWay(operations, this.followed);
     const ways = listed(operations, followed);
     const canPlay = !this.connection.playing && !this.isStaging && !this.connection.story && this.#isWaiting;
-    return html`${ways.length === 0 ? html`<p>Type a command, or click an example. ${this.#service === "sessions" ? "The answer appears here." : "A put ends with the version that it replaces: “at 0” for a new key."}</p>` : nothing}
+    return html`${ways.length === 0 ? html`<p>${this.#service === "sessions" ? "Type a command, or click an example. The answer appears here." : "A put names the version that it replaces: “at 0” for a new key."}</p>` : nothing}
       <ol aria-label="Transcript">${repeat(
         ways,
         ({ client, life, number }) => `${client} ${life} ${number}`,

@@ -1,5 +1,4 @@
-// The note that announces an achievement in free play, says where to read more, and then fades. It stands in the time bar and takes no room, so no
-// control moves.
+// The note that announces an achievement in free play, says where to read more, and then fades. It covers no control, and moves none.
 
 import { css, html } from "lit";
 import { customElement, property } from "lit/decorators.js";
@@ -36,15 +35,10 @@ export class AchievementCard extends Panel {
         border-radius: 8px;
         animation: fade 1s 14s both;
       }
-      /* A shorter bar has no gap, so the note lies over the timeline. */
-      @container (max-width: 1200px) {
-        :host {
-          display: contents;
-        }
-        .line {
-          inset: calc(100% + 2px) auto auto 6px;
-          width: calc(100% - 12px);
-        }
+      :host([where="column"]) .line {
+        position: static;
+        max-width: none;
+        margin: 4px 6px;
       }
       /* It stays while it is being read or used. */
       .line:is(:hover, :focus-within) {

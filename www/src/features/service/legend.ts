@@ -20,7 +20,7 @@ const SIGNS = [
 export function drawLegend({ layout, followed }: Context) {
   // On a phone the path needs the room, and cards have whole words.
   if (layout.isPhone && layout.density === "card" && followed) return nothing;
-  return html`<button class="opens-legend" popovertarget="legend" aria-label="Legend">${layout.isPhone ? "?" : "Legend"}</button>
+  return html`<button class="opens-legend" popovertarget="legend" aria-label="Legend" title="What the signs of the picture mean">${layout.isPhone ? "?" : "Legend"}</button>
     <div id="legend" popover role="group" aria-label="Legend of the picture"><dl>${SIGNS.map(
       ([looks, sign, meaning]) => html`<dt class=${looks}>${sign}</dt><dd>${meaning}</dd>`,
     )}</dl></div>`;

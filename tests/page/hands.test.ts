@@ -157,6 +157,8 @@ for (const { by, visitor, hand } of HANDS) {
     const page = await arrive(visitor);
     const lab = await Lab.at(page);
     await lab.pause();
+    // Before the first election there is no message that the hand could pick up instead.
+    await lab.goTo(100_000);
     const { x, y, r } = await middle(lab, "S1");
     const { down, move, up } = await hand(page);
     // From below, where nothing is written, and sideways at first: up and down a finger scrolls the page.

@@ -12,7 +12,6 @@ export const timeBarStyle = css`
     min-width: 0;
     padding: 7px 16px 5px;
     position: relative;
-    z-index: 2;
     container-type: inline-size;
   }
   button,

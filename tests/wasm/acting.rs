@@ -205,7 +205,7 @@ fn clients_get_what_was_put_and_appended() {
     let frame = look(playground.frame());
     let leader = &frame["nodes"][frame["leader"].as_u64().unwrap() as usize]["server"];
     assert_eq!((&leader["store"], &leader["storeSize"]), (&json!([["x", "12", 0]]), &json!(1)));
-    assert_eq!(leader["sessions"], json!([{ "client": 3, "number": 3, "reply": "12" }]));
+    assert_eq!(leader["sessions"], json!([{ "client": 3, "life": 1, "number": 3, "reply": "12" }]));
     let rows: Vec<Value> = read(playground.logs(&JsValue::from(2), &JsValue::from(1)));
     assert_eq!(rows.len(), 3);
     assert!(
@@ -213,13 +213,17 @@ fn clients_get_what_was_put_and_appended() {
     );
     assert_eq!(
         rows[0]["entries"],
-        json!([{ "index": 2, "term": leader["term"], "text": "append x 2", "client": 3, "number": 2 }])
+        json!([{
+            "index": 2, "term": leader["term"], "text": "append x 2", "key": "x", "outcome": "executed",
+            "client": 3, "life": 1, "number": 2,
+        }])
     );
     let Value::Object(way) = &ways[0] else { panic!("{ways:?}") };
     let fields: Vec<&str> = way.keys().map(String::as_str).collect();
     let every = [
         "answers",
         "applied",
+        "asked",
         "attempts",
         "called",
         "client",
@@ -228,6 +232,7 @@ fn clients_get_what_was_put_and_appended() {
         "life",
         "logged",
         "number",
+        "path",
         "returned",
         "text",
     ];

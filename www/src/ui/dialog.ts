@@ -4,25 +4,18 @@ import { type CSSResultGroup, css, html, type TemplateResult } from "lit";
 import { property, query, state } from "lit/decorators.js";
 import type { View } from "../model/view.js";
 import { Connected } from "./panel.js";
+import { dialogBox } from "./style/dialog.js";
 
 export abstract class Dialog extends Connected {
   static override styles: CSSResultGroup = css`
+    ${dialogBox}
     dialog {
       width: min(560px, (100vw - 24px) / var(--zoom, 1));
       max-height: calc((100dvh - 32px) / var(--zoom, 1));
-      padding: 0;
-      color: var(--ink);
-      background: var(--card);
-      border: 1px solid var(--line);
-      border-radius: 14px;
-      box-shadow: 0 18px 60px rgb(0 0 0 / 0.28);
       overflow: auto;
       /* On a projector it is as large as the presentation behind it. */
       --zoom: var(--presented, 1);
       zoom: var(--zoom);
-    }
-    dialog::backdrop {
-      background: rgb(0 0 0 / 0.35);
     }
     .top {
       padding: 16px 20px 0;

@@ -1,25 +1,18 @@
 import { css } from "lit";
+import { dialogBox } from "../../ui/style/dialog.js";
 
 export const paletteStyle = css`
+  ${dialogBox}
   dialog {
     width: min(640px, 100vw - 16px);
     max-width: none;
     max-height: min(540px, 80dvh);
     margin-top: min(11dvh, 96px);
-    padding: 0;
-    color: var(--ink);
-    background: var(--card);
-    border: 1px solid var(--line);
-    border-radius: 14px;
-    box-shadow: 0 18px 60px rgb(0 0 0 / 0.28);
     overflow: hidden;
   }
   dialog[open] {
     display: flex;
     flex-direction: column;
-  }
-  dialog::backdrop {
-    background: rgb(0 0 0 / 0.35);
   }
   .query {
     display: flex;

@@ -1,4 +1,4 @@
-// Everything that can be done to a cluster, from the page: with a mouse, with keys alone, and with a finger. Each deed is known
+// Everything that can be done to a cluster, from the page: with a mouse, with keys alone, and with a finger. Each action is known
 // by the sentence that the page then tells.
 
 import type { Locator, Page } from "playwright-core";
@@ -46,7 +46,7 @@ const HANDS: readonly (Hand & { visitor: object })[] = [
   },
 ];
 
-/** A deed: what is done, and the sentence it is known by. */
+/** An action: what is done, and the sentence it is known by. */
 type ActionButton = readonly [name: string, told: RegExp, act: (at: Place) => Promise<void>];
 
 interface Place {
@@ -225,19 +225,19 @@ for (const hand of HANDS) {
       );
     };
 
-    for (const deed of TO_THE_CLUSTER.slice(0, -1)) await does(deed);
+    for (const action of TO_THE_CLUSTER.slice(0, -1)) await does(action);
     // The leader was deafened and freed again: S1 may be anybody by now, but for these it must be up.
     await hand.press(lab.server("S1"));
     await inspector.waitFor();
-    for (const deed of TO_A_NODE) await does(deed);
+    for (const action of TO_A_NODE) await does(action);
     // A link that holds its messages would hold the one that is taken.
     await fromTheMenu("Repair all")(at);
-    for (const deed of TO_A_MESSAGE) {
+    for (const action of TO_A_MESSAGE) {
       if ((await at.button("Drop").count()) === 0 || (await at.button("Drop").isDisabled())) await takeAMessage(at);
-      await does(deed);
+      await does(action);
     }
     await hand.press(at.button("Close the inspector"));
-    for (const deed of TO_THE_CLUSTER.slice(-1)) await does(deed);
+    for (const action of TO_THE_CLUSTER.slice(-1)) await does(action);
   });
 }
 

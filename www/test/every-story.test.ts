@@ -151,6 +151,6 @@ test.for([
 test.for([
   ["mapreduce/reduce-after-maps", "The rule “Reduce after all maps” was switched off."],
   ["mapreduce/backup", "W1 now works at 100 % of its usual speed."],
-] as const)("the solution of %s says which setting it changes", SLOW, ([name, deed]) => {
-  expect(engine.story(named(name).text).goal?.deeds).toEqual([deed]);
+] as const)("the solution of %s says which setting it changes", SLOW, ([name, action]) => {
+  expect(engine.story(named(name).text).goal?.deeds).toEqual([action]);
 });

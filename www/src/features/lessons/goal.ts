@@ -77,7 +77,7 @@ export class Goal extends Connected {
       <span class="label">Your task</span><h3>${goal.task}</h3>
       ${
         this.shown
-          ? html`<p class="state" role="status">This run solves it:</p><ol aria-label="Solution">${goal.deeds.map((deed) => html`<li>${deed}</li>`)}</ol>`
+          ? html`<p class="state" role="status">This run solves it:</p><ol aria-label="Solution">${goal.deeds.map((action) => html`<li>${action}</li>`)}</ol>`
           : state === "failed"
             ? html`<p class="state" role="alert"><span class="mark">✗</span> ${judged?.why}</p>`
             : html`${this.#drawAllowedActions()} ${this.#drawStatus()}`

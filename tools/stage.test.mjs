@@ -48,3 +48,17 @@ test("node:test fails if a file has no test, or a pattern matches no file", () =
   assert.deepEqual(nodeTests("one.test.mjs", "none.test.mjs"), { ok: false, passed: 1, failed: 1 });
   assert.equal(nodeTests("missing/*.test.mjs").ok, false);
 });
+
+test("the summary names the tests that failed, with their errors", () => {
+  for (const failure of [
+    "\x1b[31m FAIL \x1b[39m keys.test.ts > a key\nError: no leader",
+    "✖ a key (3ms)\n  Error: no leader",
+    "---- a key stdout ----\n\nno leader",
+    "--- FAIL: a key (0.00s)\n    no leader",
+  ]) {
+    stage("tests", "sh", "-c", 'printf "another test passed\\n%s\\n" "$0"; exit 1', failure);
+    const { stdout } = spawnSync(join(import.meta.dirname, "summary.sh"), ["it"], { cwd, encoding: "utf8" });
+    assert.match(stdout, /a key.*\n.*no leader\n\n0 passed, 1 failed\n$/, failure);
+    assert.doesNotMatch(stdout, /another test/);
+  }
+});

@@ -2,7 +2,7 @@
 // content security policy or asks another origin for anything.
 
 import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright-core";
-import { test as base, expect, inject } from "vitest";
+import { test as base, inject } from "vitest";
 import { limitFrameRate } from "./frames.mjs";
 
 declare module "vitest" {
@@ -98,7 +98,8 @@ export function visits(): Visits {
   const leave = async (failed?: string) => {
     if (failed !== undefined) await keepPictures(pages, failed);
     for (const page of pages) await page.context().close();
-    expect([...new Set(complaints)].slice(0, 3)).toEqual([]);
+    if (complaints.length > 0)
+      throw new Error(`The page complained:\n${[...new Set(complaints)].slice(0, 3).join("\n")}`);
   };
   return { arrive, leave };
 }

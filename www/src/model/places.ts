@@ -80,7 +80,7 @@ export type FullPage = Exclude<PlaceId, RunPlace | "home">;
 export const hasRun = (place: PlaceId): place is RunPlace => "config" in PLACES[place];
 
 /** The ways to picture a run. */
-export const SCENES = ["ring", "service", "diagram", "compare"] as const;
+export const SCENES = ["flow", "program", "ring", "service", "diagram", "compare"] as const;
 export type Scene = (typeof SCENES)[number];
 
 /** The places among which a run's configuration does not decide for certain. */

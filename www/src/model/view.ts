@@ -105,6 +105,10 @@ export const isClaiming = ({ nodes }: Frame): boolean => {
   return nodes.some(({ coordinator }) => coordinator?.claiming && !isReplaced(coordinator.epoch));
 };
 
+/** Returns true if a MapReduce job has been submitted by the moment shown. */
+export const hasJob = (view: View | null): boolean =>
+  view !== null && (view.frame.job !== null || isClaiming(view.frame));
+
 export const isInCharge = ({ nodes }: Frame): boolean =>
   nodes.some(({ coordinator }) => coordinator?.seat === "alone" || coordinator?.seat === "in-charge");
 

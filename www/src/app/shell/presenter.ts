@@ -27,9 +27,10 @@ export class Presenter extends Controller {
   };
 
   draw(theme: Theme) {
-    const { connection, selection } = this.workspace;
+    const { connection, selection, scenes } = this.workspace;
     if (!connection.view || !this.isOn) return nothing;
     return html`<sb-present .connection=${connection} .view=${connection.view} .selected=${selection.selected} .theme=${theme}
+      .showsJob=${scenes.isAboutJob && scenes.shown !== "ring"}
       @sb-select=${(event: CustomEvent<Selection>) => selection.select(event.detail)} @sb-close=${() => this.set(false)}></sb-present>`;
   }
 }

@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import type { Config } from "splitbrain";
 import { SCENES, type Scene } from "../../model/places.js";
+import { hasJob } from "../../model/view.js";
 import { send, textOf } from "../../ui/dom/dom.js";
 import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import type { Theme } from "../../ui/style/palette.js";
@@ -21,7 +22,28 @@ interface Picture {
 }
 
 export const PICTURES: Readonly<Record<Scene, Picture>> = {
-  ring: { name: "Ring", title: "The nodes and their messages at one moment", draw: drawStage },
+  flow: {
+    name: "Data flow",
+    title: "The records of a job, from its input to its output",
+    fits: ({ workers }) => workers > 0,
+    load: () => import("../../features/mapreduce/flow/data-flow.js"),
+    draw: ({ connection, selection, presenter }, theme) =>
+      html`<sb-data-flow .connection=${connection} .view=${presenter.isOn ? null : connection.view} .selected=${selection.selected}
+        .theme=${theme}></sb-data-flow>`,
+  },
+  program: {
+    name: "Program",
+    title: "The code of the job, what it emits, and its output",
+    fits: ({ workers }) => workers > 0,
+    draw: ({ connection, panels }, theme) =>
+      html`<sb-job-program .connection=${connection} .view=${panels.view} .theme=${theme}></sb-job-program>`,
+  },
+  ring: {
+    name: "Ring",
+    title: "The nodes and their messages at one moment",
+    fits: ({ servers, workers }) => servers > 0 || workers === 0,
+    draw: drawStage,
+  },
   service: {
     name: "Service",
     title: "The clients, and each server's log and store",
@@ -71,8 +93,16 @@ export class Scenes extends Controller {
     return SCENES.filter((scene) => run && (PICTURES[scene].fits?.(run) ?? true));
   }
 
+  /** Whether the run is there for a job, or has one. An author says so by choosing the panel of jobs. */
+  get isAboutJob(): boolean {
+    const { system, place, isHome, panels, connection } = this.workspace;
+    if (isHome || !this.offered.includes("flow")) return false;
+    return system === "mapreduce" || (!place && panels.tab === "mapreduce") || hasJob(connection.view);
+  }
+
   get #usual(): Scene {
     const { system, isHome } = this.workspace;
+    if (this.isAboutJob) return "flow";
     return system === "kv" && !isHome && this.offered.includes("service") ? "service" : "ring";
   }
 
@@ -81,10 +111,9 @@ export class Scenes extends Controller {
     return this.#downloads.get(scene) === "failed" ? "ring" : scene;
   }
 
-  /** The nodes of a job or of shards stand in no ring. */
+  /** The nodes of shards stand in no ring. */
   nameOf(scene: Scene): string {
-    const { system } = this.workspace;
-    return scene === "ring" && (system === "mapreduce" || system === "shards") ? "Cluster" : PICTURES[scene].name;
+    return scene === "ring" && this.workspace.system === "shards" ? "Cluster" : PICTURES[scene].name;
   }
 
   /** Shows a view. In the laboratory that changes the address. */

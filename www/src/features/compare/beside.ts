@@ -13,7 +13,8 @@ import { firstDifference } from "../../engine/extras.js";
 import { type Listed, listing } from "../../engine/stories.js";
 import { headline } from "../../model/headline.js";
 import type { Highlight } from "../../model/operation-trace.js";
-import { nodeOf, ringOf, type View } from "../../model/view.js";
+import { hasJob, nodeOf, ringOf, type View } from "../../model/view.js";
+import "../mapreduce/flow/data-flow.js";
 import { textOf } from "../../ui/dom/dom.js";
 import { Panel } from "../../ui/panel.js";
 import { hues } from "../../ui/style/controls.js";
@@ -362,8 +363,6 @@ export class Beside extends Panel {
 
   /** Draws one of the two runs: the heading `name`, the description `what`, and the cluster. `view` is null while it loads. */
   #drawSide(name: string, view: View | null, connection: Connection | null, what: unknown) {
-    // This listener blocks clicks and keys on the other run's stage, which is read-only.
-    const refuseInput = connection === this.connection ? nothing : this.#companion?.refuseInput;
     // Beside a story each side has its headline.
     const isCompared = !this.#story;
     return html`<section role="group" aria-label=${name}>
@@ -375,21 +374,17 @@ export class Beside extends Panel {
           : nothing
       }</h2>
       <p class="what ${isCompared ? "" : "told"}">${what}</p>
-      ${
-        view
-          ? html`<sb-stage
-              .connection=${connection}
-              .view=${view}
-              .highlight=${this.pair?.highlight ?? null}
-              .playing=${this.connection.playing}
-              .theme=${this.theme}
-              @click=${refuseInput}
-              @keydown=${refuseInput}
-              @sb-select=${refuseInput}
-            ></sb-stage>`
-          : html`<p class="soft" role="status">Replaying it…</p>`
-      }
+      ${view ? this.#drawCluster(view, connection) : html`<p class="soft" role="status">Replaying it…</p>`}
     </section>`;
+  }
+
+  #drawCluster(view: View, connection: Connection | null) {
+    // This listener blocks clicks and keys on the other run's picture, which is read-only.
+    const refuseInput = connection === this.connection ? nothing : this.#companion?.refuseInput;
+    if (hasJob(view) || (view.config.workers > 0 && view.config.servers === 0))
+      return html`<sb-data-flow .connection=${connection} .view=${view} .theme=${this.theme} @sb-select=${refuseInput}></sb-data-flow>`;
+    return html`<sb-stage .connection=${connection} .view=${view} .highlight=${this.pair?.highlight ?? null} .playing=${this.connection.playing}
+      .theme=${this.theme} @click=${refuseInput} @keydown=${refuseInput} @sb-select=${refuseInput}></sb-stage>`;
   }
 
   /** Draws the scene while there is nothing to compare with: buttons that start a second branch or choose a story. */

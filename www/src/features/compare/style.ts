@@ -140,6 +140,9 @@ export const besideStyle = css`
     sb-stage {
       height: 200px;
     }
+    sb-data-flow {
+      height: 380px;
+    }
     .both,
     .both section {
       display: block;

@@ -14,6 +14,7 @@ import "../../ui/qr.js";
 import type { Selection } from "../../model/selection.js";
 import { Panel } from "../../ui/panel.js";
 import { hues } from "../../ui/style/controls.js";
+import "../mapreduce/flow/data-flow.js";
 import type { Look } from "../stage/context.js";
 import { layout } from "./layout.js";
 import { drawLogs, haveNews, logsStyle } from "./logs.js";
@@ -150,7 +151,11 @@ export class Present extends Panel {
           padding-top: calc(2 * var(--u));
         }
       }
-      sb-stage {
+      sb-data-flow {
+        padding-top: calc(1.4 * var(--u));
+      }
+      sb-stage,
+      sb-data-flow {
         width: 100%;
         min-height: 0;
       }
@@ -159,6 +164,8 @@ export class Present extends Panel {
 
   @property({ attribute: false }) selected: Selection = null;
   @property() theme: Theme = "light";
+  /** Whether the data flow of a job stands in place of the ring. */
+  @property({ attribute: false }) showsJob = false;
 
   /** The link to the moment shown; empty until it is made. */
   @state() private link = "";
@@ -245,7 +252,7 @@ export class Present extends Panel {
    */
   get #showsLogs(): boolean {
     const { view } = this;
-    if (view.logs.longest === 0 || view.frame.job) return false;
+    if (view.logs.longest === 0 || this.showsJob) return false;
     if (this.connection.story?.panel === "logs" || haveNews(view)) this.#runWithLogs = view.opened;
     return this.#runWithLogs === view.opened;
   }
@@ -265,14 +272,7 @@ export class Present extends Panel {
       : (headline(this.view).section ?? "");
     return html`
       <div class="picture">
-        <sb-stage
-          .connection=${this.connection}
-          .view=${this.view}
-          .look=${showsLogs ? LOOK_BESIDE_LOGS : LOOK}
-          .selected=${this.selected}
-          .playing=${this.connection.playing}
-          .theme=${this.theme}
-        ></sb-stage>
+        ${this.#drawCluster(showsLogs)}
         ${showsLogs ? drawLogs(this.view) : nothing}
       </div>
       ${
@@ -296,6 +296,14 @@ export class Present extends Panel {
         </div>
         ${this.link && !this.#whyNoQrCode ? html`<sb-qr .address=${this.link}></sb-qr>` : nothing}
       </footer>`;
+  }
+
+  #drawCluster(showsLogs: boolean) {
+    const { connection, view, selected, theme } = this;
+    if (this.showsJob)
+      return html`<sb-data-flow large .connection=${connection} .view=${view} .selected=${selected} .theme=${theme}></sb-data-flow>`;
+    return html`<sb-stage .connection=${connection} .view=${view} .look=${showsLogs ? LOOK_BESIDE_LOGS : LOOK} .selected=${selected}
+      .playing=${connection.playing} .theme=${theme}></sb-stage>`;
   }
 
   /** The reason why there is no QR code; empty if there is one. */

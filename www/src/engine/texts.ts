@@ -14,6 +14,7 @@ const addresses = once(() => fetchTexts("addresses", "addresses"));
 /** Returns the texts in order. If they cannot be fetched, the error's message is shown to the user, and the next call tries again. */
 export async function bundledTexts(collection: Collection): Promise<Text[]> {
   if (collection === "addresses") return addresses();
+  if (collection === "web-log") return (await import("@splitbrain/shared/jobs/web-log.js")).webLog();
   const chapters = await mobyDick();
   return collection === "chapters" ? chapters : joinIntoEighths(chapters);
 }

@@ -1,0 +1,140 @@
+// Finds what in an input could make a job's output surprising. It only advises: the input and the options stay as they are.
+
+import { bytes, count, cut } from "../format.js";
+import { type InputFile, lineBreaksIn, MAX_SPLIT_BYTES, mayCut, type SplitOptions } from "./splits.js";
+
+export interface Advice {
+  readonly kind: "header" | "quoted-line-break" | "access-log" | "no-urls" | "large-record" | "damaged";
+  readonly text: string;
+  /** The name of a program that suits the input better. */
+  readonly example?: string;
+}
+
+/** The kind of a file is guessed from this many characters at its start. */
+const HEAD_LENGTH = 1 << 14;
+const HEAD_LINES = 20;
+const LARGE_RECORD_BYTES = 4 * MAX_SPLIT_BYTES;
+const DELIMITERS = [",", ";", "\t", "|"];
+const QUOTED = /"[^"]*"/g;
+/** A line in the Common Log Format whose request has a path and no host. */
+const SERVER_LOG = /\] "[A-Z]+ \/\S* HTTP\//;
+
+type Adviser = (files: readonly InputFile[], options: SplitOptions) => Advice | null;
+
+export function adviceFor(files: readonly InputFile[], options: SplitOptions): Advice[] {
+  return [header, quotedLineBreak, urls, largeRecord, damage].flatMap((advise) => advise(files, options) ?? []);
+}
+
+/** Returns the first line of a file if it looks like the header of a table: names, above rows with as many columns. */
+export function headerOf(file: InputFile): string | null {
+  const table = tableIn(file);
+  if (!table) return null;
+  const [names = [], ...rows] = table.rows;
+  const isNumeric = (cell = "") => /^\s*[-+$€£]?\.?\d[\d.,:/ eET%+Z-]*$/.test(cell);
+  // R and pandas leave the name of their first column empty.
+  const areNames = names.every((name, i) => (name.trim() === "" ? i === 0 : !isNumeric(name) || /^\d{4}$/.test(name)));
+  const namesNumbers = names.some((name, i) => !isNumeric(name) && rows.some((row) => isNumeric(row[i])));
+  const isWordy = names.every((name) => !/\d/.test(name));
+  return areNames && (namesNumbers || (isWordy && hasTableName(file))) ? table.firstLine : null;
+}
+
+const hasTableName = ({ name }: InputFile) => /\.(csv|tsv)(\.gz)?$/i.test(name);
+
+/** Returns the first rows of a file if most have the same number of columns. A quoted cell keeps only its letters and digits. */
+function tableIn({ text }: InputFile) {
+  const head = text.slice(0, HEAD_LENGTH);
+  const unquoted = head.replace(QUOTED, (cell) => cell.replace(/[^\p{L}\d.]/gu, ""));
+  const lines = unquoted.split("\n", HEAD_LINES).filter((line) => line !== "");
+  if (lines.length < 2 || /^\s*[[{<]/.test(head)) return null;
+  const tables = DELIMITERS.map((delimiter) => ({ delimiter, rows: lines.map((line) => line.split(delimiter)) }));
+  const table = tables.find(({ rows }) => {
+    const columns = rows[0]?.length ?? 0;
+    return columns > 1 && rows.filter(({ length }) => length === columns).length >= 0.8 * rows.length;
+  });
+  return table ? { ...table, firstLine: head.split("\n", 1)[0] ?? "" } : null;
+}
+
+/** Names the first of some files, and counts the others. */
+const named = ([first, ...others]: readonly InputFile[]) =>
+  `${first?.name}${others.length > 0 ? ` and ${count(others.length, "other file")}` : ""}`;
+
+const header: Adviser = (files, { skipHeader }) => {
+  const tables = files.filter((file) => headerOf(file) !== null);
+  if (skipHeader) {
+    const others = tables.length > 0 ? files.filter((file) => !tables.includes(file)) : [];
+    if (others.length === 0) return null;
+    return {
+      kind: "header",
+      text: `The first line of ${named(others)} is skipped too, but does not look like a header.`,
+    };
+  }
+  if (!tables[0]) return null;
+  const line = cut(headerOf(tables[0]) ?? "", 60);
+  return {
+    kind: "header",
+    text: `The first line of ${named(tables)} looks like a header: “${line}”. Unless you skip it, map gets it as data.`,
+  };
+};
+
+const quotedLineBreak: Adviser = (files, { records }) => {
+  if (records !== "lines") return null;
+  for (const file of files) {
+    const delimiter = tableIn(file)?.delimiter;
+    if (!delimiter) continue;
+    // Only a quote at the start of a cell opens a quoted cell.
+    for (const { 0: cell, index } of file.text.matchAll(new RegExp(`(?<=^|[${delimiter}])(?:"[^"]*")+`, "gm"))) {
+      if (!cell.includes("\n")) continue;
+      const line = lineBreaksIn(file.text.slice(0, index)) + 1;
+      return {
+        kind: "quoted-line-break",
+        text: `Line ${line} of ${file.name} has a line break inside quotes, so map gets that row in pieces. To keep it whole, make whole files the records.`,
+      };
+    }
+  }
+  return null;
+};
+
+const urls: Adviser = (files, { example }) => {
+  if (example?.name !== "url-frequency" && example?.name !== "reverse-links") return null;
+  const logs = files.filter(({ text }) => SERVER_LOG.test(text.slice(0, HEAD_LENGTH)));
+  if (example.name === "url-frequency" && logs.length > 0)
+    return {
+      kind: "access-log",
+      text: `The requests in ${named(logs)} are paths, such as /index.html. This program counts only full URLs, so it would count the referrers and not the requests.`,
+      example: "requests-by-page",
+    };
+  if (files.length === 0 || files.some(({ text }) => /https?:\/\//.test(text))) return null;
+  return {
+    kind: "no-urls",
+    text: "The input has no URL that begins with http:// or https://, so the output will be empty.",
+  };
+};
+
+const largeRecord: Adviser = (files, options) => {
+  const large = files.filter((file) => file.bytes > LARGE_RECORD_BYTES && (!mayCut(options) || hasLongLine(file)));
+  if (large.length === 0) return null;
+  const text = mayCut(options)
+    ? `A line of over ${bytes(LARGE_RECORD_BYTES)} in ${named(large)} cannot be split, so one map task reads all of it.`
+    : `The records are whole files, so one map task reads all of ${large[0]?.name} (${bytes(large[0]?.bytes ?? 0)}). To split it, make lines the records.`;
+  return { kind: "large-record", text };
+};
+
+function hasLongLine({ text }: InputFile): boolean {
+  for (let start = 0; text.length - start > LARGE_RECORD_BYTES; ) {
+    const next = text.lastIndexOf("\n", start + LARGE_RECORD_BYTES) + 1;
+    if (next <= start) return true;
+    start = next;
+  }
+  return false;
+}
+
+const damage: Adviser = (files, { example }) => {
+  const file =
+    example && example.group !== "javascript" ? files.find(({ text }) => text.includes("\ufffd")) : undefined;
+  if (!file) return null;
+  const line = lineBreaksIn(file.text.slice(0, file.text.indexOf("\ufffd"))) + 1;
+  return {
+    kind: "damaged",
+    text: `Line ${line} of ${file.name} has the character \ufffd, a sign of damaged text. A built-in program fails at such a record, unless bad records are skipped.`,
+  };
+};

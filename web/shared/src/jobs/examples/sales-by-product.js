@@ -1,0 +1,27 @@
+// The columns: day,product,units
+function map(key, line, emit) {
+  const [, product, cell] = line.split(",");
+  // The header is no sale.
+  if (cell === "units") return;
+  const units = Number(cell);
+  // A value can be an object.
+  emit(product, { sum: units, max: units });
+}
+
+// A combiner gets some of the values,
+// and reduce gets its result as one
+// more value. So it must be associative:
+// a sum of sums is the sum, and a max
+// of maxima is the max. A median of
+// medians is not the median.
+function combine(product, values) {
+  return values.reduce((a, b) => ({
+    sum: a.sum + b.sum,
+    max: Math.max(a.max, b.max),
+  }));
+}
+
+function reduce(product, values) {
+  const all = combine(product, values);
+  return `sum ${all.sum}, max ${all.max}`;
+}

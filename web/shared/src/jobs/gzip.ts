@@ -1,0 +1,99 @@
+// Inflates gzip in constant memory. `DecompressionStream` will not do: it refuses a file with several members, as `cat a.gz b.gz` makes.
+
+import { Gunzip } from "fflate";
+
+/** Deflate expands at most a thousandfold, so a slice of this size inflates to at most 8 MB. */
+const SLICE_BYTES = 8 << 10;
+/** A member ends with the CRC-32 and the length of its content. */
+const TRAILER_BYTES = 8;
+/** The trailer of a member is checked when the header of the next has been read, which may have 64 KB of extra fields. */
+const KEPT_SLICES = 10;
+
+export class DamagedGzip extends Error {
+  constructor() {
+    super("This gzip file is damaged or cut off.");
+  }
+}
+
+/** Returns the content of a stream, inflated if it is gzip. Throws `DamagedGzip`, possibly after some content. */
+export async function* gunzipped(stream: ReadableStream<Uint8Array>): AsyncGenerator<Uint8Array> {
+  const reader = stream.getReader();
+  const next = async () => (await reader.read()).value;
+  try {
+    let chunk = await next();
+    // The signature has two bytes, and a pipe may deliver them one by one.
+    while (chunk && chunk.length < 2) {
+      const more = await next();
+      if (!more) break;
+      chunk = joined([chunk, more]);
+    }
+    const inflater = chunk?.[0] === 0x1f && chunk[1] === 0x8b ? new Inflater() : null;
+    for (; chunk; chunk = await next()) {
+      if (!inflater) yield chunk;
+      else
+        for (let at = 0; at < chunk.length; at += SLICE_BYTES) yield* inflater.push(chunk.slice(at, at + SLICE_BYTES));
+    }
+    inflater?.end();
+  } finally {
+    await reader.cancel().catch(() => {});
+  }
+}
+
+/** Adds the check of each member's checksum, which fflate leaves out. Without it a damaged file would give a wrong text in silence. */
+class Inflater {
+  readonly #gunzip = new Gunzip((content) => {
+    this.#crc = crc32(content, this.#crc);
+    if (content.length > 0) this.#inflated.push(content);
+  });
+  readonly #inflated: Uint8Array[] = [];
+  #crc = 0;
+  #pushedBytes = 0;
+  #recent = new Uint8Array(0);
+
+  constructor() {
+    this.#gunzip.onmember = (offset) => this.#checkMemberBefore(offset);
+  }
+
+  push(slice: Uint8Array): Uint8Array[] {
+    this.#pushedBytes += slice.length;
+    this.#recent = joined([this.#recent.subarray(-KEPT_SLICES * SLICE_BYTES), slice]);
+    try {
+      this.#gunzip.push(slice);
+    } catch {
+      throw new DamagedGzip();
+    }
+    return this.#inflated.splice(0);
+  }
+
+  end(): void {
+    this.#checkMemberBefore(this.#pushedBytes);
+  }
+
+  #checkMemberBefore(offset: number): void {
+    const at = this.#recent.length - (this.#pushedBytes - offset) - TRAILER_BYTES;
+    if (at <= 0 || new DataView(this.#recent.buffer).getInt32(at, true) !== this.#crc) throw new DamagedGzip();
+    this.#crc = 0;
+  }
+}
+
+const CRC_TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
+  let crc = byte;
+  for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? 0xedb88320 ^ (crc >>> 1) : crc >>> 1;
+  return crc;
+});
+
+function crc32(bytes: Uint8Array, before: number): number {
+  let crc = ~before;
+  for (let i = 0; i < bytes.length; i++) crc = (CRC_TABLE[(crc ^ (bytes[i] as number)) & 0xff] as number) ^ (crc >>> 8);
+  return ~crc;
+}
+
+export function joined(parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
+  const whole = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
+  let at = 0;
+  for (const part of parts) {
+    whole.set(part, at);
+    at += part.length;
+  }
+  return whole;
+}

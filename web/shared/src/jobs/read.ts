@@ -1,0 +1,117 @@
+// Reads the files of a job, one after the other. A bad file is reported by its name, and the others are kept.
+
+import type { DecodedText } from "splitbrain";
+import { bytes, count, errorText, sentence } from "../format.js";
+import { isTrap } from "../trap.js";
+import { DamagedGzip, gunzipped, joined } from "./gzip.js";
+import { MAX_FILES, wayOut } from "./plan.js";
+import { type InputFile, inputFile, totalBytes } from "./splits.js";
+
+/** A `File` is a source. */
+export interface Source {
+  readonly name: string;
+  /** 0 if it is not known. */
+  readonly size: number;
+  stream(): ReadableStream<Uint8Array>;
+}
+
+export interface BadFile {
+  readonly name: string;
+  /** Sentences that do not name the file. */
+  readonly problem: string;
+  readonly tooLarge: boolean;
+}
+
+export interface ReadOptions {
+  /** The engine's `decodeTextFile`. */
+  decode(content: Uint8Array): DecodedText | Promise<DecodedText>;
+  /** The limit for all files together, after inflating. */
+  readonly maxBytes: number;
+  /** Files that were read earlier. They count for the limit, and their names are not given again. */
+  readonly taken?: readonly InputFile[];
+  /** Ends the reading. The files that are complete by then are returned. */
+  readonly signal?: AbortSignal;
+  /** `files` and `bytes` count the sources that are finished, and `name` is the next. */
+  onProgress?(progress: { name: string; files: number; bytes: number }): void;
+}
+
+/** The engine's limit is 256 bytes, and a name may get a number. */
+const MAX_NAME_BYTES = 240;
+
+class TooLarge extends Error {}
+
+export async function readFiles(
+  sources: readonly Source[],
+  options: ReadOptions,
+): Promise<{ files: InputFile[]; bad: BadFile[] }> {
+  const { taken = [], maxBytes, signal, onProgress } = options;
+  const names = new Set(taken.map(({ name }) => name));
+  const files: InputFile[] = [];
+  const bad: BadFile[] = [];
+  let room = maxBytes - totalBytes(taken);
+  let sourceBytes = 0;
+  for (const [done, source] of sources.entries()) {
+    if (signal?.aborted) break;
+    onProgress?.({ name: source.name, files: done, bytes: sourceBytes });
+    sourceBytes += source.size;
+    try {
+      if (names.size >= MAX_FILES) throw new Error(`A job takes at most ${count(MAX_FILES, "file")}.`);
+      const file = await readFile(source, freeName(source.name, names), room, options);
+      names.add(file.name);
+      room -= file.bytes;
+      files.push(file);
+    } catch (error) {
+      if (isTrap(error)) throw error;
+      if (signal?.aborted) break;
+      const tooLarge = error instanceof TooLarge;
+      const problem = tooLarge ? tooLargeText(source, room, maxBytes) : sentence(errorText(error));
+      bad.push({ name: source.name, problem, tooLarge });
+    }
+  }
+  return { files, bad };
+}
+
+async function readFile(source: Source, name: string, room: number, options: ReadOptions): Promise<InputFile> {
+  if (source.size > room) throw new TooLarge();
+  const { text, note } = await options.decode(await contentOf(source, room, options.signal));
+  // Without NFC one word would count as two: with a composed and with a decomposed accent.
+  const file = inputFile(name, text.normalize("NFC"));
+  if (file.bytes > room) throw new TooLarge();
+  const notes = [note, text === "" && "The file is empty."].filter((one) => typeof one === "string");
+  return { ...file, notes };
+}
+
+async function contentOf(source: Source, room: number, signal?: AbortSignal): Promise<Uint8Array> {
+  const chunks: Uint8Array[] = [];
+  let length = 0;
+  try {
+    for await (const chunk of gunzipped(source.stream())) {
+      signal?.throwIfAborted();
+      length += chunk.length;
+      if (length > room) throw new TooLarge();
+      chunks.push(chunk);
+    }
+  } catch (error) {
+    if (error instanceof TooLarge || error instanceof DamagedGzip) throw error;
+    throw new Error(`The file could not be read (${errorText(error).replace(/\.$/, "")}).`);
+  }
+  return joined(chunks);
+}
+
+function tooLargeText({ size }: Source, room: number, maxBytes: number): string {
+  const has = size > room ? `It has ${bytes(size)}` : `Its text has more than ${bytes(room)}`;
+  const others = room < maxBytes && size <= maxBytes ? ` The other files have ${bytes(maxBytes - room)}.` : "";
+  return `${has}, and a job here takes at most ${bytes(maxBytes)}.${others} ${wayOut(maxBytes)}`;
+}
+
+/** Returns a name that the engine accepts and that no other file has, because a program tells files apart by their names. */
+function freeName(wanted: string, names: ReadonlySet<string>): string {
+  const characters = [...wanted.replace(/[\r\n]/g, " ")];
+  const fits = () => new TextEncoder().encode(characters.join("")).length <= MAX_NAME_BYTES;
+  const start = fits() ? "" : "…";
+  while (!fits()) characters.shift();
+  const name = start + characters.join("");
+  let free = name;
+  for (let n = 2; names.has(free); n++) free = `${name} (${n})`;
+  return free;
+}

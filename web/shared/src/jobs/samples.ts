@@ -1,0 +1,115 @@
+// The inputs that users can choose. The small ones travel in a link, and the large ones are bundled: a link has only their hashes.
+
+import { type InputFile, inputFile } from "./splits.js";
+import { webLog } from "./web-log.js";
+
+export type SampleName =
+  | "short-texts"
+  | "unsorted"
+  | "linked-pages"
+  | "sales"
+  | "web-log"
+  | "chapters"
+  | "eighths"
+  | "addresses";
+
+export interface Sample {
+  readonly name: SampleName;
+  readonly title: string;
+  readonly about: string;
+  readonly reduceTasks: number;
+  /** Keys that are worth following, with the first program that suits the sample. */
+  readonly keys: readonly string[];
+}
+
+const TABLE: Record<SampleName, Omit<Sample, "name">> = {
+  "short-texts": {
+    title: "Three short texts",
+    about: "Six lines, so that you see every record.",
+    reduceTasks: 2,
+    keys: ["whale", "the", "ship"],
+  },
+  unsorted: {
+    title: "Unsorted lines",
+    about: "Twelve made-up lines with years and names.",
+    reduceTasks: 2,
+    keys: ["Ahab", "1851"],
+  },
+  "linked-pages": {
+    title: "Linked pages",
+    about: "Three made-up web pages that link to each other.",
+    reduceTasks: 2,
+    keys: ["http://a.example", "http://c.example"],
+  },
+  sales: {
+    title: "A table of sales",
+    about: "Three made-up CSV files, each with a header.",
+    reduceTasks: 2,
+    keys: ["rope", "oil"],
+  },
+  "web-log": {
+    title: "A web log with a hot host",
+    about: "2,400 made-up requests. 70% go to one host.",
+    reduceTasks: 4,
+    keys: ["http://video.example/cats", "http://wiki.example/Raft"],
+  },
+  chapters: {
+    title: "Moby Dick, 135 chapters",
+    about: "Melville's novel, 1.2 MB. Each chapter is a file.",
+    reduceTasks: 6,
+    keys: ["whale", "Ahab", "the"],
+  },
+  eighths: {
+    title: "Moby Dick in 8 files",
+    about: "Melville's novel, 1.2 MB.",
+    reduceTasks: 6,
+    keys: ["whale", "Ahab", "the"],
+  },
+  addresses: {
+    title: "233 addresses, 11 MB",
+    about: "The State of the Union addresses since 1790.",
+    reduceTasks: 10,
+    keys: ["freedom", "Internet", "the"],
+  },
+};
+
+export const sampleNamed = (name: SampleName): Sample => ({ name, ...TABLE[name] });
+
+export const SAMPLES: readonly Sample[] = (Object.keys(TABLE) as SampleName[]).map(sampleNamed);
+
+const files = (lines: Record<string, readonly string[]>): InputFile[] =>
+  Object.entries(lines).map(([name, all]) => inputFile(name, `${all.join("\n")}\n`));
+
+/** Words repeat within a file, so that a combiner saves something, and both of two reduce tasks get keys. */
+export const SHORT_TEXTS: readonly InputFile[] = files({
+  "a.txt": ["the whale dives", "the ship waits"],
+  "b.txt": ["a whale sings", "a whale sleeps"],
+  "c.txt": ["the ship hides", "the whale"],
+});
+
+const link = (host: string) => `<a href="http://${host}.example">`;
+
+const SMALL: Partial<Record<SampleName, readonly InputFile[]>> = {
+  "short-texts": SHORT_TEXTS,
+  unsorted: files({
+    "a.txt": ["Starbuck", "1851", "Ahab", "1819"],
+    "b.txt": ["1891", "Ahab", "Pip", "Ahab"],
+    "c.txt": ["Ishmael", "1851", "Flask", "1841"],
+  }),
+  "linked-pages": files({
+    "a.html": [link("b"), link("c")],
+    "b.html": [link("a"), link("c"), link("d")],
+    "c.html": [link("a"), link("d")],
+  }),
+  sales: files({
+    "north.csv": ["day,product,units", "Mon,rope,12", "Mon,oil,3", "Tue,rope,5"],
+    "south.csv": ["day,product,units", "Mon,oil,8", "Tue,nets,2", "Wed,oil,4"],
+    "west.csv": ["day,product,units", "Tue,rope,7", "Wed,tar,6", "Wed,nets,9"],
+  }),
+};
+
+/** Returns the files of a sample; null for Moby Dick and the addresses, which only the page has. */
+export function madeUpFiles(name: SampleName): InputFile[] | null {
+  if (name === "web-log") return webLog().map((file) => ({ ...inputFile(file.name, file.text), bundled: true }));
+  return SMALL[name]?.slice() ?? null;
+}

@@ -1,0 +1,79 @@
+// Cuts files into splits, each of which is the input of one map task. A split keeps its file's name and line numbers.
+
+import type { Text } from "splitbrain";
+import type { Example, Records } from "./programs.js";
+
+export interface InputFile {
+  readonly name: string;
+  readonly text: string;
+  /** The size of the text in UTF-8. */
+  readonly bytes: number;
+  /** What was assumed when the file was read, in sentences that do not name it. */
+  readonly notes?: readonly string[];
+  /** Whether every copy of the page has this file, so that a saved run needs only its hash. */
+  readonly bundled?: boolean;
+}
+
+export interface SplitOptions {
+  readonly records: Records;
+  readonly skipHeader?: boolean;
+  /** Null or absent for the user's own program. */
+  readonly example?: Example | null;
+  readonly splitBytes?: number;
+}
+
+type Split = Text & { firstLine?: number };
+
+/** A small input gets about this many splits, so that every worker has work. */
+const WANTED_SPLITS = 12;
+const MIN_SPLIT_BYTES = 16 << 10;
+/** The word count of such a split takes under 3 s of virtual time, and a task times out after 10 s. */
+export const MAX_SPLIT_BYTES = 256 << 10;
+
+export const inputFile = (name: string, text: string): InputFile => ({ name, text, bytes: utf8Length(text) });
+
+const utf8Length = (text: string) => (/[\x80-\uffff]/.test(text) ? new TextEncoder().encode(text).length : text.length);
+
+export const totalBytes = (files: readonly InputFile[]): number => files.reduce((sum, { bytes }) => sum + bytes, 0);
+
+/** Returns each part of a pasted text as a file. An empty line ends a part. */
+export function pastedFiles(text: string): InputFile[] {
+  const parts = text.split(/\n\s*\n/).filter((part) => part.trim() !== "");
+  return parts.map((part, i) => inputFile(`pasted-${String(i + 1).padStart(3, "0")}`, part.normalize("NFC")));
+}
+
+/** Whether a cut cannot change the output. A program that gets whole files may need all of a file at once. */
+export const mayCut = ({ records, example }: SplitOptions): boolean =>
+  records === "lines" || example?.group === "paper";
+
+export function inputsOf(files: readonly InputFile[], options: SplitOptions): Split[] {
+  const usual = Math.min(MAX_SPLIT_BYTES, Math.max(MIN_SPLIT_BYTES, totalBytes(files) / WANTED_SPLITS));
+  const splitBytes = mayCut(options) ? (options.splitBytes ?? usual) : Number.POSITIVE_INFINITY;
+  return files.flatMap((file) => {
+    // A part of a bundled file would have a hash that no other copy of the page knows.
+    if (file.bundled && !options.skipHeader) return { name: file.name, text: file.text, bundled: true };
+    return splitsOf(file, splitBytes, options.skipHeader ?? false);
+  });
+}
+
+/** Cuts a file into splits of about equal size. Each cut is at the end of a line, so a long line makes its split larger. */
+function splitsOf({ name, text, bytes }: InputFile, splitBytes: number, skipHeader: boolean): Split[] {
+  const length = Math.ceil(text.length / Math.max(1, Math.ceil(bytes / splitBytes)));
+  const lineEnd = (from: number) => text.indexOf("\n", from) + 1 || text.length;
+  const splits: Split[] = [];
+  let start = skipHeader ? lineEnd(0) : 0;
+  let firstLine = skipHeader ? 2 : 1;
+  do {
+    const part = text.slice(start, lineEnd(start + length - 1));
+    splits.push(firstLine === 1 ? { name, text: part } : { name, text: part, firstLine });
+    start += part.length;
+    if (start < text.length) firstLine += lineBreaksIn(part);
+  } while (start < text.length);
+  return splits;
+}
+
+export function lineBreaksIn(text: string): number {
+  let breaks = 0;
+  for (let at = text.indexOf("\n"); at >= 0; at = text.indexOf("\n", at + 1)) breaks++;
+  return breaks;
+}

@@ -1,6 +1,6 @@
 import type { Feat } from "splitbrain";
 import { expect, test } from "vitest";
-import { Demonstrated } from "../src/engine/demonstrated.js";
+import { Demonstrated } from "../src/engine/demonstrations/demonstrated.js";
 import { doneAfter, managed, parse, remember } from "../src/features/lessons/achievements.js";
 
 const feat = (name: string, step?: number): Feat => ({

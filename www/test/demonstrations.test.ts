@@ -4,12 +4,12 @@ import { readFile } from "node:fs/promises";
 import type { Action, Config } from "splitbrain";
 import init, { Playground } from "splitbrain/extras";
 import { beforeAll, describe, expect, test } from "vitest";
-import { repairs } from "../src/features/key-value/demonstrations/cluster.js";
+import { repairs } from "../src/engine/demonstrations/leftovers.js";
 import { deposedLeader } from "../src/features/key-value/demonstrations/deposed-leader.js";
 import { lostReply } from "../src/features/key-value/demonstrations/lost-reply.js";
 import { shardMove } from "../src/features/key-value/demonstrations/shard-move.js";
 import { snapshot } from "../src/features/key-value/demonstrations/snapshot.js";
-import { type Demonstration, type Scene, Staging } from "../src/features/key-value/demonstrations/staging.js";
+import { type Demonstration, type Scene, ServiceStaging } from "../src/features/key-value/demonstrations/staging.js";
 import { answerTo } from "../src/features/key-value/transcript.js";
 import { DEFAULT_MIX, loaded } from "../src/model/load.js";
 
@@ -48,7 +48,7 @@ class Cluster {
 
   /** Plays a demonstration up to its decisive moment. */
   stage(demonstration: Demonstration) {
-    const staging = new Staging(demonstration, this.scene);
+    const staging = new ServiceStaging(demonstration, this.scene);
     for (let realMs = 0; ; realMs += FRAME_MS) {
       const move = staging.next(this.scene, FRAME_MS);
       if (move === null) return { staging, realMs, conclusion: staging.conclusion ?? "", scene: this.scene };
@@ -58,7 +58,7 @@ class Cluster {
     }
   }
 
-  finish(staging: Staging) {
+  finish(staging: ServiceStaging) {
     this.act(...repairs(this.scene), ...staging.restore);
   }
 }

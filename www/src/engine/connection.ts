@@ -8,7 +8,7 @@ import type { SlowStretch } from "../model/pace.js";
 import type { Notice, View } from "../model/view.js";
 import { CallQueue, LONG_CALL_MS, type Run } from "./call-queue.js";
 import { ConsentPrompt, type PendingRun } from "./consent.js";
-import { Demonstrated } from "./demonstrated.js";
+import { Demonstrated } from "./demonstrations/demonstrated.js";
 import { Notices } from "./notices.js";
 import { type Director, Player } from "./player.js";
 import { RunEditor } from "./run-editor.js";

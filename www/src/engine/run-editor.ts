@@ -4,7 +4,7 @@ import { savedMoment } from "@splitbrain/shared/saved-run.js";
 import type { Action, JobInput, ReplyDrop, ScriptProblem } from "splitbrain";
 import type { View } from "../model/view.js";
 import { type CallQueue, LONG_CALL_MS, type Run } from "./call-queue.js";
-import { Demonstrated } from "./demonstrated.js";
+import { Demonstrated } from "./demonstrations/demonstrated.js";
 import type { Notices } from "./notices.js";
 import type { Player } from "./player.js";
 import type { RunLoader } from "./run-loader.js";

@@ -9,9 +9,10 @@ import { onlyRaft } from "../../ui/only-raft.js";
 import { drawEmpty, Panel } from "../../ui/panel.js";
 import type { Console } from "./console.js";
 import "./console.js";
-import { Runner } from "./demonstrations/runner.js";
+import { type Producer, Runner } from "../../engine/demonstrations/runner.js";
+import { isViolated } from "../../engine/demonstrations/staging.js";
 import { snapshotNow } from "./demonstrations/snapshot.js";
-import { isViolated } from "./demonstrations/staging.js";
+import { ServiceStaging } from "./demonstrations/staging.js";
 import { drawGroups } from "./groups.js";
 import "./load.js";
 import "./show-me.js";
@@ -20,6 +21,8 @@ import { drawWarning, drawWhatIf } from "./what-if.js";
 
 /** The number of the user's own operations that the console lists. */
 const LISTED = 64;
+
+const PRODUCER: Producer<ServiceStaging> = { stage: (...all) => new ServiceStaging(...all) };
 
 @customElement("sb-key-value")
 export class KeyValue extends Panel {
@@ -70,7 +73,7 @@ export class KeyValue extends Panel {
 
   @property({ attribute: false }) followed: OperationRef | null = null;
 
-  #runner: Runner | undefined;
+  #runner: Runner<ServiceStaging> | undefined;
 
   override focus() {
     void this.updateComplete.then(() => this.renderRoot.querySelector<Console>("sb-console")?.focus());
@@ -82,7 +85,8 @@ export class KeyValue extends Panel {
       connection.askedOperations = LISTED;
       void connection.refresh();
     }
-    if (this.#runner?.connection !== connection) this.#runner = new Runner(connection, () => this.requestUpdate());
+    if (this.#runner?.connection !== connection)
+      this.#runner = new Runner(connection, PRODUCER, () => this.requestUpdate());
     // The panel's own view may be a few frames old.
     this.#runner.leaveIfReplaced(connection.view ?? this.view);
   }
@@ -96,7 +100,7 @@ export class KeyValue extends Panel {
     if (clients.length === 0 && !frame.shards)
       return drawEmpty("This cluster has no clients. Start a new run with at least one.");
 
-    const runner = this.#runner as Runner;
+    const runner = this.#runner as Runner<ServiceStaging>;
     const isStaging = runner.staging !== null;
     const isStory = connection.story !== null && !connection.story.isQuiz;
     // A story stages its own events, and a user's own program has none of our rules.

@@ -1,27 +1,8 @@
 // The styles that the tools of the key/value service share.
 
-import { css, unsafeCSS } from "lit";
+import { css } from "lit";
 
-/** The container query under which the tools stand below a pinned picture. */
-export const PHONE = unsafeCSS("(max-width: 820px)");
-
-export const heading = css`
-  h2 {
-    margin: 0 0 5px;
-  }
-`;
-
-export const warning = css`
-  .warning {
-    margin: 4px 0 0;
-    font-size: 12.5px;
-    line-height: 1.35;
-  }
-  .warning .link {
-    min-height: var(--touch);
-    font-size: inherit;
-  }
-`;
+export { heading, PHONE, warning } from "../../ui/show-me/style.js";
 
 export const switches = css`
   .switch {

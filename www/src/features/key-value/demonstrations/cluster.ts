@@ -1,10 +1,11 @@
 // What several demonstrations do to the cluster: calm it, write a key, and replace its leader.
 
-import type { Action, NodeId, Way } from "splitbrain";
+import type { NodeId, Way } from "splitbrain";
+import { repairs } from "../../../engine/demonstrations/leftovers.js";
+import { CannotStage, type Script } from "../../../engine/demonstrations/staging.js";
 import type { Operation } from "../../../model/console-command.js";
 import { startLoad } from "../../../model/load.js";
-import { heal, repairAll } from "../../../model/repairs.js";
-import { CannotStage, type Scene, type Script, type Staging } from "./staging.js";
+import type { ServiceStaging } from "./staging.js";
 
 interface Cast {
   readonly leader: NodeId;
@@ -13,14 +14,8 @@ interface Cast {
   readonly clients: readonly [NodeId, ...NodeId[]];
 }
 
-/** Returns only the repairs that the network and the nodes need, because each action is a mark on the timeline. */
-export function repairs(scene: Scene): Action[] {
-  const [ofNetwork, all] = [heal(scene), repairAll(scene)].map(({ effect }) => (Array.isArray(effect) ? effect : []));
-  return [...(ofNetwork ?? []), ...(all ?? []).filter((action) => "node" in action)];
-}
-
 /** Repairs earlier faults, suspends the steady traffic, and waits until all servers follow one leader and all clients are idle. */
-export function* calm(staging: Staging, clientsNeeded = 1): Script<Cast> {
+export function* calm(staging: ServiceStaging, clientsNeeded = 1): Script<Cast> {
   const { config, frame } = staging.scene;
   const clients = frame.nodes.filter(({ kind }) => kind === "client");
   if (config.program || config.host === "tester")
@@ -57,7 +52,7 @@ export function* calm(staging: Staging, clientsNeeded = 1): Script<Cast> {
 }
 
 /** Switches a rule off once all servers have applied the same entries. Else some would apply an earlier entry with it, and some without. */
-export function* switchOff(staging: Staging, rule: string): Script {
+export function* switchOff(staging: ServiceStaging, rule: string): Script {
   const { leader, followers } = yield* calm(staging);
   const applied = (id: NodeId) => staging.node(id).server?.lastApplied;
   yield* staging.until(
@@ -69,7 +64,7 @@ export function* switchOff(staging: Staging, rule: string): Script {
 }
 
 /** Returns the leader if every member has its term and its whole log. */
-function settledLeader(staging: Staging): NodeId | null {
+function settledLeader(staging: ServiceStaging): NodeId | null {
   const { leader, members } = staging.scene.frame;
   const server = leader === null ? undefined : staging.node(leader).server;
   if (leader === null || !server || members.next || !members.voters.includes(leader)) return null;
@@ -80,7 +75,7 @@ function settledLeader(staging: Staging): NodeId | null {
 }
 
 /** Returns the value and the version of a key, on the server that has applied the most. */
-export function stored(staging: Staging, key: string): { value: string; version: number } {
+export function stored(staging: ServiceStaging, key: string): { value: string; version: number } {
   const servers = staging.scene.frame.nodes.flatMap((node) => node.server ?? []);
   const [ahead] = servers.sort((a, b) => b.lastApplied - a.lastApplied);
   const [, value = "", version = 0] = ahead?.store.find(([name]) => name === key) ?? [];
@@ -88,20 +83,24 @@ export function stored(staging: Staging, key: string): { value: string; version:
 }
 
 /** Returns a put in the form that the run's service takes. */
-export const put = (staging: Staging, key: string, value: string): Operation =>
+export const put = (staging: ServiceStaging, key: string, value: string): Operation =>
   staging.scene.config.service === "versions"
     ? { do: "put-at", key, value, version: stored(staging, key).version }
     : { do: "put", key, value };
 
 /** Sends an operation, and waits for its answer. */
-export function* complete(staging: Staging, client: NodeId, operation: Operation): Script<Way & { reply: string }> {
+export function* complete(
+  staging: ServiceStaging,
+  client: NodeId,
+  operation: Operation,
+): Script<Way & { reply: string }> {
   const way = yield* staging.send(client, operation);
   const { reply } = yield* staging.until(() => way().returned, `“${way().text}” got no answer`, "brisk");
   return { ...way(), reply };
 }
 
 /** Waits until one of the `followers` of a leader that is cut off has replaced it, and returns the new leader. */
-export function* elect(staging: Staging, followers: readonly NodeId[]): Script<NodeId> {
+export function* elect(staging: ServiceStaging, followers: readonly NodeId[]): Script<NodeId> {
   const { preVote, checkQuorum, reads } = staging.scene.config;
   const lastIndex = (id: NodeId) => staging.node(id).server?.lastIndex ?? 0;
   const successor = followers.reduce((best, id) => (lastIndex(id) > lastIndex(best) ? id : best));
@@ -116,5 +115,5 @@ export function* elect(staging: Staging, followers: readonly NodeId[]): Script<N
 }
 
 /** Returns the end of a conclusion: the verdict of the checker, if it is negative. */
-export const verdict = ({ scene }: Staging): string =>
+export const verdict = ({ scene }: ServiceStaging): string =>
   scene.frame.linearizability.verdict === "violated" ? ", which is not linearizable." : ".";

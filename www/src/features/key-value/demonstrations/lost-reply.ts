@@ -1,8 +1,9 @@
 // A leader commits a write and is cut off with its reply. The client's retry puts the write into the log a second time (Raft §8).
 
 import type { PathEvent } from "splitbrain";
+import { CannotStage } from "../../../engine/demonstrations/staging.js";
 import { calm, complete, elect, put, stored, verdict } from "./cluster.js";
-import { CannotStage, type Demonstration } from "./staging.js";
+import type { Demonstration } from "./staging.js";
 
 /** The later ones are for runs in which the user or the steady traffic has written the earlier ones. */
 const KEYS = ["x", "y", "z", "s", "t"];

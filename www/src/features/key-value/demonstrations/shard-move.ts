@@ -2,8 +2,9 @@
 
 import { count, list } from "@splitbrain/shared/format.js";
 import type { Action, Frame, ShardsFrame } from "splitbrain";
-import { repairs } from "./cluster.js";
-import { CannotStage, type Demonstration } from "./staging.js";
+import { repairs } from "../../../engine/demonstrations/leftovers.js";
+import { CannotStage } from "../../../engine/demonstrations/staging.js";
+import type { Demonstration } from "./staging.js";
 
 /** Returns the action by which a group joins or leaves; null for the only member, and while no controller runs. */
 export function changeOf({ nodes, shards }: Frame, group: number): (Action & { do: "join" | "leave" }) | null {

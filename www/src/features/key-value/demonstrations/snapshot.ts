@@ -1,8 +1,9 @@
 // A follower misses entries that the leader then discards. Only a snapshot can bring it up to date (Raft §7).
 
 import type { Action, Frame } from "splitbrain";
+import { CannotStage } from "../../../engine/demonstrations/staging.js";
 import { calm, complete, put } from "./cluster.js";
-import { CannotStage, type Demonstration } from "./staging.js";
+import type { Demonstration } from "./staging.js";
 
 /** Returns the actions by which every running server takes a snapshot, if it has applied something since its last one. */
 export const snapshotNow = ({ nodes }: Frame): Action[] =>

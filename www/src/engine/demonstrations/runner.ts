@@ -1,18 +1,24 @@
 // Drives a demonstration in the page. It plays through the page's own player, so Pause, Play and the timeline keep working meanwhile.
 
 import type { Action, Micros } from "splitbrain";
-import type { Connection } from "../../../engine/connection.js";
-import type { View } from "../../../model/view.js";
-import { repairs, switchOff } from "./cluster.js";
-import { type Leftovers, leftoversOf, remaining } from "./leftovers.js";
-import { CannotStage, type Demonstration, isViolated, Staging } from "./staging.js";
+import type { View } from "../../model/view.js";
+import type { Connection } from "../connection.js";
+import { type Leftovers, leftoversOf, remaining, repairs } from "./leftovers.js";
+import { CannotStage, isViolated, type Staging } from "./staging.js";
+
+/** How a system puts its demonstrations on the stage. */
+export interface Producer<S extends Staging> {
+  /** Gets the run ready, for example by submitting a job. Returns false if that failed; the user has then been told why. */
+  prepare?(demonstration: S["demonstration"]): Promise<boolean>;
+  stage(demonstration: S["demonstration"], view: View, without?: string): S;
+}
 
 /** An animation frame counts as at most this much real time, so that a pause does not make the run jump. */
 const MAX_FRAME_MS = 200;
 
-export class Runner {
+export class Runner<S extends Staging> {
   /** The demonstration that is playing, or standing at its decisive moment. */
-  staging: Staging | null = null;
+  staging: S | null = null;
   /** Why the last demonstration stopped early; empty if it did not. */
   failure = "";
   /** Set if the demonstration has opened a new run, because the last one had a violation. `canGoBack`: the page has kept that one. */
@@ -31,26 +37,29 @@ export class Runner {
 
   constructor(
     readonly connection: Connection,
+    private readonly producer: Producer<S>,
     private readonly changed: () => void,
   ) {}
 
   /** Plays a demonstration. The rule `without` is switched off first. An earlier violation would be taken for its result, so it gets a new run then. */
-  async start(demonstration: Demonstration, without?: string): Promise<void> {
+  async start(demonstration: S["demonstration"], without?: string): Promise<void> {
     const { connection } = this;
     const { view } = connection;
     if (!view || this.#isOpening) return;
     this.cleanRun = null;
-    if (isViolated(view.frame)) {
-      const kept = connection.replacedRuns.at(-1);
-      this.#isOpening = true;
-      try {
+    this.#isOpening = true;
+    try {
+      if (isViolated(view.frame)) {
+        const kept = connection.replacedRuns.at(-1);
         await connection.openAside({ ...view.config, without: [] });
-      } finally {
-        this.#isOpening = false;
+        this.cleanRun = { canGoBack: connection.replacedRuns.at(-1) !== kept };
       }
-      this.cleanRun = { canGoBack: connection.replacedRuns.at(-1) !== kept };
+      if (!this.producer.prepare || (await this.producer.prepare(demonstration))) this.#stage(demonstration, without);
+    } catch (error) {
+      connection.showError(error);
+    } finally {
+      this.#isOpening = false;
     }
-    this.#stage(demonstration, without);
   }
 
   /** Ends the demonstration, and reopens the run that it replaced. */
@@ -67,10 +76,10 @@ export class Runner {
     connection.play();
   }
 
-  #stage(demonstration: Demonstration, without?: string): void {
+  #stage(demonstration: S["demonstration"], without?: string): void {
     const { view } = this.connection;
     if (!view) return;
-    this.staging = new Staging(demonstration, view, without ? (staging) => switchOff(staging, without) : undefined);
+    this.staging = this.producer.stage(demonstration, view, without);
     this.failure = "";
     this.leftovers = null;
     this.#opened = view.opened;
@@ -100,11 +109,10 @@ export class Runner {
     connection.play();
   }
 
-  /** Plays the demonstration again, with a rule switched off. */
-  async repeatWithout(rule: string): Promise<void> {
-    const demonstration = this.staging?.demonstration;
+  /** Ends the open demonstration, and plays the same or another one, with the rule `without` switched off. */
+  async goOnWith(demonstration: S["demonstration"], without?: string): Promise<void> {
     await this.finish();
-    if (demonstration) await this.start(demonstration, rule);
+    await this.start(demonstration, without);
   }
 
   /** Opens a new run with the same settings and all rules. A demonstration that is open plays again there. */

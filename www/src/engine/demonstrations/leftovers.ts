@@ -1,7 +1,14 @@
-// The faults that a demonstration leaves behind when the user interrupts it.
+// The repairs before and after a demonstration, and the faults that it leaves behind when the user interrupts it.
 
 import type { Action, Frame, NodeId } from "splitbrain";
-import { networkInWords } from "../../../model/repairs.js";
+import { heal, networkInWords, repairAll } from "../../model/repairs.js";
+import type { Scene } from "./staging.js";
+
+/** Returns only the repairs that the network and the nodes need, because each action is a mark on the timeline. */
+export function repairs(scene: Scene): Action[] {
+  const [ofNetwork, all] = [heal(scene), repairAll(scene)].map(({ effect }) => (Array.isArray(effect) ? effect : []));
+  return [...(ofNetwork ?? []), ...(all ?? []).filter((action) => "node" in action)];
+}
 
 export interface Leftovers {
   readonly title: string;

@@ -1,0 +1,114 @@
+// Stages a demonstration in a running cluster. It only looks at the run and says what to do next, so the page and the tests drive it alike.
+
+import type { Action, Config, Frame, Micros, Node, NodeId, ReplyDrop } from "splitbrain";
+import { nameIn, nodeOf, type View } from "../../model/view.js";
+
+/** What every demonstration sees of the run. */
+export type Scene = Pick<View, "config" | "frame" | "now">;
+
+/** What the driver must do next: apply actions, have the next reply dropped, or let virtual time pass. */
+export type Move = { readonly act: Action[] } | { readonly drop: ReplyDrop } | { readonly play: Micros };
+
+/** A part of a demonstration. It is resumed after each move. */
+export type Script<Result = void> = Generator<Move, Result, void>;
+
+export type Found<T> = Exclude<NonNullable<T>, false>;
+
+/** What the card says of a demonstration. */
+export interface Outline {
+  readonly title: string;
+  readonly steps: readonly string[];
+  /** Returns the name of the rule without which it ends badly. */
+  rule?(config: Config): string;
+}
+
+export const isViolated = ({ verdict, linearizability }: Frame): boolean =>
+  verdict.broken > 0 || linearizability.verdict === "violated";
+
+/** Its message tells the user why. */
+export class CannotStage extends Error {}
+
+/** A wait plays faster and faster. After this much real time it has twice its speed. */
+const TWICE_AS_FAST_MS = 2_000;
+/** The run stands still for this long after a step, so that the user can read it. */
+const READING_MS = 450;
+
+/** Each system has a subclass, which knows how fast its events must be played. */
+export abstract class Staging<Shown extends Outline = Outline, Seen extends Scene = Scene> {
+  /** The virtual time at which each step was done. */
+  readonly doneAt: Micros[] = [];
+  /** Set at the decisive moment. */
+  conclusion: string | null = null;
+  /** The actions that give back what the demonstration has suspended. */
+  readonly restore: Action[] = [];
+  /** False as long as there is nothing to repair. */
+  hasActed = false;
+  protected actedAt: Micros = 0;
+  #script: Script<string> | null = null;
+  #realMs = 0;
+
+  /** `without` is the rule that is switched off first. */
+  constructor(
+    readonly demonstration: Shown,
+    public scene: Seen,
+    readonly without?: string,
+  ) {}
+
+  /** Plays up to the decisive moment, and returns the conclusion. Throws `CannotStage`. */
+  protected abstract play(): Script<string>;
+
+  /** Returns the next move, or null at the decisive moment. `realMs` is the real time since the last call. */
+  next(scene: Seen, realMs: number): Move | null {
+    this.scene = scene;
+    this.#realMs = realMs;
+    this.#script ??= this.play();
+    const next = this.#script.next();
+    if (!next.done) {
+      this.hasActed ||= !("play" in next.value);
+      return next.value;
+    }
+    this.conclusion = next.value;
+    this.doneAt.push(scene.frame.moment.at);
+    return null;
+  }
+
+  // What scripts are made of
+
+  node(id: NodeId): Node {
+    return nodeOf(this.scene.frame, id) as Node;
+  }
+
+  name(id: NodeId): string {
+    return nameIn(this.scene.frame, id);
+  }
+
+  *act(...actions: Action[]): Script {
+    this.actedAt = this.scene.now;
+    if (actions.length > 0) yield { act: actions };
+  }
+
+  /** Ticks off a step. The last one is ticked off by the conclusion. */
+  *stepDone(): Script {
+    this.doneAt.push(this.scene.frame.moment.at);
+    for (let waited = 0; waited < READING_MS; waited += this.#realMs) yield { play: 0 };
+  }
+
+  /**
+   * Plays until `find` returns something, and returns that. `failure` is the reason if it does not within the virtual time `patience`.
+   * `stride` returns the virtual time to play in some real milliseconds.
+   */
+  protected *wait<T>(
+    find: () => T,
+    failure: string,
+    patience: Micros,
+    stride: (realMs: number) => Micros,
+  ): Script<Found<T>> {
+    const deadline = this.scene.now + patience;
+    for (let waited = 0; ; waited += this.#realMs) {
+      const found = find();
+      if (found !== undefined && found !== null && found !== false) return found as Found<T>;
+      if (this.scene.now > deadline) throw new CannotStage(failure);
+      yield { play: Math.ceil(stride(this.#realMs * (1 + (waited / TWICE_AS_FAST_MS) ** 2))) };
+    }
+  }
+}

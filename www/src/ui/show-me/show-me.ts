@@ -1,0 +1,105 @@
+// The buttons that stage demonstrations, and the card with the steps and the conclusion of the one that is playing.
+
+import { type CSSResultGroup, html, nothing, type PropertyValues } from "lit";
+import { property } from "lit/decorators.js";
+import { type Leftovers, remaining } from "../../engine/demonstrations/leftovers.js";
+import type { Runner } from "../../engine/demonstrations/runner.js";
+import type { Staging } from "../../engine/demonstrations/staging.js";
+import { Panel } from "../panel.js";
+import { heading, showMeStyle, warning } from "./style.js";
+
+export abstract class ShowMe<S extends Staging> extends Panel {
+  static override styles: CSSResultGroup = [heading, warning, showMeStyle];
+
+  @property({ attribute: false }) runner!: Runner<S>;
+  /** The runner's state. These are properties so that a change redraws this element. */
+  @property({ attribute: false }) staging: S | null = null;
+  @property({ attribute: false }) conclusion: string | null = null;
+  @property({ attribute: false }) failure = "";
+  @property({ attribute: false }) leftovers: Leftovers | null = null;
+  /** The demonstration whose button gets the focus back. */
+  #last: S["demonstration"] | null = null;
+  #hadFocus = false;
+
+  protected abstract get offered(): readonly S["demonstration"][];
+
+  /** Returns the label of the rule with this name. */
+  protected abstract labelOf(rule: string): string | undefined;
+
+  /** Draws what the system adds at the end of the card. */
+  protected abstract drawCardEnd(demonstration: S["demonstration"]): unknown;
+
+  protected override willUpdate() {
+    this.#hadFocus = this.matches(":focus-within");
+  }
+
+  protected override updated(changed: PropertyValues) {
+    if (!this.#last || !(changed.has("staging") || changed.has("conclusion"))) return;
+    // The button that was pressed has disappeared, so another one takes the focus.
+    if (this.#hadFocus)
+      this.renderRoot.querySelector<HTMLElement>(".card button, .last")?.focus({ preventScroll: true });
+    if (this.staging || this.leftovers) this.scrollIntoView({ block: "nearest" });
+  }
+
+  override render() {
+    if (this.staging) return this.#card(this.staging);
+    return html`${this.leftovers ? this.#endedCard(this.leftovers) : nothing}<h2 id="title">Show me</h2>
+      <div class="choices" role="group" aria-labelledby="title">${this.offered.map(
+        (one) =>
+          html`<button class=${one === this.#last ? "last" : ""} @click=${() => this.start(one)}>${one.title}</button>`,
+      )}</div>
+      ${this.failure ? html`<p class="failure hold" role="alert">${this.failure}</p>` : nothing}`;
+  }
+
+  #endedCard(leftovers: Leftovers) {
+    const faults = remaining(leftovers, this.view.frame).map(({ text }) => text);
+    return html`<div class="card ended">
+      <header class="small">
+        <h3>The demonstration has ended</h3>
+        <button class="primary" title="End the faults of the demonstration, and play on" @click=${() => void this.runner.healLeftovers()}>Repair</button>
+      </header>
+      <p role="status">Your action ended “${leftovers.title}”. <span class="hold">${faults.join(" ")}</span></p>
+    </div>`;
+  }
+
+  #cleanRunNote() {
+    const { runner, view } = this;
+    if (!runner.cleanRun) return nothing;
+    return html`<p class="warning">The last run had a violation, so this is a new one${view.rules.every(({ on }) => on) ? " with all rules on" : ""}.
+      ${runner.cleanRun.canGoBack ? html`<button class="link" title="Go on with the last run" @click=${() => void runner.goBack()}>Go back</button>` : nothing}</p>`;
+  }
+
+  #card({ demonstration, doneAt }: S) {
+    const { conclusion, runner, view } = this;
+    const rule = view.rules.find(({ name, on }) => on && name === demonstration.rule?.(view.config));
+    const done = doneAt.filter((at) => at <= this.view.now).length;
+    return html`<div class="card" role="group" aria-label="Demonstration">
+      <header class="small">
+        <h3>${demonstration.title}</h3>
+        <button class=${conclusion ? "primary" : ""} title="Repair the cluster and play on" @click=${() => void this.runner.finish()}>${
+          conclusion ? "Continue" : "Cancel"
+        }</button>
+      </header>
+      <ol>${demonstration.steps.map(
+        (step, i) =>
+          html`<li class=${i < done ? "done" : ""} aria-current=${i === done ? "step" : nothing}><i aria-hidden="true">${
+            i < done ? "✓" : i === done ? "▸" : "·"
+          }</i>${step}${i < done ? html`<span class="hidden-text">: done</span>` : nothing}</li>`,
+      )}</ol>
+      <p class="conclusion" role="status">${done === demonstration.steps.length ? conclusion : nothing}</p>
+      ${
+        conclusion && rule
+          ? html`<div class="without small"><button title="Switch this rule off, and play the demonstration again"
+              @click=${() => void runner.goOnWith(demonstration, rule.name)}>Try it without “${this.labelOf(rule.name)}”</button></div>`
+          : nothing
+      }
+      ${this.#cleanRunNote()}
+      ${this.drawCardEnd(demonstration)}
+    </div>`;
+  }
+
+  protected start(demonstration: S["demonstration"]) {
+    this.#last = demonstration;
+    void this.runner.start(demonstration);
+  }
+}

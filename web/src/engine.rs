@@ -3,10 +3,11 @@
 
 use crate::error::Code;
 use js_sys::Function;
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use splitbrain::base::json;
 use splitbrain::protocols::mapreduce::Engine;
-use splitbrain::protocols::mapreduce::script::{Answer, Call, Failure, FailureKind, Interpreter};
+use splitbrain::protocols::mapreduce::script::{Answer, Call, Failure, FailureKind, Interpreter, Printed};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -42,6 +43,8 @@ struct JsInterpreter;
 struct Request<'a> {
     code: &'a str,
     call: &'a Call<'a>,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    console: bool,
 }
 
 #[derive(Deserialize)]
@@ -52,22 +55,42 @@ enum Response {
 }
 
 impl Interpreter for JsInterpreter {
-    /// Sends the call to the page's interpreter as JSON, and parses its answer. Fails as `Unavailable` if no interpreter is set or it gives
-    /// no valid answer. A trap of the interpreter is thrown on to JavaScript.
     fn run(&self, code: &str, call: &Call<'_>) -> Result<Answer, Failure> {
-        let request = serde_json::to_string(&Request { code, call })
-            .map_err(|error| unavailable(&error.to_string()))?;
-        let run = INTERPRETER.with_borrow(Option::clone).ok_or_else(|| unavailable("it is not loaded"))?;
-        let answer = match run.call1(&JsValue::NULL, &JsValue::from_str(&request)) {
-            Err(error) if is_trap(&error) => throw_val(error),
-            answer => answer.ok().and_then(|answer| answer.as_string()),
-        };
-        let answer = answer.ok_or_else(|| unavailable("it did not answer"))?;
-        match json::read(&answer).map_err(|error| unavailable(&error.to_string()))? {
+        match exchange(&Request { code, call, console: false })? {
             Response::Ok(answer) => Ok(answer),
             Response::Failed(failure) => Err(failure),
         }
     }
+}
+
+/// Makes one call of a user's program, past the cache of any run. Also returns what the program printed, even if it failed.
+pub fn run_with_console(code: &str, call: &Call<'_>) -> (Result<Answer, Failure>, Printed) {
+    #[derive(Deserialize)]
+    struct WithConsole {
+        ok: Option<Answer>,
+        failed: Option<Failure>,
+        #[serde(default)]
+        printed: Printed,
+    }
+    match exchange(&Request { code, call, console: true }) {
+        Ok(WithConsole { ok, failed, printed }) => {
+            (ok.ok_or_else(|| failed.unwrap_or_else(|| unavailable("it did not answer"))), printed)
+        }
+        Err(failure) => (Err(failure), Printed::default()),
+    }
+}
+
+/// Sends a request to the page's interpreter as JSON, and parses its response. Fails as `Unavailable` if no interpreter is set or it gives
+/// no valid response. A trap of the interpreter is thrown on to JavaScript.
+fn exchange<T: DeserializeOwned>(request: &Request<'_>) -> Result<T, Failure> {
+    let request = serde_json::to_string(request).map_err(|error| unavailable(&error.to_string()))?;
+    let run = INTERPRETER.with_borrow(Option::clone).ok_or_else(|| unavailable("it is not loaded"))?;
+    let response = match run.call1(&JsValue::NULL, &JsValue::from_str(&request)) {
+        Err(error) if is_trap(&error) => throw_val(error),
+        response => response.ok().and_then(|response| response.as_string()),
+    };
+    let response = response.ok_or_else(|| unavailable("it did not answer"))?;
+    json::read(&response).map_err(|error| unavailable(&error.to_string()))
 }
 
 /// Returns true if the interpreter's module has trapped or has used up the host's stack, which Firefox reports as an

@@ -38,7 +38,7 @@ mod clock;
 mod memory;
 mod trap;
 
-pub use engine::{engine, set_interpreter};
+pub use engine::{engine, run_with_console, set_interpreter};
 pub use guest::set_guest;
 pub use playground::{Playground, fresh_seed};
 

@@ -13,6 +13,7 @@ const MODULE: &str = "there are no modules here: a program is one script, with a
 const PAGE: &str = "there is no page here: a program only makes texts of texts";
 const PROCESS: &str = "there is no operating system here: a program only makes texts of texts";
 const THREAD: &str = "there are no threads here: a task is one of many that run beside each other already";
+/// For `print`, and for `console` in a model. The fingerprints of saved runs hold these words.
 const CONSOLE: &str =
     "there is no console here: count(name) counts what you want to know of, and the job shows it";
 const COLLECTOR: &str =

@@ -7,8 +7,9 @@
 use std::rc::Rc;
 
 use rquickjs::Function;
-use splitbrain::protocols::mapreduce::script::{Answer, Call, Failure, FailureKind};
+use splitbrain::protocols::mapreduce::script::{Answer, Call, Failure, FailureKind, Printed};
 
+use crate::console::Console;
 use crate::failure::{failure, of_limit, shown};
 use crate::ledger::Ledger;
 use crate::limits::{Limits, WEIGHT_OF_A_TEXT};
@@ -17,14 +18,21 @@ use crate::program::{Functions, Program, ProgramResult};
 use crate::sandbox::engine;
 
 /// Loads the program `code` into a new JavaScript engine, and answers `call` with it, within limits that grow with the input.
-pub(crate) fn run(code: &str, call: &Call<'_>) -> Result<Answer, Failure> {
+/// Also returns what the program printed, even if it failed.
+pub fn run_with_console(code: &str, call: &Call<'_>) -> (Result<Answer, Failure>, Printed) {
+    let console = Rc::default();
+    (run(code, call, &console), console.take())
+}
+
+fn run(code: &str, call: &Call<'_>, console: &Rc<Console>) -> Result<Answer, Failure> {
     let meter = Rc::new(Meter::new(Limits::of(code, call)));
     // Setting up an engine can fail only for lack of memory.
     let engine = engine(&meter).map_err(|_| of_limit(Limit::Memory))?;
     let ledger = Rc::new(Ledger::new(meter));
     engine.with(|ctx| {
+        console.install(&ctx, &ledger.meter).map_err(|_| of_limit(Limit::Memory))?;
         let (program, functions) = Program::read(&ctx, code, &ledger)?;
-        Session { program, ledger: Rc::clone(&ledger) }.answer(&functions, call)
+        Session { program, ledger: Rc::clone(&ledger), console }.answer(&functions, call)
     })
 }
 
@@ -32,6 +40,7 @@ pub(crate) fn run(code: &str, call: &Call<'_>) -> Result<Answer, Failure> {
 struct Session<'a, 'js> {
     program: Program<'a, 'js>,
     ledger: Rc<Ledger>,
+    console: &'a Console,
 }
 
 impl<'js> Session<'_, 'js> {
@@ -86,12 +95,14 @@ impl<'js> Session<'_, 'js> {
         };
         let mut pairs_of_first = 0;
         for (index, record) in (0..).zip(records) {
+            self.console.begin(index);
             self.finish_item(map_record(record), index, skipping, answer)?;
             if index == 0 {
                 pairs_of_first = self.ledger.pairs();
             }
         }
         answer.pairs = self.ledger.take_pairs(0);
+        self.console.close();
         let Some(first) = records.first() else { return Ok(()) };
         self.check_same_answer("map", first.0, answer, map_record(first), |(), answer| {
             self.ledger.take_pairs(0) == answer.pairs[..pairs_of_first]
@@ -123,9 +134,11 @@ impl<'js> Session<'_, 'js> {
             })
         };
         for (index, key) in (0..).zip(keys) {
+            self.console.begin(index);
             let number = self.finish_item(partition_key(key), index, false, answer)?;
             answer.numbers.extend(number);
         }
+        self.console.close();
         let Some(first) = keys.first() else { return Ok(()) };
         self.check_same_answer("partition", first, answer, partition_key(first), |number, answer| {
             answer.numbers.first() == Some(&number)
@@ -158,9 +171,11 @@ impl<'js> Session<'_, 'js> {
             }
         };
         for (index, group) in (0..).zip(groups) {
+            self.console.begin(index);
             let text = self.finish_item(process_group(group), index, skipping, answer)?;
             answer.texts.extend(text);
         }
+        self.console.close();
         let Some(first) = groups.first() else { return Ok(()) };
         self.check_same_answer(name, first.0, answer, process_group(first), |text, answer| {
             answer.texts.first() == Some(&text)

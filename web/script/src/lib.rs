@@ -26,6 +26,7 @@ mod absent;
 mod failure;
 mod trace;
 mod sandbox;
+mod console;
 mod program;
 mod calls;
 mod request;
@@ -36,6 +37,7 @@ mod web;
 
 use splitbrain::protocols::mapreduce::script::{Answer, Call, Failure, Interpreter};
 
+pub use calls::run_with_console;
 pub use model::Model;
 pub use protocol::Protocols;
 pub use request::answer;
@@ -49,6 +51,6 @@ pub struct QuickJs;
 impl Interpreter for QuickJs {
     /// Loads the MapReduce program `code` into a new engine, and makes one call of it, such as to map a list of records.
     fn run(&self, code: &str, call: &Call<'_>) -> Result<Answer, Failure> {
-        calls::run(code, call)
+        run_with_console(code, call).0
     }
 }

@@ -77,6 +77,9 @@ pub(crate) const MAX_COUNTER_NAME_BYTES: usize = 100;
 
 pub(crate) const MAX_MESSAGE_BYTES: usize = 1_000;
 
+/// The lines of `console.log` that one call keeps. Further lines are only counted.
+pub(crate) const MAX_PRINTED_LINES: usize = 1_000;
+
 /// The limits of one call.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Limits {

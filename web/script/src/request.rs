@@ -1,9 +1,9 @@
 //! Calls and answers as JSON, for the exchange between the page's engine and this module.
 
 use serde::{Deserialize, Serialize};
-use splitbrain::protocols::mapreduce::script::{Answer, Call, Failure, FailureKind, Interpreter};
+use splitbrain::protocols::mapreduce::script::{Answer, Call, Failure, FailureKind, Printed};
 
-use crate::QuickJs;
+use crate::calls::run_with_console;
 use crate::failure::failure;
 
 /// A request: a program and a call of it.
@@ -12,6 +12,9 @@ use crate::failure::failure;
 struct Request {
     code: String,
     call: OwnedCall,
+    /// True if the response is to say what the program printed.
+    #[serde(default)]
+    console: bool,
 }
 
 /// A [`Call`] that owns its texts.
@@ -27,25 +30,32 @@ enum OwnedCall {
 
 /// The response to a request.
 #[derive(Serialize)]
-#[serde(rename_all = "kebab-case")]
-enum Response {
-    Ok(Answer),
-    Failed(Failure),
+struct Response {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    ok: Option<Answer>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    failed: Option<Failure>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    printed: Option<Printed>,
 }
 
 /// Runs one call of a user's MapReduce program, with request and response as JSON. `{"code": …, "call": …}` with a [`Call`] gives `{"ok":
-/// …}` with an [`Answer`], or `{"failed": …}` with a [`Failure`]. An invalid request also gives a failure.
+/// …}` with an [`Answer`], or `{"failed": …}` with a [`Failure`]. An invalid request also gives a failure. If the request has `"console": true`, the response
+/// also has `"printed"` with a [`Printed`].
 pub fn answer(request: &str) -> String {
-    let response = match serde_json::from_str(request) {
-        Ok(request) => run(&request),
-        Err(error) => Err(failure(FailureKind::Unavailable, format!("this is no request: {error}"))),
+    let (outcome, printed) = match serde_json::from_str(request) {
+        Ok(request) => {
+            let (outcome, printed) = run(&request);
+            (outcome, request.console.then_some(printed))
+        }
+        Err(error) => (Err(failure(FailureKind::Unavailable, format!("this is no request: {error}"))), None),
     };
-    let response = response.map_or_else(Response::Failed, Response::Ok);
+    let response = Response { failed: outcome.as_ref().err().cloned(), ok: outcome.ok(), printed };
     serde_json::to_string(&response).expect("texts and numbers are always JSON")
 }
 
 /// Converts a request into a [`Call`] that borrows its texts, and runs it.
-fn run(Request { code, call }: &Request) -> Result<Answer, Failure> {
+fn run(Request { code, call, .. }: &Request) -> (Result<Answer, Failure>, Printed) {
     /// Borrows each key and its values, in the form that a `Call` takes.
     fn borrow_groups(groups: &[(String, Vec<String>)]) -> Vec<(&str, Vec<&str>)> {
         groups
@@ -54,18 +64,20 @@ fn run(Request { code, call }: &Request) -> Result<Answer, Failure> {
             .collect()
     }
     match call {
-        OwnedCall::Check => QuickJs.run(code, &Call::Check),
+        OwnedCall::Check => run_with_console(code, &Call::Check),
         OwnedCall::Map { records, skipping } => {
             let records: Vec<_> = records.iter().map(|(key, value)| (key.as_str(), value.as_str())).collect();
-            QuickJs.run(code, &Call::Map { records: &records, skipping: *skipping })
+            run_with_console(code, &Call::Map { records: &records, skipping: *skipping })
         }
         OwnedCall::Partition { keys, reduces } => {
             let keys: Vec<_> = keys.iter().map(String::as_str).collect();
-            QuickJs.run(code, &Call::Partition { keys: &keys, reduces: *reduces })
+            run_with_console(code, &Call::Partition { keys: &keys, reduces: *reduces })
         }
-        OwnedCall::Combine { groups } => QuickJs.run(code, &Call::Combine { groups: &borrow_groups(groups) }),
+        OwnedCall::Combine { groups } => {
+            run_with_console(code, &Call::Combine { groups: &borrow_groups(groups) })
+        }
         OwnedCall::Reduce { groups, skipping } => {
-            QuickJs.run(code, &Call::Reduce { groups: &borrow_groups(groups), skipping: *skipping })
+            run_with_console(code, &Call::Reduce { groups: &borrow_groups(groups), skipping: *skipping })
         }
     }
 }

@@ -73,6 +73,43 @@ pub struct Answer {
     pub counters: Vec<(String, u64)>,
 }
 
+/// What a program printed with `console.log` and its kin during one call. It is no part of an [`Answer`], so no run depends on it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Printed {
+    /// The first lines, in order.
+    pub lines: Vec<PrintedLine>,
+    /// The number of further lines, which were not kept.
+    pub omitted: u32,
+}
+
+/// The text of one call of `console.log` or its kin.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PrintedLine {
+    /// The index in the call of the record, group or key that was being processed; none for the program's top-level code.
+    pub record: Option<u32>,
+    /// The method that printed it.
+    pub level: Level,
+    /// The arguments, with spaces between them. A long text is cut off with `…`.
+    pub text: String,
+}
+
+/// A method of `console`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Level {
+    /// `console.debug`.
+    Debug,
+    /// `console.log`.
+    Log,
+    /// `console.info`.
+    Info,
+    /// `console.warn`.
+    Warn,
+    /// `console.error`.
+    Error,
+}
+
 /// Why a call failed.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Failure {

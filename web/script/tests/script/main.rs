@@ -1,5 +1,6 @@
 //! Tests of the interpreter, as one program so that QuickJS is linked once.
 
+mod console;
 mod corpus;
 mod examples;
 mod hostile;

@@ -58,7 +58,9 @@ function tableIn({ text }: InputFile) {
 const named = ([first, ...others]: readonly InputFile[]) =>
   `${first?.name}${others.length > 0 ? ` and ${count(others.length, "other file")}` : ""}`;
 
-const header: Adviser = (files, { skipHeader }) => {
+const header: Adviser = (files, { skipHeader, example }) => {
+  // This example looks for its table's header itself.
+  if (example?.sample === "sales" && !skipHeader) return null;
   const tables = files.filter((file) => headerOf(file) !== null);
   if (skipHeader) {
     const others = tables.length > 0 ? files.filter((file) => !tables.includes(file)) : [];

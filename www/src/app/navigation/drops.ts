@@ -13,7 +13,9 @@ import { loadWorkshop } from "../shell/load-later.js";
 const loadLogs = () => import("../../features/server-logs/view.js").catch(() => null);
 
 export function takeDrops(page: Page): void {
-  const zone = dropZone((files) => void open(page, files).catch((error: unknown) => page.connection.showError(error)));
+  const zone = dropZone(
+    (...drop) => void open(page, ...drop).catch((error: unknown) => page.connection.showError(error)),
+  );
   for (const name of DROP_EVENTS) document.addEventListener(name, zone);
   // The reader of logs starts while files are still held over the page.
   document.addEventListener(
@@ -22,7 +24,11 @@ export function takeDrops(page: Page): void {
   );
 }
 
-async function open(page: Page, files: readonly File[]): Promise<void> {
+async function open(page: Page, files: readonly File[], entries: (FileSystemEntry | null)[]): Promise<void> {
+  if (page.route?.place === "mapreduce" && (await isJobInput(files))) {
+    const { connection } = page;
+    return (await import("../../features/mapreduce/input/intake.js")).intakeOf(connection).drop(files, entries);
+  }
   const kinds = await Promise.all(files.map(kindOf));
   const [first] = files;
   if (first && files.length === 1) {
@@ -41,6 +47,16 @@ async function open(page: Page, files: readonly File[]): Promise<void> {
     await page.router.go(PLACES.logs.address);
     await (await loadLogs())?.receive(files, "");
   }
+}
+
+/** A job can read any file. Only a single saved run or program is meant for something else. */
+async function isJobInput([first, second]: readonly File[]): Promise<boolean> {
+  if (!first || second) return true;
+  const head = await first
+    .slice(0, 64)
+    .text()
+    .catch(() => "");
+  return !/\.m?js$/i.test(first.name) && !/^\W*"splitbrain"\s*:/.test(head.replaceAll("\0", ""));
 }
 
 async function deliver(page: Page, files: readonly File[], inbox: Inbox, place: "labs" | "histories"): Promise<void> {

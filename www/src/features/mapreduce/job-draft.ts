@@ -1,5 +1,6 @@
 // The job that Run would submit, as the user has set it up.
 
+import type { InputFile } from "@splitbrain/shared/jobs/splits.js";
 import type { Config, Text } from "splitbrain";
 
 /** The settings that belong to the cluster. They cannot change during a run. */
@@ -17,7 +18,7 @@ export interface JobDraft {
   readonly pattern: string;
   /** The name of a sample, "own" for `files` and the pasted text, or "run" for `brought`. */
   readonly input: string;
-  readonly files: readonly Text[];
+  readonly files: readonly InputFile[];
   /** The input of a job that came with a link or a lesson. */
   readonly brought: readonly Text[];
   readonly skipHeader: boolean;

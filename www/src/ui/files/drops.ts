@@ -6,13 +6,22 @@ export const DROP_EVENTS = ["dragover", "dragleave", "drop"] as const;
  * Returns a listener for all `DROP_EVENTS`, which gives dropped files to `take`. Of nested zones, the innermost takes them. The element
  * that `box` returns has the class `over` while files are dragged over the zone.
  */
-export function dropZone(take: (files: File[]) => void, box?: (event: Event) => Element | null) {
+export function dropZone(
+  take: (files: File[], entries: (FileSystemEntry | null)[]) => void,
+  box?: (event: Event) => Element | null,
+) {
   return (event: DragEvent): void => {
     if (event.defaultPrevented || !event.dataTransfer?.types.includes("Files")) return;
     // Else the browser would leave the page and open the file.
     event.preventDefault();
     box?.(event)?.classList.toggle("over", event.type === "dragover");
-    if (event.type === "drop") take([...event.dataTransfer.files]);
+    if (event.type !== "drop") return;
+    // Only its entry leads into a dropped folder, and the browser gives that only during the event.
+    const items = [...event.dataTransfer.items].filter(({ kind }) => kind === "file");
+    take(
+      [...event.dataTransfer.files],
+      items.map((item) => item.webkitGetAsEntry()),
+    );
   };
 }
 

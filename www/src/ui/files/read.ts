@@ -44,17 +44,20 @@ export async function readBytes(file: File, limit: Limit): Promise<Uint8Array<Ar
 /** Returns the text of a file, whose lines end with a line feed. Throws like `readBytes`, and also if the file is no text. */
 export async function readText(file: File, limit: Limit): Promise<FileText> {
   const content = await readBytes(file, limit);
-  const { text, note } = await decode(content).catch((error: unknown) => {
+  const { text, note } = await withDecoder((decode) => decode(content)).catch((error: unknown) => {
     throw new Error(`${file.name} was not opened. ${sentence(errorText(error))}`);
   });
   return { text, note: note ? `${file.name}: ${note}` : "" };
 }
 
-async function decode(content: Uint8Array): Promise<DecodedText> {
+type Decode = (content: Uint8Array) => Promise<DecodedText>;
+
+/** Keeps the decoder's worker until `use` has ended, so that many files need only one. */
+export async function withDecoder<T>(use: (decode: Decode) => Promise<T>): Promise<T> {
   readsUnderWay++;
   try {
     // The worker may first have to fetch the engine over a slow connection.
-    return await decoder.call((host) => host.decodeText(content), Number.POSITIVE_INFINITY);
+    return await use((content) => decoder.call((host) => host.decodeText(content), Number.POSITIVE_INFINITY));
   } finally {
     if (--readsUnderWay === 0) decoder.discard();
   }

@@ -1,15 +1,37 @@
 // Turns the input of a draft into splits.
 
-import type { Collection } from "@splitbrain/shared/saved-run.js";
+import { refusal } from "@splitbrain/shared/jobs/plan.js";
+import { exampleNamed } from "@splitbrain/shared/jobs/programs.js";
+import type { SampleName } from "@splitbrain/shared/jobs/samples.js";
+import {
+  type InputFile,
+  inputsOf,
+  pastedFiles,
+  type SplitOptions,
+  totalBytes,
+} from "@splitbrain/shared/jobs/splits.js";
 import type { Text } from "splitbrain";
-import { bundledTexts } from "../../../engine/texts.js";
 import type { JobDraft } from "../job-draft.js";
+import { sampleFiles } from "./samples.js";
 
-/** Returns one text for each map task. Throws an error for the user if there is no input. */
-export async function splitsOf({ input, files, brought }: JobDraft, pasted: string): Promise<Text[]> {
-  if (input === "run") return [...brought];
-  if (input !== "own") return (await bundledTexts(input as Collection)).map((text) => ({ ...text, bundled: true }));
-  const splits = pasted.trim() === "" ? [...files] : [...files, { name: "pasted", text: pasted }];
-  if (splits.length === 0) throw new Error("There is no text yet: paste some, or add a file.");
-  return splits;
+export const splitOptionsOf = ({ program, records, skipHeader }: JobDraft): SplitOptions => ({
+  records,
+  skipHeader,
+  example: exampleNamed(program),
+});
+
+/** Returns the files of a draft before they are cut; none if its splits came with a run. */
+export async function filesOf({ input, files }: JobDraft, pasted: string): Promise<readonly InputFile[]> {
+  if (input === "run") return [];
+  return input === "own" ? [...files, ...pastedFiles(pasted)] : sampleFiles(input as SampleName);
+}
+
+/** Returns one text for each map task. Throws an error for the user if there is no input, or too much. */
+export async function splitsOf(draft: JobDraft, pasted: string): Promise<Text[]> {
+  if (draft.input === "run") return [...draft.brought];
+  const files = await filesOf(draft, pasted);
+  if (files.length === 0) throw new Error("There is no text yet: paste some, or add a file.");
+  const tooLarge = refusal(totalBytes(files));
+  if (tooLarge) throw new Error(tooLarge);
+  return inputsOf(files, splitOptionsOf(draft));
 }

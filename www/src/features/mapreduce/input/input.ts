@@ -1,0 +1,214 @@
+// The input of the next job: a sample, or the user's own files and pasted text, with advice on it.
+
+import { bytes, count } from "@splitbrain/shared/format.js";
+import { type Advice, adviceFor } from "@splitbrain/shared/jobs/advice.js";
+import { MAX_PAGE_BYTES, refusal } from "@splitbrain/shared/jobs/plan.js";
+import { exampleNamed } from "@splitbrain/shared/jobs/programs.js";
+import { SAMPLES, type SampleName } from "@splitbrain/shared/jobs/samples.js";
+import { totalBytes } from "@splitbrain/shared/jobs/splits.js";
+import { css, html, nothing } from "lit";
+import { customElement, state } from "lit/decorators.js";
+import { live } from "lit/directives/live.js";
+import { isChecked, textOf } from "../../../ui/dom/dom.js";
+import "../../../ui/drafts/status.js";
+import { drawFileButton } from "../../../ui/files/button.js";
+import { chosenFiles, dropZone } from "../../../ui/files/drops.js";
+import { Connected } from "../../../ui/panel.js";
+import { JobStateController } from "../state.js";
+import { filesChange, inputChange } from "./choice.js";
+import "./file-list.js";
+import { type Intake, intakeOf, type Reading } from "./intake.js";
+import { filesOf, splitOptionsOf } from "./splits.js";
+
+/** What is known about the chosen input once its files are there. */
+interface Findings {
+  readonly advice: readonly Advice[];
+  readonly tooLarge: string | null;
+}
+
+const NO_FINDINGS: Findings = { advice: [], tooLarge: null };
+
+@customElement("sb-job-input")
+export class JobInputElement extends Connected {
+  static override styles = css`
+    .input,
+    .drop {
+      display: grid;
+      grid-template-columns: minmax(0, 1fr);
+      gap: 6px;
+    }
+    .drop {
+      gap: 8px;
+    }
+    .input.over {
+      border-radius: 8px;
+      outline: 2px dashed var(--accent);
+      outline-offset: 4px;
+    }
+    p {
+      margin: 0;
+      overflow-wrap: anywhere;
+    }
+    .fine button.link {
+      display: inline-block;
+      line-height: max(16px, var(--touch));
+    }
+    textarea {
+      min-height: 64px;
+      padding: 6px 8px;
+      resize: vertical;
+    }
+    .advice {
+      display: grid;
+      gap: 4px;
+      justify-items: start;
+      padding: 8px 10px;
+      border: 1px solid color-mix(in oklab, var(--hold), transparent 45%);
+      border-radius: 8px;
+      background: color-mix(in oklab, var(--hold), var(--card) 92%);
+      font-size: 12.5px;
+      line-height: 1.4;
+    }
+    .advice button {
+      white-space: normal;
+    }
+    .header:not(.advice) > p {
+      display: none;
+    }
+  `;
+
+  @state() private findings = NO_FINDINGS;
+  readonly #job = new JobStateController(this);
+  readonly #redraw = () => this.requestUpdate();
+  /** What `findings` is, or is being, computed from. */
+  #examined: readonly unknown[] = [];
+  #arrivals = 0;
+
+  get #intake(): Intake {
+    return intakeOf(this.connection);
+  }
+
+  override disconnectedCallback() {
+    super.disconnectedCallback();
+    this.#intake.listeners.delete(this.#redraw);
+  }
+
+  protected override willUpdate() {
+    if (this.isConnected) this.#intake.listeners.add(this.#redraw);
+    void this.#examine();
+  }
+
+  /** Files can be dropped anywhere in the place, so the user must be shown where they went. */
+  protected override updated() {
+    const { arrivals, reading } = this.#intake;
+    if (arrivals === this.#arrivals) return;
+    if (!reading) this.#arrivals = arrivals;
+    requestAnimationFrame(() => this.scrollIntoView({ block: "nearest" }));
+  }
+
+  async #examine() {
+    const { draft, pasted } = this.#job.state;
+    const from = [draft.input, draft.files, draft.program, draft.records, draft.skipHeader, pasted.text];
+    if (from.every((value, i) => value === this.#examined[i])) return;
+    if (draft.input !== this.#examined[0]) this.findings = NO_FINDINGS;
+    this.#examined = from;
+    // Run reports a sample that cannot be downloaded.
+    const files = await filesOf(draft, pasted.text).catch(() => []);
+    if (this.#examined !== from) return;
+    this.findings = { advice: adviceFor(files, splitOptionsOf(draft)), tooLarge: refusal(totalBytes(files)) };
+  }
+
+  override render() {
+    const { input, brought } = this.#job.state.draft;
+    const { reading } = this.#intake;
+    const { advice, tooLarge } = this.findings;
+    const option = (name: string, title: string) =>
+      html`<option value=${name} .selected=${live(input === name)}>${title}</option>`;
+    const zone = dropZone(
+      (files, entries) => this.#intake.drop(files, entries),
+      (event) => event.currentTarget as Element,
+    );
+    return html`<div class="input" @dragover=${zone} @dragleave=${zone} @drop=${zone}>
+      <select aria-label="Input" @change=${this.#choose}>
+        ${brought.length > 0 ? option("run", "Input of this run") : nothing}
+        ${SAMPLES.map(({ name, title }) => option(name, title))} ${option("own", "My own files or text…")}
+      </select>
+      ${input === "own" ? this.#drawOwn() : this.#drawAbout()} ${reading ? this.#drawProgress(reading) : nothing}
+      ${tooLarge ? html`<p class="advice" role="alert">${tooLarge}</p>` : nothing} ${this.#drawHeader()}
+      ${advice.filter(({ kind }) => kind !== "header").map((one) => this.#drawAdvice(one))}
+    </div>`;
+  }
+
+  #drawAbout() {
+    const { input, brought } = this.#job.state.draft;
+    const about = SAMPLES.find(({ name }) => name === input)?.about ?? `${count(brought.length, "split")}.`;
+    const button = { label: "Use your own files", name: "Input files", style: "link", chooses: "files" } as const;
+    return html`<p class="fine">${about}
+      ${drawFileButton({ ...button, title: "Choose files, or drop them anywhere on this page" }, this.#addChosen)}</p>`;
+  }
+
+  #drawOwn() {
+    const { draft, pasted } = this.#job.state;
+    const { bad, remarks } = this.#intake;
+    const hasFiles = draft.files.length + bad.length > 0;
+    return html`<div class="drop">
+      <div class="row small">
+        ${drawFileButton({ label: "Add files", name: "Input files", chooses: "files" }, this.#addChosen)}
+        ${drawFileButton({ label: "Add a folder", name: "Input folder", chooses: "folder" }, this.#addChosen)}
+        <span class="fine">or drop them</span>
+      </div>
+      ${
+        hasFiles
+          ? html`<sb-input-files .intake=${this.#intake} .files=${draft.files} .bad=${bad}></sb-input-files>`
+          : html`<p class="fine">Text, CSV or logs, also as .gz, up to ${bytes(MAX_PAGE_BYTES)}. They stay in your browser.</p>`
+      }
+      ${remarks.map((remark) => html`<p class="fine" role="note">${remark}</p>`)}
+      <textarea class="mono" aria-label="Text to run on" spellcheck="false"
+        placeholder="Or paste text here. An empty line begins another split." .value=${live(pasted.text)}
+        @input=${(event: Event) => pasted.edit(textOf(event))}></textarea>
+      <sb-draft-status .draft=${pasted} file="input.txt"
+        @restore=${(event: CustomEvent<string>) => pasted.replace(event.detail)}></sb-draft-status>
+    </div>`;
+  }
+
+  #drawProgress({ text, fraction }: Reading) {
+    return html`<div class="going small">
+      <p class="fine">${text}</p>
+      <button aria-label="Cancel reading" @click=${() => this.#intake.cancel()}>Cancel</button>
+      <progress aria-label="Reading files" value=${fraction ?? nothing}></progress>
+    </div>`;
+  }
+
+  /** The checkbox stays the same element when the advice around it goes, so that it keeps the focus. */
+  #drawHeader() {
+    const { state } = this.#job;
+    const { input, files, skipHeader } = state.draft;
+    const advice = this.findings.advice.find(({ kind }) => kind === "header");
+    const hasOwnText = input === "own" && (files.length > 0 || state.pasted.text !== "");
+    if (!advice && !skipHeader && !hasOwnText && input !== "sales") return nothing;
+    return html`<div class="header ${advice ? "advice" : ""}">
+      <p role="note">${advice?.text}</p>
+      <label class="switch"><input type="checkbox" .checked=${live(skipHeader)}
+        @change=${(event: Event) => state.change({ skipHeader: isChecked(event) })} />Skip each file's header line</label>
+    </div>`;
+  }
+
+  #drawAdvice({ text, example }: Advice) {
+    const better = exampleNamed(example ?? "");
+    return html`<div class="advice small">
+      <p role="note">${text}</p>
+      ${better ? html`<button @click=${() => this.#job.state.chooseProgram(better.name)}>Use “${better.title}”</button>` : nothing}
+    </div>`;
+  }
+
+  #choose(event: Event) {
+    const { state } = this.#job;
+    const { draft } = state;
+    const input = textOf(event);
+    if (input === "run") state.change({ input, skipHeader: false });
+    else
+      state.change(input === "own" ? filesChange(draft.files, draft) : inputChange(input as SampleName, draft.program));
+  }
+
+  readonly #addChosen = (event: Event) => this.#intake.choose(chosenFiles(event));
+}

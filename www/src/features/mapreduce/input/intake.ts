@@ -1,0 +1,118 @@
+// Reads the user's files into the draft. It belongs to the connection, because files can be dropped while the column shows something else.
+
+import { count, list } from "@splitbrain/shared/format.js";
+import { MAX_PAGE_BYTES } from "@splitbrain/shared/jobs/plan.js";
+import { type BadFile, readFiles } from "@splitbrain/shared/jobs/read.js";
+import type { InputFile } from "@splitbrain/shared/jobs/splits.js";
+import type { Connection } from "../../../engine/connection.js";
+import { perConnection } from "../../../engine/per-connection.js";
+import { withDecoder } from "../../../ui/files/read.js";
+import { jobStateOf } from "../state.js";
+import { filesChange } from "./choice.js";
+import { type Listing, listDropped, listFiles } from "./sources.js";
+
+export interface Reading {
+  readonly text: string;
+  /** From 0 to 1; null while it is not known. */
+  readonly fraction: number | null;
+}
+
+const HIDDEN_NAMED = 3;
+
+export class Intake {
+  reading: Reading | null = null;
+  /** The files that could not be read. Each stays until the user removes it or brings it again. */
+  bad: readonly BadFile[] = [];
+  /** What the last reading has left out. */
+  remarks: readonly string[] = [];
+  /** The number of times that files were brought. */
+  arrivals = 0;
+  readonly listeners = new Set<() => void>();
+
+  #cancelled = new AbortController();
+  #queue = Promise.resolve();
+
+  constructor(private readonly connection: Connection) {}
+
+  choose(files: readonly File[]): void {
+    if (files.length > 0) this.#enqueue(async () => listFiles(files));
+  }
+
+  drop(files: readonly File[], entries: readonly (FileSystemEntry | null)[]): void {
+    this.#enqueue(() => listDropped(files, entries));
+  }
+
+  cancel(): void {
+    this.#cancelled.abort();
+    this.#cancelled = new AbortController();
+  }
+
+  remove(file: InputFile | BadFile): void {
+    this.bad = this.bad.filter((one) => one !== file);
+    const state = jobStateOf(this.connection);
+    state.change({ files: state.draft.files.filter((one) => one !== file) });
+  }
+
+  removeAll(): void {
+    this.bad = [];
+    this.remarks = [];
+    jobStateOf(this.connection).change({ files: [] });
+  }
+
+  /** Files that come during a reading wait for it, because the limit is for all files together. */
+  #enqueue(list: () => Promise<Listing>): void {
+    const { signal } = this.#cancelled;
+    this.#queue = this.#queue
+      .then(() => this.#read(list, signal))
+      .catch((error: unknown) => this.connection.showError(error))
+      .finally(() => this.#show(null));
+  }
+
+  async #read(list: () => Promise<Listing>, signal: AbortSignal): Promise<void> {
+    const state = jobStateOf(this.connection);
+    this.arrivals++;
+    this.remarks = [];
+    state.change(filesChange(state.draft.files, state.draft));
+    this.#show({ text: "Listing the files…", fraction: null });
+    const { sources, hidden } = await list();
+    const size = sources.reduce((sum, source) => sum + source.size, 0);
+    const { files, bad } = await withDecoder((decode) =>
+      readFiles(sources, {
+        decode,
+        signal,
+        maxBytes: MAX_PAGE_BYTES,
+        taken: state.draft.files,
+        onProgress: ({ name, files, bytes }) =>
+          this.#show(
+            sources.length === 1
+              ? { text: `Reading ${name}…`, fraction: null }
+              : { text: `Reading file ${files + 1} of ${sources.length}…`, fraction: bytes / Math.max(1, size) },
+          ),
+      }),
+    );
+    const tried = new Set(sources.map(({ name }) => name));
+    const unread = sources.length - files.length - bad.length;
+    this.bad = [...bad, ...this.bad.filter(({ name }) => !tried.has(name))];
+    this.remarks = [
+      ...(unread > 0 ? [`You cancelled, so ${count(unread, "file was", "files were")} not read.`] : []),
+      ...(sources.length === 0 ? ["The folder has no files."] : []),
+      ...(hidden.length > 0 ? [hiddenText(hidden)] : []),
+    ];
+    const all = [...state.draft.files, ...files];
+    // The user may have chosen a sample meanwhile.
+    state.change(state.draft.input === "own" ? filesChange(all, state.draft) : { files: all });
+  }
+
+  #show(reading: Reading | null): void {
+    this.reading = reading;
+    for (const listener of this.listeners) listener();
+  }
+}
+
+function hiddenText(paths: readonly string[]): string {
+  const more = paths.length - HIDDEN_NAMED;
+  const names = [...paths.slice(0, HIDDEN_NAMED), ...(more > 0 ? [count(more, "other")] : [])];
+  return `Hidden files were left out: ${list(names)}.`;
+}
+
+export const intakeOf = perConnection((connection) => new Intake(connection));

@@ -1,0 +1,69 @@
+// Lists the files that the user chooses or drops, with those in folders.
+
+import type { Source } from "@splitbrain/shared/jobs/read.js";
+
+export interface Listing {
+  readonly sources: readonly Source[];
+  /** The paths of the hidden files and folders that were left out. */
+  readonly hidden: readonly string[];
+}
+
+const sourceOf = (file: File, name: string): Source => ({ name, size: file.size, stream: () => file.stream() });
+
+const unreadable = (name: string, error: unknown): Source => ({
+  name,
+  size: 0,
+  stream() {
+    throw error;
+  },
+});
+
+/** Matches a path up to its first hidden part below the chosen folder, such as `.git`. */
+const HIDDEN = /^.*?\/\.[^/]*/;
+
+const byName = new Intl.Collator("en", { numeric: true });
+const sorted = (sources: Source[]) => sources.sort((one, other) => byName.compare(one.name, other.name));
+
+export function listFiles(files: readonly File[]): Listing {
+  const all = files.map((file) => sourceOf(file, file.webkitRelativePath || file.name));
+  const hidden = new Set(all.flatMap(({ name }) => HIDDEN.exec(name)?.[0] ?? []));
+  return { sources: sorted(all.filter(({ name }) => !HIDDEN.test(name))), hidden: [...hidden] };
+}
+
+/** `entries` has the entry of each of the dropped `files`, or null if the browser gives none. */
+export async function listDropped(
+  files: readonly File[],
+  entries: readonly (FileSystemEntry | null)[],
+): Promise<Listing> {
+  const sources: Source[] = [];
+  const hidden: string[] = [];
+  const visit = async (entry: FileSystemEntry): Promise<void> => {
+    const path = entry.fullPath.slice(1);
+    try {
+      if (HIDDEN.test(path)) hidden.push(path);
+      else if (entry.isDirectory) await Promise.all((await entriesOf(entry as FileSystemDirectoryEntry)).map(visit));
+      else sources.push(sourceOf(await fileOf(entry as FileSystemFileEntry), path));
+    } catch (error) {
+      sources.push(unreadable(path, error));
+    }
+  };
+  for (const [i, file] of files.entries()) {
+    const entry = entries[i];
+    if (entry?.isDirectory) await visit(entry);
+    else sources.push(sourceOf(file, file.name));
+  }
+  return { sources: sorted(sources), hidden };
+}
+
+const fileOf = (entry: FileSystemFileEntry) => new Promise<File>((resolve, reject) => entry.file(resolve, reject));
+
+async function entriesOf(folder: FileSystemDirectoryEntry): Promise<FileSystemEntry[]> {
+  const reader = folder.createReader();
+  const entries: FileSystemEntry[] = [];
+  // Chrome returns at most 100 entries at a time.
+  for (;;) {
+    const more = await new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject));
+    if (more.length === 0) return entries;
+    entries.push(...more);
+  }
+}

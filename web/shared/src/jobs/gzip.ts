@@ -39,14 +39,16 @@ export async function* gunzipped(stream: ReadableStream<Uint8Array>): AsyncGener
   }
 }
 
-/** Adds the check of each member's checksum, which fflate leaves out. Without it a damaged file would give a wrong text in silence. */
+/** Adds the check of each member's trailer, which fflate leaves out. Without it a damaged file would give a wrong text in silence. */
 class Inflater {
   readonly #gunzip = new Gunzip((content) => {
     this.#crc = crc32(content, this.#crc);
+    this.#length += content.length;
     if (content.length > 0) this.#inflated.push(content);
   });
   readonly #inflated: Uint8Array[] = [];
   #crc = 0;
+  #length = 0;
   #pushedBytes = 0;
   #recent = new Uint8Array(0);
 
@@ -71,8 +73,10 @@ class Inflater {
 
   #checkMemberBefore(offset: number): void {
     const at = this.#recent.length - (this.#pushedBytes - offset) - TRAILER_BYTES;
-    if (at <= 0 || new DataView(this.#recent.buffer).getInt32(at, true) !== this.#crc) throw new DamagedGzip();
+    const field = (i: number) => new DataView(this.#recent.buffer).getInt32(at + 4 * i, true);
+    if (at <= 0 || field(0) !== this.#crc || field(1) !== (this.#length | 0)) throw new DamagedGzip();
     this.#crc = 0;
+    this.#length = 0;
   }
 }
 

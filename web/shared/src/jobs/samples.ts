@@ -18,8 +18,6 @@ export interface Sample {
   readonly title: string;
   readonly about: string;
   readonly reduceTasks: number;
-  /** Keys that are worth following, with the first program that suits the sample. */
-  readonly keys: readonly string[];
 }
 
 const TABLE: Record<SampleName, Omit<Sample, "name">> = {
@@ -27,49 +25,41 @@ const TABLE: Record<SampleName, Omit<Sample, "name">> = {
     title: "Three short texts",
     about: "Six lines, so that you see every record.",
     reduceTasks: 2,
-    keys: ["whale", "the", "ship"],
   },
   unsorted: {
     title: "Unsorted lines",
     about: "Twelve made-up lines with years and names.",
     reduceTasks: 2,
-    keys: ["Ahab", "1851"],
   },
   "linked-pages": {
     title: "Linked pages",
     about: "Three made-up web pages that link to each other.",
     reduceTasks: 2,
-    keys: ["http://a.example", "http://c.example"],
   },
   sales: {
     title: "A table of sales",
     about: "Three made-up CSV files, each with a header.",
     reduceTasks: 2,
-    keys: ["rope", "oil"],
   },
   "web-log": {
     title: "A web log with a hot host",
     about: "2,400 made-up requests. 70% go to one host.",
     reduceTasks: 4,
-    keys: ["http://video.example/cats", "http://wiki.example/Raft"],
   },
   chapters: {
     title: "Moby Dick, 135 chapters",
     about: "Melville's novel, 1.2 MB. Each chapter is a file.",
     reduceTasks: 6,
-    keys: ["whale", "Ahab", "the"],
   },
   eighths: {
     title: "Moby Dick in 8 files",
     about: "Melville's novel, 1.2 MB.",
     reduceTasks: 6,
-    keys: ["whale", "Ahab", "the"],
   },
   addresses: {
     title: "233 addresses, 11 MB",
     about: "The State of the Union addresses since 1790.",
     reduceTasks: 10,
-    keys: ["freedom", "Internet", "the"],
   },
 };
 

@@ -10,7 +10,7 @@ const HOSTS = [
   { name: "shop.example", share: 7, pages: ["", "cart", "books", "boats"] },
   { name: "wiki.example", share: 6, pages: ["Raft", "Paxos", "Whale"] },
   { name: "mail.example", share: 5, pages: ["inbox", "sent"] },
-  { name: "code.example", share: 3, pages: ["", "issues"] },
+  { name: "chat.example", share: 3, pages: ["", "rooms"] },
 ];
 
 /** Returns the files of one day. Each has four hours, in the Common Log Format. */

@@ -1,0 +1,174 @@
+import initEngine, { type JobInput, Playground, setInterpreter } from "splitbrain";
+import initScript, { run } from "splitbrain/script";
+import { beforeAll, describe, expect, test } from "vitest";
+import { appOf, codeOf, EXAMPLES, type Example, exampleNamed, type Records } from "../src/jobs/programs.js";
+import { madeUpFiles, SHORT_TEXTS, sampleNamed } from "../src/jobs/samples.js";
+import { type InputFile, inputFile, inputsOf } from "../src/jobs/splits.js";
+
+beforeAll(async () => {
+  await Promise.all([initEngine(), initScript()]);
+  setInterpreter(run);
+});
+
+/** Runs a job on a cluster, and returns the text of each output file. */
+function outputOf(job: JobInput): string[] {
+  const cluster = Playground.open({ servers: 0, clients: 0, workers: 3, seed: 1 });
+  try {
+    cluster.submit(job);
+    for (let seconds = 1; seconds <= 60; seconds++) {
+      cluster.runUntil(seconds * 1e6, 60_000);
+      const output = cluster.jobOutput();
+      if (output) return output.files.map(({ text }) => text);
+    }
+    throw new Error(`The job has not ended: ${cluster.frame().job?.failure?.message}`);
+  } finally {
+    cluster.free();
+  }
+}
+
+const named = (name: string) => exampleNamed(name) as Example;
+
+function onFiles(example: Example, files: readonly InputFile[], options: Partial<JobInput> = {}): string[] {
+  const { records, combine, sample } = example;
+  const inputs = inputsOf(files, { records, example });
+  return outputOf({
+    app: appOf(example),
+    records,
+    combine,
+    reduceTasks: sampleNamed(sample).reduceTasks,
+    inputs,
+    ...options,
+  });
+}
+
+const PIECES = [
+  ...[
+    "whale",
+    "Whale",
+    "whale's",
+    "__proto__",
+    "constructor",
+    "4ever",
+    "é",
+    "e\u0301",
+    "\u0301",
+    "ß",
+    "Ⅷ",
+    "ª",
+    "𝒜",
+    "🐋",
+  ],
+  ...["हिन्दी", "น้ำแข็ง", "می\u200cروم", "\u200d", "鯨", "❤\ufe0f", "\\", "%41", "$&", "\u007f", "\u0001"],
+  ...[
+    "http://",
+    "https://",
+    "http://a.example",
+    "https://a.example/x,",
+    "http://é.example/🐋",
+    "http:///x",
+    "HTTP://B",
+    "/",
+  ],
+  ...[
+    " ",
+    " ",
+    " ",
+    " ",
+    "\t",
+    "\u00a0",
+    "\u0085",
+    "\ufeff",
+    "\u2028",
+    "\u3000",
+    "\n",
+    "\n",
+    "\n",
+    "\r\n",
+    "\r",
+    '"',
+    "'",
+    "<",
+    ")",
+    "]",
+  ],
+];
+
+function oddFiles(seed: number): InputFile[] {
+  let state = seed;
+  const piece = () => {
+    state = (state * 48_271) % 2_147_483_647;
+    return PIECES[state % PIECES.length];
+  };
+  return ["b.txt", "A é.txt", "c:d", "empty"].map((name) =>
+    inputFile(name, name === "empty" ? "" : Array.from({ length: 1500 }, piece).join("")),
+  );
+}
+
+describe.each(EXAMPLES.filter(({ group }) => group === "paper"))("the JavaScript of $name", (example) => {
+  test.each([
+    [1, 3, false],
+    [2, 7, true],
+  ])("writes the built-in's files for whole files and for lines (seed %i)", (seed, reduceTasks, combine) => {
+    const files = oddFiles(seed);
+    const app = { script: { code: codeOf(example) ?? "" } };
+    expect(appOf(example)).not.toEqual(app);
+    const builtIn = onFiles(example, files, { reduceTasks, combine });
+    expect(builtIn.filter((text) => text !== "").length).toBeGreaterThan(1);
+    for (const records of ["whole", "lines"] satisfies Records[]) {
+      const inputs = inputsOf(files, { records, example, splitBytes: 2000 });
+      expect(onFiles(example, files, { app, records, inputs, reduceTasks, combine })).toEqual(builtIn);
+      expect(onFiles(example, files, { app: appOf(example, { records }), records, inputs, reduceTasks })).toEqual(
+        builtIn,
+      );
+    }
+  });
+});
+
+test.each(EXAMPLES)("$name has output on its own input, and a combiner does not change it", (example) => {
+  // Only the page has Moby Dick.
+  const files = madeUpFiles(example.sample) ?? SHORT_TEXTS;
+  const output = onFiles(example, files, { combine: false });
+  expect(output.join("")).not.toBe("");
+  if (example.code !== null) expect(output.filter((text) => text !== "").length).toBeGreaterThan(1);
+  if (example.hasCombiner) expect(onFiles(example, files, { combine: true })).toEqual(output);
+});
+
+test("grep's pattern is text in its code too", () => {
+  const pattern = '$& "\\ .';
+  const app = { script: { code: codeOf(named("grep"), pattern) ?? "" } };
+  expect(onFiles(named("grep"), [inputFile("f", `a ${pattern}\nwhale`)], { app }).join("")).toBe(`a ${pattern} f\n`);
+  expect(() => appOf(named("grep"), { pattern: "" })).toThrow("needs a text");
+});
+
+test("the table's sums and maxima are right", () => {
+  const lines = onFiles(named("sales-by-product"), madeUpFiles("sales") ?? [])
+    .join("")
+    .trim()
+    .split("\n");
+  expect(lines.sort()).toEqual(["nets sum 11, max 9", "oil sum 15, max 8", "rope sum 24, max 12", "tar sum 6, max 6"]);
+});
+
+test("the hot host makes one partition larger than all others together, and none is empty", () => {
+  const files = onFiles(named("url-frequency"), madeUpFiles("web-log") ?? []);
+  const requests = files.map((text) => (text.match(/\d+$/gm) ?? []).reduce((sum, n) => sum + Number(n), 0));
+  expect(requests.reduce((sum, n) => sum + n)).toBe(2400);
+  expect(Math.max(...requests)).toBeGreaterThan(1200);
+  expect(Math.min(...requests)).toBeGreaterThan(0);
+});
+
+test("the hours are in order over all output files", () => {
+  const hours = onFiles(named("requests-by-hour"), madeUpFiles("web-log") ?? [])
+    .join("")
+    .match(/^\d\d/gm);
+  expect(hours?.map(Number)).toEqual([...Array(24).keys()]);
+});
+
+test("a server's access log is counted by page, without referrers and queries", () => {
+  const line = (request: string) =>
+    `::1 - - [17/May/2015:10:05:03 +0000] "${request}" 200 7 "http://from.example/" "curl"\n`;
+  const log = inputFile(
+    "access.log",
+    ["GET /a?x=1 HTTP/1.1", "POST /a HTTP/2.0", "GET / HTTP/1.0", "-"].map(line).join(""),
+  );
+  expect(onFiles(named("requests-by-page"), [log], { reduceTasks: 1 })).toEqual(["/ 1\n/a 2\n"]);
+});

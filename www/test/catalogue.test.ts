@@ -5,10 +5,10 @@ import { catalogueOf, entriesIn, lessonsIn, search } from "../src/features/lesso
 const listing = course();
 const catalogue = catalogueOf(listing);
 
-test("the catalogue lists every story once, and the experiment", () => {
+test("the catalogue lists every story once, and the experiments", () => {
   const { challenges, museum, stories } = catalogue;
   const entries = [...lessonsIn(catalogue), ...challenges, ...museum, ...entriesIn(stories)];
-  const expected = [...listing.stories.map(({ name }) => `#story=${name}`), "#experiment/election-timeouts"];
+  const expected = [...listing.stories.map(({ name }) => `#story=${name}`), "#experiment/election-timeouts", "#experiment/sort"];
   expect(entries.map(({ address }) => address).sort()).toEqual(expected.sort());
   expect(entries.filter(({ title, about, minutes }) => !title || !about || !minutes)).toEqual([]);
 });

@@ -2,8 +2,8 @@
 
 import init, { Playground } from "splitbrain";
 import { beforeAll, expect, test } from "vitest";
-import { CHOICES, verdictOn } from "../src/features/experiment/question.js";
-import { isSameRange, type Range, statisticsOf, withTrials } from "../src/features/experiment/series.js";
+import { CHOICES, verdictOn } from "../src/features/experiment/elections/question.js";
+import { isSameRange, type Range, statisticsOf, withTrials } from "../src/features/experiment/elections/series.js";
 import { playTrial, type TrialSettings, trialConfig } from "../src/model/election-trial.js";
 
 beforeAll(() => init());

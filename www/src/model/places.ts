@@ -56,6 +56,7 @@ export const PLACES = {
     name: "Election time-outs",
     about: "Repeat the experiment of the Raft paper",
   },
+  sort: { address: "#experiment/sort", name: "Sort", about: "Repeat the experiment of the MapReduce paper" },
   labs: {
     address: OWN_RAFT,
     name: "Go labs",

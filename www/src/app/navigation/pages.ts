@@ -29,8 +29,12 @@ export const FULL_PAGES: Readonly<Record<FullPage, Content>> = {
       html`<sb-learn .connection=${connection} .visited=${visited} .section=${section}></sb-learn>`,
   },
   experiment: {
-    load: () => import("../../features/experiment/experiment.js"),
-    draw: () => html`<sb-experiment></sb-experiment>`,
+    load: () => import("../../features/experiment/elections/experiment.js"),
+    draw: () => html`<sb-election-experiment></sb-election-experiment>`,
+  },
+  sort: {
+    load: () => import("../../features/experiment/sort/experiment.js"),
+    draw: () => html`<sb-sort-experiment></sb-sort-experiment>`,
   },
   logs: {
     // The section holds log patterns.

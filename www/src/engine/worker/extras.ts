@@ -6,6 +6,7 @@ import { type Call, type Handle, isHandle, type WasmObject } from "./contract.js
 import { runElectionTrials, saveElectionTrial } from "./election-trials.js";
 import { guestAbilities, loadGuest, runGuestJob, runGuestTest, takeGuestRefusal } from "./guest.js";
 import { allowPrograms, forPage, loadExtras, loadInterpreter } from "./modules.js";
+import { runSortTrial } from "./sort-trials.js";
 
 /** Functions that the page calls like those of the extras. They need a second module, which cannot be sent in a message, or make many calls. */
 export const additions = {
@@ -18,6 +19,7 @@ export const additions = {
   readHistory,
   runElectionTrials,
   saveElectionTrial,
+  runSortTrial,
 };
 
 /** The objects that the page has handles of. */

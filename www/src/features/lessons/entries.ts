@@ -39,10 +39,9 @@ export interface Catalogue {
   readonly stories: readonly Group[];
 }
 
-/** The experiment is a page of its own, and no story. It stands after the lesson whose question it measures. */
-const EXPERIMENT = {
-  after: "raft/split-vote",
-  entry: {
+/** An experiment is a page of its own, and no story. It stands after the lesson whose question it measures, which is its key here. */
+const EXPERIMENTS: Readonly<Record<string, Entry>> = {
+  "raft/split-vote": {
     name: "experiment/election-timeouts",
     address: "#experiment/election-timeouts",
     title: "How random must election time-outs be?",
@@ -50,7 +49,16 @@ const EXPERIMENT = {
     about: "Run the Raft paper's experiment: a thousand elections for each range of time-outs.",
     minutes: 4,
     text: "Raft Figure 16 timeouts",
-  } satisfies Entry,
+  },
+  "mapreduce/backup": {
+    name: "experiment/sort",
+    address: "#experiment/sort",
+    title: "What slows a sort more: a straggler or a crash?",
+    label: "Experiment, §5.3",
+    about: "Run the MapReduce paper's experiment: a sort as it is, without backup tasks, and with killed workers.",
+    minutes: 4,
+    text: "MapReduce Figure 3 TeraSort rates",
+  },
 };
 
 /** The headings of the folders of stories. Another folder's heading is its own name. */
@@ -84,7 +92,7 @@ export function catalogueOf(listing: Listing): Catalogue {
     about: chapter.about,
     entries: all
       .filter((lesson) => lesson.chapter === chapter && !isChallenge(lesson.story))
-      .flatMap(({ story }) => [entryOf(story), ...(story.name === EXPERIMENT.after ? [EXPERIMENT.entry] : [])]),
+      .flatMap(({ story }) => [entryOf(story), EXPERIMENTS[story.name] ?? []].flat()),
   });
   return {
     systems: [...new Set(listing.course.map(({ system }) => system))].map((title) => ({

@@ -3,11 +3,11 @@
 import { count } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
 import { customElement } from "lit/decorators.js";
-import type { Trial } from "../../model/election-trial.js";
-import { send, textOf } from "../../ui/dom/dom.js";
-import { Styled } from "../../ui/panel.js";
-import { statusOf } from "../../ui/search-panel.js";
-import { finish } from "../lessons/progress.js";
+import type { Trial } from "../../../model/election-trial.js";
+import { send, textOf } from "../../../ui/dom/dom.js";
+import { Styled } from "../../../ui/panel.js";
+import { statusOf } from "../../../ui/search-panel.js";
+import { finish } from "../../lessons/progress.js";
 import "./chart.js";
 import { CHOICES, verdictOn } from "./question.js";
 import {
@@ -21,7 +21,8 @@ import {
   type Series,
   statisticsOf,
 } from "./series.js";
-import { experimentStyle } from "./style.js";
+import { experimentStyle } from "../style.js";
+import { electionStyle } from "./style.js";
 import { LATENCIES, Trials } from "./trials.js";
 
 const NAME = "experiment/election-timeouts";
@@ -34,9 +35,9 @@ const SLOWEST_SHOWN = 3;
 const trials = new Trials();
 let guess: Range | null = null;
 
-@customElement("sb-experiment")
-export class Experiment extends Styled {
-  static override styles = experimentStyle;
+@customElement("sb-election-experiment")
+export class ElectionExperiment extends Styled {
+  static override styles = [experimentStyle, electionStyle];
 
   constructor() {
     super();

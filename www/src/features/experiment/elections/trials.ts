@@ -1,8 +1,8 @@
 // Runs the experiment's trials in a worker, and keeps their results while the user watches one of them.
 
 import { encode, PREFIX } from "@splitbrain/shared/link.js";
-import { Search } from "../../engine/search.js";
-import type { TrialSettings } from "../../model/election-trial.js";
+import { Search } from "../../../engine/search.js";
+import type { TrialSettings } from "../../../model/election-trial.js";
 import { isSameRange, type Range, rangeName, type Series, trialCount, withTrials } from "./series.js";
 
 /** What is the same for all ranges in the chart. */

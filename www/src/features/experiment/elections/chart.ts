@@ -3,9 +3,9 @@
 import { count, span } from "@splitbrain/shared/format.js";
 import { css, html, nothing, svg } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import { MAX_DOWNTIME, type Trial } from "../../model/election-trial.js";
-import { Resized } from "../../ui/dom/resized.js";
-import { Styled } from "../../ui/panel.js";
+import { MAX_DOWNTIME, type Trial } from "../../../model/election-trial.js";
+import { Resized } from "../../../ui/dom/resized.js";
+import { Styled } from "../../../ui/panel.js";
 import { downtimeOf, downtimeText, paperOn, rangeName, type Series, trialAt } from "./series.js";
 
 const MARGIN = { left: 44, right: 18, top: 26, bottom: 42 };

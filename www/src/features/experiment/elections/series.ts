@@ -2,7 +2,7 @@
 
 import { span, trim } from "@splitbrain/shared/format.js";
 import type { Micros } from "splitbrain";
-import { MAX_DOWNTIME, type Trial, type TrialSettings } from "../../model/election-trial.js";
+import { MAX_DOWNTIME, type Trial, type TrialSettings } from "../../../model/election-trial.js";
 
 export type Range = TrialSettings["electionTimeout"];
 

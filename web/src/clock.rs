@@ -4,7 +4,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Performance, Window, WorkerGlobalScope};
 
 /// A moment of real time at which work should stop.
-pub(crate) struct Deadline {
+pub struct Deadline {
     clock: Option<Performance>,
     at: f64,
 }
@@ -12,14 +12,14 @@ pub(crate) struct Deadline {
 impl Deadline {
     /// Returns the deadline that is this many milliseconds from now.
     #[expect(clippy::float_arithmetic, reason = "real time decides how far a call gets, never what happens")]
-    pub(crate) fn after(milliseconds: f64) -> Deadline {
+    pub fn after(milliseconds: f64) -> Deadline {
         let clock = performance();
         let at = now(clock.as_ref()) + milliseconds;
         Deadline { clock, at }
     }
 
     /// Returns true if there is time left.
-    pub(crate) fn is_ahead(&self) -> bool {
+    pub fn is_ahead(&self) -> bool {
         now(self.clock.as_ref()) < self.at
     }
 }

@@ -33,7 +33,7 @@ extern "C" {
 
 /// Converts a JavaScript value to a `T`. Fails if it is not plain data of that type, or is too large or too deeply nested. `what` names the
 /// value in the error, for example "an action".
-pub(crate) fn take<T: DeserializeOwned>(what: &str, value: &JsValue) -> Result<T, CallError> {
+pub fn take<T: DeserializeOwned>(what: &str, value: &JsValue) -> Result<T, CallError> {
     let invalid = |why: String| Code::InvalidArgument.because(format!("this is not {what}: {why}"));
     let copy = structured_clone(value).map_err(|_| invalid("it cannot be copied as plain data".into()))?;
     // TypeScript's optional fields may be `undefined` or `null`: both are taken as left out.
@@ -58,7 +58,7 @@ pub(crate) fn give<T: Serialize + ?Sized>(value: &T) -> Result<JsValue, CallErro
 }
 
 /// Reads a string from JavaScript. Fails for another type, or if it is longer than `MAX_LENGTH`. `what` names the value in the error.
-pub(crate) fn text(what: &str, value: &JsValue) -> Result<String, CallError> {
+pub fn text(what: &str, value: &JsValue) -> Result<String, CallError> {
     let text: &JsString = value.dyn_ref().ok_or_else(|| {
         Code::InvalidArgument.because(format!("{what} must be a string, and is {}", describe_value(value)))
     })?;
@@ -70,7 +70,7 @@ pub(crate) fn text(what: &str, value: &JsValue) -> Result<String, CallError> {
 }
 
 /// Reads a whole number from 0 to 2^53 - 1, such as a time or a step number. Fails for any other value, which the error calls `what`.
-pub(crate) fn whole(what: &str, value: &JsValue) -> Result<u64, CallError> {
+pub fn whole(what: &str, value: &JsValue) -> Result<u64, CallError> {
     match value.as_f64() {
         Some(number) if (0.0..=SAFE).contains(&number) && number.trunc() == number => Ok(number as u64),
         _ => Err(Code::InvalidArgument.because(format!(
@@ -86,7 +86,7 @@ pub(crate) fn whole_if_any(what: &str, value: &JsValue) -> Result<Option<u64>, C
 }
 
 /// Reads how long a call may work, in milliseconds of real time. Fails unless it is a number from 0 to ten minutes.
-pub(crate) fn budget(value: &JsValue) -> Result<f64, CallError> {
+pub fn budget(value: &JsValue) -> Result<f64, CallError> {
     match value.as_f64() {
         Some(ms) if (0.0..=600_000.0).contains(&ms) => Ok(ms),
         _ => Err(Code::InvalidArgument.because(format!(

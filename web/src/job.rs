@@ -12,6 +12,7 @@ use splitbrain::protocols::mapreduce::{
 };
 use splitbrain::sim::World;
 use splitbrain::sim::timeline::Subject as _;
+use std::num::NonZeroU32;
 use tsify::Tsify;
 
 /// A job as the page submits it.
@@ -43,7 +44,7 @@ pub struct JobInput {
 
 /// An input of a job.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Tsify)]
-#[serde(deny_unknown_fields)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Text {
     /// The input's name, which is also given to the map function.
     pub name: String,
@@ -53,6 +54,10 @@ pub struct Text {
     #[serde(default)]
     #[tsify(optional)]
     pub bundled: bool,
+    /// The number of the text's first line in the file `name`, if the text is a part of that file. The default is 1.
+    #[serde(default)]
+    #[tsify(optional, type = "number")]
+    pub first_line: Option<NonZeroU32>,
 }
 
 /// A job that is running or has ended.
@@ -166,11 +171,19 @@ pub struct Assignment {
     pub attempt: u32,
     /// The time at which the worker received it.
     pub started_at: Micros,
+    /// The step that the attempt has reached. The reading of a reduce task is the shuffle.
+    #[tsify(type = "\"reading\" | \"computing\" | \"writing\" | \"renaming\" | \"reporting\"")]
+    pub stage: &'static str,
 }
 
 impl JobInput {
-    pub(crate) fn job(&self) -> mapreduce::Job {
-        let inputs = self.inputs.iter().map(|input| Input::new(&input.name, &input.text)).collect();
+    /// Returns the job as the core takes it.
+    #[must_use]
+    pub fn job(&self) -> mapreduce::Job {
+        let split = |input: &Text| {
+            Input::split(&input.name, input.first_line.unwrap_or(NonZeroU32::MIN), &input.text)
+        };
+        let inputs = self.inputs.iter().map(split).collect();
         let JobInput { app, reduce_tasks, records, combine, skip_bad_records, .. } = self;
         mapreduce::Job::from(Spec {
             app: app.clone(),
@@ -193,7 +206,7 @@ impl JobInput {
 pub(crate) fn job(world: &World<Member>, watch: &Watch) -> Option<Job> {
     let view = latest_job(world, watch.roster())?;
     // Returns the name of the input of the map task with this number.
-    let input = |map: u32| view.job.input(map).map_or_else(String::new, |input| input.name.to_string());
+    let input = |map: u32| view.job.input(map).map_or_else(String::new, |input| input.file().to_owned());
     let spec = view.job.spec();
     Some(Job {
         id: view.id.0,
@@ -236,6 +249,7 @@ pub(crate) fn worker(view: &WorkerView) -> Worker {
             number: attempt.task.number,
             attempt: attempt.attempt,
             started_at: view.since.0,
+            stage: stage(view.doing),
         }),
         doing: describe_activity(view.doing),
         done: view.done,
@@ -258,6 +272,19 @@ fn task(task: mapreduce::Task, input: String) -> Task {
         TaskState::Completed { worker, .. } => ("done", Some(worker), None),
     };
     Task { state, worker, backup, attempt: task.attempts, failures: task.failures, input }
+}
+
+/// Names the step that a worker's attempt has reached; `idle` if it makes none.
+#[must_use]
+pub fn stage(doing: Doing) -> &'static str {
+    match doing {
+        Doing::Asking | Doing::Waiting | Doing::Resting | Doing::Gone => "idle",
+        Doing::Reading { .. } => "reading",
+        Doing::Working { .. } => "computing",
+        Doing::Writing { .. } => "writing",
+        Doing::Renaming => "renaming",
+        Doing::Reporting => "reporting",
+    }
 }
 
 /// Describes a worker's activity in a few words.

@@ -41,11 +41,7 @@ impl Playground {
         let input: job::JobInput = take("a job", job)?;
         let skips_bad_records = input.skip_bad_records;
         let job = input.job();
-        // The default engine has no interpreter, so this check does not run the program. The two errors are a wrong number of reduce tasks,
-        // and too many intermediate files.
-        if let Err(size @ (JobError::ReduceTasks(_) | JobError::Files(_))) = job.check(&Engine::default()) {
-            return Err(Code::InvalidArgument.because(size.to_string()).into());
-        }
+        check_size(&job)?;
         match local::run(&job, &engine()) {
             Err(Failure { kind, message, line, column, .. })
                 if !(skips_bad_records && kind.is_of_a_record()) =>
@@ -108,6 +104,17 @@ impl Playground {
         let at = NodeId(u16::try_from(whole("a node", at)?).unwrap_or(u16::MAX));
         let (from, count) = (whole("a place in a file", from)?, whole("a number of bytes", count)?);
         Ok(file(&self.run, at, &text("a file's name", name)?, from, count))
+    }
+}
+
+/// Fails if a job has a wrong number of reduce tasks, or too many intermediate files.
+pub fn check_size(job: &mapreduce::Job) -> Result<(), JsError> {
+    // The default engine has no interpreter, so this check does not run the program.
+    match job.check(&Engine::default()) {
+        Err(size @ (JobError::ReduceTasks(_) | JobError::Files(_))) => {
+            Err(Code::InvalidArgument.because(size.to_string()).into())
+        }
+        _ => Ok(()),
     }
 }
 

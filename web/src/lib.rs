@@ -28,13 +28,13 @@ pub mod marks;
 pub mod rules;
 pub mod files;
 mod input;
-mod convert;
+pub mod convert;
 mod engine;
 mod guest;
 pub mod protocol;
 pub mod jobs;
 pub mod error;
-mod clock;
+pub mod clock;
 mod memory;
 mod trap;
 

@@ -79,6 +79,11 @@ pub enum End {
 }
 
 impl Attempts {
+    /// Returns the job that the attempts belong to: the latest one in which a worker has begun a task.
+    pub fn job(&self) -> JobId {
+        self.job
+    }
+
     /// Returns the attempts that are kept, in the order in which they began.
     pub fn iter(&self) -> impl Iterator<Item = &Attempt> {
         self.all.iter().map(|(_, attempt)| attempt)

@@ -1,5 +1,5 @@
 //! The extras: a second WebAssembly module, which the page loads only when it is needed. It has MIT's tests, the stories, the
-//! searches, the history checker and the events of the diagram, and it runs what users bring: their protocols, and guests, which are their own
+//! searches, the history checker, the events of the diagram and the data flow of a job, and it runs what users bring: their protocols, and guests, which are their own
 //! Raft programs.
 //!
 //! A test, a story or a search produces a saved run, which the page opens like any other.
@@ -22,6 +22,7 @@ mod record;
 mod run;
 pub mod diagram;
 pub mod difference;
+pub mod job;
 
 use serde::Serialize;
 use splitbrain_web::error::Code;

@@ -79,6 +79,11 @@ impl Checker {
         self.equal.get(&job).copied()
     }
 
+    /// Returns the jobs as their coordinators last knew them, with their texts.
+    pub(crate) fn jobs(&self) -> &Tree<JobId, JobView> {
+        &self.jobs
+    }
+
     /// Records the coordinator's job after one step, and checks what changed: a takeover forgets no completed task, newly completed tasks
     /// have their files, and a job that has just finished or failed does the same in a sequential run.
     pub fn observe_coordinator(

@@ -167,6 +167,13 @@ impl Watch {
         }
     }
 
+    /// Returns a job as its coordinator last knew it, also after that has crashed; with `None`, the job with the highest number. Unlike a
+    /// coordinator that has taken over, it has the texts of the inputs.
+    pub fn known_job(&self, job: Option<JobId>) -> Option<&mapreduce::JobView> {
+        let jobs = self.checkers.jobs.jobs();
+        job.map_or_else(|| jobs.last().map(|(_, job)| job), |job| jobs.get(&job))
+    }
+
     /// Returns whether the output of this job equals that of a sequential run; none until the job is done and its output was compared.
     pub fn output_is_equal(&self, job: JobId) -> Option<bool> {
         self.checkers.jobs.output_is_equal(job)

@@ -63,6 +63,16 @@ impl Calls {
         open.map(|open| &open.question)
     }
 
+    /// Returns the requests that were sent and have no answer yet.
+    pub(super) fn open(&self) -> impl Iterator<Item = &Question> {
+        self.open.iter().map(|(_, open)| &open.question)
+    }
+
+    /// Returns the requests that wait for room in the window.
+    pub(super) fn waiting(&self) -> impl Iterator<Item = &Question> {
+        self.waiting.iter()
+    }
+
     /// Removes an answered request, which makes room for the next one.
     pub(super) fn close<N: Caller>(&mut self, call: Call, config: &Config, out: &mut impl Outbox<N>) {
         self.open.remove(&call.number);

@@ -11,6 +11,7 @@ use alloc::format;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use core::fmt::{self, Debug};
+use core::num::NonZeroU32;
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
@@ -68,15 +69,24 @@ pub struct Spec {
 }
 
 /// An input of a job. A saved run may give only the hash of the text; its reader then has to add the text.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Input {
-    /// The input's name, which is also given to the map function.
+    /// The input's name, which is also given to the map function. That of a [`split`](Input::split) also holds the number of its first
+    /// line: read the two with [`Input::file`] and [`Input::first_line`].
     pub name: Rc<str>,
     /// The hash of its text.
     pub hash: Hash,
     /// The text, or `None` if only its hash is known.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub text: Option<Bytes>,
+}
+
+/// Stands between the name of a file and a line number in the name of a split. No file's name has a line break.
+const FROM_LINE: &str = "\nfrom line ";
+
+/// Reads the name of an input as the name of its file and the number of its first line in that file.
+pub(crate) fn file_and_first_line(name: &str) -> (&str, u32) {
+    let split = name.rsplit_once(FROM_LINE).and_then(|(file, line)| Some((file, line.parse().ok()?)));
+    split.unwrap_or((name, 1))
 }
 
 /// The reason why a job is invalid.
@@ -102,11 +112,12 @@ pub enum JobError {
 impl Records {
     /// Divides the input `name` into the records for the map function, each with a key and a value.
     pub fn of<'a>(self, name: &'a str, contents: &'a str) -> Vec<(Cow<'a, str>, &'a str)> {
+        let (name, first_line) = file_and_first_line(name);
         match self {
             Records::Whole => [(Cow::Borrowed(name), contents)].into(),
             Records::Lines => {
-                let lines = (1..).zip(contents.lines());
-                lines.map(|(number, line): (u32, _)| (Cow::Owned(format!("{name}:{number}")), line)).collect()
+                let lines = (u64::from(first_line)..).zip(contents.lines());
+                lines.map(|(number, line)| (Cow::Owned(format!("{name}:{number}")), line)).collect()
             }
         }
     }
@@ -165,8 +176,8 @@ impl Job {
     /// Checks that the job can run with this engine; the error says why not.
     pub fn check(&self, engine: &Engine) -> Result<(), JobError> {
         self.check_sizes()?;
-        if let Some(Input { name, .. }) = self.spec.inputs.iter().find(|input| input.text.is_none()) {
-            return Err(JobError::MissingText(name.clone()));
+        if let Some(input) = self.spec.inputs.iter().find(|input| input.text.is_none()) {
+            return Err(JobError::MissingText(input.file().into()));
         }
         // Only a user's program has code. `Check` fails if that code is invalid, or lacks `map` or `reduce`.
         let asked = self.spec.app.code().map(|code| engine.ask(code, &Call::Check));
@@ -194,7 +205,7 @@ impl Job {
         // True for an input's name that is too long or has a line break.
         let is_invalid =
             |name: &str| name.len() as u64 > u64::from(Job::MAX_NAME) || name.contains(['\n', '\r']);
-        match self.spec.inputs.iter().find(|input| is_invalid(&input.name)) {
+        match self.spec.inputs.iter().find(|input| is_invalid(input.file())) {
             Some(Input { name, .. }) => Err(JobError::Name(name.clone())),
             None => Ok(()),
         }
@@ -205,7 +216,7 @@ impl Job {
     #[must_use]
     pub fn resolved(&self, mut find: impl FnMut(&str, Hash) -> Option<Bytes>) -> Job {
         self.with_texts(|input| {
-            let found = || find(&input.name, input.hash).filter(|text| text.hash() == input.hash);
+            let found = || find(input.file(), input.hash).filter(|text| text.hash() == input.hash);
             input.text.clone().or_else(found)
         })
     }
@@ -282,28 +293,73 @@ impl Input {
         let text = Bytes::from(text);
         Input { name: Rc::from(name), hash: text.hash(), text: Some(text) }
     }
+
+    /// Returns an input that is the part of the file `file` from the line `first_line` on. The map function gets the file's name and the
+    /// file's line numbers.
+    pub fn split(file: &str, first_line: NonZeroU32, text: &str) -> Input {
+        Input { name: split_name(file.into(), Some(first_line)), ..Input::new(file, text) }
+    }
+
+    /// Returns the name of the file that this input is, or is a part of.
+    pub fn file(&self) -> &str {
+        file_and_first_line(&self.name).0
+    }
+
+    /// Returns the number of this input's first line in its file, from 1.
+    pub fn first_line(&self) -> u32 {
+        file_and_first_line(&self.name).1
+    }
+}
+
+fn split_name(file: Rc<str>, first_line: Option<NonZeroU32>) -> Rc<str> {
+    match first_line {
+        Some(line) if line.get() > 1 => format!("{file}{FROM_LINE}{line}").into(),
+        _ => file,
+    }
+}
+
+impl Serialize for Input {
+    /// Leaves out a first line of 1, so that a whole file has the fingerprint that it had before there were splits.
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        #[derive(Serialize)]
+        #[serde(rename = "Input", rename_all = "camelCase")]
+        struct Written<'a> {
+            name: &'a str,
+            #[serde(skip_serializing_if = "Option::is_none")]
+            first_line: Option<u32>,
+            hash: Hash,
+            #[serde(skip_serializing_if = "Option::is_none")]
+            text: Option<&'a Bytes>,
+        }
+        let (name, first_line) = file_and_first_line(&self.name);
+        let first_line = (first_line != 1).then_some(first_line);
+        Written { name, first_line, hash: self.hash, text: self.text.as_ref() }.serialize(serializer)
+    }
 }
 
 impl<'de> Deserialize<'de> for Input {
     /// Reads an input with its text, its hash or both. Fails if it has neither, or if they do not match.
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Input, D::Error> {
         #[derive(Deserialize)]
-        #[serde(deny_unknown_fields)]
+        #[serde(deny_unknown_fields, rename_all = "camelCase")]
         struct Written {
             name: Rc<str>,
+            first_line: Option<NonZeroU32>,
             hash: Option<Hash>,
             text: Option<Bytes>,
         }
-        let Written { name, hash, text } = Written::deserialize(deserializer)?;
+        let Written { name, first_line, hash, text } = Written::deserialize(deserializer)?;
         match (hash, text) {
             (None, None) => {
                 Err(D::Error::custom(format_args!("input `{name}` has neither a text nor a hash")))
             }
-            (Some(hash), None) => Ok(Input { name, hash, text: None }),
+            (Some(hash), None) => Ok(Input { name: split_name(name, first_line), hash, text: None }),
             (Some(hash), Some(text)) if text.hash() != hash => Err(D::Error::custom(format_args!(
                 "the text of input `{name}` does not have the hash {hash}"
             ))),
-            (_, Some(text)) => Ok(Input { name, hash: text.hash(), text: Some(text) }),
+            (_, Some(text)) => {
+                Ok(Input { name: split_name(name, first_line), hash: text.hash(), text: Some(text) })
+            }
         }
     }
 }

@@ -41,6 +41,7 @@ mod running;
 pub mod kept;
 mod compute;
 pub mod local;
+pub mod inspect;
 pub mod store;
 mod calls;
 pub mod rules;

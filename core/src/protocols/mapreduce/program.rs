@@ -256,7 +256,7 @@ fn addresses(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Returns the host of a URL; an empty text if this is not a URL.
-fn host(address: &str) -> &str {
+pub(super) fn host(address: &str) -> &str {
     let rest = address.strip_prefix("https://").or_else(|| address.strip_prefix("http://"));
     rest.and_then(|rest| rest.split('/').next()).unwrap_or_default()
 }

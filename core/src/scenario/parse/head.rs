@@ -139,9 +139,13 @@ pub(in crate::scenario) const HEAD: &[Syntax<Setting>] = &[
         set!(intermediate, one_of("shared, local")),
     ),
     // The key changes nothing in the run, and `Scenario` may not gain a field. The page reads the line from the story's text.
-    Syntax::new("follow whale", "the page lights this key of the job on its way from input to output", |rest, _| {
-        if rest.is_empty() { Err(LineError::Syntax) } else { Ok(()) }
-    }),
+    Syntax::new(
+        "follow whale",
+        "the page lights this key of the job on its way from input to output",
+        |rest, _| {
+            if rest.is_empty() { Err(LineError::Syntax) } else { Ok(()) }
+        },
+    ),
     Syntax::new("without current-term-commit", "rules that are off from the beginning", |rest, scenario| {
         for name in rest.split_whitespace() {
             // This only checks that the rule exists.

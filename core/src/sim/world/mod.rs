@@ -185,6 +185,11 @@ impl<N: Node> World<N> {
         self.nodes.get(node.index()).map_or(Span::ZERO, |slot| slot.slow)
     }
 
+    /// Returns the time that a node's clock shows now.
+    pub fn clock(&self, node: NodeId) -> Time {
+        self.nodes.get(node.index()).map_or(self.now(), |slot| slot.clock.reading(self.now()))
+    }
+
     /// Returns by how many parts per million a node's clock runs fast, or slow if negative.
     pub fn drift(&self, node: NodeId) -> i32 {
         self.nodes.get(node.index()).map_or(0, |slot| slot.clock.ppm)

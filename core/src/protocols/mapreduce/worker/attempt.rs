@@ -43,7 +43,7 @@ pub(super) struct Reading {
     /// The chunks that have arrived, by file number and chunk number.
     chunks: Tree<(u32, u32), Bytes>,
     /// Their size in bytes.
-    bytes: u64,
+    pub(super) bytes: u64,
     received_chunks: u32,
     /// The number of chunks that are known to exist. A file counts as one chunk until its first chunk has arrived.
     known_chunks: u32,
@@ -55,7 +55,7 @@ pub(super) struct Reading {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Writing {
     /// The contents of the files.
-    computed: Computed,
+    pub(super) computed: Computed,
     complete: u32,
     /// True if the files are written directly under their final names.
     in_place: bool,

@@ -6,8 +6,10 @@
 
 mod attempt;
 mod disk;
+mod progress;
 
 pub use disk::{WorkerContent, WorkerFile};
+pub use progress::Progress;
 
 use super::calls::{Calls, Question};
 use super::config::{Config, Nothing, Timer};

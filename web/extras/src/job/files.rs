@@ -1,0 +1,248 @@
+//! Reads the formats of a job's files: pairs, groups and output lines, and turns values into texts for people.
+
+use super::snapshot::Snapshot;
+use serde::Deserialize;
+use splitbrain::protocols::mapreduce::script::Failure;
+use splitbrain::protocols::mapreduce::{Bytes, Engine, File, Input, Job, Program, Rule, StoredFile, inspect};
+use std::borrow::Cow;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The most characters of a value or a line that are shown.
+const SHOWN: usize = 2_000;
+
+/// A key and a value, as an intermediate file holds them.
+pub(super) type RawPair<'a> = (Cow<'a, str>, Cow<'a, str>);
+
+/// A key with its values.
+pub(super) type RawGroup<'a> = (Cow<'a, str>, Vec<Cow<'a, str>>);
+
+/// Returns the pairs of an intermediate file. Like a reduce task, it stops at the first line that is no pair.
+pub(super) fn pairs(file: &str) -> impl Iterator<Item = RawPair<'_>> {
+    file.lines().map_while(pair)
+}
+
+fn pair(line: &str) -> Option<RawPair<'_>> {
+    #[derive(Deserialize)]
+    #[serde(rename_all = "PascalCase")]
+    struct Escaped {
+        key: String,
+        value: String,
+    }
+    if line.contains('\\') {
+        return serde_json::from_str(line).ok().map(|Escaped { key, value }| (key.into(), value.into()));
+    }
+    // Without escapes the first quote ends the key, which is several times faster than a JSON parser.
+    let (key, rest) = line.strip_prefix("{\"Key\":\"")?.split_once('"')?;
+    Some((key.into(), rest.strip_prefix(",\"Value\":\"")?.strip_suffix("\"}")?.into()))
+}
+
+/// Returns the size of a pair in an intermediate file.
+pub(super) fn pair_bytes(key: &str, value: &str) -> u64 {
+    let quoted = |text: &str| match text.bytes().any(|byte| byte < b' ' || byte == b'"' || byte == b'\\') {
+        true => serde_json::to_string(text).map_or(0, |json| json.len()),
+        false => text.len() + 2,
+    };
+    ("{\"Key\":,\"Value\":}\n".len() + quoted(key) + quoted(value)) as u64
+}
+
+/// Returns the values of one key in an intermediate file, without reading the other pairs.
+pub(super) fn values_of<'a>(file: &'a str, key: &str) -> Vec<Cow<'a, str>> {
+    // Quotes inside keys and values are escaped, so this text occurs only at the start of a line.
+    let start = format!("{{\"Key\":{},", serde_json::to_string(key).unwrap_or_default());
+    let lines = file.match_indices(&start).filter_map(|(at, _)| file[at..].lines().next());
+    lines.filter_map(pair).map(|(_, value)| value).collect()
+}
+
+/// Groups the pairs of intermediate files as a reduce task does: by key if it `sorts`, and otherwise only neighbours.
+pub(super) fn groups(files: &[String], sorts: bool) -> Vec<RawGroup<'_>> {
+    let all = files.iter().flat_map(|file| pairs(file));
+    if sorts {
+        let mut groups: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        all.for_each(|(key, value)| groups.entry(key).or_default().push(value));
+        return groups.into_iter().collect();
+    }
+    let mut groups: Vec<RawGroup<'_>> = Vec::new();
+    for (key, value) in all {
+        match groups.last_mut() {
+            Some((last, values)) if *last == key => values.push(value),
+            _ => groups.push((key, vec![value])),
+        }
+    }
+    groups
+}
+
+/// Returns a value of an intermediate file as its author would read it. The interpreter quotes a text that looks like another value.
+pub(super) fn decoded<'a>(program: &Program, value: &'a str) -> Cow<'a, str> {
+    let is_quoted = program.code().is_some() && value.starts_with('"');
+    let unquoted = is_quoted.then(|| serde_json::from_str::<String>(value).ok()).flatten();
+    unquoted.map_or(value.into(), Cow::Owned)
+}
+
+/// Cuts a long text, and marks the cut.
+pub(super) fn cut(text: &str) -> String {
+    text.char_indices().nth(SHOWN).map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
+}
+
+/// Decodes and cuts a value.
+pub(super) fn shown(program: &Program, value: &str) -> String {
+    cut(&decoded(program, value))
+}
+
+pub(super) fn text_of(input: &Input) -> Cow<'_, str> {
+    input.text.as_ref().map(Bytes::text).unwrap_or_default()
+}
+
+/// Borrows records in the form that a call of the map function takes.
+pub(super) fn borrowed<'a>(records: &'a [(Cow<'a, str>, &'a str)]) -> Vec<(&'a str, &'a str)> {
+    records.iter().map(|(key, value)| (&**key, *value)).collect()
+}
+
+/// Runs the map function over a split again, and gives `emit` each pair. Returns the indexes of the records that the job skips.
+pub(super) fn emitted(
+    job: &Job,
+    map: u32,
+    engine: &Engine,
+    emit: &mut dyn FnMut(&str, &str),
+) -> Result<Vec<u32>, Failure> {
+    let (spec, Some(input)) = (job.spec(), job.input(map)) else { return Ok(Vec::new()) };
+    let text = text_of(input);
+    let records = spec.records.of(&input.name, &text);
+    inspect::map_records(&spec.app, &borrowed(&records), spec.skip_bad_records, engine, emit)
+}
+
+/// Returns the indexes of the records of a split that the job skips.
+pub(super) fn skipped_records(job: &Job, map: u32, engine: &Engine) -> Result<Vec<u32>, Failure> {
+    if job.spec().skip_bad_records { emitted(job, map, engine, &mut |_, _| {}) } else { Ok(Vec::new()) }
+}
+
+/// A record of an output file.
+pub(super) struct OutputRecord<'a> {
+    pub(super) key: &'a str,
+    pub(super) value: &'a str,
+    /// The line on which it begins, from 1.
+    pub(super) line: u64,
+}
+
+impl Snapshot {
+    /// Runs a map task again, without the records that the job skips.
+    pub(super) fn repeat_map(&self, map: u32) -> Result<inspect::TaskResult, Failure> {
+        let skip = skipped_records(&self.view.job, map, self.engine())?;
+        inspect::map_task(&self.view.job, map, &skip, self.engine(), self.rules())
+    }
+
+    /// Returns what a map wrote for a reduce task. A file that is gone is computed again, because a reduce task may have fetched it before.
+    pub(super) fn written(&self, map: u32, reduce: u32) -> String {
+        if let Some(file) = self.file(File::Intermediate { map, reduce }) {
+            return file.text();
+        }
+        // Only a broken rule lets a reduce task run before a map has.
+        if !self.has_mapped(map) && !self.rules().has(Rule::ReduceAfterAllMaps) {
+            return String::new();
+        }
+        let repeated = self.repeat_map(map).ok();
+        repeated
+            .and_then(|result| Some(result.files.get(reduce as usize)?.text().into_owned()))
+            .unwrap_or_default()
+    }
+
+    /// Returns the files that a reduce task has fetched; none before it has begun.
+    pub(super) fn fetched_files(&self, reduce: u32) -> Option<Vec<String>> {
+        Some(self.fetched_by(reduce)?.into_iter().map(|map| self.written(map, reduce)).collect())
+    }
+
+    pub(super) fn groups<'a>(&self, files: &'a [String]) -> Vec<RawGroup<'a>> {
+        groups(files, self.rules().has(Rule::SortByKey))
+    }
+
+    /// Returns a temporary file, wherever it is.
+    pub(super) fn temporary(&self, name: File) -> Option<&StoredFile> {
+        self.disks.keys().find_map(|&node| self.file_at(node, name))
+    }
+
+    /// Divides the output `text` of a reduce task into keys and values. Both may contain spaces, so the task's keys are needed for that.
+    pub(super) fn output_records<'a>(&self, reduce: u32, text: &'a str) -> Vec<OutputRecord<'a>> {
+        let program = self.program();
+        if matches!(
+            program,
+            Program::WordCount | Program::InvertedIndex | Program::UrlFrequency | Program::ReverseLinks
+        ) {
+            return records_by_line(text, |line| line.find(' '));
+        }
+        if *program == Program::Sort {
+            return records_by_line(text, |line| line.rfind(' '));
+        }
+        let files: Vec<String> = (0..self.maps()).map(|map| self.written(map, reduce)).collect();
+        // `collect` would first copy the key of every pair into a vector.
+        let mut keys = BTreeSet::new();
+        for (key, _) in files.iter().flat_map(|file| pairs(file)) {
+            keys.insert(key);
+        }
+        records_of_keys(text, &keys).unwrap_or_else(|| {
+            // Keys were skipped, or the file is not complete.
+            let longest_key = |line: &str| {
+                line.rmatch_indices(' ').map(|(at, _)| at).find(|&at| keys.contains(&line[..at]))
+            };
+            records_by_line(text, |line| longest_key(line).or_else(|| line.find(' ')))
+        })
+    }
+}
+
+/// Makes a record of each line. `key_end` finds the space after the key.
+fn records_by_line(text: &str, key_end: impl Fn(&str) -> Option<usize>) -> Vec<OutputRecord<'_>> {
+    let records = (1..).zip(text.split_terminator('\n')).map(|(line, text)| {
+        let (key, value) = key_end(text).map_or((text, ""), |end| (&text[..end], &text[end + 1..]));
+        OutputRecord { key, value, line }
+    });
+    records.collect()
+}
+
+/// Reads an output file that has exactly these keys in order; none if it has not. A value may have several lines.
+fn records_of_keys<'a>(text: &'a str, keys: &BTreeSet<Cow<'_, str>>) -> Option<Vec<OutputRecord<'a>>> {
+    let starts_record =
+        |text: &str, key: &str| text.strip_prefix(key).is_some_and(|rest| rest.starts_with(' '));
+    let (mut records, mut rest, mut line) = (Vec::new(), text, 1);
+    let mut keys = keys.iter().peekable();
+    while let Some(key) = keys.next() {
+        let after_key = rest.strip_prefix(&**key)?.strip_prefix(' ')?;
+        let mut ends = after_key.match_indices('\n').map(|(at, _)| at);
+        let end = match keys.peek() {
+            Some(next) => ends.find(|&end| starts_record(&after_key[end + 1..], next))?,
+            None => after_key.strip_suffix('\n')?.len(),
+        };
+        let value = &after_key[..end];
+        records.push(OutputRecord { key: &rest[..key.len()], value, line });
+        line += 1 + value.matches('\n').count() as u64;
+        rest = &after_key[end + 1..];
+    }
+    rest.is_empty().then_some(records)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_pair_is_read_as_a_json_parser_reads_it() {
+        for (key, value) in
+            [("sea", "1"), ("", ""), ("a\"b\\", "\",\"Value\":\"\n"), ("é\t", "{\"Key\":\"sea\",")]
+        {
+            let line = format!("{}\n", serde_json::json!({ "Key": key, "Value": value }));
+            assert_eq!(pairs(&line).collect::<Vec<_>>(), [(key.into(), value.into())]);
+            assert_eq!(values_of(&line, key), [value]);
+            assert_eq!(values_of(&line, "sea").len(), usize::from(key == "sea"));
+            assert_eq!(pair_bytes(key, value), line.len() as u64);
+            assert!(
+                (0..line.len() - 1).filter_map(|end| line.get(..end)).all(|torn| pairs(torn).count() == 0)
+            );
+        }
+    }
+
+    #[test]
+    fn keys_and_values_of_an_output_may_have_spaces_and_values_several_lines() {
+        let keys = ["New", "New York", "Oslo"].map(Cow::from).into();
+        let records = records_of_keys("New York 1\nNew York 2\n3\nOslo 4 5\n", &keys).unwrap();
+        let records: Vec<_> = records.iter().map(|record| (record.key, record.value, record.line)).collect();
+        assert_eq!(records, [("New", "York 1", 1), ("New York", "2\n3", 2), ("Oslo", "4 5", 4)]);
+        assert!(records_of_keys("New 1\nOslo 2\n", &keys).is_none());
+    }
+}

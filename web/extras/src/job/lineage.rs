@@ -1,0 +1,319 @@
+//! Follows one key through a job: its input lines, its pairs, its partition, its group and its output line.
+//!
+//! The pairs are read from the intermediate files. Only a map whose file has the key is run again, to find its lines.
+
+use super::files::{self, shown, values_of};
+use super::lines::{self, InputLine, LinesBy};
+use super::near::NearKeys;
+use super::records::RecordSource;
+use super::snapshot::Snapshot;
+use super::table::Tables;
+use serde::Serialize;
+use splitbrain::node::NodeId;
+use splitbrain::protocols::mapreduce::program::ihash;
+use splitbrain::protocols::mapreduce::script::Call;
+use splitbrain::protocols::mapreduce::{File, Program, Records, Rule, TaskId, inspect};
+use std::ops::Range;
+use tsify::Tsify;
+
+const MAPS_SHOWN: usize = 50;
+const VALUES_OF_A_MAP: usize = 50;
+const VALUES_OF_THE_GROUP: usize = 200;
+
+/// The state of the search for a lineage.
+#[derive(Serialize, Tsify)]
+pub(super) struct LineageProgress {
+    /// From 0 to 1.
+    pub(super) fraction: f64,
+    /// Null until the search has ended.
+    pub(super) lineage: Option<Lineage>,
+}
+
+/// The way of one key through a job, as far as it has come.
+#[derive(Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Lineage {
+    version: String,
+    key: String,
+    /// True if a map that has output has emitted the key.
+    found: bool,
+    /// If it was not found: similar keys that do occur.
+    near: Vec<String>,
+    /// The number of maps without output. Nothing is said about them.
+    maps_pending: u32,
+    /// The number of its pairs before the combiner.
+    emitted: u64,
+    /// The number of its pairs in intermediate files.
+    written: u64,
+    line_count: u64,
+    map_count: u32,
+    /// All maps that have emitted it.
+    emitted_by: Vec<u32>,
+    /// The number of pairs that each of these has emitted.
+    emitted_counts: Vec<u64>,
+    /// The first 50 of these maps.
+    maps: Vec<MapLineage>,
+    /// The least certain way in which lines were found.
+    lines_by: LinesBy,
+    partition: Partitioning,
+    /// Null if the key has no single reduce task.
+    reduce: Option<ReduceLineage>,
+}
+
+/// The attempt whose output counts for a task.
+#[derive(Serialize, Tsify)]
+struct CountedAttempt {
+    attempt: u32,
+    /// Its place among the attempts at the task, from 1.
+    ordinal: u32,
+    worker: NodeId,
+    backup: bool,
+}
+
+/// A key in one map task.
+#[derive(Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
+struct MapLineage {
+    map: u32,
+    file: String,
+    /// Null while the files are renamed but not yet reported.
+    counted: Option<CountedAttempt>,
+    /// The first 20 lines.
+    lines: Vec<InputLine>,
+    line_count: u64,
+    /// The first 50 values before the combiner.
+    emitted: Vec<String>,
+    emitted_count: u64,
+    /// The first 50 values in the intermediate file.
+    written: Vec<String>,
+    written_count: u64,
+}
+
+/// How a key gets its reduce task.
+#[derive(Default, Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
+struct Partitioning {
+    /// `hash` and `host` give `hash % reduces`. `range` gives `firstByte * reduces / 128`, rounded down. `program` is the user's own
+    /// `partition`. `in-turn` deals pairs out without regard to their keys, while the rule `partition-by-hash` is off.
+    #[tsify(type = "\"hash\" | \"host\" | \"range\" | \"program\" | \"in-turn\"")]
+    by: &'static str,
+    reduces: u32,
+    reduce: Option<u32>,
+    /// The key, or the host of a URL.
+    hashed: Option<String>,
+    hash: Option<u32>,
+    /// At most 127.
+    first_byte: Option<u8>,
+}
+
+/// A key in its reduce task.
+#[derive(Serialize, Tsify)]
+struct ReduceLineage {
+    reduce: u32,
+    #[tsify(type = "\"waiting\" | \"shuffling\" | \"grouped\" | \"written\"")]
+    stage: &'static str,
+    counted: Option<CountedAttempt>,
+    /// The first 200 values in the files that were fetched.
+    values: Vec<String>,
+    count: u64,
+    output: Option<OutputLine>,
+}
+
+/// The record of a key in an output file.
+#[derive(Serialize, Tsify)]
+struct OutputLine {
+    file: String,
+    line: u64,
+    value: String,
+    text: String,
+}
+
+/// A search that looks at one map at a time: first for the key, and then for similar keys if it was not found.
+pub(super) struct LineageSearch {
+    job: Snapshot,
+    lineage: Lineage,
+    /// The maps whose files the key's reduce task has fetched, in order.
+    fetched: Vec<u32>,
+    near: NearKeys,
+    steps: u32,
+}
+
+impl LineageSearch {
+    pub(super) fn new(job: Snapshot, key: String) -> LineageSearch {
+        let partition = partitioning(&job, &key);
+        let fetched = partition.reduce.and_then(|reduce| job.fetched_by(reduce));
+        let reduce = partition.reduce.map(|reduce| {
+            let stage = match &fetched {
+                None => "waiting",
+                Some(_) if job.file(File::Output(reduce)).is_some() => "written",
+                Some(maps) if maps.len() < job.maps() as usize => "shuffling",
+                Some(_) => "grouped",
+            };
+            let counted = counted(&job, TaskId::reduce(reduce));
+            ReduceLineage { reduce, stage, counted, values: Vec::new(), count: 0, output: None }
+        });
+        let near = NearKeys::to(&key);
+        let lineage = Lineage {
+            version: job.version(),
+            key,
+            found: false,
+            near: Vec::new(),
+            maps_pending: 0,
+            emitted: 0,
+            written: 0,
+            line_count: 0,
+            map_count: 0,
+            emitted_by: Vec::new(),
+            emitted_counts: Vec::new(),
+            maps: Vec::new(),
+            lines_by: if job.view.job.spec().records == Records::Lines {
+                LinesBy::Record
+            } else {
+                LinesBy::LineAlone
+            },
+            partition,
+            reduce,
+        };
+        LineageSearch { job, lineage, fetched: fetched.unwrap_or_default(), near, steps: 0 }
+    }
+
+    pub(super) fn key(&self) -> &str {
+        &self.lineage.key
+    }
+
+    fn all_steps(&self) -> u32 {
+        self.job.maps() * if self.lineage.found { 1 } else { 2 }
+    }
+
+    #[expect(clippy::float_arithmetic, reason = "only a progress bar shows it")]
+    pub(super) fn fraction(&self) -> f64 {
+        f64::from(self.steps) / f64::from(self.all_steps())
+    }
+
+    /// Looks at the next map. Returns true if there is more to do.
+    pub(super) fn advance(&mut self) -> bool {
+        match self.steps.checked_sub(self.job.maps()) {
+            None => self.look_for_key(self.steps),
+            Some(map) => self.look_for_near_keys(map),
+        }
+        self.steps += 1;
+        self.steps < self.all_steps()
+    }
+
+    /// Returns the reduce tasks whose files may have the key.
+    fn partitions(&self) -> Range<u32> {
+        self.lineage.partition.reduce.map_or(0..self.job.reduces(), |reduce| reduce..reduce + 1)
+    }
+
+    fn look_for_key(&mut self, map: u32) {
+        let (partitions, job, lineage) = (self.partitions(), &self.job, &mut self.lineage);
+        let (has_mapped, is_fetched) = (job.has_mapped(map), self.fetched.binary_search(&map).is_ok());
+        lineage.maps_pending += u32::from(!has_mapped);
+        let Some(input) = job.view.job.input(map).filter(|_| has_mapped || is_fetched) else { return };
+        let texts: Vec<String> = partitions.map(|reduce| job.written(map, reduce)).collect();
+        let written: Vec<_> = texts.iter().flat_map(|file| values_of(file, &lineage.key)).collect();
+        let first = |limit: usize| written.iter().take(limit).map(|value| shown(job.program(), value));
+        if let Some(reduce) = lineage.reduce.as_mut().filter(|_| is_fetched) {
+            reduce.values.extend(first(VALUES_OF_THE_GROUP - reduce.values.len()));
+            reduce.count += written.len() as u64;
+        }
+        // A combiner leaves a pair for each key, so a map whose files lack the key has not emitted it.
+        if written.is_empty() || !has_mapped {
+            return;
+        }
+        let (written_count, written) = (written.len() as u64, first(VALUES_OF_A_MAP).collect::<Vec<_>>());
+        let before_combiner =
+            job.view.job.spec().combine.then(|| emitted_values(job, map, &lineage.key)).flatten();
+        let (emitted, emitted_count) = before_combiner.unwrap_or_else(|| (written.clone(), written_count));
+        let lines = lines::find(job, input, &lineage.key, emitted_count);
+        lineage.found = true;
+        lineage.emitted += emitted_count;
+        lineage.written += written_count;
+        lineage.line_count += lines.count;
+        lineage.lines_by = lineage.lines_by.max(lines.by);
+        lineage.map_count += 1;
+        lineage.emitted_by.push(map);
+        lineage.emitted_counts.push(emitted_count);
+        if lineage.maps.len() < MAPS_SHOWN {
+            lineage.maps.push(MapLineage {
+                map,
+                file: input.file().to_owned(),
+                counted: counted(job, TaskId::map(map)),
+                lines: lines.first,
+                line_count: lines.count,
+                emitted,
+                emitted_count,
+                written,
+                written_count,
+            });
+        }
+    }
+
+    fn look_for_near_keys(&mut self, map: u32) {
+        for file in
+            (0..self.job.reduces()).filter_map(|reduce| self.job.file(File::Intermediate { map, reduce }))
+        {
+            files::pairs(&file.text()).for_each(|(key, _)| self.near.offer(&key));
+        }
+    }
+
+    pub(super) fn finish(self, tables: &mut Tables) -> Lineage {
+        let LineageSearch { job, mut lineage, near, .. } = self;
+        lineage.near = near.into_keys();
+        if let Some(reduce) =
+            lineage.reduce.as_mut().filter(|reduce| reduce.stage == "written" && reduce.count > 0)
+        {
+            let output = tables.records(&job, RecordSource::Output { reduce: Some(reduce.reduce) });
+            let record = output.rows.iter().zip(&output.output_lines).find(|(row, _)| row.key == lineage.key);
+            reduce.output = record.map(|(row, &line)| {
+                let value = files::cut(&row.value);
+                OutputLine { file: output.name.clone(), line, text: format!("{} {value}", row.key), value }
+            });
+        }
+        lineage
+    }
+}
+
+/// Runs a map again, and returns the first values that it emits for a key, with the number of all; none if the program cannot run.
+fn emitted_values(job: &Snapshot, map: u32, key: &str) -> Option<(Vec<String>, u64)> {
+    let (mut values, mut count) = (Vec::new(), 0);
+    let mut emit = |emitted: &str, value: &str| {
+        if emitted == key {
+            count += 1;
+            if values.len() < VALUES_OF_A_MAP {
+                values.push(shown(job.program(), value));
+            }
+        }
+    };
+    files::emitted(&job.view.job, map, job.engine(), &mut emit).ok()?;
+    Some((values, count))
+}
+
+fn counted(job: &Snapshot, task: TaskId) -> Option<CountedAttempt> {
+    let (worker, attempt) = job.counted(task)?;
+    let mut known = (1..).zip(job.attempts.iter().filter(|known| known.task == task));
+    let known = known.find(|(_, known)| known.attempt == attempt);
+    let (ordinal, backup) = known.map_or((1, false), |(ordinal, known)| (ordinal, known.backup));
+    Some(CountedAttempt { attempt, ordinal, worker, backup })
+}
+
+fn partitioning(job: &Snapshot, key: &str) -> Partitioning {
+    let (program, reduces) = (job.program(), job.reduces());
+    if !job.rules().has(Rule::PartitionByHash) {
+        return Partitioning { by: "in-turn", reduces, ..Partitioning::default() };
+    }
+    let reduce =
+        inspect::partitions(program, &[key], reduces, job.engine()).ok().and_then(|all| all.first().copied());
+    let known = Partitioning { reduces, reduce, ..Partitioning::default() };
+    let is_own = |code| job.engine().ask(code, &Call::Check).is_ok_and(|defined| defined.partition);
+    match inspect::hashed_part(program, key) {
+        _ if program.code().is_some_and(is_own) => Partitioning { by: "program", ..known },
+        Some(hashed) => {
+            let by = if *program == Program::UrlFrequency { "host" } else { "hash" };
+            Partitioning { by, hashed: Some(hashed.to_owned()), hash: Some(ihash(hashed)), ..known }
+        }
+        None => {
+            Partitioning { by: "range", first_byte: Some(key.bytes().next().unwrap_or(0).min(127)), ..known }
+        }
+    }
+}

@@ -1,0 +1,160 @@
+//! The data flow of a MapReduce job: its tasks and files, their records, and the way of one key through them.
+//!
+//! All of it is computed on demand from the world at the present moment, so a run that nobody looks at pays nothing. What no file holds,
+//! such as the pairs before the combiner, is found by running the program again.
+
+mod snapshot;
+mod files;
+mod flow;
+mod tasks;
+mod records;
+mod table;
+mod overview;
+mod lineage;
+mod lines;
+mod near;
+mod problems;
+mod preview;
+
+use crate::give;
+use flow::{FlowSender, SplitSizes};
+use lineage::{LineageProgress, LineageSearch};
+use snapshot::{DownDisks, Snapshot};
+use splitbrain_web::clock::Deadline;
+use splitbrain_web::convert::{budget, take, text, whole};
+use splitbrain_web::job::JobInput;
+use splitbrain_web::{Playground, engine};
+use table::Tables;
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsError, JsValue};
+
+type Answer = Result<JsValue, JsError>;
+
+/// Answers questions about the latest job of a run, at the run's present moment. It holds only caches, so it never changes the run.
+#[wasm_bindgen]
+#[derive(Default)]
+pub struct JobReader {
+    down_disks: DownDisks,
+    split_sizes: SplitSizes,
+    sender: FlowSender,
+    tables: Tables,
+    search: Option<LineageSearch>,
+}
+
+#[wasm_bindgen]
+impl JobReader {
+    /// Creates a reader with empty caches.
+    #[wasm_bindgen(constructor)]
+    #[must_use]
+    pub fn new() -> JobReader {
+        JobReader::default()
+    }
+
+    /// Returns the job's tasks, attempts and file sizes, and the nodes that run it; null if the run has no workers.
+    #[wasm_bindgen(unchecked_return_type = "Flow | null")]
+    pub fn flow(&mut self, run: &Playground) -> Answer {
+        give(&flow::flow(run, self.snapshot(run).as_ref(), &mut self.split_sizes))
+    }
+
+    /// Like `flow`, but leaves out what the caller has from the update with the number `serial`.
+    #[wasm_bindgen(js_name = flowSince, unchecked_return_type = "FlowUpdate | null")]
+    pub fn flow_since(&mut self, run: &Playground, serial: u32) -> Answer {
+        let flow = flow::flow(run, self.snapshot(run).as_ref(), &mut self.split_sizes);
+        give(&flow.map(|flow| self.sender.update(flow, serial)))
+    }
+
+    /// Returns some records of a file, or some groups of a reduce task; null if there is no job.
+    #[wasm_bindgen(unchecked_return_type = "RecordPage | null")]
+    pub fn records(
+        &mut self,
+        run: &Playground,
+        #[wasm_bindgen(unchecked_param_type = "RecordQuery")] query: &JsValue,
+    ) -> Answer {
+        let query = take("a query of records", query)?;
+        give(&self.snapshot(run).map(|job| self.tables.page(&job, &query)))
+    }
+
+    /// Returns every record of a small job; null if there is no job, or if it has more than `limit` input lines or pairs.
+    #[wasm_bindgen(js_name = allRecords, unchecked_return_type = "AllRecords | null")]
+    pub fn all_records(&mut self, run: &Playground, limit: u32) -> Answer {
+        give(&self.snapshot(run).and_then(|job| overview::all_records(&job, limit as usize)))
+    }
+
+    /// Returns the keys with the most pairs in the intermediate files of a reduce task; null if there is no job.
+    #[wasm_bindgen(js_name = heaviestKeys, unchecked_return_type = "HeavyKeys | null")]
+    pub fn heaviest_keys(&mut self, run: &Playground, reduce: u32, limit: u32) -> Answer {
+        give(&self.snapshot(run).map(|job| overview::heaviest_keys(&job, reduce, limit as usize)))
+    }
+
+    /// Follows a key through the job for about `milliseconds` of real time; null if there is no job. Call it again until the answer has a
+    /// lineage, which describes the moment of the first call. Another key, or `afresh`, ends a search that is under way.
+    #[wasm_bindgen(unchecked_return_type = "LineageProgress | null")]
+    pub fn lineage(
+        &mut self,
+        run: &Playground,
+        #[wasm_bindgen(unchecked_param_type = "string")] key: &JsValue,
+        #[wasm_bindgen(unchecked_param_type = "number")] milliseconds: &JsValue,
+        afresh: Option<bool>,
+    ) -> Answer {
+        let (key, deadline) = (text("a key", key)?, Deadline::after(budget(milliseconds)?));
+        let resumed = self.search.take().filter(|search| search.key() == key && afresh != Some(true));
+        let Some(mut search) = resumed.or_else(|| Some(LineageSearch::new(self.snapshot(run)?, key))) else {
+            return Ok(JsValue::NULL);
+        };
+        while search.advance() {
+            if !deadline.is_ahead() {
+                let fraction = search.fraction();
+                self.search = Some(search);
+                return give(&LineageProgress { fraction, lineage: None });
+            }
+        }
+        give(&LineageProgress { fraction: 1.0, lineage: Some(search.finish(&mut self.tables)) })
+    }
+
+    /// Returns why the job failed and which records it skipped, with the records quoted; null if there is no job.
+    #[wasm_bindgen(unchecked_return_type = "JobProblems | null")]
+    pub fn problems(&mut self, run: &Playground) -> Answer {
+        give(&self.snapshot(run).map(|job| problems::of_job(&job)))
+    }
+
+    /// Returns what a completed task has counted and skipped; null if there is no job.
+    #[wasm_bindgen(unchecked_return_type = "TaskReport | null")]
+    pub fn task(
+        &mut self,
+        run: &Playground,
+        #[wasm_bindgen(unchecked_param_type = "TaskRef")] task: &JsValue,
+    ) -> Answer {
+        let task: tasks::TaskRef = take("a task", task)?;
+        give(&self.snapshot(run).map(|job| problems::of_task(&job, task.into())))
+    }
+
+    fn snapshot(&mut self, run: &Playground) -> Option<Snapshot> {
+        Snapshot::of(run, &mut self.down_disks)
+    }
+}
+
+/// Returns the bytes that the latest job has read, shuffled and written so far; null if there is no job.
+#[wasm_bindgen(js_name = jobBytes, unchecked_return_type = "JobBytes | null")]
+pub fn job_bytes(run: &Playground) -> Answer {
+    give(&Snapshot::of(run, &mut DownDisks::default()).map(|job| tasks::Tasks::of(&job).bytes))
+}
+
+/// Runs `map` on the first `limit` records of a job, without a cluster, and returns what it emits and prints for each.
+#[wasm_bindgen(js_name = previewJob, unchecked_return_type = "JobPreview")]
+pub fn preview_job(
+    #[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue,
+    #[wasm_bindgen(unchecked_param_type = "number")] limit: &JsValue,
+) -> Answer {
+    let job: JobInput = take("a job", job)?;
+    let limit = usize::try_from(whole("a number of records", limit)?).unwrap_or(usize::MAX);
+    give(&preview::preview(&job.job(), limit, &engine()))
+}
+
+/// Runs a job without a cluster, and returns the problem that would make it fail, with the record quoted; null if there is none. Throws
+/// if the job's size is not allowed.
+#[wasm_bindgen(js_name = findJobProblem, unchecked_return_type = "JobProblem | null")]
+pub fn find_job_problem(#[wasm_bindgen(unchecked_param_type = "JobInput")] job: &JsValue) -> Answer {
+    let job = take::<JobInput>("a job", job)?.job();
+    splitbrain_web::jobs::check_size(&job)?;
+    give(&problems::first_of(&job, &engine()))
+}

@@ -1,0 +1,159 @@
+//! What `map` emits and prints for the first records of a job, without a cluster.
+
+use super::files::{cut, shown, text_of};
+use super::problems::{JobProblem, quote_input};
+use serde::Serialize;
+use splitbrain::protocols::mapreduce::script::{Call, Failure, Printed};
+use splitbrain::protocols::mapreduce::{Engine, Input, Job, Program, Records, inspect};
+use splitbrain_web::run_with_console;
+use tsify::Tsify;
+
+/// The most bytes of a whole split that `map` gets in a preview.
+const WHOLE_SPLIT: usize = 64 << 10;
+
+const PAIRS_SHOWN: usize = 200;
+
+/// The first records of a job with their pairs.
+#[derive(Default, Serialize, Tsify)]
+pub(super) struct JobPreview {
+    records: Vec<PreviewRecord>,
+    /// True if the input has more records.
+    more: bool,
+    /// An error in the program's text, or else the problem of the first record that has one.
+    problem: Option<JobProblem>,
+    /// What the program printed while it was loaded.
+    logs: Vec<String>,
+}
+
+/// One call of `map`.
+#[derive(Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
+struct PreviewRecord {
+    file: String,
+    line: u64,
+    /// The first argument of `map`.
+    key: String,
+    text: String,
+    /// True if the record is a large split, of which `map` got only the first lines.
+    cut: bool,
+    /// The first 200.
+    pairs: Vec<PreviewPair>,
+    pair_count: u64,
+    logs: Vec<String>,
+    problem: Option<JobProblem>,
+}
+
+/// A pair, with the reduce task that would get it.
+#[derive(Serialize, Tsify)]
+struct PreviewPair {
+    key: String,
+    value: String,
+    partition: u32,
+}
+
+pub(super) fn preview(job: &Job, limit: usize, engine: &Engine) -> JobPreview {
+    let mut preview = JobPreview::default();
+    if let Some(code) = job.spec().app.code() {
+        let (answer, printed) = run_with_console(&code.text(), &Call::Check);
+        preview.logs = logs(printed, None);
+        if let Err(failure) = answer {
+            preview.problem = Some(JobProblem::new(failure, None, None));
+            return preview;
+        }
+    }
+    for input in job.spec().inputs.iter() {
+        let text = text_of(input);
+        for (index, (key, value)) in (0..).zip(job.spec().records.of(&input.name, &text)) {
+            // After a record that exceeds a limit, such as an endless loop, each further one would take as long.
+            let has_stopped = preview
+                .records
+                .last()
+                .and_then(|record| record.problem.as_ref())
+                .is_some_and(JobProblem::ends_the_task);
+            if preview.records.len() >= limit || has_stopped {
+                preview.more = true;
+                return preview;
+            }
+            let record = record(job, input, index, (&key, value), engine);
+            preview.problem = preview.problem.or_else(|| record.problem.clone());
+            preview.records.push(record);
+        }
+    }
+    preview
+}
+
+fn record(
+    job: &Job,
+    input: &Input,
+    index: u32,
+    (key, whole): (&str, &str),
+    engine: &Engine,
+) -> PreviewRecord {
+    let (program, records) = (&job.spec().app, job.spec().records);
+    let value = if records == Records::Whole { first_lines(whole) } else { whole };
+    let (pairs, logs) = map(program, (key, value), engine);
+    let mut record = PreviewRecord {
+        file: input.file().to_owned(),
+        line: u64::from(input.first_line()) + u64::from(index),
+        key: key.to_owned(),
+        text: cut(value),
+        cut: value.len() < whole.len(),
+        pairs: Vec::new(),
+        pair_count: pairs.as_ref().map_or(0, |pairs| pairs.len() as u64),
+        logs,
+        problem: None,
+    };
+    let partitioned = pairs.and_then(|pairs| {
+        let keys: Vec<&str> = pairs.iter().take(PAIRS_SHOWN).map(|(key, _)| &**key).collect();
+        let partitions = inspect::partitions(program, &keys, job.reduce_tasks().max(1), engine)?;
+        let pair = |((key, value), partition): ((String, String), u32)| PreviewPair {
+            key,
+            value: shown(program, &value),
+            partition,
+        };
+        Ok(pairs.into_iter().zip(partitions).map(pair).collect())
+    });
+    match partitioned {
+        Ok(pairs) => record.pairs = pairs,
+        Err(failure) => {
+            record.problem = Some(JobProblem::new(failure, None, quote_input(records, input, index)))
+        }
+    }
+    record
+}
+
+type Pairs = Vec<(String, String)>;
+
+/// Calls `map` for one record. Returns its pairs and what it printed.
+fn map(program: &Program, record: (&str, &str), engine: &Engine) -> (Result<Pairs, Failure>, Vec<String>) {
+    if let Some(code) = program.code() {
+        let (answer, printed) =
+            run_with_console(&code.text(), &Call::Map { records: &[record], skipping: false });
+        return (answer.map(|answer| answer.pairs), logs(printed, Some(0)));
+    }
+    let mut pairs = Vec::new();
+    let result = inspect::map_records(program, &[record], false, engine, &mut |key, value| {
+        pairs.push((key.into(), value.into()))
+    });
+    (result.map(|_| pairs), Vec::new())
+}
+
+/// Returns the lines that were printed for a record, or by the top-level code if `record` is none.
+fn logs(printed: Printed, record: Option<u32>) -> Vec<String> {
+    let omitted = (printed.omitted > 0).then(|| format!("… and {} more", printed.omitted));
+    printed
+        .lines
+        .into_iter()
+        .filter(|line| line.record == record)
+        .map(|line| line.text)
+        .chain(omitted)
+        .collect()
+}
+
+fn first_lines(text: &str) -> &str {
+    if text.len() <= WHOLE_SPLIT {
+        return text;
+    }
+    let start = &text[..text.floor_char_boundary(WHOLE_SPLIT)];
+    start.rfind('\n').map_or(start, |end| &start[..=end])
+}

@@ -1,0 +1,243 @@
+//! The failures of a job's program, each with the record that caused it. A failure in a run has only the record's index, because its message
+//! is part of the run's fingerprint.
+
+use super::files::{self, RawGroup, borrowed, cut, shown, skipped_records, text_of};
+use super::records::VALUES_SHOWN;
+use super::snapshot::Snapshot;
+use super::tasks::TaskRef;
+use serde::Serialize;
+use splitbrain::protocols::mapreduce::script::{Call, Failure, FailureKind};
+use splitbrain::protocols::mapreduce::{
+    Counters, Engine, Input, Job, Phase, Records, Rules, TaskId, inspect,
+};
+use splitbrain_web::job::Counter;
+use std::collections::BTreeMap;
+use tsify::Tsify;
+
+const SKIPPED_SHOWN: usize = 20;
+
+/// A failure of a job's program.
+#[derive(Clone, Serialize, Tsify)]
+pub(super) struct JobProblem {
+    message: String,
+    #[tsify(type = "Failure[\"kind\"]")]
+    kind: FailureKind,
+    /// The line of the program, from 1.
+    line: Option<u32>,
+    column: Option<u32>,
+    task: Option<TaskRef>,
+    /// What the program was working on.
+    record: Option<QuotedRecord>,
+}
+
+/// A record of `map`, or a group of `combine`, `partition` or `reduce`.
+#[derive(Clone, Serialize, Tsify)]
+#[serde(tag = "kind", rename_all = "kebab-case")]
+pub(super) enum QuotedRecord {
+    /// `line` is null if the record is a whole split.
+    Input { file: String, line: Option<u64>, text: String },
+    /// `values` are the first of `count`.
+    Group { key: String, values: Vec<String>, count: u64 },
+}
+
+/// The failure of a job, and the records that it has skipped.
+#[derive(Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct JobProblems {
+    version: String,
+    failure: Option<JobProblem>,
+    /// The first 20.
+    skipped: Vec<JobProblem>,
+    skipped_count: u64,
+}
+
+/// What a task has counted and skipped. Both are empty until the task is completed.
+#[derive(Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct TaskReport {
+    version: String,
+    counters: Vec<Counter>,
+    /// The first 20.
+    skipped: Vec<JobProblem>,
+    skipped_count: u64,
+}
+
+impl JobProblem {
+    pub(super) fn new(failure: Failure, task: Option<TaskId>, record: Option<QuotedRecord>) -> JobProblem {
+        let Failure { message, kind, line, column, .. } = failure;
+        JobProblem { message, kind, line, column, task: task.map(TaskRef::from), record }
+    }
+
+    /// Returns true if skipping the record would not help.
+    pub(super) fn ends_the_task(&self) -> bool {
+        !self.kind.is_of_a_record()
+    }
+}
+
+/// Quotes the record with this index in a split.
+pub(super) fn quote_input(records: Records, input: &Input, index: u32) -> Option<QuotedRecord> {
+    let (file, text) = (input.file().to_owned(), text_of(input));
+    Some(match records {
+        Records::Whole => QuotedRecord::Input { file, line: None, text: cut(&text) },
+        Records::Lines => {
+            let line = u64::from(input.first_line()) + u64::from(index);
+            QuotedRecord::Input { file, line: Some(line), text: cut(text.lines().nth(index as usize)?) }
+        }
+    })
+}
+
+fn quote_group(job: &Job, key: &str, values: &[impl AsRef<str>]) -> QuotedRecord {
+    let first = values.iter().take(VALUES_SHOWN).map(|value| shown(&job.spec().app, value.as_ref()));
+    QuotedRecord::Group { key: key.to_owned(), values: first.collect(), count: values.len() as u64 }
+}
+
+fn map_problem(job: &Job, map: u32, failure: Failure, engine: &Engine) -> JobProblem {
+    let record = match failure.record {
+        Some(index) => job.input(map).and_then(|input| quote_input(job.spec().records, input, index)),
+        None => failing_group(job, map, engine),
+    };
+    JobProblem::new(failure, Some(TaskId::map(map)), record)
+}
+
+/// Returns the group of a map's pairs on which the user's `partition` or `combine` fails. Such a failure names no record.
+fn failing_group(job: &Job, map: u32, engine: &Engine) -> Option<QuotedRecord> {
+    let code = job.spec().app.code()?;
+    let mut gathered: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    files::emitted(job, map, engine, &mut |key, value| {
+        gathered.entry(key.to_owned()).or_default().push(value.to_owned())
+    })
+    .ok()?;
+    let keys: Vec<&str> = gathered.keys().map(String::as_str).collect();
+    let mut groups: Vec<(&str, Vec<&str>)> =
+        gathered.iter().map(|(key, values)| (&**key, values.iter().map(String::as_str).collect())).collect();
+    let failure = match inspect::partitions(&job.spec().app, &keys, job.reduce_tasks(), engine) {
+        Err(failure) => failure,
+        Ok(partitions) => {
+            // A worker combines one partition after another.
+            groups.sort_by_cached_key(|(key, _)| {
+                keys.binary_search(key).ok().and_then(|index| partitions.get(index))
+            });
+            engine.ask(code, &Call::Combine { groups: &groups }).err()?
+        }
+    };
+    groups.get(failure.record? as usize).map(|(key, values)| quote_group(job, key, values))
+}
+
+fn reduce_problem(job: &Job, reduce: u32, failure: Failure, groups: &[RawGroup<'_>]) -> JobProblem {
+    let group = failure.record.and_then(|index| groups.get(index as usize));
+    JobProblem::new(
+        failure,
+        Some(TaskId::reduce(reduce)),
+        group.map(|(key, values)| quote_group(job, key, values)),
+    )
+}
+
+/// Calls the user's `reduce`; none for a built-in program, whose `reduce` does not fail on the pairs of its own `map`.
+fn call_reduce(
+    job: &Job,
+    groups: &[RawGroup<'_>],
+    skipping: bool,
+    engine: &Engine,
+) -> Option<Result<Vec<u32>, Failure>> {
+    let groups: Vec<(&str, Vec<&str>)> =
+        groups.iter().map(|(key, values)| (&**key, values.iter().map(|value| &**value).collect())).collect();
+    let answer = engine.ask(job.spec().app.code()?, &Call::Reduce { groups: &groups, skipping });
+    Some(answer.map(|answer| answer.skipped.clone()))
+}
+
+/// Runs a job without a cluster, and returns the problem that would make it fail.
+pub(super) fn first_of(job: &Job, engine: &Engine) -> Option<JobProblem> {
+    if let Some(Err(failure)) = job.spec().app.code().map(|code| engine.ask(code, &Call::Check)) {
+        return Some(JobProblem::new(failure, None, None));
+    }
+    let mut written = Vec::new();
+    for map in 0..job.map_tasks() {
+        let skip = skipped_records(job, map, engine);
+        match skip.and_then(|skip| inspect::map_task(job, map, &skip, engine, Rules::ALL)) {
+            Ok(result) => written.push(result.files),
+            Err(failure) => return Some(map_problem(job, map, failure, engine)),
+        }
+    }
+    job.spec().app.code()?;
+    (0..job.reduce_tasks()).find_map(|reduce| {
+        let texts: Vec<String> =
+            written.iter().map(|files| files[reduce as usize].text().into_owned()).collect();
+        let groups = files::groups(&texts, true);
+        let failure = call_reduce(job, &groups, job.spec().skip_bad_records, engine)?.err()?;
+        Some(reduce_problem(job, reduce, failure, &groups))
+    })
+}
+
+/// Returns the indexes of the records that a completed task has skipped, and the problems of the first `limit`.
+fn skipped_by(snapshot: &Snapshot, task: TaskId, limit: usize) -> (Vec<u32>, Vec<JobProblem>) {
+    let (job, engine) = (&snapshot.view.job, snapshot.engine());
+    if !job.spec().skip_bad_records || snapshot.counted(task).is_none() {
+        return (Vec::new(), Vec::new());
+    }
+    // An answer lists only the indexes of skipped records. Each is run alone to get its message.
+    if let (Phase::Map, Some(input)) = (task.phase, job.input(task.number)) {
+        let indexes = skipped_records(job, task.number, engine).unwrap_or_default();
+        let text = text_of(input);
+        let records = job.spec().records.of(&input.name, &text);
+        let problem = |&index: &u32| {
+            let record = borrowed(records.get(index as usize..=index as usize)?);
+            let failure =
+                inspect::map_records(&job.spec().app, &record, false, engine, &mut |_, _| {}).err()?;
+            Some(map_problem(job, task.number, Failure { record: Some(index), ..failure }, engine))
+        };
+        let problems = indexes.iter().take(limit).filter_map(problem).collect();
+        return (indexes, problems);
+    }
+    let texts = snapshot.fetched_files(task.number).unwrap_or_default();
+    let groups = snapshot.groups(&texts);
+    let indexes = call_reduce(job, &groups, true, engine).and_then(Result::ok).unwrap_or_default();
+    let problem = |&index: &u32| {
+        let group = groups.get(index as usize..=index as usize)?;
+        Some(reduce_problem(job, task.number, call_reduce(job, group, false, engine)?.err()?, group))
+    };
+    let problems = indexes.iter().take(limit).filter_map(problem).collect();
+    (indexes, problems)
+}
+
+pub(super) fn of_job(snapshot: &Snapshot) -> JobProblems {
+    let view = &snapshot.view;
+    let failure = view.failure.as_deref().map(|failed| match failed.task {
+        TaskId { phase: Phase::Map, number } => {
+            map_problem(&view.job, number, failed.failure.clone(), snapshot.engine())
+        }
+        TaskId { phase: Phase::Reduce, number } => {
+            let texts = snapshot.fetched_files(number).unwrap_or_default();
+            reduce_problem(&view.job, number, failed.failure.clone(), &snapshot.groups(&texts))
+        }
+    });
+    let skipped_count = view.counters.get(Counters::SKIPPED);
+    let wanted = skipped_count.min(SKIPPED_SHOWN as u64) as usize;
+    let mut skipped = Vec::new();
+    for task in (0..snapshot.maps()).map(TaskId::map).chain((0..snapshot.reduces()).map(TaskId::reduce)) {
+        if skipped.len() < wanted {
+            skipped.extend(skipped_by(snapshot, task, wanted - skipped.len()).1);
+        }
+    }
+    JobProblems { version: snapshot.version(), failure, skipped, skipped_count }
+}
+
+pub(super) fn of_task(snapshot: &Snapshot, task: TaskId) -> TaskReport {
+    let (job, engine, rules) = (&snapshot.view.job, snapshot.engine(), snapshot.rules());
+    let (indexes, skipped) = skipped_by(snapshot, task, SKIPPED_SHOWN);
+    // The coordinator keeps only the sums of all tasks' counters, so the task is run again.
+    let result = snapshot.counted(task).and_then(|_| match task.phase {
+        Phase::Map => inspect::map_task(job, task.number, &indexes, engine, rules).ok(),
+        Phase::Reduce => {
+            let files: Vec<Vec<u8>> =
+                snapshot.fetched_files(task.number)?.into_iter().map(String::into_bytes).collect();
+            inspect::reduce_task(job, &files, &indexes, engine, rules).ok()
+        }
+    });
+    let counters = result.iter().flat_map(|result| result.counters.iter());
+    TaskReport {
+        version: snapshot.version(),
+        counters: counters.map(|(name, value)| Counter { name: name.to_owned(), value }).collect(),
+        skipped,
+        skipped_count: indexes.len() as u64,
+    }
+}

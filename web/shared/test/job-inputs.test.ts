@@ -133,7 +133,9 @@ describe("splitting", () => {
   });
 
   test("the web log never changes, because links have only its hashes", () => {
-    expect(createHash("sha1").update(JSON.stringify(webLog())).digest("hex")).toMatchInlineSnapshot(`"1067a32fc138410d6509a810c5a683c8658e66c2"`);
+    expect(createHash("sha1").update(JSON.stringify(webLog())).digest("hex")).toMatchInlineSnapshot(
+      `"1067a32fc138410d6509a810c5a683c8658e66c2"`,
+    );
     const inputs = inputsOf(madeUpFiles("web-log") ?? [], { records: "lines" });
     expect(inputs).toEqual(webLog().map((one) => ({ ...one, bundled: true })));
     expect(collectionsIn(JSON.stringify(inputs.map(({ name }) => ({ name }))))).toEqual(["web-log"]);
@@ -146,6 +148,7 @@ describe("advice", () => {
     ["t", 'city;Temperatur in °C\n"Oslo; Norway";3,5\nRome;12', true],
     ["t", '"","name","2020"\n"1","a","7"', true],
     ["t", "city\train\nOslo\tNA\nRome\t4", true],
+    ["t", "city,t,\nOslo,3,", true],
     ["t.csv", "name,city\nAda,London", true],
     ["t.csv", "Oslo,3.5\nRome,12", false],
     ["t.csv", "2024-01-01,Oslo,3\n2024-01-02,Rome,12", false],
@@ -162,6 +165,11 @@ describe("advice", () => {
   test("a header is pointed out until it is skipped", () => {
     expect(advice("script", "city,t\nOslo,3", false)).toMatchObject([{ kind: "header" }]);
     expect(advice("script", "city,t\nOslo,3")).toEqual([]);
+  });
+
+  test("a title above the header is pointed out", () => {
+    const [found] = adviceFor([inputFile("f.csv", "Weather\n\ncity,t\nOslo,3\nRome,9")], { records: "lines" });
+    expect(found?.text).toMatch(/^The header of f.csv seems to be in line 3/);
   });
 
   test("a line break inside quotes is found by its line", () => {

@@ -4,7 +4,7 @@ import { bytes, count, cut } from "../format.js";
 import { type InputFile, lineBreaksIn, MAX_SPLIT_BYTES, mayCut, type SplitOptions } from "./splits.js";
 
 export interface Advice {
-  readonly kind: "header" | "quoted-line-break" | "access-log" | "no-urls" | "large-record" | "damaged";
+  readonly kind: "header" | "preamble" | "quoted-line-break" | "access-log" | "no-urls" | "large-record" | "damaged";
   readonly text: string;
   /** The name of a program that suits the input better. */
   readonly example?: string;
@@ -13,6 +13,7 @@ export interface Advice {
 /** The kind of a file is guessed from this many characters at its start. */
 const HEAD_LENGTH = 1 << 14;
 const HEAD_LINES = 20;
+const MAX_PREAMBLE_LINES = 8;
 const LARGE_RECORD_BYTES = 4 * MAX_SPLIT_BYTES;
 const DELIMITERS = [",", ";", "\t", "|"];
 const QUOTED = /"[^"]*"/g;
@@ -22,7 +23,9 @@ const SERVER_LOG = /\] "[A-Z]+ \/\S* HTTP\//;
 type Adviser = (files: readonly InputFile[], options: SplitOptions) => Advice | null;
 
 export function adviceFor(files: readonly InputFile[], options: SplitOptions): Advice[] {
-  return [header, quotedLineBreak, urls, largeRecord, damage].flatMap((advise) => advise(files, options) ?? []);
+  return [header, preamble, quotedLineBreak, urls, largeRecord, damage].flatMap(
+    (advise) => advise(files, options) ?? [],
+  );
 }
 
 /** Returns the first line of a file if it looks like the header of a table: names, above rows with as many columns. */
@@ -31,8 +34,10 @@ export function headerOf(file: InputFile): string | null {
   if (!table) return null;
   const [names = [], ...rows] = table.rows;
   const isNumeric = (cell = "") => /^\s*[-+$€£]?\.?\d[\d.,:/ eET%+Z-]*$/.test(cell);
-  // R and pandas leave the name of their first column empty.
-  const areNames = names.every((name, i) => (name.trim() === "" ? i === 0 : !isNumeric(name) || /^\d{4}$/.test(name)));
+  // R and pandas leave the name of their first column empty, and a row may end with a delimiter.
+  const areNames = names.every((name, i) =>
+    name.trim() === "" ? i === 0 || i === names.length - 1 : !isNumeric(name) || /^\d{4}$/.test(name),
+  );
   const namesNumbers = names.some((name, i) => !isNumeric(name) && rows.some((row) => isNumeric(row[i])));
   const isWordy = names.every((name) => !/\d/.test(name));
   return areNames && (namesNumbers || (isWordy && hasTableName(file))) ? table.firstLine : null;
@@ -76,6 +81,21 @@ const header: Adviser = (files, { skipHeader, example }) => {
     kind: "header",
     text: `The first line of ${named(tables)} looks like a header: “${line}”. Unless you skip it, map gets it as data.`,
   };
+};
+
+/** Spreadsheets often export a title or notes above the header. */
+const preamble: Adviser = (files) => {
+  for (const file of files.filter((one) => hasTableName(one) && headerOf(one) === null)) {
+    const lines = file.text.slice(0, HEAD_LENGTH).split("\n");
+    for (let above = 1; above <= MAX_PREAMBLE_LINES; above++) {
+      if (!lines[above] || headerOf({ ...file, text: lines.slice(above).join("\n") }) === null) continue;
+      return {
+        kind: "preamble",
+        text: `The header of ${file.name} seems to be in line ${above + 1}. Only line 1 can be skipped, so map must ignore the other lines above the data.`,
+      };
+    }
+  }
+  return null;
 };
 
 const quotedLineBreak: Adviser = (files, { records }) => {

@@ -56,7 +56,7 @@ describe("reading", () => {
   test("a gzip file that is cut off or has a wrong byte is refused", async () => {
     const packed = gzipSync(numbered(300), { level: 0 });
     const flipped = Buffer.from(packed).fill("X", 100, 101);
-    const cuts = [2, 10, 11, 500, packed.length - 8, packed.length - 1].map((end) => packed.subarray(0, end));
+    const cuts = [2, 10, 11, 12, 500, packed.length - 8, packed.length - 1].map((end) => packed.subarray(0, end));
     const contents = [
       ...cuts,
       flipped,

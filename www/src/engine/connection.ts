@@ -2,6 +2,7 @@
 // them. The engine alone decides what happens next.
 
 import type { Action, Config, JobInput, MachineQuery, Micros, NodeId, OperationId, ReplyDrop } from "splitbrain";
+import type { Subject } from "../model/headline.js";
 import { WINDOW } from "../model/log-window.js";
 import type { RunPosition } from "../model/narration.js";
 import type { SlowStretch } from "../model/pace.js";
@@ -46,6 +47,7 @@ export class Connection {
   service = false;
   /** The name of an element in an author's page, which keeps its drafts apart from all others; empty in the laboratory. */
   draftScope = "";
+  subject: Subject | null = null;
   /** Called after the user has done something to the cluster. */
   acted: (actions: readonly Action[]) => void = () => {};
   /** Returns further stretches of time in which automatic speed is slow. The workshop sets it. */
@@ -180,6 +182,12 @@ export class Connection {
     this.#beforeAction = beforeAction;
     this.#player.director = director;
     this.#editor.demonstrated[director ? "begin" : "end"](this.view?.now ?? 0);
+  }
+
+  setSubject(subject: Subject | null): void {
+    if (JSON.stringify(subject) === JSON.stringify(this.subject)) return;
+    this.subject = subject;
+    this.#changed();
   }
 
   showLogs(from: number | "latest"): void {

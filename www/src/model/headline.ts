@@ -8,6 +8,14 @@ export interface Headline {
   readonly section: string | null;
 }
 
+/** A sentence about something that the user follows. It takes the place of the run's own. */
+export interface Subject extends Omit<Headline, "step"> {
+  /** What is followed. When that changes, the headline does not wait until its last sentence has been read. */
+  readonly name: string;
+  /** Null keeps the run's own hint. */
+  readonly hint: string | null;
+}
+
 /** Returns the step that the user has just stepped to (`before` is set), however quiet it is; else the most important recent event. */
 export function headline({ before, frame, steps }: Pick<View, "before" | "frame" | "steps">): Headline {
   const last = steps.at(-1);

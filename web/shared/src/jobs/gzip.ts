@@ -6,6 +6,8 @@ import { Gunzip } from "fflate";
 const SLICE_BYTES = 8 << 10;
 /** A member ends with the CRC-32 and the length of its content. */
 const TRAILER_BYTES = 8;
+/** The header and an empty block, which stand before any trailer. */
+const MIN_MEMBER_BYTES = 12;
 /** The trailer of a member is checked when the header of the next has been read, which may have 64 KB of extra fields. */
 const KEPT_SLICES = 10;
 
@@ -74,7 +76,7 @@ class Inflater {
   #checkMemberBefore(offset: number): void {
     const at = this.#recent.length - (this.#pushedBytes - offset) - TRAILER_BYTES;
     const field = (i: number) => new DataView(this.#recent.buffer).getInt32(at + 4 * i, true);
-    if (at <= 0 || field(0) !== this.#crc || field(1) !== (this.#length | 0)) throw new DamagedGzip();
+    if (at < MIN_MEMBER_BYTES || field(0) !== this.#crc || field(1) !== (this.#length | 0)) throw new DamagedGzip();
     this.#crc = 0;
     this.#length = 0;
   }

@@ -56,12 +56,15 @@ export class HeadlineBox extends Styled {
       return;
     }
     const { frame } = view;
-    const context = [connection, view.opened, frame.moment.branch, frame.verdict.broken, connection.recorded];
+    const { recorded, subject } = connection;
+    const context = [connection, view.opened, frame.moment.branch, frame.verdict.broken, recorded, subject?.name];
     const hasChanged = context.some((one, i) => one !== this.#context[i]);
     const playsOn = connection.playing && !hasChanged && frame.moment.step >= this.#step;
     const current: Told = this.instead
       ? { ...this.instead, section: null, isDecisive: true }
-      : { ...headline(view), hint: frame.hint, isDecisive: DECISIVE.includes(frame.headlineKind) };
+      : subject
+        ? { ...subject, hint: subject.hint ?? frame.hint, step: null, isDecisive: false }
+        : { ...headline(view), hint: frame.hint, isDecisive: DECISIVE.includes(frame.headlineKind) };
     this.#held = hold(playsOn ? this.#held : null, current, performance.now());
     this.#context = context;
     this.#step = frame.moment.step;

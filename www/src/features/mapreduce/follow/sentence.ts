@@ -1,0 +1,55 @@
+// The headline while a key is followed.
+
+import { count, cut } from "@splitbrain/shared/format.js";
+import type { Subject } from "../../../model/headline.js";
+import type { Lineage } from "../../../model/job.js";
+import type { View } from "../../../model/view.js";
+import { setbacks } from "./attempts.js";
+
+const MAX_KEY_LENGTH = 32;
+const MAX_LINE_LENGTH = 44;
+
+export const quoted = (key: string): string => `“${cut(key, MAX_KEY_LENGTH)}”`;
+
+/** Returns null if the run has more urgent news: a violated property, or a job that cannot finish. */
+export function headlineOf(lineage: Lineage, view: View): Subject | null {
+  const { flow, frame } = view;
+  if (!flow?.job || flow.job.phase === "failed" || flow.job.control === "aborted" || frame.verdict.broken > 0)
+    return null;
+  const { key, found, emittedBy, partition } = lineage;
+  const tasks = [...emittedBy.map((map) => flow.maps[map]), found ? flow.reduces[partition.reduce ?? -1] : undefined];
+  const [setback] = setbacks(view, tasks);
+  const text = sentenceOf(lineage);
+  if (setback) return { name: key, text, hint: setback, section: "MapReduce §3.3" };
+  // While the job runs, the run's own hint says what it waits for.
+  const hint = flow.job.phase === "done" && found ? whyTheyMeet(lineage) : null;
+  return { name: key, text, hint, section: found ? "MapReduce §3.1" : null };
+}
+
+function whyTheyMeet({ partition: { by } }: Lineage): string | null {
+  return by === "in-turn"
+    ? null
+    : "Every map task computes the partition from the key alone, so all of them choose the same one.";
+}
+
+export function sentenceOf({ key, found, mapsPending, mapCount, emitted, written, reduce }: Lineage): string {
+  const word = quoted(key);
+  const line = reduce?.output && `“${cut(reduce.output.text, MAX_LINE_LENGTH)}”`;
+  // The output of a map can be lost after a reduce task has read it.
+  if (line && mapsPending > 0) return `Reduce ${reduce.reduce} has written ${line}.`;
+  if (!found) return mapsPending > 0 ? `No finished map task has emitted ${word} yet.` : `No map task emitted ${word}.`;
+  if (!reduce) return `The ${word} pairs are dealt out in turn, so they may not meet in one reduce task.`;
+  const task = `reduce ${reduce.reduce}`;
+  if (mapsPending > 0)
+    return `So far, ${count(mapCount, "map task has", "map tasks have")} emitted ${count(emitted, `${word} pair`)} for ${task}.`;
+  const isOne = emitted === 1;
+  const all = isOne
+    ? `The only ${word} pair`
+    : emitted === 2
+      ? `Both ${word} pairs`
+      : `All ${count(emitted, `${word} pair`)}`;
+  const pairs = written < emitted ? `${all}, combined into ${written.toLocaleString("en")},` : all;
+  if (reduce.stage === "waiting") return `${pairs} ${isOne ? "waits" : "wait"} for ${task}.`;
+  if (reduce.stage === "shuffling") return `${pairs} ${isOne ? "is" : "are"} being shuffled to ${task}.`;
+  return `${pairs} ${isOne ? "goes to" : "meet in"} ${task}${line ? `, which writes ${line}` : ""}.`;
+}

@@ -1,0 +1,194 @@
+// The way of one key through a job, in five steps.
+
+import { count, cut } from "@splitbrain/shared/format.js";
+import type { FlowJob, Lineage, MapLineage, Partitioning } from "../../../model/job.js";
+import type { View } from "../../../model/view.js";
+import { countedText, setbacks } from "./attempts.js";
+import { quoted } from "./sentence.js";
+
+export interface Step {
+  readonly title: string;
+  /** False if this has not begun at the moment shown. */
+  readonly isReached: boolean;
+  readonly text: string;
+  readonly rows?: readonly Row[];
+  /** Says how many rows are left out. */
+  readonly more?: string;
+  /** What follows from the rows. */
+  readonly conclusion?: string;
+  /** The attempts that did not count. */
+  readonly setbacks?: readonly string[];
+}
+
+export interface Row {
+  readonly label?: string;
+  /** The data. The parts at odd indexes are the key. */
+  readonly parts: readonly string[];
+  /** The attempt whose output counted. */
+  readonly by?: string;
+}
+
+const MAX_ROWS = 4;
+const MAX_SETBACKS = 3;
+const MAX_VALUES = 12;
+const MAX_VALUE_LENGTH = 40;
+const MAX_PAIR_KEY_LENGTH = 28;
+/** The characters of an input line that are shown before and after the key. */
+const BEFORE = 16;
+const AFTER = 36;
+
+const number = (n: number) => n.toLocaleString("en");
+const moreText = (n: number, noun: string) => (n > 0 ? `and ${count(n, `more ${noun}`)}` : undefined);
+
+export function stepsOf(lineage: Lineage, job: FlowJob, view: View): Step[] {
+  return [input(lineage), map(lineage, job, view), partition(lineage), shuffle(lineage), output(lineage, view)];
+}
+
+function input({ key, found, maps, lineCount, mapCount, mapsPending, linesBy }: Lineage): Step {
+  const title = "Input";
+  if (!found) return { title, isReached: false, text: "Its lines are known once a map task has emitted it." };
+  const lines = maps.flatMap(({ file, lines }) => lines.map((line) => ({ file, ...line }))).slice(0, MAX_ROWS);
+  const splits = `${count(mapCount, "split")}${mapsPending > 0 ? " so far" : ""}`;
+  const text =
+    linesBy === "text-search"
+      ? `${quoted(key)} comes from ${splits}. Map got whole files, where ${count(lineCount, "line contains", "lines contain")} this text.`
+      : `${quoted(key)} comes from ${count(lineCount, "line")} in ${splits}.`;
+  const rows = lines.map(({ file, line, text, ranges }) => ({
+    label: `${file}:${line}`,
+    parts: excerpt(text, ranges),
+  }));
+  return { title, isReached: true, text, rows, more: moreText(lineCount - rows.length, "line") };
+}
+
+/** Cuts a line to the surroundings of the key's first occurrence, and at the ends of each occurrence. */
+export function excerpt(text: string, ranges: readonly (readonly [number, number])[]): string[] {
+  const [first = 0, firstEnd = BEFORE] = ranges[0] ?? [];
+  const start = first > BEFORE + 4 ? first - BEFORE : 0;
+  const end = Math.min(text.length, firstEnd + AFTER);
+  const cuts = [start, ...ranges.filter(([, to]) => to <= end).flat(), end];
+  const parts = cuts.slice(1).map((to, i) => text.slice(cuts[i], to));
+  if (start > 0) parts[0] = `…${parts[0]}`;
+  if (end < text.length) parts.push(`${parts.pop()}…`);
+  return parts;
+}
+
+function map(lineage: Lineage, job: FlowJob, view: View): Step {
+  const { key, found, maps, mapCount, mapsPending, emitted, emittedBy } = lineage;
+  const pending = mapsPending > 0 ? `${count(mapsPending, "map task has", "map tasks have")} no output yet.` : "";
+  const tasks = view.flow?.maps ?? [];
+  // A task without output may still emit the key.
+  const involved = [...emittedBy.map((n) => tasks[n]), ...tasks.filter(({ output }) => output === null)];
+  const step = { title: "Map", isReached: found, setbacks: setbacks(view, involved).slice(0, MAX_SETBACKS) };
+  if (!found) return { ...step, text: pending };
+  const rows = maps
+    .slice(0, MAX_ROWS)
+    .map((one) => ({ label: `map ${one.map}`, parts: pairsOf(key, one), by: countedText(view, one.counted) }));
+  return {
+    ...step,
+    text: `${count(mapCount, "map task")} emitted ${count(emitted, "pair")} with this key. ${pending}`.trim(),
+    rows,
+    more: moreText(mapCount - rows.length, "map task"),
+    conclusion: combinerText(lineage, job),
+  };
+}
+
+/** Writes a map's pairs as `2 × (whale, 1) → (whale, 2)`, where the arrow is the combiner. */
+function pairsOf(key: string, { emitted, emittedCount, written, writtenCount }: MapLineage): string[] {
+  const shortKey = cut(key, MAX_PAIR_KEY_LENGTH);
+  const pair = (value = "") => `(${shortKey}, ${cut(value, MAX_VALUE_LENGTH)})`;
+  const areAlike = emitted.length === emittedCount && emitted.every((value) => value === emitted[0]);
+  const others = emittedCount > 2 ? ` and ${number(emittedCount - 1)} more` : ` ${pair(emitted[1])}`;
+  const times = emittedCount > 1 ? `${number(emittedCount)} × ` : "";
+  const before = areAlike ? times + pair(emitted[0]) : pair(emitted[0]) + others;
+  return [writtenCount < emittedCount ? `${before} → ${pair(written[0])}` : before];
+}
+
+function combinerText({ emitted, written, mapCount }: Lineage, { pairsCombined }: FlowJob): string | undefined {
+  if (written < emitted)
+    return `The combiner merged each task's pairs (→), so the shuffle moves ${count(written, "pair")} in place of ${number(emitted)}.`;
+  if (pairsCombined !== null) return "No task emitted it twice, so the combiner saved nothing here.";
+  if (emitted === mapCount) return undefined;
+  return `No combiner ran. It would merge each task's pairs, and leave ${number(mapCount)} of ${number(emitted)} to shuffle.`;
+}
+
+function partition({ key, found, partition }: Lineage): Step {
+  const step = { title: "Partition", isReached: found };
+  const { by, reduce } = partition;
+  if (by === "in-turn")
+    return {
+      ...step,
+      text: "The rule “Partition by hash” is off. Pairs are dealt out in turn, so this key may reach several reduce tasks.",
+    };
+  if (reduce === null) return { ...step, text: "The program's partition function has given no number for this key." };
+  return {
+    ...step,
+    text: PARTITIONS[by],
+    rows: arithmetic(key, partition).map((line) => ({ parts: [line] })),
+    conclusion: `Every map task does this same calculation, and it depends only on the key. So all ${quoted(key)} pairs ${found ? "meet" : "would meet"} in reduce ${reduce}.`,
+  };
+}
+
+const PARTITIONS = {
+  hash: "The key's hash, modulo the number of reduce tasks, chooses the reduce task.",
+  host: "The hash of the URL's host, modulo the number of reduce tasks, chooses the reduce task.",
+  range: "Each reduce task gets a range of the first 128 character codes.",
+  program: "The program's own function chooses the reduce task.",
+};
+
+function arithmetic(key: string, { by, reduces, reduce, hashed, hash, firstByte }: Partitioning): string[] {
+  const literal = (text: string) => JSON.stringify(cut(text, MAX_PAIR_KEY_LENGTH));
+  if (by === "program") return [`partition(${literal(key)}, ${reduces}) = ${reduce}`];
+  if (by !== "range") return [`hash(${literal(hashed ?? key)}) = ${hash}`, `${hash} mod ${reduces} = ${reduce}`];
+  const code = Math.min(firstByte ?? 0, 127);
+  return [
+    `code(${literal([...key][0] ?? "")}) ${code === 127 ? "≥" : "="} ${code}`,
+    `floor(${code} × ${reduces} / 128) = ${reduce}`,
+  ];
+}
+
+function shuffle({ key, reduce, written, mapsPending }: Lineage): Step {
+  const title = "Shuffle and group";
+  if (!reduce) return { title, isReached: false, text: "No single reduce task gets all of its values." };
+  const task = `Reduce ${reduce.reduce}`;
+  if (reduce.stage === "waiting") {
+    const why = mapsPending > 0 ? "starts when every map task is done" : "has not fetched its files";
+    return { title, isReached: false, text: `Not yet. ${task} ${why}.` };
+  }
+  const values = reduce.values.slice(0, MAX_VALUES).map((value) => cut(value, MAX_VALUE_LENGTH));
+  const list = `[${[...values, ...(reduce.count > values.length ? ["…"] : [])].join(", ")}]`;
+  return {
+    title,
+    isReached: true,
+    text:
+      reduce.stage === "shuffling"
+        ? `${task} is fetching its file from each map task. It has ${number(reduce.count)} of ${count(written, "value")}.`
+        : `${task} fetched its file from each map task, sorted the pairs by key, and grouped ${count(reduce.count, "value")}.`,
+    rows: [{ parts: ["", cut(key, MAX_PAIR_KEY_LENGTH), ` ${list}`] }],
+  };
+}
+
+function output({ key, reduce }: Lineage, view: View): Step {
+  const title = "Reduce";
+  if (!reduce) return { title, isReached: false, text: "Several output files may have a line for it." };
+  const step = { title, setbacks: setbacks(view, [view.flow?.reduces[reduce.reduce]]).slice(0, MAX_SETBACKS) };
+  if (!reduce.output) {
+    const text =
+      reduce.stage === "written"
+        ? `Reduce ${reduce.reduce} wrote no line for this key.`
+        : `Not yet. Its line appears when reduce ${reduce.reduce} commits its output file.`;
+    return { ...step, isReached: false, text };
+  }
+  const { file, line, value } = reduce.output;
+  return {
+    ...step,
+    isReached: true,
+    text: "One call of reduce turned these values into the output line.",
+    rows: [
+      {
+        label: `${file}:${line}`,
+        parts: ["", cut(key, 120), ` ${cut(value, 120)}`],
+        by: countedText(view, reduce.counted),
+      },
+    ],
+  };
+}

@@ -61,7 +61,7 @@ export class CallQueue {
     }, timeout);
   }
 
-  /** The timeout of a call that advances the run: long if user programs may run, else undefined for the default. */
+  /** The timeout of a call that advances the run: long if user programs or jobs may run, else undefined for the default. */
   get timeout(): number | undefined {
     return this.engine.interprets ? LONG_CALL_MS : undefined;
   }

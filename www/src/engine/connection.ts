@@ -10,6 +10,7 @@ import type { Notice, View } from "../model/view.js";
 import { CallQueue, LONG_CALL_MS, type Run } from "./call-queue.js";
 import { ConsentPrompt, type PendingRun } from "./consent.js";
 import { Demonstrated } from "./demonstrations/demonstrated.js";
+import { JobQueries } from "./job-queries.js";
 import { Notices } from "./notices.js";
 import { type Director, Player } from "./player.js";
 import { RunEditor } from "./run-editor.js";
@@ -43,6 +44,8 @@ export class Connection {
   focus: Ask["focus"] = null;
   /** Whether the view has the attempts at tasks; again only a panel that shows them asks for them. */
   attempts = false;
+  /** Whether the view has the flow of the job. */
+  flow = false;
   /** Whether the view has how clients were served over time. */
   service = false;
   /** The name of an element in an author's page, which keeps its drafts apart from all others; empty in the laboratory. */
@@ -52,6 +55,9 @@ export class Connection {
   acted: (actions: readonly Action[]) => void = () => {};
   /** Returns further stretches of time in which automatic speed is slow. The workshop sets it. */
   followed: (view: View) => SlowStretch[] = () => [];
+
+  /** Questions about the latest job, and trials of a program. */
+  readonly jobs: JobQueries;
 
   readonly #changed: () => void;
   readonly #notices: Notices;
@@ -87,6 +93,7 @@ export class Connection {
     this.#stories = new StoryGuard(store, notices, player);
     this.#loader = new RunLoader(queue, store, notices, player, this.#consent, this.#stories, changed);
     this.#editor = new RunEditor(queue, store, notices, player, this.#loader, this.#stories);
+    this.jobs = new JobQueries(queue, () => this.#editor.admitPrograms());
   }
 
   /** Stops playback and terminates the engine's worker. The connection cannot be used afterwards. */
@@ -238,7 +245,7 @@ export class Connection {
   readonly dropNextReply = (how: ReplyDrop | null = {}) => this.#acting().dropNextReply(how);
   readonly actWhen: RunEditor["actWhen"] = (...all) => this.#acting().actWhen(...all);
   readonly submit = (job: JobInput) => this.#acting().submit(job);
-  readonly tryJob = (job: JobInput) => this.#editor.tryJob(job);
+  readonly tryJob = (job: JobInput) => this.jobs.tryJob(job);
   readonly checkScript = (code: string) => this.#editor.checkScript(code);
   readonly switchBranch = (id: number) => this.#editor.switchBranch(id);
   readonly branchAs = (json: string, label: string) => this.#editor.branchAs(json, label);

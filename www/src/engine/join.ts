@@ -1,6 +1,7 @@
 // Merges the steps and marks of the worker's incremental answers into the lists that the page has already.
 
 import type { ToldStep } from "splitbrain";
+import type { Flow, FlowTask, FlowUpdate } from "splitbrain/extras";
 import type { View } from "../model/view.js";
 import type { Answer } from "./worker/contract.js";
 
@@ -22,4 +23,21 @@ export function joinMarks(old: View | null, added: NonNullable<Answer["marks"]>)
   if (added.from === 0) return added.list;
   if (added.list.length === 0) return old?.marks ?? [];
   return [...(old?.marks.slice(0, added.from) ?? []), ...added.list];
+}
+
+/** Applies an update to the flow that the page has. What has not changed keeps its identity, so that panels can skip it. */
+export function joinFlow(old: Flow | null, { isWhole, flow }: FlowUpdate): Flow | null {
+  if (isWhole || old === null) return isWhole ? flow : null;
+  const joinTasks = (all: FlowTask[], changed: FlowTask[]) => {
+    const joined = changed.length > 0 ? [...all] : all;
+    for (const task of changed) joined[task.number] = task;
+    return joined;
+  };
+  return {
+    ...flow,
+    splits: flow.splits.length > 0 ? flow.splits : old.splits,
+    matrix: flow.matrix.length > 0 ? flow.matrix : old.matrix,
+    maps: joinTasks(old.maps, flow.maps),
+    reduces: joinTasks(old.reduces, flow.reduces),
+  };
 }

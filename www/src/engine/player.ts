@@ -267,7 +267,7 @@ export class Player {
       }
       this.notices.setBusy(null);
       const { now } = this.store.view ?? { now: 0 };
-      this.store.take(await this.queue.engine.call((host) => host.look(this.store.ask(true))), now);
+      this.store.take(await this.queue.engine.call((host) => host.look(this.store.ask(true)), this.queue.timeout), now);
     });
   }
 
@@ -276,7 +276,11 @@ export class Player {
     return this.queue.exclusive("looking", async () => {
       const { view } = this.store;
       if (view === null) return;
-      this.store.take(await this.queue.engine.call((host) => host.look(this.store.ask(true))), view.now, view.before);
+      this.store.take(
+        await this.queue.engine.call((host) => host.look(this.store.ask(true)), this.queue.timeout),
+        view.now,
+        view.before,
+      );
     });
   }
 

@@ -5,6 +5,7 @@ import type { Action, JobInput, ReplyDrop, ScriptProblem } from "splitbrain";
 import type { View } from "../model/view.js";
 import { type CallQueue, LONG_CALL_MS, type Run } from "./call-queue.js";
 import { Demonstrated } from "./demonstrations/demonstrated.js";
+import { hasUserProgram } from "./job-queries.js";
 import type { Notices } from "./notices.js";
 import type { Player } from "./player.js";
 import type { RunLoader } from "./run-loader.js";
@@ -52,7 +53,9 @@ export class RunEditor {
           return true;
         }
         const refreshesPanels = i % 20 === 19;
-        this.store.take(await this.queue.after((run) => run.step(), this.store.ask(refreshesPanels)));
+        this.store.take(
+          await this.queue.after((run) => run.step(), this.store.ask(refreshesPanels), this.queue.timeout),
+        );
         // Only a long wait gets a progress bar.
         if (i > 40) this.notices.setBusy({ label, fraction: i / maxSteps });
       }
@@ -83,9 +86,8 @@ export class RunEditor {
   /** Submits a MapReduce job. If the job has a user program, the interpreter is loaded first. */
   submit(job: JobInput): Promise<void> {
     return this.queue.exclusive("submitting a job", async () => {
-      const hasUserProgram = typeof job.app === "object" && "script" in job.app;
-      if (hasUserProgram) await this.#admitPrograms();
-      await this.#changeRun((run) => run.submit(job), LONG_CALL_MS, hasUserProgram ? "run" : this.store.programs);
+      if (hasUserProgram(job)) await this.admitPrograms();
+      await this.#changeRun((run) => run.submit(job), LONG_CALL_MS, hasUserProgram(job) ? "run" : this.store.programs);
     });
   }
 
@@ -115,21 +117,13 @@ export class RunEditor {
   /** Checks the code of a user's MapReduce program. Returns its error; undefined if there is none. Loads the interpreter first. */
   checkScript(code: string): Promise<ScriptProblem | undefined> {
     return this.queue.exclusive("checking the program", async () => {
-      await this.#admitPrograms();
+      await this.admitPrograms();
       return this.queue.engine.call((host) => host.run.checkScript(code), LONG_CALL_MS);
     });
   }
 
-  /** Runs a MapReduce job outside the cluster as a trial. Returns the error in its user program, if there is one. */
-  tryJob(job: JobInput): Promise<ScriptProblem | undefined> {
-    return this.queue.exclusive("trying the program", async () => {
-      await this.#admitPrograms();
-      return this.queue.engine.call((host) => host.run.tryJob(job), LONG_CALL_MS);
-    });
-  }
-
   /** Loads the interpreter for user programs. Throws if the user has refused to run the programs of this run. */
-  async #admitPrograms(): Promise<void> {
+  async admitPrograms(): Promise<void> {
     if (this.store.programs === "refuse")
       throw new Error(
         "You chose not to run the programs of this run, so it cannot run any. Start a new run to use your own program",
@@ -141,7 +135,7 @@ export class RunEditor {
   /** Changes the run by calling `act`, shows the result, and stores the saved run with the consent `programs`. */
   async #changeRun(
     act: (run: Run) => Promise<unknown>,
-    timeout?: number,
+    timeout = this.queue.timeout,
     programs = this.store.programs,
   ): Promise<void> {
     const withSavedRun = true;

@@ -2,7 +2,7 @@
 // that others have replaced.
 
 import { errorText, sentence, span } from "@splitbrain/shared/format.js";
-import { failureIn, programsIn, protocolIn, savedMoment } from "@splitbrain/shared/saved-run.js";
+import { configIn, failureIn, programsIn, protocolIn, savedMoment } from "@splitbrain/shared/saved-run.js";
 import type { Config, Micros } from "splitbrain";
 import type { RunPosition } from "../model/narration.js";
 import { type CallQueue, LONG_CALL_MS } from "./call-queue.js";
@@ -68,7 +68,7 @@ export class RunLoader {
   async #openNew(config: Config, keepsPrevious = Boolean(config.program)): Promise<void> {
     const previous = this.#savedOwnRun();
     const consent = config.protocol ? "run" : null;
-    this.queue.engine.interprets ||= consent !== null;
+    this.queue.engine.interprets ||= consent !== null || config.workers > 0;
     this.store.opened(
       await this.queue.engine.call((host) => host.open(config, this.store.ask(true, null)), LONG_CALL_MS),
       consent,
@@ -216,7 +216,7 @@ export class RunLoader {
   async #load(json: string, consent: Consent): Promise<Answer> {
     const texts = await textsIn(json);
     const programs = consent === "run";
-    this.queue.engine.interprets ||= programs;
+    this.queue.engine.interprets ||= programs || configIn(json).workers !== 0;
     return this.queue.engine.call(
       (host) => host.openScript(json, texts, programs, this.store.ask(true, null)),
       LONG_CALL_MS,

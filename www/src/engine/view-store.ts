@@ -2,7 +2,7 @@
 
 import type { View } from "../model/view.js";
 import type { Consent } from "./consent.js";
-import { joinMarks, joinSteps, MAX_STEPS } from "./join.js";
+import { joinFlow, joinMarks, joinSteps, MAX_STEPS } from "./join.js";
 import type { Answer, Ask } from "./worker/contract.js";
 
 const MAX_STEPS_WHILE_PLAYING = 400;
@@ -14,6 +14,7 @@ interface Wanted
   extends Readonly<
     Pick<Ask, "focus" | "operations" | "askedOperations" | "pinned" | "machines" | "history" | "attempts" | "service">
   > {
+  readonly flow: boolean;
   readonly logsCount: number;
   readonly logsFrom: number | "latest";
   readonly playing: boolean;
@@ -33,6 +34,8 @@ export class ViewStore {
   /** The saved run after its last successful change. After a trap a new engine starts from it. */
   restorable: { readonly script: string; readonly programs: Consent } | null = null;
   #runsOpened = 0;
+  /** The number of the update from which the view has its flow. */
+  #flowSerial = 0;
 
   constructor(
     private readonly wanted: Wanted,
@@ -67,6 +70,7 @@ export class ViewStore {
       history,
       attempts,
       service,
+      flow: this.wanted.flow ? (view?.flow ? this.#flowSerial : 0) : null,
       ahead: playing && auto && (view?.ahead?.until ?? 0) - (view?.now ?? 0) < MIN_LOOK_AHEAD,
     };
   }
@@ -102,6 +106,7 @@ export class ViewStore {
     // An earlier look ahead stays valid while the run is unchanged and the time shown lies within it.
     const ahead = answer.ahead ? { ...answer.ahead, from: frame.moment.at } : (old?.ahead ?? null);
     const isLookAheadValid = !answer.changed && ahead !== null && ahead.from <= shownTime && shownTime <= ahead.until;
+    this.#flowSerial = answer.flow?.serial ?? 0;
     this.view = {
       ...panels,
       opened: this.#runsOpened,
@@ -111,6 +116,7 @@ export class ViewStore {
       ahead: isLookAheadValid ? ahead : null,
       steps: answer.steps ? joinSteps(old, answer.steps) : (old?.steps ?? []),
       marks: answer.marks ? joinMarks(old, answer.marks) : (old?.marks ?? []),
+      flow: answer.flow ? joinFlow(old?.flow ?? null, answer.flow) : null,
       before,
     };
     if (frame.mismatch !== null && old?.frame.mismatch !== frame.mismatch) this.listener.mismatch(frame.mismatch);

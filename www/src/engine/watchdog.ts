@@ -19,7 +19,7 @@ export class Cancelled extends EngineLost {}
 const DEFAULT_TIMEOUT_MS = 8_000;
 
 export class Engine {
-  /** Whether the engine may run user programs. A call can then take long. */
+  /** Whether the engine may run user programs or jobs. A call can then take long, and the user can cancel it. */
   interprets = false;
   /** Comlink's proxy is kept, since Comlink closes the connection when the proxy is garbage-collected. */
   #started: Promise<{ readonly worker: Worker; readonly host: Remote<WorkerHost> }> | null = null;

@@ -19,6 +19,7 @@ import type {
   ToldStep,
   Way,
 } from "splitbrain";
+import type { Flow } from "./job.js";
 
 export interface View {
   /** The number of the run: 1 for the first one that this page has opened. */
@@ -46,6 +47,8 @@ export interface View {
   readonly history: ClientHistory | null;
   /** The attempts at the tasks of the job, oldest first, if a panel has asked for them. */
   readonly attempts: readonly Attempt[];
+  /** The job with its tasks, files and nodes, if a panel has asked for it and the run has workers. */
+  readonly flow: Flow | null;
   /** How clients were served over time, if it is shown. */
   readonly service: Service | null;
   /** The nodes before the last step, after stepping; the inspector shows what has changed. */

@@ -40,6 +40,8 @@ export interface Ask {
   service: boolean;
   /** The attempts at the job's tasks. */
   attempts: boolean;
+  /** The `serial` of the last update of the job's flow that the page has, or 0; null if the flow is not wanted. */
+  flow: number | null;
   /** Whether the marks that will follow are wanted. */
   ahead: boolean;
   /** Whether anything besides the frame is wanted now. */
@@ -55,6 +57,8 @@ export interface Answer {
     View,
     "logs" | "checks" | "rules" | "feats" | "branches" | "operations" | "attempts" | "service" | "machines" | "history"
   >;
+  /** The changes of the job's flow; null if the run has no workers. */
+  flow?: exported.FlowUpdate | null;
   steps?: { branch: number; after: number; list: ToldStep[] };
   marks?: { branch: number; from: number; list: Mark[] };
   /** The run after a change: its configuration, and its script, from which a new engine can be started. */

@@ -7,7 +7,8 @@ import { decodeTextFile, freshSeed, Playground, setInterpreter } from "splitbrai
 import type { Inside, Printed } from "splitbrain/extras";
 import type { Answer, Ask, Text } from "./contract.js";
 import { loadGuest } from "./guest.js";
-import { allowPrograms, guarded, loadEngine, loadExtras, loadInterpreter } from "./modules.js";
+import { JobHost } from "./jobs.js";
+import { allowPrograms, type ExtrasModule, guarded, loadEngine, loadExtras, loadInterpreter } from "./modules.js";
 
 /** A new run starts when its first leader is elected. The search for that takes strides of this length, up to this limit. */
 const SETTLE_WITHIN: Micros = 3_000_000;
@@ -36,6 +37,9 @@ export class Host {
         guarded(() => Reflect.apply(Reflect.get(this.#openRun(), method), this.#openRun(), values)),
   });
 
+  /** Answers questions about the job of the open run. */
+  readonly jobs = new JobHost() as JobHost & ProxyMarked;
+
   /** Returns the default configuration of a new run, with snapshots switched on. */
   async defaults(): Promise<Config> {
     await loadEngine();
@@ -55,9 +59,9 @@ export class Host {
 
   /** Opens a new run, and advances a Raft until it has a leader, for at most `SETTLE_WITHIN`. Returns the data that `ask` requests. */
   async open(config: Config, ask: Ask): Promise<Answer> {
-    const { Playground } = await engineFor(config, true);
+    const extras = await extrasFor(config, true);
     return guarded(() => {
-      this.#replaceRun(Playground.open(config));
+      this.#replaceRun((extras?.Playground ?? Playground).open(config), extras);
       const engine = this.#openRun();
       const settleUntil = config.protocol || (config.servers === 0 && config.workers > 0) ? 0 : SETTLE_WITHIN;
       for (let at = SETTLE_STRIDE; at <= settleUntil && engine.frame().leader === null; at += SETTLE_STRIDE) {
@@ -70,10 +74,10 @@ export class Host {
 
   /** Opens the saved run `json`. `texts` are the input files of its jobs, and `programs` is true if its user programs may run. */
   async openScript(json: string, texts: Text[], programs: boolean, ask: Ask): Promise<Answer> {
-    const { Playground } = await engineFor(configIn(json), programs);
+    const extras = await extrasFor(configIn(json), programs);
     if (programs) await this.interpret();
     return guarded(() => {
-      this.#replaceRun(Playground.fromScript(json, texts, programs));
+      this.#replaceRun((extras?.Playground ?? Playground).fromScript(json, texts, programs), extras);
       return this.#answer(ask, true);
     });
   }
@@ -90,8 +94,9 @@ export class Host {
     return guarded(() => printed(this.#openRun(), node));
   }
 
-  /** Loads the interpreter of user programs, and registers it with the engine. */
+  /** Loads the interpreter of user programs, and registers it with both modules of the engine. */
   async interpret(): Promise<void> {
+    await allowPrograms();
     setInterpreter((await loadInterpreter()).run);
   }
 
@@ -113,7 +118,9 @@ export class Host {
     return this.#playground;
   }
 
-  #replaceRun(next: Playground): void {
+  /** `extras` is the module that has opened `next`, unless the first module has. */
+  #replaceRun(next: Playground, extras: ExtrasModule | null): void {
+    this.jobs.follow(next, extras);
     this.#playground?.free();
     this.#playground = next;
   }
@@ -123,6 +130,7 @@ export class Host {
     const engine = this.#openRun();
     const frame = engine.frameFor(ask.focus);
     const answer: Answer = { frame, done: true, fraction: 1 };
+    if (ask.flow !== null) answer.flow = this.jobs.flowSince(ask.flow);
     // The engine records the drop of a reply by itself, which changes the run as an action does.
     const hasDropped = this.#wasDropping && frame.dropping === null;
     this.#wasDropping = frame.dropping !== null;
@@ -163,15 +171,20 @@ export class Host {
 }
 
 /**
- * Loads the WebAssembly module for a configuration. Only the larger module, the extras, can run a user's own Raft (`config.program`, which
- * `loadGuest` registers), a user's JavaScript protocol (`config.protocol`) or a sharded service, which has replicas.
- * `programs` is true if users' JavaScript may run.
+ * Loads the WebAssembly modules for a configuration, and returns the extras if the run must open there. Only they can run a user's own Raft
+ * (`config.program`, which `loadGuest` registers), a user's JavaScript protocol (`config.protocol`) or a sharded service, which has
+ * replicas, and only they can describe a job. `programs` is true if users' JavaScript may run.
  */
-async function engineFor(config: Partial<Config>, programs: boolean): Promise<{ Playground: typeof Playground }> {
+async function extrasFor(config: Partial<Config>, programs: boolean): Promise<ExtrasModule | null> {
   await Promise.all([loadEngine(), config.protocol && programs && allowPrograms()]);
-  if (!config.program && !config.protocol && !config.others?.replica) return { Playground };
-  await loadGuest();
-  return loadExtras();
+  if (config.program || config.protocol || config.others?.replica) {
+    await loadGuest();
+    return loadExtras();
+  }
+  // A configuration that leaves out `workers` has some.
+  if (config.workers === 0) return null;
+  // Many saved runs of Raft have idle workers. They must still open without a connection.
+  return config.servers === 0 ? loadExtras() : loadExtras().catch(() => null);
 }
 
 /** The engine returns `others` as a `Map`, although it takes an object and declares one. */

@@ -20,7 +20,7 @@ const initOptions = (engine: Engine) => ({ module_or_path: addresses[engine] });
 
 export const loadEngine = once(() => init(initOptions("splitbrain")));
 
-/** Loads the extras once, and resolves to that module: MIT's tests, the stories, the searches and the history checker. */
+/** Loads the extras once, and resolves to that module: jobs, MIT's tests, the stories, the searches and the history checker. */
 export const loadExtras = once(async () => {
   try {
     const extras = await import("splitbrain/extras");
@@ -28,10 +28,12 @@ export const loadExtras = once(async () => {
     return extras;
   } catch {
     throw new Error(
-      "Could not download the engine module for tests, stories, searches and checkers. Check the connection and try again.",
+      "Could not download the engine module for jobs, tests, stories, searches and checkers. Check the connection and try again.",
     );
   }
 });
+
+export type ExtrasModule = Awaited<ReturnType<typeof loadExtras>>;
 
 /** Resolves to the interpreters of user programs: `run` for MapReduce, and `runProtocol` for protocols. */
 export const loadInterpreter = once(async () => {

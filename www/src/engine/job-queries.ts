@@ -1,0 +1,95 @@
+// Questions about the latest job at the moment shown, and trials of a program without a cluster. None of them changes the run. An answer
+// is null if there is no job.
+
+import type { Remote } from "comlink";
+import type { JobInput } from "splitbrain";
+import type { Lineage, Preview, Problem, RecordQuery, TaskRef } from "../model/job.js";
+import { type CallQueue, LONG_CALL_MS } from "./call-queue.js";
+import type { WorkerHost } from "./worker/contract.js";
+
+/** The real time for which the search for a lineage works before other calls get their turn. */
+const LINEAGE_SLICE_MS = 25;
+
+/** Somewhat more characters of a whole split than the engine gives to `map` in a preview. */
+const PREVIEW_LENGTH = 70_000;
+
+type Jobs = Remote<WorkerHost>["jobs"];
+
+interface LineageOptions {
+  readonly signal?: AbortSignal;
+  /** Gets a number from 0 to 1. */
+  readonly progress?: (fraction: number) => void;
+}
+
+export const hasUserProgram = ({ app }: JobInput): boolean => typeof app === "object" && "script" in app;
+
+export class JobQueries {
+  /** The engine searches for one lineage at a time. */
+  #lastSearch: Promise<unknown> = Promise.resolve();
+
+  /** `admitPrograms` loads the interpreter, or throws if the user has refused programs. */
+  constructor(
+    private readonly queue: CallQueue,
+    private readonly admitPrograms: () => Promise<void>,
+  ) {}
+
+  readonly records = (query: RecordQuery) => this.#ask("reading records", (jobs) => jobs.records(query));
+  /** Also null if the job has more than `limit` input lines or pairs. */
+  readonly allRecords = (limit = 400) => this.#ask("reading records", (jobs) => jobs.allRecords(limit));
+  readonly heaviestKeys = (reduce: number, limit = 10) =>
+    this.#ask("counting keys", (jobs) => jobs.heaviestKeys(reduce, limit));
+  readonly problems = () => this.#ask("reading bad records", (jobs) => jobs.problems());
+  readonly task = ({ phase, number }: TaskRef) => this.#ask("reading a task", (jobs) => jobs.task({ phase, number }));
+  readonly bytes = () => this.#ask("counting bytes", (jobs) => jobs.bytes());
+
+  /** Follows a key through the job. Also null if `signal` has aborted the search. */
+  lineage(key: string, { signal, progress }: LineageOptions = {}): Promise<Lineage | null> {
+    const search = this.#lastSearch.then(async () => {
+      for (let afresh = true; !signal?.aborted; afresh = false) {
+        const answer = await this.#ask("following a key", (jobs) => jobs.lineage(key, LINEAGE_SLICE_MS, afresh));
+        if (answer === null || signal?.aborted) break;
+        if (answer.lineage) return answer.lineage;
+        progress?.(answer.fraction);
+      }
+      return null;
+    });
+    this.#lastSearch = search.catch(() => {});
+    return search;
+  }
+
+  /** Returns what `map` emits and prints for the first `limit` records. Only the beginning of the input is sent to the engine. */
+  preview(job: JobInput, limit = 20): Promise<Preview> {
+    const byLine = job.records === "lines";
+    // One more record than is shown tells the engine that there are more.
+    const inputs = job.inputs
+      .filter(({ text }) => text !== "" || !byLine)
+      .slice(0, limit + 1)
+      .map((input) => ({
+        ...input,
+        text: byLine ? firstLines(input.text, limit + 1) : input.text.slice(0, PREVIEW_LENGTH),
+      }));
+    return this.#try(job, (jobs) => jobs.preview({ ...job, inputs }, limit));
+  }
+
+  /** Runs a job outside the cluster as a trial. Returns the problem that would make it fail, if there is one. */
+  tryJob(job: JobInput): Promise<Problem | undefined> {
+    return this.#try(job, async (jobs) => (await jobs.findProblem(job)) ?? undefined);
+  }
+
+  #ask<T>(label: string, call: (jobs: Jobs) => Promise<T>): Promise<T> {
+    return this.queue.query(label, (host) => call(host.jobs), LONG_CALL_MS);
+  }
+
+  #try<T>(job: JobInput, call: (jobs: Jobs) => Promise<T>): Promise<T> {
+    return this.queue.exclusive("trying the program", async () => {
+      if (hasUserProgram(job)) await this.admitPrograms();
+      return this.queue.engine.call((host) => call(host.jobs), LONG_CALL_MS);
+    });
+  }
+}
+
+function firstLines(text: string, count: number): string {
+  let end = 0;
+  for (let line = 0; line < count && end < text.length; line++) end = text.indexOf("\n", end) + 1 || text.length;
+  return text.slice(0, end);
+}

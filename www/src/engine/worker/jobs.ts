@@ -1,0 +1,41 @@
+// The worker's side of the questions about a job. The extras answer them.
+
+import type { JobInput } from "splitbrain";
+import type { JobReader, Playground, RecordQuery, TaskRef } from "splitbrain/extras";
+import { type ExtrasModule, guarded, loadExtras } from "./modules.js";
+
+export class JobHost {
+  #open: { readonly run: Playground; readonly extras: ExtrasModule; readonly reader: JobReader } | null = null;
+
+  /** Turns to a new run. A run that the extras have not opened has no job to describe. */
+  follow(run: Playground, extras: ExtrasModule | null): void {
+    this.#open?.reader.free();
+    this.#open = extras && { run, extras, reader: new extras.JobReader() };
+  }
+
+  readonly flowSince = (serial: number) => this.#read((reader, run) => reader.flowSince(run, serial));
+  readonly records = (query: RecordQuery) => this.#read((reader, run) => reader.records(run, query));
+  readonly allRecords = (limit: number) => this.#read((reader, run) => reader.allRecords(run, limit));
+  readonly heaviestKeys = (reduce: number, limit: number) =>
+    this.#read((reader, run) => reader.heaviestKeys(run, reduce, limit));
+  readonly lineage = (key: string, budgetMs: number, afresh: boolean) =>
+    this.#read((reader, run) => reader.lineage(run, key, budgetMs, afresh));
+  readonly problems = () => this.#read((reader, run) => reader.problems(run));
+  readonly task = (task: TaskRef) => this.#read((reader, run) => reader.task(run, task));
+  readonly bytes = () => this.#read((_, run, extras) => extras.jobBytes(run));
+
+  async preview(job: JobInput, limit: number) {
+    const { previewJob } = await loadExtras();
+    return guarded(() => previewJob(job, limit));
+  }
+
+  async findProblem(job: JobInput) {
+    const { findJobProblem } = await loadExtras();
+    return guarded(() => findJobProblem(job));
+  }
+
+  #read<T>(ask: (reader: JobReader, run: Playground, extras: ExtrasModule) => T): T | null {
+    const open = this.#open;
+    return open && guarded(() => ask(open.reader, open.run, open.extras));
+  }
+}

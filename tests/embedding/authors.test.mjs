@@ -215,6 +215,20 @@ test("the panel Key/value shows the stores", async () => {
   await tab.close();
 });
 
+test("the panel MapReduce shows the data flow, and text runs a job and follows a key", async () => {
+  const body = `<split-brain panel="mapreduce" controls="timeline" style="height: 640px"></split-brain>`;
+  const { tab, wrong } = await visit("job.html", body);
+  const cluster = tab.locator("split-brain");
+  const tell = (command) => cluster.evaluate((one, command) => one.do(command), command);
+  await assert.rejects(tell("run word-cuont"), /no program “word-cuont”. Choose from: word-count/);
+  for (const command of ["run word-count", "pause", "skip 5 s", "follow whale"]) await tell(command);
+  await cluster.locator("sb-data-flow").getByText("mr-out-0").waitFor();
+  await cluster.locator("sb-follow-key").getByText("whale 4").first().waitFor();
+  await cluster.getByRole("option", { name: /^W\d: map \d, .* committed/ }).waitFor();
+  assert.deepEqual(wrong, []);
+  await tab.close();
+});
+
 test("the whole laboratory leaves the address, the history and the title to the page around it", async () => {
   const style = "<style>split-brain::part(controls) { background: rgb(4, 5, 6); }</style>";
   const { tab, wrong } = await visit("all.html", `<split-brain controls="all" story="${STORY}"></split-brain>`, style);

@@ -16,7 +16,20 @@ export type Opened =
   | { readonly kind: "split"; readonly index: number }
   | { readonly kind: "task"; readonly phase: "map" | "reduce"; readonly index: number }
   | { readonly kind: "intermediate"; readonly map: number; readonly reduce: number }
-  | { readonly kind: "output"; readonly index: number };
+  | { readonly kind: "output"; readonly index: number }
+  /** A map's pairs before the combiner, and a reduce's groups. */
+  | { readonly kind: "emitted" | "groups"; readonly index: number }
+  /** The files for one reduce task. With `map`, their list shows that map's file first. */
+  | { readonly kind: "partition"; readonly index: number; readonly map?: number }
+  | {
+      readonly kind: "temporary";
+      readonly phase: "map" | "reduce";
+      readonly index: number;
+      readonly attempt: number;
+      readonly part: number;
+    }
+  /** The output of the whole job. */
+  | { readonly kind: "result" };
 
 export class JobState {
   /** The user's own program. */

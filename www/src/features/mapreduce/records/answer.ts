@@ -1,0 +1,59 @@
+// Keeps the answer to a query about a job up to date while time moves. At most one query is under way.
+
+import type { ReactiveControllerHost } from "lit";
+import type { Connection } from "../../../engine/connection.js";
+import type { View } from "../../../model/view.js";
+
+type Host = ReactiveControllerHost & { readonly connection: Connection; readonly view: View };
+
+/** While the run plays, a query waits this long after the last one, and at least `REST_FACTOR` times as long as that took. */
+const MIN_REST_MS = 300;
+const REST_FACTOR = 4;
+
+export class Answer<T> {
+  /** The latest answer about the subject; null if there is none yet. */
+  value: T | null = null;
+  /** Whether the last query failed. A notice has said why. */
+  hasFailed = false;
+  #subject = "";
+  #asked: { readonly question: string; readonly version: string } | null = null;
+  #isAsking = false;
+  #restsUntil = 0;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(private readonly host: Host) {}
+
+  /**
+   * Asks again if that is needed; call it before each drawing. Another `subject` or job drops the answer at once. With other `options`, or
+   * at another moment, the answer stays until the new one is there, so that nothing flickers.
+   */
+  update(subject: unknown, options: unknown, ask: () => Promise<T | null>): void {
+    const { view, connection } = this.host;
+    const job = view.flow?.job;
+    const about = JSON.stringify([view.opened, job?.id, job?.submittedAt, subject]);
+    if (about !== this.#subject) [this.#subject, this.#asked, this.value, this.hasFailed] = [about, null, null, false];
+    if (!job || this.#isAsking) return;
+    const [question, version] = [JSON.stringify(options), `${view.frame.moment.branch} ${job.version}`];
+    if (this.#asked?.question === question) {
+      if (this.#asked.version === version) return;
+      const rest = this.#restsUntil - performance.now();
+      if (connection.playing && rest > 0) {
+        clearTimeout(this.#timer);
+        this.#timer = setTimeout(() => this.host.requestUpdate(), rest);
+        return;
+      }
+    }
+    this.#asked = { question, version };
+    void this.#fetch(ask);
+  }
+
+  async #fetch(ask: () => Promise<T | null>): Promise<void> {
+    const [subject, began] = [this.#subject, performance.now()];
+    this.#isAsking = true;
+    const answer = await ask().catch(() => undefined);
+    this.#isAsking = false;
+    this.#restsUntil = performance.now() + Math.max(MIN_REST_MS, REST_FACTOR * (performance.now() - began));
+    if (subject === this.#subject) [this.value, this.hasFailed] = [answer ?? null, answer === undefined];
+    this.host.requestUpdate();
+  }
+}

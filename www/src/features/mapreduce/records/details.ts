@@ -1,0 +1,207 @@
+// The opened part of a job, with the way to it and the way back. It always shows the moment that the picture shows.
+
+import { css, html, nothing } from "lit";
+import { customElement, query } from "lit/decorators.js";
+import type { Flow } from "../../../model/job.js";
+import { consume, focused } from "../../../ui/dom/focus.js";
+import { Panel } from "../../../ui/panel.js";
+import { JobStateController, type Opened } from "../state.js";
+import { exists, nameOf, neighbour, sourceOf, taskOf } from "./parts.js";
+import { drawStep, drawSwatch, piecesStyle } from "./pieces.js";
+import { linesOf } from "./words.js";
+import "./output.js";
+import "./partition.js";
+import "./table.js";
+import "./task.js";
+
+type WithRecords = Parameters<typeof sourceOf>[0];
+
+/** Why a part has no records at this moment. */
+const MISSING: Record<WithRecords["kind"], string> = {
+  split: "This split is not stored yet.",
+  emitted: "This map task has no output at this moment.",
+  intermediate: "This file does not exist at this moment. It appears when an attempt of its map task renames it.",
+  temporary: "This temporary file does not exist at this moment. It was renamed or removed, or is not written yet.",
+  groups: "This reduce task has fetched nothing at this moment.",
+  output: "This file does not exist at this moment. It appears when an attempt of its reduce task renames it.",
+};
+
+@customElement("sb-job-details")
+export class JobDetails extends Panel {
+  static override styles = [
+    piecesStyle,
+    css`
+      :host {
+        display: contents;
+      }
+      .card {
+        position: absolute;
+        z-index: 4;
+        inset: 0 0 0 auto;
+        display: flex;
+        flex-direction: column;
+        width: min(100%, max(340px, min(470px, 50%)));
+        background: var(--card);
+        border: 1px solid var(--line);
+        border-radius: 12px;
+        box-shadow: 0 6px 24px #0003;
+      }
+      .card.left {
+        inset: 0 auto 0 0;
+      }
+      @media (max-width: 620px) {
+        .card.sheet {
+          position: fixed;
+          z-index: 20;
+          inset: auto 0 0;
+          width: auto;
+          height: 58dvh;
+          border-radius: 14px 14px 0 0;
+        }
+      }
+      header {
+        display: flex;
+        align-items: center;
+        gap: 5px;
+        padding: 8px 10px;
+        border-bottom: 1px solid var(--line);
+      }
+      nav {
+        display: flex;
+        flex: 1;
+        flex-wrap: wrap;
+        align-items: center;
+        gap: 0 6px;
+        min-width: 0;
+        padding-left: 4px;
+        font-size: 14px;
+      }
+      h2.title {
+        margin: 0;
+        outline: none;
+      }
+      .content {
+        display: flex;
+        flex: 1;
+        flex-direction: column;
+        min-height: 0;
+        padding: 10px 14px;
+        overflow: auto;
+        outline-offset: -2px;
+      }
+      .content > p {
+        margin-bottom: 6px;
+        overflow-wrap: anywhere;
+      }
+      sb-job-records {
+        flex: 1;
+      }
+    `,
+  ];
+
+  @query("h2") private heading!: HTMLElement | null;
+  readonly #job = new JobStateController(this);
+  /** The parts to which Back returns, the latest last. */
+  #trail: Opened[] = [];
+  #shown: Opened | null = null;
+  #takesFocus = false;
+  /** The card stands at the side of the picture that was not clicked, and stays there while the user goes on inside it. */
+  #isLeft = false;
+  /** The element that gets the focus back. */
+  #opener: Element | null = null;
+
+  protected override willUpdate() {
+    // A part that was opened from outside begins a new trail.
+    const { opened } = this.#job.state;
+    if (opened === this.#shown) return;
+    [this.#shown, this.#trail, this.#takesFocus] = [opened, [], true];
+    if (!opened) return;
+    this.#isLeft = taskOf(opened)?.phase !== "map";
+    if (!this.renderRoot.querySelector(":focus-within")) this.#opener = focused();
+  }
+
+  override render() {
+    const part = this.#shown;
+    const { flow } = this.view;
+    if (!part || !flow) return nothing;
+    const task = taskOf(part);
+    const back = this.#trail.at(-1);
+    const partition = part.kind === "intermediate" ? part.reduce : task?.phase === "reduce" ? task.index : null;
+    const [before, after] = [neighbour(part, -1, flow), neighbour(part, 1, flow)];
+    const noun =
+      part.kind === "intermediate" || part.kind === "output"
+        ? "file"
+        : part.kind === "split" || part.kind === "partition"
+          ? part.kind
+          : "task";
+    const step = (sign: string, word: string, to: Opened | null) =>
+      drawStep(sign, `${word} ${noun}`, to && (() => this.#show(to, this.#trail, false)));
+    // An embedded cluster must not cover its author's page with a sheet.
+    const classes = `card${this.#isLeft ? " left" : ""}${this.connection.draftScope === "" ? " sheet" : ""}`;
+    return html`<div class=${classes} role="region" aria-label="Part of the job"
+      @keydown=${(event: KeyboardEvent) => event.key === "Escape" && consume(event, this.#close)}><header class="small">
+        ${back ? drawStep("←", `Back to ${nameOf(back)}`, () => this.#show(back, this.#trail.slice(0, -1), true)) : nothing}
+        <nav aria-label="Breadcrumb">${task && part.kind !== "task" ? html`${this.#drawLink(task)}<span class="soft" aria-hidden="true">›</span>` : nothing}
+          <h2 class="title" tabindex="-1" aria-current="location">${partition === null ? nothing : drawSwatch(partition)}${nameOf(part)}</h2></nav>
+        ${before || after ? [step("‹", "Previous", before), step("›", "Next", after)] : nothing}
+        ${drawStep("✕", "Close", this.#close)}
+      </header>
+      <div class="content" tabindex="0" role="group" aria-label="Details of ${nameOf(part)}">${
+        exists(part, flow)
+          ? this.#drawPart(part, flow)
+          : html`<p class="empty">${flow.job ? "The job at this moment has no such part." : "No job has been submitted at this moment."}</p>`
+      }</div></div>`;
+  }
+
+  #drawPart(part: Opened, flow: Flow) {
+    const { connection, view } = this;
+    if (part.kind === "result") return html`<sb-job-output .connection=${connection} .view=${view}></sb-job-output>`;
+    if (part.kind === "partition")
+      return html`<sb-job-partition .connection=${connection} .view=${view} .flow=${flow} .go=${this.#go} .index=${part.index} .map=${part.map}></sb-job-partition>`;
+    if (part.kind === "task") {
+      const task = (part.phase === "map" ? flow.maps : flow.reduces)[part.index];
+      return html`<sb-job-task .connection=${connection} .view=${view} .flow=${flow} .go=${this.#go} .task=${task}></sb-job-task>`;
+    }
+    const isLost = part.kind === "intermediate" && flow.maps[part.map]?.output?.state === "lost";
+    return html`<p class="fine">${this.#about(part, flow)}</p>
+      <sb-job-records .connection=${connection} .view=${view} .source=${sourceOf(part)}
+        .missing=${isLost ? "This file is lost. Its map task must run again." : MISSING[part.kind]}
+        .empty=${part.kind === "intermediate" ? "The file is empty: its map task emitted no key of this partition." : "There are no records."}></sb-job-records>`;
+  }
+
+  #about(part: WithRecords, flow: Flow) {
+    const split = part.kind === "split" && flow.splits[part.index];
+    if (split) return `${split.name}, ${linesOf(split)}`;
+    if (part.kind === "intermediate")
+      return html`The pairs that map ${part.map} wrote for ${this.#drawLink({ kind: "task", phase: "reduce", index: part.reduce })}. Click a key to follow it.`;
+    if (part.kind === "emitted") return "What map emitted, before any combiner. Click a key to follow it.";
+    if (part.kind === "groups") return "The pairs fetched so far, by key. Each group is one call of reduce.";
+    if (part.kind === "temporary") return "No task reads this file unless its attempt renames it.";
+    return html`A part of ${this.#drawLink({ kind: "result" }, "the job's output")}. Click a key to follow it.`;
+  }
+
+  #drawLink(part: Opened, text = nameOf(part)) {
+    return html`<button class="link" @click=${() => this.#go(part)}>${text}</button>`;
+  }
+
+  readonly #go = (part: Opened) => this.#show(part, this.#shown ? [...this.#trail, this.#shown] : [], true);
+
+  readonly #close = () => {
+    this.#job.state.open(null);
+    if (this.#opener instanceof HTMLElement || this.#opener instanceof SVGElement)
+      this.#opener.focus({ preventScroll: true });
+  };
+
+  #show(part: Opened, trail: Opened[], takesFocus: boolean) {
+    [this.#shown, this.#trail, this.#takesFocus] = [part, trail, takesFocus];
+    this.#job.state.open(part);
+  }
+
+  /** The button that led here is gone, so the heading takes the focus. */
+  protected override updated() {
+    if (!this.#takesFocus || !this.heading) return;
+    this.#takesFocus = false;
+    this.heading.focus({ preventScroll: true });
+    this.renderRoot.querySelector(".content")?.scrollTo(0, 0);
+  }
+}

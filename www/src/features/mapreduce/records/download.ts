@@ -1,0 +1,41 @@
+// Saves the output of the job in view.
+
+import { csvRow } from "@splitbrain/shared/csv.js";
+import type { OutputFile } from "splitbrain";
+import { type Connection, Handled } from "../../../engine/connection.js";
+import { download } from "../../../ui/dom/dom.js";
+
+export type Format = "text" | "csv" | "files";
+
+const NAME = "mapreduce-output";
+/** Without a byte order mark, Excel does not read a CSV file as UTF-8. */
+const BYTE_ORDER_MARK = "\ufeff";
+
+/** Never rejects: a notice says what went wrong. */
+export async function downloadOutput(connection: Connection, format: Format = "text"): Promise<void> {
+  try {
+    const output = await connection.jobOutput();
+    if (!output) return connection.say("The job is not done at this moment, so there is no output to download.");
+    if (format === "files") return download(`${NAME}.zip`, [await zipped(output.files)], "application/zip");
+    const source = { kind: "output", reduce: null } as const;
+    const { rows = [] } =
+      (await connection.jobs.records({ source, sort: "key", limit: output.lines, whole: true })) ?? {};
+    if (format === "text") download(`${NAME}.txt`, [rows.map(({ key, value }) => `${key} ${value}\n`).join("")]);
+    else {
+      const lines = rows.map(({ key, value }) => csvRow([key, value]));
+      download(`${NAME}.csv`, [BYTE_ORDER_MARK, csvRow(["key", "value"]), lines.join("")], "text/csv");
+    }
+  } catch (error) {
+    if (!(error instanceof Handled)) connection.showError(error);
+  }
+}
+
+async function zipped(files: readonly OutputFile[]): Promise<BlobPart> {
+  const { zipSync } = await import("./zip.js");
+  const entries = files.map(({ name, text }) => [
+    name.slice(name.lastIndexOf("/") + 1),
+    new TextEncoder().encode(text),
+  ]);
+  // Compressing many megabytes would stop the page for seconds.
+  return zipSync(Object.fromEntries(entries), { level: 0 }) as Uint8Array<ArrayBuffer>;
+}

@@ -1,0 +1,196 @@
+// The records of a split or a file as a table. The engine searches, sorts and pages them, so a file of any size costs the page the same.
+
+import { bytes, count } from "@splitbrain/shared/format.js";
+import { css, html, nothing } from "lit";
+import { customElement, property, state } from "lit/decorators.js";
+import type { RecordPage, RecordSource, Row } from "../../../model/job.js";
+import { textOf } from "../../../ui/dom/dom.js";
+import { Panel } from "../../../ui/panel.js";
+import { LineageController } from "../follow/lineage.js";
+import { JobStateController } from "../state.js";
+import { Answer } from "./answer.js";
+import { drawKey, drawPages, drawSwatch, piecesStyle } from "./pieces.js";
+
+const PAGE_ROWS = 50;
+
+interface Order {
+  readonly sort: "file" | "key" | "value";
+  readonly descending: boolean;
+}
+
+@customElement("sb-job-records")
+export class JobRecords extends Panel {
+  static override styles = [
+    piecesStyle,
+    css`
+      :host {
+        display: flex;
+        flex-direction: column;
+        gap: 6px;
+        min-height: 0;
+      }
+      .scroll {
+        flex: 1 1 auto;
+        min-height: 48px;
+        outline-offset: -2px;
+      }
+      thead th {
+        position: sticky;
+        top: 0;
+        background: var(--card);
+        white-space: nowrap;
+      }
+      thead button.link {
+        color: inherit;
+        text-decoration: none;
+      }
+      th[aria-sort] button.link {
+        color: var(--ink);
+        font-weight: 600;
+      }
+      td.mono {
+        white-space: pre-wrap;
+        overflow-wrap: anywhere;
+      }
+      td:has(.key) {
+        width: 45%;
+      }
+      .least {
+        width: 1%;
+      }
+      .empty {
+        padding: 12px;
+        font-size: 13px;
+      }
+    `,
+  ];
+
+  @property({ attribute: false }) source!: RecordSource;
+  /** The name of the table, and that of its search field. */
+  @property() label = "Records";
+  @property() searchLabel = "Search the records";
+  /** What to say if the file is not there, and if it has no records. */
+  @property() missing = "This file does not exist at this moment.";
+  @property() empty = "The file is empty.";
+  @state() private search = "";
+  @state() private order: Order | null = null;
+  @state() private offset = 0;
+
+  readonly #job = new JobStateController(this);
+  readonly #lineage = new LineageController(this);
+  readonly #page = new Answer<RecordPage & { readonly offset: number; readonly search: string }>(this);
+  #shown: RecordSource | null = null;
+
+  get #isWholeOutput(): boolean {
+    return this.source.kind === "output" && this.source.reduce === null;
+  }
+
+  get #order(): Order {
+    return this.order ?? { sort: this.#isWholeOutput ? "key" : "file", descending: false };
+  }
+
+  protected override willUpdate() {
+    const { source } = this;
+    // The search stays from one file to its neighbour, so that a key can be looked for in each.
+    if (source.kind !== this.#shown?.kind) [this.search, this.order] = ["", null];
+    if (JSON.stringify(source) !== JSON.stringify(this.#shown)) this.offset = 0;
+    this.#shown = source;
+    // After a rewind the file can be shorter than the page that was shown.
+    const last = this.#page.value;
+    if (last?.offset === this.offset && last.matching <= this.offset) this.offset = 0;
+    const options = { search: this.search.trim(), ...this.#order, offset: this.offset, limit: PAGE_ROWS };
+    this.#page.update(source, options, async () => {
+      const page = await this.connection.jobs.records({ source, ...options });
+      return page && { ...page, offset: options.offset, search: options.search };
+    });
+  }
+
+  override render() {
+    const page = this.#page.value;
+    const isBare = page !== null && (!page.exists || page.total === 0);
+    return html`<div class="row small"><input type="search" aria-label=${this.searchLabel} title="Finds a text in keys and values" placeholder="Search"
+        ?hidden=${isBare} .value=${this.search} @input=${(event: Event) => this.#show({ search: textOf(event) })} /><slot></slot></div>
+      ${
+        page === null
+          ? html`<p class="soft">${this.#page.hasFailed ? "The records could not be read." : "Reading…"}</p>`
+          : isBare
+            ? html`<p class="empty">${!page.exists ? this.missing : page.torn ? "The file has only a part of its first record." : this.empty}</p>`
+            : this.#drawPage(page)
+      }`;
+  }
+
+  #drawPage(page: RecordPage & { offset: number; search: string }) {
+    const { kind } = this.source;
+    const noun = kind === "split" || kind === "output" ? "line" : kind === "groups" ? "group" : "pair";
+    const size = kind === "groups" || kind === "emitted" ? "" : ` · ${bytes(page.bytes)}`;
+    const all = count(page.total, noun);
+    return html`<div class="scroll" tabindex="0" role="group" aria-label="Rows of the table">${
+      page.matching === 0
+        ? html`<p class="empty">No ${noun} contains “${page.search}”.</p>`
+        : html`<table aria-label=${this.label}><thead><tr>${this.#drawHead()}</tr></thead><tbody>${this.#drawRows(page.rows)}</tbody></table>`
+    }</div>
+      ${page.torn ? html`<span class="hold">The file ends in the middle of a record.</span>` : nothing}
+      <div class="row"><span class="fine" role=${page.search ? "status" : nothing}>${page.search ? `${page.matching.toLocaleString("en")} of ${all}` : all + size}</span>
+        ${drawPages("page", page.matching, page.offset, PAGE_ROWS, (offset) => this.#show({ offset }))}</div>`;
+  }
+
+  #drawHead() {
+    const { kind } = this.source;
+    if (kind === "split") return html`<th scope="col" class="number least">Line</th><th scope="col">Text</th>`;
+    return html`${this.#drawSorter("key", "Key")}
+      ${kind === "groups" ? html`${this.#drawSorter("value", "Count")}<th scope="col">Values</th>` : this.#drawSorter("value", "Value")}
+      ${kind === "emitted" ? html`<th scope="col" class="number least">Partition</th>` : nothing}`;
+  }
+
+  /** Draws a heading that sorts. The first click on the values puts the largest first. */
+  #drawSorter(sort: Order["sort"], name: string) {
+    const isSorted = this.#order.sort === sort;
+    const { descending } = this.#order;
+    const order = { sort, descending: isSorted ? !descending : sort === "value" };
+    return html`<th scope="col" aria-sort=${isSorted ? (descending ? "descending" : "ascending") : nothing}><button class="link"
+      title="Sort by ${name.toLowerCase()}" @click=${() => this.#show({ order })}>${name}<span aria-hidden="true">&nbsp;${isSorted ? (descending ? "↓" : "↑") : "↕"}</span></button></th>`;
+  }
+
+  #drawRows(rows: readonly Row[]) {
+    const { source } = this;
+    const { state } = this.#job;
+    if (source.kind === "split") {
+      const lit = this.#lineage.value?.maps.find(({ map }) => map === source.map)?.lines ?? [];
+      return rows.map(
+        ({ line, value }) => html`<tr class=${lit.some((one) => one.line === line) ? "lit" : ""}>
+          <td class="number fine">${line}</td><td class="mono">${value}</td></tr>`,
+      );
+    }
+    return rows.map(
+      ({
+        key,
+        value,
+        count,
+        values,
+        partition,
+      }) => html`<tr class=${key === state.followedKey ? "lit" : ""}><td>${drawKey(key, state)}</td>
+        ${count === null ? nothing : html`<td>${count.toLocaleString("en")}</td>`}
+        <td class="mono">${values ? firstValues(values, count ?? 0) : value}</td>
+        ${source.kind === "emitted" && partition !== null ? html`<td class="number">${drawSwatch(partition)}${partition}</td>` : nothing}</tr>`,
+    );
+  }
+
+  /** Shows other rows, from their top. Another search or order begins at the first page. */
+  #show({
+    search = this.search,
+    order = this.order,
+    offset = 0,
+  }: {
+    search?: string;
+    order?: Order | null;
+    offset?: number;
+  }) {
+    [this.search, this.order, this.offset] = [search, order, offset];
+    this.renderRoot.querySelector(".scroll")?.scrollTo(0, 0);
+  }
+}
+
+const SHOWN_VALUES = 8;
+
+const firstValues = (values: readonly string[], all: number): string =>
+  `${values.slice(0, SHOWN_VALUES).join(", ")}${all > SHOWN_VALUES ? ", …" : ""}`;

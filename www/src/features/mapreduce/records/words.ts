@@ -1,0 +1,78 @@
+// The parts of a job in words: a split's lines, an attempt, and why there is no output.
+
+import { count, seconds, sentence, span } from "@splitbrain/shared/format.js";
+import type { FlowAttempt, FlowJob, FlowSplit, FlowTask } from "../../../model/job.js";
+
+/** Formats a share. Only the whole is 100%, and only nothing is 0%. */
+export function percent(part: number, whole: number): string {
+  if (part <= 0) return "0%";
+  if (part >= whole) return "100%";
+  const rounded = Math.round((100 * part) / whole);
+  return rounded === 0 ? "<1%" : `${Math.min(99, rounded)}%`;
+}
+
+export function linesOf({ firstLine, lines }: Pick<FlowSplit, "firstLine" | "lines">): string {
+  const [first, last] = [firstLine, firstLine + lines - 1].map((line) => line.toLocaleString("en"));
+  return lines === 0 ? "no lines" : lines === 1 ? `line ${first}` : `lines ${first} to ${last}`;
+}
+
+export const timesOf = ({ from, to }: FlowAttempt): string =>
+  to === null ? `since ${seconds(from)}` : `${seconds(from)}, for ${span(to - from)}`;
+
+const ENDS: Record<Exclude<FlowAttempt["end"], "running">, string> = {
+  committed: "✓ Committed.",
+  late: "Too late: another attempt was committed first.",
+  failed: "Failed.",
+  crashed: "✕ Its worker crashed.",
+  lost: "Its input or output was lost.",
+};
+
+const ACTIVITIES = {
+  reading: "Reads its split.",
+  computing: "Computes.",
+  writing: "Writes temporary files.",
+  renaming: "Renames its files.",
+  reporting: "Reports to the coordinator.",
+};
+
+/** Says what an attempt does, or why it ended, and what the coordinator makes of that. */
+export function outcomeOf(task: FlowTask, attempt: FlowAttempt, now: number): string {
+  const { end, activity, note, deadline, overdueAt, fetched, temporary } = attempt;
+  const isFetching = task.phase === "reduce" && activity?.doing === "reading";
+  const doing = isFetching
+    ? `Has fetched ${count(fetched?.length ?? 0, "file")}.`
+    : activity
+      ? ACTIVITIES[activity.doing]
+      : "Running.";
+  return [
+    end === "running" ? doing : ENDS[end],
+    task.counted === attempt.attempt && "Its output counts.",
+    note && sentence(note),
+    deadline !== null && `It times out in ${span(Math.max(0, deadline - now))}.`,
+    overdueAt !== null && `It timed out at ${seconds(overdueAt)}.`,
+    temporary?.abandoned && "What it wrote is never renamed.",
+  ]
+    .filter(Boolean)
+    .join(" ");
+}
+
+/** Says why the output is missing or incomplete. Returns null if the job is done. */
+export function whyIncomplete(job: FlowJob | null, maps: number, reduces: readonly FlowTask[]): string | null {
+  if (!job) return "No job has run yet. Press Run, and its output appears here.";
+  if (job.phase === "done") return null;
+  const written = reduces.filter(({ output }) => output).length;
+  const files = written === 0 ? "no output file" : `${written} of ${count(reduces.length, "output file")}`;
+  if (job.phase === "failed") return `The job failed. It wrote ${files}.`;
+  if (job.control === "aborted") return `The job died with its coordinator. It wrote ${files}.`;
+  if (job.mapsDone === maps || written > 0) return `The job has not ended. It has written ${files} so far.`;
+  return `No output yet: reduce tasks start after the last map task, and ${job.mapsDone.toLocaleString("en")} of ${maps.toLocaleString("en")} are done.`;
+}
+
+/** Says why a job that is done has no line of output. */
+export function whyEmpty({ pairsEmitted, inputLines, skippedRecords }: FlowJob): string {
+  const skipped =
+    skippedRecords > 0 ? ` The program failed on ${count(skippedRecords, "record")}, which the job skipped.` : "";
+  return pairsEmitted === 0
+    ? `The output is empty: map emitted no pair for the ${count(inputLines, "line")} of the input.${skipped || " Check that the program suits this input."}`
+    : `The output is empty: map emitted ${count(pairsEmitted, "pair")}, but reduce wrote no line.${skipped}`;
+}

@@ -1,0 +1,226 @@
+// Draws the data of a large job, all of it by its bytes: splits, intermediate files, the shuffle and output files.
+
+import { bytes, cut } from "@splitbrain/shared/format.js";
+import { largest, leadingAttempt, sum } from "./figures.js";
+import { type Box, boxOf, TEXT_HEIGHT } from "./layout.js";
+import { inset, type Pen } from "./pen.js";
+import type { Scene } from "./scene.js";
+
+/** The part of a reduce task's height, or of its rows' height, that the bands may cover. */
+const BAND_ROOM = 0.8;
+
+export function drawSplits(pen: Pen, { layout, splits, maps, lit }: Scene): void {
+  const { colours } = pen;
+  const { columns, mapsPerRow, rowHeight, isNarrow } = layout;
+  const hasCards = mapsPerRow === 1;
+  for (const [map, place] of layout.splits.entries()) {
+    const split = splits[map];
+    const bar = inset({ ...place, width: Math.max(place.width, 1) });
+    const isLit = lit?.maps.has(map);
+    if (!split?.loaded) {
+      pen.fill(bar, colours.line, 0.45);
+      continue;
+    }
+    if (!hasCards) {
+      pen.fill(bar, isLit ? pen.trail : colours.soft, isLit ? 0.8 : maps[map]?.output ? 0.25 : 0.5);
+      continue;
+    }
+    const card = inset(boxOf(layout, { column: "splits", index: map }));
+    pen.fill(card, colours.card);
+    pen.fill(bar, isLit ? colours.lit : colours.line, isLit ? 1 : 0.6);
+    pen.outline(card, colours.line);
+    const [y, pad] = [card.y + card.height / 2, isNarrow ? 2 : 6];
+    const style = { colour: colours.soft, size: isNarrow ? 9.5 : 10.5 };
+    if (card.height >= 28 && !isNarrow) {
+      pen.write([split.name, cut(split.name, 14), cut(split.name, 9)], pad, y - 6, card.width - 2 * pad);
+      pen.write([bytes(split.bytes)], pad, y + 7, card.width, style);
+    } else pen.write([`split ${map} · ${bytes(split.bytes)}`, bytes(split.bytes)], pad, y, card.width - 2 * pad, style);
+  }
+  if (isNarrow) return;
+  // Between the splits and the tasks stands a link, or the number of the row's first map.
+  const every = [1, 2, 4, 5, 10, 20].find((rows) => rows * rowHeight >= 14) ?? 50;
+  for (let row = 0; row < layout.rows; row += every) {
+    const y = layout.top + (row + 0.5) * rowHeight;
+    if (!hasCards) {
+      pen.write([`${row * mapsPerRow}`], columns.maps.x - 4, y, 26, { colour: colours.soft, size: 9.5, anchor: 1 });
+      continue;
+    }
+    const [colour, height] = lit?.maps.has(row) ? [pen.trail, 2.5] : [colours.faint, 1];
+    for (const [from, to] of [
+      [columns.splits, columns.maps],
+      [columns.maps, columns.files],
+    ] as const) {
+      const x = from.x + from.width - 2;
+      pen.fill({ x, y: y - height / 2, width: to.x - x, height }, colour);
+    }
+  }
+}
+
+/** Draws the map × reduce matrix. The more bytes a cell has, the stronger is its partition's colour. */
+export function drawFiles(pen: Pen, { layout, cells, lit }: Scene): void {
+  const { colours } = pen;
+  const { rows, rowHeight, top, mapsPerRow } = layout;
+  const partitions = layout.reduces.length;
+  const { x, width } = layout.columns.files;
+  const cellWidth = width / partitions;
+  const hasText = cellWidth >= 40 && rowHeight >= TEXT_HEIGHT + 2;
+  const most = Math.max(1, largest(cells));
+  const litRows = new Set([...(lit?.maps ?? [])].map((map) => Math.floor(map / mapsPerRow)));
+  // Where partitions are narrower than a pixel, a cell shows the largest of them.
+  const step = Math.ceil(1 / cellWidth);
+  const labelEvery =
+    [1, 2, 4, 8, 20, 50, 100].find((n) => n * cellWidth >= (partitions > 100 ? 26 : partitions > 10 ? 15 : 9)) ?? 250;
+  for (let r = 0; r < partitions; r += step) {
+    const colour = pen.hue(r);
+    for (let row = 0; row < rows; row++) {
+      const at = row * partitions + r;
+      const size =
+        step === 1 ? (cells[at] ?? 0) : largest(cells.subarray(at, Math.min(at + step, (row + 1) * partitions)));
+      const box = inset({ x: x + r * cellWidth, y: top + row * rowHeight, width: cellWidth * step, height: rowHeight });
+      const isLit = lit?.reduce === r && litRows.has(row);
+      if (isLit) pen.fill(box, hasText ? colours.lit : pen.trail);
+      else if (size === 0) pen.fill(box, colours.line, 0.4);
+      else pen.fill(box, colour, (0.1 + (0.9 * size) / most) * (hasText || lit ? 0.5 : 1));
+      if (isLit && hasText) pen.outline(box, pen.trail, 1.5);
+      if (hasText && size > 0)
+        pen.write([bytes(size)], box.x + box.width / 2, box.y + box.height / 2, box.width, { size: 10.5, anchor: 0.5 });
+    }
+  }
+  for (let r = 0; r < partitions; r += labelEvery)
+    pen.write([`${r}`], x + (r + 0.5) * cellWidth, top - 6, 30, { colour: colours.soft, size: 9.5, anchor: 0.5 });
+}
+
+/** Draws a band from each group of rows to each reduce task. It fills from the left as that task fetches. `chosen` stands out. */
+export function drawShuffle(pen: Pen, { layout, bands, fetched, lit }: Scene, chosen: number | null): void {
+  const { ink, colours } = pen;
+  const { rows, rowHeight, rowsPerBand, reduces } = layout;
+  const [left, right] = [layout.columns.shuffle.x + 4, layout.columns.reduces.x];
+  const sources = Array.from({ length: bands.length / reduces.length }, (_, i) => ({
+    y: layout.top + i * rowsPerBand * rowHeight,
+    height: Math.min(rowsPerBand, rows - i * rowsPerBand) * rowHeight,
+    bytes: sum(bands.subarray(i * reduces.length, (i + 1) * reduces.length)),
+  }));
+  const targets = reduces.map((box, r) => ({
+    ...box,
+    bytes: sum(sources.map((_, i) => bands[i * reduces.length + r] ?? 0)),
+  }));
+  // One scale holds for all bands.
+  const perByte = BAND_ROOM / largest([...sources, ...targets].map(({ bytes, height }) => bytes / height));
+  const start = ({ y, height, bytes }: (typeof sources)[number]) => y + (height - (bytes && bytes * perByte)) / 2;
+  const arrivals = targets.map(start);
+  const litSources = new Set([...(lit?.maps ?? [])].map((map) => Math.floor(map / (layout.mapsPerRow * rowsPerBand))));
+  const emphasised = chosen ?? lit?.reduce ?? null;
+  const trails: [number, number][] = [];
+
+  sources.forEach((source, i) => {
+    pen.fill({ x: left - 2, y: source.y + 2, width: 2, height: Math.max(1, source.height - 4) }, colours.faint);
+    let from = start(source);
+    targets.forEach((_, r) => {
+      const size = bands[i * reduces.length + r] ?? 0;
+      if (size === 0) return;
+      const [to, thickness] = [arrivals[r] ?? 0, size * perByte];
+      const part = (fetched[i * reduces.length + r] ?? 0) / size;
+      const strength = emphasised === null ? 1 : emphasised === r ? 1.5 : 0.4;
+      ink.fillStyle = pen.hue(r);
+      for (const [until, alpha] of part === 1
+        ? [[1, 0.5]]
+        : [
+            [1, 0.14],
+            [part, 0.5],
+          ]) {
+        if (!until || !alpha) continue;
+        ink.globalAlpha = alpha * strength;
+        traceBand(ink, left, right, from, to, Math.max(thickness, 0.5), until);
+        ink.fill();
+      }
+      if (lit?.reduce === r && litSources.has(i)) trails.push([from + thickness / 2, to + thickness / 2]);
+      from += thickness;
+      arrivals[r] = to + thickness;
+    });
+    ink.globalAlpha = 1;
+  });
+  ink.strokeStyle = pen.trail;
+  ink.lineWidth = 2;
+  for (const [from, to] of trails) {
+    traceBand(ink, left, right, from, to, 0, 1);
+    ink.stroke();
+  }
+}
+
+/** Traces the first `part` of an S-shaped band whose upper edge goes from the height `from` to the height `to`. */
+function traceBand(
+  ink: CanvasRenderingContext2D,
+  left: number,
+  right: number,
+  from: number,
+  to: number,
+  thickness: number,
+  part: number,
+): void {
+  // These are the control points of the whole curve, cut at `part` by de Casteljau's algorithm. x grows evenly along the curve.
+  const x = (third: number) => left + ((right - left) * part * third) / 3;
+  const [control, end] = [from + (to - from) * part ** 2, from + (to - from) * part ** 2 * (3 - 2 * part)];
+  ink.beginPath();
+  ink.moveTo(left, from);
+  ink.bezierCurveTo(x(1), from, x(2), control, x(3), end);
+  if (thickness === 0) return;
+  ink.lineTo(x(3), end + thickness);
+  ink.bezierCurveTo(x(2), control + thickness, x(1), from + thickness, left, from + thickness);
+}
+
+/** Draws each output file as a bar as long as its bytes. A temporary file is dashed. */
+export function drawOutputs(pen: Pen, { layout, reduces, lit }: Scene): void {
+  const { colours } = pen;
+  const sizes = reduces.map((task) => task.output?.bytes ?? leadingAttempt(task)?.temporary?.bytes ?? null);
+  const most = Math.max(1, largest(sizes.map((size) => size ?? 0)));
+  for (const { number, output } of reduces) {
+    const whole = inset(boxOf(layout, { column: "outputs", index: number }));
+    const height = Math.min(whole.height, 38);
+    const box: Box = { ...whole, y: whole.y + (whole.height - height) / 2, height };
+    const size = sizes[number] ?? null;
+    const hasText = height >= TEXT_HEIGHT;
+    const result = lit?.reduce === number ? lit.result : null;
+    const [y, gap] = [box.y + height / 2, box.x - layout.columns.reduces.x - layout.columns.reduces.width + 2];
+    if (size === null) {
+      pen.fill(box, colours.line, 0.4);
+      continue;
+    }
+    const link = result === null ? 1 : 2.5;
+    pen.fill(
+      { x: box.x - gap, y: y - link / 2, width: gap, height: link },
+      result === null ? colours.faint : pen.trail,
+    );
+    pen.fill(box, colours.card);
+    pen.fill(
+      { ...box, width: Math.max(1, (box.width * size) / most) },
+      pen.hue(number),
+      (hasText ? 0.28 : 0.8) * (output ? 1 : 0.5),
+    );
+    if (hasText || !output) pen.outline(box, output ? colours.line : colours.soft, 1, !output);
+    if (!hasText) continue;
+    const pad = layout.isNarrow ? 3 : 7;
+    const [x, room, name] = [box.x + pad, box.width - 2 * pad, output ? `mr-out-${number}` : "temporary"];
+    const style = { size: layout.isNarrow ? 9.5 : 10.5 };
+    if (height < 30 || layout.isNarrow) pen.write([`${name} · ${bytes(size)}`, bytes(size)], x, y, room, style);
+    else {
+      pen.write([name], x, y - 7, room);
+      pen.write([bytes(size)], x, y + 7, room, style);
+    }
+  }
+}
+
+/** Writes the followed key's line of output over its file, however small that is drawn. */
+export function drawResult(pen: Pen, { layout, lit }: Scene): void {
+  if (!lit || lit.reduce === null || lit.result === null) return;
+  const { x, y, width, height } = boxOf(layout, { column: "outputs", index: lit.reduce });
+  const tall = Math.max(16, Math.min(38, height - 2));
+  const box = { x, y: Math.min(y + (height - tall) / 2, y + height - 12), width, height: tall };
+  pen.fill(box, pen.colours.lit);
+  pen.outline(box, pen.trail, 1.5);
+  const texts = [40, 24, 18, 14, 11, 9, 7, 5].map((length) => cut(lit.result ?? "", length));
+  pen.write(texts, x + width / 2, box.y + tall / 2, width - 6, {
+    size: layout.isNarrow ? 9.5 : 11.5,
+    isBold: true,
+    anchor: 0.5,
+  });
+}

@@ -1,0 +1,132 @@
+// Draws the tasks of a large job: a card with words where that fits, and otherwise a tile. Each state has a shape besides its colour.
+
+import { bytes } from "@splitbrain/shared/format.js";
+import type { FlowTask } from "../../../model/job.js";
+import { deadlineOf, hasBackup, isRedone, leadingAttempt, type Standing, standingOf } from "./figures.js";
+import { type Box, boxOf, TEXT_HEIGHT } from "./layout.js";
+import { inset, type Pen } from "./pen.js";
+import type { Scene } from "./scene.js";
+
+const MIN_CARD_WIDTH = 44;
+/** The width of the stripe that gives a reduce task its partition's colour. */
+const STRIPE = 5;
+
+export function drawTasks(pen: Pen, scene: Scene): void {
+  const { layout, lit } = scene;
+  // A ring is larger than a small tile, so the rings are drawn over all tiles.
+  const rings: [FlowTask, Box][] = [];
+  const draw = (task: FlowTask, box: Box, isLit: boolean) => {
+    const standing = standingOf(task);
+    if (box.height >= TEXT_HEIGHT && box.width >= MIN_CARD_WIDTH)
+      return drawCard(pen, scene, task, standing, box, isLit);
+    drawTile(pen, task, standing, box, isLit, lit !== null);
+    const needsRing = standing === "running" && (Math.min(box.width, box.height) >= 11 || hasBackup(task));
+    if (needsRing || standing === "crashed" || standing === "failed") rings.push([task, box]);
+  };
+  for (const task of scene.maps)
+    draw(task, inset(boxOf(layout, { column: "maps", index: task.number })), lit?.maps.has(task.number) ?? false);
+  for (const task of scene.reduces) {
+    const box = inset(boxOf(layout, { column: "reduces", index: task.number }));
+    pen.fill({ ...box, width: STRIPE }, pen.hue(task.number));
+    draw(task, { ...box, x: box.x + STRIPE + 1, width: box.width - STRIPE - 1 }, lit?.reduce === task.number);
+  }
+  for (const [task, { x, y, width, height }] of rings) drawRing(pen, scene, task, x + width / 2, y + height / 2);
+}
+
+function drawTile(pen: Pen, task: FlowTask, standing: Standing, box: Box, isLit: boolean, isFollowing: boolean): void {
+  const { colours, ink } = pen;
+  const { x, y, width, height } = box;
+  if (standing === "lost") {
+    pen.fill(box, colours.card);
+    pen.outline(box, colours.hold);
+    ink.beginPath();
+    ink.moveTo(x + 1, y + height - 1);
+    ink.lineTo(x + width - 1, y + 1);
+    ink.stroke();
+  } else if (isLit) {
+    pen.fill(box, pen.trail);
+  } else if (standing === "done") pen.fill(box, colours.good, isFollowing ? 0.22 : 0.62);
+  else if (standing === "running") pen.fill(box, Math.min(width, height) >= 11 ? colours.card : colours.ink);
+  else pen.fill(box, standing === "idle" ? colours.line : colours.card);
+  if (standing !== "done" || task.attempts.length < 2) return;
+  // A finished task that needed more than one attempt has a hole.
+  const side = Math.max(2, Math.min(width, height) * 0.4);
+  pen.outline(box, colours.hold, 1.5);
+  pen.fill({ x: x + (width - side) / 2, y: y + (height - side) / 2, width: side, height: side }, colours.card);
+}
+
+function drawCard(pen: Pen, scene: Scene, task: FlowTask, standing: Standing, box: Box, isLit: boolean): void {
+  const { colours } = pen;
+  const isHeld = standing === "crashed" || standing === "failed" || standing === "lost";
+  const colour = isHeld
+    ? colours.hold
+    : standing === "done"
+      ? colours.good
+      : standing === "running"
+        ? colours.ink
+        : colours.faint;
+  pen.fill(box, isLit ? colours.lit : colours.card, standing === "idle" && !isLit ? 0.5 : 1);
+  pen.outline(box, colour, standing === "idle" ? 1 : 1.3, isHeld);
+
+  const size = box.height >= 20 && !scene.layout.isNarrow ? 12 : 10.5;
+  const hasTwoLines = task.phase === "reduce" && box.height >= 32;
+  const middle = box.y + box.height / 2;
+  const y = hasTwoLines ? middle - 7 : middle;
+  const pad = scene.layout.isNarrow ? 4 : 8;
+  const [left, right] = [box.x + pad, box.x + box.width - pad];
+  if (standing === "done" || standing === "lost")
+    pen.write([standing === "done" ? "✓" : "∅"], right, y, 14, { colour, size, anchor: 1 });
+  else if (standing !== "idle") drawRing(pen, scene, task, right - 5, y);
+
+  const room = right - left - 14;
+  const names = [`${task.phase} ${task.number}`, `${task.number}`];
+  const used = pen.write(names, left, y, room, {
+    size,
+    isBold: true,
+    colour: standing === "idle" ? colours.soft : colours.ink,
+  });
+  const notes = notesOn(scene, task, standing);
+  const style = { size: size - 1, colour: isHeld || task.attempts.length > 1 ? colours.hold : colours.soft };
+  const fetches = task.phase === "reduce" && scene.job ? bytes(scene.job.partitionBytes[task.number] ?? 0) : null;
+  if (hasTwoLines && fetches)
+    pen.write([...notes.map((note) => `${fetches} · ${note}`), fetches], left, middle + 8, right - left, style);
+  else
+    pen.write(notes.length === 0 && fetches ? [fetches] : notes, right - 16, y, room - used - 6, {
+      ...style,
+      anchor: 1,
+    });
+}
+
+/** Says who works on a task, or what happened to it. The texts get shorter, for less room. */
+function notesOn({ nameOf }: Scene, task: FlowTask, standing: Standing): string[] {
+  const attempt = leadingAttempt(task);
+  if (!attempt || standing === "idle") return [];
+  const worker = nameOf(attempt.worker);
+  if (standing === "lost") return ["output lost", "lost"];
+  if (standing === "crashed" || standing === "failed") return [`${worker} ${standing}`, worker];
+  if (attempt.backup) return [`backup on ${worker}`, `B ${worker}`, worker];
+  return isRedone(task) ? [`again, on ${worker}`, `↻ ${worker}`, worker] : [`on ${worker}`, worker];
+}
+
+/** Draws the time that is left until the coordinator reassigns a task, as the stage draws an election timer. */
+function drawRing(pen: Pen, { job, now }: Scene, task: FlowTask, x: number, y: number): void {
+  const { ink, colours } = pen;
+  const standing = standingOf(task);
+  const sign = standing === "crashed" ? "✕" : standing === "failed" ? "!" : hasBackup(task) ? "B" : "";
+  const radius = sign ? 6.5 : 4.5;
+  const deadline = deadlineOf(task);
+  const left = job && deadline !== null ? Math.max(0, Math.min(1, (deadline - now) / job.taskTimeout)) : 0;
+  const colour = sign ? colours.hold : colours.ink;
+  ink.lineWidth = 2;
+  ink.beginPath();
+  ink.arc(x, y, radius, 0, 2 * Math.PI);
+  ink.fillStyle = colours.card;
+  ink.strokeStyle = colours.line;
+  ink.fill();
+  ink.stroke();
+  ink.beginPath();
+  ink.arc(x, y, radius, -Math.PI / 2, (2 * left - 0.5) * Math.PI);
+  ink.strokeStyle = colour;
+  ink.stroke();
+  if (sign) pen.write([sign], x, y, 13, { colour, size: 8.5, isBold: true, anchor: 0.5 });
+}

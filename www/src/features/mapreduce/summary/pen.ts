@@ -1,0 +1,86 @@
+// The strokes that the drawings of the summary share.
+
+import { partitionHue } from "../../../model/partition-hue.js";
+import { FONT } from "../../../ui/dom/canvas.js";
+import { EDGE, FILL, PLAIN, pick, plain, type Theme } from "../../../ui/style/palette.js";
+import type { Box } from "./layout.js";
+
+/** The palette's `lit` is too pale for a line or a small tile, so these have its amber. */
+const AMBER = 4;
+
+/** Returns the box without the gap that separates it from its neighbours. A small box has a small gap. */
+export function inset({ x, y, width, height }: Box): Box {
+  const gap = (side: number) => (side < 3 ? 0 : side < 12 ? 1 : 2);
+  const between = height >= 24 ? 4 : gap(height);
+  return { x, y: y + between / 2, width: width - gap(width), height: height - between };
+}
+
+export class Pen {
+  readonly colours: Readonly<Record<keyof typeof PLAIN, string>>;
+  /** The colour of the followed key's outlines and path. */
+  readonly trail: string;
+  #font = "";
+
+  constructor(
+    readonly ink: CanvasRenderingContext2D,
+    private readonly theme: Theme,
+  ) {
+    const names = Object.keys(PLAIN) as (keyof typeof PLAIN)[];
+    this.colours = Object.fromEntries(names.map((name) => [name, plain(name, theme)])) as Pen["colours"];
+    this.trail = pick(FILL[AMBER] ?? PLAIN.hold, theme);
+    ink.textBaseline = "middle";
+  }
+
+  hue(partition: number): string {
+    return pick(EDGE[partitionHue(partition)] ?? PLAIN.soft, this.theme);
+  }
+
+  fill({ x, y, width, height }: Box, colour: string, alpha = 1): void {
+    const { ink } = this;
+    ink.globalAlpha = alpha;
+    ink.fillStyle = colour;
+    // Round corners cost far more than square ones, and do not show on a small tile.
+    if (Math.min(width, height) < 12) ink.fillRect(x, y, width, height);
+    else {
+      ink.beginPath();
+      ink.roundRect(x, y, width, height, height < 20 ? 3 : 5);
+      ink.fill();
+    }
+    ink.globalAlpha = 1;
+  }
+
+  outline({ x, y, width, height }: Box, colour: string, thickness = 1, isDashed = false): void {
+    const { ink } = this;
+    ink.strokeStyle = colour;
+    ink.lineWidth = thickness;
+    if (isDashed) ink.setLineDash([3, 2]);
+    ink.beginPath();
+    const radius = Math.min(width, height) < 12 ? 0 : height < 20 ? 3 : 5;
+    ink.roundRect(x + thickness / 2, y + thickness / 2, width - thickness, height - thickness, radius);
+    ink.stroke();
+    if (isDashed) ink.setLineDash([]);
+  }
+
+  /** Writes the first of `texts` that fits into `room`, and returns its width. */
+  write(texts: readonly string[], x: number, y: number, room: number, style: TextStyle = {}): number {
+    const { ink } = this;
+    const font = `${style.isBold ? 600 : 400} ${style.size ?? 11}px ${FONT}`;
+    if (font !== this.#font) ink.font = this.#font = font;
+    for (const text of texts) {
+      const { width } = ink.measureText(text);
+      if (width > room) continue;
+      ink.fillStyle = style.colour ?? this.colours.ink;
+      ink.fillText(text, x - width * (style.anchor ?? 0), y + 0.5);
+      return width;
+    }
+    return 0;
+  }
+}
+
+interface TextStyle {
+  readonly colour?: string;
+  readonly size?: number;
+  readonly isBold?: boolean;
+  /** The point of the text that stands at `x`: 0 is its left end, and 1 its right end. */
+  readonly anchor?: number;
+}

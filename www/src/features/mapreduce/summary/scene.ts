@@ -1,0 +1,51 @@
+// All that one frame of the summary needs. What depends only on the files is kept until a file changes, because a job can have
+// 32,000 of them.
+
+import type { Lineage } from "../../../model/job.js";
+import { fetchedOf, type Picture, sumRows } from "./figures.js";
+import { type Layout, layOut } from "./layout.js";
+
+export interface Scene extends Picture {
+  readonly layout: Layout;
+  /** The bytes of each row's files, at row × partitions + partition. */
+  readonly cells: Float64Array;
+  /** The bytes of each shuffle band, and how many of them were fetched, at source × partitions + partition. */
+  readonly bands: Float64Array;
+  readonly fetched: Float64Array;
+  /** Where the followed key has been; null if none is followed, or no map has emitted it yet. */
+  readonly lit: {
+    readonly maps: ReadonlySet<number>;
+    readonly reduce: number | null;
+    readonly result: string | null;
+  } | null;
+  readonly now: number;
+  readonly nameOf: (node: number) => string;
+}
+
+/** Returns a function that calls `make` only if `inputs` differ from those of the last call. */
+export function cache<T>(): (inputs: readonly unknown[], make: () => T) => T {
+  let kept: { inputs: readonly unknown[]; value: T } | null = null;
+  return (inputs, make) => {
+    if (!kept?.inputs.every((input, i) => input === inputs[i])) kept = { inputs, value: make() };
+    return kept.value;
+  };
+}
+
+export class Scenes {
+  readonly #files = cache<Pick<Scene, "layout" | "cells" | "bands">>();
+  readonly #lit = cache<Scene["lit"]>();
+
+  of(picture: Picture, lineage: Lineage | null, width: number, height: number): Omit<Scene, "now" | "nameOf"> {
+    const mapsPerBand = ({ mapsPerRow, rowsPerBand }: Layout) => mapsPerRow * rowsPerBand;
+    const files = this.#files([picture.matrix, picture.splits, picture.reduces.length, width, height], () => {
+      const layout = layOut(picture, width, height);
+      return { layout, cells: sumRows(picture, layout.mapsPerRow), bands: sumRows(picture, mapsPerBand(layout)) };
+    });
+    const lit = this.#lit([lineage], () => {
+      if (!lineage?.found) return null;
+      const result = lineage.reduce?.output?.text ?? null;
+      return { maps: new Set(lineage.emittedBy), reduce: lineage.partition.reduce, result };
+    });
+    return { ...picture, ...files, lit, fetched: fetchedOf(picture, mapsPerBand(files.layout), files.bands) };
+  }
+}

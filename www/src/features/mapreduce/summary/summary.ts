@@ -1,0 +1,250 @@
+// The paper's Figure 1 for a job whose records do not fit into the picture. The items are on a canvas, because there can be thousands.
+// Each column is a list box for the keyboard and for screen readers, with one option: the item that the user is at.
+
+import { html, nothing } from "lit";
+import { customElement, property, query, state } from "lit/decorators.js";
+import { keyed } from "lit/directives/keyed.js";
+import type { FlowJob, FlowTask } from "../../../model/job.js";
+import { nameIn } from "../../../model/view.js";
+import { blank } from "../../../ui/dom/canvas.js";
+import { consume } from "../../../ui/dom/focus.js";
+import { Panel } from "../../../ui/panel.js";
+import type { Theme } from "../../../ui/style/palette.js";
+import { LineageController } from "../follow/lineage.js";
+import { percent } from "../records/words.js";
+import { JobStateController, type Opened } from "../state.js";
+import { drawFiles, drawOutputs, drawResult, drawShuffle, drawSplits } from "./draw-data.js";
+import { drawTasks } from "./draw-tasks.js";
+import { type DraftShape, type Picture, pictureOfDraft, skewOf, sum, type Tally, tally } from "./figures.js";
+import {
+  boxOf,
+  COLUMNS,
+  type Column,
+  filesAt,
+  gridOf,
+  type Layout,
+  type Spot,
+  spotAfterKey,
+  spotAt,
+} from "./layout.js";
+import { Pen } from "./pen.js";
+import { cache, type Scene, Scenes } from "./scene.js";
+import { summaryStyle } from "./style.js";
+import { Uncombined } from "./uncombined.js";
+import { combinerSentence, describe, type Heading, headingsOf, NOTABLE, skewSentence } from "./words.js";
+
+/** The distance between an item and its tooltip, in pixels. */
+const TIP_GAP = 10;
+
+@customElement("sb-flow-summary")
+export class FlowSummary extends Panel {
+  static override styles = summaryStyle;
+
+  @property() theme: Theme = "light";
+  /** What is drawn while the run has no job. */
+  @property({ attribute: false }) draft: DraftShape | null = null;
+  /** The size of the canvas; 0 until it is measured. */
+  @state() private size = { width: 0, height: 0 };
+  /** The item under the mouse, or the one that the keyboard has reached. */
+  @state() private spot: Spot | null = null;
+  @query("canvas", true) private canvas!: HTMLCanvasElement;
+  @query(".tip") private tip!: HTMLElement | null;
+
+  readonly #job = new JobStateController(this);
+  readonly #lineage = new LineageController(this);
+  readonly #uncombined = new Uncombined(this);
+  readonly #scenes = new Scenes();
+  readonly #draftPicture = cache<Picture | null>();
+  /** The item of each column to which the keyboard returns. */
+  readonly #visited = new Map<Column, number>();
+  #scene: Scene | null = null;
+
+  protected override firstUpdated() {
+    new ResizeObserver(() => {
+      if (this.canvas.clientWidth > 0) this.size = { width: this.canvas.clientWidth, height: this.canvas.clientHeight };
+    }).observe(this.canvas);
+  }
+
+  protected override willUpdate() {
+    const { view, draft, size } = this;
+    this.#uncombined.update();
+    const picture = view.flow?.job ? view.flow : this.#draftPicture([draft], () => draft && pictureOfDraft(draft));
+    this.#scene =
+      picture && picture.splits.length > 0 && picture.reduces.length > 0 && size.width > 0
+        ? {
+            ...this.#scenes.of(picture, this.#lineage.value, size.width, size.height),
+            now: view.now,
+            nameOf: (node) => nameIn(view.frame, node),
+          }
+        : null;
+    if (this.spot && !(this.#scene && this.spot.index < gridOf(this.#scene.layout, this.spot.column).total))
+      this.spot = null;
+  }
+
+  override render() {
+    const scene = this.#scene;
+    const [maps, reduces] = [tally(scene?.maps ?? []), tally(scene?.reduces ?? [])];
+    const headings = scene && headingsOf(scene, maps, reduces);
+    return html`<div class="summary ${scene?.layout.isNarrow ? "narrow" : ""}">
+      ${headings ? COLUMNS.map((column) => this.#drawHeading(column, headings[column])) : nothing}
+      <div class="body"><canvas aria-hidden="true"></canvas>
+        ${headings ? COLUMNS.map((column) => (column === "shuffle" ? html`<div></div>` : this.#drawList(scene, column, headings[column]))) : nothing}
+      </div>
+      <div class="notes">${scene ? this.#drawNotes(scene, maps, reduces) : nothing}</div>
+    </div>`;
+  }
+
+  #drawHeading(column: Column, { title, figures }: Heading) {
+    return html`<div class="heading ${column}">${
+      column === "outputs" && this.#scene?.job
+        ? html`<button class="link" aria-label="Open the output" title="Sort, search and download the whole output"
+            @click=${() => this.#job.state.open({ kind: "result" })}><b>${title}</b></button>`
+        : html`<b>${title}</b>`
+    }${figures}</div>`;
+  }
+
+  #drawList(scene: Scene, column: Spot["column"], { label }: Heading) {
+    const { layout } = scene;
+    const spot = this.spot?.column === column ? this.spot : null;
+    const current = spot ?? this.#lastVisited(layout, column);
+    const [name, ...facts] = describe(scene, current);
+    const id = `${column}-${current.index}`;
+    const pointed = (event: MouseEvent) => {
+      const { left, top, width } = this.canvas.getBoundingClientRect();
+      // A presentation is zoomed.
+      const scale = this.size.width / width;
+      return spotAt(layout, column, (event.clientX - left) * scale, (event.clientY - top) * scale);
+    };
+    return html`<div role="listbox" tabindex="0" aria-label=${label} aria-activedescendant=${id}
+      @pointermove=${(event: PointerEvent) => event.pointerType === "mouse" && this.#point(pointed(event))}
+      @pointerleave=${() => this.#point(null)}
+      @focus=${(event: Event) => (event.target as Element).matches(":focus-visible") && this.#point(current)}
+      @blur=${() => this.#point(null)}
+      @click=${(event: MouseEvent) => this.#open(layout, event.detail === 0 ? current : pointed(event))}
+      @keydown=${(event: KeyboardEvent) => this.#onKey(event, layout, current)}
+    >${keyed(
+      id,
+      html`<div id=${id} role="option" aria-selected=${spot !== null} class=${spot ? "tip" : "hidden-text"}
+        aria-posinset=${current.index + 1} aria-setsize=${gridOf(layout, column).total}><b>${name}</b>${facts.map((fact) => html`<div>${fact}</div>`)}</div>`,
+    )}</div>`;
+  }
+
+  #drawNotes({ job, maps: tasks }: Scene, maps: Tally, reduces: Tally) {
+    const skew = job && skewOf(job.partitionBytes);
+    const notable = NOTABLE.filter(([state]) => maps[state] + reduces[state] > 0);
+    return html`<div>${
+      job && skew
+        ? html`<p><span class=${skew.isSkewed ? "hold" : ""}>${skewSentence(job.partitionBytes)}</span>
+            <button class="link" title="The keys with the most bytes in the largest partition"
+              @click=${() => this.#job.state.open({ kind: "partition", index: skew.partition })}>Heaviest keys</button></p>
+          ${this.#drawSaving(job, tasks)}`
+        : html`<p class="soft">${job?.phase === "done" ? "Map emitted no pairs, so there was nothing to shuffle." : "Each map task writes one file for each reduce task. Sizes and shades show bytes."}</p>`
+    }</div>
+      <div class="legend" aria-hidden="true">${notable.map(
+        ([state, words]) => html`<span><i class=${state}></i>${maps[state] + reduces[state]} ${words}</span>`,
+      )}</div>`;
+  }
+
+  #drawSaving(job: FlowJob, maps: readonly FlowTask[]) {
+    const { state } = this.#uncombined;
+    const written = sum(maps.map(({ state, output }) => (state === "done" ? (output?.bytes ?? 0) : 0)));
+    if (state === null || (state !== "offered" && "bytes" in state))
+      return html`<p>${combinerSentence(job, state?.bytes ?? null, written)}</p>`;
+    return html`<p>${combinerSentence(job, null, written)} <button class="link" title="Runs map again, to measure the bytes before the combiner"
+      @click=${() => this.#uncombined.want(state === "offered")}>${state === "offered" ? "Measure the bytes" : `Measuring, ${percent(state.fraction, 1)}: cancel`}</button></p>`;
+  }
+
+  protected override updated() {
+    const { size, spot } = this;
+    const ink = blank(this.canvas, size.width, size.height, this.currentCSSZoom || 1);
+    const scene = this.#scene;
+    if (!ink || !scene) return;
+    const { layout } = scene;
+    const { opened } = this.#job.state;
+    const marked = [spot, opened && spotOf(layout, opened)].filter((one) => one !== null);
+    const pen = new Pen(ink, this.theme);
+    drawSplits(pen, scene);
+    drawFiles(pen, scene);
+    drawShuffle(pen, scene, marked[0] ? partitionAt(layout, marked[0]) : null);
+    drawOutputs(pen, scene);
+    drawTasks(pen, scene);
+    drawResult(pen, scene);
+    for (const one of marked) {
+      const { x, y, width, height } = boxOf(layout, one);
+      pen.outline({ x: x - 1.5, y: y - 1, width: width + 2, height: height + 2 }, pen.colours.accent, 2);
+    }
+    if (spot) this.#placeTip(layout, spot);
+  }
+
+  /** Puts the tooltip beside its item, on the side with more room. */
+  #placeTip(layout: Layout, spot: Spot) {
+    const { x, y, width, height } = boxOf(layout, spot);
+    const [isLeft, isAbove] = [x > this.size.width / 2, y + height / 2 > this.size.height / 2];
+    this.tip?.style.setProperty("left", `${isLeft ? x - TIP_GAP : x + width + TIP_GAP}px`);
+    this.tip?.style.setProperty("top", `${y + height / 2}px`);
+    this.tip?.style.setProperty("translate", `${isLeft ? "-100%" : "0"} ${isAbove ? "-100%" : "0"}`);
+  }
+
+  #lastVisited(layout: Layout, column: Spot["column"]): Spot {
+    return { column, index: Math.min(this.#visited.get(column) ?? 0, gridOf(layout, column).total - 1) };
+  }
+
+  #point(spot: Spot | null) {
+    if (spot) this.#visited.set(spot.column, spot.index);
+    if (spot?.column !== this.spot?.column || spot?.index !== this.spot?.index) this.spot = spot;
+  }
+
+  #onKey(event: KeyboardEvent, layout: Layout, spot: Spot) {
+    if (event.altKey || event.ctrlKey || event.metaKey) return;
+    const next = spotAfterKey(layout, spot, event.key);
+    if (next) consume(event, () => this.#point(next));
+    else if (event.key === "Enter") consume(event, () => this.#open(layout, spot));
+  }
+
+  #open(layout: Layout, spot: Spot) {
+    this.#visited.set(spot.column, spot.index);
+    // A draft has no details, so a tap shows the tooltip.
+    if (this.#scene?.job) this.#job.state.open(openedAt(layout, spot));
+    else this.#point(spot);
+  }
+}
+
+function openedAt(layout: Layout, { column, index }: Spot): Opened {
+  if (column === "splits") return { kind: "split", index };
+  if (column === "outputs") return { kind: "output", index };
+  if (column !== "files") return { kind: "task", phase: column === "maps" ? "map" : "reduce", index };
+  const { first, last, reduce } = filesAt(layout, index);
+  return first === last
+    ? { kind: "intermediate", map: first, reduce }
+    : { kind: "partition", index: reduce, map: first };
+}
+
+/** Returns the item that stands for an opened part of the job. */
+function spotOf(layout: Layout, opened: Opened): Spot | null {
+  const cell = (map: number, reduce: number): Spot => ({
+    column: "files",
+    index: Math.floor(map / layout.mapsPerRow) * layout.reduces.length + reduce,
+  });
+  switch (opened.kind) {
+    case "result":
+      return null;
+    case "split":
+      return { column: "splits", index: opened.index };
+    case "output":
+      return { column: "outputs", index: opened.index };
+    case "intermediate":
+      return cell(opened.map, opened.reduce);
+    case "emitted":
+      return { column: "maps", index: opened.index };
+    case "groups":
+    case "partition":
+      return { column: "reduces", index: opened.index };
+    default:
+      return { column: opened.phase === "map" ? "maps" : "reduces", index: opened.index };
+  }
+}
+
+function partitionAt(layout: Layout, { column, index }: Spot): number | null {
+  if (column === "splits" || column === "maps") return null;
+  return column === "files" ? filesAt(layout, index).reduce : index;
+}

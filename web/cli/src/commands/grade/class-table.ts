@@ -1,5 +1,6 @@
 // The tables of a class: the points of each student, and how often each rule was violated.
 
+import { csvRow } from "@splitbrain/shared/csv.js";
 import { count } from "@splitbrain/shared/format.js";
 import { escapeLine } from "../../io/terminal.js";
 import { earned, hasVerdict, rounded, type Sheet, totalOf } from "./marks.js";
@@ -97,13 +98,5 @@ function aligned(rows: readonly Row[]): string[] {
 /** Puts a text on one line. It is escaped here already, because the width of a column depends on that. */
 const oneLine = (text: string): string => escapeLine(text.replaceAll(/\s+/g, " "));
 
-/** Formats rows as CSV (RFC 4180). */
-const asCsv = (rows: readonly Row[]): string => rows.map((row) => `${row.map(csvCell).join(",")}\r\n`).join("");
-
-/** Formats a cell. A spreadsheet would run a text that begins with = + - or @ as a formula, so such a text gets an apostrophe first. */
-function csvCell(cell: string | number): string {
-  if (typeof cell === "number") return String(cell);
-  // Where a spreadsheet splits at semicolons, a cell also begins after each of these.
-  const text = oneLine(cell).replaceAll(/(^|;)(?=[\s"]*[=+\-@])/g, "$1'");
-  return /[",;]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
-}
+const asCsv = (rows: readonly Row[]): string =>
+  rows.map((row) => csvRow(row.map((cell) => (typeof cell === "number" ? cell : oneLine(cell))))).join("");

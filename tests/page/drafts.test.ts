@@ -23,7 +23,7 @@ const PROGRAM: Editor = {
   name: "the program of a job",
   hash: "#mapreduce",
   async open(page) {
-    await choose(page, "Application", "script");
+    await choose(page, "Program", "script");
     return field(page, "Program");
   },
 };
@@ -31,7 +31,7 @@ const INPUT: Editor = {
   name: "the pasted input of a job",
   hash: "#mapreduce",
   async open(page) {
-    await choose(page, "Text", "own");
+    await choose(page, "Input", "own");
     return field(page, "Text to run on");
   },
 };
@@ -234,7 +234,7 @@ test("a cluster in an author's page keeps its drafts apart from the laboratory's
   const before = await page.evaluate(() => localStorage["splitbrain.protocol/paxos"]);
 
   await page.goto(new URL("embed.html#controls=editor&panel=mapreduce", page.url()).href);
-  await choose(page, "Text", "own");
+  await choose(page, "Input", "own");
   await type(field(page, "Text to run on"), "// 2 ");
   await page.locator("split-brain").evaluate((one) => one.setAttribute("story", "#protocol=paxos"));
   await type(paxos, "// 3 ");

@@ -11,9 +11,10 @@ test("a word count of one's own counts 233 addresses: cancelled on the way, it s
 }) => {
   const { lab, jobs } = await atJobs(arrive);
   const { page } = lab;
-  await lab.newRun({ "Intermediate files": "workers' disks", Coordinator: "replicated" });
-  await page.getByRole("combobox", { name: "Text", exact: true }).selectOption("233 addresses, 11 MB");
+  await jobs.input("233 addresses, 11 MB");
+  await jobs.set({ Workers: 4, "Map output": "on local disks", "Replicated coordinator": true });
   await jobs.program(WORD_COUNT);
+  await jobs.closeEditor();
   await jobs.run.click();
   await jobs.phase("map").waitFor();
   await page.getByRole("button", { name: "Run to the end" }).click();
@@ -22,8 +23,8 @@ test("a word count of one's own counts 233 addresses: cancelled on the way, it s
   await busy.getByRole("button", { name: "Cancel" }).click();
   await busy.waitFor({ state: "hidden" });
   expect(await jobs.equal.count()).toBe(0);
-  for (const one of ["W1", "W3", "coordinator"]) await page.getByRole("button", { name: `Crash ${one}` }).click();
-  await lab.column.getByRole("button", { name: "Restart coordinator" }).click();
+  for (const one of ["W1", "W3", "Coordinator"]) await jobs.toNode(one, "Crash");
+  await jobs.toNode("Coordinator", "Restart");
   await jobs.toTheEnd();
   expect(await jobs.tasks()).toMatch(/233 of 233 maps and 10 of 10 reduces done/);
   const duties = await occurrences("duty", "addresses");

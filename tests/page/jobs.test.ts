@@ -1,93 +1,146 @@
 // Jobs beyond the first: programs of one's own, and faults that a job survives, and the one that it does not.
 
+import { text as readAll } from "node:stream/consumers";
 import { expect, inject } from "vitest";
-import { encoded } from "./support/code.js";
+import { decoded, encoded } from "./support/code.js";
 import { atJobs, JobPanel, occurrences, WORD_COUNT } from "./support/job.js";
 import { Lab, until } from "./support/lab.js";
-import { type Arrive, PHONE_IN_PROOFS, type Size, test } from "./support/visit.js";
+import { comesIntoSight } from "./support/sight.js";
+import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
-/** Starts a word count of Moby Dick from the editor, and waits until its progress has scrolled into sight. */
-async function startWordCount(arrive: Arrive, size: Size) {
-  const { lab, jobs } = await atJobs(arrive, { size });
-  await lab.fast();
-  await jobs.program(WORD_COUNT);
-  await jobs.editor.press("ControlOrMeta+Enter");
-  await jobs.phase("map").waitFor();
-  const inSight = (bar: HTMLElement) => {
-    const { top, bottom } = bar.getBoundingClientRect();
-    return top >= 0 && bottom <= innerHeight;
-  };
-  await until(() => jobs.phase("map").evaluate(inSight), Boolean, "how it goes is in sight");
-  return { lab, jobs };
+const CITIES = "city,month,rain\nOslo,1,10\nLima,1,1\nOslo,2,20\nLima,2,2\n";
+const MEAN = `function map(key, line, emit) {
+  const [city, , rain] = line.split(",");
+  console.log("read", city);
+  emit(city, Number(rain));
 }
+function reduce(city, all) {
+  return all.reduce((a, b) => a + b) / all.length;
+}
+`;
 
-test("on a phone the progress of a job comes into sight when it starts", async ({ arrive }) => {
-  await startWordCount(arrive, "phone");
-});
+for (const size of ["laptop", "phone"] as const) {
+  test(`a student brings a CSV, skips its header, and gets the mean for each city (${size})`, async ({ arrive }) => {
+    const { lab, jobs } = await atJobs(arrive, { size });
+    const { page } = lab;
+    await page
+      .getByLabel("Input files")
+      .setInputFiles({ name: "cities.csv", mimeType: "text/csv", buffer: Buffer.from(CITIES) });
+    await lab.column.getByText("cities.csv").first().waitFor();
+    await jobs.program(MEAN);
+    const error = page.getByRole("status").filter({ hasText: /The program failed at line 4/ });
+    await error.getByText("city,month,rain").waitFor();
+    await page.locator(".cm-lintRange-error").waitFor();
+    await error.getByRole("button", { name: "Skip the header" }).click();
+    const first = jobs.previewed.first().filter({ hasText: "cities.csv:2" });
+    await first.getByText(/^Oslo 10/).waitFor();
+    await first.getByText("read Oslo").waitFor();
+
+    await jobs.editor.press("ControlOrMeta+Enter");
+    const rows = page.getByRole("table", { name: "Output" }).getByRole("row");
+    await comesIntoSight(rows.filter({ hasText: /Oslo\s*15/ }), "the mean of Oslo");
+    await rows.filter({ hasText: /Lima\s*1\.5/ }).waitFor();
+    expect((await page.locator("sb-job-editor").boundingBox())?.height).toBeGreaterThan(250);
+    await page.getByRole("tab", { name: "Shell" }).click();
+    await page.getByText(/^npx splitbrain job program\.js cities\.csv .*--skip-header$/).waitFor();
+  });
+}
 
 for (const size of PHONE_IN_PROOFS) {
   test(`a word count typed in by hand counts Moby Dick's words (${size})`, async ({ arrive }) => {
-    const { lab, jobs } = await startWordCount(arrive, size);
-    await jobs.toTheEnd();
-    const whales = await occurrences("whale", "moby-dick");
-    await until(
-      () => jobs.lines("whale"),
-      (lines) => lines.includes(`whale ${whales}`),
-      `the ${whales} whales of the text are counted`,
-    );
+    const { lab, jobs } = await atJobs(arrive, { size });
+    await jobs.input("Moby Dick in 8 files");
+    await jobs.program(WORD_COUNT);
+    await jobs.editor.press("ControlOrMeta+Enter");
+    await jobs.equal.waitFor({ timeout: 120_000 });
+    await jobs.closeEditor();
+    expect(await jobs.lines("whale")).toContain(`whale ${await occurrences("whale", "moby-dick")}`);
     // The program is still there after a visit to another place.
     await lab.go("Learn");
     await lab.go("MapReduce");
-    expect(await jobs.editor.innerText()).toContain("return values.length");
+    await lab.column.getByText("values.length").or(jobs.editor.getByText("values.length")).first().waitFor();
   });
 
   test(`what is wrong with a program is told at its line (${size})`, async ({ arrive }) => {
     const { lab, jobs } = await atJobs(arrive, { size });
     const { page } = lab;
-    await lab.fast();
+    const runProgram = async (code: string) => {
+      await jobs.program(code);
+      await lab.button("Run program").click();
+    };
     await jobs.text("one two");
-    await jobs.program("function map(key, value, emit) {\n  emit(key, ;\n}\nfunction reduce() {}\n");
-    await jobs.run.click();
-    await page
-      .getByRole("alert")
-      .filter({ hasText: /^The program failed at line 2, column \d+: / })
-      .waitFor();
+    await runProgram("function map(key, value, emit) {\n  emit(key, ;\n}\nfunction reduce() {}\n");
+    await jobs.trouble.filter({ hasText: /The program failed at line 2, column \d+: / }).waitFor();
     await page.locator(".cm-lintRange-error").waitFor();
-    expect(await jobs.phase("map").count()).toBe(0);
+    expect(await page.getByRole("group", { name: /^Tasks:/, includeHidden: true }).count()).toBe(0);
 
-    await jobs.program(
-      "function map(key, value, emit) {\n  emit(key, value);\n}\nfunction reduce(key, values) {\n  return values.missing();\n}\n",
-    );
-    await jobs.run.click();
+    const program = (result: string) =>
+      `function map(key, value, emit) {\n  emit(key, value);\n}\nfunction reduce(key, values) {\n  return ${result};\n}\n`;
+    await runProgram(program("values.missing()"));
     // It is tried on one text, so a mistake in reduce shows before any map has run.
-    await page
-      .getByRole("alert")
-      .filter({ hasText: /^The program failed at line 5, column \d+: / })
-      .waitFor();
+    await jobs.trouble.filter({ hasText: /The program failed at line 5, column \d+: .*\[one two\]/s }).waitFor();
     await page.locator(".cm-lintRange-error").waitFor();
-    expect(await jobs.phase("map").count()).toBe(0);
+    expect(await page.getByRole("group", { name: /^Tasks:/, includeHidden: true }).count()).toBe(0);
     // The whole text may be another matter.
     await page.getByRole("button", { name: "Run it anyway" }).click();
-    await page
-      .getByRole("alert")
-      .filter({ hasText: /^The job failed.*line 5, column \d+: / })
-      .waitFor({ timeout: 60_000 });
-    await page.getByRole("button", { name: "Edit" }).click();
-    await until(
-      () => jobs.editor.evaluate((one) => one.matches(":focus")),
-      (has) => has,
-      "the editor has the focus",
-    );
+    await jobs.trouble.filter({ hasText: /The job failed.*line 5, column \d+: .*\[one two\]/s }).waitFor();
+    await jobs.closeEditor();
+    await lab.button("Edit the program").click();
+    await until(() => jobs.editor.evaluate((one) => one.matches(":focus")), Boolean, "the editor has the focus");
     await page.locator(".cm-lintRange-error").waitFor();
 
-    // Mended, it runs.
-    await jobs.editor.fill(
-      "function map(key, value, emit) {\n  emit(key, value);\n}\nfunction reduce(key, values) {\n  return values.length;\n}\n",
-    );
-    await jobs.run.click();
-    await jobs.equal.waitFor({ timeout: 60_000 });
+    await runProgram(program("values.length"));
+    await jobs.equal.waitFor();
   });
 }
+
+test("an endless loop in the preview leaves the run alone, and the next program gets its preview", async ({
+  arrive,
+}) => {
+  const { lab, jobs } = await atJobs(arrive);
+  await jobs.edit();
+  await jobs.previewed.first().waitFor();
+  await lab.pause();
+  await jobs.editor.fill("function map() { for (;;); }\nfunction reduce() {}");
+  const before = await lab.now();
+  await lab.play();
+  await until(
+    () => lab.now(),
+    (now) => now > before,
+    "the run plays",
+  );
+  await jobs.editor.fill('function map(key, text, emit) { emit("length", text.length) }\nfunction reduce() {}');
+  await jobs.previewed
+    .first()
+    .getByText(/^length 15/)
+    .waitFor();
+});
+
+test("an edited example and a dropped file become the user's program, and set the earlier one aside", async ({
+  arrive,
+}) => {
+  const { lab, jobs } = await atJobs(arrive);
+  const { page } = lab;
+  await jobs.program("// first");
+  await jobs.choose("Inverted index");
+  await jobs.editor.press("ControlOrMeta+Home");
+  await page.keyboard.type("// second ");
+  expect(await jobs.choice("Program").inputValue()).toBe("script");
+  const [saved] = await Promise.all([page.waitForEvent("download"), lab.button("Save").click()]);
+  expect(await readAll(await saved.createReadStream())).toMatch(/^\/\/ second .*function reduce/s);
+
+  await jobs.closeEditor();
+  await page.evaluate(() => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File(["// third"], "mine.js"));
+    document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+  });
+  await jobs.editor.getByText("// third").waitFor();
+  const asides = page.getByRole("group", { name: /^Version set aside/ });
+  expect(await asides.count()).toBe(2);
+  await asides.filter({ hasText: "1 line" }).getByRole("button", { name: "Restore" }).click();
+  await jobs.editor.getByText("// first").waitFor();
+});
 
 test("Tab indents in the editor, and Escape before it leaves; no key typed there is one of the page's", async ({
   arrive,
@@ -98,7 +151,7 @@ test("Tab indents in the editor, and Escape before it leaves; no key typed there
   await jobs.editor.click();
   await page.keyboard.type("fn hsl1?");
   expect(await page.getByRole("dialog").count()).toBe(0);
-  expect(new URL(page.url()).hash).toBe("#mapreduce");
+  expect(new URL(page.url()).hash).toBe("#mapreduce/program");
   await page.keyboard.press("Home");
   await page.keyboard.press("Tab");
   expect(await jobs.editor.innerText()).toBe("  fn hsl1?");
@@ -110,6 +163,7 @@ test("Tab indents in the editor, and Escape before it leaves; no key typed there
 test("a long computation is cancelled half-way and can go on", async ({ arrive }) => {
   const { lab, jobs } = await atJobs(arrive);
   const { page } = lab;
+  await jobs.input("Moby Dick, 135 chapters");
   await jobs.run.click();
   await jobs.phase("map").waitFor();
   await page.getByRole("button", { name: "Run to the end" }).click();
@@ -123,119 +177,76 @@ test("a long computation is cancelled half-way and can go on", async ({ arrive }
 
 test("a job survives two crashes of workers whose disks hold its intermediate files", async ({ arrive }) => {
   const { lab, jobs } = await atJobs(arrive);
-  const { page } = lab;
-  await lab.newRun({ "Intermediate files": "workers' disks" });
+  await jobs.input("Moby Dick, 135 chapters");
+  await jobs.set({ Workers: 4, "Map output": "on local disks" });
   await lab.realTime();
-  await jobs.program(WORD_COUNT);
   await jobs.run.click();
-  await jobs.reach("map", 30);
-  await page.getByRole("button", { name: "Crash W1" }).click();
-  await jobs.reach("map", 60);
-  await page.getByRole("button", { name: "Crash W3" }).click();
+  await jobs.reach("map", 20);
+  await lab.pause();
+  for (const worker of ["W1", "W3"]) await jobs.toNode(worker, "Crash");
   await jobs.toTheEnd();
   const tasks = await jobs.tasks();
-  expect(tasks).toMatch(/135 of 135 maps and 10 of 10 reduces done/);
+  expect(tasks).toMatch(/135 of 135 maps and 6 of 6 reduces done/);
   // What finished maps had written went down with their workers.
   expect(Number(/(\d+) lost/.exec(tasks)?.[1])).toBeGreaterThan(0);
-
-  // The chart says of the crashed attempts what became of them.
-  await page.getByText("As a table", { exact: true }).click();
-  const attempts = page.getByRole("table", { name: "Attempts" });
-  await attempts
-    .getByText(/output was lost|ended by a crash/)
-    .first()
-    .waitFor();
 });
 
-test("a slow worker's task gets a backup, and the first to finish counts", async ({ arrive }) => {
+test("a slow worker stays slow in a new cluster, where its task gets a backup", async ({ arrive }) => {
   const { lab, jobs } = await atJobs(arrive);
-  const { page } = lab;
-  await lab.newRun({ "Backup tasks after, s": "1" });
-  await lab.realTime();
-  await page.getByRole("combobox", { name: "Speed of W2" }).selectOption("a tenth");
+  await lab.button("Slow one down").click();
+  await jobs.input("Moby Dick in 8 files");
+  await jobs.set({ "Backup tasks": true });
   await jobs.run.click();
-  await jobs.phase("map").waitFor();
   await jobs.toTheEnd();
   expect(Number(/(\d+) backups/.exec(await jobs.tasks())?.[1])).toBeGreaterThan(0);
+  const { acts } = JSON.parse(await decoded(new URL(await lab.link()).hash));
+  expect(acts[0].act).toMatchObject({ do: "speed", percent: 10 });
 });
 
 test("a plain coordinator takes its job with it, a replicated one does not", async ({ arrive }) => {
   const { lab, jobs } = await atJobs(arrive);
-  const { page } = lab;
+  const crashHalfWay = async () => {
+    await jobs.run.click();
+    await jobs.reach("map", 5);
+    await lab.pause();
+    await jobs.toNode("Coordinator", "Crash");
+  };
   await lab.realTime();
-  await jobs.run.click();
-  await jobs.reach("map", 20);
-  await page.getByRole("button", { name: "Crash coordinator" }).click();
-  await page.getByRole("alert").filter({ hasText: "§3.3" }).waitFor();
-  await page.getByRole("button", { name: "Submit again" }).click();
-  await jobs.phase("map").waitFor();
+  await jobs.input("Moby Dick, 135 chapters");
+  await crashHalfWay();
+  await lab.page.getByRole("alert").filter({ hasText: "§3.3" }).waitFor();
+
+  await jobs.set({ "Replicated coordinator": true });
+  await crashHalfWay();
+  await lab.column.getByText(/The standby takes over/).waitFor();
   await jobs.toTheEnd();
-
-  await lab.newRun({ Coordinator: "replicated" });
-  await lab.realTime();
-  await jobs.program(WORD_COUNT);
-  await jobs.run.click();
-  await jobs.reach("map", 20);
-  await page.getByRole("button", { name: "Crash coordinator" }).click();
-  await lab.column.getByRole("button", { name: "Restart coordinator" }).click();
-  await jobs.toTheEnd();
-});
-
-test("intermediate files can be found and read", async ({ arrive }) => {
-  const { lab, jobs } = await atJobs(arrive);
-  const { page } = lab;
-  await lab.fast();
-  await jobs.text("red green", "green blue");
-  await jobs.run.click();
-  await jobs.equal.waitFor({ timeout: 60_000 });
-  await page.getByText("Files", { exact: true }).click();
-  const files = page.getByRole("combobox", { name: "File", exact: true });
-  const options = await until(
-    () => files.locator("option").count(),
-    (found) => found > 1,
-    "the files are listed",
-  );
-  const read: string[] = [];
-  for (let i = 1; i < options; i++) {
-    await files.selectOption({ index: i });
-    const contents = page.getByLabel(/^Contents of /);
-    read.push(
-      await until(
-        () => contents.innerText(),
-        (text) => text !== "Reading…",
-        "the file is read",
-      ),
-    );
-  }
-  expect(read.join("\n")).toMatch(/"green"/);
-
-  // Another job has other files, which are listed where these were.
-  await jobs.text("brown");
-  await jobs.run.click();
-  await page.getByLabel("Output", { exact: true }).getByText("brown 1").waitFor();
-  await page.getByRole("button", { name: "Look again" }).click();
-  await files.waitFor();
-  expect(await page.getByLabel(/^Contents of /).count()).toBe(0);
 });
 
 test("files that are too large or cannot be read are told of, before anything is read", async ({ arrive }) => {
   const { lab, jobs } = await atJobs(arrive);
   const { page } = lab;
-  await jobs.text("one");
+  await jobs.text("");
   await page.evaluate(() => {
-    Blob.prototype.arrayBuffer = () => Promise.reject(new DOMException("It is a folder.", "NotFoundError"));
+    Blob.prototype.stream = () => {
+      throw new DOMException("It is a folder.", "NotFoundError");
+    };
   });
-  const add = (size: number) =>
-    page.getByLabel("Text files").evaluate((input: HTMLInputElement, length) => {
-      const chosen = new DataTransfer();
-      chosen.items.add(new File(["a".repeat(length)], "novels"));
-      input.files = chosen.files;
-      input.dispatchEvent(new Event("change"));
-    }, size);
-  await add(5_000_000);
-  await page.getByRole("alert").filter({ hasText: "5 MB of text" }).waitFor();
-  await add(10);
-  await page.getByRole("alert").filter({ hasText: "novels could not be read" }).waitFor();
+  const add = (name: string, size: number) =>
+    page.getByLabel("Input files").evaluate(
+      (input: HTMLInputElement, file) => {
+        const chosen = new DataTransfer();
+        chosen.items.add(new File([new Uint8Array(file.size)], file.name));
+        input.files = chosen.files;
+        input.dispatchEvent(new Event("change"));
+      },
+      { name, size },
+    );
+  await add("library", 40_000_000);
+  await lab.column.getByText(/32 MB.*splitbrain job/s).waitFor();
+  await add("novels", 10);
+  await lab.column.getByText(/could not be read/).waitFor();
+  await jobs.run.click();
+  await page.getByRole("alert").filter({ hasText: "The job was not started" }).waitFor();
 });
 
 test("the output shown is that of the run in view", async ({ arrive }) => {
@@ -244,19 +255,19 @@ test("the output shown is that of the run in view", async ({ arrive }) => {
     const script = JSON.parse(inject("ownProgram"));
     const job = script.acts.map(({ act }: { act: { job?: unknown } }) => act.job).find(Boolean);
     job.app.script.code = `function map(key, value, emit) { emit("whale", "1") }\nfunction reduce() { return "${returns}" }`;
-    return `#run=${await encoded(JSON.stringify(script))}`;
+    return `#run=${await encoded(JSON.stringify(script))}&view=program`;
   };
   const page = await arrive({ hash: await run("one") });
   const agree = page.getByRole("button", { name: "Run this code" });
   await agree.click();
   const jobs = new JobPanel(page);
-  const output = page.getByLabel("Output", { exact: true });
-  await jobs.equal.waitFor();
-  await output.getByText("whale one").waitFor();
+  const output = page.getByRole("table", { name: "Output" }).getByRole("row");
+  await output.filter({ hasText: /whale\s*one/ }).waitFor();
 
   await page.goto(page.url().replace(/#.*/, "") + (await run("two")));
   await agree.click();
-  await output.getByText("whale two").waitFor();
+  await output.filter({ hasText: /whale\s*two/ }).waitFor();
+  expect(await jobs.editor.innerText()).toContain('return "two"');
 });
 
 test("code in a link is shown first and runs after a click only", async ({ arrive }) => {
@@ -266,6 +277,7 @@ test("code in a link is shown first and runs after a click only", async ({ arriv
   await jobs.program(WORD_COUNT);
   await jobs.run.click();
   await jobs.equal.waitFor({ timeout: 60_000 });
+  await jobs.closeEditor();
   await lab.pause();
   const link = await lab.link();
   const hash = link.slice(link.indexOf("#"));
@@ -289,9 +301,12 @@ test("code in a link is shown first and runs after a click only", async ({ arriv
     if (choice === "Run this code") {
       await theirs.equal.waitFor({ timeout: 60_000 });
       expect(await theirs.lines("two")).toEqual(["two 2"]);
+      expect(await theirs.choice("Program").inputValue()).toBe("run");
       continue;
     }
     expect(await theirs.equal.count()).toBe(0);
+    // The preview would run the program of the column.
+    expect(await theirs.choice("Program").inputValue()).toBe("word-count");
     if (choice === "Do not open it") continue;
     await friend.fast();
     await friend.play();

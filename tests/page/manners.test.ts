@@ -81,9 +81,10 @@ test("after the first visit the page works without a network", async ({ arrive }
 });
 
 test("a long job shows how far it is and can be cancelled", async ({ arrive }) => {
-  const { lab } = await atJobs(arrive);
+  const { lab, jobs } = await atJobs(arrive);
   const { page } = lab;
-  await page.getByRole("button", { name: "Run", exact: true }).click();
+  await jobs.input("233 addresses, 11 MB");
+  await jobs.run.click();
   await page.getByRole("button", { name: "Run to the end" }).click();
   const busy = page.getByRole("group", { name: "Running the job" });
   await busy.getByRole("progressbar").waitFor();

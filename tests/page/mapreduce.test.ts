@@ -1,8 +1,13 @@
-import { expect, inject } from "vitest";
-import { atJobs, JobPanel } from "./support/job.js";
-import { until } from "./support/lab.js";
+// The column of the MapReduce place: from the first screen to a job's output, and what Run does in every state of the cluster.
+
+import { expect } from "vitest";
+import { decoded } from "./support/code.js";
+import { atJobs, JobPanel, occurrences } from "./support/job.js";
+import { type Lab, until } from "./support/lab.js";
 import { comesIntoSight } from "./support/sight.js";
 import { PHONE_IN_PROOFS, test } from "./support/visit.js";
+
+const savedRun = async (lab: Lab) => JSON.parse(await decoded(new URL(await lab.link()).hash));
 
 for (const size of ["laptop", "phone"] as const) {
   test(`a job starts in two clicks from the first screen, and its progress is in sight (${size})`, async ({
@@ -14,99 +19,136 @@ for (const size of ["laptop", "phone"] as const) {
       .getByRole("main")
       .getByRole("link", { name: /^MapReduce/ })
       .click();
-    const start = page.getByRole("button", { name: "Count the words of Moby Dick" });
-    await comesIntoSight(start, "the button that starts a job");
-    await start.click();
+    await comesIntoSight(jobs.run, "the button that starts a job");
+    await jobs.run.click();
     await comesIntoSight(jobs.phase("map"), "the progress");
     await jobs.reach("map", 1);
+    await page.locator("sb-mapreduce summary").first().press("Enter");
+    await comesIntoSight(jobs.run, "Run, while the cluster's settings are unfolded");
   });
 }
 
 for (const size of PHONE_IN_PROOFS) {
   test(`Moby Dick's words are counted right although a worker is crashed half-way (${size})`, async ({ arrive }) => {
-    const { lab } = await atJobs(arrive, { size });
+    const { lab, jobs } = await atJobs(arrive, { size });
     const { page } = lab;
     await lab.realTime();
-    expect(await page.getByRole("spinbutton", { name: "Reduce tasks" }).inputValue()).toBe("10");
-    await page.getByRole("button", { name: "Run", exact: true }).click();
-    const workers = page.getByRole("table", { name: "Workers" });
-    // The coordinator and four workers under a head.
-    expect(await workers.getByRole("row").count()).toBe(1 + 1 + 4);
-
-    const maps = page.getByRole("progressbar", { name: "map tasks done" });
-    await maps.waitFor();
-    const done = () => maps.evaluate((bar: HTMLProgressElement) => bar.value);
-    const all = await maps.evaluate((bar: HTMLProgressElement) => bar.max);
-    expect(all).toBe(135);
-    await until(done, (n) => n >= all / 2, "half of the chapters are mapped");
-    // One that is at its task, by steps to where there is one.
+    await jobs.input("Moby Dick, 135 chapters");
+    await jobs.run.click();
+    await jobs.reach("map", 40);
     await lab.pause();
-    const busy = workers.getByRole("row").filter({ hasText: "computes" });
-    while ((await busy.count()) === 0) {
-      await lab.button("Step").click();
-      await lab.settled();
-    }
-    await busy
-      .first()
-      .getByRole("button", { name: /^Crash W/ })
-      .click();
-    await workers.getByText("crashed").waitFor();
-    expect(await done()).toBeLessThan(all);
-
-    await page.getByRole("button", { name: "Run to the end" }).click();
-    await page.getByText("✓ The output equals the sequential run's.").waitFor({ timeout: 90_000 });
-    expect(await done()).toBe(all);
-    // The crashed worker's task was given to another.
-    expect(await page.getByRole("img", { name: /^Tasks:/ }).getAttribute("aria-label")).toMatch(
-      /135 of 135 maps and 10 of 10 reduces done, [1-9]\d* reassigned/,
-    );
-    await workers.getByText("crashed").waitFor();
-
-    const search = page.getByRole("searchbox", { name: "Search the output" });
-    const counts = wordCounts(await mobyDick());
-    for (const word of ["whale", "Ishmael", "harpooneer"]) {
-      await search.fill(word);
-      const lines = async () => ((await page.getByLabel("Output", { exact: true }).textContent()) ?? "").split("\n");
-      await until(lines, (shown) => shown.includes(`${word} ${counts.get(word)}`), `${word} is counted as in the text`);
-    }
+    await page.getByRole("button", { name: "Crash a worker" }).click();
+    await page
+      .locator("sb-data-flow")
+      .getByRole("button", { name: /^W\d.*crashed/ })
+      .waitFor();
+    expect(await jobs.done("map")).toBeLessThan(135);
+    await jobs.toTheEnd();
+    expect(await jobs.tasks()).toMatch(/135 of 135 maps and 6 of 6 reduces done, [1-9]\d* reassigned/);
+    const lines = await jobs.lines();
+    for (const word of ["whale", "Ishmael", "harpooneer"])
+      expect(lines).toContain(`${word} ${await occurrences(word, "moby-dick")}`);
   });
 }
 
 test("an inverted index of text pasted by hand names the inputs of every word", async ({ arrive }) => {
-  const { lab } = await atJobs(arrive);
+  const { lab, jobs } = await atJobs(arrive);
   const { page } = lab;
   await lab.fast();
-  await page.getByRole("combobox", { name: "Application" }).selectOption("Inverted index");
-  await page.getByRole("combobox", { name: "Text" }).selectOption("My own…");
-  await page.getByRole("textbox", { name: "Text to run on" }).fill("red green\n\ngreen blue");
+  await jobs.text("red green", "green blue");
   const add = (name: string, buffer: Buffer) =>
-    page.getByLabel("Text files").setInputFiles({ name, mimeType: "text/plain", buffer });
+    page.getByLabel("Input files").setInputFiles({ name, mimeType: "text/plain", buffer });
   await add("old.txt", Buffer.from("café", "latin1"));
-  await page.getByRole("note").getByText("old.txt: Line 1 is not UTF-8, so it is read as Windows-1252.").waitFor();
+  await page.getByText(/Line 1 is not UTF-8, so it is read as Windows-1252/).waitFor();
   await add("wide.txt", Buffer.from("\ufeffcafe\u0301", "utf16le"));
-  await page.getByText("2 files", { exact: true }).waitFor();
-  await page.getByRole("button", { name: "Run", exact: true }).click();
-  await page.getByText("✓ The output equals the sequential run's.").waitFor();
-  const output = (await page.getByLabel("Output", { exact: true }).textContent()) ?? "";
-  expect(output.split("\n")).toEqual([
+  await lab.column.getByText("wide.txt").first().waitFor();
+  await jobs.choose("Inverted index");
+  await jobs.run.click();
+  await jobs.equal.waitFor();
+  expect(await jobs.lines()).toEqual([
     "blue 1 pasted-002",
     "café 2 old.txt,wide.txt",
     "green 2 pasted-001,pasted-002",
     "red 1 pasted-001",
   ]);
-  const top = (label: string) =>
-    page.getByLabel(label, { exact: true }).evaluate((one) => one.getBoundingClientRect().top);
-  expect(await top("Output")).toBeLessThan(await top("Workers"));
 });
 
-async function mobyDick(): Promise<string> {
-  const chapters = await (await fetch(new URL("texts/moby-dick.json", inject("address")))).json();
-  return (chapters as { text: string }[]).map((chapter) => chapter.text).join("\n");
-}
+test("a program brings its input, and the choices survive a reload, even after a job", async ({ arrive }) => {
+  const { lab, jobs } = await atJobs(arrive);
+  const { page } = lab;
+  await jobs.choose("Reverse web-link graph");
+  expect(await jobs.choice("Input").inputValue()).toBe("linked-pages");
+  await jobs.run.click();
+  await jobs.phase("map").waitFor();
+  await jobs.choose("Distributed grep");
+  await page.getByRole("textbox", { name: "Pattern" }).fill("ship");
+  await jobs.set({ Workers: 2, "Reduce tasks": 3, "Backup tasks": true });
+  await page.reload();
+  await jobs.phase("map").waitFor();
+  await page.getByText("2 workers · 3 reduce tasks · backup tasks").waitFor();
+  await lab.fast();
+  await jobs.run.click();
+  await jobs.equal.waitFor();
+  expect(await jobs.lines()).toEqual(["the ship hides c.txt", "the ship waits a.txt"]);
+  expect((await savedRun(lab)).config).toMatchObject({ workers: 2, backupAfter: expect.any(Number) });
+});
 
-/** A word is a run of letters, as in the MapReduce lab. */
-function wordCounts(text: string): Map<string, number> {
-  const counts = new Map<string, number>();
-  for (const [word] of text.matchAll(/\p{Alphabetic}+/gu)) counts.set(word, (counts.get(word) ?? 0) + 1);
-  return counts;
-}
+test("Run starts the chosen job while another runs, after a rewind, and with every worker crashed", async ({
+  arrive,
+}) => {
+  const { lab, jobs } = await atJobs(arrive);
+  const { page } = lab;
+  const count = async (word: string) => {
+    await jobs.text(word);
+    await jobs.run.click();
+    await until(
+      async () => (await jobs.equal.isVisible()) && (await jobs.tasks()).includes("1 of 1 maps") && jobs.lines(),
+      (lines) => String(lines) === `${word} 1`,
+      `“${word}” is counted`,
+    );
+    await lab.pause();
+  };
+  await lab.realTime();
+  await jobs.input("Moby Dick, 135 chapters");
+  await jobs.run.click();
+  await jobs.phase("map").waitFor();
+  await lab.pause();
+  await count("busy");
+  await page.getByRole("button", { name: /my run/ }).waitFor();
+
+  await lab.goTo(10_000);
+  await count("rewound");
+
+  await jobs.set({ Workers: 1 });
+  await count("alone");
+  await jobs.toNode("W1", "Crash");
+  await count("crashed");
+  await page.getByText("No worker was up, so the job runs on a new cluster.").waitFor();
+});
+
+test("Cancel gives a job up, and “my run” brings it back", async ({ arrive }) => {
+  const { lab, jobs } = await atJobs(arrive);
+  await jobs.input("Moby Dick, 135 chapters");
+  await jobs.run.click();
+  await lab.button("Cancel").click();
+  await jobs.phase("map").waitFor({ state: "hidden" });
+  await lab.page.getByRole("button", { name: /my run/ }).click();
+  expect(await jobs.tasks()).toMatch(/ of 135 maps/);
+});
+
+test("the column of a link shows the program and the input of its job", async ({ arrive }) => {
+  const { lab, jobs } = await atJobs(arrive);
+  await jobs.text("one two");
+  await jobs.choose("Distributed sort");
+  await jobs.set({ "Reduce tasks": 3, Combiner: true });
+  await jobs.run.click();
+  await jobs.phase("map").waitFor();
+  await lab.pause();
+  const page = await arrive({ hash: new URL(await lab.link()).hash });
+  const theirs = new JobPanel(page);
+  await theirs.phase("map").waitFor();
+  expect(await theirs.choice("Program").inputValue()).toBe("sort");
+  expect(await theirs.choice("Input").inputValue()).toBe("run");
+  expect(await page.getByRole("switch", { name: "Combiner" }).isChecked()).toBe(true);
+  await page.getByText(/· 3 reduce tasks$/).waitFor();
+});

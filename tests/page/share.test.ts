@@ -114,11 +114,10 @@ test("the QR code holds the link, as large as the window if wanted, and a refuse
 
 test("a run with a job on a text of the page opens from its link", async ({ arrive }) => {
   const mine = new Lab(await arrive({ hash: "#mapreduce" }));
-  await mine.stage.waitFor();
-  await mine.fast();
   const jobs = new JobPanel(mine.page);
+  await jobs.input("Moby Dick in 8 files");
   await jobs.run.click();
-  await jobs.equal.waitFor();
+  await jobs.toTheEnd();
   await mine.pause();
   const now = await mine.now();
   const theirs = new Lab(await arrive({ hash: hashOf(await mine.link()) }));
@@ -132,9 +131,9 @@ test("a run with a job on a text of the page opens from its link", async ({ arri
 
 test("a link to a run with a job shows the job as it was", async ({ arrive }) => {
   const mine = new Lab(await arrive({ hash: "#mapreduce" }));
-  await mine.stage.waitFor();
-  await mine.fast();
   const jobs = new JobPanel(mine.page);
+  await jobs.run.waitFor();
+  await mine.fast();
   await jobs.text("one two", "two three");
   await jobs.run.click();
   await jobs.equal.waitFor({ timeout: 60_000 });

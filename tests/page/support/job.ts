@@ -1,5 +1,6 @@
-// A MapReduce job as a person submits and watches it. The panel is in view.
+// A MapReduce job as a person submits and watches it. The column is in view.
 
+import { text as readAll } from "node:stream/consumers";
 import type { Locator, Page } from "playwright-core";
 import { inject } from "vitest";
 import { Lab, until } from "./lab.js";
@@ -41,36 +42,93 @@ export class JobPanel {
     return this.page.getByRole("textbox", { name: "Program" });
   }
 
+  /** The column's button, which a phone hides while the editor is open. */
   get run(): Locator {
-    return this.page.getByRole("button", { name: "Run", exact: true });
+    return this.page.getByRole("button", { name: /^Run( again)?$/ });
   }
 
   get equal(): Locator {
-    return this.page.getByText("✓ The output equals the sequential run's.");
+    return this.page.getByText("✓ The output equals the sequential run's.").filter({ visible: true }).first();
   }
 
   /** The failure of the job, or what is wrong with the program before it is one. */
   get trouble(): Locator {
     return this.page
       .getByRole("alert")
-      .filter({ hasText: /^The job failed/ })
-      .or(this.page.locator("[role=alert].problem"))
+      .filter({ hasText: /^\s*The (job|program) failed/ })
       .first();
   }
 
-  async choose(application: string) {
-    await this.page.getByRole("combobox", { name: "Application" }).selectOption(application);
+  /** The records of the live preview. */
+  get previewed(): Locator {
+    return this.page.getByRole("list", { name: "Records and their pairs" }).getByRole("listitem");
+  }
+
+  choice(name: "Program" | "Input"): Locator {
+    return this.page.getByRole("combobox", { name, exact: true });
+  }
+
+  /** Chooses a program, and with it its sample, unless the input is the user's own. */
+  async choose(program: string) {
+    await this.choice("Program").selectOption(program);
+  }
+
+  async input(sample: string) {
+    await this.choice("Input").selectOption(sample);
   }
 
   /** Text of one's own, an input for each part. */
   async text(...parts: string[]) {
-    await this.page.getByRole("combobox", { name: "Text" }).selectOption("My own…");
+    await this.input("My own files or text…");
     await this.page.getByRole("textbox", { name: "Text to run on" }).fill(parts.join("\n\n"));
   }
 
+  /** Unfolds Cluster, changes the settings with these labels, and folds it again. */
+  async set(settings: Record<string, string | number | boolean>) {
+    const cluster = this.page.locator("sb-mapreduce details.cluster");
+    await cluster.locator("summary").click();
+    for (const [name, value] of Object.entries(settings)) {
+      const field = (role: "switch" | "spinbutton" | "combobox") =>
+        this.page.locator("sb-mapreduce").getByRole(role, { name, exact: true });
+      if (typeof value === "boolean") await field("switch").setChecked(value);
+      else if (typeof value === "number") await field("spinbutton").fill(String(value));
+      else await field("combobox").selectOption(value);
+    }
+    await cluster.locator("summary").click();
+  }
+
+  /** Opens the view Program. */
+  async edit() {
+    const edit = this.page.getByRole("button", { name: "Edit", exact: true });
+    await edit.or(this.editor).first().waitFor();
+    if (await edit.isVisible()) await edit.click();
+    await this.editor.waitFor();
+  }
+
+  async closeEditor() {
+    await this.page.getByRole("button", { name: "Close the editor" }).click();
+    await this.editor.waitFor({ state: "hidden" });
+  }
+
+  /** Types a program. The view Program stays open. */
   async program(code: string) {
-    await this.choose("My own program");
+    await this.edit();
     await this.editor.fill(code);
+  }
+
+  /** Selects a node in the picture, presses a button of its inspector, and closes that again. */
+  async toNode(name: string, button: "Crash" | "Restart") {
+    await this.page
+      .locator("sb-data-flow")
+      .getByRole("button", { name: new RegExp(`^${name}\\b`, "i") })
+      .click();
+    const inspector = this.page.locator("sb-inspector");
+    await inspector
+      .getByRole("button", { name: new RegExp(`^${button}`) })
+      .first()
+      .click();
+    await this.page.keyboard.press("Escape");
+    await inspector.waitFor({ state: "hidden" });
   }
 
   phase(name: "map" | "reduce"): Locator {
@@ -92,7 +150,7 @@ export class JobPanel {
 
   /** How the tasks stand, in words: maps and reduces done, reassigned, backups, lost. */
   async tasks(): Promise<string> {
-    return (await this.page.getByRole("img", { name: /^Tasks:/ }).getAttribute("aria-label")) ?? "";
+    return (await this.page.getByRole("group", { name: /^Tasks:/ }).getAttribute("aria-label")) ?? "";
   }
 
   async toTheEnd() {
@@ -100,9 +158,11 @@ export class JobPanel {
     await this.equal.waitFor({ timeout: 240_000 });
   }
 
-  /** The lines of the output that the search leaves. */
-  async lines(search: string): Promise<string[]> {
-    await this.page.getByRole("searchbox", { name: "Search the output" }).fill(search);
-    return ((await this.page.getByLabel("Output", { exact: true }).textContent()) ?? "").split("\n");
+  /** Downloads the output, and returns its lines that contain `part`, in order. */
+  async lines(part = ""): Promise<string[]> {
+    const button = this.page.locator("sb-mapreduce").getByRole("button", { name: "Download output" });
+    const [download] = await Promise.all([this.page.waitForEvent("download"), button.click()]);
+    const lines = (await readAll(await download.createReadStream())).split("\n");
+    return lines.filter((line) => line !== "" && line.includes(part)).sort();
   }
 }

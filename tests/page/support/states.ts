@@ -1,6 +1,7 @@
 // The states that the page has only after some clicks: every detail, menu and dialog, a lesson, an election, a partition, a
 // demonstration, and a job half done and done.
 
+import { JobPanel } from "./job.js";
 import type { Lab } from "./lab.js";
 
 type Look = (state: string) => Promise<void>;
@@ -131,35 +132,39 @@ async function histories(lab: Lab, look: Look) {
 
 async function job(lab: Lab, look: Look) {
   const { page } = lab;
+  const jobs = new JobPanel(page);
   await lab.go("MapReduce");
-  await page.getByRole("combobox", { name: "Application" }).selectOption("My own program");
-  await page.getByRole("textbox", { name: "Program" }).fill("function map(key, value, emit) {\n  emit(key,\n}\n");
-  await page.getByRole("button", { name: "Run", exact: true }).click();
+  await jobs.choose("Distributed grep");
+  await page.locator("sb-mapreduce details.cluster summary").click();
   await lab.pause();
-  await page.getByText(/^The program failed at line \d+, column \d+: /).waitFor();
-  await page.getByRole("combobox", { name: "Text" }).selectOption("My own…");
+  await look("a program with a pattern, and the cluster's settings");
+  await page.locator("sb-mapreduce details.cluster summary").click();
+  await jobs.choose("Word count");
+  await jobs.edit();
+  await jobs.previewed.first().waitFor();
+  await look("a program and its preview");
+  await jobs.editor.fill("function map(key, value, emit) {\n  emit(key,\n}\n");
+  await lab.button("Run program").click();
+  await jobs.trouble.waitFor();
+  await page.getByRole("tab", { name: "Shell" }).click();
   await look("a program with an error");
-  await page.getByRole("combobox", { name: "Text" }).selectOption("Moby Dick, 135 chapters");
-  await page.getByRole("combobox", { name: "Application" }).selectOption("Distributed grep");
-  await look("an application with a pattern");
-  await page.getByRole("combobox", { name: "Application" }).selectOption("Word count");
-  await page.getByRole("button", { name: "Run", exact: true }).click();
-  await page.getByRole("progressbar", { name: "map tasks done" }).waitFor();
+  await jobs.closeEditor();
+  await jobs.input("My own files or text…");
+  await look("an input of one's own");
+  await jobs.input("Three short texts");
+  await jobs.choose("Word count");
+  await jobs.input("Moby Dick in 8 files");
+  await jobs.run.click();
+  await jobs.phase("map").waitFor();
   await lab.pause();
-  await page.getByRole("button", { name: "Crash W2" }).click();
-  await page.getByRole("table", { name: "Workers" }).getByText("crashed").waitFor();
+  await lab.button("Crash a worker").click();
   await look("a job");
-  await page.getByRole("button", { name: "Run to the end" }).click();
-  await page.getByText("✓ The output equals the sequential run's.").waitFor({ timeout: 90_000 });
+  await jobs.toTheEnd();
+  await jobs.edit();
+  await page.getByRole("tab", { name: "Output" }).click();
   await page.getByRole("searchbox", { name: "Search the output" }).waitFor();
-  await lab.pause();
   await look("a job's output");
-  await page.getByRole("application", { name: "Attempts by worker" }).press("End");
-  await page.getByText("As a table", { exact: true }).click();
-  await page.getByText("Files", { exact: true }).click();
-  await page.getByRole("combobox", { name: "File", exact: true }).selectOption({ index: 1 });
-  await page.getByLabel(/^Contents of /).waitFor();
-  await look("a job's attempts and files");
+  await jobs.closeEditor();
 }
 
 /** The first lesson, with a wrong guess, up to its task. */

@@ -225,6 +225,7 @@ export class Workspace extends LitElement {
         }}
         @sb-why=${(event: CustomEvent<number>) => void panels.showCauses(event.detail)}
         @sb-count-words=${() => void panels.countWords()}
+        @sb-scene=${(event: CustomEvent<Scene>) => scenes.choose(event.detail)}
         @sb-beside=${() => scenes.choose("compare")}
         @sb-members=${() => this.openDialog("sb-members")}
         @sb-partition=${() => this.openDialog("sb-partition")}

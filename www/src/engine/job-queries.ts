@@ -59,16 +59,7 @@ export class JobQueries {
 
   /** Returns what `map` emits and prints for the first `limit` records. Only the beginning of the input is sent to the engine. */
   preview(job: JobInput, limit = 20): Promise<Preview> {
-    const byLine = job.records === "lines";
-    // One more record than is shown tells the engine that there are more.
-    const inputs = job.inputs
-      .filter(({ text }) => text !== "" || !byLine)
-      .slice(0, limit + 1)
-      .map((input) => ({
-        ...input,
-        text: byLine ? firstLines(input.text, limit + 1) : input.text.slice(0, PREVIEW_LENGTH),
-      }));
-    return this.#try(job, (jobs) => jobs.preview({ ...job, inputs }, limit));
+    return this.#try(job, (jobs) => jobs.preview(cutForPreview(job, limit), limit));
   }
 
   /** Runs a job outside the cluster as a trial. Returns the problem that would make it fail, if there is one. */
@@ -86,6 +77,19 @@ export class JobQueries {
       return this.queue.engine.call((host) => call(host.jobs), LONG_CALL_MS);
     });
   }
+}
+
+/** Returns the job with as much of its input as a preview of `limit` records needs. One more record tells the engine that there are more. */
+export function cutForPreview(job: JobInput, limit: number): JobInput {
+  const byLine = job.records === "lines";
+  const inputs = job.inputs
+    .filter(({ text }) => text !== "" || !byLine)
+    .slice(0, limit + 1)
+    .map((input) => ({
+      ...input,
+      text: byLine ? firstLines(input.text, limit + 1) : input.text.slice(0, PREVIEW_LENGTH),
+    }));
+  return { ...job, inputs };
 }
 
 function firstLines(text: string, count: number): string {

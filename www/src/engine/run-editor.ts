@@ -87,6 +87,7 @@ export class RunEditor {
   submit(job: JobInput): Promise<void> {
     return this.queue.exclusive("submitting a job", async () => {
       if (hasUserProgram(job)) await this.admitPrograms();
+      this.loader.isOwnRun ||= this.stories.story === null;
       await this.#changeRun((run) => run.submit(job), LONG_CALL_MS, hasUserProgram(job) ? "run" : this.store.programs);
     });
   }

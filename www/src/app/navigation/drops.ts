@@ -2,7 +2,7 @@
 
 import { encode, STORY } from "@splitbrain/shared/link.js";
 import { jobIn, raftIn } from "@splitbrain/shared/saved-run.js";
-import { PLACES, placeFor } from "../../model/places.js";
+import { addressOf, PLACES, placeFor } from "../../model/places.js";
 import { DROP_EVENTS, dropped, droppedHistories, dropZone, type Inbox } from "../../ui/files/drops.js";
 import { kindOf } from "../../ui/files/kind.js";
 import { LIMITS } from "../../ui/files/limits.js";
@@ -80,8 +80,13 @@ async function openStory(page: Page, file: File): Promise<void> {
 }
 
 async function openProgram(page: Page, file: File): Promise<void> {
-  // In these places a JavaScript file is more likely a model or a job.
-  if (page.route?.place === "histories" || page.route?.place === "mapreduce")
+  if (page.route?.place === "mapreduce") {
+    const { connection } = page;
+    await (await import("../../features/mapreduce/program/file.js")).openProgramFile(connection, file);
+    return page.router.go(addressOf({ place: "mapreduce", scene: "program" }));
+  }
+  // Here a JavaScript file is more likely a model.
+  if (page.route?.place === "histories")
     return page.connection.say(
       `To use ${file.name} here, open it from the editor. To run it as a protocol, drop it on another place.`,
     );

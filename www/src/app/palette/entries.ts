@@ -32,11 +32,12 @@ const UNLISTED_PLACES: readonly PlaceId[] = ["lesson", "experiment", "sort"];
 export function localEntries(page: Page): Entry[] {
   const { workspace } = page;
   const view = workspace?.connection.view;
-  if (!workspace || !view) return [...places(page), ...pageActions(page)];
+  if (!workspace || !view) return [...places(page), ...jobActions(page), ...pageActions(page)];
   return [
     ...places(page),
     ...faultEntries(workspace, view),
     ...runActions(workspace),
+    ...jobActions(page),
     ...pageActions(page),
     ...ruleEntries(page, view.rules, workspace),
   ];
@@ -123,6 +124,30 @@ function runActions(workspace: Workspace): Entry[] {
     ...panels.details.map(
       ({ id, name, about }): Entry => ({ group: "Views", title: `Show ${name}`, about, run: () => panels.open(id) }),
     ),
+  ];
+}
+
+function jobActions(page: Page): Entry[] {
+  const runJob = async () => {
+    const { connection } = page.workspace?.system === "mapreduce" ? page.workspace : await page.visit("mapreduce");
+    await (await import("../../features/mapreduce/run.js")).runDraft(connection);
+  };
+  return [
+    {
+      group: "Actions",
+      title: "Run the job",
+      about: "Submit the chosen program and input",
+      keywords: "start again count words",
+      isSuggested: page.route?.place === "mapreduce",
+      run: runJob,
+    },
+    {
+      group: "Actions",
+      title: "Write map and reduce",
+      about: "Edit the program of a job, with a live preview",
+      keywords: "editor code javascript csv",
+      run: link(page, addressOf({ place: "mapreduce", scene: "program" })),
+    },
   ];
 }
 

@@ -35,8 +35,9 @@ export const PICTURES: Readonly<Record<Scene, Picture>> = {
     name: "Program",
     title: "The code of the job, what it emits, and its output",
     fits: ({ workers }) => workers > 0,
-    draw: ({ connection, panels }, theme) =>
-      html`<sb-job-program .connection=${connection} .view=${panels.view} .theme=${theme}></sb-job-program>`,
+    load: () => import("../../features/mapreduce/program/program.js"),
+    draw: ({ connection, panels }) =>
+      html`<sb-job-program .connection=${connection} .view=${panels.view}></sb-job-program>`,
   },
   ring: {
     name: "Ring",

@@ -6,7 +6,7 @@ import type { View } from "../../model/view.js";
 import type { Theme } from "../../ui/style/palette.js";
 import type { Workspace } from "../workspace.js";
 
-export function drawSection(section: Section, { connection, selection }: Workspace, view: View, theme: Theme) {
+export function drawSection(section: Section, { connection, selection, scenes }: Workspace, view: View, theme: Theme) {
   switch (section) {
     case "raft":
       return html`<sb-raft-tools .connection=${connection} .view=${view}></sb-raft-tools>`;
@@ -17,7 +17,7 @@ export function drawSection(section: Section, { connection, selection }: Workspa
     case "history":
       return html`<sb-history .connection=${connection} .view=${view} .theme=${theme}></sb-history>`;
     case "mapreduce":
-      return html`<sb-mapreduce .connection=${connection} .view=${view} .theme=${theme}></sb-mapreduce>`;
+      return html`<sb-mapreduce .connection=${connection} .view=${view} ?editing=${scenes.shown === "program"}></sb-mapreduce>`;
     case "checks":
       return html`<sb-checks .connection=${connection} .view=${view}></sb-checks>`;
     case "steps":

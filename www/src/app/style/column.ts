@@ -24,6 +24,10 @@ export const columnStyle = css`
     /* Text for screen readers is positioned relative to the column, so that it does not make the page scroll. */
     position: relative;
   }
+  /* The height of the details, above which a tool can stay in sight. */
+  .column > :is(.tools, .detail) {
+    --column-foot: 37px;
+  }
   .column:focus-visible {
     outline-offset: -2px;
   }
@@ -158,6 +162,9 @@ export const columnStyle = css`
     }
     .column {
       scroll-padding: 0;
+    }
+    .column > :is(.tools, .detail) {
+      --column-foot: 0px;
     }
     :host([home]) .side {
       min-height: auto;

@@ -1,26 +1,26 @@
 // The job that Run would submit, as the user has set it up.
 
+import { appOf, codeOf, DEFAULT_PATTERN, exampleNamed } from "@splitbrain/shared/jobs/programs.js";
+import { type SampleName, sampleNamed } from "@splitbrain/shared/jobs/samples.js";
 import type { InputFile } from "@splitbrain/shared/jobs/splits.js";
-import type { Config, Text } from "splitbrain";
+import type { JobInput, Text } from "splitbrain";
+import type { Cluster } from "./cluster.js";
+import { inputChange } from "./input/choice.js";
 
-/** The settings that belong to the cluster. They cannot change during a run. */
-export interface Cluster {
-  readonly workers: number;
-  readonly backupTasks: boolean;
-  readonly intermediate: "shared" | "local";
-  readonly coordinator: "plain" | "replicated";
-}
+export const MAX_REDUCE_TASKS = 100;
 
 export interface JobDraft {
-  /** The name of a program that comes with the page, or "script" for the user's own. */
+  /** The name of an example, "script" for the user's own program, or "run" for `broughtCode`. */
   readonly program: string;
   /** What the distributed grep looks for. */
   readonly pattern: string;
-  /** The name of a sample, "own" for `files` and the pasted text, or "run" for `brought`. */
-  readonly input: string;
+  /** A sample, "own" for `files` and the pasted text, or "run" for `brought`. */
+  readonly input: SampleName | "own" | "run";
   readonly files: readonly InputFile[];
   /** The input of a job that came with a link or a lesson. */
   readonly brought: readonly Text[];
+  /** The program of such a job. */
+  readonly broughtCode: string;
   readonly skipHeader: boolean;
   readonly reduceTasks: number;
   readonly records: "whole" | "lines";
@@ -32,25 +32,45 @@ export interface JobDraft {
 
 export const FIRST_DRAFT: JobDraft = {
   program: "word-count",
-  pattern: "whale",
-  input: "chapters",
+  pattern: DEFAULT_PATTERN,
+  input: "short-texts",
   files: [],
   brought: [],
+  broughtCode: "",
   skipHeader: false,
-  reduceTasks: 2,
-  records: "whole",
+  reduceTasks: sampleNamed("short-texts").reduceTasks,
+  records: exampleNamed("word-count")?.records ?? "lines",
   combine: false,
   skipBadRecords: false,
   cluster: {},
 };
 
-/** Returns the cluster on which the draft would run, if the open run has `config`. */
-export function clusterOf({ cluster }: Pick<JobDraft, "cluster">, config: Config): Cluster {
-  return {
-    workers: config.workers,
-    backupTasks: typeof config.backupAfter === "number",
-    intermediate: config.intermediate ?? "shared",
-    coordinator: config.coordinator ?? "plain",
-    ...cluster,
-  };
+/** Returns what changes when the user chooses a program. An example brings its sample, unless the user has brought an input. */
+export function choiceOf(program: string, draft: JobDraft): Partial<JobDraft> {
+  const example = exampleNamed(program);
+  // A large input of the user's switches an example's combiner on. That may be wrong for what the user goes on to write, such as a mean.
+  if (!example)
+    return draft.input === "own" && exampleNamed(draft.program)?.combine === false
+      ? { program, combine: false }
+      : { program };
+  const { sample, records, combine } = example;
+  const input = draft.input === "own" ? {} : inputChange(sample, program);
+  return { program, records, combine: combine || draft.combine, ...input };
 }
+
+/** Returns the draft's program in JavaScript; null if it exists only in Rust. `own` is the user's own program. */
+export function sourceOf({ program, pattern, broughtCode }: JobDraft, own: string): string | null {
+  const example = exampleNamed(program);
+  if (example) return codeOf(example, pattern);
+  return program === "run" ? broughtCode : own;
+}
+
+/** Returns the draft's program as the engine takes it. Throws an error for the user if grep has no pattern. */
+export function engineAppOf(draft: JobDraft, own: string): JobInput["app"] {
+  const example = exampleNamed(draft.program);
+  return example ? appOf(example, draft) : { script: { code: sourceOf(draft, own) ?? "" } };
+}
+
+/** Returns the code of a job; null if its program is built in. */
+export const scriptOf = ({ app }: Pick<JobInput, "app">): string | null =>
+  typeof app === "object" && "script" in app ? app.script.code : null;

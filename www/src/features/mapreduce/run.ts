@@ -1,16 +1,131 @@
-// What the button Run does.
+// What the buttons Run, Run to the end and Cancel do.
 
-import type { Connection } from "../../engine/connection.js";
-import { jobStateOf } from "./state.js";
+import { errorText } from "@splitbrain/shared/format.js";
+import { taskTimeoutFor } from "@splitbrain/shared/task-timeout.js";
+import type { Action, Config, JobInput } from "splitbrain";
+import { type Connection, Handled } from "../../engine/connection.js";
+import { fractionDone } from "../../model/jobs.js";
+import { isInCharge, type View } from "../../model/view.js";
+import { breakdownOf, clusterOf, configFor, isSameCluster, isUnderWay } from "./cluster.js";
+import { scriptOf } from "./job-draft.js";
+import { jobStateOf, type Submission } from "./state.js";
 
-/** Submits the draft and plays. Returns false if it was refused; the user has then been told why. */
-export async function runDraft(connection: Connection, _how: { readonly toEnd?: boolean } = {}): Promise<boolean> {
+/** “Run to the end” stops after this much virtual time, in microseconds. */
+const MAX_RUN_TIME = 3_600_000_000;
+/** A job waits this long for a replicated coordinator to take charge. */
+const MAX_START_TIME = 20_000_000;
+/** The number of lines on which a program is tried. */
+const TRIAL_LINES = 50;
+
+interface How {
+  /** Goes straight to the result. */
+  readonly toEnd?: boolean;
+  /** Submits the job although its program has failed in the trial. */
+  readonly anyway?: boolean;
+}
+
+/** Submits the draft and plays. Returns false if it was refused; the state's `submission` or a notice then says why. */
+export async function runDraft(connection: Connection, { toEnd = false, anyway = false }: How = {}): Promise<boolean> {
+  const state = jobStateOf(connection);
+  if (state.submission.kind === "preparing") return false;
+  state.report({ kind: "preparing" });
+  if (connection.busy) connection.cancel();
   try {
-    await connection.submit(await jobStateOf(connection).job());
-    connection.play();
+    const job = await state.job();
+    const objection = anyway ? null : await tryProgram(connection, job);
+    if (objection) {
+      state.report(objection);
+      return false;
+    }
+    const remark = await prepareCluster(connection, job);
+    state.submitting(job);
+    await connection.submit(job);
+    state.report({ kind: "none" });
+    if (toEnd) void runToEnd(connection);
+    else connection.play();
+    if (remark) connection.say(remark);
     return true;
   } catch (error) {
-    connection.showError(error);
+    state.report(error instanceof Handled ? { kind: "none" } : { kind: "refused", message: errorText(error) });
     return false;
   }
+}
+
+/** Checks a program in JavaScript and tries it on a small input, so that a bug in `reduce` shows before all maps have run. */
+async function tryProgram(connection: Connection, job: JobInput): Promise<Submission | null> {
+  const code = scriptOf(job);
+  if (code === null) return null;
+  const invalid = await connection.checkScript(code);
+  if (invalid) return { kind: "invalid", problem: { ...invalid, kind: "program", task: null, record: null } };
+  const problem = await connection.tryJob({ ...job, inputs: trialInputs(job) });
+  return problem ? { kind: "tried", problem } : null;
+}
+
+/** Returns the first lines of the first input, or the shortest input if a record is a whole file. */
+function trialInputs({ inputs, records }: JobInput): JobInput["inputs"] {
+  const texts = inputs.filter(({ text }) => text.trim() !== "");
+  if (records !== "lines") return texts.sort((one, other) => one.text.length - other.text.length).slice(0, 1);
+  return texts.slice(0, 1).map((input) => ({ ...input, text: input.text.split("\n", TRIAL_LINES).join("\n") }));
+}
+
+/** Opens another cluster if the open one cannot take the job. Returns a sentence about that if the user would not expect it. */
+async function prepareCluster(connection: Connection, job: JobInput): Promise<string | null> {
+  // The view is up to date only when the engine has finished what it was asked before.
+  await connection.refresh();
+  const { view } = connection;
+  if (!view) throw new Error("The engine has not started yet. Try again in a moment.");
+  const config = configFor(view.config, clusterOf(jobStateOf(connection).draft, view.config), taskTimeoutFor(job));
+  const breakdown = breakdownOf(view);
+  const isFit = isSameCluster(config, view.config) && !isUnderWay(view) && hasRoomFor(connection, job);
+  if (breakdown || !isFit) await openCluster(connection, view, config);
+  if (connection.view && !isInCharge(connection.view.frame)) {
+    const hasCoordinator = ({ frame }: View) => isInCharge(frame);
+    await connection.runUntil("Waiting for a coordinator", hasCoordinator, MAX_START_TIME, () => 0);
+  }
+  return breakdown && `${breakdown}, so the job runs on a new cluster.`;
+}
+
+/** A saved run holds the inputs of all its jobs. Above this many characters it would slow every action down. */
+const MAX_SAVED_INPUTS = 4_000_000;
+
+function hasRoomFor({ recorded, view }: Connection, { inputs }: JobInput): boolean {
+  const size = inputs.reduce((sum, { text, bundled }) => sum + (bundled ? 0 : text.length), recorded?.length ?? 0);
+  return !view?.frame.job || size <= MAX_SAVED_INPUTS;
+}
+
+/**
+ * Opens a cluster in place of the one in `view`, to which the user can go back. The rules that are off and the slow workers stay,
+ * so that two runs differ only in what the user has changed.
+ */
+async function openCluster(connection: Connection, { frame }: View, config: Config): Promise<void> {
+  await connection.openAside({ ...config, without: frame.rulesOff });
+  const slowdowns = frame.nodes.flatMap(({ name, worker }): Action[] => {
+    const node = connection.view?.frame.nodes.find((one) => one.name === name)?.id;
+    return worker && worker.speed !== 100 && node !== undefined ? [{ do: "speed", node, percent: worker.speed }] : [];
+  });
+  if (slowdowns.length > 0) await connection.enact(...slowdowns);
+}
+
+/** Runs as fast as possible until the job has its verdict, or cannot go on. */
+export function runToEnd(connection: Connection): Promise<void> {
+  const isAtEnd = (view: View) => {
+    const { job } = view.frame;
+    if (breakdownOf(view)) return true;
+    return isInCharge(view.frame) && !isUnderWay(view) && !(job?.phase === "done" && job.equal === null);
+  };
+  return connection.runUntil("Running the job", isAtEnd, MAX_RUN_TIME, ({ frame }) => fractionDone(frame.job));
+}
+
+/** A coordinator cannot abort a job, so an idle cluster takes the place of the busy one. */
+export async function cancelJob(connection: Connection): Promise<void> {
+  const { view } = connection;
+  if (!view) return;
+  const { cluster } = jobStateOf(connection).draft;
+  try {
+    await openCluster(connection, view, view.config);
+  } catch {
+    return; // A notice says what went wrong.
+  }
+  connection.pause();
+  jobStateOf(connection).change({ cluster });
 }

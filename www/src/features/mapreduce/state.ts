@@ -1,15 +1,21 @@
 // What the parts of the MapReduce place share: the next job, the followed key, and the part of the job that is opened.
 
+import { EXAMPLES } from "@splitbrain/shared/jobs/programs.js";
 import type { ReactiveController, ReactiveControllerHost } from "lit";
 import type { JobInput, Text } from "splitbrain";
 import type { Connection } from "../../engine/connection.js";
 import { perConnection } from "../../engine/per-connection.js";
+import type { Problem } from "../../model/job.js";
+import { store, stored } from "../../ui/dom/storage.js";
 import type { Draft } from "../../ui/drafts/draft.js";
 import { draftAt } from "../../ui/drafts/store.js";
+import { fingerprintOf, inputOf, jobsIn, optionsOf, programOf, type SavedJob } from "./brought.js";
 import { splitsOf } from "./input/splits.js";
-import { FIRST_DRAFT, type JobDraft } from "./job-draft.js";
+import { choiceOf, engineAppOf, FIRST_DRAFT, type JobDraft, sourceOf } from "./job-draft.js";
+import { entryOf, type StoredDraft, storedDraftIn } from "./stored-draft.js";
 
-export { type Cluster, clusterOf, type JobDraft } from "./job-draft.js";
+export { type Cluster, clusterOf } from "./cluster.js";
+export type { JobDraft } from "./job-draft.js";
 
 /** A part of the job whose details are shown. */
 export type Opened =
@@ -31,69 +37,163 @@ export type Opened =
   /** The output of the whole job. */
   | { readonly kind: "result" };
 
+/** How far Run has come. A `tried` program has failed only on a part of the input, so the user may run it anyway. */
+export type Submission =
+  | { readonly kind: "none" | "preparing" }
+  | { readonly kind: "refused"; readonly message: string }
+  | { readonly kind: "invalid" | "tried"; readonly problem: Problem };
+
+const NO_SUBMISSION: Submission = { kind: "none" };
+
 export class JobState {
   /** The user's own program. */
   readonly code: Draft;
   readonly pasted: Draft;
 
-  #draft = FIRST_DRAFT;
+  #draft: JobDraft;
   #followedKey: string | null = null;
   #opened: Opened | null = null;
+  #submission = NO_SUBMISSION;
   #splits: { readonly from: readonly unknown[]; readonly texts: Promise<Text[]> } | null = null;
   readonly #listeners = new Set<() => void>();
+  readonly #storageKey: string;
+  /** What was stored before the page was loaded; null once the first run is known. */
+  #stored: StoredDraft | null;
+  /** The number of the run that the draft belongs to. */
+  #run = 0;
+  /** The jobs that came with that run. The draft follows them through time until the user changes it. */
+  #brought: readonly SavedJob[] = [];
+  #shown: SavedJob | null = null;
+  #lastFingerprint = "";
+  /** The program and the input in which the followed key was chosen. */
+  #followedIn = "";
 
-  constructor(scope: string) {
+  constructor(private readonly connection: Connection) {
+    const scope = connection.draftScope;
     this.code = draftAt(`splitbrain.job-program/${scope}`);
     this.pasted = draftAt(`splitbrain.job-text/${scope}`);
-    for (const { listeners } of [this.code, this.pasted]) listeners.add(() => this.change({}));
+    this.code.original = EXAMPLES[0]?.code ?? "";
+    for (const { code } of EXAMPLES) if (code) this.code.supplied.add(code);
+    this.#storageKey = `splitbrain.job-options/${scope}`;
+    this.#stored = storedDraftIn(stored(this.#storageKey));
+    this.#draft = { ...FIRST_DRAFT, ...(this.#stored?.choices ?? this.#releasedChoices()) };
+    for (const draft of [this.code, this.pasted]) this.#watch(draft);
+  }
+
+  /** Releases up to 1.0 stored only the two texts, and gave a program whole files. */
+  #releasedChoices(): Partial<JobDraft> {
+    const { code, pasted } = this;
+    const hasProgram = !code.supplied.has(code.text) || code.asides.length > 0;
+    const hasText = pasted.text !== "" || pasted.asides.length > 0;
+    return { ...(hasProgram && { program: "script", records: "whole" }), ...(hasText && { input: "own" }) };
+  }
+
+  #watch(draft: Draft): void {
+    let { text } = draft;
+    draft.listeners.add(() => {
+      if (draft.text === text) return;
+      text = draft.text;
+      // A lesson shares the texts with the place, but not its choices, so nothing is stored here.
+      this.#set({});
+    });
   }
 
   get draft(): JobDraft {
+    this.#followRun();
     return this.#draft;
   }
 
+  /** The draft's program in JavaScript; null if it exists only in Rust. */
+  get source(): string | null {
+    return sourceOf(this.draft, this.code.text);
+  }
+
   get followedKey(): string | null {
+    this.#followRun();
     return this.#followedKey;
   }
 
   get opened(): Opened | null {
+    this.#followRun();
     return this.#opened;
   }
 
+  get submission(): Submission {
+    return this.#submission;
+  }
+
   change(change: Partial<JobDraft>): void {
-    this.#draft = { ...this.#draft, ...change };
-    this.#notify();
+    this.#followRun();
+    this.#brought = [];
+    this.#set(change);
+    store(this.#storageKey, entryOf(this.#draft, this.#lastFingerprint));
   }
 
   chooseProgram(program: string): void {
-    this.change({ program });
+    this.change(choiceOf(program, this.draft));
+  }
+
+  /** Takes what the user has typed. An edited example becomes the user's own program, and the earlier one is set aside. */
+  editProgram(code: string): void {
+    if (code === this.source) return;
+    if (this.draft.program === "script") this.code.edit(code);
+    else this.code.replace(code);
+    this.chooseProgram("script");
+  }
+
+  /** Makes `code` the user's own program, and sets the earlier one aside. */
+  replaceProgram(code: string): void {
+    this.code.replace(code);
+    this.chooseProgram("script");
   }
 
   follow(key: string | null): void {
+    this.#followRun();
     this.#followedKey = key;
     this.#notify();
   }
 
   open(opened: Opened | null): void {
+    this.#followRun();
     this.#opened = opened;
     this.#notify();
   }
 
+  report(submission: Submission): void {
+    this.#submission = submission;
+    this.#notify();
+  }
+
+  /** Notes that `job`, which was made from the draft, is submitted to the open run. */
+  submitting({ app, inputs }: JobInput): void {
+    const { program, input } = this.draft;
+    if (this.#followedIn !== "" && this.#followedIn !== `${program} ${input}`) this.#followedKey = null;
+    this.#followedIn = `${program} ${input}`;
+    this.#opened = null;
+    this.#lastFingerprint = fingerprintOf(app, inputs);
+    this.change({ cluster: {} });
+  }
+
   /** Returns the draft's splits. The promise is the same one until the input changes. It rejects with an error for the user. */
   inputs(): Promise<Text[]> {
-    const { input, files, brought, skipHeader, records } = this.#draft;
-    const from = [input, files, brought, skipHeader, records, this.pasted.text];
-    if (!this.#splits?.from.every((value, i) => value === from[i]))
-      this.#splits = { from, texts: splitsOf(this.#draft, this.pasted.text) };
+    const { input, files, brought, skipHeader, records, program } = this.draft;
+    // How whole files are split depends on the program.
+    const from = [input, files, brought, skipHeader, records, records === "whole" && program, this.pasted.text];
+    if (this.#splits?.from.every((value, i) => value === from[i])) return this.#splits.texts;
+    this.#splits = { from, texts: splitsOf(this.#draft, this.pasted.text) };
     return this.#splits.texts;
   }
 
-  /** Returns what Run would submit. */
+  /** Returns what Run would submit. Rejects with an error for the user. */
   async job(): Promise<JobInput> {
-    const { program, pattern, reduceTasks, records, combine, skipBadRecords } = this.#draft;
-    const own = program === "script" ? { script: { code: this.code.text } } : (program as JobInput["app"]);
-    const app = program === "grep" ? { grep: { pattern } } : own;
-    return { app, reduceTasks, records, combine, skipBadRecords, inputs: await this.inputs() };
+    const { reduceTasks, records, combine, skipBadRecords } = this.draft;
+    const app = engineAppOf(this.draft, this.code.text);
+    const inputs = await this.inputs().catch((error: unknown) => {
+      // A download that has failed is tried again at the next Run.
+      this.#splits = null;
+      throw error;
+    });
+    return { app, reduceTasks, records, combine, skipBadRecords, inputs };
   }
 
   /** Calls `listener` after every change. Returns a function that ends this. */
@@ -102,12 +202,59 @@ export class JobState {
     return () => this.#listeners.delete(listener);
   }
 
+  #set(change: Partial<JobDraft>): void {
+    this.#draft = { ...this.#draft, ...change };
+    if (this.#submission.kind !== "preparing") this.#submission = NO_SUBMISSION;
+    this.#notify();
+  }
+
+  /** Lets the draft show the job that came with the open run. */
+  #followRun(): void {
+    const { view, recorded } = this.connection;
+    if (!view) return;
+    if (view.opened !== this.#run) this.#enterRun(view.opened, jobsIn(recorded ?? ""));
+    const job = this.#brought.findLast(({ at }) => at <= view.now) ?? this.#brought[0];
+    if (!job || job === this.#shown) return;
+    this.#shown = job;
+    this.#set({ ...optionsOf(job), ...this.#programOf(job), ...inputOf(job), cluster: {} });
+    this.#followedIn = `${this.#draft.program} ${this.#draft.input}`;
+  }
+
+  #enterRun(run: number, jobs: readonly SavedJob[]): void {
+    const [isFirst, stored, last] = [this.#run === 0, this.#stored, jobs.at(-1)];
+    this.#run = run;
+    this.#stored = null;
+    this.#opened = null;
+    if (last) this.#followedKey = null;
+    this.#lastFingerprint = last ? fingerprintOf(last.app, last.inputs) : "";
+    // After a reload, the stored choices are newer than the jobs of the restored run.
+    const isReload = stored?.after === this.#lastFingerprint;
+    this.#brought = isReload ? [] : jobs;
+    this.#set(isFirst ? this.#lostParts(last) : { cluster: {} });
+  }
+
+  /** Returns a replacement for the files and the brought program, which a reload loses. `job` is the last one of the restored run. */
+  #lostParts(job: SavedJob | undefined): Partial<JobDraft> {
+    const { program, input, files } = this.#draft;
+    const hadFiles = input === "own" && files.length === 0 && this.pasted.text === "" && job !== undefined;
+    return {
+      ...(program === "run" && { program: FIRST_DRAFT.program, ...(job && this.#programOf(job)) }),
+      ...((input === "run" || hadFiles) && (job ? inputOf(job) : { input: FIRST_DRAFT.input })),
+    };
+  }
+
+  /** The preview runs the draft's program without a question, so code that the user has refused never becomes the draft's. */
+  #programOf(job: SavedJob): Partial<JobDraft> {
+    const program = programOf(job, this.code.text);
+    return program.program === "run" && this.connection.programs !== "run" ? {} : program;
+  }
+
   #notify(): void {
     for (const listener of this.#listeners) listener();
   }
 }
 
-export const jobStateOf = perConnection(({ draftScope }) => new JobState(draftScope));
+export const jobStateOf = perConnection((connection) => new JobState(connection));
 
 /** Redraws its element whenever the state of the element's connection changes. */
 export class JobStateController implements ReactiveController {

@@ -1,6 +1,7 @@
 // Helpers that several elements need: fields, downloads, and events for the whole page.
 
 import type { Highlight, OperationRef } from "../../model/operation-trace.js";
+import type { Scene } from "../../model/places.js";
 import type { Selection } from "../../model/selection.js";
 import type { RunFile } from "../files/read.js";
 
@@ -22,6 +23,8 @@ interface PageEvents {
   "sb-why": number;
   /** Opens the dialog that shares the run. */
   "sb-share": null;
+  /** Shows a view of the run. */
+  "sb-scene": Scene;
   /** Shows the run beside another one. */
   "sb-beside": null;
   /** Opens the dialog for the members. */

@@ -13,7 +13,6 @@ export const LIMITS = {
   /** More than the interpreter accepts, so that a program that is a little too long can be shortened in the editor. */
   protocol: { bytes: 2_000_000, of: "a protocol" },
   model: { bytes: 2_000_000, of: "a model" },
-  /** The engine needs seconds to read more. */
-  jobInput: { bytes: 4_000_000, of: "the input of a job" },
+  jobProgram: { bytes: 2_000_000, of: "a program" },
   lab: { bytes: 200_000_000, of: "a compiled lab" },
 } as const satisfies Record<string, Limit>;

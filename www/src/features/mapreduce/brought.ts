@@ -1,0 +1,63 @@
+// The jobs that a link, a lesson or a reload has brought, read from the saved run so that the column can show them.
+
+import { codeOf, EXAMPLES } from "@splitbrain/shared/jobs/programs.js";
+import { madeUpFiles, SAMPLES, type SampleName } from "@splitbrain/shared/jobs/samples.js";
+import { collectionsIn } from "@splitbrain/shared/saved-run.js";
+import type { JobInput, Micros, Text } from "splitbrain";
+import { type JobDraft, scriptOf } from "./job-draft.js";
+
+/** A job as a saved run has it. A text that comes with the page has only its name and its hash. */
+export interface SavedJob {
+  readonly at: Micros;
+  readonly app: JobInput["app"];
+  readonly records?: JobDraft["records"];
+  readonly combine?: boolean;
+  readonly skip_bad_records?: boolean;
+  readonly reduce_tasks: number;
+  readonly inputs: readonly { readonly name: string; readonly text?: string; readonly firstLine?: number }[];
+}
+
+/** Returns the jobs of a run that the engine has saved, in the order of their submission. */
+export function jobsIn(script: string): SavedJob[] {
+  if (!script.includes('"submit"')) return [];
+  const { acts } = JSON.parse(script) as { acts: { at: Micros; act: { do: string; job: SavedJob } }[] };
+  return acts.flatMap(({ at, act }) => (act.do === "submit" ? { ...act.job, at } : []));
+}
+
+/** Tells jobs apart well enough to recognise one after a reload. */
+export const fingerprintOf = (app: JobInput["app"], inputs: readonly { readonly name: string }[]): string =>
+  JSON.stringify([scriptOf({ app })?.length ?? app, inputs.length, inputs[0]?.name, inputs.at(-1)?.name]);
+
+export function optionsOf(job: SavedJob): Partial<JobDraft> {
+  const { reduce_tasks: reduceTasks, records = "whole", combine = false, skip_bad_records = false } = job;
+  return { reduceTasks, records, combine, skipBadRecords: skip_bad_records };
+}
+
+/** `own` is the user's own program, which a brought one never replaces. */
+export function programOf({ app }: SavedJob, own: string): Partial<JobDraft> {
+  if (typeof app === "string") return { program: app };
+  if ("grep" in app) return { program: "grep", pattern: app.grep.pattern };
+  const { code } = app.script;
+  const example = EXAMPLES.find((one) => codeOf(one) === code);
+  if (example) return { program: example.name };
+  return code === own ? { program: "script" } : { program: "run", broughtCode: code };
+}
+
+export function inputOf({ inputs }: SavedJob): Partial<JobDraft> {
+  const [collection] = collectionsIn(JSON.stringify(inputs.filter(({ text }) => text === undefined)));
+  const sample = collection ?? SAMPLES.find(({ name }) => isSample(inputs, name))?.name;
+  if (sample) return { input: sample, skipHeader: inputs[0]?.firstLine === 2 };
+  const brought = inputs.map(({ name, text = "", firstLine = 1 }): Text => ({ name, text, firstLine }));
+  return { input: "run", brought, skipHeader: false };
+}
+
+/** Whether `inputs` are the splits of a sample. They may lack its headers. */
+function isSample(inputs: SavedJob["inputs"], sample: SampleName): boolean {
+  const files = madeUpFiles(sample);
+  if (files?.length !== new Set(inputs.map(({ name }) => name)).size) return false;
+  return files.every((file) => {
+    const splits = inputs.filter(({ name }) => name === file.name);
+    const text = splits.map((split) => split.text ?? "").join("");
+    return text === (splits[0]?.firstLine === 2 ? file.text.slice(file.text.indexOf("\n") + 1) : file.text);
+  });
+}

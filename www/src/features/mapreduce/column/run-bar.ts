@@ -1,0 +1,86 @@
+// The buttons that run a job, with its progress. They stay in sight while the column scrolls.
+
+import { span } from "@splitbrain/shared/format.js";
+import { html, nothing } from "lit";
+import type { Job, Task } from "splitbrain";
+import type { Connection } from "../../../engine/connection.js";
+import { countDone, repetitions } from "../../../model/jobs.js";
+import { isClaiming, isInCharge, type View } from "../../../model/view.js";
+import { breakdownOf, isUnderWay } from "../cluster.js";
+import { cancelJob, runDraft, runToEnd } from "../run.js";
+import { jobStateOf } from "../state.js";
+
+export function drawRunBar(connection: Connection, view: View) {
+  const { job } = view.frame;
+  const isPreparing = jobStateOf(connection).submission.kind === "preparing";
+  const isRunning = isUnderWay(view) || awaitsStandby(view);
+  const title = isRunning ? "Give this job up, and start the one above" : "Submit the job to the coordinator";
+  return html`<div class="bar">
+    <div class="buttons">
+      <button class="primary" title=${title} aria-disabled=${isPreparing} @click=${() => void runDraft(connection)}
+        >${job || isRunning ? "Run again" : "Run"}</button>
+      ${isRunning && !connection.busy ? drawRunning(connection) : nothing}
+      ${
+        job?.phase === "done"
+          ? html`<button title="Save the output as a text file" @click=${() => void connection.jobOutput()}>Download output</button>`
+          : nothing
+      }
+      ${isPreparing && !job ? html`<span class="fine" role="status">Getting ready…</span>` : nothing}
+    </div>
+    ${job ? drawProgress(job) : nothing}
+  </div>`;
+}
+
+const drawRunning = (connection: Connection) =>
+  html`<button title="Go to the result as fast as this machine can" @click=${() => void runToEnd(connection)}>Run to the end</button>
+    <button title="Give this job up. “my run” brings it back" @click=${() => void cancelJob(connection)}>Cancel</button>`;
+
+function drawProgress(job: Job) {
+  const { maps, reduces, reissued, backups, lost } = job;
+  const bar = (name: string, tasks: readonly Task[]) =>
+    html`<progress max=${Math.max(1, tasks.length)} .value=${countDone(tasks)} aria-label="${name} tasks done"></progress>`;
+  const tasks = `${countDone(maps)} of ${maps.length} maps and ${countDone(reduces)} of ${reduces.length} reduces done`;
+  return html`<div class="progress" role="group" aria-label="Tasks: ${tasks}, ${reissued} reassigned, ${backups} backups, ${lost} lost">
+    ${bar("map", maps)}${bar("reduce", reduces)}${drawPhase(job)}</div>`;
+}
+
+function drawPhase({ phase, loaded, maps, reduces, equal }: Job) {
+  if (phase === "loading") return html`<p>Storing the input: ${loaded} of ${maps.length} splits</p>`;
+  if (phase === "failed") return html`<p class="hold">The job has failed.</p>`;
+  if (equal === null)
+    return html`<span>Map: ${countDone(maps)} of ${maps.length}</span><span>Reduce: ${countDone(reduces)} of ${reduces.length}</span>`;
+  return equal
+    ? html`<p class="good" role="status">✓ The output equals the sequential run's.</p>`
+    : html`<p class="broken" role="status">✕ The output differs from the sequential run's.</p>`;
+}
+
+/** While nobody is in charge, no coordinator reports the job. */
+const awaitsStandby = ({ frame, flow }: View): boolean =>
+  !isInCharge(frame) && flow?.job?.control === "waiting" && flow.job.doneAt === null;
+
+/** Draws what the job waits for, or what it has cost. */
+export function drawNotes(view: View) {
+  const notes = [waitOf(view), ...resultsOf(view)].filter(Boolean);
+  return notes.length > 0 ? html`<p class="fine notes" role="note">${notes.join(" ")}</p>` : nothing;
+}
+
+function waitOf(view: View): string | null {
+  if (isClaiming(view.frame))
+    return "The job gets its number when the coordinator has put it into the servers' log. Until then a crash loses it.";
+  if (!awaitsStandby(view)) return null;
+  return breakdownOf(view)
+    ? "The servers' log says which tasks are finished. Restart what is down, and the job continues from there (§3.3)."
+    : "No coordinator is in charge. The standby takes over after two to three seconds, and continues from the servers' log (§3.3).";
+}
+
+function resultsOf({ frame: { job }, flow }: View): (string | false)[] {
+  if (!job || job.doneAt === null) return [];
+  const { pairsEmitted = 0, pairsCombined = null } = flow?.job ?? {};
+  const number = (n: number) => n.toLocaleString("en");
+  return [
+    job.phase === "done" && `${[`Done in ${span(job.doneAt - job.submittedAt)}`, ...repetitions(job)].join(", ")}.`,
+    pairsCombined !== null && `The combiner made ${number(pairsCombined)} pairs of ${number(pairsEmitted)}.`,
+    job.unportable &&
+      "The program reached a limit of memory or stack, or was not run here. From then on the run may differ on another machine.",
+  ];
+}

@@ -1,0 +1,154 @@
+// The look of the column of the MapReduce place.
+
+import { css } from "lit";
+
+export const columnLook = css`
+  .tools {
+    /* The code takes the height that the other tools leave in the window. */
+    --listing: clamp(89px, 100dvh - 640px, 224px);
+    display: flex;
+    flex-direction: column;
+    gap: 6px;
+    padding: 4px 16px 10px;
+  }
+  .heading {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    min-height: 22px;
+  }
+  .heading h2 {
+    margin: 0;
+  }
+  .heading :is(button.link, .switch) {
+    min-height: max(24px, var(--touch));
+    min-width: var(--touch);
+    font-size: 12.5px;
+    text-align: right;
+  }
+  .heading .switch {
+    gap: 6px;
+  }
+  p {
+    margin: 4px 0 0;
+  }
+  code {
+    font-family: var(--mono);
+  }
+  .choice {
+    width: 100%;
+  }
+  sb-job-listing,
+  .choice + .setting {
+    margin-top: 4px;
+  }
+  .cluster {
+    border: 1px solid var(--line);
+    border-radius: 8px;
+  }
+  .cluster summary {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 8px;
+    min-height: max(30px, var(--touch));
+    padding: 4px 10px 4px 14px;
+    border-radius: 7px;
+  }
+  .cluster summary:hover {
+    background: var(--sunk);
+  }
+  .cluster summary::after {
+    content: "";
+    flex: none;
+    width: 7px;
+    height: 7px;
+    border: solid;
+    border-width: 0 2px 2px 0;
+    translate: 0 -2px;
+    rotate: 45deg;
+  }
+  .cluster[open] summary::after {
+    translate: 0 2px;
+    rotate: 225deg;
+  }
+  .settings {
+    display: grid;
+    gap: 4px;
+    padding: 8px 10px 8px 14px;
+    border-top: 1px solid var(--line);
+  }
+  .settings p {
+    margin: 0;
+  }
+  .setting {
+    display: grid;
+    grid-template-columns: auto minmax(0, 62%);
+    align-items: center;
+    gap: 8px;
+  }
+  .setting:has(.pattern) {
+    grid-template-columns: auto minmax(0, 1fr);
+  }
+  .settings :is(select, input[type="number"]) {
+    min-height: max(28px, var(--touch));
+    padding-block: 2px;
+  }
+  /* It sticks to the column's upper edge, or above the row of details. */
+  .bar {
+    position: sticky;
+    inset-block: 0 var(--column-foot, 0px);
+    z-index: 1;
+    margin: -2px -16px -6px;
+    padding: 6px 16px;
+    background: var(--card);
+  }
+  .buttons {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+  }
+  .buttons button {
+    padding-inline: 10px;
+  }
+  .buttons .primary {
+    flex: 1;
+    font-weight: 600;
+  }
+  .buttons [aria-disabled="true"] {
+    opacity: 0.6;
+    cursor: progress;
+  }
+  .progress {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+    gap: 3px 6px;
+    margin-top: 7px;
+    color: var(--soft);
+    font-size: 12px;
+    line-height: 16px;
+    font-variant-numeric: tabular-nums;
+  }
+  .progress progress {
+    height: 3px;
+  }
+  .progress p {
+    grid-column: 1 / 3;
+    margin: 0;
+  }
+  .notes {
+    margin: 0;
+  }
+  @container (max-width: 820px) {
+    .tools {
+      --listing: 164px;
+      padding-inline: 14px;
+    }
+    .bar {
+      margin-inline: -14px;
+      padding-inline: 14px;
+      box-shadow: 0 0 0 1px var(--line);
+      margin-block: 4px 2px;
+    }
+  }
+`;

@@ -1,0 +1,168 @@
+// Why a job did not start or did not finish, and what to do next. It draws nothing while all is well.
+
+import { pastedFiles } from "@splitbrain/shared/jobs/splits.js";
+import { css, html, nothing } from "lit";
+import { customElement, property, state } from "lit/decorators.js";
+import type { Job } from "splitbrain";
+import type { Problem } from "../../../model/job.js";
+import { keyOf, whatNext } from "../../../model/jobs.js";
+import { send } from "../../../ui/dom/dom.js";
+import { Panel } from "../../../ui/panel.js";
+import { isFromHeader, positionText, quoteOf } from "../problem.js";
+import { runDraft } from "../run.js";
+import { JobStateController } from "../state.js";
+
+@customElement("sb-job-trouble")
+export class Trouble extends Panel {
+  static override styles = css`
+    :host(:not([shown])) {
+      display: none;
+    }
+    :host {
+      scroll-margin-block: 80px 8px;
+    }
+    .trouble {
+      display: grid;
+      grid-template-columns: minmax(0, 1fr);
+      gap: 6px;
+      padding: 8px 10px;
+      border: 1px solid color-mix(in oklab, var(--hold), transparent 45%);
+      border-radius: 8px;
+      background: color-mix(in oklab, var(--hold), var(--card) 93%);
+      font-size: 12.5px;
+      line-height: 1.4;
+      overflow-wrap: anywhere;
+    }
+    p,
+    blockquote {
+      margin: 0;
+    }
+    b {
+      color: var(--hold);
+    }
+    blockquote {
+      padding-left: 8px;
+      border-left: 2px solid var(--hold);
+    }
+    samp {
+      font: 12px var(--mono);
+    }
+    .row {
+      gap: 6px;
+    }
+    .row:not(:has(*)) {
+      display: none;
+    }
+  `;
+
+  /** Whether it stands below the editor. */
+  @property({ type: Boolean }) editing = false;
+  /** What the live preview has found. */
+  @property({ attribute: false }) previewed: Problem | null = null;
+  /** The details of the failure of the job `key`; null until they have arrived. */
+  @state() private failed: { readonly key: string; readonly problem: Problem | null } | null = null;
+
+  readonly #job = new JobStateController(this);
+
+  protected override willUpdate() {
+    const key = keyOf(this.view);
+    if (this.view.frame.job?.phase !== "failed" || this.failed?.key === key) return;
+    this.failed = { key, problem: null };
+    this.connection.jobs.problems().then(
+      (answer) => {
+        const isCurrent = this.connection.view !== null && keyOf(this.connection.view) === key;
+        if (isCurrent) this.failed = { key, problem: answer?.failure ?? null };
+      },
+      // A notice says what went wrong.
+      () => {},
+    );
+  }
+
+  protected override updated() {
+    const isShown = this.renderRoot.querySelector(".trouble") !== null;
+    const isNew = isShown && !this.hasAttribute("shown");
+    this.toggleAttribute("shown", isShown);
+    // In an author's page this would scroll the text that the reader is at.
+    if (isNew && !this.editing && this.connection.draftScope === "") this.scrollIntoView({ block: "nearest" });
+  }
+
+  override render() {
+    const { submission, source } = this.#job.state;
+    const { job } = this.view.frame;
+    if (submission.kind === "refused")
+      return drawBox("alert", html`<p><b>The job was not started.</b> ${submission.message}</p>`);
+    if (submission.kind === "invalid" || submission.kind === "tried")
+      return this.#drawProblem("alert", submission.problem, submission.kind === "tried");
+    if (submission.kind === "preparing") return nothing;
+    // Below the editor, a failure is history as soon as the code has changed.
+    if (job?.phase === "failed" && (!this.editing || job.code === null || job.code === source))
+      return this.#drawFailure(job);
+    if (this.previewed) return this.#drawProblem("status", this.previewed, false);
+    return this.#drawAborted();
+  }
+
+  #drawProblem(role: string, problem: Problem, isTrial: boolean) {
+    const anyway = () => void runDraft(this.connection, { anyway: true, toEnd: this.editing });
+    return drawBox(
+      role,
+      html`<p><b>The program failed</b>${positionText(problem)}${problem.message}</p>${drawQuote(problem)}
+        <div class="row">${this.#drawSkipHeader(problem)}${this.#drawEdit()}
+          ${isTrial ? html`<button title="The program was only tried on a part of the input" @click=${anyway}>Run it anyway</button>` : nothing}</div>`,
+    );
+  }
+
+  #drawFailure(job: Job) {
+    const { failure } = job;
+    if (!failure) return nothing;
+    const { state } = this.#job;
+    const problem = this.failed?.problem ?? null;
+    const isRefused = this.connection.programs === "refuse";
+    const canSkip = (failure.kind === "thrown" || failure.kind === "wrong") && !state.draft.skipBadRecords;
+    const skip = () => {
+      state.change({ skipBadRecords: true });
+      void runDraft(this.connection, { toEnd: this.editing });
+    };
+    return drawBox(
+      "alert",
+      html`<p><b>The job failed</b> in ${failure.task}${positionText(failure)}${failure.message}</p>${problem && drawQuote(problem)}
+        <p class="soft">${whatNext(job, isRefused)}</p>
+        <div class="row">${problem && this.#drawSkipHeader(problem)}${job.code === null || isRefused ? nothing : this.#drawEdit()}
+          ${canSkip ? html`<button title="Run again, and leave out the records on which the program fails (§4.6)" @click=${skip}>Run without bad records</button>` : nothing}</div>`,
+    );
+  }
+
+  #drawEdit() {
+    if (this.editing) return nothing;
+    return html`<button title="Open the editor at the line that failed" @click=${() => send(this, "sb-scene", "program")}>Edit the program</button>`;
+  }
+
+  #drawSkipHeader({ record }: Problem) {
+    const { state } = this.#job;
+    const { input, files, skipHeader } = state.draft;
+    if (!record || input !== "own" || skipHeader) return nothing;
+    if (!isFromHeader(record, [...files, ...pastedFiles(state.pasted.text)])) return nothing;
+    return html`<button class="primary" title="This record comes from the names of the columns. Leave out the first line of each file"
+      @click=${() => state.change({ skipHeader: true })}>Skip the header</button>`;
+  }
+
+  #drawAborted() {
+    const { flow, config, frame } = this.view;
+    const hasDied = frame.nodes.some(({ coordinator }) => coordinator?.seat !== "standby" && coordinator?.died);
+    const isAborted = flow?.job?.control === "aborted" && flow.job.doneAt === null;
+    if (frame.job || !(hasDied || isAborted)) return nothing;
+    const why =
+      config.coordinator === "replicated"
+        ? html`<p>Another coordinator took over while the input was being stored, and only the previous one had it. Run the job again.</p>`
+        : html`<blockquote>“Our current implementation aborts the MapReduce computation if the master fails.” <span class="soft">§3.3</span></blockquote>
+          <p class="soft">Run the job again. With a replicated coordinator, under Cluster, it survives such a crash.</p>`;
+    return drawBox("alert", html`<p><b>The job died with its coordinator.</b></p>${why}`);
+  }
+}
+
+const drawBox = (role: string, content: unknown) => html`<div class="trouble small" role=${role}>${content}</div>`;
+
+function drawQuote({ record }: Problem) {
+  if (!record) return nothing;
+  const { where, text } = quoteOf(record);
+  return html`<blockquote><span class="soft">${where}:</span> <samp>${text}</samp></blockquote>`;
+}

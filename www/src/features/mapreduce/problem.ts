@@ -1,0 +1,36 @@
+// An error of a program in words, with the record that caused it.
+
+import { count, cut } from "@splitbrain/shared/format.js";
+import { headerOf } from "@splitbrain/shared/jobs/advice.js";
+import type { InputFile } from "@splitbrain/shared/jobs/splits.js";
+import type { Problem } from "../../model/job.js";
+
+type Quoted = NonNullable<Problem["record"]>;
+
+const MAX_QUOTED = 200;
+
+/** Formats a position in the program as the prefix of an error: ` at line 3, column 7: `. Unknown parts are left out. */
+export function positionText({ line, column }: Pick<Problem, "line" | "column">): string {
+  if (line === null) return ": ";
+  return column === null ? ` at line ${line}: ` : ` at line ${line}, column ${column}: `;
+}
+
+export function quoteOf(record: Quoted): { where: string; text: string } {
+  if (record.kind === "input")
+    return {
+      where: record.line === null ? record.file : `${record.file}, line ${record.line}`,
+      text: cut(record.text, MAX_QUOTED),
+    };
+  const values = record.values.join(", ") + (record.count > record.values.length ? ", …" : "");
+  return { where: `A key with ${count(record.count, "value")}`, text: cut(`${record.key} → [${values}]`, MAX_QUOTED) };
+}
+
+/** Whether the record is the header of one of the tables `files`, or a group that only their headers can have made. */
+export function isFromHeader(record: Quoted, files: readonly InputFile[]): boolean {
+  if (record.kind === "input")
+    return record.line === 1 && files.some((file) => file.name === record.file && headerOf(file) !== null);
+  const names = files
+    .flatMap((file) => headerOf(file)?.split(/[,;\t|]/) ?? [])
+    .map((name) => name.replace(/^[\s"]+|[\s"]+$/g, ""));
+  return names.includes(record.key) && record.count <= files.length;
+}

@@ -1,0 +1,115 @@
+// What `map` emits and prints for each of the first records.
+
+import { count, cut } from "@splitbrain/shared/format.js";
+import { css, html, nothing } from "lit";
+import type { Preview, PreviewRecord } from "../../../model/job.js";
+import { partitionHue } from "../../../model/partition-hue.js";
+
+const MAX_PAIRS = 24;
+const MAX_TEXT = 160;
+
+export function drawPreview(preview: Preview | string | null) {
+  if (preview === null) return html`<p class="soft hint" role="status">Loading the interpreter…</p>`;
+  if (typeof preview === "string") return html`<p class="soft hint" role="status">${preview}</p>`;
+  const { records, logs, more, problem } = preview;
+  if (records.length === 0)
+    return html`${drawLogs(logs)}<p class="soft hint">${problem ? "The pairs appear here when the program has no error." : "The input has no records."}</p>`;
+  return html`${drawLogs(logs)}<ol class="records" aria-label="Records and their pairs">${records.map(drawRecord)}</ol>
+    ${more ? html`<p class="fine hint">These are the first ${count(records.length, "record")}. Run the program to see all.</p>` : nothing}`;
+}
+
+function drawRecord({ key, text, cut: isCut, pairs, pairCount, logs, problem }: PreviewRecord) {
+  const rest = pairCount - Math.min(pairs.length, MAX_PAIRS);
+  return html`<li>
+    <div class="record"><samp>${cut(text, MAX_TEXT)}</samp><span class="soft" title="The key that map gets">${key}</span></div>
+    <div class="pairs">
+      ${pairs.slice(0, MAX_PAIRS).map(
+        ({ key, value, partition }) =>
+          html`<samp class="pair h${partitionHue(partition)}" title="Goes to reduce task ${partition}"
+            ><b>${cut(key, MAX_TEXT)}</b> ${cut(value, MAX_TEXT)}<small><span class="hidden-text"> to reduce task </span>${partition}</small></samp>`,
+      )}
+      ${rest > 0 ? html`<span class="soft">and ${rest.toLocaleString("en")} more</span>` : nothing}
+      ${isCut ? html`<span class="soft">from the first lines</span>` : nothing}
+      ${problem ? html`<span class="hold">✕ ${problem.message}</span>` : pairCount === 0 ? html`<span class="soft">no pairs</span>` : nothing}
+    </div>
+    ${drawLogs(logs)}
+  </li>`;
+}
+
+const drawLogs = (logs: readonly string[]) =>
+  logs.length > 0
+    ? html`<div class="logs"><span class="soft">console</span><samp>${logs.join("\n")}</samp></div>`
+    : nothing;
+
+export const previewLook = css`
+  samp {
+    font: 12px/18px var(--mono);
+  }
+  .records li {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 2px;
+    padding: 5px 12px 6px;
+    font-size: 11.5px;
+  }
+  .records li + li {
+    border-top: 1px solid color-mix(in oklab, var(--line), transparent 40%);
+  }
+  .record {
+    display: flex;
+    align-items: baseline;
+    justify-content: space-between;
+    gap: 12px;
+  }
+  .record > * {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .record span {
+    flex: none;
+    max-width: 40%;
+  }
+  .pairs {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 3px 4px;
+    overflow-wrap: anywhere;
+  }
+  .pair {
+    padding-left: 5px;
+    border-radius: 4px;
+    background: color-mix(in oklab, var(--edge), transparent 88%);
+  }
+  .pair b {
+    font-weight: 600;
+  }
+  .pair small {
+    position: relative;
+    display: inline-block;
+    margin-left: 5px;
+    padding: 0 3px;
+    border-radius: 0 4px 4px 0;
+    background: var(--fill);
+    color: var(--on);
+    font-size: 11px;
+  }
+  .logs {
+    display: flex;
+    align-items: baseline;
+    gap: 8px;
+    padding: 1px 6px;
+    border-radius: 4px;
+    background: var(--ground);
+    font-size: 11px;
+  }
+  .logs samp {
+    min-width: 0;
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+  }
+  .logs:first-child {
+    margin: 6px 12px 0;
+  }
+`;

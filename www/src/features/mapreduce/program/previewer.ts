@@ -1,0 +1,82 @@
+// Runs `map` on the first records as the user types. It has a worker of its own, so a program that never ends cannot hold up the run.
+
+import { errorText } from "@splitbrain/shared/format.js";
+import type { ReactiveController, ReactiveControllerHost } from "lit";
+import { ExtrasWorker } from "../../../engine/extras.js";
+import { cutForPreview } from "../../../engine/job-queries.js";
+import type { Preview } from "../../../model/job.js";
+import type { JobDraft } from "../job-draft.js";
+import type { JobState } from "../state.js";
+
+const PREVIEWED_RECORDS = 20;
+/** The pause in typing after which the preview is made. */
+const DEBOUNCE_MS = 300;
+const MAX_PREVIEW_MS = 10_000;
+
+export class Previewer implements ReactiveController {
+  /** The last preview, or the reason why there is none; null before the first. */
+  result: Preview | string | null = null;
+  #shown: JobDraft | null = null;
+  #wanted: JobDraft | null = null;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #isRunning = false;
+  readonly #worker = new ExtrasWorker();
+
+  constructor(
+    private readonly host: ReactiveControllerHost,
+    private readonly state: () => JobState,
+  ) {
+    host.addController(this);
+  }
+
+  /** Whether `result` belongs to the draft as it is now. */
+  get isCurrent(): boolean {
+    return this.#shown === this.state().draft;
+  }
+
+  hostUpdate(): void {
+    const { draft } = this.state();
+    if (draft === this.#wanted) return;
+    this.#wanted = draft;
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => void this.#make(draft), this.result === null ? 0 : DEBOUNCE_MS);
+  }
+
+  hostDisconnected(): void {
+    clearTimeout(this.#timer);
+    this.#wanted = null;
+    this.#worker.engine.discard();
+  }
+
+  async #make(draft: JobDraft): Promise<void> {
+    const result = await this.#preview(draft).catch(errorText);
+    if (draft !== this.#wanted) return;
+    this.result = result;
+    this.#shown = draft;
+    this.host.requestUpdate();
+  }
+
+  async #preview(draft: JobDraft): Promise<Preview | string> {
+    const { engine, extras } = this.#worker;
+    // Only the end of its worker stops a program that is still at an earlier preview.
+    if (this.#isRunning) engine.discard();
+    const job = await this.state().job();
+    await extras.allowPrograms();
+    if (draft !== this.#wanted) return "";
+    let isLate = false;
+    const watchdog = setTimeout(() => {
+      isLate = true;
+      engine.discard();
+    }, MAX_PREVIEW_MS);
+    this.#isRunning = true;
+    try {
+      return await extras.previewJob(cutForPreview(job, PREVIEWED_RECORDS), PREVIEWED_RECORDS);
+    } catch (error) {
+      if (!isLate) throw error;
+      return `map did not finish the first records within ${MAX_PREVIEW_MS / 1000} seconds. Look for a loop that never ends.`;
+    } finally {
+      clearTimeout(watchdog);
+      this.#isRunning = false;
+    }
+  }
+}

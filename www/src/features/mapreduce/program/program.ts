@@ -1,0 +1,179 @@
+// The view Program: the editor, beside the preview of `map` and the output. In a narrow box these share the room below the editor.
+
+import { html, nothing } from "lit";
+import { customElement, query, state } from "lit/decorators.js";
+import type { ScriptProblem } from "splitbrain";
+import type { Problem } from "../../../model/job.js";
+import { fileOf, isNarrow, send } from "../../../ui/dom/dom.js";
+import { consume, indexAfterKey } from "../../../ui/dom/focus.js";
+import { Resized } from "../../../ui/dom/resized.js";
+import "../../../ui/drafts/status.js";
+import { drawFileButton } from "../../../ui/files/button.js";
+import { Panel } from "../../../ui/panel.js";
+import { hues } from "../../../ui/style/controls.js";
+import { tabs } from "../../../ui/style/tabs.js";
+import { drawRecords } from "../column/cluster-options.js";
+import "../column/trouble.js";
+import "../input/input.js";
+import { runDraft } from "../run.js";
+import { JobStateController } from "../state.js";
+import { programFileOf } from "./commands.js";
+import type { JobEditor } from "./editor.js";
+import "./editor.js";
+import { openProgramFile, saveProgramFile } from "./file.js";
+import { drawPreview, previewLook } from "./preview.js";
+import { Previewer } from "./previewer.js";
+import { drawCommands, drawReference, referenceLook } from "./reference.js";
+import { layoutAround, programLook, STACKED_WIDTH } from "./style.js";
+
+const TABS = { preview: "Preview", input: "Input", output: "Output", reference: "Reference", commands: "Shell" };
+type Tab = keyof typeof TABS;
+
+/** Beside the editor the preview has a pane of its own, and the input is in the column. */
+const WIDE_TABS: readonly Tab[] = ["output", "reference", "commands"];
+
+@customElement("sb-job-program")
+export class JobProgram extends Panel {
+  static override styles = [hues, tabs, programLook, previewLook, referenceLook];
+
+  @state() private isStacked = isNarrow();
+  @state() private chosenTab: Tab | null = null;
+  @query("sb-job-editor") private editor!: JobEditor | null;
+
+  readonly #job = new JobStateController(this);
+  readonly #previewer = new Previewer(this, () => this.#job.state);
+
+  constructor() {
+    super();
+    new Resized(this, (width) => {
+      this.isStacked = width <= STACKED_WIDTH;
+    });
+    this.addEventListener("keydown", (event) => {
+      if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) consume(event, this.#run);
+    });
+  }
+
+  override connectedCallback() {
+    super.connectedCallback();
+    const root = this.getRootNode() as ShadowRoot;
+    const sheet = layoutAround.styleSheet;
+    if (sheet && !root.adoptedStyleSheets.includes(sheet))
+      root.adoptedStyleSheets = [...root.adoptedStyleSheets, sheet];
+  }
+
+  /** The user has come to mend an error, so the caret goes there. */
+  protected override firstUpdated() {
+    if (this.#problem) void this.editor?.updateComplete.then(() => this.editor?.focus());
+  }
+
+  protected override willUpdate() {
+    if (this.#job.state.submission.kind === "preparing") this.chosenTab = "output";
+  }
+
+  get #previewed(): Problem | null {
+    const { result, isCurrent } = this.#previewer;
+    return isCurrent && typeof result === "object" ? (result?.problem ?? null) : null;
+  }
+
+  /** The error to mark in the editor: that of the last Run, of the job with this code, or of the preview. */
+  get #problem(): ScriptProblem | null {
+    const { submission, source } = this.#job.state;
+    const { job } = this.view.frame;
+    if ("problem" in submission) return submission.problem;
+    return job?.failure && job.code === source ? job.failure : this.#previewed;
+  }
+
+  readonly #run = () => void runDraft(this.connection, { toEnd: true });
+
+  override render() {
+    return html`<div class="panes ${this.isStacked ? "stacked" : ""}">
+      ${this.#drawEditor()}
+      ${
+        this.isStacked
+          ? nothing
+          : html`<div class="pane preview"><div class="top small"><h2>What map emits</h2>${drawRecords("for", this.#job.state)}</div>
+            ${this.#drawPreview()}</div>`
+      }
+      ${this.#drawTabs()}
+    </div>`;
+  }
+
+  #drawEditor() {
+    const { connection, view } = this;
+    const { state } = this.#job;
+    const { source, draft } = state;
+    const open = (event: Event) => {
+      const file = fileOf(event);
+      if (file) openProgramFile(connection, file).catch(connection.showError);
+    };
+    return html`<div class="pane code">
+      <div class="top small">
+        <h2 class="mono">${programFileOf(draft)}</h2>
+        ${drawFileButton({ label: "Open…", title: "Open a program from a file", name: "Program file", accept: ".js,.mjs,text/javascript" }, open)}
+        <button title="Save the program as a file" ?disabled=${source === null} @click=${() => saveProgramFile(state)}>Save</button>
+        <button class="primary" title="Run the job and go straight to its output (Ctrl Enter)" @click=${this.#run}>Run program</button>
+        <button class="close" aria-label="Close the editor" title="Back to the data flow" @click=${() => send(this, "sb-scene", "flow")}>✕</button>
+      </div>
+      ${
+        source === null
+          ? html`<p class="soft hint">This program is built in, and has no JavaScript.
+            <button class="link" @click=${() => state.chooseProgram("script")}>Write my own</button></p>`
+          : html`<sb-job-editor label="Program" .code=${source} .problem=${this.#problem} @run=${this.#run}
+            @edit=${({ detail }: CustomEvent<string>) => state.editProgram(detail)}></sb-job-editor>`
+      }
+      <div class="below">
+        <sb-job-trouble editing .connection=${connection} .view=${view} .previewed=${this.#previewed}></sb-job-trouble>
+        <sb-draft-status .draft=${state.code} file="program.js"
+          @restore=${({ detail }: CustomEvent<string>) => state.replaceProgram(detail)}></sb-draft-status>
+      </div>
+    </div>`;
+  }
+
+  #drawPreview() {
+    const { result, isCurrent } = this.#previewer;
+    return html`<div class="panel" role="group" aria-label="Preview" tabindex="0" aria-busy=${!isCurrent}>${drawPreview(result)}</div>`;
+  }
+
+  #drawTabs() {
+    const offered = this.isStacked ? (Object.keys(TABS) as Tab[]) : WIDE_TABS;
+    const usual = this.isStacked ? "preview" : this.view.frame.job ? "output" : "reference";
+    const shown = offered.find((tab) => tab === this.chosenTab) ?? usual;
+    const choose = (tab: Tab) => {
+      this.chosenTab = tab;
+    };
+    const onKey = (event: KeyboardEvent) => {
+      const to =
+        offered[
+          indexAfterKey(event.key, offered.indexOf(shown), offered.length, { ArrowRight: 1, ArrowLeft: -1 }) ?? -1
+        ];
+      if (!to) return;
+      consume(event, () => choose(to));
+      this.renderRoot.querySelector<HTMLElement>(`#tab-${to}`)?.focus();
+    };
+    return html`<div class="pane results">
+      <div class="tabs" role="tablist" aria-label="Beside the program" @keydown=${onKey}>${offered.map(
+        (tab) =>
+          html`<button role="tab" id="tab-${tab}" aria-controls="panel" aria-selected=${tab === shown} tabindex=${tab === shown ? 0 : -1}
+            @click=${() => choose(tab)}>${TABS[tab]}</button>`,
+      )}</div>
+      <div class="panel" id="panel" role="tabpanel" aria-labelledby="tab-${shown}" tabindex="0">${this.#drawTab(shown)}</div>
+    </div>`;
+  }
+
+  #drawTab(tab: Tab) {
+    const { connection, view } = this;
+    const { state } = this.#job;
+    switch (tab) {
+      case "preview":
+        return drawPreview(this.#previewer.result);
+      case "input":
+        return html`<div class="input"><sb-job-input .connection=${connection}></sb-job-input>${drawRecords("Records", state)}</div>`;
+      case "output":
+        return html`<sb-job-output .connection=${connection} .view=${view}></sb-job-output>`;
+      case "reference":
+        return drawReference();
+      case "commands":
+        return drawCommands(state.draft, () => saveProgramFile(state));
+    }
+  }
+}

@@ -1,0 +1,68 @@
+// The functions that a program defines and calls, and the commands that run it outside the page.
+
+import { css, html } from "lit";
+import { withCode } from "../../../ui/dom/inline-code.js";
+import type { JobDraft } from "../job-draft.js";
+import { commandsFor } from "./commands.js";
+
+const FUNCTIONS = [
+  [
+    "map(key, value, emit)",
+    "Gets each record: `value` is its text, and `key` says where it is from. It calls `emit(key, value)` for each pair. A key is a string; a value is a string, a number, a boolean, an array or a plain object.",
+  ],
+  ["reduce(key, values)", "Gets each key once, with an array of all its values. It returns the key's output."],
+  [
+    "combine(key, values)",
+    "Optional. With Combiner on, it merges a map task's values for a key into one, which `reduce` gets in their place.",
+  ],
+  [
+    "partition(key, n)",
+    "Optional. It returns the reduce task of a key, from 0 to `n - 1`. Without it, a hash of the key decides.",
+  ],
+  ["count(name, amount)", "Adds `amount`, or 1, to a counter of the job. A task that runs twice counts once."],
+  ["console.log(…)", "Prints beside the record in the preview."],
+] as const;
+
+export const drawReference = () =>
+  html`<div class="reference">
+    ${FUNCTIONS.map(([call, what]) => html`<p><code class="call">${call}</code> ${withCode(what)}</p>`)}
+    <p class="soft">A program has no clock, no random numbers and no network, so that a task gives the same result when it runs again.</p>
+    <p class="soft">Tab indents. To leave the editor, press Escape and then Tab.</p>
+  </div>`;
+
+export function drawCommands(draft: JobDraft, save: () => void) {
+  const { job, stream } = commandsFor(draft);
+  const block = (name: string, text: string) => html`<pre tabindex="0" role="group" aria-label=${name}>${text}</pre>`;
+  return html`<div class="reference">
+    <p><button class="link" @click=${save}>Save the program</button> beside your input. This runs it on a simulated cluster:</p>
+    ${block("Command for a job", job)}
+    <p>This runs it as a pipeline of any size, as Hadoop Streaming and Spark do:</p>
+    ${block("Commands for a pipeline", stream)}
+  </div>`;
+}
+
+export const referenceLook = css`
+  .reference {
+    padding: 8px 12px 2px;
+    font-size: 12.5px;
+    line-height: 1.4;
+  }
+  .reference p,
+  .reference pre {
+    margin: 0 0 7px;
+  }
+  .reference code {
+    font: 12px var(--mono);
+  }
+  .reference .call {
+    margin-right: 3px;
+    font-weight: 600;
+  }
+  .reference pre {
+    padding: 6px 10px;
+    background: var(--ground);
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+    user-select: all;
+  }
+`;

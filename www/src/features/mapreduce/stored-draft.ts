@@ -1,0 +1,58 @@
+// What a reload keeps of the next job, besides the program and the pasted text, which are drafts of their own. Files are too large to keep.
+
+import { exampleNamed } from "@splitbrain/shared/jobs/programs.js";
+import { SAMPLES } from "@splitbrain/shared/jobs/samples.js";
+import { MAX_WORKERS } from "./cluster.js";
+import { type JobDraft, MAX_REDUCE_TASKS } from "./job-draft.js";
+
+export interface StoredDraft {
+  readonly choices: Partial<JobDraft>;
+  /** The fingerprint of the last job of the run in which the choices were made. */
+  readonly after: string;
+}
+
+type Checks = Readonly<Record<string, (value: unknown) => boolean>>;
+
+const isBoolean = (value: unknown) => typeof value === "boolean";
+const upTo = (most: number) => (value: unknown) =>
+  Number.isInteger(value) && Number(value) >= 1 && Number(value) <= most;
+const oneOf =
+  (...names: unknown[]) =>
+  (value: unknown) =>
+    names.includes(value);
+
+const CHOICES: Checks = {
+  program: (name) => name === "script" || name === "run" || exampleNamed(String(name)) !== undefined,
+  pattern: (pattern) => typeof pattern === "string",
+  input: oneOf("own", "run", ...SAMPLES.map(({ name }) => name)),
+  skipHeader: isBoolean,
+  reduceTasks: upTo(MAX_REDUCE_TASKS),
+  records: oneOf("whole", "lines"),
+  combine: isBoolean,
+  skipBadRecords: isBoolean,
+};
+const CLUSTER: Checks = {
+  workers: upTo(MAX_WORKERS),
+  backupTasks: isBoolean,
+  intermediate: oneOf("shared", "local"),
+  coordinator: oneOf("plain", "replicated"),
+};
+
+const validFields = (object: object, checks: Checks) =>
+  Object.fromEntries(
+    Object.entries(object).filter(([name, value]) => Object.hasOwn(checks, name) && checks[name]?.(value)),
+  );
+
+export const entryOf = (draft: JobDraft, after: string): string =>
+  JSON.stringify({ ...validFields(draft, CHOICES), cluster: draft.cluster, after });
+
+/** Returns null if there is no entry or it is damaged. A field that this release does not understand is left out. */
+export function storedDraftIn(entry: string | null): StoredDraft | null {
+  try {
+    const fields = JSON.parse(entry ?? "");
+    const choices = { ...validFields(fields, CHOICES), cluster: validFields(fields.cluster ?? {}, CLUSTER) };
+    return { choices, after: String(fields.after) };
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,87 @@
+// The next job: what a choice changes, what a reload keeps, which cluster it needs, and what is said about it.
+
+import { inputFile } from "@splitbrain/shared/jobs/splits.js";
+import type { Config } from "splitbrain";
+import { expect, test } from "vitest";
+import { inputOf, jobsIn, optionsOf, programOf, type SavedJob } from "../src/features/mapreduce/brought.js";
+import { clusterOf, configFor, isSameCluster } from "../src/features/mapreduce/cluster.js";
+import { choiceOf, FIRST_DRAFT, type JobDraft } from "../src/features/mapreduce/job-draft.js";
+import { isFromHeader } from "../src/features/mapreduce/problem.js";
+import { commandsFor } from "../src/features/mapreduce/program/commands.js";
+import { entryOf, storedDraftIn } from "../src/features/mapreduce/stored-draft.js";
+
+const SECOND = 1_000_000;
+const CITIES = inputFile("cities.csv", "city,rain\nOslo,10\nLima,1\n");
+const OWN: JobDraft = { ...FIRST_DRAFT, input: "own", files: [CITIES] };
+const CONFIG = { servers: 0, clients: 0, workers: 3, taskTimeout: 10 * SECOND, backupAfter: null } as Config;
+
+test("an example selects its sample, but never replaces the user's input", () => {
+  expect(choiceOf("url-frequency", FIRST_DRAFT)).toMatchObject({ input: "web-log", reduceTasks: 4 });
+  expect(choiceOf("url-frequency", OWN)).not.toHaveProperty("input");
+});
+
+test("the combiner that a large input switched on for word count is off for the user's own program", () => {
+  expect(choiceOf("script", { ...OWN, combine: true })).toEqual({ program: "script", combine: false });
+  expect(choiceOf("script", { ...OWN, program: "script", combine: true })).toEqual({ program: "script" });
+});
+
+test("a reload keeps the choices without the files, and leaves out what is damaged", () => {
+  const entry = entryOf({ ...OWN, pattern: "ship", cluster: { workers: 7 } }, "job");
+  expect(entry).not.toContain("Oslo");
+  expect(storedDraftIn(entry)).toMatchObject({ after: "job", choices: { pattern: "ship", cluster: { workers: 7 } } });
+  const damaged = '{"program":"gone","reduceTasks":0,"combine":true,"files":1,"cluster":{"workers":1e9}}';
+  expect(storedDraftIn(damaged)?.choices).toEqual({ combine: true, cluster: {} });
+  for (const text of [null, "", "null", "{"]) expect(storedDraftIn(text)).toBeNull();
+});
+
+test("a replicated coordinator brings its servers, and takes them away again", () => {
+  const changed = (config: Config, cluster: JobDraft["cluster"]) =>
+    configFor(config, clusterOf({ cluster }, config), 10 * SECOND);
+  expect(isSameCluster(changed(CONFIG, {}), CONFIG)).toBe(true);
+  const replicated = changed(CONFIG, { coordinator: "replicated" });
+  expect([replicated.servers, isSameCluster(replicated, CONFIG)]).toEqual([3, false]);
+  expect(changed(replicated, { coordinator: "plain" }).servers).toBe(0);
+  expect(changed({ ...replicated, clients: 2 }, { coordinator: "plain" }).servers).toBe(3);
+});
+
+test.each([
+  [10, 60, 60],
+  [60, 10, 10],
+  [30, 10, 30],
+  [2, 10, 2],
+])("with a time-out of %d s, a job that needs %d s gets %d s", (present, needed, expected) => {
+  const config = { ...CONFIG, taskTimeout: present * SECOND };
+  expect(configFor(config, clusterOf(FIRST_DRAFT, config), needed * SECOND).taskTimeout).toBe(expected * SECOND);
+});
+
+test("a saved job becomes a draft", () => {
+  const job = { app: { grep: { pattern: "x" } }, reduce_tasks: 3, combine: true, inputs: [{ name: "chapter-001" }] };
+  const [saved] = jobsIn(JSON.stringify({ acts: [{ at: 5, act: { do: "submit", job } }] })) as [SavedJob];
+  expect({ ...optionsOf(saved), ...programOf(saved, ""), ...inputOf(saved) }).toMatchObject({
+    program: "grep",
+    pattern: "x",
+    input: "chapters",
+    reduceTasks: 3,
+    records: "whole",
+    combine: true,
+  });
+  const foreign = { ...saved, app: { script: { code: "theirs" } }, inputs: [{ name: "a.txt", text: "other" }] };
+  expect(programOf(foreign, "mine")).toEqual({ program: "run", broughtCode: "theirs" });
+  expect(inputOf(foreign)).toMatchObject({ input: "run", brought: [{ name: "a.txt", text: "other" }] });
+});
+
+test("only a header, or a key that is a column's name, is blamed on the header", () => {
+  const line = (number: number) => ({ kind: "input", file: CITIES.name, line: number, text: "" }) as const;
+  const group = (key: string) => ({ kind: "group" as const, key, values: ["rain"], count: 1 });
+  const records = [line(1), line(2), group("city"), group("Oslo")];
+  expect(records.map((record) => isFromHeader(record, [CITIES]))).toEqual([true, false, true, false]);
+  expect(isFromHeader(line(1), [inputFile(CITIES.name, "Oslo,10\nLima,1\n")])).toBe(false);
+});
+
+test("the commands have the draft's options, and a shell cannot misread a file's name", () => {
+  const files = [inputFile("it's $HOME.csv", ""), inputFile("-x.csv", "")];
+  const { job, stream } = commandsFor({ ...OWN, program: "script", files, skipHeader: true, combine: true });
+  const names = String.raw`'it'\''s $HOME.csv' ./-x.csv`;
+  expect(job).toBe(`npx splitbrain job program.js ${names} --reduce-tasks 2 --combiner on --skip-header`);
+  expect(stream).toContain(`stream map program.js ${names} --skip-header |`);
+});

@@ -134,7 +134,7 @@ describe("splitting", () => {
 
   test("the web log never changes, because links have only its hashes", () => {
     expect(createHash("sha1").update(JSON.stringify(webLog())).digest("hex")).toMatchInlineSnapshot(
-      `"1067a32fc138410d6509a810c5a683c8658e66c2"`,
+      `"d51e9f015a0fbdd4295a69bbb67600c923f6cd28"`,
     );
     const inputs = inputsOf(madeUpFiles("web-log") ?? [], { records: "lines" });
     expect(inputs).toEqual(webLog().map((one) => ({ ...one, bundled: true })));

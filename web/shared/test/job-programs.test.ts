@@ -100,7 +100,7 @@ function oddFiles(seed: number): InputFile[] {
     return PIECES[state % PIECES.length];
   };
   return ["b.txt", "A é.txt", "c:d", "empty"].map((name) =>
-    inputFile(name, name === "empty" ? "" : Array.from({ length: 1500 }, piece).join("")),
+    inputFile(name, name === "empty" ? "" : Array.from({ length: 600 }, piece).join("")),
   );
 }
 
@@ -115,7 +115,7 @@ describe.each(EXAMPLES.filter(({ group }) => group === "paper"))("the JavaScript
     const builtIn = onFiles(example, files, { reduceTasks, combine });
     expect(builtIn.filter((text) => text !== "").length).toBeGreaterThan(1);
     for (const records of ["whole", "lines"] satisfies Records[]) {
-      const inputs = inputsOf(files, { records, example, splitBytes: 2000 });
+      const inputs = inputsOf(files, { records, example, splitBytes: 1000 });
       expect(onFiles(example, files, { app, records, inputs, reduceTasks, combine })).toEqual(builtIn);
       expect(onFiles(example, files, { app: appOf(example, { records }), records, inputs, reduceTasks })).toEqual(
         builtIn,

@@ -22,8 +22,6 @@ export interface SplitOptions {
   readonly splitBytes?: number;
 }
 
-type Split = Text & { firstLine?: number };
-
 /** A small input gets about this many splits, so that every worker has work. */
 const WANTED_SPLITS = 12;
 const MIN_SPLIT_BYTES = 16 << 10;
@@ -46,7 +44,7 @@ export function pastedFiles(text: string): InputFile[] {
 export const mayCut = ({ records, example }: SplitOptions): boolean =>
   records === "lines" || example?.group === "paper";
 
-export function inputsOf(files: readonly InputFile[], options: SplitOptions): Split[] {
+export function inputsOf(files: readonly InputFile[], options: SplitOptions): Text[] {
   const usual = Math.min(MAX_SPLIT_BYTES, Math.max(MIN_SPLIT_BYTES, totalBytes(files) / WANTED_SPLITS));
   const splitBytes = mayCut(options) ? (options.splitBytes ?? usual) : Number.POSITIVE_INFINITY;
   return files.flatMap((file) => {
@@ -57,10 +55,10 @@ export function inputsOf(files: readonly InputFile[], options: SplitOptions): Sp
 }
 
 /** Cuts a file into splits of about equal size. Each cut is at the end of a line, so a long line makes its split larger. */
-function splitsOf({ name, text, bytes }: InputFile, splitBytes: number, skipHeader: boolean): Split[] {
+function splitsOf({ name, text, bytes }: InputFile, splitBytes: number, skipHeader: boolean): Text[] {
   const length = Math.ceil(text.length / Math.max(1, Math.ceil(bytes / splitBytes)));
   const lineEnd = (from: number) => text.indexOf("\n", from) + 1 || text.length;
-  const splits: Split[] = [];
+  const splits: Text[] = [];
   let start = skipHeader ? lineEnd(0) : 0;
   let firstLine = skipHeader ? 2 : 1;
   do {

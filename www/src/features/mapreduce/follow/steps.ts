@@ -92,14 +92,14 @@ function map(lineage: Lineage, job: FlowJob, view: View): Step {
   };
 }
 
-/** Writes a map's pairs as `2 × (whale, 1) → (whale, 2)`, where the arrow is the combiner. */
+/** Writes a map's pairs as `(whale, 1) ×2 → (whale, 2)`, where the arrow is the combiner. */
 function pairsOf(key: string, { emitted, emittedCount, written, writtenCount }: MapLineage): string[] {
   const shortKey = cut(key, MAX_PAIR_KEY_LENGTH);
   const pair = (value = "") => `(${shortKey}, ${cut(value, MAX_VALUE_LENGTH)})`;
   const areAlike = emitted.length === emittedCount && emitted.every((value) => value === emitted[0]);
   const others = emittedCount > 2 ? ` and ${number(emittedCount - 1)} more` : ` ${pair(emitted[1])}`;
-  const times = emittedCount > 1 ? `${number(emittedCount)} × ` : "";
-  const before = areAlike ? times + pair(emitted[0]) : pair(emitted[0]) + others;
+  const times = emittedCount > 1 ? ` ×${number(emittedCount)}` : "";
+  const before = areAlike ? pair(emitted[0]) + times : pair(emitted[0]) + others;
   return [writtenCount < emittedCount ? `${before} → ${pair(written[0])}` : before];
 }
 

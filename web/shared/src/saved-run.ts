@@ -93,13 +93,14 @@ export function submissions({ times }: Program): string {
 }
 
 /** The texts that come with the page. */
-export type Collection = "chapters" | "eighths" | "addresses" | "web-log";
+export type Collection = "chapters" | "eighths" | "addresses" | "web-log" | "sort-records";
 
 const COLLECTIONS: readonly (readonly [Collection, RegExp])[] = [
   ["chapters", /^chapter-\d/],
   ["eighths", /^chapters-\d/],
   ["addresses", /^address-\d/],
   ["web-log", /^proxy-\d\.log$/],
+  ["sort-records", /^records-\d/],
 ];
 
 /** Returns the collections of bundled texts that a saved run names without including their content. */

@@ -15,6 +15,7 @@ const addresses = once(() => fetchTexts("addresses", "addresses"));
 export async function bundledTexts(collection: Collection): Promise<Text[]> {
   if (collection === "addresses") return addresses();
   if (collection === "web-log") return (await import("@splitbrain/shared/jobs/web-log.js")).webLog();
+  if (collection === "sort-records") return (await import("@splitbrain/shared/jobs/sort-records.js")).sortRecords();
   const chapters = await mobyDick();
   return collection === "chapters" ? chapters : joinIntoEighths(chapters);
 }

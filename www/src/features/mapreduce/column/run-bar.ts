@@ -7,6 +7,7 @@ import type { Connection } from "../../../engine/connection.js";
 import { countDone, repetitions } from "../../../model/jobs.js";
 import { isClaiming, isInCharge, type View } from "../../../model/view.js";
 import { breakdownOf, isUnderWay } from "../cluster.js";
+import { downloadOutput } from "../records/download.js";
 import { cancelJob, runDraft, runToEnd } from "../run.js";
 import { jobStateOf } from "../state.js";
 
@@ -22,7 +23,7 @@ export function drawRunBar(connection: Connection, view: View) {
       ${isRunning && !connection.busy ? drawRunning(connection) : nothing}
       ${
         job?.phase === "done"
-          ? html`<button title="Save the output as a text file" @click=${() => void connection.jobOutput()}>Download output</button>`
+          ? html`<button title="Save the output as a text file" @click=${() => void downloadOutput(connection)}>Download output</button>`
           : nothing
       }
       ${isPreparing && !job ? html`<span class="fine" role="status">Getting ready…</span>` : nothing}

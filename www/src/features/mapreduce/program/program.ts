@@ -15,6 +15,7 @@ import { tabs } from "../../../ui/style/tabs.js";
 import { drawRecords } from "../column/cluster-options.js";
 import "../column/trouble.js";
 import "../input/input.js";
+import "../records/output.js";
 import { runDraft } from "../run.js";
 import { JobStateController } from "../state.js";
 import { programFileOf } from "./commands.js";

@@ -18,7 +18,7 @@ export function drawTime(workspace: Workspace, theme: Theme) {
     ${
       parts.controls.has("timeline")
         ? html`<sb-timeline role="region" aria-label="Timeline" .connection=${connection} .view=${panels.view} .theme=${theme}
-            .lanes=${lanes} .followed=${selection.followed} ?bare=${isHome}></sb-timeline>`
+            .lanes=${workspace.scenes.isAboutJob ? "workers" : lanes} .followed=${selection.followed} ?bare=${isHome}></sb-timeline>`
         : nothing
     }`;
 }

@@ -1,7 +1,8 @@
 // What the lanes of clients and of workers show: a bar for each operation, or for each attempt at a task.
 
 import { seconds } from "@splitbrain/shared/format.js";
-import type { Attempt, Interval, Micros, NodeId } from "splitbrain";
+import type { Interval, Micros, NodeId } from "splitbrain";
+import type { TaskRef } from "../../model/job.js";
 import { isOperation, type OperationRef } from "../../model/operation-trace.js";
 import type { View } from "../../model/view.js";
 import type { Span } from "./compress.js";
@@ -9,8 +10,9 @@ import type { Span } from "./compress.js";
 export interface Bar extends Span {
   readonly node: NodeId;
   readonly text: string;
-  /** What is written if `text` has no room; without it, `text` is cut. */
-  readonly brief?: string;
+  /** The description of an attempt, and its task. */
+  readonly words?: string;
+  readonly task?: TaskRef;
   /** `failed` is a bar that a fault has ended; `broken` one that violates linearizability. */
   readonly tone: "plain" | "failed" | "broken";
   /** The linearization point. */
@@ -45,21 +47,6 @@ function answerOf(returned: Interval["returned"]): string {
   return returned.kind === "value" ? ` → "${returned.reply}"` : ` → ${returned.reply}`;
 }
 
-function barOfAttempt({ worker, from, to, phase, number, end }: Attempt): Bar {
-  const hasFailed = end !== "running" && end !== "committed";
-  const text = `${phase} ${number}${hasFailed ? `, ${end}` : ""}`;
-  return {
-    node: worker,
-    from,
-    to,
-    text,
-    brief: `${phase[0]}${number}`,
-    tone: hasFailed ? "failed" : "plain",
-    point: null,
-    operation: null,
-  };
-}
-
 /** Returns the bar of the followed operation. With none, it is that of the user's newest operation up to now. */
 export function followedBar(
   bars: readonly Bar[],
@@ -75,7 +62,8 @@ export function followedBar(
 }
 
 /** Describes a bar for a tooltip and for screen readers. `name` is that of its node. */
-export function barInWords({ text, from, to, point }: Bar, name: string): string {
+export function barInWords({ text, words, from, to, point }: Bar, name: string): string {
+  if (words) return `${name}: ${words}`;
   const when = to === null ? `waiting since ${seconds(from)}` : `from ${seconds(from)} to ${seconds(to)}`;
   return `${name}: ${text}, ${when}${point === null ? "" : `, takes effect at ${seconds(point)}`}`;
 }
@@ -90,12 +78,6 @@ export interface Known {
 /** The engine lists only the past. After the user has gone back, the list `before` is kept, because those bars will come again. */
 export const stillKnown = (before: Known | null, now: Micros): Known | null =>
   before && before.from <= now && now < before.until ? before : null;
-
-export const knownAttempts = ({ attempts, now }: View): Known => ({
-  bars: attempts.map(barOfAttempt),
-  from: 0,
-  until: now,
-});
 
 export function knownOperations({ history, frame, now }: View): Known {
   const { verdict, operation } = frame.linearizability;

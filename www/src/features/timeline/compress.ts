@@ -57,6 +57,15 @@ export function windowOf(whole: Scale, start: Micros, left: number, right: numbe
   return scaleThrough(times, xs, right);
 }
 
+/** A gap of the scale with fewer pixels for a microsecond than this is drawn as a break in the axis. */
+const BREAK_SLOPE = 0.4 / 1_000;
+
+export const breaksOf = ({ times, xs }: Scale): Span[] =>
+  times.flatMap((from, i) => {
+    const [to = from, x = 0, next = x] = [times[i + 1], xs[i], xs[i + 1]];
+    return next - x < (to - from) * BREAK_SLOPE ? [{ from, to }] : [];
+  });
+
 /** After the window has turned, the present is at this part of its width. */
 const AFTER_TURN = 0.65;
 

@@ -1,4 +1,4 @@
-// Paints the lanes of the timeline: the roles and terms of servers, or the bars of clients and workers.
+// Paints the lanes of the timeline: the roles and terms of servers, or the bars of clients.
 
 import type { Mark } from "splitbrain";
 import { bisect } from "../../model/bisect.js";
@@ -81,17 +81,19 @@ export const visibleBars = ({ bars, scale }: Picture): Bar[] =>
   bars.filter(({ from, to }) => from <= scale.end && (to === null || to > scale.start));
 
 export function boxOf(picture: Picture, { node, from, to }: Bar): Box {
-  const { scale, nodes, rows } = picture;
-  const height = Math.max(3, Math.min(22, rows.laneHeight - (rows.laneHeight < 16 ? 1 : 5)));
+  const { kind, scale, nodes, rows } = picture;
+  const gap = kind === "clients" ? 5 : 2;
+  const height = Math.min(22, rows.laneHeight - (rows.laneHeight < 4 ? 0.4 : rows.laneHeight < 16 ? 1 : gap));
   const middle = laneMiddle(
     picture,
     nodes.findIndex(({ id }) => id === node),
   );
   const x = xOf(scale, from);
-  return { x, y: Math.round(middle - height / 2), width: Math.max(2, xOf(scale, to ?? picture.until) - x), height };
+  const top = middle - height / 2;
+  return { x, y: height < 4 ? top : Math.round(top), width: Math.max(2, xOf(scale, to ?? picture.until) - x), height };
 }
 
-/** Draws a bar for each operation or attempt, with its text, its linearization point and its retries. */
+/** Draws a bar for each operation, with its text, its linearization point and its retries. */
 export function drawBars(ink: Ink, picture: Picture): void {
   const { scale, theme, rows, followed } = picture;
   ink.font = `${rows.laneHeight < 20 ? 10 : 12}px ${FONT}`;
@@ -148,7 +150,7 @@ function drawBox(ink: Ink, { scale, theme, followed }: Picture, bar: Bar, { x, y
 }
 
 /** Writes a bar's text in it, or else after it up to the pixel `free`, or else as much as fits in it. */
-function drawText(ink: Ink, { text, brief }: Bar, { x, y, width, height }: Box, free: number): void {
+function drawText(ink: Ink, { text }: Bar, { x, y, width, height }: Box, free: number): void {
   const needed = ink.measureText(text).width;
   const middle = y + height / 2 + (height > 16 ? -0.5 : 0.5);
   const room = width - 10;
@@ -158,8 +160,6 @@ function drawText(ink: Ink, { text, brief }: Bar, { x, y, width, height }: Box, 
   else if (x + width + 8 + needed < free) {
     ink.clearRect(x + width + 3, y + height / 2 - 2, needed + 4, 4);
     ink.fillText(text, x + width + 5, middle);
-  } else if (brief) {
-    if (ink.measureText(brief).width * 0.85 < width - 5) ink.fillText(brief, x + 3, middle, width - 5);
   } else if (fitting >= 3) ink.fillText(`${[...text].slice(0, fitting).join("")}…`, x + 5, middle, room);
 }
 

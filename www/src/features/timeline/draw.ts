@@ -24,7 +24,7 @@ export function drawTimeline(canvas: HTMLCanvasElement, picture: Picture): void 
   if (picture.rows.height >= BARE) {
     drawNames(ink, picture);
     if (picture.kind === "servers") drawRoles(ink, picture);
-    else drawBars(ink, picture);
+    else (picture.draw ?? drawBars)(ink, picture);
     ink.font = SMALL_FONT;
     drawMarks(ink, picture);
     drawBranches(ink, picture);
@@ -139,9 +139,6 @@ function drawFuture(ink: Ink, { scale, rows, theme, now, known, hidden }: Pictur
     ink.fillText(hidden, (from + scale.right) / 2, rows.axis / 2 - 1);
 }
 
-/** A gap of the scale with fewer pixels for a microsecond than this is drawn as a break in the axis. */
-const BREAK_SLOPE = 0.4 / 1_000;
-
 /** Draws the axis as the track of a slider. A compressed axis is labelled at its knots, and dotted where it leaves time out. */
 function drawAxis(ink: Ink, picture: Picture): void {
   const { scale, rows, theme, now } = picture;
@@ -151,14 +148,10 @@ function drawAxis(ink: Ink, picture: Picture): void {
   ink.fillRect(scale.left, rows.axis - 1.5, scale.right - scale.left, 3);
   ink.fillStyle = plain("accent", theme);
   ink.fillRect(scale.left, rows.axis - 1.5, here - scale.left, 3);
-  if (isCompressed && picture.kind === "clients") {
-    ink.fillStyle = plain("card", theme);
-    scale.xs.forEach((x, i) => {
-      const [to = x, from = 0, until = 0] = [scale.xs[i + 1], scale.times[i], scale.times[i + 1]];
-      if (to - x >= (until - from) * BREAK_SLOPE) return;
-      for (let gap = x + 4; gap < to - 4; gap += 6) ink.fillRect(gap, rows.axis - 2, 3, 4);
-    });
-  }
+  ink.fillStyle = plain("card", theme);
+  for (const { from, to } of picture.breaks ?? [])
+    for (let gap = xOf(scale, from) + 4; gap < xOf(scale, to ?? from) - 4; gap += 6)
+      ink.fillRect(gap, rows.axis - 2, 3, 4);
   // On a phone the overview takes the place of the labels.
   if (isWindowed(picture) && rows.height - rows.axis < 20) return;
   ink.fillStyle = plain("soft", theme);

@@ -51,7 +51,7 @@ export function rowsOf(
   isTouch: boolean,
 ): Rows {
   // Below the labels of the axis, the clients' lanes need room for the overview.
-  const axis = height - (height < BARE ? 20 : height < LOW ? 15 : kind === "servers" ? 17 : 23);
+  const axis = height - (height < BARE ? 20 : height < LOW ? 15 : kind === "clients" ? 23 : 17);
   const faultHeight = height < LOW ? 14 : isTouch ? 26 : faultRows > 1 ? 15 : 19;
   const faultsTop = axis - 3 - faultHeight * Math.max(1, faultRows);
   return {

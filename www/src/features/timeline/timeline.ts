@@ -18,7 +18,7 @@ import { type Bar, barInWords, followedBar } from "./bars.js";
 import { drawTimeline } from "./draw.js";
 import { boxOf, visibleBars } from "./draw-lanes.js";
 import type { Track } from "./fault-track.js";
-import { LanesModel } from "./lanes-model.js";
+import { type Lanes, LanesModel } from "./lanes-model.js";
 import { isWindowed, type Picture, rowsOf } from "./picture.js";
 import { axisEnd, furthest, linear, type Scale, timeAt, xOf } from "./scale.js";
 import { timelineStyle } from "./timeline-style.js";
@@ -35,20 +35,22 @@ export class Timeline extends Connected {
   @property({ attribute: false }) view: View | null = null;
   @property() theme: Theme = "light";
   /** A run that has none of these shows its servers, or else its workers. */
-  @property() lanes: "servers" | "clients" = "servers";
+  @property() lanes: Lanes["kind"] = "servers";
   @property({ attribute: false }) followed: OperationRef | null = null;
   /** Whether the timeline is taller, and has the chart of the clients' waiting times. */
   @property({ type: Boolean, reflect: true }) unfolded = false;
   /** Whether it is only the axis, as on the first screen. */
   @property({ type: Boolean, reflect: true }) bare = false;
   @state() private dragging: Micros | null = null;
+  /** The place of the attempt that the keyboard is at. */
+  @state() private attempt = 0;
   @state() private track: Track = { rows: 0, faults: [] };
   @state() private size = { width: 0, height: 0 };
   @query("canvas") private canvas!: HTMLCanvasElement;
   @query("input") private slider!: HTMLInputElement;
   @query("[role=option]") private option!: HTMLElement | null;
 
-  readonly #model = new LanesModel();
+  readonly #model = new LanesModel(this);
   #picture: Picture | null = null;
   /** Where the pointer was pressed, on which scale, and on which bar until it has moved. */
   #press: { x: number; scale: Scale; bar: Bar | undefined } | null = null;
@@ -77,7 +79,7 @@ export class Timeline extends Connected {
     const left = this.bare ? 24 : width < NARROW ? 42 : 64;
     // A story's axis has room for all of it.
     const whole = linear(left, Math.max(left + 1, width - 6), axisEnd(Math.max(known, story?.end.at ?? 0)));
-    const lanes = this.#model.lanesFor(connection, view, this.lanes, whole);
+    const lanes = this.#model.lanesFor(view, this.lanes, whole, story !== null);
     const marks = MarkIndex.of(view.marks);
     // The code of the fault track is imported when the run has its first fault.
     if (marks.ofKind("fault").length > 0) this.#faultTrackImport ??= import("./fault-track.js").catch(() => {});
@@ -88,7 +90,7 @@ export class Timeline extends Connected {
       whole,
       marks,
       faults: this.track.faults,
-      followed: followedBar(lanes.bars, this.followed, view),
+      followed: lanes.kind === "workers" ? lanes.bars[this.attempt] : followedBar(lanes.bars, this.followed, view),
       branches: view.branches,
       now: this.dragging ?? view.now,
       known,
@@ -106,7 +108,7 @@ export class Timeline extends Connected {
     return html`<div class="plot">
         <canvas aria-hidden="true" @pointerdown=${this.#onPointerDown} @pointermove=${this.#onPointerMove}
           @pointerup=${this.#onPointerUp} @pointercancel=${this.#release}></canvas>
-        ${view && picture ? html`${this.#drawSlider(picture)}${this.#drawOperations(view, picture)}${this.#drawFaultTrack(view, picture)}` : nothing}
+        ${view && picture ? html`${this.#drawSlider(picture)}${this.#drawBarList(view, picture)}${this.#drawFaultTrack(view, picture)}` : nothing}
       </div>
       <button class="unfold" aria-label=${label} title=${label} aria-expanded=${unfolded} @click=${this.#toggle}>
         <svg viewBox="0 0 12 12" aria-hidden="true"><path d=${unfolded ? "M2 1l4 3.5L10 1M2 11l4-3.5 4 3.5" : "M2 4.5 6 1l4 3.5M2 7.5 6 11l4-3.5"} /></svg></button>
@@ -123,18 +125,23 @@ export class Timeline extends Connected {
       @input=${(event: Event) => this.#dragTo(Number(textOf(event)))} @change=${this.#release} @keydown=${this.#onSliderKey} />`;
   }
 
-  /** Draws the operations for the keyboard and for screen readers: a list of which only the current item exists. */
-  #drawOperations(view: View, picture: Picture) {
-    const { bars, bar } = operationsInView(picture);
+  /** Draws the bars for the keyboard and for screen readers: a list of which only the current item exists. */
+  #drawBarList(view: View, picture: Picture) {
+    const { bars, bar } = barsInView(picture);
     if (!bar) return nothing;
     const onKey = (event: KeyboardEvent) => {
       const arrows = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 } as const;
       const place = indexAfterKey(event.key, bars.indexOf(bar), bars.length, arrows);
       const chosen = event.key === "Enter" ? bar : bars[place ?? -1];
-      if (chosen) consume(event, () => this.#follow(chosen));
+      if (!chosen) return;
+      consume(event);
+      // The details of a task take the focus, so an arrow only moves to an attempt.
+      if (chosen.task && event.key !== "Enter") this.attempt = place ?? 0;
+      else this.#choose(chosen);
     };
-    const id = `operation-${bar.node}-${bar.from}`;
-    return html`<div role="listbox" tabindex="0" aria-label="Operations of the clients" aria-activedescendant=${id} @keydown=${onKey}>
+    const name = bar.task ? "Attempts of the workers" : "Operations of the clients";
+    const id = `bar-${bar.node}-${bar.from}`;
+    return html`<div role="listbox" tabindex="0" aria-label=${name} aria-activedescendant=${id} @keydown=${onKey}>
       <div role="option" id=${id} aria-selected=${bar === picture.followed} aria-posinset=${bars.indexOf(bar) + 1} aria-setsize=${bars.length}
         aria-label=${barInWords(bar, nameIn(view.frame, bar.node))}></div></div>`;
   }
@@ -162,7 +169,7 @@ export class Timeline extends Connected {
     if (slider.value !== at) slider.value = at;
     const { left, right } = picture.whole;
     Object.assign(slider.style, { left: `${left}px`, width: `${right - left}px` });
-    const { bar } = operationsInView(picture);
+    const { bar } = barsInView(picture);
     if (option && bar) {
       const { x, y, width, height } = boxOf(picture, bar);
       Object.assign(option.style, { left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` });
@@ -180,7 +187,10 @@ export class Timeline extends Connected {
     }
   };
 
-  #follow({ operation }: Bar) {
+  /** Follows a bar's operation, or opens its task. */
+  #choose(bar: Bar) {
+    const { operation } = bar;
+    this.#model.workers?.open(bar);
     if (operation)
       send(this, "sb-follow", { client: operation.client, life: operation.life, number: operation.number });
   }
@@ -204,7 +214,7 @@ export class Timeline extends Connected {
     const bar = barAt(picture, event);
     this.#press = { x: event.offsetX, scale: isOnOverview ? picture.whole : picture.scale, bar };
     // A finger may be about to scroll the page.
-    if (!bar?.operation && event.pointerType === "mouse") this.#dragTo(timeAt(this.#press.scale, event.offsetX));
+    if (!bar && event.pointerType === "mouse") this.#dragTo(timeAt(this.#press.scale, event.offsetX));
   };
 
   readonly #onPointerMove = (event: PointerEvent) => {
@@ -213,14 +223,14 @@ export class Timeline extends Connected {
       this.#dragTo(timeAt(press.scale, event.offsetX));
     if (press || !picture || !this.view) return;
     const bar = barAt(picture, event);
-    this.canvas.classList.toggle("over-bar", !!bar?.operation);
+    this.canvas.classList.toggle("over-bar", !!bar);
     this.canvas.title = bar ? barInWords(bar, nameIn(this.view.frame, bar.node)) : "Drag to any moment of this run";
   };
 
   readonly #onPointerUp = () => {
     const press = this.#press;
     if (press && this.dragging === null) {
-      if (press.bar?.operation) this.#follow(press.bar);
+      if (press.bar) this.#choose(press.bar);
       else this.#dragTo(timeAt(press.scale, press.x));
     }
     this.#release();
@@ -237,9 +247,9 @@ export class Timeline extends Connected {
   };
 }
 
-/** Returns the operations in the window, and the one that the keyboard is at: the followed one, or else the newest. */
-function operationsInView(picture: Picture): { bars: Bar[]; bar: Bar | undefined } {
-  const bars = picture.kind === "clients" ? visibleBars(picture) : [];
+/** Returns the bars in the window, and the one that the keyboard is at: the followed one, or else the newest. */
+function barsInView(picture: Picture): { bars: Bar[]; bar: Bar | undefined } {
+  const bars = visibleBars(picture);
   return { bars, bar: bars.find((one) => one === picture.followed) ?? bars.at(-1) };
 }
 

@@ -1,0 +1,84 @@
+// The bars of the workers' lanes: one for each attempt at a task, and the coordinator's wait after a crash.
+
+import { seconds, sentence, span } from "@splitbrain/shared/format.js";
+import type { Micros } from "splitbrain";
+import type { Flow, FlowAttempt, FlowJob, FlowTask, TaskRef } from "../../../model/job.js";
+import type { Bar } from "../bars.js";
+import type { Span } from "../compress.js";
+
+type End = FlowAttempt["end"];
+
+export interface AttemptBar extends Bar {
+  readonly task: TaskRef;
+  readonly end: End;
+  /** The labels from the longest to the shortest. */
+  readonly labels: readonly string[];
+  /** When the coordinator gave up an attempt that was still running. */
+  readonly overdueAt: Micros | null;
+  /** The time after a crash in which the coordinator still counted on the attempt. */
+  readonly wait: (Span & { readonly labels: readonly string[] }) | null;
+}
+
+/** How an attempt ended: its sign, its word in a label, and its description. */
+const ENDS: Record<End, readonly [sign: string, word: string, description: string]> = {
+  running: ["", "", "still running"],
+  committed: ["", "", "committed"],
+  late: ["–", "ignored", "ignored, because another attempt was committed first"],
+  failed: ["!", "failed", "failed"],
+  crashed: ["✕", "crashed", "ended by a crash of the worker"],
+  lost: ["∅", "lost", "its input or its output was lost"],
+};
+
+/** Returns the bars of all attempts, in the order in which they began. */
+export function barsOf({ job, maps, reduces }: Flow): AttemptBar[] {
+  if (!job) return [];
+  return [...maps, ...reduces]
+    .flatMap((task) => task.attempts.map((attempt) => barOf(attempt, task, job)))
+    .sort((a, b) => a.from - b.from);
+}
+
+function barOf(attempt: FlowAttempt, task: FlowTask, job: FlowJob): AttemptBar {
+  const { worker, from, to, backup, ordinal, overdueAt, note } = attempt;
+  const { phase, number } = task;
+  // The engine calls an attempt late only at the coordinator's next change, and after the end of a job there is none.
+  const end = attempt.end === "running" && to !== null && task.state === "done" ? "late" : attempt.end;
+  const [sign, word, description] = ENDS[end];
+  const name = `${phase} ${number}`;
+  const title = name + (backup ? ", backup" : ordinal > 1 ? " again" : "");
+  const brief = `${phase[0]}${number}`;
+  const labels = word
+    ? [`${sign} ${title}, ${word}`, `${sign} ${name}`, `${sign} ${brief}`, sign]
+    : [title, `${name}${backup ? " B" : ordinal > 1 ? " ↻" : ""}`, brief];
+  const when = to === null ? `since ${seconds(from)}` : `from ${seconds(from)} to ${seconds(to)}`;
+  const overdue = overdueAt === null ? "" : `. It timed out at ${seconds(overdueAt)}`;
+  return {
+    node: worker,
+    from,
+    to,
+    text: title,
+    words: `${title}, ${when}, ${description}${overdue}${note ? `. ${sentence(note)}` : ""}`,
+    tone: word ? "failed" : "plain",
+    point: null,
+    operation: null,
+    task: { phase, number },
+    end,
+    labels,
+    overdueAt: end === "crashed" ? null : overdueAt,
+    wait: end === "crashed" ? waitAfter(attempt, task, job) : null,
+  };
+}
+
+function waitAfter(attempt: FlowAttempt, { attempts }: FlowTask, job: FlowJob): AttemptBar["wait"] {
+  if (attempt.to === null) return null;
+  const timeOut = `${span(job.taskTimeout)} time-out`;
+  const labels = [`the coordinator waits for its ${timeOut}`, `waits for the ${timeOut}`, timeOut];
+  if (attempt.deadline !== null) return { from: attempt.to, to: null, labels };
+  // The wait also ends when another attempt completes the task.
+  const winner = attempts.find(({ end }) => end === "committed");
+  const to = Math.min(
+    attempt.overdueAt ?? attempt.from + job.taskTimeout,
+    winner?.to ?? Number.POSITIVE_INFINITY,
+    job.doneAt ?? Number.POSITIVE_INFINITY,
+  );
+  return to > attempt.to ? { from: attempt.to, to, labels } : null;
+}

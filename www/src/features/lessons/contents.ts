@@ -99,7 +99,15 @@ export async function openStory(
   watch(connection);
   if (lessonIndex >= 0) saveProgress({ last: listed.name });
   await connection.openStory(open, story.script, (from === "task" ? story.goal : open.scenes[0]) ?? story.end);
+  if (connection.view?.config.workers) await followKeyOf(listed, connection);
   // `corrected` is a sentence that says which line runs differently than in an earlier release. Only a user's own story shows it.
   if (story.corrected && isLaboratory() && !list.stories.some(({ name }) => name === listed.name))
     connection.say(story.corrected);
+}
+
+/** Follows the key in the story's line `follow`. What the previous story had followed or opened is dropped. */
+async function followKeyOf({ text }: Listed, connection: Connection): Promise<void> {
+  const state = (await import("../mapreduce/state.js")).jobStateOf(connection);
+  state.open(null);
+  state.follow(/^\s*follow\s+(.*\S)/m.exec(text)?.[1] ?? null);
 }

@@ -4,12 +4,13 @@ import { STORY } from "@splitbrain/shared/link.js";
 import type { Action } from "splitbrain";
 import type { Connection } from "../../engine/connection.js";
 import { extras } from "../../engine/extras.js";
+import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import { linkOf } from "../shell/address.js";
 import { type Host, loadProtocol, open } from "./opening.js";
 
 /**
- * Runs a command: one of `TIME_COMMANDS` or `PROGRAM_COMMANDS`, or an action such as `crash leader`, after which the run plays. Throws a
- * helpful error for a wrong command.
+ * Runs a command: one of `TIME_COMMANDS`, `JOB_COMMANDS` or `PROGRAM_COMMANDS`, or an action such as `crash leader`, after which the run
+ * plays. Throws a helpful error for a wrong command.
  */
 export async function command(host: Host, text: string): Promise<void> {
   const { connection, workspace } = host;
@@ -34,6 +35,10 @@ export async function command(host: Host, text: string): Promise<void> {
     case "open":
       // In a link a space stands for a hyphen. A story's own text has several lines.
       return open(host, linkOf(rest.includes("\n") ? rest : rest.replaceAll(" ", "-")));
+    case "follow":
+      return (await loadJobs(connection)).follow(connection, rest);
+    case "run":
+      return (await loadJobs(connection)).run(connection, rest);
     case "beat":
       // An edit of the program has ended the story. The reader's text stays in the editor.
       if (!connection.story && connection.view?.config.protocol && workspace.link.startsWith(STORY))
@@ -53,7 +58,14 @@ export async function command(host: Host, text: string): Promise<void> {
 }
 
 const TIME_COMMANDS = ["beat", "play", "pause", "step", "back", "skip", "open"];
+const JOB_COMMANDS = ["run", "follow"];
 const PROGRAM_COMMANDS = ["change", "restore", "rerun", "find", "show"];
+
+async function loadJobs(connection: Connection) {
+  if (!connection.view?.config.workers)
+    throw new Error('This cluster has no workers. Give its element panel="mapreduce", or a story with a job.');
+  return import("./jobs.js").catch(() => Promise.reject(new Error(DOWNLOAD_FAILED)));
+}
 
 /** Translates a command such as `crash leader` into actions. If its first `word` is unknown, the error lists all commands. */
 async function parseActions(connection: Connection, text: string, word: string): Promise<Action[]> {
@@ -69,7 +81,11 @@ async function parseActions(connection: Connection, text: string, word: string):
     const actionWords = new Set(actionEntries.map(({ example }) => example.split(" ", 1)[0] ?? ""));
     if (actionWords.has(word)) throw error;
     // The parser's error would list keywords that only a story may use, and would omit our own commands.
-    const otherCommands = connection.view?.config.protocol ? [...TIME_COMMANDS, ...PROGRAM_COMMANDS] : TIME_COMMANDS;
+    const config = connection.view?.config;
+    const otherCommands = [
+      ...TIME_COMMANDS,
+      ...(config?.protocol ? PROGRAM_COMMANDS : config?.workers ? JOB_COMMANDS : []),
+    ];
     throw new Error(`“${word}” is not a command. Use ${[...new Set([...otherCommands, ...actionWords])].join(", ")}.`);
   }
 }

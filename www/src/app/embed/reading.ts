@@ -16,7 +16,7 @@ const READING_LINE = { rootMargin: "1000000px 0px -45% 0px" };
 /** Commands that say where the cluster is, whatever was done before. */
 const POSITIONING = /^(open|play|pause|beat)\b/;
 /** Commands that are given each time the reader passes their text. All others are given once. */
-const REPEATED = /^(open|play|pause|beat|show)\b/;
+const REPEATED = /^(open|play|pause|beat|show|follow)\b/;
 
 /** The slides of reveal.js, its events for a change of slide or fragment, and the parts that it hides. */
 const SLIDES = ".reveal .slides";

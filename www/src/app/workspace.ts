@@ -5,7 +5,7 @@ import { html, LitElement, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import { Connection } from "../engine/connection.js";
 import type { OpenStory } from "../features/lessons/open-story.js";
-import type { System } from "../model/fault-table.js";
+import type { System, WorkerFault } from "../model/fault-table.js";
 import type { Highlight, OperationRef } from "../model/operation-trace.js";
 import { ALL, NONE, type Parts, partsOf, type Tab } from "../model/parts.js";
 import { addressOf, PLACES, type RunPlace, type Scene } from "../model/places.js";
@@ -20,7 +20,7 @@ import { linkIn } from "./shell/address.js";
 import { Announcer } from "./shell/announcer.js";
 import { drawColumn } from "./shell/column.js";
 import { type DialogName, drawDialogs } from "./shell/dialogs.js";
-import { drawFaults } from "./shell/faults.js";
+import { drawFaults, injectWorkerFault } from "./shell/faults.js";
 import { drawHeadline } from "./shell/headline.js";
 import { keyListener } from "./shell/keys.js";
 import { loadLater, panelsLoader } from "./shell/load-later.js";
@@ -229,6 +229,7 @@ export class Workspace extends LitElement {
         @sb-beside=${() => scenes.choose("compare")}
         @sb-members=${() => this.openDialog("sb-members")}
         @sb-partition=${() => this.openDialog("sb-partition")}
+        @sb-worker-fault=${(event: CustomEvent<WorkerFault>) => injectWorkerFault(connection, event.detail)}
         @sb-share=${() => this.openDialog("sb-share")}
         @sb-told=${(event: CustomEvent<string>) => this.#announcer.say(event.detail)}
       >

@@ -8,7 +8,8 @@ import { nameIn, type View } from "./view.js";
 export type System = "raft" | "kv" | "shards" | "mapreduce" | "protocol";
 
 /** Actions on the cluster, or the name of an effect that first needs a dialog, a wait or a random number. */
-export type Effect = readonly Action[] | "partition" | "mid-write" | "next-reply" | "reseed";
+export type Effect = readonly Action[] | "partition" | "mid-write" | "next-reply" | "reseed" | WorkerFault;
+export type WorkerFault = "crash-worker" | "slow-worker";
 
 /** A fault or a repair, as it is offered at one moment. */
 export interface Offer {
@@ -30,8 +31,6 @@ interface Fault {
   readonly inBar?: readonly System[];
 }
 
-/** The speed of a worker that was slowed down, in percent. */
-const SLOW_WORKER = 10;
 /** The menu names so many nodes of a protocol. The inspector has the faults of the others. */
 const MAX_NAMED_NODES = 3;
 
@@ -78,6 +77,8 @@ const on = (find: Find, action: (node: NodeId) => Action) => (frame: Frame) => {
 };
 const to = (find: Find, verb: "crash" | "isolate" | "pause" | "stall" | "lie" | "wipe") =>
   on(find, (node) => ({ do: verb, node }));
+
+const ifAny = (find: Find, effect: Effect) => (frame: Frame) => (find(frame) === undefined ? null : effect);
 
 const onLinksOfLeader = (action: (leader: NodeId, other: NodeId) => Action) => (frame: Frame) => {
   const { leader } = frame;
@@ -144,8 +145,8 @@ const table = (frame: Frame): Record<string, readonly Fault[]> => ({
     fault("Pause the leader", "It does nothing until you resume it", hasRaft, to(leader, "pause")),
   ],
   Job: [
-    fault("Crash a worker", "It stops in the middle of its task", has("worker"), to(worker, "crash"), "mapreduce"),
-    fault("Slow one down", "A worker computes at a tenth of its speed", has("worker"), on(fastWorker, (node) => ({ do: "speed", node, percent: SLOW_WORKER })), "mapreduce"),
+    fault("Crash a worker", "It stops in the middle of a task. If no job runs, one is started", has("worker"), ifAny(worker, "crash-worker"), "mapreduce"),
+    fault("Slow one down", "A worker becomes a straggler. If no job runs, one is started", has("worker"), ifAny(fastWorker, "slow-worker"), "mapreduce"),
     fault("Cut off a worker", "It works on, and cannot report", has("worker"), to(worker, "isolate")),
     fault("Pause a worker", "It does nothing until you resume it", has("worker"), to(worker, "pause")),
     fault("Crash the coordinator", STOPS, has("coordinator"), to(firstRunning("coordinator"), "crash")),

@@ -1,19 +1,32 @@
 // The faults at the lower edge of the picture.
 
 import { html, nothing } from "lit";
+import type { Connection } from "../../engine/connection.js";
+import type { WorkerFault } from "../../model/fault-table.js";
 import type { Parts } from "../../model/parts.js";
+import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import type { Workspace } from "../workspace.js";
 
 const hasBar = ({ controls }: Parts) => controls.has("crash") || controls.has("break");
 
-export function drawFaults({ connection, panels, parts, system }: Workspace) {
+export function drawFaults({ connection, panels, parts, scenes, system }: Workspace) {
   const { controls } = parts;
   if (!hasBar(parts)) return nothing;
-  return html`<sb-fault-bar .connection=${connection} .view=${panels.view} .system=${system} ?brief=${!controls.has("break")}></sb-fault-bar>`;
+  return html`<sb-fault-bar .connection=${connection} .view=${panels.view} .system=${scenes.shown === "flow" ? "mapreduce" : system} ?brief=${!controls.has("break")}></sb-fault-bar>`;
 }
 
 /** A reader can cut links in any picture. So an embedded cluster without a fault bar gets this button while a link is cut. */
 export function drawHeal({ connection, parts }: Workspace) {
   if (hasBar(parts) || !connection.view?.frame.links.length) return nothing;
   return html`<button title="Open all links" @click=${() => void connection.act({ do: "heal" })}>Heal</button>`;
+}
+
+/** These faults may have to start a job, so their code comes with that of jobs. */
+export function injectWorkerFault(connection: Connection, fault: WorkerFault): void {
+  import("../../features/mapreduce/demonstrations/worker-faults.js")
+    .then(
+      (faults) => faults.injectWorkerFault(fault, connection),
+      () => connection.say(DOWNLOAD_FAILED, "error"),
+    )
+    .catch(connection.showError);
 }

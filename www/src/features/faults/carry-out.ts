@@ -8,9 +8,10 @@ import { send } from "../../ui/dom/dom.js";
 /** How many steps are taken to wait for a write. */
 const MAX_WAIT_STEPS = 600;
 
-/** Applies an effect to the run of `connection`. `from` is an element of the page, which sends the event that opens a dialog. */
+/** Applies an effect to the run of `connection`. `from` is an element of the page, which sends the events for a dialog and for a job. */
 export async function carryOut(effect: Effect, connection: Connection, from: EventTarget): Promise<void> {
   if (effect === "partition") send(from, "sb-partition", null);
+  else if (effect === "crash-worker" || effect === "slow-worker") send(from, "sb-worker-fault", effect);
   else if (effect === "mid-write") await crashInWrite(connection, isPeer);
   else if (effect === "next-reply") await connection.dropNextReply(connection.view?.frame.dropping ? null : {});
   else if (effect === "reseed") await connection.act({ do: "reseed", seed: await connection.freshSeed() });

@@ -1,5 +1,6 @@
 // Helpers that several elements need: fields, downloads, and events for the whole page.
 
+import type { WorkerFault } from "../../model/fault-table.js";
 import type { Highlight, OperationRef } from "../../model/operation-trace.js";
 import type { Scene } from "../../model/places.js";
 import type { Selection } from "../../model/selection.js";
@@ -33,6 +34,8 @@ interface PageEvents {
   "sb-count-words": null;
   /** Opens the partition dialog. */
   "sb-partition": null;
+  /** Crashes or slows down a worker that has a task. */
+  "sb-worker-fault": WorkerFault;
   /** Announces a sentence to screen readers. */
   "sb-told": string;
 }

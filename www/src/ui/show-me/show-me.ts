@@ -23,6 +23,10 @@ export abstract class ShowMe<S extends Staging> extends Panel {
 
   protected abstract get offered(): readonly S["demonstration"][];
 
+  protected buttonTextOf({ title }: S["demonstration"]): string {
+    return title;
+  }
+
   /** Returns the label of the rule with this name. */
   protected abstract labelOf(rule: string): string | undefined;
 
@@ -46,7 +50,7 @@ export abstract class ShowMe<S extends Staging> extends Panel {
     return html`${this.leftovers ? this.#endedCard(this.leftovers) : nothing}<h2 id="title">Show me</h2>
       <div class="choices" role="group" aria-labelledby="title">${this.offered.map(
         (one) =>
-          html`<button class=${one === this.#last ? "last" : ""} @click=${() => this.start(one)}>${one.title}</button>`,
+          html`<button class=${one === this.#last ? "last" : ""} @click=${() => this.start(one)}>${this.buttonTextOf(one)}</button>`,
       )}</div>
       ${this.failure ? html`<p class="failure hold" role="alert">${this.failure}</p>` : nothing}`;
   }

@@ -1,0 +1,44 @@
+// A worker crashes while it writes the output of a map. Its temporary files are never renamed, and the task runs again (MapReduce §3.3).
+
+import { span } from "@splitbrain/shared/format.js";
+import type { Demonstration } from "./staging.js";
+
+export const crashedMap: Demonstration = {
+  title: "A worker crashes during a map",
+  label: "Crash during a map",
+  steps: [
+    "A map task writes temporary files",
+    "Its worker crashes before the rename",
+    "The coordinator waits for its time-out",
+    "The task must run again",
+  ],
+  // A backup would take the task over before its time-out.
+  cluster: { backupTasks: false, intermediate: "shared" },
+  rule: () => "reissue-after-timeout",
+
+  *script(staging) {
+    const victim = yield* staging.untilMapWrites();
+    const task = () => staging.map(victim.map);
+    const [worker, map] = [staging.name(victim.worker), `map ${victim.map}`];
+    yield* staging.stepDone();
+    yield* staging.act({ do: "crash", node: victim.worker });
+    yield* staging.stepDone();
+
+    const { taskTimeout } = staging.job;
+    if (staging.without) {
+      const passes = (timeOuts: number) => () => staging.scene.now > victim.from + timeOuts * taskTimeout;
+      yield* staging.until(passes(1), `${map} was completed`);
+      yield* staging.stepDone();
+      yield* staging.until(passes(1.2), `${map} was completed`);
+      return `After ${span(taskTimeout)} the coordinator still waits for ${worker}. No other worker gets ${map}, so the job never finishes.`;
+    }
+    yield* staging.until(() => task().state !== "running" || task().attempts.length > 1, `${map} did not time out`);
+    yield* staging.stepDone();
+    const winner = yield* staging.until(
+      () => task().attempts.find(({ attempt }) => attempt === task().counted),
+      `${map} did not run again`,
+      () => 5 * staging.hop,
+    );
+    return `${worker} never renamed its temporary files, so no reduce task reads them. Only ${staging.name(winner.worker)}’s attempt at ${map} counts, and nothing is counted twice.`;
+  },
+};

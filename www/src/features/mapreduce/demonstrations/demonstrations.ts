@@ -1,0 +1,116 @@
+// The demonstrations of jobs in the column. Each runs the user's present program and input, and brings one event about.
+
+import { css, html, nothing } from "lit";
+import { customElement } from "lit/decorators.js";
+import type { Connection } from "../../../engine/connection.js";
+import { repairs } from "../../../engine/demonstrations/leftovers.js";
+import { Runner } from "../../../engine/demonstrations/runner.js";
+import { Panel } from "../../../ui/panel.js";
+import { ShowMe } from "../../../ui/show-me/show-me.js";
+import { PHONE } from "../../../ui/show-me/style.js";
+import { runDraft } from "../run.js";
+import { clusterOf, jobStateOf } from "../state.js";
+import { withCombiner } from "./combiner.js";
+import { loneCoordinator } from "./coordinator-crash.js";
+import { crashedMap } from "./crashed-map.js";
+import { lateReport } from "./late-report.js";
+import { lostOutput } from "./lost-output.js";
+import { type Demonstration, JobStaging } from "./staging.js";
+import { straggler } from "./straggler.js";
+
+const OFFERED = [crashedMap, straggler, lateReport, lostOutput, loneCoordinator, withCombiner];
+
+const RULES: Readonly<Record<string, string>> = {
+  "reissue-after-timeout": "Reassign after a time-out",
+  "backup-tasks": "Backup tasks",
+  "counters-once": "Count each task once",
+  "rerun-lost-maps": "Rerun lost maps",
+  "kept-before-counted": "Store before counting",
+};
+
+/** Another worker must be there to take a task over. */
+const MIN_WORKERS = 2;
+
+/** Repairs the cluster, and runs the draft with the settings that a demonstration needs. The column then shows those settings. */
+async function submit(connection: Connection, { cluster, combine }: Demonstration): Promise<boolean> {
+  const { view } = connection;
+  if (!view) return false;
+  const state = jobStateOf(connection);
+  const workers = Math.max(MIN_WORKERS, clusterOf(state.draft, view.config).workers);
+  state.change({ cluster: { ...state.draft.cluster, workers, ...cluster }, combine: combine ?? state.draft.combine });
+  // The details of a task would cover the picture.
+  state.open(null);
+  connection.flow = true;
+  const rules = view.rules.filter(({ on }) => !on).map(({ name }) => ({ do: "rule" as const, rule: name, on: true }));
+  const actions = [...repairs(view), ...rules];
+  if (actions.length > 0) await connection.act(...actions);
+  return runDraft(connection);
+}
+
+@customElement("sb-job-show-me")
+export class JobShowMe extends ShowMe<JobStaging> {
+  static override styles = css`
+    .choices {
+      grid-template-columns: 1fr 1fr;
+    }
+    .choices button {
+      gap: 6px;
+      padding: 0 4px 0 8px;
+      font-size: 12.5px;
+      line-height: 1.2;
+    }
+    @container ${PHONE} {
+      h2 {
+        display: block;
+      }
+      .choices {
+        grid-auto-flow: row;
+      }
+    }
+  `;
+
+  protected get offered() {
+    return OFFERED;
+  }
+
+  protected override buttonTextOf({ label }: Demonstration) {
+    return label;
+  }
+
+  protected labelOf(rule: string) {
+    return RULES[rule];
+  }
+
+  protected drawCardEnd({ counterpart }: Demonstration) {
+    const without = this.staging?.without;
+    const other = this.conclusion ? counterpart?.() : undefined;
+    return html`${without ? html`<p class="warning hold">“${RULES[without]}” is off until this demonstration ends.</p>` : nothing}
+      ${other ? html`<div class="without small"><button @click=${() => void this.runner.goOnWith(other)}>${other.label}</button></div>` : nothing}`;
+  }
+}
+
+@customElement("sb-job-demonstrations")
+export class JobDemonstrations extends Panel {
+  #runner: Runner<JobStaging> | undefined;
+
+  protected override willUpdate() {
+    const { connection } = this;
+    if (this.#runner?.connection !== connection)
+      this.#runner = new Runner<JobStaging>(
+        connection,
+        { prepare: (one) => submit(connection, one), stage: (...all) => new JobStaging(...all) },
+        () => this.requestUpdate(),
+      );
+    // The element's own view may be a few frames old.
+    this.#runner.leaveIfReplaced(connection.view ?? this.view);
+  }
+
+  override render() {
+    const { connection, view } = this;
+    const runner = this.#runner;
+    // A story stages its own events.
+    if (!runner || (connection.story && !connection.story.isQuiz)) return nothing;
+    return html`<sb-job-show-me .connection=${connection} .view=${view} .runner=${runner} .staging=${runner.staging}
+      .conclusion=${runner.staging?.conclusion ?? null} .failure=${runner.failure} .leftovers=${runner.leftovers}></sb-job-show-me>`;
+  }
+}

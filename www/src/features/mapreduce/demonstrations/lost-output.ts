@@ -1,0 +1,53 @@
+// A worker crashes after it has completed a map. The output was on its own disk, so the map runs again (MapReduce §3.3).
+
+import { count } from "@splitbrain/shared/format.js";
+import type { Demonstration } from "./staging.js";
+
+export const lostOutput: Demonstration = {
+  title: "Map output is lost with its worker",
+  label: "Lost map output",
+  steps: [
+    "The maps write to their workers’ disks",
+    "One of those workers crashes",
+    "A reduce task cannot fetch its files",
+    "The lost map must run again",
+  ],
+  cluster: { backupTasks: false, intermediate: "local" },
+  rule: () => "rerun-lost-maps",
+
+  *script(staging) {
+    const isCommitting = () =>
+      staging.mapsUnderWay.some(({ activity }) => activity?.doing !== "reading" && activity?.doing !== "computing");
+    yield* staging.until(
+      () => staging.job.phase === "reduce",
+      "the maps were not completed",
+      () => staging.nearLastMap(isCommitting() ? 1 : 3),
+    );
+    yield* staging.stepDone();
+    // A worker that is about to get a reduce task would add a time-out, which is another demonstration.
+    const { flights } = staging.scene.frame;
+    const holders = staging.flow.maps.flatMap(({ output }) => (output ? [output.at] : []));
+    const victim = holders.find((id) => !flights.some(({ from }) => from === id)) ?? (holders[0] as number);
+    const worker = staging.name(victim);
+    const held = holders.filter((id) => id === victim).length;
+    yield* staging.act({ do: "crash", node: victim });
+    yield* staging.stepDone();
+
+    const failures = () => staging.flow.reduces.flatMap(({ attempts }) => attempts).filter(({ end }) => end === "lost");
+    yield* staging.until(() => failures().length > 0, `the reduce tasks had already fetched ${worker}’s files`);
+    yield* staging.stepDone();
+    if (staging.without) {
+      yield* staging.until(() => failures().some(({ ordinal }) => ordinal > 1), "the job finished");
+      return `The coordinator still counts ${worker}’s maps as done, so the reduce tasks ask for those files again and again. The job never finishes.`;
+    }
+    const isRedone = ({ attempts, counted }: (typeof staging.flow.maps)[number]) =>
+      attempts.some(({ end }) => end === "lost") && attempts.find(({ attempt }) => attempt === counted);
+    const map = yield* staging.until(
+      () => staging.flow.maps.find(isRedone),
+      "no map ran again",
+      () => 5 * staging.hop,
+    );
+    const successor = staging.name(map.output?.at ?? victim);
+    return `${worker} had completed ${count(held, "map")}, but only its own disk had the output. So ${successor} ran map ${map.number} again, and the reduce tasks fetch from there.`;
+  },
+};

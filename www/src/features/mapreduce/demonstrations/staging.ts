@@ -1,0 +1,131 @@
+// Stages a demonstration in a job that has just been submitted. It plays slowly while workers are busy, and quickly through time-outs.
+
+import type { Micros } from "splitbrain";
+import { CannotStage, type Found, type Outline, type Script, Staging } from "../../../engine/demonstrations/staging.js";
+import type { Flow, FlowAttempt, FlowJob, FlowTask } from "../../../model/job.js";
+import type { View } from "../../../model/view.js";
+import type { Cluster } from "../job-draft.js";
+
+export type Scene = Pick<View, "config" | "frame" | "now" | "flow">;
+
+export interface Demonstration extends Outline {
+  /** The text of its button. */
+  readonly label: string;
+  /** The settings without which it would not happen. */
+  readonly cluster?: Partial<Cluster>;
+  readonly combine?: boolean;
+  /** The demonstration that its card offers for comparison. */
+  readonly counterpart?: () => Demonstration;
+  /** Plays up to the decisive moment, and returns the conclusion. Throws `CannotStage`. */
+  script(staging: JobStaging): Script<string>;
+}
+
+/** An attempt at a map task, with the number of that task. */
+export type MapAttempt = FlowAttempt & { readonly map: number };
+
+/** The virtual microseconds for a real millisecond while workers are busy: a small task takes about a second. */
+const BUSY_PACE = 150;
+/** The real milliseconds for a whole time-out. */
+const TIME_OUT_MS = 2_500;
+/** A wait is given up after this many time-outs, and one more for each task. */
+const MAX_TIME_OUTS = 5;
+
+export class JobStaging extends Staging<Demonstration, Scene> {
+  protected *play(): Script<string> {
+    const { without: rule } = this;
+    if (rule) {
+      yield* this.act({ do: "rule", rule, on: false });
+      this.restore.push({ do: "rule", rule, on: true });
+    }
+    // Replicated coordinators first store the job, and the flow shows the previous one until then.
+    const isNew = ({ doneAt, control }: FlowJob) => doneAt === null && control !== "aborted";
+    const patience = MAX_TIME_OUTS * (this.scene.config.taskTimeout ?? 0);
+    const hasBegun = () => !!this.scene.flow?.job && isNew(this.scene.flow.job);
+    yield* this.wait(hasBegun, "no coordinator accepted the job", patience, (ms) => Math.min(this.hop, ms * 1_000));
+    return yield* this.demonstration.script(this);
+  }
+
+  get flow(): Flow {
+    return this.scene.flow as Flow;
+  }
+
+  get job(): FlowJob {
+    return this.flow.job as FlowJob;
+  }
+
+  /** The shortest time of a message. Nothing that a script waits for begins and ends within it. */
+  get hop(): Micros {
+    return Math.max(1_000, this.scene.config.latency[0]);
+  }
+
+  map(number: number): FlowTask {
+    return this.flow.maps[number] as FlowTask;
+  }
+
+  /** Returns an attempt as it is now. */
+  latest({ map, attempt }: MapAttempt): FlowAttempt {
+    return this.map(map).attempts.find((one) => one.attempt === attempt) as FlowAttempt;
+  }
+
+  /** Returns the attempts at map tasks that workers are making now. */
+  get mapsUnderWay(): MapAttempt[] {
+    return this.flow.workers.flatMap(({ task, attempt }) => {
+      if (task?.phase !== "map") return [];
+      const found = this.map(task.number)?.attempts.find((one) => one.attempt === attempt);
+      return found?.activity ? [{ ...found, map: task.number }] : [];
+    });
+  }
+
+  /**
+   * Plays until `find` returns something, and returns that. `failure` is the reason if the job ends first. `longest` returns the most
+   * virtual time that may pass between two looks.
+   */
+  until<T>(find: () => T, failure: string, longest = () => Number.POSITIVE_INFINITY): Script<Found<T>> {
+    const { maps, reduces } = this.flow;
+    const patience = (MAX_TIME_OUTS + maps.length + reduces.length) * this.job.taskTimeout;
+    const findOrFail = () => {
+      const found = find();
+      if (found) return found;
+      if (this.job.phase === "failed") throw new CannotStage("the program failed");
+      if (this.job.phase === "done") throw new CannotStage(failure);
+      return found;
+    };
+    return this.wait(findOrFail, failure, patience, (realMs) => Math.min(longest(), this.#stride(realMs)));
+  }
+
+  /** Waits until a map task has written a part of its temporary files, and has not yet asked to rename them. */
+  untilMapWrites(): Script<MapAttempt> {
+    const hasWritten = ({ activity, temporary }: MapAttempt) =>
+      activity?.doing === "writing" && temporary && (temporary.bytes > 0 || activity.total === 0);
+    const timeLeft = ({ activity }: MapAttempt) =>
+      activity?.doing === "writing" ? 0 : (activity?.until ?? Number.POSITIVE_INFINITY) - this.scene.now;
+    return this.until(
+      () => this.mapsUnderWay.find(hasWritten),
+      "no map task was seen writing",
+      () => this.hop + Math.max(0, Math.min(4 * this.hop, ...this.mapsUnderWay.map(timeLeft))),
+    );
+  }
+
+  /** Returns the longest stride of a wait that looks every `hops` messages near the end of the map phase. */
+  nearLastMap(hops: number): Micros {
+    const { workers, maps } = this.flow;
+    return this.hop * (maps.length - this.job.mapsDone > 3 * workers.length ? 12 : hops);
+  }
+
+  #stride(realMs: number): Micros {
+    const { flow, job, hop } = this;
+    const { now } = this.scene;
+    const tasks = [...flow.maps, ...flow.reduces].filter(({ state }) => state !== "done");
+    const followed = realMs * BUSY_PACE * Math.max(1, tasks.length / flow.workers.length / 2);
+    if (flow.workers.some(({ status, doing }) => status === "up" && doing !== "idle" && doing !== "computing"))
+      return followed;
+    // No stride passes a time-out or the end of a computation, and a task that a worker is about to get is seen from its beginning.
+    const due = tasks
+      .flatMap(({ attempts }) => attempts.flatMap(({ deadline, activity }) => [deadline, activity?.until]))
+      .flatMap((at) => (at && at > now ? [at - now] : []));
+    const mayBegin =
+      job.backupAfter !== null || tasks.some(({ phase, state }) => state === "idle" && phase === job.phase);
+    if (mayBegin || due.length === 0) due.push(5 * hop);
+    return Math.max(followed, Math.min((realMs * job.taskTimeout) / TIME_OUT_MS, ...due));
+  }
+}

@@ -1,0 +1,47 @@
+// One slow worker holds up the end of the map phase, unless an idle worker makes a backup attempt (MapReduce §3.6).
+
+import { span } from "@splitbrain/shared/format.js";
+import { CannotStage } from "../../../engine/demonstrations/staging.js";
+import type { Demonstration } from "./staging.js";
+
+/** The straggler's speed, in percent. */
+const SPEED = 1;
+
+export const straggler: Demonstration = {
+  title: "A straggler and its backup",
+  label: "Straggler and backup",
+  steps: ["A worker becomes 100 times slower", "The reduce tasks wait for its map", "That map is completed"],
+  cluster: { backupTasks: true },
+  rule: () => "backup-tasks",
+
+  *script(staging) {
+    const { flow } = staging;
+    const isNearEnd = () => staging.flow.maps.filter(({ state }) => state === "idle").length < flow.workers.length;
+    // The speed applies to a computation that has not begun.
+    const slow = yield* staging.until(
+      () => isNearEnd() && staging.mapsUnderWay.find(({ activity }) => activity?.doing === "reading"),
+      "no map task was seen reading",
+      () => staging.nearLastMap(2),
+    );
+    const task = () => staging.map(slow.map);
+    const [worker, map] = [staging.name(slow.worker), `map ${slow.map}`];
+    yield* staging.act({ do: "speed", node: slow.worker, percent: SPEED });
+    yield* staging.stepDone();
+
+    yield* staging.until(() => staging.job.mapsDone >= flow.maps.length - 1, "the other maps were not completed");
+    const waitsSince = staging.scene.now;
+    yield* staging.stepDone();
+    const winner = yield* staging.until(
+      () => task().attempts.find(({ attempt }) => attempt === task().counted),
+      `${map} was not completed`,
+      () => 5 * staging.hop,
+    );
+    const { now } = staging.scene;
+    if (staging.without)
+      return `No worker was allowed to help ${worker}, so the whole job waited ${span(now - waitsSince)} for ${map}.`;
+    if (!winner.backup) throw new CannotStage(`${map} was completed without a backup`);
+    const left = (staging.latest(slow).activity?.until ?? now) - now;
+    const lead = left > 0 ? `, while ${worker} must still compute for ${span(left)}` : ` before ${worker}`;
+    return `${staging.name(winner.worker)} was idle, and ran a backup of ${map}. It finished${lead}. The first attempt to finish counts, so the job goes on.`;
+  },
+};

@@ -1,0 +1,82 @@
+// The faults "Crash a worker" and "Slow one down". They wait for a worker that has something to lose, and start a job if none runs.
+
+import { span } from "@splitbrain/shared/format.js";
+import type { Action } from "splitbrain";
+import type { Connection } from "../../../engine/connection.js";
+import type { WorkerFault } from "../../../model/fault-table.js";
+import type { FlowWorker } from "../../../model/job.js";
+import type { View } from "../../../model/view.js";
+import { runDraft } from "../run.js";
+
+/** The speed of a worker that was slowed down, in percent. A small task then takes a second. */
+const SLOW = 2;
+/** How many steps are taken to wait for a worker with a task. */
+const MAX_WAIT_STEPS = 400;
+/** A larger input, in bytes, takes too many steps to load one by one. */
+const LARGE_INPUT = 100_000;
+/** How much virtual time the input of a job may take to load. */
+const MAX_LOADING = 600_000_000;
+
+const isRunning = ({ flow }: View) => !!flow?.job && flow.job.doneAt === null && flow.job.control !== "aborted";
+
+const candidates = (fault: WorkerFault, { flow }: View) =>
+  flow?.workers.filter(({ status, speed }) => status === "up" && (fault === "crash-worker" || speed > SLOW)) ?? [];
+
+/** Whether the fault changes the worker's present task. A finished task survives a crash, and a computation keeps its first speed. */
+const isHit = (fault: WorkerFault, { doing }: FlowWorker) =>
+  doing === "reading" || (fault === "crash-worker" && (doing === "computing" || doing === "writing"));
+
+const actionOn = (fault: WorkerFault, { id: node }: FlowWorker): Action =>
+  fault === "crash-worker" ? { do: "crash", node } : { do: "speed", node, percent: SLOW };
+
+export async function injectWorkerFault(fault: WorkerFault, connection: Connection): Promise<void> {
+  connection.flow = true;
+  if (!connection.view?.flow) await connection.refresh();
+  if (!connection.view) return;
+  // A story brings its own job, and waiting would use up the time of its task.
+  const isStory = connection.story !== null && !connection.story.isQuiz;
+  const startsJob = !isStory && !isRunning(connection.view);
+  if (startsJob && !(await runDraft(connection))) return;
+  const playsOn = connection.playing;
+  const hit = (view: View) => candidates(fault, view).find((worker) => isHit(fault, worker));
+
+  if (!isStory && !hit(connection.view)) {
+    const isLoaded = ({ flow }: View) => flow?.job?.phase !== "loading";
+    const loaded = ({ flow }: View) =>
+      (flow?.splits.filter((split) => split.loaded).length ?? 0) / (flow?.splits.length || 1);
+    // Running ahead may pass over the tasks of a small job, whose input is loaded within a few steps.
+    if ((connection.view.flow?.job?.inputBytes ?? 0) > LARGE_INPUT)
+      await connection.runUntil("Loading the input", isLoaded, MAX_LOADING, loaded);
+    const since = connection.view.now;
+    const isSettled = (view: View) => hit(view) || (view.flow?.job?.doneAt ?? 0) > since;
+    await connection.actWhen("Waiting for a busy worker", (view) => (isSettled(view) ? [] : null), MAX_WAIT_STEPS);
+  }
+
+  const { view } = connection;
+  const all = candidates(fault, view);
+  const worker = hit(view) ?? all.find(({ task }) => task) ?? all[0];
+  if (!worker) return connection.say("No worker is left for that. Restart one, or choose More faults, Repair all.");
+  const step = view.frame.moment.step;
+  await connection.act(actionOn(fault, worker));
+  if (playsOn && !isStory) connection.play();
+  // A task may have refused the action, and has then said why.
+  if (!isStory && connection.view.frame.moment.step > step)
+    connection.say(
+      `${startsJob ? "No job was running, so a new one was started. " : ""}${describe(fault, worker, view)}`,
+    );
+}
+
+function describe(fault: WorkerFault, worker: FlowWorker, { flow }: View): string {
+  const { name, task } = worker;
+  const during = task && isHit(fault, worker) ? `${task.phase} ${task.number}` : null;
+  const job = flow?.job;
+  if (fault === "slow-worker") {
+    const help = job?.backupAfter
+      ? "An idle worker may run a backup."
+      : "Backup tasks are off, so the job waits for it.";
+    return `${name} now computes ${100 / SLOW} times slower${during ? `, beginning with ${during}. ${help}` : "."}`;
+  }
+  return during && job
+    ? `${name} crashed during ${during}. The coordinator notices only when the task times out after ${span(job.taskTimeout)}.`
+    : `${name} crashed. It had no unfinished task.`;
+}

@@ -1,0 +1,157 @@
+// The demonstrations of jobs, staged in the real engine. `SEEDS=100` tries more runs.
+
+import type { Config, JobInput } from "splitbrain";
+import { describe, expect, test } from "vitest";
+import { repairs } from "../src/engine/demonstrations/leftovers.js";
+import { withCombiner, withoutCombiner } from "../src/features/mapreduce/demonstrations/combiner.js";
+import { loneCoordinator, standby } from "../src/features/mapreduce/demonstrations/coordinator-crash.js";
+import { crashedMap } from "../src/features/mapreduce/demonstrations/crashed-map.js";
+import { lateReport } from "../src/features/mapreduce/demonstrations/late-report.js";
+import { lostOutput } from "../src/features/mapreduce/demonstrations/lost-output.js";
+import { type Demonstration, JobStaging, type Scene } from "../src/features/mapreduce/demonstrations/staging.js";
+import { straggler } from "../src/features/mapreduce/demonstrations/straggler.js";
+import type { Flow } from "../src/model/job.js";
+import { JobRun, wordCount } from "./job-run.js";
+
+const SEEDS = Array.from({ length: Number(process.env.SEEDS ?? 4) }, (_, i) => i + 1);
+const PATIENT = { timeout: 60_000 + 5_000 * SEEDS.length };
+/** A slow machine draws a frame this often, in milliseconds. */
+const FRAME_MS = 50;
+const MAX_REAL_MS = 20_000;
+
+/** The jobs have fewer maps than workers, about as many, and many more. */
+const JOBS = [wordCount(1), wordCount(3), wordCount(24, 400, 3), wordCount(5, 5_000, 1)];
+
+function configFor({ cluster }: Demonstration, seed: number): Partial<Config> {
+  const replicated = cluster?.coordinator === "replicated";
+  return {
+    seed,
+    workers: 2 + (seed % 3),
+    backupAfter: cluster?.backupTasks ? 500_000 : null,
+    intermediate: cluster?.intermediate ?? "shared",
+    ...(replicated ? { coordinator: "replicated", servers: 3 } : {}),
+  };
+}
+
+/** Submits a job, and plays a demonstration up to its decisive moment, as the page does. */
+function stage(
+  demonstration: Demonstration,
+  seed: number,
+  without?: string,
+  job = JOBS[seed % JOBS.length] as JobInput,
+) {
+  const run = new JobRun(configFor(demonstration, seed));
+  run.run.submit({ ...job, combine: demonstration.combine ?? false });
+  const staging = new JobStaging(demonstration, run.scene, without);
+  for (let realMs = 0; ; realMs += FRAME_MS) {
+    const move = staging.next(run.scene, FRAME_MS);
+    if (move === null) {
+      expect(staging.doneAt).toHaveLength(demonstration.steps.length);
+      expect(realMs, `seed ${seed}`).toBeLessThan(MAX_REAL_MS);
+      return { run, staging, conclusion: staging.conclusion ?? "" };
+    }
+    if ("act" in move) run.act(...move.act);
+    else if ("play" in move) run.play(move.play);
+  }
+}
+
+const attempts = ({ maps }: Flow) => maps.flatMap((task) => task.attempts.map((one) => ({ ...one, task })));
+const counter = ({ frame }: Scene, name: string) => frame.job?.counters.find((one) => one.name === name)?.value;
+
+/** What the run itself must show at each decisive moment. */
+const EVIDENCE = new Map<Demonstration, (run: JobRun, conclusion: string) => void>([
+  [
+    crashedMap,
+    ({ flow }, conclusion) => {
+      const crashed = attempts(flow).find(({ end }) => end === "crashed");
+      expect(crashed?.temporary?.bytes).toBeGreaterThan(0);
+      expect(crashed?.task.state).toBe("done");
+      expect(conclusion).toContain(`attempt at map ${crashed?.task.number} counts`);
+    },
+  ],
+  [
+    straggler,
+    ({ flow }) => {
+      const slow = flow.workers.find(({ speed }) => speed < 100);
+      expect(slow?.doing).toBe("computing");
+      expect(flow.maps[slow?.task?.number ?? -1]?.attempts.at(-1)).toMatchObject({ backup: true, end: "committed" });
+    },
+  ],
+  [
+    lateReport,
+    ({ flow }) => {
+      const late = attempts(flow).find(({ overdueAt }) => overdueAt !== null);
+      expect(late?.to).toBeGreaterThan(late?.task.attempts.at(-1)?.from ?? Number.POSITIVE_INFINITY);
+      expect(late?.task.counted).toBe(late?.task.attempts.at(-1)?.attempt);
+    },
+  ],
+  [
+    lostOutput,
+    ({ flow }) =>
+      expect(flow.maps.map((task) => task.attempts.map(({ end }) => end).join())).toContain("lost,committed"),
+  ],
+  [loneCoordinator, ({ flow }) => expect(flow.job?.control).toBe("aborted")],
+  [
+    standby,
+    ({ flow }) => {
+      expect(flow.coordinators.map(({ role }) => role).sort()).toEqual(["in-charge", null]);
+      expect(flow.job?.mapsDone).toBeGreaterThan(0);
+    },
+  ],
+  [
+    withCombiner,
+    ({ scene }, conclusion) =>
+      expect(conclusion).toContain(`moved only ${counter(scene, "reduce-input-pairs")?.toLocaleString("en")} pairs`),
+  ],
+  [
+    withoutCombiner,
+    ({ scene }, conclusion) =>
+      expect(conclusion).toContain(`moved all ${counter(scene, "reduce-input-pairs")?.toLocaleString("en")} pairs`),
+  ],
+]);
+
+describe.each([...EVIDENCE.keys()])("$title", (demonstration) => {
+  test("reaches its decisive moment in time, and after the repairs the job ends correctly", PATIENT, () => {
+    for (const seed of SEEDS) {
+      const { run, conclusion } = stage(demonstration, seed);
+      EVIDENCE.get(demonstration)?.(run, conclusion);
+      run.act(...repairs(run.scene));
+      run.play(30_000_000);
+      expect(run.scene.frame.verdict.broken).toBe(0);
+      if (demonstration !== loneCoordinator) expect(run.flow.job).toMatchObject({ phase: "done", equal: true });
+    }
+  });
+});
+
+test.each([
+  { demonstration: crashedMap, words: "never finishes", outcome: "hangs" },
+  { demonstration: lostOutput, words: "never finishes", outcome: "hangs" },
+  { demonstration: straggler, words: "the whole job waited", outcome: "is slow" },
+  { demonstration: lateReport, words: "twice", outcome: "is wrong" },
+  { demonstration: standby, words: "has forgotten", outcome: "is wrong" },
+])("without its rule, $demonstration.title $outcome", PATIENT, ({ demonstration, words, outcome }) => {
+  for (const seed of SEEDS) {
+    const { run, staging, conclusion } = stage(demonstration, seed, demonstration.rule?.({} as Config));
+    expect(conclusion, `seed ${seed}`).toContain(words);
+    expect(run.scene.frame.verdict.broken > 0).toBe(outcome === "is wrong");
+    expect(run.scene.frame.job?.backups).toBe(0);
+    if (outcome !== "hangs") continue;
+    run.play(25_000_000);
+    expect(run.flow.job?.doneAt).toBeNull();
+    run.act(...repairs(run.scene), ...staging.restore);
+    run.play(25_000_000);
+    expect(run.flow.job?.phase).toBe("done");
+  }
+});
+
+test("a program without a combiner, and one that fails, are refused with the reason", () => {
+  expect(() =>
+    stage(withCombiner, 1, undefined, {
+      ...wordCount(3),
+      app: "reverse-links",
+      inputs: [{ name: "a", text: "http://b.example" }],
+    }),
+  ).toThrow("no combiner");
+  const damaged = { ...wordCount(1), inputs: [{ name: "torn", text: "a \ufffd b" }] };
+  expect(() => stage(crashedMap, 1, undefined, damaged)).toThrow("the program failed");
+});

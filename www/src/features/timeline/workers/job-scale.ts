@@ -10,7 +10,7 @@ import type { AttemptBar } from "./attempts.js";
 /** The length of a task until the first one is committed. */
 const USUAL_TASK: Micros = 160_000;
 /** The longest stretch that stays linear, and the room that a longer one approaches, both in lengths of a task. */
-const BUSY = { linear: 3, most: 6 };
+const BUSY = { linear: 2.5, most: 4.5 };
 const IDLE = { linear: 0.25, most: 0.6 };
 /** The same as `most`, before the first attempt and after the last. */
 const MARGIN = { linear: 0.1, most: 0.35 };
@@ -19,7 +19,7 @@ const MIN_SHARE = 1 / 30;
 /** While a job runs, the axis has room for at least this many tasks in a row, and grows by this factor when it is full. */
 const MIN_TASKS = 6;
 const GROWTH = 1.4;
-const TICK_PIXELS = 100;
+const TICK_PIXELS = 50;
 
 export interface JobScale {
   readonly scale: Scale;

@@ -9,6 +9,7 @@ import { drawEdit, drawProgram } from "./column/program-choice.js";
 import { drawNotes, drawRunBar } from "./column/run-bar.js";
 import { columnLook } from "./column/style.js";
 import "./column/trouble.js";
+import "./demonstrations/demonstrations.js";
 import "./follow/follow-key.js";
 import "./input/input.js";
 import { runDraft } from "./run.js";
@@ -50,6 +51,7 @@ export class MapReduce extends Panel {
       ${editing ? nothing : html`<sb-job-trouble .connection=${connection} .view=${view}></sb-job-trouble>`}
       ${drawNotes(view)}
       <div><div class="heading"><h2>Follow a key</h2></div><sb-follow-key .connection=${connection} .view=${view}></sb-follow-key></div>
+      <sb-job-demonstrations .connection=${connection} .view=${view}></sb-job-demonstrations>
     </div>`;
   }
 }

@@ -4,7 +4,7 @@ import type { Micros } from "splitbrain";
 import { CannotStage, type Found, type Outline, type Script, Staging } from "../../../engine/demonstrations/staging.js";
 import type { Flow, FlowAttempt, FlowJob, FlowTask } from "../../../model/job.js";
 import type { View } from "../../../model/view.js";
-import type { Cluster } from "../job-draft.js";
+import type { Cluster } from "../cluster.js";
 
 export type Scene = Pick<View, "config" | "frame" | "now" | "flow">;
 

@@ -1,6 +1,6 @@
-import type { Frame, Job, Mark } from "splitbrain";
+import type { Mark } from "splitbrain";
 import { describe, expect, test } from "vitest";
-import { askedStretches, basePace, nearby, paceAt, paced, QUICK, SLOW, slowStretches } from "../src/model/pace.js";
+import { askedStretches, nearby, paceAt, paced, QUICK, SLOW, slowStretches } from "../src/model/pace.js";
 
 const mark = (kind: Mark["kind"], at: number): Mark => ({
   kind,
@@ -68,14 +68,6 @@ describe("the pace by events", () => {
     expect(stretches).toEqual([{ from: 1_000, to: 81_000 }]);
   });
 
-  test("a job that only waits for the task of a crashed worker hurries", () => {
-    const maps = [{ state: "done" }, { state: "running", worker: 0, backup: null }];
-    const frame = (status: string) =>
-      ({ job: { phase: "map", maps, reduces: [] }, nodes: [{ status }] }) as unknown as Frame;
-    expect(basePace(frame("up"))).toBeLessThan(0.2);
-    expect(basePace(frame("down"))).toBeGreaterThan(2);
-  });
-
   test("no frame passes over the beginning of what is followed, however long frames and gaps are", () => {
     for (let seed = 1; seed <= 200; seed++) {
       const at = 200_000 + ((seed * 7_919) % 900_000);
@@ -103,15 +95,6 @@ describe("the pace by events", () => {
       most = Math.max(most, pace);
     }
     expect(most).toBe(QUICK);
-  });
-
-  test("a job of many tasks runs in real time, and so does the storing of any input", () => {
-    const job = (phase: Job["phase"], tasks: number) =>
-      ({ job: { phase, maps: Array(tasks), reduces: [] }, nodes: [] }) as unknown as Frame;
-    expect(basePace(job("map", 135))).toBe(1);
-    expect(basePace(job("loading", 4))).toBe(1);
-    expect(basePace(job("map", 4))).toBeLessThan(0.2);
-    expect(basePace(job("done", 135))).toBe(basePace({ job: null, nodes: [], leader: null }));
   });
 
   test("the marks just before a moment are found in a long list", () => {

@@ -1,6 +1,7 @@
 // Moves through the time of a run: plays, steps, seeks and runs ahead.
 
 import type { Micros } from "splitbrain";
+import { hasEnded, paceOfJob } from "../model/job-pace.js";
 import { basePace, paced, type SlowStretch, stretchesOf } from "../model/pace.js";
 import { DEFAULT_NOTCH, MAX_FRAME_MS, nearestNotch, virtualFor } from "../model/speed.js";
 import type { View } from "../model/view.js";
@@ -42,6 +43,8 @@ export class Player {
   #animationFrame = 0;
   /** The moment at which playing stops. */
   #target: { at: Micros; step: number | undefined; since: number } | null = null;
+  /** Whether playing has met a job that had not ended. It rests at the end of that job. */
+  #awaitsJob = false;
   #lastTick = 0;
   #panelsRefreshedAt = 0;
 
@@ -58,6 +61,7 @@ export class Player {
   play(): void {
     if (this.playing) return;
     this.playing = true;
+    this.#awaitsJob = false;
     this.notices.dropInfo();
     this.#lastTick = performance.now();
     this.#animationFrame = requestAnimationFrame(this.#onAnimationFrame);
@@ -112,12 +116,13 @@ export class Player {
   /** Returns the virtual microseconds to play in `realMs`. At automatic speed it also moves the speed slider. */
   #virtualTimeFor(realMs: number, view: View): number {
     if (!this.auto) return virtualFor(realMs, this.notch);
-    const stretches = [...stretchesOf(view), ...this.followed(view)];
+    const job = paceOfJob(view);
+    const stretches = [...stretchesOf(view, job !== null), ...this.followed(view), ...(job?.stretches ?? [])];
     // Playback slows down near each of the stretches, and also near the target.
     const target = this.#target;
     if (target) stretches.push({ from: target.at, to: target.at });
     const frameMs = Math.min(realMs, MAX_FRAME_MS);
-    const virtualMicros = paced(view.now, frameMs, stretches, basePace(view.frame));
+    const virtualMicros = paced(view.now, frameMs, stretches, job?.base ?? basePace(view.frame));
     this.notch = nearestNotch(virtualMicros / frameMs / 1_000);
     return virtualMicros;
   }
@@ -138,6 +143,10 @@ export class Player {
       return;
     }
     const target = this.#target;
+    if (!target && this.#hasJobJustEnded(this.store.view)) {
+      this.pause();
+      return;
+    }
     const speedUp = target ? 1 + ((at - target.since) / TWICE_AS_FAST_MS) ** 2 : 1;
     const virtualMicros = Math.round(this.#virtualTimeFor(Math.max(1, at - this.#lastTick), this.store.view) * speedUp);
     // An event that must be shown slowly may come at any time, so automatic speed goes no further than the page has looked ahead.
@@ -151,6 +160,13 @@ export class Player {
     }
     this.#advance(to, this.#panelsAreDue(at));
   };
+
+  /** A run with clients has more to show after a job, unless the job is its picture. */
+  #hasJobJustEnded(view: View): boolean {
+    if (!view.frame.job || (view.config.clients > 0 && !view.flow)) return false;
+    this.#awaitsJob ||= !hasEnded(view);
+    return this.#awaitsJob && hasEnded(view);
+  }
 
   #advance(to: Micros, withPanels: boolean): void {
     void this.queue.exclusive("running", async () => {

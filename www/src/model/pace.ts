@@ -1,6 +1,6 @@
 // How fast virtual time passes by itself: slowly while something happens that is worth following, and quickly in between.
 
-import type { Frame, Mark, NodeId, Way } from "splitbrain";
+import type { Frame, Mark, Way } from "splitbrain";
 import { bisect } from "./bisect.js";
 import type { View } from "./view.js";
 
@@ -8,6 +8,8 @@ import type { View } from "./view.js";
 export interface SlowStretch {
   readonly from: number;
   readonly to: number;
+  /** Its virtual seconds for each real second, if not `SLOW`. */
+  readonly pace?: number;
 }
 
 /** Virtual seconds for each real second while something is followed: a message travels for about half a second. */
@@ -16,12 +18,6 @@ export const SLOW = 1 / 45;
 export const QUICK = 1 / 2;
 /** The same while nothing is expected: a heartbeat follows every second. */
 const CALM = 1 / 10;
-/** The same for a job of many tasks, which takes some ten seconds. */
-const JOB = 1;
-/** The same while a job only waits for the time-out of a task, which is ten seconds long. */
-const STALLED_JOB = 3;
-/** A job of more tasks is not followed task by task. */
-const FEW_TASKS = 16;
 
 /** Near a slow stretch the pace is `SLOW` plus the speed that would cover the distance to it in this many real seconds. */
 const APPROACH = 0.2;
@@ -58,11 +54,17 @@ const RECENT = 1_400_000;
 /** An operation that the user has asked for is followed for at most this long from its call, in microseconds. */
 const ASKED = 80_000;
 
-/** Returns the slow stretches of the recent past, and those that the engine foresees. */
-export function stretchesOf(view: Pick<View, "now" | "marks" | "ahead" | "history" | "operations">): SlowStretch[] {
+/** Returns the slow stretches of the recent past, and those that the engine foresees. During a job, commits are routine. */
+export function stretchesOf(
+  view: Pick<View, "now" | "marks" | "ahead" | "history" | "operations">,
+  isJob = false,
+): SlowStretch[] {
   const { now, ahead } = view;
   const marks = [...nearby(view.marks, now), ...(ahead?.marks.filter(({ at }) => at > now) ?? [])];
-  return [...slowStretches(marks), ...askedStretches(view.history?.operations ?? view.operations)];
+  return [
+    ...slowStretches(marks.filter(({ kind }) => !isJob || kind !== "commit")),
+    ...askedStretches(view.history?.operations ?? view.operations),
+  ];
 }
 
 /** Returns the time spans to play slowly, around notable events (`marks`) such as elections. `marks` must be sorted by time. */
@@ -92,35 +94,22 @@ export function nearby(marks: readonly Mark[], now: number): Mark[] {
   return marks.slice(firstAfter(now - RECENT), firstAfter(now));
 }
 
-/**
- * Returns the virtual seconds for each real second while no notable event is near. A cluster that waits for a leader plays faster,
- * and so does a large or a stalled MapReduce job.
- */
-export function basePace({ job, nodes, leader }: Pick<Frame, "job" | "nodes" | "leader">): number {
-  if (job === null || job.phase === "done" || job.phase === "failed")
-    return leader === null && nodes.some(({ kind }) => kind === "server") ? QUICK : CALM;
-  if (job.phase === "loading") return JOB;
-  const tasks = job.phase === "map" ? job.maps : job.reduces;
-  const isUp = (id: NodeId | null) => id !== null && nodes[id]?.status === "up";
-  const open = tasks.filter(({ state }) => state !== "done");
-  const isStalled =
-    open.length > 0 && open.every(({ state, worker, backup }) => state === "running" && !isUp(worker) && !isUp(backup));
-  if (isStalled) return STALLED_JOB;
-  return job.maps.length + job.reduces.length > FEW_TASKS ? JOB : CALM;
-}
+/** Returns the virtual seconds for each real second while no notable event is near. A cluster that waits for a leader plays faster. */
+export const basePace = ({ nodes, leader }: Pick<Frame, "nodes" | "leader">): number =>
+  leader === null && nodes.some(({ kind }) => kind === "server") ? QUICK : CALM;
 
 /**
  * Returns the virtual seconds for each real second at `now`: the nearer a slow stretch is, the slower. `base` is the result of `basePace`.
  */
 export function paceAt(now: number, stretches: readonly SlowStretch[], base: number): number {
-  let distanceToSlow = Number.POSITIVE_INFINITY;
+  let slowest = Number.POSITIVE_INFINITY;
   let isSlowAhead = false;
-  for (const { from, to } of stretches) {
-    distanceToSlow = Math.min(distanceToSlow, Math.max(from - now, now - to, 0));
+  for (const { from, to, pace = SLOW } of stretches) {
+    slowest = Math.min(slowest, pace + Math.max(from - now, now - to, 0) / 1e6 / APPROACH);
     isSlowAhead ||= from > now;
   }
   const fastest = isSlowAhead ? Math.max(QUICK, base) : base;
-  return Math.min(fastest, SLOW + distanceToSlow / 1e6 / APPROACH);
+  return Math.min(fastest, slowest);
 }
 
 /**
@@ -129,7 +118,8 @@ export function paceAt(now: number, stretches: readonly SlowStretch[], base: num
  */
 export function paced(now: number, realMs: number, stretches: readonly SlowStretch[], base: number): number {
   const atThisPace = paceAt(now, stretches, base) * realMs * 1_000;
-  const untilNextSlow = Math.min(...stretches.map(({ from }) => (from > now ? from - now : Number.POSITIVE_INFINITY)));
-  const atSlowPace = SLOW * realMs * 1_000;
-  return Math.max(1, Math.round(Math.min(atThisPace, Math.max(untilNextSlow, atSlowPace))));
+  const limits = stretches.map(({ from, pace = SLOW }) =>
+    from > now ? Math.max(from - now, pace * realMs * 1_000) : atThisPace,
+  );
+  return Math.max(1, Math.round(Math.min(atThisPace, ...limits)));
 }

@@ -57,6 +57,25 @@ describe.each(["laptop", "phone"] as const)("two clicks from a first load (%s)",
     if (size === "laptop") await seen(lab.page.getByRole("switch", { name: "Read through the log" }));
   });
 
+  test("a job runs, and a third click follows a key", async ({ arrive }) => {
+    const lab = await enter(await arrive(home), "MapReduce");
+    const stage = (name: string) =>
+      lab.page.getByRole("group", { name: "Data flow" }).getByRole("group", { name, exact: true });
+    await seen(stage("split 0").getByRole("button", { name: "whale" }));
+    await click(lab.page.getByRole("button", { name: "Run", exact: true }));
+    await lab.stage
+      .getByRole("button", { name: /^W\d, worker, map/ })
+      .first()
+      .waitFor();
+    await click(stage("split 0").getByRole("button", { name: "whale" }));
+    await seen(stage("Intermediate files").getByRole("button", { name: "whale 1", pressed: true }).first());
+    // Playing rests by itself when the job is done.
+    await stage("Output").getByRole("button", { name: "whale 4", pressed: true }).waitFor();
+    await lab.rests();
+    await lab.settled();
+    await seen(stage("Output").getByRole("button", { name: "whale 4", pressed: true }));
+  });
+
   test("a leader is replaced", async ({ arrive }) => {
     const lab = await enter(await arrive(home), "Raft");
     await lab.button("Crash the leader").waitFor();

@@ -60,19 +60,15 @@ test("logs of thousands of entries have room on the stage", async ({ arrive }) =
   }
 });
 
-test("a story about a job shows its workers, and no lone server in the middle", async ({ arrive }) => {
+test("a story about a job shows its workers, and its records, and no idle server", async ({ arrive }) => {
   for (const size of ["desk", "laptop", "phone"] as const) {
     const page = await arrive({ size, hash: "#learn" });
     const lab = new Lab(page);
     await lab.openStory("A job survives a crashed worker");
     await lab.stage.getByRole("button", { name: /^W1, worker/ }).waitFor();
     await lab.settled();
-    const area = async (name: RegExp) => {
-      const box = await lab.stage.getByRole("button", { name }).locator("rect").boundingBox();
-      return (box?.width ?? 0) * (box?.height ?? 0);
-    };
-    expect(await area(/^S1/)).toBeGreaterThan(0);
-    expect(await area(/^W1/)).toBeGreaterThanOrEqual(await area(/^S1/));
+    await page.getByRole("group", { name: "Data flow" }).getByRole("group", { name: "split 3" }).waitFor();
+    expect(await lab.stage.getByRole("button", { name: /^S1/ }).count()).toBe(0);
     expect(await misplaced(page)).toEqual([]);
   }
 });

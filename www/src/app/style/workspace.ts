@@ -123,6 +123,10 @@ export const workspaceStyle = css`
     .layout {
       grid-template: "main" minmax(0, 62fr) "side" minmax(0, 38fr) "time" auto / minmax(0, 1fr);
     }
+    /* The records of a job need rows that a finger can hit. */
+    .layout:has(sb-data-flow):where(:not(.told)) {
+      grid-template-rows: minmax(0, 72fr) minmax(0, 28fr) auto;
+    }
     /* A lesson needs more room for its words. */
     .layout.told {
       grid-template-rows: minmax(0, 56fr) minmax(0, 44fr) auto;

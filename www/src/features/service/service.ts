@@ -13,13 +13,13 @@ import { type Contents, layoutOfService, type ServiceLayout } from "../../model/
 import { columnsOf, type LogPage, oldestIndex, startShowing } from "../../model/service/log-columns.js";
 import { type Port, trunkX } from "../../model/service/routes.js";
 import type { View } from "../../model/view.js";
+import { onPictureKey } from "../../ui/dom/arrow-keys.js";
 import { send } from "../../ui/dom/dom.js";
 import { Resized } from "../../ui/dom/resized.js";
 import { Connected } from "../../ui/panel.js";
 import { hues } from "../../ui/style/controls.js";
 import type { Theme } from "../../ui/style/palette.js";
 import { FINGER } from "../stage/flights.js";
-import { onPictureKey } from "./arrow-keys.js";
 import { drawClients } from "./clients.js";
 import { type Context, classes } from "./context.js";
 import { drawLegend, legendStyle } from "./legend.js";

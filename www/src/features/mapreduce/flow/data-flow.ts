@@ -1,14 +1,235 @@
-// The picture of a MapReduce job: Figure 1 of the paper, at the moment shown.
+// The picture of a MapReduce job: Figure 1 of the paper, at the moment shown. The coordinator and the workers stand above the data. A small job
+// is drawn with its records, and a larger one is summarized. Before a job has run, the picture shows the draft.
 
-import { customElement, property } from "lit/decorators.js";
+import { errorText } from "@splitbrain/shared/format.js";
+import { html, nothing } from "lit";
+import { customElement, property, query, state } from "lit/decorators.js";
+import type { NodeId } from "splitbrain";
+import type { Flow, FlowJob } from "../../../model/job.js";
 import type { Selection } from "../../../model/selection.js";
 import type { View } from "../../../model/view.js";
+import { onPictureKey } from "../../../ui/dom/arrow-keys.js";
+import { isNarrow, send } from "../../../ui/dom/dom.js";
+import { textWidth } from "../../../ui/dom/measure.js";
+import { Resized } from "../../../ui/dom/resized.js";
 import { Connected } from "../../../ui/panel.js";
+import { hues } from "../../../ui/style/controls.js";
 import type { Theme } from "../../../ui/style/palette.js";
+import { LineageController } from "../follow/lineage.js";
+import { JobStateController } from "../state.js";
+import "../records/details.js";
+import type { DraftShape } from "../summary/figures.js";
+import "../summary/summary.js";
+import type { Measure } from "./cells.js";
+import { type Contents, contentsOfDraft, contentsOfJob, type Following } from "./contents.js";
+import { drawDetailed, needsOf } from "./drawing.js";
+import { drawingStyle } from "./drawing-style.js";
+import { type FlowLayout, fitOf, layoutAcross, layoutDown, type Size } from "./layout.js";
+import { drawMessages, portsIn } from "./messages.js";
+import { drawNodes } from "./nodes.js";
+import { MAX_DETAILED_BYTES, Sources } from "./sources.js";
+import { frameStyle } from "./style.js";
+
+/** The size for which the picture is designed. In a larger box it grows. */
+const USUAL: Size = { width: 930, height: 400 };
+/** On a projector it is laid out in a smaller box, so that its letters grow more. */
+const PRESENTED: Size = { width: 860, height: 350 };
+const MAX_ZOOM = 1.5;
+const NARROW = 620;
+/** The heights of a row of records in a narrow picture. */
+const ROW = { finger: 26, mouse: 18 };
+
+type Fit = NonNullable<ReturnType<typeof fitOf>>;
 
 @customElement("sb-data-flow")
 export class DataFlow extends Connected {
+  static override styles = [hues, frameStyle, drawingStyle];
+
   @property({ attribute: false }) view: View | null = null;
   @property({ attribute: false }) selected: Selection = null;
   @property() theme: Theme = "light";
+  /** Whether it is on a projector. */
+  @property({ type: Boolean }) large = false;
+
+  @state() private size: Size = { width: 0, height: 0 };
+  /** The room below the strip, before zooming. */
+  @state() private room: Size | null = null;
+  @state() private ports: ReadonlyMap<NodeId, number> | null = null;
+
+  @query(".frame") private frame!: HTMLElement;
+  @query(".strip") private strip!: HTMLElement;
+  @query(".body") private body!: HTMLElement;
+
+  readonly #job = new JobStateController(this);
+  readonly #lineage = new LineageController(this);
+  readonly #sources = new Sources(() => this.requestUpdate());
+  readonly #observer = new ResizeObserver(() => this.#measure());
+  #contents: { readonly from: readonly unknown[]; readonly value: Contents } | null = null;
+  #drawn: { readonly layout: FlowLayout; readonly scale: number } | null = null;
+  /** The part of a narrow drawing that was last scrolled into view. */
+  #scrolledTo = "";
+  #font = { name: "", characterWidth: 0 };
+
+  constructor() {
+    super();
+    new Resized(this, (width, height) => {
+      this.size = { width, height };
+    });
+  }
+
+  override connectedCallback() {
+    super.connectedCallback();
+    this.#scrolledTo = "";
+    void this.updateComplete.then(() => this.isConnected && this.#observer.observe(this.body));
+  }
+
+  override disconnectedCallback() {
+    super.disconnectedCallback();
+    this.#observer.disconnect();
+  }
+
+  protected override willUpdate() {
+    const { connection } = this;
+    if (!connection.flow) {
+      connection.flow = true;
+      void connection.refresh();
+    }
+    if (this.#font.name) return;
+    const name = `12px ${getComputedStyle(this).getPropertyValue("--mono") || "monospace"}`;
+    this.#font = { name, characterWidth: textWidth("0".repeat(100), name) / 100 };
+  }
+
+  #measure() {
+    const { clientWidth: width, clientHeight: height } = this.body;
+    if (width > 0) this.room = { width, height };
+    this.ports = portsIn(this.strip);
+  }
+
+  readonly #widthOf: Measure = (text) =>
+    /^[ -~]*$/.test(text) ? text.length * this.#font.characterWidth : textWidth(text, this.#font.name);
+
+  get #zoom(): number {
+    const usual = this.large ? PRESENTED : USUAL;
+    const zoom = Math.min(this.size.width / usual.width, this.size.height / usual.height);
+    return Math.max(1, this.large ? zoom : Math.min(MAX_ZOOM, zoom));
+  }
+
+  override render() {
+    const { view } = this;
+    const width = this.size.width / this.#zoom;
+    const narrow = width < NARROW;
+    const select = (node: NodeId) => send(this, "sb-select", { node });
+    this.#drawn = null;
+    return html`<div class="frame ${narrow ? "narrow" : ""}">
+      <div class="strip" role="group" aria-label="The cluster" @keydown=${onPictureKey}>
+        ${view && width > 0 ? drawNodes({ view, width: this.room?.width ?? width, isNarrow: narrow, selected: this.selected, select }) : nothing}
+        ${view ? drawMessages(view, this.ports, (flight) => send(this, "sb-select", { flight })) : nothing}
+      </div>
+      <div class="body">${view?.flow && this.room ? this.#drawBody(view, view.flow, this.room) : nothing}</div>
+    </div>
+    ${view ? html`<sb-job-details .connection=${this.connection} .view=${view}></sb-job-details>` : nothing}`;
+  }
+
+  #drawBody(view: View, flow: Flow, room: Size) {
+    return flow.job ? this.#drawJob(view, flow, flow.job, room) : this.#drawDraft(view, room);
+  }
+
+  get #following(): Following {
+    return { key: this.#job.state.followedKey, lineage: this.#lineage.value };
+  }
+
+  #drawJob(view: View, flow: Flow, job: FlowJob, room: Size) {
+    const fit =
+      job.inputBytes <= MAX_DETAILED_BYTES && fitOf(room, { maps: flow.maps.length, reduces: flow.reduces.length });
+    const records = fit ? this.#sources.records(this.connection, view.opened, job) : null;
+    if (!fit || records === null) return this.#drawSummary(view, null);
+    // What was drawn before stays for the moment until the records are there.
+    if (records === undefined) return this.#contents ? this.#drawContents(view, this.#contents.value, room) : nothing;
+    const following = this.#following;
+    const from = [records, following.key, following.lineage, ...flow.maps, ...flow.reduces];
+    return this.#drawContents(
+      view,
+      this.#remember(from, () => contentsOfJob(flow, records, following)),
+      room,
+    );
+  }
+
+  #drawDraft(view: View, room: Size) {
+    const { state } = this.#job;
+    const { inputs, problem } = this.#sources.draft(state);
+    if (problem) return html`<div class="empty"><p>${errorText(problem)}</p></div>`;
+    if (!inputs) return nothing;
+    const { reduceTasks } = state.draft;
+    const isSmall = inputs.reduce((bytes, { text }) => bytes + text.length, 0) <= MAX_DETAILED_BYTES;
+    if (!isSmall || !fitOf(room, { maps: inputs.length, reduces: reduceTasks }))
+      return this.#drawSummary(view, this.#sources.shapeOf(inputs, reduceTasks));
+    const from = [inputs, reduceTasks, state.followedKey];
+    return this.#drawContents(
+      view,
+      this.#remember(from, () => contentsOfDraft(inputs, reduceTasks, state.followedKey)),
+      room,
+    );
+  }
+
+  /** Returns the last contents if they were made `from` the same things, so that their boxes are not drawn again. */
+  #remember(from: readonly unknown[], make: () => Contents): Contents {
+    const last = this.#contents;
+    if (last?.from.length === from.length && last.from.every((one, i) => one === from[i])) return last.value;
+    this.#contents = { from, value: make() };
+    return this.#contents.value;
+  }
+
+  #drawContents(view: View, contents: Contents, room: Size) {
+    const shape = { maps: contents.maps.length, reduces: contents.reduces.length };
+    const fit: Fit | null = fitOf(room, shape);
+    if (!fit) return nothing;
+    const size = { width: Math.floor(room.width / fit.scale), height: Math.floor(room.height / fit.scale) };
+    const needs = needsOf(contents, view, this.#widthOf);
+    const row = isNarrow() || matchMedia("(pointer: coarse)").matches ? ROW.finger : ROW.mouse;
+    const layout = fit.isDown ? layoutDown(size.width, shape, needs, row) : layoutAcross(size, shape, needs);
+    this.#drawn = { layout, scale: fit.scale };
+    const { state } = this.#job;
+    const follow = (key: string | null) => state.follow(key);
+    return drawDetailed(
+      { layout, measure: this.#widthOf, follow, open: (opened) => state.open(opened) },
+      contents,
+      this.#following,
+      view,
+    );
+  }
+
+  #drawSummary(view: View, draft: DraftShape | null) {
+    return html`<sb-flow-summary .connection=${this.connection} .view=${view} .theme=${this.theme} .draft=${draft}></sb-flow-summary>`;
+  }
+
+  protected override updated(changed: Map<PropertyKey, unknown>) {
+    this.frame.style.zoom = String(this.#zoom);
+    const before = changed.get("view") as View | null | undefined;
+    // Another run may have other nodes.
+    if (changed.has("size") || (changed.has("view") && before?.opened !== this.view?.opened))
+      requestAnimationFrame(() => this.#measure());
+    const drawing = this.body.querySelector<HTMLElement>(".drawing");
+    if (!this.#drawn || !drawing) return;
+    drawing.style.zoom = String(this.#drawn.scale);
+    drawing.style.setProperty("--row", `${this.#drawn.layout.row}px`);
+    if (this.#drawn.layout.isDown) this.#scrollWithJob(this.#drawn.layout, this.#drawn.scale);
+  }
+
+  /** Scrolls a narrow drawing to the tasks that run, once at each change of the phase. */
+  #scrollWithJob({ headings, files }: FlowLayout, scale: number) {
+    const job = this.view?.flow?.job;
+    const half = job?.phase === "reduce" || job?.phase === "done" ? job.phase : "map";
+    const part = `${job?.id} ${half}`;
+    if (part === this.#scrolledTo) return;
+    const isStill =
+      this.#scrolledTo === "" || !this.connection.playing || matchMedia("(prefers-reduced-motion: reduce)").matches;
+    this.#scrolledTo = part;
+    const top =
+      half === "map"
+        ? 0
+        : half === "done"
+          ? this.body.scrollHeight
+          : (files[0]?.at(-1)?.y ?? headings.shuffle.y) * scale;
+    this.body.scrollTo({ top, behavior: isStill ? "instant" : "smooth" });
+  }
 }

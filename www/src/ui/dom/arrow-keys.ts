@@ -1,6 +1,6 @@
-// The keys of the picture. It is one stop for Tab; the arrow keys go to the nearest part in their direction.
+// The keys of a picture whose parts are buttons. It is one stop for Tab; the arrow keys go to the nearest part in their direction.
 
-import { consume } from "../../ui/dom/focus.js";
+import { consume } from "./focus.js";
 
 const DIRECTIONS: Readonly<Record<string, readonly [number, number]>> = {
   ArrowLeft: [-1, 0],

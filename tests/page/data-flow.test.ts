@@ -1,0 +1,105 @@
+// The picture of a small job, at moments that the engine has reached in Node.
+
+import type { Locator, Page } from "playwright-core";
+import { expect } from "vitest";
+import { barriers } from "./support/barriers.js";
+import { JobRun } from "./support/job-run.js";
+import { Lab } from "./support/lab.js";
+import { misplaced } from "./support/misplaced.js";
+import { test } from "./support/visit.js";
+
+const drawing = (page: Page) => page.getByRole("group", { name: "Data flow" });
+const box = (page: Page, name: string) => drawing(page).getByRole("group", { name, exact: true });
+const part = (page: Page, name: RegExp) => drawing(page).getByRole("button", { name });
+const texts = async (all: Locator) => (await all.allTextContents()).map((text) => text.trim());
+const records = (page: Page, stage: string) => texts(box(page, stage).locator(".record"));
+
+test.for(["laptop", "phone"] as const)(
+  "every record of the first job is drawn, and a key is followed (%s)",
+  async (size, { arrive }) => {
+    const page = await arrive({ size, hash: await new JobRun().toTheEnd().link() });
+    await box(page, "Output").getByRole("button", { name: "whale 4" }).click();
+    await drawing(page)
+      .getByText(/^hash\(".whale."\) mod 2 = \d$/)
+      .waitFor();
+    const words = await texts(box(page, "Input splits").locator(".word"));
+    expect(words).toHaveLength(17);
+    expect((await records(page, "Intermediate files")).sort()).toEqual(words.map((word) => `${word} 1`).sort());
+    const counts = [...Map.groupBy(words, (word) => word)];
+    expect((await records(page, "Reduce")).sort()).toEqual(
+      counts.map(([word, all]) => `${word} [${all.map(() => 1)}]`).sort(),
+    );
+    expect((await records(page, "Output")).sort()).toEqual(counts.map(([word, all]) => `${word} ${all.length}`).sort());
+    const lit = [...Array(4).fill("whale"), ...Array(4).fill("whale 1"), "whale [1,1,1,1]", "whale 4"];
+    expect(await texts(drawing(page).getByRole("button", { pressed: true }))).toEqual(lit);
+    expect([...(await misplaced(page)), ...(await barriers(page))]).toEqual([]);
+  },
+);
+
+test("the keys reach a word and a task", async ({ arrive }) => {
+  const page = await arrive({ hash: await new JobRun().toTheEnd().link() });
+  await box(page, "split 0").getByRole("button", { name: "dives" }).waitFor();
+  await part(page, /^split 0/).focus();
+  for (const key of ["ArrowDown", "ArrowRight", "Enter"]) await page.keyboard.press(key);
+  await box(page, "Output").getByRole("button", { name: "whale 4", pressed: true }).waitFor();
+  await part(page, /^map 1/).press("Enter");
+  await page.locator("sb-job-details").getByRole("heading", { name: /map 1/i }).waitFor();
+});
+
+test("a crashed attempt leaves a temporary file while its time-out runs down, and another attempt counts", async ({
+  arrive,
+}) => {
+  const run = new JobRun().until(({ maps }) => maps[1]?.attempts[0]?.temporary?.parts.every((bytes) => bytes > 0));
+  const { id, name } = run.workerOf(1);
+  const page = await arrive({ hash: await run.act({ do: "crash", node: id }).wait(4_000).link() });
+  await part(page, new RegExp(`^map 1, ${name} crashed, time-out in 5\\.\\d s`)).waitFor();
+  await box(page, "temporary").getByRole("button", { name: "sings 1" }).waitFor();
+  expect(await part(page, /^temporary, never renamed/).count()).toBe(2);
+  await new Lab(page).stage.getByRole("button", { name: `${name}, worker, crashed` }).click();
+  await page.getByRole("region", { name: "Inspector" }).getByRole("heading", { name }).waitFor();
+
+  const later = await arrive({ hash: await run.until(({ maps }) => maps[1]?.state === "done").link() });
+  await part(later, new RegExp(`^map 1, ${name} .*, W\\d committed`)).waitFor();
+  await part(later, /^mr-1-0, a temporary file that is never renamed/).waitFor();
+});
+
+test("output that is lost with its worker is struck out", async ({ arrive }) => {
+  const run = new JobRun({ intermediate: "local" }).until(({ maps }) => maps[0]?.state === "done");
+  run.act({ do: "crash", node: run.workerOf(0).id }).until(({ maps }) => maps[0]?.output?.state === "lost");
+  const page = await arrive({ hash: await run.link() });
+  const title = part(page, /^mr-0-0, lost with W\d/).locator(".name");
+  expect(await title.evaluate((one) => getComputedStyle(one).textDecorationLine)).toBe("line-through");
+});
+
+test("a backup wins against a straggler, whose attempt is discarded, and a combiner saves pairs", async ({
+  arrive,
+}) => {
+  const run = new JobRun({ backupAfter: 100_000 }, { combine: true }).until(({ maps }) => maps[0]?.attempts[0]);
+  run
+    .act({ do: "speed", node: run.workerOf(0).id, percent: 2 })
+    .until(({ maps }) => maps[0]?.attempts[0]?.end === "late");
+  const page = await arrive({ hash: await run.link() });
+  await part(page, /^map 0, W\d discarded, W\d backup won, 6 → 5 pairs/).waitFor();
+  await drawing(page).getByText("combiner saved 4 pairs").waitFor();
+  await new Lab(page).stage.getByRole("button", { name: /^W\d, worker, .*slow, 2%/ }).waitFor();
+});
+
+test.for(["laptop", "phone"] as const)(
+  "any text, 32 workers and a replicated coordinator fit (%s)",
+  async (size, { arrive }) => {
+    const lines = [
+      `${"Donaudampfschiff".repeat(9)} <img src=x onerror=alert(1)>`,
+      "\u202eהלווייתן الحوت हिन्दी 白鯨 🐳",
+      "a ".repeat(90),
+    ];
+    const inputs = lines.map((text, i) => ({ name: `${"long-name-".repeat(5)}${i}`, text }));
+    const run = new JobRun({ servers: 3, workers: 32, coordinator: "replicated" }, { inputs }).toTheEnd();
+    const page = await arrive({ size, hash: await run.link() });
+    await box(page, "Output").getByRole("button", { name: "a 90" }).waitFor();
+    const { stage } = new Lab(page);
+    expect(await stage.getByRole("button", { name: /^W\d+, worker/ }).count()).toBe(32);
+    expect(await stage.getByRole("button", { name: /^S\d, |in charge|stands by/ }).count()).toBe(5);
+    expect(await page.locator("sb-data-flow img").count()).toBe(0);
+    expect(await misplaced(page)).toEqual([]);
+  },
+);

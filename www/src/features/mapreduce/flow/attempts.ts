@@ -1,0 +1,77 @@
+// The lines in the box of a task: what became of each attempt, how far a running one is, and the time-out that the coordinator waits for.
+
+import { html, nothing, svg } from "lit";
+import type { Activity, Flow, FlowAttempt, FlowTask } from "../../../model/job.js";
+
+export interface AttemptLine {
+  readonly look: "waiting" | "running" | "good" | "fault" | "discarded" | "time-out";
+  readonly worker: string;
+  readonly text: string;
+  /** The part of the attempt that is done, or of the time-out that is left, from 0 to 1. */
+  readonly fraction?: number;
+}
+
+const STEPS: readonly Activity["doing"][] = ["reading", "computing", "writing", "renaming", "reporting"];
+/** A healthy attempt of a small job ends before its time-out is worth a line, in microseconds. */
+const QUIET = 400_000;
+
+/** Returns what a worker does in one word. For a reduce task, reading is the shuffle. */
+export const activityWord = (doing: Activity["doing"], phase: FlowTask["phase"]): string =>
+  doing === "reading" && phase === "reduce" ? "fetching" : doing;
+
+export function attemptLines(flow: Flow | null, task: FlowTask | null, now: number): AttemptLine[] {
+  const waiting = (text: string): AttemptLine => ({ look: "waiting", worker: "", text });
+  if (!flow?.job || !task) return [waiting("not started")];
+  const { phase, control, taskTimeout } = flow.job;
+  const lines = task.attempts.flatMap((attempt): AttemptLine[] => {
+    const line = lineOf(flow, task, attempt, now);
+    const left = Math.max(0, (attempt.deadline ?? 0) - now);
+    if (attempt.deadline === null || (line.look === "running" && taskTimeout - left < QUIET)) return [line];
+    const text = `time-out in ${(left / 1e6).toFixed(1)} s`;
+    return [line, { look: "time-out", worker: "", text, fraction: Math.min(1, left / taskTimeout) }];
+  });
+  if (task.state !== "idle") return lines.length > 0 ? lines : [waiting(task.state === "done" ? "done" : "assigned")];
+  if (phase === "failed" || control === "aborted") return lines.length > 0 ? lines : [waiting("not started")];
+  return [
+    ...lines,
+    waiting(task.phase === "reduce" && phase !== "reduce" ? "waits for the maps" : "waits for a worker"),
+  ];
+}
+
+function lineOf({ workers }: Flow, task: FlowTask, attempt: FlowAttempt, now: number): AttemptLine {
+  const node = workers.find(({ id }) => id === attempt.worker);
+  const line = (look: AttemptLine["look"], text: string) => ({ look, worker: node?.name ?? "", text });
+  const { end, backup, activity, overdueAt } = attempt;
+  if (end === "lost") return line("fault", "✕ output lost");
+  if (end === "crashed") return line("fault", overdueAt === null ? "✕ crashed" : "✕ timed out");
+  if (end === "failed") return line("fault", "✕ failed");
+  if (end === "late") return line("discarded", "discarded");
+  if (end === "committed" || task.counted === attempt.attempt)
+    return line("good", backup ? "✓ backup won" : "✓ committed");
+  const fraction = activity ? progressOf(activity, now) : 0;
+  if (node?.status === "paused" || node?.cutOff)
+    return { ...line("fault", node.cutOff ? "cut off" : "paused"), fraction };
+  const doing = activity ? activityWord(activity.doing, task.phase) : "assigned";
+  const prefix = task.state === "done" || overdueAt !== null ? "late, " : backup ? "backup, " : "";
+  return { ...line("running", prefix + doing), fraction };
+}
+
+/** Each step of an attempt counts for a fifth. */
+function progressOf({ doing, done, total, since, until }: Activity, now: number): number {
+  const within =
+    since !== null && until !== null ? (now - since) / Math.max(1, until - since) : total > 0 ? done / total : 0;
+  return (STEPS.indexOf(doing) + Math.min(1, Math.max(0, within))) / STEPS.length;
+}
+
+export const attemptsInWords = (lines: readonly AttemptLine[]): string =>
+  lines.map(({ worker, text }) => `${worker} ${text.replace(/^[✓✕] /, "")}`.trim()).join(", ");
+
+export function drawAttemptLine({ look, worker, text, fraction }: AttemptLine) {
+  const percent = Math.round((fraction ?? 0) * 100);
+  if (look === "time-out")
+    return html`<div class="attempt time-out"><svg class="ring" viewBox="0 0 12 12">${svg`<circle cx="6" cy="6" r="4.5" />
+      <circle class="left" cx="6" cy="6" r="4.5" pathLength="100" stroke-dasharray="${percent} 100" />`}</svg><span>${text}</span></div>`;
+  return html`<div class="attempt ${look}">${worker ? html`<b>${worker}</b>` : nothing}<span>${text}</span>${
+    fraction === undefined ? nothing : html`<progress max="100" .value=${percent}></progress>`
+  }</div>`;
+}

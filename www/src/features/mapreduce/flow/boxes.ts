@@ -1,0 +1,106 @@
+// Draws the boxes of the detailed drawing: splits, tasks and files, with as many of their records as fit.
+
+import { html, nothing } from "lit";
+import { guard } from "lit/directives/guard.js";
+import type { Box } from "../../../model/geometry/layout.js";
+import { partitionHue } from "../../../model/partition-hue.js";
+import type { Opened } from "../state.js";
+import { type AttemptLine, attemptsInWords, drawAttemptLine } from "./attempts.js";
+import { type Cell, type Measure, rowsOf, shownRows } from "./cells.js";
+import type { FileContents, TaskContents } from "./contents.js";
+import { type FlowLayout, HEIGHT, PADDING } from "./layout.js";
+import { placed } from "./placed.js";
+
+export interface Pen {
+  readonly layout: FlowLayout;
+  readonly measure: Measure;
+  follow(key: string | null): void;
+  open(opened: Opened): void;
+}
+
+/** The width of a title that stands beside the records, and the room for the number of those that are left out. */
+const SIDE = { title: 58, more: 22 };
+
+function drawCell(pen: Pen, { text, value, key, isLit }: Cell) {
+  const look = `${value === null ? "word" : "record"}${isLit ? " lit" : ""}`;
+  if (key === null) return html`<span class="between ${isLit ? "lit" : ""}">${text}</span>`;
+  return html`<span class=${look} role="button" tabindex="-1" aria-pressed=${isLit} title="${value ? `${text} ${value}\n` : ""}Follow this key"
+    @click=${() => pen.follow(key)}><bdi>${text}</bdi>${value ? html` <bdi class="value">${value}</bdi>` : nothing}</span>`;
+}
+
+const drawRows = (pen: Pen, rows: readonly Cell[][]) =>
+  html`<div class="rows">${rows.map((row) => html`<div dir=${row[0]?.value === null ? "auto" : "ltr"}>${row.map((cell) => drawCell(pen, cell))}</div>`)}</div>`;
+
+/** Returns the rows of a box that has `room` rows of `width` pixels. With `asList`, each record has its own row if there is room for that. */
+function fitted(pen: Pen, cells: readonly Cell[], width: number, room: number, asList: boolean) {
+  return shownRows(rowsOf(cells, asList && cells.length <= room ? 0 : width, pen.measure), Math.max(1, room));
+}
+
+interface FileOptions {
+  readonly kind: "split" | "intermediate" | "output";
+  readonly partition?: number;
+  readonly isTabStop?: boolean;
+  /** The height of the title with which its rows stand level with those of the box beside it. */
+  readonly level?: number;
+}
+
+export function drawFile(pen: Pen, file: FileContents, box: Box, options: FileOptions) {
+  const { row, isDown } = pen.layout;
+  const { kind, partition, isTabStop, level = HEIGHT.title } = options;
+  return guard([file, box.x, box.y, box.width, box.height, row, level], () => {
+    const { title, note, state, cells, behind, opens } = file;
+    const roomBelow = (top: number) => Math.floor((box.height - top - HEIGHT.foot + 1) / row);
+    const isLow = !isDown && kind === "intermediate" && roomBelow(HEIGHT.title) < 2;
+    const top = isLow ? 0 : roomBelow(level) >= Math.max(cells.length, file.expected) ? level : HEIGHT.title;
+    const rowsIn = (width: number) => fitted(pen, cells, width, roomBelow(top), kind === "output" && !isDown);
+    const width = box.width - PADDING - (isLow ? SIDE.title : 0);
+    const whole = rowsIn(width);
+    const { rows, more } = isLow && whole.more > 0 ? rowsIn(width - SIDE.more) : whole;
+    const leftBehind = behind.map(({ temporary }) =>
+      temporary?.abandoned ? "a temporary file that is never renamed" : "another temporary file",
+    );
+    const name = [title, note, state === "absent" && "not written yet", ...leftBehind, more > 0 && `${more} more`]
+      .filter(Boolean)
+      .join(", ");
+    const aside =
+      more > 0 && !isLow ? `+${more}${box.width > 130 ? " more" : ""}` : behind.length > 0 ? "+ temporary" : note;
+    const hue = partition === undefined ? "" : `h${partitionHue(partition)}`;
+    const isAbandoned = behind.some(({ temporary }) => temporary?.abandoned);
+    return html`${behind.length > 0 ? html`<div class="behind ${isAbandoned ? "abandoned" : ""}" ${placed(box)}></div>` : nothing}
+      <div class="box file ${kind} ${state} ${hue} ${isLow ? "low" : ""} ${top > HEIGHT.title ? "level" : ""}" role="group" aria-label=${title} ${placed(box)}>
+        <div class="title" role=${opens ? "button" : "img"} tabindex=${opens ? (isTabStop ? 0 : -1) : nothing} aria-label=${name} title=${name}
+          ${placed(isLow ? { width: SIDE.title } : { height: top - 1 })} @click=${() => opens && pen.open(opens)}>
+          <span class="name">${title}</span>${aside && !isLow ? html`<bdi class="note ${isAbandoned ? "hold" : ""}">${aside}</bdi>` : nothing}
+        </div>
+        ${drawRows(pen, rows)}${isLow && more > 0 ? html`<span class="note" aria-hidden="true">+${more}</span>` : nothing}
+      </div>`;
+  });
+}
+
+/** Returns the last lines of a task's attempts, as many as leave room for some of its groups. */
+export function linesThatFit(lines: readonly AttemptLine[], { cells }: TaskContents, box: Box, row: number) {
+  const room = box.height - HEIGHT.task - HEIGHT.foot - Math.min(2, cells.length) * row;
+  return lines.slice(-Math.max(1, Math.floor((room + 1) / HEIGHT.attempt)));
+}
+
+export const headHeight = (lines: readonly AttemptLine[]): number => HEIGHT.task + lines.length * HEIGHT.attempt;
+
+export function drawTask(pen: Pen, contents: TaskContents, lines: readonly AttemptLine[], box: Box) {
+  const { phase, number, task, note, cells } = contents;
+  const { row, isDown } = pen.layout;
+  const shown = linesThatFit(lines, contents, box, row);
+  const room = Math.floor((box.height - headHeight(shown) - HEIGHT.foot + 1) / row);
+  const { rows, more } = fitted(pen, cells, box.width - PADDING, room, !isDown && contents.expected <= room);
+  const title = `${phase} ${number}`;
+  const name = [title, attemptsInWords(lines), note].filter(Boolean).join(", ");
+  const isStuck = task?.state === "running" && !lines.some(({ look }) => look === "running");
+  const hue = phase === "reduce" ? `h${partitionHue(number)}` : "";
+  return html`<div class="box task ${phase} ${task?.state ?? "idle"} ${isStuck ? "stuck" : ""} ${hue}" role="group" aria-label=${title} ${placed(box)}>
+    <div class="head" role=${task ? "button" : "img"} tabindex=${task ? -1 : nothing} aria-label=${name} title=${name}
+      @click=${() => task && pen.open({ kind: "task", phase, index: number })}>
+      <div class="title"><b class="name">${title}</b><span class="note">${more > 0 ? `+${more} more` : note}</span></div>
+      ${shown.map(drawAttemptLine)}
+    </div>
+    ${guard([cells, box.width, room], () => drawRows(pen, rows))}
+  </div>`;
+}

@@ -1,0 +1,117 @@
+// The words and records in the boxes of the picture, and the rows that they fill.
+
+import type { Group, InputLine, Pair } from "../../../model/job.js";
+
+/** A word of a split, the text between two words, a pair or a group. */
+export interface Cell {
+  readonly text: string;
+  /** The value of a pair, or the values of a group. */
+  readonly value: string | null;
+  /** The key that a click follows; null between two words. */
+  readonly key: string | null;
+  readonly isLit: boolean;
+  readonly beginsLine: boolean;
+}
+
+/** Returns the width of a text in the picture's font, in pixels. */
+export type Measure = (text: string) => number;
+
+/** The width that the padding and the margin add to a record. The style has the same figure. */
+export const RECORD_MARGIN = 9;
+/** No box is wide enough for more characters. */
+const MAX_LENGTH = 80;
+const WORD = /[\p{L}\p{M}\p{N}]+/gu;
+
+/** Returns a text as one short line. Control characters become their symbols, and marks that change the direction are left out. */
+export function printable(text: string): string {
+  const characters = [...text.slice(0, 2 * MAX_LENGTH + 2)];
+  return (characters.length > MAX_LENGTH ? `${characters.slice(0, MAX_LENGTH).join("")}…` : text)
+    .replace(/\p{Cc}/gu, (one) => (one < " " ? String.fromCharCode(0x2400 + one.charCodeAt(0)) : "�"))
+    .replace(/[\u2028-\u202e\u2066-\u2069]/g, "");
+}
+
+const record = (key: string, value: string, followed: string | null): Cell => ({
+  text: key === "" ? '""' : printable(key),
+  value: printable(value),
+  key,
+  isLit: key === followed,
+  beginsLine: false,
+});
+
+export const pairCells = (pairs: readonly Pair[], followed: string | null): Cell[] =>
+  pairs.map(({ key, value }) => record(key, value, followed));
+
+export const groupCells = (groups: readonly Group[], followed: string | null): Cell[] =>
+  groups.map(({ key, values, count }) =>
+    record(key, `[${values.join(",")}${count > values.length ? ",…" : ""}]`, followed),
+  );
+
+/**
+ * Cuts a line of input into words. `keys` are those that its map has emitted. `source` says where the followed key comes from in this line:
+ * null if it does not, and "unknown" while the map has no output.
+ */
+export function lineCells(
+  text: string,
+  keys: ReadonlySet<string>,
+  followed: string | null,
+  source: Pick<InputLine, "ranges"> | null | "unknown",
+): Cell[] {
+  const cells: Cell[] = [];
+  const add = (from: number, to: number, key: string | null) => {
+    const isLit =
+      source === "unknown"
+        ? key !== null && key === followed
+        : source !== null && (source.ranges.length === 0 || source.ranges.some(([a, b]) => a < to && b > from));
+    const shown = printable(text.slice(from, to).replaceAll("\t", " "));
+    if (to > from) cells.push({ text: shown, value: null, key, isLit, beginsLine: cells.length === 0 });
+  };
+  let end = 0;
+  for (const { 0: word, index } of text.matchAll(WORD)) {
+    add(end, index, null);
+    end = index + word.length;
+    add(index, end, keyAt(text, index, word, keys));
+  }
+  add(end, text.replace(/\r$/, "").length, null);
+  return cells;
+}
+
+/** Returns the emitted key that a click on a word means: the word, in any case, or the shortest key around it, such as a URL or the line. */
+function keyAt(line: string, at: number, word: string, keys: ReadonlySet<string>): string {
+  const same = [word, word.toLowerCase(), word.toUpperCase()].find((one) => keys.has(one));
+  if (same !== undefined) return same;
+  const covers = (key: string) => {
+    const from = line.lastIndexOf(key, at);
+    return from >= 0 && from + key.length >= at + word.length;
+  };
+  return [...keys].filter(covers).sort((a, b) => a.length - b.length)[0] ?? word;
+}
+
+const widthOf = ({ text, value }: Cell, measure: Measure) =>
+  value === null ? measure(text) : measure(value === "" ? text : `${text} ${value}`) + RECORD_MARGIN;
+
+/** Fills rows of `width` pixels with the cells. A cell that is wider has a row to itself. */
+export function rowsOf(cells: readonly Cell[], width: number, measure: Measure): Cell[][] {
+  const rows: Cell[][] = [];
+  let room = 0;
+  for (const cell of cells) {
+    const needed = widthOf(cell, measure);
+    const last = rows.at(-1);
+    // Spaces and punctuation stay with the word before them.
+    if (last && !cell.beginsLine && (needed <= room || cell.key === null)) last.push(cell);
+    else {
+      rows.push([cell]);
+      room = width;
+    }
+    room -= needed;
+  }
+  return rows;
+}
+
+/** Returns the rows that a box shows, among them the first one that is lit, and the number of words or records that it leaves out. */
+export function shownRows(rows: readonly Cell[][], room: number): { rows: readonly Cell[][]; more: number } {
+  const lit = rows.findIndex((row) => row.some(({ isLit }) => isLit));
+  const from = Math.max(0, lit + 1 - room);
+  const shown = rows.slice(from, from + room);
+  const total = (some: readonly Cell[][]) => some.flat().filter(({ key }) => key !== null).length;
+  return { rows: shown, more: total(rows) - total(shown) };
+}

@@ -1,0 +1,360 @@
+// The boxes, records and wires of the detailed drawing. Heights and paddings agree with layout.ts.
+
+import { css } from "lit";
+
+export const drawingStyle = css`
+  .drawing {
+    position: relative;
+    font-size: 11.5px;
+    white-space: nowrap;
+  }
+  .box,
+  .behind,
+  .heading,
+  .wires,
+  .packet {
+    position: absolute;
+  }
+  .drawing :focus-visible {
+    outline-offset: -2px;
+  }
+
+  .heading {
+    display: flex;
+    flex-direction: column;
+    align-items: start;
+    line-height: 15px;
+    color: var(--soft);
+    pointer-events: none;
+  }
+  .heading b {
+    font-size: 11px;
+    font-weight: 650;
+    letter-spacing: 0.04em;
+    text-transform: uppercase;
+    color: var(--ink);
+  }
+  .heading b[role] {
+    color: var(--accent);
+    pointer-events: auto;
+  }
+  .heading span {
+    font-size: 11px;
+  }
+  .heading .saved {
+    color: var(--ink);
+    font-weight: 600;
+  }
+  .heading .lit {
+    padding: 0 4px;
+    border-radius: 4px;
+    font-family: var(--mono);
+  }
+  .across .heading.shuffle {
+    align-items: center;
+  }
+  /* The arithmetic is wider than the shuffle, and has room only on its left. */
+  .across .heading.shuffle .lit {
+    align-self: end;
+    margin-right: 6px;
+  }
+  .down .heading {
+    flex-direction: row;
+    align-items: center;
+    justify-content: space-between;
+  }
+  .down .heading > :not(.lit) {
+    padding-right: 3px;
+    background: var(--ground);
+    line-height: 12px;
+  }
+
+  .box {
+    overflow: hidden;
+    border: 1px solid var(--line);
+    border-radius: 7px;
+    background: var(--card);
+  }
+  .title {
+    display: flex;
+    align-items: baseline;
+    justify-content: space-between;
+    gap: 0 6px;
+    padding: 0 7px;
+    line-height: 17px;
+  }
+  .file .title,
+  .note {
+    font-size: 10.5px;
+    color: var(--soft);
+  }
+  .note {
+    min-width: 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .note.hold,
+  .file:is(.abandoned, .lost, .unreachable) :is(.title, .note) {
+    color: var(--hold);
+  }
+  [role="button"]:is(.title, .head):hover .name {
+    color: var(--accent);
+    text-decoration: underline;
+  }
+  .file.level .title {
+    flex-direction: column;
+    justify-content: start;
+    padding-top: 2px;
+  }
+  .file.level .note {
+    max-width: 100%;
+  }
+  .file.low {
+    display: flex;
+    align-items: center;
+    border-radius: 4px;
+  }
+  .low .title {
+    flex: none;
+    padding-right: 0;
+  }
+  .low .rows {
+    flex: 1;
+  }
+  .low > .note {
+    flex: none;
+    padding-right: 4px;
+  }
+  .file:is(.intermediate, .output) {
+    box-shadow: inset 3px 0 var(--edge);
+  }
+  .file.absent {
+    background: none;
+    box-shadow: inset 3px 0 color-mix(in oklab, var(--edge), transparent 70%);
+  }
+  .file:is(.temporary, .abandoned, .lost),
+  .behind {
+    border: 1.5px dashed var(--soft);
+    border-radius: 7px;
+    background: var(--ground);
+    box-shadow: none;
+  }
+  .file.temporary {
+    border-color: var(--edge);
+  }
+  .file:is(.abandoned, .lost, .unreachable),
+  .behind.abandoned {
+    border-color: var(--hold);
+  }
+  .behind {
+    translate: 5px -3px;
+  }
+  .file:is(.abandoned, .lost, .unreachable) .record {
+    color: var(--soft);
+  }
+  .file.lost :is(.name, bdi:not(.note)) {
+    text-decoration: line-through;
+  }
+
+  .task .title {
+    height: 21px;
+    line-height: 22px;
+  }
+  .task .name {
+    font-size: 13px;
+    font-weight: 600;
+  }
+  .task.reduce .name::before {
+    content: "";
+    display: inline-block;
+    width: 9px;
+    height: 9px;
+    margin-right: 5px;
+    border-radius: 2px;
+    background: var(--edge);
+  }
+  .task.map .head {
+    height: 100%;
+  }
+  .task.idle {
+    background: none;
+  }
+  .task.running {
+    border-color: var(--ink);
+    box-shadow: 0 0 0 0.5px var(--ink);
+  }
+  .task.stuck {
+    border-color: var(--hold);
+    box-shadow: 0 0 0 0.5px var(--hold);
+  }
+  .task.done {
+    border-color: var(--good);
+  }
+  .attempt {
+    position: relative;
+    display: flex;
+    align-items: center;
+    gap: 4px;
+    height: 17px;
+    padding: 0 4px 2px 7px;
+    font-size: 11px;
+    line-height: 14px;
+    font-variant-numeric: tabular-nums;
+  }
+  .attempt b {
+    font-weight: 600;
+  }
+  .attempt span {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .attempt:is(.waiting, .discarded) {
+    color: var(--soft);
+  }
+  .attempt.discarded b {
+    text-decoration: line-through;
+  }
+  .attempt:is(.fault, .time-out) {
+    color: var(--hold);
+  }
+  .attempt progress {
+    position: absolute;
+    left: 7px;
+    bottom: 0;
+    width: calc(100% - 14px);
+    height: 2px;
+  }
+  .attempt progress::-webkit-progress-value {
+    background: currentColor;
+  }
+  .attempt progress::-moz-progress-bar {
+    background: currentColor;
+  }
+  .ring {
+    flex: none;
+    width: 13px;
+    height: 13px;
+    rotate: -90deg;
+    fill: none;
+    stroke: var(--line);
+    stroke-width: 2.6;
+  }
+  .ring .left {
+    stroke: var(--hold);
+  }
+
+  .rows {
+    min-width: 0;
+    padding: 0 1px 0 5px;
+    font: 12px / var(--row) var(--mono);
+  }
+  .split .rows {
+    padding-inline: 6px 2px;
+  }
+  .rows > div {
+    display: flex;
+    height: var(--row);
+    white-space: pre;
+  }
+  .word,
+  .record bdi {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .between {
+    flex: 0 1000 auto;
+    overflow: hidden;
+  }
+  .word,
+  .record {
+    min-width: 0;
+    border-radius: 3px;
+  }
+  .record {
+    display: flex;
+    gap: 5px;
+    margin-right: 3px;
+    padding: 0 3px;
+  }
+  .record bdi {
+    min-width: 1ch;
+  }
+  .record .value {
+    color: var(--soft);
+  }
+  .word:hover,
+  .record:hover {
+    background: var(--sunk);
+    color: var(--accent);
+  }
+  .drawing :is(span, bdi).lit {
+    background: var(--lit);
+    color: var(--ink);
+  }
+  .rows [role].lit {
+    font-weight: 700;
+  }
+  .lit .value {
+    color: inherit;
+  }
+
+  .wires {
+    overflow: visible;
+    fill: none;
+  }
+  .wire {
+    stroke: var(--edge);
+    stroke-width: 1.8;
+  }
+  .wire.idle {
+    stroke-width: 1.2;
+    opacity: 0.28;
+  }
+  .wire.active {
+    stroke-dasharray: 4 3;
+  }
+  .following .wire.used:not(.lit) {
+    opacity: 0.45;
+  }
+  .wire.lit {
+    stroke-width: 2.4;
+  }
+  .wire.lit.idle {
+    opacity: 0.6;
+    stroke-width: 1.2;
+  }
+  .glow {
+    stroke: var(--lit);
+    stroke-width: 10;
+  }
+  .packet {
+    max-width: 100px;
+    padding: 0 6px;
+    overflow: hidden;
+    translate: -50% -50%;
+    border: 1px solid var(--edge);
+    border-radius: 9px;
+    background: var(--fill);
+    color: var(--on);
+    font: 10.5px/15px var(--mono);
+    text-overflow: ellipsis;
+    pointer-events: none;
+  }
+  .packet.bare {
+    width: 10px;
+    height: 10px;
+    padding: 0;
+  }
+  @media (prefers-reduced-motion: reduce) {
+    .packet,
+    .message {
+      display: none;
+    }
+  }
+  @media (forced-colors: active) {
+    .rows .lit {
+      outline: 2px solid Highlight;
+      outline-offset: -2px;
+    }
+  }
+`;

@@ -1,0 +1,87 @@
+// The detailed drawing of a small job, in which every record can be read.
+
+import { html } from "lit";
+import { guard } from "lit/directives/guard.js";
+import type { Box } from "../../../model/geometry/layout.js";
+import type { View } from "../../../model/view.js";
+import { onPictureKey } from "../../../ui/dom/arrow-keys.js";
+import { type AttemptLine, attemptLines } from "./attempts.js";
+import { drawFile, drawTask, headHeight, linesThatFit, type Pen } from "./boxes.js";
+import { type Cell, type Measure, RECORD_MARGIN, rowsOf } from "./cells.js";
+import type { Contents, FileContents, Following, TaskContents } from "./contents.js";
+import { captionsOf, drawHeading, TITLES } from "./headings.js";
+import type { Needs, Stage } from "./layout.js";
+import { placed } from "./placed.js";
+import { drawPackets, drawWires, wiresOf } from "./wires.js";
+
+/** Records of a usual width, by which a box gets its size before it is filled. */
+const USUAL = { pair: "whale 1", group: "sea [1,1]" };
+
+const linesOf = ({ flow, now }: View, { task }: TaskContents): AttemptLine[] => attemptLines(flow, task, now);
+
+export function needsOf({ splits, maps, files, reduces, outputs }: Contents, view: View, measure: Measure): Needs {
+  const rows = (box: { cells: readonly Cell[]; expected: number } | undefined, width: number, usual: string) => {
+    const inRow = Math.max(1, Math.floor(width / (measure(usual) + RECORD_MARGIN)));
+    return Math.max(rowsOf(box?.cells ?? [], width, measure).length, Math.ceil((box?.expected ?? 0) / inRow));
+  };
+  return {
+    splitRows: (m, width) => rows(splits[m], width, ""),
+    fileRows: (r, width) => Math.max(...files.map((ofMap) => rows(ofMap[r], width, USUAL.pair))),
+    groupRows: (r, width) => rows(reduces[r], width, USUAL.group),
+    outputRows: (r, width) => rows(outputs[r], width, USUAL.pair),
+    attemptLines: (phase, number) => linesOf(view, (phase === "map" ? maps : reduces)[number] as TaskContents).length,
+  };
+}
+
+export function drawDetailed(pen: Pen, contents: Contents, following: Following, view: View) {
+  const { layout } = pen;
+  const job = view.flow?.job ?? null;
+  const captions = captionsOf(job, contents, following);
+  const wires = wiresOf(contents, layout);
+  const openResult = job?.phase === "done" ? () => pen.open({ kind: "result" }) : undefined;
+  const stage = (name: Stage, boxes: unknown) =>
+    html`<div role="group" aria-label=${TITLES[name]}>${drawHeading(name, captions[name], layout, name === "output" ? openResult : undefined)}${boxes}</div>`;
+  const tasks = (all: readonly TaskContents[], boxes: readonly Box[]) =>
+    all.map((task, i) => drawTask(pen, task, linesOf(view, task), boxes[i] as Box));
+  const drawOutput = (file: FileContents, r: number) => {
+    const reduce = contents.reduces[r] as TaskContents;
+    const lines = linesThatFit(linesOf(view, reduce), reduce, layout.reduces[r] as Box, layout.row);
+    const level = layout.isDown ? undefined : headHeight(lines);
+    return drawFile(pen, file, layout.outputs[r] as Box, { kind: "output", partition: r, level });
+  };
+  const boxesKey = JSON.stringify([layout.maps, layout.files, layout.reduces, layout.width, layout.height]);
+  return html`<div class="drawing ${layout.isDown ? "down" : "across"}" role="group" aria-label="Data flow" @keydown=${onPictureKey}
+    ${placed({ width: layout.width, height: layout.height })}>
+    ${guard([contents, boxesKey], () => drawWires(wires, layout))}
+    ${stage(
+      "splits",
+      contents.splits.map((file, m) =>
+        drawFile(pen, file, layout.splits[m] as Box, { kind: "split", isTabStop: m === 0 }),
+      ),
+    )}
+    ${stage("map", tasks(contents.maps, layout.maps))}
+    ${stage(
+      "files",
+      contents.files.flatMap((ofMap, m) =>
+        ofMap.map((file, r) =>
+          drawFile(pen, file, layout.files[m]?.[r] as Box, { kind: "intermediate", partition: r }),
+        ),
+      ),
+    )}
+    ${stage("shuffle", html`<p class="hidden-text">${shuffleInWords(contents)}</p>`)}
+    ${stage("reduce", tasks(contents.reduces, layout.reduces))}
+    ${stage("output", contents.outputs.map(drawOutput))}
+    ${drawPackets(wires, layout, view)}
+  </div>`;
+}
+
+/** Tells a screen reader what the wires of the shuffle show. */
+function shuffleInWords({ maps, reduces }: Contents): string {
+  const sentences = reduces.map(({ task, number }) => {
+    const fetched = task?.output
+      ? maps.length
+      : Math.max(0, ...(task?.attempts ?? []).map((one) => one.fetched?.length ?? 0));
+    return `Reduce ${number} has fetched its partition from ${fetched} of ${maps.length} maps.`;
+  });
+  return sentences.join(" ");
+}

@@ -1,0 +1,62 @@
+// The headings of the six stages, each with a line that says what the stage has done.
+
+import { count, cut } from "@splitbrain/shared/format.js";
+import { html, nothing } from "lit";
+import type { FlowJob, Partitioning } from "../../../model/job.js";
+import { printable } from "./cells.js";
+import type { Contents, Following } from "./contents.js";
+import type { FlowLayout, Stage } from "./layout.js";
+import { placed } from "./placed.js";
+
+export const TITLES: Readonly<Record<Stage, string>> = {
+  splits: "Input splits",
+  map: "Map",
+  files: "Intermediate files",
+  shuffle: "Shuffle",
+  reduce: "Reduce",
+  output: "Output",
+};
+
+export interface Caption {
+  readonly text: string;
+  readonly look?: "lit" | "saved" | "good";
+}
+
+/** Returns how a key gets its partition, such as `hash("whale") mod 2 = 0`; null if it has none. */
+export function arithmetic(key: string, { by, reduces, reduce, hashed, firstByte }: Partitioning): string | null {
+  const quoted = (text: string) => `"\u2068${cut(printable(text), 12)}\u2069"`;
+  if (reduce === null) return null;
+  if (by === "range") return `⌊${firstByte ?? 0} × ${reduces} ÷ 128⌋ → ${reduce}`;
+  if (by === "program") return `partition(${quoted(key)}) → ${reduce}`;
+  return by === "in-turn" ? null : `hash(${quoted(hashed ?? key)}) mod ${reduces} = ${reduce}`;
+}
+
+export function captionsOf(
+  job: FlowJob | null,
+  { outputs }: Contents,
+  { key, lineage }: Following,
+): Record<Stage, Caption> {
+  const sum = key !== null && lineage && arithmetic(key, lineage.partition);
+  const emitted = job?.pairsEmitted ?? 0;
+  const saved = emitted - (job?.pairsCombined ?? emitted);
+  const lines = outputs.reduce((all, { state, cells }) => all + (state === "available" ? cells.length : 0), 0);
+  return {
+    splits: { text: "click a word to follow it" },
+    map: { text: emitted > 0 ? `emitted ${count(emitted, "pair")}` : "emits key/value pairs" },
+    files:
+      saved > 0
+        ? { text: `combiner saved ${count(saved, "pair")}`, look: "saved" }
+        : { text: "one for each partition" },
+    shuffle: sum ? { text: sum, look: "lit" } : { text: "moves the pairs" },
+    reduce: { text: "groups the values by key" },
+    output: { text: lines > 0 ? count(lines, "line") : "one file each" },
+  };
+}
+
+/** `open` makes the heading a button. */
+export function drawHeading(stage: Stage, { text, look }: Caption, layout: FlowLayout, open?: () => void) {
+  return html`<div class="heading ${stage}" ${placed(layout.headings[stage])}>
+    ${open ? html`<b role="button" tabindex="-1" title="Show the whole output" @click=${open}>${TITLES[stage]}</b>` : html`<b>${TITLES[stage]}</b>`}
+    ${layout.isDown && !look && stage !== "splits" ? nothing : html`<span class=${look ?? ""}>${text}</span>`}
+  </div>`;
+}

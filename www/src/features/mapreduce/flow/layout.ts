@@ -1,0 +1,207 @@
+// Where the boxes of the detailed drawing stand, in pixels. In a wide box the data flows across, as in Figure 1 of the paper. In a narrow one it
+// flows down, and the drawing scrolls.
+
+import type { Box } from "../../../model/geometry/layout.js";
+
+export type Stage = "splits" | "map" | "files" | "shuffle" | "reduce" | "output";
+
+export interface Shape {
+  readonly maps: number;
+  readonly reduces: number;
+}
+
+/** The room that the contents would like. Rows are counted for a box whose contents are `width` pixels wide. */
+export interface Needs {
+  splitRows(map: number, width: number): number;
+  fileRows(reduce: number, width: number): number;
+  groupRows(reduce: number, width: number): number;
+  outputRows(reduce: number, width: number): number;
+  /** The lines that tell a task's attempts. */
+  attemptLines(phase: "map" | "reduce", number: number): number;
+}
+
+export interface FlowLayout {
+  readonly isDown: boolean;
+  readonly width: number;
+  readonly height: number;
+  /** The height of a row of records. */
+  readonly row: number;
+  readonly headings: Readonly<Record<Stage, Box>>;
+  readonly splits: readonly Box[];
+  readonly maps: readonly Box[];
+  /** By map, then by reduce. */
+  readonly files: readonly (readonly Box[])[];
+  readonly reduces: readonly Box[];
+  readonly outputs: readonly Box[];
+}
+
+export interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** The heights of a file's title, a task's title and the line of an attempt, and the room below the last row. */
+export const HEIGHT = { title: 17, task: 22, attempt: 17, foot: 3 };
+/** The width that the border and the padding take from a box. */
+export const PADDING = 10;
+export const MIN_ROW = 15;
+const MAX_ROW = 20;
+const HEADINGS = 36;
+const GAP = { file: 2, task: 8 };
+/** The drawing is made smaller down to this factor, at which its records have 10 pixels. */
+const MIN_SCALE = 0.85;
+const MIN_ACROSS_WIDTH = 740;
+const MIN_DOWN_COLUMN = 84;
+const MAX_DOWN_FILES = 16;
+/** The most rows of a box in a drawing that scrolls. */
+const MAX_DOWN_ROWS = 9;
+
+/** Each column's share of the width, and that of the gap after it, in per cent. */
+const SHARES: Readonly<Record<Stage, readonly [width: number, gap: number]>> = {
+  splits: [16.2, 2.2],
+  map: [14.4, 3],
+  files: [21.6, 0],
+  shuffle: [11.6, 0],
+  reduce: [17.4, 2.2],
+  output: [11.4, 0],
+};
+
+const numbers = (length: number) => Array.from({ length }, (_, i) => i);
+const sum = (all: readonly number[]) => all.reduce((a, b) => a + b, 0);
+const fileHeight = (rows: number, row: number) => HEIGHT.title + rows * row + HEIGHT.foot;
+const taskHeight = (lines: number) => HEIGHT.task + lines * HEIGHT.attempt + HEIGHT.foot;
+
+/** Returns how a job is drawn legibly in `size`: its direction, and the factor by which it shrinks. Null if it has too many tasks. */
+export function fitOf({ width, height }: Size, { maps, reduces }: Shape): { isDown: boolean; scale: number } | null {
+  if (maps === 0) return null;
+  const mapRow = Math.max(taskHeight(2), reduces * (MIN_ROW + 2 + GAP.file) - GAP.file);
+  const reduceRow = taskHeight(1) + MIN_ROW;
+  const least = HEADINGS + Math.max(maps * (mapRow + GAP.task), reduces * (reduceRow + GAP.task)) - GAP.task;
+  const across = Math.min(1, width / MIN_ACROSS_WIDTH, height / least);
+  if (across >= MIN_SCALE) return { isDown: false, scale: across };
+  const isNarrow = width < MIN_ACROSS_WIDTH * MIN_SCALE;
+  const down = Math.min(1, width / (Math.max(maps, reduces) * MIN_DOWN_COLUMN));
+  return isNarrow && down >= MIN_SCALE && maps * reduces <= MAX_DOWN_FILES ? { isDown: true, scale: down } : null;
+}
+
+export function layoutAcross({ width, height }: Size, { maps, reduces }: Shape, needs: Needs): FlowLayout {
+  let left = 0;
+  const headings = Object.fromEntries(
+    Object.entries(SHARES).map(([stage, [share, gap]]) => {
+      const box = { x: Math.round(left), y: 0, width: Math.floor((width * share) / 100), height: HEADINGS };
+      left += (width * (share + gap)) / 100;
+      return [stage, box];
+    }),
+  ) as Record<Stage, Box>;
+  const inner = (stage: Stage) => headings[stage].width - PADDING;
+  const room = height - HEADINGS;
+  const mapRoom = (room + GAP.task) / maps - GAP.task;
+  const fileRoom = (mapRoom + GAP.file) / reduces - GAP.file;
+  const reducesRoom = room - (reduces - 1) * GAP.task;
+
+  const fileRows = Math.max(2, ...numbers(reduces).map((r) => needs.fileRows(r, inner("files"))));
+  // A width of 0 gives each group a row of its own.
+  const groupRows = numbers(reduces).map((r) => Math.max(3, needs.groupRows(r, 0)));
+  const reduceHeights = (row: number) =>
+    groupRows.map((rows, r) => taskHeight(needs.attemptLines("reduce", r)) + rows * row);
+  let row = MAX_ROW;
+  // The spare line keeps the rows from shrinking when a task gets a second attempt.
+  const isTooHigh = () =>
+    fileHeight(fileRows, row) > fileRoom || sum(groupRows) * row + reduces * taskHeight(2) > reducesRoom;
+  while (row > MIN_ROW && isTooHigh()) row--;
+
+  /** Returns a box of a column whose middle is at `middle`. */
+  const boxAt = (stage: Stage, middle: number, height: number): Box => ({
+    ...headings[stage],
+    y: Math.round(middle - height / 2),
+    height: Math.floor(height),
+  });
+  const mapMiddle = (m: number) => HEADINGS + m * (mapRoom + GAP.task) + mapRoom / 2;
+  const file = Math.min(fileRoom, fileHeight(fileRows, row) + 2);
+  const reduceBoxes = stacked(reduceHeights(row), reducesRoom, taskHeight(1) + MIN_ROW).map(({ middle, size }, r) =>
+    boxAt("reduce", HEADINGS + middle + r * GAP.task, size),
+  );
+  return {
+    isDown: false,
+    width,
+    height,
+    row,
+    headings,
+    splits: numbers(maps).map((m) =>
+      boxAt(
+        "splits",
+        mapMiddle(m),
+        Math.min(mapRoom, fileHeight(Math.max(1, needs.splitRows(m, inner("splits"))), row) + 2),
+      ),
+    ),
+    maps: numbers(maps).map((m) =>
+      boxAt("map", mapMiddle(m), Math.min(mapRoom, taskHeight(needs.attemptLines("map", m)))),
+    ),
+    files: numbers(maps).map((m) =>
+      numbers(reduces).map((r) => boxAt("files", mapMiddle(m) + (r - (reduces - 1) / 2) * (file + GAP.file), file)),
+    ),
+    reduces: reduceBoxes,
+    outputs: reduceBoxes.map(({ y, height }) => ({ ...headings.output, y, height })),
+  };
+}
+
+/** Spreads boxes of the `wanted` sizes evenly over `room`. If they do not fit, each keeps `least` and a share of the rest. */
+function stacked(wanted: readonly number[], room: number, least: number): { middle: number; size: number }[] {
+  const spare = Math.max(0, room - sum(wanted)) / wanted.length;
+  const share = Math.min(1, (room - least * wanted.length) / (sum(wanted) - least * wanted.length));
+  let top = 0;
+  return wanted.map((one) => {
+    const size = least + (one - least) * share;
+    top += size + spare;
+    return { middle: top - (size + spare) / 2, size };
+  });
+}
+
+/** `row` is the height of a row of records, which must be larger for a finger. */
+export function layoutDown(width: number, { maps, reduces }: Shape, needs: Needs, row: number): FlowLayout {
+  const gap = 6;
+  let top = 0;
+  const heading = (height: number): Box => {
+    top += height;
+    return { x: 0, y: top - height, width, height };
+  };
+  /** Returns `count` boxes side by side, as high as the highest needs to be. */
+  const band = (count: number, heightOf: (index: number, width: number) => number): Box[] => {
+    const each = Math.floor((width + gap) / count - gap);
+    const height = Math.max(...numbers(count).map((i) => heightOf(i, each - PADDING)));
+    top += height;
+    return numbers(count).map((i) => ({ x: i * (each + gap), y: top - height, width: each, height }));
+  };
+  const rows = (wanted: number) => Math.min(MAX_DOWN_ROWS, Math.max(1, wanted));
+
+  const splitsHeading = heading(22);
+  const splits = band(maps, (m, inner) => fileHeight(rows(needs.splitRows(m, inner)), row) + 2);
+  const mapHeading = heading(24);
+  const mapBoxes = band(maps, (m) => taskHeight(Math.min(4, needs.attemptLines("map", m))));
+  const filesHeading = heading(24);
+  const partitions = numbers(reduces).map((r) => {
+    top += r > 0 ? GAP.file : 0;
+    return band(maps, (_, inner) => fileHeight(rows(needs.fileRows(r, inner)), row) + 2);
+  });
+  const shuffle = heading(24);
+  top += 38;
+  const reduceHeading = heading(24);
+  const reduceBoxes = band(
+    reduces,
+    (r, inner) => taskHeight(Math.min(4, needs.attemptLines("reduce", r))) + rows(needs.groupRows(r, inner)) * row,
+  );
+  const output = heading(24);
+  const outputs = band(reduces, (r, inner) => fileHeight(rows(needs.outputRows(r, inner)), row) + 2);
+  return {
+    isDown: true,
+    width,
+    height: top + 6,
+    row,
+    headings: { splits: splitsHeading, map: mapHeading, files: filesHeading, shuffle, reduce: reduceHeading, output },
+    splits,
+    maps: mapBoxes,
+    files: numbers(maps).map((m) => partitions.map((boxes) => boxes[m] as Box)),
+    reduces: reduceBoxes,
+    outputs,
+  };
+}

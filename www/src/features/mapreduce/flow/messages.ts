@@ -1,0 +1,45 @@
+// The messages between the nodes of the strip, which travel along a line below it. Those that carry records are in the drawing.
+
+import { html, nothing } from "lit";
+import type { Flight, NodeId } from "splitbrain";
+import { GONE, travelled } from "../../../model/geometry/flight.js";
+import { nameIn, type View } from "../../../model/view.js";
+import { placed } from "./placed.js";
+
+/** More messages would hide each other. */
+const MAX_MESSAGES = 24;
+
+/** Returns the middle of each card in the strip; null if the cards are not in one row, and so have no line below them. */
+export function portsIn(strip: HTMLElement): Map<NodeId, number> | null {
+  if (strip.querySelector(".tiles, .two-rows")) return null;
+  const cards = [...strip.querySelectorAll<HTMLElement>(".node:not(.server)")];
+  return new Map(cards.map((card) => [Number(card.dataset.node), card.offsetLeft + card.offsetWidth / 2]));
+}
+
+export function drawMessages(view: View, ports: ReadonlyMap<NodeId, number> | null, select: (flight: number) => void) {
+  if (!ports) return nothing;
+  const { frame, flow, now } = view;
+  const tasks = frame.flights.length > MAX_MESSAGES || !flow ? [] : flow.workers.flatMap(({ task }) => task ?? []);
+  const carriers = tasks
+    .flatMap(({ phase, number }) => (phase === "map" ? flow?.maps : flow?.reduces)?.[number]?.attempts ?? [])
+    .flatMap(({ transfers }) => transfers.map(({ flight }) => flight));
+  const draw = (flight: Flight) => {
+    const [from, to, part] = [ports.get(flight.from), ports.get(flight.to), travelled(flight, now)];
+    if (
+      from === undefined ||
+      to === undefined ||
+      from === to ||
+      carriers.includes(flight.id) ||
+      (flight.lost && part >= GONE)
+    )
+      return nothing;
+    // A click would come too late for a message that moves.
+    return html`<i class="message ${flight.reply ? "reply" : ""}" title="${nameIn(frame, flight.from)} → ${nameIn(frame, flight.to)}: ${flight.text}"
+      ${placed({ x: from + (to - from) * part })} @pointerdown=${() => select(flight.id)}></i>`;
+  };
+  const xs = [...ports.values()];
+  return html`<div class="network" aria-hidden="true">
+    <div class="line" ${placed({ x: Math.min(...xs), width: Math.max(...xs) - Math.min(...xs) })}></div>
+    ${xs.map((x) => html`<div class="stub" ${placed({ x })}></div>`)}${frame.flights.slice(0, MAX_MESSAGES).map(draw)}
+  </div>`;
+}

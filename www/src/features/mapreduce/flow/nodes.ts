@@ -1,0 +1,131 @@
+// The strip above the drawing: the coordinators, the Raft servers that keep their state, the workers and the storage.
+
+import { html, nothing } from "lit";
+import type { Node, NodeId } from "splitbrain";
+import { partitionHue } from "../../../model/partition-hue.js";
+import type { Selection } from "../../../model/selection.js";
+import { coordinatorRole, displayName, nth, type View } from "../../../model/view.js";
+import { serverInWords } from "../../stage/server.js";
+import { activityWord } from "./attempts.js";
+
+/** The least width of a worker's card with two lines. With less, each worker is a tile with its name. */
+const MIN_CARD = 46;
+/** The width of the cards of a coordinator and the storage, with their gaps. */
+const OTHERS = { wide: 250, narrow: 140 };
+
+interface Card {
+  /** Its state for the style. */
+  readonly look: string;
+  /** What stands beside its name, and below it. */
+  readonly beside: string;
+  readonly below: string;
+  /** The whole of it, for a screen reader. */
+  readonly words: string;
+  /** The sign of a fault on a tile. */
+  readonly sign?: string;
+}
+
+function faultOf({ flow }: View, node: Node): Card | null {
+  const isCutOff = flow && [...flow.workers, ...flow.coordinators, flow.store].find(({ id }) => id === node.id)?.cutOff;
+  const [word, sign] =
+    node.status === "down"
+      ? ["crashed", "✕"]
+      : node.status === "paused"
+        ? ["paused", "‖"]
+        : isCutOff
+          ? ["cut off", "⊘"]
+          : [];
+  return word ? { look: "fault", beside: sign as string, below: word, words: word, sign } : null;
+}
+
+function workerCard({ flow }: View, { id, worker }: Node, isNarrow: boolean): Card {
+  const speed = worker?.speed ?? 100;
+  const slow = speed < 100 ? `slow, ${speed}%` : "";
+  const task = worker?.task;
+  const look = `${task ? "busy" : ""} ${task?.phase === "reduce" ? `h${partitionHue(task.number)}` : ""} ${slow ? "slow" : ""}`;
+  const doing = flow?.workers.find((one) => one.id === id)?.doing;
+  const step = task && doing && doing !== "idle" ? activityWord(doing, task.phase) : "";
+  const name = task ? `${task.phase} ${task.number}` : "idle";
+  const words = [name, task && nth(task.attempt) > 1 && "retry", step, slow].filter(Boolean).join(", ");
+  const sign = slow ? "▾" : undefined;
+  if (isNarrow) return { look, beside: sign ?? "", below: name, words, sign };
+  return {
+    look,
+    beside: task ? name : "",
+    below: [slow && "slow", step || (task ? "" : "idle")].filter(Boolean).join(", "),
+    words,
+    sign,
+  };
+}
+
+function coordinatorCard({ flow, config }: View, node: Node, isNarrow: boolean): Card {
+  const role = coordinatorRole(node);
+  const job = flow?.job;
+  const isLeading = node.coordinator?.seat === "alone" || node.coordinator?.seat === "in-charge";
+  const done = job && `${job.mapsDone}/${flow.maps.length} maps, ${job.reducesDone}/${flow.reduces.length} reduces`;
+  const progress = !job
+    ? "no job yet"
+    : job.control === "aborted"
+      ? "lost its job"
+      : job.phase === "failed"
+        ? "job failed"
+        : done;
+  const brief =
+    job?.phase === "done"
+      ? "job done"
+      : job?.phase === "reduce"
+        ? `${job.reducesDone}/${flow?.reduces.length} reduces`
+        : `${job?.mapsDone}/${flow?.maps.length} maps`;
+  const isReplicated = config.coordinator === "replicated";
+  return {
+    look: isLeading && isReplicated ? "busy" : "",
+    beside: "",
+    below: isReplicated ? role : isNarrow && progress === done ? brief : (progress ?? ""),
+    words: isLeading ? `${isReplicated ? `${role}, ` : ""}${progress}` : role,
+  };
+}
+
+export interface Strip {
+  readonly view: View;
+  readonly width: number;
+  readonly isNarrow: boolean;
+  readonly selected: Selection;
+  select(node: NodeId): void;
+}
+
+export function drawNodes({ view, width, isNarrow, selected, select }: Strip) {
+  const of = (kind: string) => view.frame.nodes.filter((node) => node.kind === kind);
+  const [coordinators, workers] = [of("coordinator"), of("worker")];
+  const servers = view.config.coordinator === "replicated" ? of("server") : [];
+  const button = (node: Node, look: string, label: string, drawing: unknown) =>
+    html`<div class="node ${node.kind} ${look}" role="button" tabindex=${node === coordinators[0] ? 0 : -1} data-node=${node.id} title=${label}
+      aria-label=${label} aria-pressed=${selected !== null && "node" in selected && selected.node === node.id} @click=${() => select(node.id)}>${drawing}</div>`;
+  const draw = (node: Node, usual: Card, isTile = false) => {
+    const { look, beside, below, words, sign } = faultOf(view, node) ?? usual;
+    const label = [...new Set([node.name, node.kind === "store" ? "store" : node.kind, words])].join(", ");
+    const drawing = isTile
+      ? html`<b>${sign}${node.name.slice(sign ? 1 : 0)}</b>`
+      : html`<div><b>${displayName(node)}</b> ${beside}</div><small>${below}</small>`;
+    return button(node, look, label, drawing);
+  };
+  const hasOwnRow = servers.length > 0 && (isNarrow || workers.length > 4);
+  const room =
+    width -
+    (hasOwnRow ? 0 : OTHERS[isNarrow ? "narrow" : "wide"] + (servers.length > 0 ? 170 + 30 * servers.length : 0));
+  const each = room / workers.length - 4;
+  const areTiles = each < MIN_CARD;
+  const files = view.config.intermediate === "local" ? "input, output" : "all files";
+  return html`<div class="nodes ${hasOwnRow ? "two-rows" : ""} ${servers.length > 0 ? "replicated" : ""}">
+    ${coordinators.map((node) => draw(node, coordinatorCard(view, node, isNarrow)))}
+    ${
+      servers.length > 0
+        ? html`<div class="servers" role="group" aria-label="The Raft servers that keep the coordinators' state">
+          <small aria-hidden="true">state in Raft</small>
+          <div>${servers.map((node) => button(node, node.status === "up" ? (node.server?.role ?? "") : "fault", serverInWords(node), html`<b>${node.name}</b>`))}</div>
+        </div>`
+        : nothing
+    }
+    <div class="workers ${areTiles ? "tiles" : ""}">${workers.map((node) => draw(node, workerCard(view, node, each < 92), areTiles))}</div>
+    ${of("store").map((node) => draw(node, { look: "", beside: "", below: isNarrow ? "shared" : files, words: "shared store" }))}
+  </div>`;
+}

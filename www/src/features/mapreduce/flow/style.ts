@@ -1,0 +1,218 @@
+// The frame of the picture, and the strip with its nodes and messages.
+
+import { css } from "lit";
+
+export const frameStyle = css`
+  :host {
+    position: relative;
+    min-width: 0;
+    min-height: 0;
+    overflow: hidden;
+  }
+  .frame {
+    position: absolute;
+    inset: 0;
+    display: flex;
+    flex-direction: column;
+    padding: 2px 18px 0;
+  }
+  .frame.narrow {
+    padding-inline: 8px;
+  }
+  .body {
+    flex: 1;
+    min-height: 0;
+    position: relative;
+  }
+  .body:has(.down) {
+    overflow: hidden auto;
+    scrollbar-width: thin;
+    scrollbar-gutter: stable;
+    mask: linear-gradient(transparent, #000 6px, #000 calc(100% - 8px), transparent);
+  }
+  sb-flow-summary {
+    position: absolute;
+    inset: 0;
+  }
+  .empty {
+    margin-top: 24px;
+  }
+  [role="button"] {
+    cursor: pointer;
+  }
+
+  .strip {
+    position: relative;
+    padding-bottom: 13px;
+  }
+  .strip:has(.tiles, .two-rows) {
+    padding-bottom: 5px;
+  }
+  .nodes,
+  .workers,
+  .servers div {
+    display: flex;
+    gap: 4px;
+  }
+  .nodes {
+    justify-content: space-between;
+    column-gap: 14px;
+  }
+  .narrow .nodes,
+  .nodes.replicated {
+    column-gap: 4px;
+  }
+  .two-rows {
+    flex-wrap: wrap;
+  }
+  .two-rows .workers {
+    order: 1;
+    flex-basis: 100%;
+  }
+  .workers {
+    flex: 1;
+    min-width: 0;
+    justify-content: center;
+  }
+  .node {
+    display: grid;
+    align-content: center;
+    flex: none;
+    min-width: 0;
+    min-height: 34px;
+    padding: 0 8px;
+    border: 1px solid var(--line);
+    border-radius: 7px;
+    background: var(--card);
+    font-size: 12px;
+    line-height: 15px;
+    white-space: nowrap;
+  }
+  .node > * {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .node b {
+    font-weight: 600;
+  }
+  .strip small {
+    font-size: 11px;
+    line-height: 14px;
+    color: var(--soft);
+  }
+  .node.coordinator {
+    width: 156px;
+  }
+  .replicated .node.coordinator {
+    width: 100px;
+  }
+  .node.store {
+    width: 86px;
+  }
+  .node.worker {
+    flex: 0 1 124px;
+  }
+  .narrow .node {
+    min-height: max(34px, var(--touch, 0px));
+    padding: 0 3px;
+    font-size: 11.5px;
+    text-align: center;
+  }
+  .narrow .node.coordinator {
+    width: 84px;
+  }
+  .narrow .node.store {
+    width: 58px;
+  }
+  .node:hover {
+    border-color: var(--faint);
+  }
+  .node.busy {
+    border-color: var(--edge, var(--ink));
+    background: color-mix(in oklab, var(--edge, var(--ink)) 7%, var(--card));
+  }
+  .node.fault {
+    border: 1px dashed var(--hold);
+    background: none;
+  }
+  .node.fault,
+  .node:is(.fault, .slow) small {
+    color: var(--hold);
+  }
+  .node[aria-pressed="true"] {
+    border-color: var(--accent);
+    box-shadow: inset 0 0 0 1px var(--accent);
+  }
+  .node:focus-visible {
+    outline-offset: -1px;
+  }
+  .workers.tiles {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(31px, 1fr));
+    gap: 2px;
+  }
+  .frame :is(.tiles, .servers) .node {
+    min-height: 16px;
+    padding: 0;
+    border-radius: 4px;
+    font-size: 10.5px;
+    line-height: 14px;
+    text-align: center;
+  }
+  .frame :is(.tiles, .servers) b {
+    font-weight: 400;
+  }
+  .tiles .node.busy,
+  .node.leader {
+    background: var(--fill, var(--soft));
+    color: var(--on, var(--card));
+    border-color: transparent;
+  }
+  .servers {
+    display: grid;
+    align-content: center;
+    gap: 1px;
+    margin-inline: 4px 10px;
+    text-align: center;
+  }
+  .narrow .servers {
+    margin: 0;
+  }
+  .servers div {
+    flex-wrap: wrap;
+    justify-content: center;
+    gap: 2px;
+  }
+  .node.server {
+    width: 26px;
+  }
+
+  .network > * {
+    position: absolute;
+    bottom: 6px;
+  }
+  .line {
+    border-top: 1px solid var(--line);
+  }
+  .stub {
+    height: 7px;
+    border-left: 1px solid var(--line);
+  }
+  .message {
+    width: 9px;
+    height: 7px;
+    translate: -50% 3px;
+    border: 1.5px solid var(--soft);
+    border-radius: 2px;
+    background: var(--soft);
+    cursor: pointer;
+  }
+  .message::before {
+    content: "";
+    position: absolute;
+    inset: -5px -8px;
+  }
+  .message.reply {
+    background: var(--ground);
+  }
+`;

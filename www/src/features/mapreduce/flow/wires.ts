@@ -1,0 +1,149 @@
+// The wires between the boxes, and the records that travel along them. Each is a message that the engine has in flight.
+
+import { count } from "@splitbrain/shared/format.js";
+import { html, nothing, svg } from "lit";
+import type { Flight } from "splitbrain";
+import { GONE, travelled } from "../../../model/geometry/flight.js";
+import { n, type Point } from "../../../model/geometry/geometry.js";
+import type { Box } from "../../../model/geometry/layout.js";
+import type { FlowTask } from "../../../model/job.js";
+import { partitionHue } from "../../../model/partition-hue.js";
+import type { View } from "../../../model/view.js";
+import { type Contents, type FileContents, hasLit } from "./contents.js";
+import type { FlowLayout } from "./layout.js";
+import { placed } from "./placed.js";
+
+export interface Wire {
+  readonly from: Point;
+  readonly to: Point;
+  readonly state: "idle" | "active" | "used";
+  readonly partition: number | null;
+  readonly isLit: boolean;
+  /** The ids of the messages that carry data along it. */
+  readonly flights: readonly number[];
+  /** In the shuffle: the file that is fetched. */
+  readonly file?: FileContents;
+}
+
+const isDoing = (task: FlowTask | null, ...steps: string[]) =>
+  task?.attempts.some(({ activity }) => activity && steps.includes(activity.doing)) ?? false;
+
+/** Returns the messages that carry part number `part` of what a task reads or writes. */
+const flightsOf = (task: FlowTask | null, doing: "reading" | "writing", part: number) =>
+  (task?.attempts ?? [])
+    .flatMap(({ activity, transfers }) => (activity?.doing === doing ? transfers : []))
+    .flatMap((transfer) => (transfer.part === part ? transfer.flight : []));
+
+const stateOf = (isActive: boolean, isUsed: boolean) => (isActive ? "active" : isUsed ? "used" : "idle");
+const hasRead = (task: FlowTask | null) =>
+  !!task?.output || isDoing(task, "computing", "writing", "renaming", "reporting");
+
+/** Returns the wire from a task to a file that it writes. */
+const writing = (task: FlowTask | null, file: FileContents, part: number) =>
+  ({
+    state: stateOf(isDoing(task, "writing", "renaming"), file.state === "available" || file.state === "unreachable"),
+    isLit: hasLit(file) && file.state !== "abandoned" && file.state !== "lost",
+    flights: flightsOf(task, "writing", part),
+  }) as const;
+
+export function wiresOf({ splits, maps, files, reduces, outputs }: Contents, layout: FlowLayout): Wire[] {
+  /** Returns the point at which wires enter or leave a box, at the fraction `at` of its edge. */
+  const port = (box: Box | undefined, side: "in" | "out", at = 0.5): Point => {
+    const { x, y, width, height } = box as Box;
+    const far = side === "out" ? 1 : 0;
+    return layout.isDown ? { x: x + width * at, y: y + height * far } : { x: x + width * far, y: y + height * at };
+  };
+  /** Wires that share an edge keep this part of it between them. */
+  const spread = (index: number, all: number, step: number) =>
+    0.5 + (index - (all - 1) / 2) * Math.min(step, 0.8 / all);
+  const wires: Wire[] = [];
+  maps.forEach(({ task }, m) => {
+    const boxes = layout.files[m] ?? [];
+    wires.push({
+      from: port(layout.splits[m], "out"),
+      to: port(layout.maps[m], "in"),
+      state: stateOf(isDoing(task, "reading"), hasRead(task)),
+      partition: null,
+      isLit: hasLit(splits[m] as FileContents),
+      flights: flightsOf(task, "reading", 0),
+    });
+    files[m]?.forEach((file, r) => {
+      // In a narrow drawing the files of a map are one stack, with a place for each partition at its top and its bottom.
+      const at = layout.isDown ? spread(r, reduces.length, 0.2) : 0.5;
+      const [first, last] = layout.isDown ? [boxes[0], boxes.at(-1)] : [boxes[r], boxes[r]];
+      wires.push({
+        from: port(layout.maps[m], "out", at),
+        to: port(first, "in", at),
+        partition: r,
+        ...writing(task, file, r),
+      });
+      const reduce = reduces[r]?.task ?? null;
+      const attempts = reduce?.attempts ?? [];
+      wires.push({
+        from: port(last, "out", at),
+        to: port(layout.reduces[r], "in", spread(m, maps.length, 0.09)),
+        state: stateOf(
+          attempts.some(({ fetching }) => fetching?.includes(m)),
+          hasRead(reduce) || attempts.some(({ fetched }) => fetched?.includes(m)),
+        ),
+        partition: r,
+        isLit: writing(task, file, r).isLit,
+        flights: flightsOf(reduce, "reading", m),
+        file,
+      });
+    });
+  });
+  reduces.forEach(({ task }, r) => {
+    const ends = { from: port(layout.reduces[r], "out"), to: port(layout.outputs[r], "in") };
+    wires.push({ ...ends, partition: r, ...writing(task, outputs[r] as FileContents, 0) });
+  });
+  return wires;
+}
+
+/** Returns the four points of a wire's Bézier curve. */
+function curveOf({ from, to }: Wire, isDown: boolean): [Point, Point, Point, Point] {
+  const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
+  const control = (end: Point) => (isDown ? { x: end.x, y: middle.y } : { x: middle.x, y: end.y });
+  return [from, control(from), control(to), to];
+}
+
+function pointOn([a, b, c, d]: readonly [Point, Point, Point, Point], t: number): Point {
+  const u = 1 - t;
+  const along = (axis: "x" | "y") =>
+    u ** 3 * a[axis] + 3 * u * u * t * b[axis] + 3 * u * t * t * c[axis] + t ** 3 * d[axis];
+  return { x: along("x"), y: along("y") };
+}
+
+const hueOf = ({ partition }: Wire) => `h${partition === null ? 0 : partitionHue(partition)}`;
+
+export function drawWires(wires: readonly Wire[], { isDown, width, height }: FlowLayout) {
+  const pathOf = (wire: Wire) =>
+    curveOf(wire, isDown)
+      .map(({ x, y }, i) => `${["M", "C", " ", " "][i]}${n(x)} ${n(y)}`)
+      .join("");
+  const draw = (wire: Wire) =>
+    svg`<path class="wire ${wire.state} ${hueOf(wire)} ${wire.isLit ? "lit" : ""}" d=${pathOf(wire)} />`;
+  const lit = wires.filter(({ isLit }) => isLit);
+  return html`<svg class="wires ${lit.length > 0 ? "following" : ""}" width=${width} height=${height} aria-hidden="true">
+    ${wires.filter(({ isLit }) => !isLit).map(draw)}${lit.map((wire) => svg`<path class="glow" d=${pathOf(wire)} />`)}${lit.map(draw)}
+  </svg>`;
+}
+
+export function drawPackets(wires: readonly Wire[], { isDown }: FlowLayout, { frame, now }: View) {
+  const draw = (wire: Wire, flight: Flight | undefined) => {
+    const part = flight ? travelled(flight, now) : 0;
+    if (!flight || (flight.lost && part >= GONE)) return nothing;
+    const cells = wire.file?.cells;
+    const lit = cells?.find(({ isLit }) => isLit);
+    const label = lit ? `${lit.text} ${lit.value}` : cells ? count(cells.length, "pair") : "";
+    return html`<bdi class="packet ${hueOf(wire)} ${wire.isLit ? "lit" : ""} ${label ? "" : "bare"}" ${placed(pointOn(curveOf(wire, isDown), part))}>${label}</bdi>`;
+  };
+  return html`<div aria-hidden="true">${wires.flatMap((wire) =>
+    wire.flights.map((id) =>
+      draw(
+        wire,
+        frame.flights.find((flight) => flight.id === id),
+      ),
+    ),
+  )}</div>`;
+}

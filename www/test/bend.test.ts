@@ -16,7 +16,7 @@ for (const [name, width, height] of [
 ] as const) {
   for (const servers of [3, 4, 5, 7]) {
     test(`a partition's line crosses no server's timer on ${name} with ${servers} servers`, () => {
-      const place = layout(width, height, { servers, clients: 2, workers: 4, tasks: 0 });
+      const place = layout(width, height, { servers, clients: 2, jobNodes: 6 });
       const { ring, timerR } = place;
       const out = ring.r + timerR * 0.9;
       for (let first = 0; first < servers; first++) {

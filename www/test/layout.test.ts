@@ -24,7 +24,7 @@ function misplaced(place: Layout, servers: number): string[] {
   const r = place.timerR;
   const circles = [...place.at].filter(([id]) => !place.cards.has(id)).map(([, at]) => at);
   const labels = (place.labels ?? []).flatMap(({ term, count }) => [term, count]);
-  const boxes = [...place.cards.values(), ...labels, place.logs, place.ground?.tiles].filter((box) => !!box);
+  const boxes = [...place.cards.values(), ...labels, place.logs].filter((box) => !!box);
   if (circles.length !== servers) found.push(`${circles.length} servers`);
   circles.forEach((at, i) => {
     if (!isInside({ x: at.x - r, y: at.y - r, width: 2 * r, height: 2 * r }, place))
@@ -40,12 +40,12 @@ function misplaced(place: Layout, servers: number): string[] {
 }
 
 describe.each(SIZES)("a stage of %i × %i", (width, height) => {
-  test.each<Partial<Shape>>([{}, { logs: true }, { workers: 6, coordinators: 2, tasks: 145, hasJob: true }])(
+  test.each<Partial<Shape>>([{}, { logs: true }, { jobNodes: 9 }])(
     "is filled, and nothing overflows or overlaps, with %o",
     (more) => {
       for (const servers of [1, 2, 3, 4, 5, 6, 7, 8, 9, 15]) {
         for (const clients of [0, 1, 2, 3, 6]) {
-          const place = layout(width, height, { servers, clients, workers: 0, tasks: 0, ...more });
+          const place = layout(width, height, { servers, clients, ...more });
           expect(place.width / place.height).toBeCloseTo(width / height, 5);
           expect(misplaced(place, servers), `${servers} servers, ${clients} clients`).toEqual([]);
         }
@@ -53,29 +53,13 @@ describe.each(SIZES)("a stage of %i × %i", (width, height) => {
     },
   );
 
-  test("has room for the tiles of all tasks", () => {
-    const { ground } = layout(width, height, { servers: 5, clients: 2, workers: 4, tasks: 235, hasJob: true });
-    const rows = Math.ceil(235 / (ground?.columns ?? 1));
-    expect(rows * (ground?.pitch.y ?? 1e6)).toBeLessThanOrEqual((ground?.tiles.height ?? 0) + 1);
-  });
-
-  test.each([0, 1])("gives a job with %i idle servers the whole box, and its workers the largest cards", (servers) => {
-    const place = layout(width, height, { servers, clients: 0, workers: 2, tasks: 6 });
-    expect(misplaced(place, 0)).toEqual([]);
-    const areas = [...place.cards].sort(([a], [b]) => a - b).map(([, box]) => box.width * box.height);
-    expect(areas).toHaveLength(servers + 4);
-    expect(Math.max(...areas)).toBe(areas.at(-1));
-  });
-
   test("keeps a size for a server, however many there are", () => {
-    expect(
-      layout(width, height, { servers: 101, clients: 32, workers: 0, tasks: 0, logs: true }).nodeR,
-    ).toBeGreaterThan(0);
+    expect(layout(width, height, { servers: 101, clients: 32, logs: true }).nodeR).toBeGreaterThan(0);
   });
 });
 
 test("five servers are large beside their logs, and readable above them on a phone", () => {
-  const shape = { servers: 5, clients: 2, workers: 0, tasks: 0, logs: true };
+  const shape = { servers: 5, clients: 2, logs: true };
   const [laptop, phone] = [layout(930, 380, shape), layout(390, 300, shape)];
   expect(laptop.nodeR).toBeGreaterThanOrEqual(40);
   expect(laptop.logs?.width).toBeGreaterThan(380);
@@ -83,8 +67,8 @@ test("five servers are large beside their logs, and readable above them on a pho
   expect(phone.logs?.y).toBeGreaterThan(phone.ring.centre.y);
 });
 
-test("a cluster is shown without its workers until a job is submitted", () => {
-  expect(layout(930, 380, { servers: 5, clients: 2, workers: 4, tasks: 0 }).at.size).toBe(7);
+test("a ring is shown without the nodes of MapReduce", () => {
+  expect(layout(930, 380, { servers: 5, clients: 2, jobNodes: 6 }).at.size).toBe(7);
 });
 
 test("the grid of logs keeps a column free for the next entry, and one for all earlier entries", () => {

@@ -29,7 +29,7 @@ for (const [width, height] of [
 ] as const) {
   for (const servers of [1, 2, 3, 5, 7, 9]) {
     test(`a presentation of ${servers} servers fits ${width}×${height}, and nothing overlaps`, () => {
-      const place = layout(width, height, { servers, clients: 2, workers: 4, tasks: 0 });
+      const place = layout(width, height, { servers, clients: 2, jobNodes: 6 });
       expect(place.width / place.height).toBeCloseTo(width / height, 5);
       for (let a = 0; a < servers; a++) {
         const at = place.at.get(a) ?? { x: 0, y: 0 };
@@ -39,18 +39,12 @@ for (const [width, height] of [
         expect(at.x + place.timerR).toBeLessThanOrEqual(place.cards.get(servers)?.x ?? 0);
         for (let b = 0; b < a; b++) expect(distance(at, place.at.get(b) ?? at)).toBeGreaterThan(2 * place.timerR);
       }
-      // Without a job the workers are away.
+      // The workers have no place in it.
       expect(place.at.size).toBe(servers + 2);
     });
   }
 }
 
 test("beside the logs five servers have room for their roles", () => {
-  expect(layout(820, 560, { servers: 5, clients: 2, workers: 0, tasks: 0 }).nodeR).toBeGreaterThanOrEqual(26);
-});
-
-test("while a job runs it has the picture", () => {
-  const place = layout(1280, 560, { servers: 5, clients: 2, workers: 4, tasks: 12, working: true });
-  expect([...place.cards.keys()]).toEqual([7, 8, 9, 10, 11, 12]);
-  expect(place.ground).not.toBeNull();
+  expect(layout(820, 560, { servers: 5, clients: 2 }).nodeR).toBeGreaterThanOrEqual(26);
 });

@@ -224,7 +224,6 @@ export class Workspace extends LitElement {
           selection.highlight = event.detail;
         }}
         @sb-why=${(event: CustomEvent<number>) => void panels.showCauses(event.detail)}
-        @sb-count-words=${() => void panels.countWords()}
         @sb-scene=${(event: CustomEvent<Scene>) => scenes.choose(event.detail)}
         @sb-beside=${() => scenes.choose("compare")}
         @sb-members=${() => this.openDialog("sb-members")}

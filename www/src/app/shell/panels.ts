@@ -2,7 +2,6 @@
 
 import type { KeyValue } from "../../features/key-value/panel.js";
 import type { OpenStory } from "../../features/lessons/open-story.js";
-import type { MapReduce } from "../../features/mapreduce/panel.js";
 import type { Steps } from "../../features/steps/panel.js";
 import type { Tab } from "../../model/parts.js";
 import { PLACES } from "../../model/places.js";
@@ -123,12 +122,6 @@ export class Panels extends Controller {
     await new Promise(requestAnimationFrame);
     if (place) workspace.scrollColumnTo(`#section-${section}`);
     if (section === "kv" && focus) workspace.renderRoot.querySelector<KeyValue>("sb-key-value")?.focus();
-  }
-
-  /** Shows the section of jobs, and starts the example job there. */
-  async countWords(): Promise<void> {
-    await this.open("mapreduce");
-    await this.workspace.renderRoot.querySelector<MapReduce>("sb-mapreduce")?.countWords();
   }
 
   /** Pauses, unfolds Steps, and shows the chain of causes of the step with this number. */

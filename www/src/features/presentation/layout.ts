@@ -1,23 +1,13 @@
-// The place of every node in a presentation. The subject fills the picture, and what takes no part is left out: clusters are shown
-// without MapReduce, and a job without the servers.
+// The place of every node in a presentation, where the cluster fills the picture.
 
 import { ellipse } from "../../model/geometry/ellipse.js";
-import {
-  type Box,
-  emptyPlaces,
-  jobAlone,
-  type Layout,
-  layout as pageLayout,
-  partyOf,
-  type Shape,
-} from "../../model/geometry/layout.js";
+import { type Box, emptyPlaces, type Layout, layout as pageLayout, type Shape } from "../../model/geometry/layout.js";
 
 /**
  * The smallest size of the drawing. It is enlarged to fill its room, so that its smallest text, of 10 pixels, is read from afar. In a
  * window of 1280 × 720 the subtitle may then have two lines and a question with its choices, and a cluster has room for its logs beside it.
  */
 const CLUSTER = { width: 400, height: 264 };
-const JOB = { width: 640, height: 264 };
 const MARGIN = 16;
 const MAX_SERVER_RADIUS = 40;
 /** The room for the fields beside a node of a kind that the page has no drawing for. */
@@ -26,28 +16,17 @@ const CLIENT = { width: 136, height: 52, gap: 12 };
 /** The width of a client beside the logs, where `put x 1` has room, and the width of such a picture. */
 const SMALL_CLIENT = 104;
 const BESIDE_LOGS = 480;
-/** Windows narrower than this have room for neither, and show the page's own layout. */
+/** Windows narrower than this show the page's own layout. */
 const MIN_WIDTH = 560;
 
-/** Places the nodes in `width` × `height` pixels: the MapReduce job if that is the subject, else the servers and clients. */
+/** Places the servers and clients in `width` × `height` pixels. */
 export function layout(width: number, height: number, shape: Shape): Layout {
-  // Workers are shown only while a job runs (`working`).
-  if (width < MIN_WIDTH) return pageLayout(width, height, { ...shape, hasJob: !!shape.working });
-  const isAboutJob = shape.workers > 0 && (shape.clients === 0 || shape.working);
-  const size = isAboutJob ? JOB : CLUSTER;
-  const zoom = Math.min(width / size.width, height / size.height);
-  const room = { width: width / zoom, height: height / zoom };
-  return isAboutJob ? jobLayout(room, shape) : clusterLayout(room, shape);
+  if (width < MIN_WIDTH) return pageLayout(width, height, shape);
+  const zoom = Math.min(width / CLUSTER.width, height / CLUSTER.height);
+  return clusterLayout({ width: width / zoom, height: height / zoom }, shape);
 }
 
 type Size = Pick<Box, "width" | "height">;
-
-/** Fills the picture with the MapReduce job, without servers and clients. */
-function jobLayout({ width, height }: Size, shape: Shape): Layout {
-  const place = { x: MARGIN, y: 22, width: width - 2 * MARGIN, height: height - 22 - MARGIN };
-  // `partyOf` gives the node ids of the coordinators, the file store and the workers. `narrow` would select the drawing for phones.
-  return jobAlone({ width, height, narrow: false }, place, partyOf(shape));
-}
 
 /**
  * Places the servers and any nodes of a user's protocol (`others`) on an ellipse, and the clients in a column to its right. In the result,
@@ -68,7 +47,7 @@ function clusterLayout({ width, height }: Size, shape: Shape): Layout {
   // `put` records a node's card in `cards`, and the point where its messages start in `at`.
   const { at, inset, cards, put } = emptyPlaces();
   // Node ids are given in this order: servers, clients, coordinators, the file store, workers, others.
-  const firstOther = servers + clients + (shape.workers > 0 ? (shape.coordinators ?? 1) + 1 + shape.workers : 0);
+  const firstOther = servers + clients + (shape.jobNodes ?? 0);
   places.forEach((place, i) => {
     const id = i < servers ? i : firstOther + i - servers;
     at.set(id, place);
@@ -84,6 +63,5 @@ function clusterLayout({ width, height }: Size, shape: Shape): Layout {
     };
     put(servers + i, box, { x: box.x, y: box.y + box.height / 2 });
   }
-  // `ground` is the place for the tiles of a MapReduce job, which this picture does not have.
-  return { width, height, narrow: false, ring: { centre, r, wide }, nodeR, timerR, at, inset, cards, ground: null };
+  return { width, height, narrow: false, ring: { centre, r, wide }, nodeR, timerR, at, inset, cards };
 }

@@ -1,15 +1,11 @@
-// The cards on the stage: the clients beside the ring of servers, and the coordinators, the store and the workers of MapReduce.
+// The cards of the clients, beside the ring of servers.
 
 import { cut } from "@splitbrain/shared/format.js";
 import { nothing, type SVGTemplateResult, svg } from "lit";
 import type { Node } from "splitbrain";
 import { between, distance, n } from "../../model/geometry/geometry.js";
 import type { Box } from "../../model/geometry/layout.js";
-import { coordinatorRole, displayName, isClaiming, nth } from "../../model/view.js";
-import { consume } from "../../ui/dom/focus.js";
 import { type Context, drawCardBox, drawText, nodeButton } from "./context.js";
-import { fitted, widthOf } from "./label.js";
-import { serverInWords } from "./server.js";
 
 /** Draws a client's card: its name, its pending operation or lock, and how often it has sent the request. */
 export function drawClient(context: Context, node: Node): SVGTemplateResult {
@@ -70,61 +66,5 @@ export function drawWaiting(context: Context, node: Node): SVGTemplateResult | t
   return svg`<line class="waiting" x1=${n(from.x)} y1=${n(from.y)} x2=${n(end.x)} y2=${n(end.y)} />`;
 }
 
-/** Draws the card of a MapReduce coordinator, the storage, a worker or an unused server: its name, and its role or task. */
-export function drawCard(context: Context, node: Node): SVGTemplateResult {
-  const box = context.layout.cards.get(node.id) as Box;
-  const activity =
-    node.status !== "up"
-      ? stateWord(node)
-      : node.kind === "store"
-        ? "shared store"
-        : node.kind === "coordinator"
-          ? coordinatorRole(node)
-          : (node.server?.role ?? taskInWords(node));
-  const name = displayName(node);
-  const size = Math.max(12, Math.min(17, box.height * 0.26, box.width / 8.6));
-  const [x, middle, room] = [box.x + size * 0.8, box.y + box.height / 2, box.width - size * 1.5];
-  const title = node.server ? serverInWords(node) : [...new Set([node.name, node.kind, activity])].join(", ");
-  // The names of the coordinator and the storage already say what they do.
-  const said = node.status === "up" && (node.kind === "store" || node.coordinator?.seat === "alone") ? "" : activity;
-  // Only a worker's name leaves room for its task beside it.
-  const isBeside = node.kind === "worker" || box.height < 36;
-  const below = isBeside
-    ? box.height >= 44 && node.status === "up" && node.worker?.task
-      ? node.worker.doing
-      : ""
-    : said;
-  const y = below ? middle - size * 0.2 : middle + size / 3;
-  const nameWidth = widthOf(name, size) * 1.15 + 8;
-  const drawing = svg`${drawCardBox(box, 9)}
-      ${drawText("bold", x, y, size, name)}
-      ${isBeside ? drawText("soft", x + nameWidth, y, size * 0.96, fitted(said, room - nameWidth, size * 0.96)) : nothing}
-      ${below ? drawText("soft", x, y + size * 1.2, Math.max(11, size * 0.78), fitted(below, room, Math.max(11, size * 0.78))) : nothing}`;
-  return nodeButton(context, node, node.worker?.task ? "worker busy" : "worker", title, drawing);
-}
-
-/** Describes a worker's task: `map 3`, `map 3, retry` for a later attempt, or `idle`. */
-function taskInWords(node: Node): string {
-  const given = node.worker?.task;
-  if (!given) return "idle";
-  // `nth` gives the attempt's number from 1, without the offset that a new coordinator adds.
-  return `${given.phase} ${given.number}${nth(given.attempt) > 1 ? ", retry" : ""}`;
-}
-
 /** Returns `crashed` or `paused` for a node that does not run; empty for one that does. */
 const stateWord = (node: Node) => (node.status === "down" ? "crashed" : node.status === "paused" ? "paused" : "");
-
-/** Draws the MapReduce area while there is no job: its title, and a button that calls `start` to start one. */
-export function drawStart(context: Context, start: () => void): SVGTemplateResult | typeof nothing {
-  const { ground } = context.layout;
-  if (!ground) return nothing;
-  const { title, tiles } = ground;
-  return svg`${drawText("soft", title.x, title.y, 12, `MapReduce · ${isClaiming(context.frame) ? "submitted" : "no job yet"}`)}
-    <g class="start" role="button" tabindex="0" @click=${start}
-      @keydown=${(event: KeyboardEvent) => {
-        if (event.key === "Enter" || event.key === " ") consume(event, start);
-      }}>
-      ${drawCardBox({ ...tiles, width: Math.min(260, tiles.width), height: Math.min(44, tiles.height) }, 9)}
-      ${drawText("", tiles.x + 14, tiles.y + Math.min(44, tiles.height) / 2 + 4.5, 12.5, "Count the words of Moby Dick")}
-    </g>`;
-}

@@ -7,19 +7,18 @@ import type { Node, NodeId } from "splitbrain";
 import type { Connection } from "../../engine/connection.js";
 import { distance, type Point } from "../../model/geometry/geometry.js";
 import { type Layout, layout, type Shape } from "../../model/geometry/layout.js";
-import { isOver } from "../../model/jobs.js";
 import { writesEntries } from "../../model/log-window.js";
 import { type Pair, pairs } from "../../model/network.js";
 import type { Highlight } from "../../model/operation-trace.js";
 import type { Selection } from "../../model/selection.js";
-import { isClaiming, nameIn, ringOf, type View } from "../../model/view.js";
+import { nameIn, ringOf, type View } from "../../model/view.js";
 import { send } from "../../ui/dom/dom.js";
 import { consume, indexAfterKey } from "../../ui/dom/focus.js";
 import { Resized } from "../../ui/dom/resized.js";
 import { DOWNLOAD_FAILED } from "../../ui/panel.js";
 import { controls, hues } from "../../ui/style/controls.js";
 import type { Theme } from "../../ui/style/palette.js";
-import { drawCard, drawClient, drawStart, drawWaiting } from "./cards.js";
+import { drawClient, drawWaiting } from "./cards.js";
 import type { Context, Look } from "./context.js";
 import { drawPartition } from "./cut-line.js";
 import { FINGER, fate, MARKS } from "./flights.js";
@@ -28,7 +27,6 @@ import type * as Others from "./other.js";
 import { drawServer } from "./server.js";
 import type * as Strokes from "./strokes.js";
 import { stageStyle } from "./style.js";
-import type * as Tiles from "./tiles.js";
 
 /** A shorter stroke counts as a click, in pixels. One that drags something may be shorter. */
 const MIN_STROKE_LENGTH = 40;
@@ -74,16 +72,14 @@ export class Stage extends LitElement {
 
   /** The drawings of nodes that are not Raft's or MapReduce's; null until they are fetched. */
   @state() private others: typeof Others | null = null;
-  /** The same for the tasks of a job. */
-  @state() private tiles: typeof Tiles | null = null;
 
   @query("canvas") private canvas!: HTMLCanvasElement | null;
   @query("svg") private drawing!: SVGSVGElement | null;
 
   #layout: { key: string; value: Layout } | null = null;
   #entries: { run: number; areExpected: boolean } | null = null;
-  /** The drawings that were asked for, each with the number of the run that needed it. */
-  readonly #requestedImports = new Set<string>();
+  /** The number of the run for which the drawings of other nodes were last asked for. */
+  #importedFor: number | null = null;
 
   /** Keeps `width` and `height` equal to the element's size, so that the stage is laid out again when that changes. */
   constructor() {
@@ -113,9 +109,8 @@ export class Stage extends LitElement {
     const { frame } = view;
     const { height } = this;
     const shape = this.#shapeOf(view);
-    if (frame.job && !this.tiles) void this.#importDrawings("tiles", () => import("./tiles.js"));
     if (shape.others > 0 && !this.others) {
-      void this.#importDrawings("others", () => import("./other.js"));
+      void this.#importOthers(view.opened);
       return null;
     }
     const key = [this.width, height, !frame.protocol, frame.shards?.groups.length, ...Object.values(shape)].join();
@@ -141,20 +136,17 @@ export class Stage extends LitElement {
     };
   }
 
-  /** Counts the nodes of each kind and the tasks that the layout must place. `others` are nodes that are not Raft's or MapReduce's. */
+  /** Counts the nodes of each kind that the layout must place. `others` are nodes that are not Raft's or MapReduce's. */
   #shapeOf(view: View): Shape & { readonly others: number } {
     const { config, frame } = view;
-    const { clients, workers } = config;
+    const { clients } = config;
     const servers = config.servers + (config.spares ?? 0);
     return {
       servers,
       clients,
-      workers,
-      coordinators: config.coordinator === "replicated" ? 2 : 1,
+      jobNodes: frame.nodes.filter(({ kind }) => kind === "coordinator" || kind === "store" || kind === "worker")
+        .length,
       others: ringOf(frame).length - servers,
-      tasks: frame.job ? frame.job.maps.length + frame.job.reduces.length : 0,
-      working: !isOver(frame.job),
-      hasJob: frame.job !== null || isClaiming(frame),
       logs: this.logs && this.#expectsEntries(view),
     };
   }
@@ -167,13 +159,12 @@ export class Stage extends LitElement {
     return this.#entries.areExpected || !story || story.isQuiz;
   }
 
-  /** Imports drawing code on demand into the field `name`. It tries once for each run; a failure is shown in a notice. */
-  async #importDrawings(name: "others" | "tiles", load: () => Promise<object>) {
-    const key = `${name} ${this.view?.opened}`;
-    if (this.#requestedImports.has(key)) return;
-    this.#requestedImports.add(key);
-    const drawings = await load().catch(() => this.connection.say(DOWNLOAD_FAILED, "error"));
-    if (drawings) Object.assign(this, { [name]: drawings });
+  /** Imports the drawings of other nodes. It tries once for each run; a failure is shown in a notice. */
+  async #importOthers(run: number) {
+    if (this.#importedFor === run) return;
+    this.#importedFor = run;
+    const drawings = await import("./other.js").catch(() => this.connection.say(DOWNLOAD_FAILED, "error"));
+    if (drawings) this.others = drawings;
   }
 
   /** CSS pixels for each pixel of the drawing. */
@@ -187,7 +178,7 @@ export class Stage extends LitElement {
     send(this, "sb-select", selection);
   }
 
-  /** Draws the links, the partition, the nodes and the job as SVG, with the tooltip and the link menu. `updated` draws the messages. */
+  /** Draws the links, the partition and the nodes as SVG, with the tooltip and the link menu. `updated` draws the messages. */
   override render() {
     const context = this.#context;
     if (!context) return html`<div class="box"></div>`;
@@ -223,7 +214,6 @@ export class Stage extends LitElement {
           </g>
           ${frame.nodes.map((node) => drawWaiting(context, node))} ${drawPartition(context, moved)}
           <g role="group" aria-label="Nodes">${frame.nodes.map((node) => this.#drawNode(context, node))}</g>
-          ${frame.job ? this.tiles?.drawTiles(context, frame.job) : drawStart(context, () => send(this, "sb-count-words", null))}
           ${meaning?.drawn ? svg`<path class="drawing" d=${meaning.drawn} />` : nothing}
         </svg>
         <canvas aria-hidden="true"></canvas>
@@ -236,11 +226,9 @@ export class Stage extends LitElement {
 
   /** Draws a node in the style of its kind. Draws nothing if the layout has no position for it. */
   #drawNode(context: Context, node: Node) {
-    const { at, cards } = context.layout;
-    if (!at.has(node.id)) return nothing;
+    if (!context.layout.at.has(node.id)) return nothing;
     if (context.frame.shards) return this.others?.drawShardNode(context, node);
     if (node.kind === "client" || node.kind === "caller") return this.#look.client(context, node);
-    if (cards.has(node.id)) return drawCard(context, node);
     return node.kind === "server" || context.frame.protocol
       ? this.#look.server(context, node)
       : this.others?.drawOther(context, node);
@@ -345,7 +333,7 @@ export class Stage extends LitElement {
     const flight = context
       ? this.#messagePainter.at(context, at, event.pointerType === "mouse" ? undefined : FINGER)
       : undefined;
-    // The class `start` marks the buttons that start a MapReduce job, or a change of the groups.
+    // The class `start` marks the buttons that change the groups of a sharded service.
     const onNode = targets.some((target) => target.hasAttribute("data-node") || target.classList.contains("start"));
     if (onNode) return;
     // Whether the press is on the line of a partition.

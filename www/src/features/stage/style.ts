@@ -328,46 +328,6 @@ export const stageStyle = css`
     fill: var(--accent);
   }
 
-  .tile {
-    fill: var(--line);
-  }
-  .tile.reduce.idle {
-    fill: none;
-    stroke: var(--faint);
-    stroke-width: 1;
-  }
-  .tile.running {
-    fill: var(--faint);
-  }
-  .tile.done {
-    fill: var(--soft);
-  }
-  .tile.reduce.done {
-    fill: var(--ink);
-  }
-  .tile.again > rect:first-of-type {
-    stroke: var(--hold);
-    stroke-width: 1.8;
-  }
-  .tile text {
-    stroke: none;
-    text-anchor: middle;
-  }
-  .tile.done text {
-    fill: var(--ground);
-  }
-  .busy .card {
-    stroke: var(--ink);
-  }
-  .tile .sign {
-    stroke: none;
-    fill: var(--ground);
-  }
-  .tile .cross {
-    stroke: var(--hold);
-    stroke-width: 2;
-  }
-
   /* A sharded service: the boxes of its store and groups, its shards, and its Raft servers, of which only leaders are filled. */
   .region {
     fill: none;

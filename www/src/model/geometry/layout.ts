@@ -3,7 +3,6 @@
 
 import type { NodeId } from "splitbrain";
 import { type Box, nearestIn, type Point } from "./geometry.js";
-import { type JobArea, type JobNodes, placeJob } from "./job-layout.js";
 import { type Labels, labelsAround, RADIUS_FOR_LOG, ringWithClients } from "./ring.js";
 
 export type { Box };
@@ -11,18 +10,11 @@ export type { Box };
 export interface Shape {
   readonly servers: number;
   readonly clients: number;
-  readonly workers: number;
-  /** Coordinators of MapReduce: one, or two if one stands by. */
-  readonly coordinators?: number;
+  /** The coordinators, the store and the workers of MapReduce. They have ids, but the view Data flow draws them. */
+  readonly jobNodes?: number;
   /** Nodes of kinds for which the page has no drawing: they stand on the ring after the servers. */
   readonly others?: number;
-  /** Map and reduce tasks, each of which gets a tile. */
-  readonly tasks: number;
-  /** Whether a job was submitted. Until then, a cluster is shown without its workers. */
-  readonly hasJob?: boolean;
-  /** Whether a job is running. */
-  readonly working?: boolean;
-  /** Whether the logs get room beside the ring. A job takes that room from them. */
+  /** Whether the logs get room beside the ring. */
   readonly logs?: boolean;
 }
 
@@ -40,16 +32,15 @@ export interface Layout {
   readonly at: ReadonlyMap<NodeId, Point>;
   /** How far from that point the messages are drawn. */
   readonly inset: ReadonlyMap<NodeId, number>;
-  /** Cards of clients, coordinator, store and workers, and of a server that nothing asks. */
+  /** The cards of the clients. */
   readonly cards: ReadonlyMap<NodeId, Box>;
   /** The labels of each server, by its id. */
   readonly labels?: readonly Labels[];
   readonly logs?: Box | null;
-  readonly ground: JobArea | null;
 }
 
 /** Puts the card of a node on the stage, with the point where its messages start and end. */
-export type PutCard = (id: NodeId, box: Box, anchor: Point) => void;
+type PutCard = (id: NodeId, box: Box, anchor: Point) => void;
 
 export const NARROW = 700;
 /** The room for the fields beside a node of a kind that the page has no drawing for. */
@@ -58,13 +49,8 @@ const FIELDS_WIDTH = 200;
 const TERM_WIDTH = 54;
 /** The distance between a card and the centre of a message, so that the message covers no text. */
 const CARD_INSET = 11;
-/** The least room for each kind of picture. In a smaller one it is drawn smaller. */
-const SMALLEST = {
-  ring: { width: 240, height: 130 },
-  job: { width: 360, height: 220 },
-  besideJob: { width: 800, height: 280 },
-  aboveJob: { width: 360, height: 420 },
-};
+/** The least room for the ring. In a smaller one it is drawn smaller. */
+const SMALLEST = { width: 240, height: 130 };
 /** The logs stand below the ring only in a stage that is less wide than `WIDTH`, and only if the ring keeps `RING_HEIGHT`. */
 const BELOW = { WIDTH: 560, RING_HEIGHT: 165 };
 const MAX_LOGS_WIDTH = 680;
@@ -74,32 +60,17 @@ const MAX_LOGS_WIDTH = 680;
  * which is then drawn scaled down.
  */
 export function layout(width: number, height: number, shape: Shape): Layout {
-  const party = partyOf(shape);
   const count = shape.servers + (shape.others ?? 0);
-  // Earlier runs about a job alone have one server, which no client and no coordinator asks.
-  const hasIdleServer = count === 1 && shape.clients === 0 && party.heads.length === 2;
-  const isJobOnly = shape.workers > 0 && (count === 0 || hasIdleServer);
-  const hasJob = shape.workers > 0 && !!shape.hasJob;
-  const isWide = width > 1.7 * height;
-  const least = SMALLEST[isJobOnly ? "job" : !hasJob ? "ring" : isWide ? "besideJob" : "aboveJob"];
-  const zoom = Math.max(1, least.width / width, least.height / height);
+  const zoom = Math.max(1, SMALLEST.width / width, SMALLEST.height / height);
   const stage = { width: width * zoom, height: height * zoom, narrow: width < NARROW };
   const margin = stage.narrow ? 8 : 20;
   const all = { x: margin, y: margin / 2, width: stage.width - 2 * margin, height: stage.height - margin / 2 - 2 };
-  if (isJobOnly) return jobAlone(stage, all, count === 0 ? party : { ...party, heads: [...party.heads, 0] });
-
-  const hasLogs = !!shape.logs && !hasJob && !shape.others;
-  const [ringBox, rest] = hasJob
-    ? isWide
-      ? splitAcross(all, all.width * 0.44)
-      : splitDown(all, all.height * 0.46)
-    : hasLogs
-      ? splitForLogs(all, count)
-      : [all, null];
+  const hasLogs = !!shape.logs && !shape.others;
+  const [ringBox, rest] = hasLogs ? splitForLogs(all, count) : [all, null];
   const side = shape.others && !stage.narrow ? FIELDS_WIDTH : hasLogs || ringBox.width < 480 ? 0 : TERM_WIDTH;
   const { ring, cards } = ringWithClients(ringBox, count, shape.clients, side);
   const { put, ...places } = emptyPlaces();
-  const firstOther = shape.servers + shape.clients + (shape.workers > 0 ? party.heads.length + shape.workers : 0);
+  const firstOther = shape.servers + shape.clients + (shape.jobNodes ?? 0);
   ring.places.forEach((place, i) => {
     const id = i < shape.servers ? i : firstOther + i - shape.servers;
     places.at.set(id, place);
@@ -115,8 +86,7 @@ export function layout(width: number, height: number, shape: Shape): Layout {
     timerR,
     // Without the logs beside it, a server shows the end of its log, and its term stands outside.
     labels: labelsAround(ringBox, ring, cards, !hasLogs && nodeR >= RADIUS_FOR_LOG),
-    logs: hasLogs ? rest : null,
-    ground: hasJob && rest ? placeJob(rest, party, put) : null,
+    logs: rest,
   };
 }
 
@@ -154,18 +124,4 @@ export function emptyPlaces() {
     inset.set(id, CARD_INSET);
   };
   return { at, inset, cards, put };
-}
-
-/** Returns the ids of the MapReduce nodes, which follow those of the servers and clients. `heads` are the coordinators and the storage. */
-export function partyOf({ servers, clients, coordinators = 1, workers, tasks }: Shape) {
-  /** Returns `length` consecutive node ids, beginning `from` places after the last client. */
-  const ids = (from: number, length: number) => Array.from({ length }, (_, i) => servers + clients + from + i);
-  return { heads: ids(0, coordinators + 1), workers: ids(coordinators + 1, workers), tasks };
-}
-
-/** The layout of a stage that shows a job in `place`, and no ring. */
-export function jobAlone(stage: Pick<Layout, "width" | "height" | "narrow">, place: Box, party: JobNodes): Layout {
-  const { put, ...places } = emptyPlaces();
-  const ring = { centre: { x: stage.width / 2, y: stage.height / 2 }, r: 0 };
-  return { ...stage, ...places, ring, nodeR: 0, timerR: 0, ground: placeJob(place, party, put) };
 }

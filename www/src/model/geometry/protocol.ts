@@ -51,7 +51,6 @@ export function protocolLayout(width: number, height: number, count: number): La
     at,
     inset,
     cards,
-    ground: null,
   };
 }
 

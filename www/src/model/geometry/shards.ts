@@ -99,7 +99,7 @@ function place(width: number, spare: number, cast: ShardNodes, sizes: Sizes): Sh
   const height = bottomOf(boxes) + 6 + (spare - 2 * (between - sizes.between)) / 2;
   // A radius of 0 says that the nodes stand on no ring.
   const ring = { centre: { x: width / 2, y: height / 2 }, r: 0 };
-  const common = { width, height, narrow: sizes === SLIM, ring, nodeR: r, timerR: r + 3, ground: null };
+  const common = { width, height, narrow: sizes === SLIM, ring, nodeR: r, timerR: r + 3 };
   return { ...common, at, inset, cards, store, configurations, groups };
 }
 

@@ -30,8 +30,6 @@ interface PageEvents {
   "sb-beside": null;
   /** Opens the dialog for the members. */
   "sb-members": null;
-  /** Starts the example job. */
-  "sb-count-words": null;
   /** Opens the partition dialog. */
   "sb-partition": null;
   /** Crashes or slows down a worker that has a task. */

@@ -8,7 +8,11 @@ const catalogue = catalogueOf(listing);
 test("the catalogue lists every story once, and the experiments", () => {
   const { challenges, museum, stories } = catalogue;
   const entries = [...lessonsIn(catalogue), ...challenges, ...museum, ...entriesIn(stories)];
-  const expected = [...listing.stories.map(({ name }) => `#story=${name}`), "#experiment/election-timeouts", "#experiment/sort"];
+  const expected = [
+    ...listing.stories.map(({ name }) => `#story=${name}`),
+    "#experiment/election-timeouts",
+    "#experiment/sort",
+  ];
   expect(entries.map(({ address }) => address).sort()).toEqual(expected.sort());
   expect(entries.filter(({ title, about, minutes }) => !title || !about || !minutes)).toEqual([]);
 });

@@ -24,7 +24,7 @@ function played(kind: SortKind) {
 
 test("the records never change, because saved runs name them by their hashes", () => {
   const hash = createHash("sha256").update(JSON.stringify(records)).digest("hex");
-  expect(hash.slice(0, 16)).toBe("HASH");
+  expect(hash.slice(0, 16)).toBe("01fd84a71ef385c3");
 });
 
 test("a sort without backup tasks waits for the straggler, and killed workers lose finished maps", () => {
@@ -42,7 +42,11 @@ test("a sort without backup tasks waits for the straggler, and killed workers lo
 
 test("the verdict follows the measured times", () => {
   const times = { normal: 891, "no-backups": 1283, killed: 933 };
-  expect([increase(1283, 891), increase(933, 891), increase(800, 891)]).toEqual(["+44\u00a0%", "+5\u00a0%", "−10\u00a0%"]);
+  expect([increase(1283, 891), increase(933, 891), increase(800, 891)]).toEqual([
+    "+44\u00a0%",
+    "+5\u00a0%",
+    "−10\u00a0%",
+  ]);
   expect(verdictOn("no-backups", times).isRight).toBe(true);
   expect(verdictOn("killed", times).isRight).toBe(false);
   expect(verdictOn("killed", { ...times, killed: 1500 }).isRight).toBe(true);

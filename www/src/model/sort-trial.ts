@@ -90,12 +90,23 @@ export function playSort<Run extends Pick<Playground, "runUntil" | "frame" | "ac
     if (bytes) samples.push(bytes);
     const { doneAt, equal, backups, lost } = job;
     if (doneAt === null || equal === null) continue;
-    return { kind, startedAt, duration: doneAt - startedAt, killedAfter, tail: doneAt - lastCrowdedAt, samples, backups, lost, equal };
+    return {
+      kind,
+      startedAt,
+      duration: doneAt - startedAt,
+      killedAfter,
+      tail: doneAt - lastCrowdedAt,
+      samples,
+      backups,
+      lost,
+      equal,
+    };
   }
   throw new Error("The sort did not end.");
 }
 
-const unfinished = (tasks: readonly { state: string }[]): number => tasks.filter(({ state }) => state !== "done").length;
+const unfinished = (tasks: readonly { state: string }[]): number =>
+  tasks.filter(({ state }) => state !== "done").length;
 
 /** As in §5.5, the map output of the worker is gone, and a new process starts at once. */
 function kill(run: Pick<Playground, "act">, node: NodeId): void {

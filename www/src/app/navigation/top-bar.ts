@@ -13,7 +13,12 @@ import { searchButton } from "./search-button.js";
 const SYSTEMS: readonly PlaceId[] = ["raft", "kv", "mapreduce"];
 const MENUS = { "Your code": ["labs", "protocol"], Analyze: ["logs", "histories"] } as const;
 /** The link that is marked for a place without one of its own. */
-const PARENTS: Partial<Record<PlaceId, PlaceId>> = { shards: "kv", lesson: "learn", experiment: "learn", sort: "learn" };
+const PARENTS: Partial<Record<PlaceId, PlaceId>> = {
+  shards: "kv",
+  lesson: "learn",
+  experiment: "learn",
+  sort: "learn",
+};
 
 /** `Menu` is the one menu of a narrow window. */
 type Menu = keyof typeof MENUS | "Settings" | "Menu";

@@ -9,6 +9,7 @@ import { Styled } from "../../../ui/panel.js";
 import { statusOf } from "../../../ui/search-panel.js";
 import { finish } from "../../lessons/progress.js";
 import "./chart.js";
+import { experimentStyle } from "../style.js";
 import { CHOICES, verdictOn } from "./question.js";
 import {
   downtimeOf,
@@ -21,7 +22,6 @@ import {
   type Series,
   statisticsOf,
 } from "./series.js";
-import { experimentStyle } from "../style.js";
 import { electionStyle } from "./style.js";
 import { LATENCIES, Trials } from "./trials.js";
 

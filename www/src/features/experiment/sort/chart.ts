@@ -81,7 +81,9 @@ export class RateChart extends Styled {
     );
     return svg`<text class="title" x=${MARGIN.left} y=${top + 17}>${TITLES[stage]} <tspan class="unit">MB/s</tspan></text>
       ${[0, highest].map(
-        (rate) => svg`<line class="grid" x1=${MARGIN.left} x2=${this.width - MARGIN.right} y1=${y(rate)} y2=${y(rate)} />
+        (
+          rate,
+        ) => svg`<line class="grid" x1=${MARGIN.left} x2=${this.width - MARGIN.right} y1=${y(rate)} y2=${y(rate)} />
           <text x=${MARGIN.left - 5} y=${y(rate) + 4} text-anchor="end">${rate}</text>`,
       )}
       <path class="rate" d="M${MARGIN.left},${y(0)}${steps.join("")}V${y(0)}" />`;

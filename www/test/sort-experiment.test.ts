@@ -5,7 +5,7 @@ import { sortRecords } from "@splitbrain/shared/jobs/sort-records.js";
 import init, { jobBytes, Playground } from "splitbrain/extras";
 import { beforeAll, expect, test } from "vitest";
 import { increase, ratesOf, verdictOn } from "../src/features/experiment/sort/results.js";
-import { playSort, SAMPLE_EVERY, type SortKind, sortConfig } from "../src/model/sort-trial.js";
+import { playSort, SAMPLE_EVERY, type SortKind, type SortTrial, sortConfig } from "../src/model/sort-trial.js";
 
 beforeAll(() => init());
 
@@ -36,6 +36,8 @@ test("a sort without backup tasks waits for the straggler, and killed workers lo
     expect(trial.samples.at(-1)?.output).toBeGreaterThan(INPUT_BYTES);
   }
   expect([normal.backups > 0, plain.backups, normal.lost, killed.lost > 0]).toEqual([true, 0, 0, true]);
+  const lowest = (trial: SortTrial) => Math.min(...ratesOf(trial, "input"));
+  expect([lowest(normal), lowest(killed) < 0]).toEqual([0, true]);
   expect(plain.duration).toBeGreaterThan(1.5 * normal.duration);
   expect(plain.tail).toBeGreaterThan(normal.tail);
 }, 60_000);

@@ -329,7 +329,9 @@ impl Tasks {
         let mut bytes = JobBytes::default();
         for task in self.maps.iter().chain(&self.reduces) {
             let id = TaskId { phase: task.phase, number: task.number };
-            let read = match task.counted {
+            // The coordinator goes on counting a map whose output was wiped, until a reduce task reports that.
+            let is_lost = task.output.as_ref().is_some_and(|output| output.state == "lost");
+            let read = match task.counted.filter(|_| !is_lost) {
                 Some(_) => self.input_bytes(job, id),
                 None => read_by_running.get(&id).copied().unwrap_or(0),
             };

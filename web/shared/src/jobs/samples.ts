@@ -11,7 +11,8 @@ export type SampleName =
   | "web-log"
   | "chapters"
   | "eighths"
-  | "addresses";
+  | "addresses"
+  | "sort-records";
 
 export interface Sample {
   readonly name: SampleName;
@@ -61,6 +62,11 @@ const TABLE: Record<SampleName, Omit<Sample, "name">> = {
     about: "The State of the Union addresses since 1790.",
     reduceTasks: 10,
   },
+  "sort-records": {
+    title: "Random records, 11 MB",
+    about: "Made-up records of 100 bytes, as in the paper's sort.",
+    reduceTasks: 16,
+  },
 };
 
 export const sampleNamed = (name: SampleName): Sample => ({ name, ...TABLE[name] });
@@ -98,7 +104,7 @@ const SMALL: Partial<Record<SampleName, readonly InputFile[]>> = {
   }),
 };
 
-/** Returns the files of a sample; null for Moby Dick and the addresses, which only the page has. */
+/** Returns the files of a sample; null for the large ones, which the page loads on demand. */
 export function madeUpFiles(name: SampleName): InputFile[] | null {
   if (name === "web-log") return webLog().map((file) => ({ ...inputFile(file.name, file.text), bundled: true }));
   return SMALL[name]?.slice() ?? null;

@@ -29,6 +29,7 @@ export class RateChart extends Styled {
     svg { position: absolute; inset: 0; width: 100%; height: 100%; font-size: 12px; }
     text { fill: var(--soft); }
     .title, .event { fill: var(--ink); font-weight: 600; }
+    .title { paint-order: stroke; stroke: var(--card); stroke-width: 6; }
     .unit { fill: var(--soft); font-weight: 400; }
     .grid { stroke: var(--line); }
     .rate { fill: var(--accent); fill-opacity: 0.25; stroke: var(--accent); stroke-linejoin: round; }
@@ -64,10 +65,10 @@ export class RateChart extends Styled {
     const ticks = Array.from({ length: Math.floor(this.#end / SECOND / every) + 1 }, (_, i) => i * every);
     const peaks = STAGES.map((stage) => trial && `${stage} ${Math.round(Math.max(...ratesOf(trial, stage)))}`);
     return html`<svg role="img" aria-label=${trial ? `Rates over time. Their peaks in megabytes a second: ${peaks.join(", ")}.` : "No rates yet"}>
-      ${STAGES.map((stage, row) => this.#drawRow(stage, row * ROW.height))}
       ${ticks.map((tick) => svg`<text x=${this.#x(tick * SECOND)} y=${bottom + 16} text-anchor="middle">${tick} s</text>`)}
       ${trial?.killedAfter ? this.#drawEvent(trial.killedAfter, "killed", "Killed", bottom) : nothing}
       ${trial ? this.#drawEvent(trial.duration, "done", "Done", bottom) : nothing}
+      ${STAGES.map((stage, row) => this.#drawRow(stage, row * ROW.height))}
     </svg>`;
   }
 

@@ -35,6 +35,7 @@ export class SortExperiment extends Styled {
       .runs > div { display: grid; grid-row: span 4; grid-template-rows: subgrid; gap: 2px; }
       .runs h2, .runs p { margin: 0; }
       .time { font-size: 20px; font-weight: 600; margin-right: 8px; }
+      .runs a { white-space: nowrap; }
       .settings { margin-top: 12px; align-items: end; }
       @container (max-width: 860px) {
         .choices, .runs { grid-template-columns: minmax(0, 1fr); }
@@ -62,7 +63,7 @@ export class SortExperiment extends Styled {
       <header>
         <a href="#learn">Learn</a> <span class="soft">· MapReduce §5.3 to 5.5, Figure 3</span>
         <h1>What slows a sort more: a straggler or a crash?</h1>
-        <p>The authors of MapReduce sorted a terabyte on 1,800 machines, three times. Here ${WORKERS} workers sort 11 MB, and one of them is a straggler.</p>
+        <p>The authors of MapReduce sorted a terabyte on 1,800 machines, three times. Here ${WORKERS} workers sort 11 MB, and one of them is slow: a straggler.</p>
       </header>
       <section>
         <h2>Which makes the sort take longer?</h2>
@@ -118,8 +119,8 @@ const DIFFERENCES = html`<section class="differences">
     <li><h3>The straggler decides the figure</h3>
       <p>The paper does not say how slow its stragglers were. Change the speed to see that the cost of running without backup tasks follows it, so any match
         with +44 % is a coincidence. No task times out here: the paper's master pings its workers, and a straggler still answers.</p></li>
-    <li><h3>The shuffle starts later here</h3>
-      <p>As in MIT's lab, reduce tasks start after the last map. In the paper the shuffle starts after the first. So a slow map holds up all reduce
-        tasks here, and lost output is noticed only when a reduce task asks for it.</p></li>
+    <li><h3>Lost maps cost more here</h3>
+      <p>The paper's master notices a dead worker, and hands out all of its maps again at once. This coordinator learns of a lost map only when a
+        reduce task cannot read it, one map at a time. And as in MIT's lab, the shuffle starts after the last map; in the paper it starts after the first.</p></li>
   </ul>
 </section>`;

@@ -27,7 +27,7 @@ export function increase(time: number, normal: number): string {
 export function summaryOf({ kind, backups, lost, tail }: SortTrial): string {
   if (kind === "normal") return `Idle workers started ${count(backups, "backup attempt")}.`;
   if (kind === "no-backups") return `For the last ${span(tail)}, one reduce task kept the job waiting.`;
-  return `${count(lost, "completed map")} lost their output and ran again.`;
+  return `${count(lost, "completed map")} lost their output, and ran again one after another.`;
 }
 
 export type Guess = "no-backups" | "killed" | "same";
@@ -35,7 +35,7 @@ export type Guess = "no-backups" | "killed" | "same";
 export const CHOICES: readonly { readonly guess: Guess; readonly text: string }[] = [
   { guess: "killed", text: `Killing ${KILLED_WORKERS} workers, because their finished maps must run again` },
   { guess: "no-backups", text: "Switching off backup tasks, because the job waits for the straggler" },
-  { guess: "same", text: "Neither, because the other workers take over" },
+  { guess: "same", text: "Both cost about the same, because the job waits for a few tasks either way" },
 ];
 
 /** Two times count as the same if they differ by no more than this many percent of the normal time. */
@@ -48,9 +48,9 @@ export function verdictOn(guess: Guess, time: Readonly<Record<SortKind, number>>
     `Without backup tasks the time changed by ${increase(time["no-backups"], time.normal)}, ` +
     `and with killed workers by ${increase(time.killed, time.normal)}.`;
   const why = {
-    "no-backups": "All workers share the work that was lost, but nobody can help a straggler with its task.",
-    killed: "This straggler is not slow enough to hold up the job for long.",
-    same: "This straggler is not slow enough to hold up the job for long.",
+    "no-backups": "Lost maps run again at full speed, but the job cannot end before the straggler's last task.",
+    killed: "The lost maps run again one after another, which takes longer than waiting for this straggler.",
+    same: "Waiting for this straggler takes about as long as running the lost maps again.",
   }[answer];
   return { isRight: guess === answer, text: `${guess === answer ? "Right." : "Not so."} ${measured} ${why}` };
 }

@@ -76,7 +76,7 @@ const header: Adviser = (files, { skipHeader, example }) => {
     };
   }
   if (!tables[0]) return null;
-  const line = cut(headerOf(tables[0]) ?? "", 60);
+  const line = cut(headerOf(tables[0]) ?? "", 32);
   return {
     kind: "header",
     text: `The first line of ${named(tables)} looks like a header: “${line}”. Unless you skip it, map gets it as data.`,

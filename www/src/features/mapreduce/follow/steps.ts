@@ -44,15 +44,15 @@ export function stepsOf(lineage: Lineage, job: FlowJob, view: View): Step[] {
   return [input(lineage), map(lineage, job, view), partition(lineage), shuffle(lineage), output(lineage, view)];
 }
 
-function input({ key, found, maps, lineCount, mapCount, mapsPending, linesBy }: Lineage): Step {
+function input({ found, maps, lineCount, mapCount, mapsPending, linesBy }: Lineage): Step {
   const title = "Input";
   if (!found) return { title, isReached: false, text: "Its lines are known once a map task has emitted it." };
   const lines = maps.flatMap(({ file, lines }) => lines.map((line) => ({ file, ...line }))).slice(0, MAX_ROWS);
   const splits = `${count(mapCount, "split")}${mapsPending > 0 ? " so far" : ""}`;
   const text =
     linesBy === "text-search"
-      ? `${quoted(key)} comes from ${splits}. Map got whole files, where ${count(lineCount, "line contains", "lines contain")} this text.`
-      : `${quoted(key)} comes from ${count(lineCount, "line")} in ${splits}.`;
+      ? `It comes from ${splits}. Map got whole files, where ${count(lineCount, "line contains", "lines contain")} its text.`
+      : `${count(lineCount, "line")} in ${splits}.`;
   const rows = lines.map(({ file, line, text, ranges }) => ({
     label: `${file}:${line}`,
     parts: excerpt(text, ranges),
@@ -74,7 +74,7 @@ export function excerpt(text: string, ranges: readonly (readonly [number, number
 
 function map(lineage: Lineage, job: FlowJob, view: View): Step {
   const { key, found, maps, mapCount, mapsPending, emitted, emittedBy } = lineage;
-  const pending = mapsPending > 0 ? `${count(mapsPending, "map task has", "map tasks have")} no output yet.` : "";
+  const pending = mapsPending > 0 ? `${count(mapsPending, "task has", "tasks have")} no output yet.` : "";
   const tasks = view.flow?.maps ?? [];
   // A task without output may still emit the key.
   const involved = [...emittedBy.map((n) => tasks[n]), ...tasks.filter(({ output }) => output === null)];
@@ -85,7 +85,7 @@ function map(lineage: Lineage, job: FlowJob, view: View): Step {
     .map((one) => ({ label: `map ${one.map}`, parts: pairsOf(key, one), by: countedText(view, one.counted) }));
   return {
     ...step,
-    text: `${count(mapCount, "map task")} emitted ${count(emitted, "pair")} with this key. ${pending}`.trim(),
+    text: `${count(mapCount, "task")} emitted ${count(emitted, "pair")}. ${pending}`.trim(),
     rows,
     more: moreText(mapCount - rows.length, "map task"),
     conclusion: combinerText(lineage, job),
@@ -108,7 +108,7 @@ function combinerText({ emitted, written, mapCount }: Lineage, { pairsCombined }
     return `The combiner merged each task's pairs (→), so the shuffle moves ${count(written, "pair")} in place of ${number(emitted)}.`;
   if (pairsCombined !== null) return "No task emitted it twice, so the combiner saved nothing here.";
   if (emitted === mapCount) return undefined;
-  return `No combiner ran. It would merge each task's pairs, and leave ${number(mapCount)} of ${number(emitted)} to shuffle.`;
+  return `A combiner would leave ${number(mapCount)}: one per task.`;
 }
 
 function partition({ key, found, partition }: Lineage): Step {
@@ -122,17 +122,17 @@ function partition({ key, found, partition }: Lineage): Step {
   if (reduce === null) return { ...step, text: "The program's partition function has given no number for this key." };
   return {
     ...step,
-    text: PARTITIONS[by],
+    text: `${PARTITIONS[by]} picks one of ${count(partition.reduces, "reduce task")}.`,
     rows: arithmetic(key, partition).map((line) => ({ parts: [line] })),
-    conclusion: `Every map task does this same calculation, and it depends only on the key. So all ${quoted(key)} pairs ${found ? "meet" : "would meet"} in reduce ${reduce}.`,
+    conclusion: `Every map task gets this same result for ${quoted(key)}, so all its pairs ${found ? "meet" : "would meet"} in reduce ${reduce}.`,
   };
 }
 
 const PARTITIONS = {
-  hash: "The key's hash, modulo the number of reduce tasks, chooses the reduce task.",
-  host: "The hash of the URL's host, modulo the number of reduce tasks, chooses the reduce task.",
-  range: "Each reduce task gets a range of the first 128 character codes.",
-  program: "The program's own function chooses the reduce task.",
+  hash: "The key's hash",
+  host: "The hash of the URL's host",
+  range: "The key's first character",
+  program: "The program's function",
 };
 
 function arithmetic(key: string, { by, reduces, reduce, hashed, hash, firstByte }: Partitioning): string[] {
@@ -147,7 +147,7 @@ function arithmetic(key: string, { by, reduces, reduce, hashed, hash, firstByte 
 }
 
 function shuffle({ key, reduce, written, mapsPending }: Lineage): Step {
-  const title = "Shuffle and group";
+  const title = "Shuffle";
   if (!reduce) return { title, isReached: false, text: "No single reduce task gets all of its values." };
   const task = `Reduce ${reduce.reduce}`;
   if (reduce.stage === "waiting") {
@@ -162,7 +162,7 @@ function shuffle({ key, reduce, written, mapsPending }: Lineage): Step {
     text:
       reduce.stage === "shuffling"
         ? `${task} is fetching its file from each map task. It has ${number(reduce.count)} of ${count(written, "value")}.`
-        : `${task} fetched its file from each map task, sorted the pairs by key, and grouped ${count(reduce.count, "value")}.`,
+        : `${task} fetched its file from each map task, and grouped ${count(reduce.count, "value")}.`,
     rows: [{ parts: ["", cut(key, MAX_PAIR_KEY_LENGTH), ` ${list}`] }],
   };
 }
@@ -182,7 +182,7 @@ function output({ key, reduce }: Lineage, view: View): Step {
   return {
     ...step,
     isReached: true,
-    text: "One call of reduce turned these values into the output line.",
+    text: "One call made the output.",
     rows: [
       {
         label: `${file}:${line}`,

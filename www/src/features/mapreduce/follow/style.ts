@@ -1,9 +1,14 @@
 import { css } from "lit";
 
 export const followStyle = css`
-  /* The column's heading stands above this element. */
+  /* The bar with Run sticks to the upper edge of the column. */
   :host {
-    scroll-margin-top: 8px;
+    scroll-margin-top: 44px;
+  }
+  @container (max-width: 820px) {
+    :host {
+      scroll-margin-top: 92px;
+    }
   }
   p {
     margin: 0;
@@ -36,7 +41,7 @@ export const followStyle = css`
     font-family: var(--mono);
   }
   ol {
-    margin-top: 12px;
+    margin-top: 10px;
     font-size: 12.5px;
     line-height: 1.4;
   }
@@ -45,7 +50,7 @@ export const followStyle = css`
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: 4px;
-    padding: 0 0 12px 26px;
+    padding: 0 0 10px 26px;
     counter-increment: step;
   }
   li:last-child {
@@ -84,7 +89,7 @@ export const followStyle = css`
     padding: 4px 7px;
     border-radius: 6px;
     background: var(--ground);
-    font: 11.5px/1.6 var(--mono);
+    font: 11.5px/1.5 var(--mono);
   }
   .data > div {
     display: flex;

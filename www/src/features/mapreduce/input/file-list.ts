@@ -15,7 +15,7 @@ const FIRST_ROWS = 20;
 export class InputFiles extends Styled {
   static override styles = css`
     ul {
-      max-height: 220px;
+      max-height: 176px;
       overflow-y: auto;
       scrollbar-width: thin;
       border-block: 1px solid var(--line);

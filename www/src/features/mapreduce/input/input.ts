@@ -31,6 +31,11 @@ const NO_FINDINGS: Findings = { advice: [], tooLarge: null };
 @customElement("sb-job-input")
 export class JobInputElement extends Connected {
   static override styles = css`
+    /* The bar with Run sticks to the lower edge of the column. */
+    :host,
+    .advice {
+      scroll-margin-bottom: 76px;
+    }
     .input,
     .drop {
       display: grid;
@@ -54,7 +59,7 @@ export class JobInputElement extends Connected {
       line-height: max(16px, var(--touch));
     }
     textarea {
-      min-height: 64px;
+      min-height: 50px;
       padding: 6px 8px;
       resize: vertical;
     }
@@ -82,7 +87,7 @@ export class JobInputElement extends Connected {
   readonly #redraw = () => this.requestUpdate();
   /** What `findings` is, or is being, computed from. */
   #examined: readonly unknown[] = [];
-  #arrivals = 0;
+  #turns = 0;
 
   get #intake(): Intake {
     return intakeOf(this.connection);
@@ -100,10 +105,13 @@ export class JobInputElement extends Connected {
 
   /** Files can be dropped anywhere in the place, so the user must be shown where they went. */
   protected override updated() {
-    const { arrivals, reading } = this.#intake;
-    if (arrivals === this.#arrivals) return;
-    if (!reading) this.#arrivals = arrivals;
-    requestAnimationFrame(() => this.scrollIntoView({ block: "nearest" }));
+    const { turns } = this.#intake;
+    if (turns === this.#turns) return;
+    this.#turns = turns;
+    // The list and the advice are drawn by then. If they are taller than the column, the advice matters more.
+    requestAnimationFrame(() => {
+      for (const part of [this, this.renderRoot.querySelector(".advice")]) part?.scrollIntoView({ block: "nearest" });
+    });
   }
 
   async #examine() {

@@ -18,6 +18,7 @@ export interface Reading {
 }
 
 const HIDDEN_NAMED = 3;
+const PROGRESS_EVERY_MS = 100;
 
 export class Intake {
   reading: Reading | null = null;
@@ -25,11 +26,12 @@ export class Intake {
   bad: readonly BadFile[] = [];
   /** What the last reading has left out. */
   remarks: readonly string[] = [];
-  /** The number of times that files were brought. */
-  arrivals = 0;
+  /** The number of times that a reading has begun or ended. */
+  turns = 0;
   readonly listeners = new Set<() => void>();
 
   #cancelled = new AbortController();
+  #shownAt = 0;
   #queue = Promise.resolve();
 
   constructor(private readonly connection: Connection) {}
@@ -70,7 +72,6 @@ export class Intake {
 
   async #read(list: () => Promise<Listing>, signal: AbortSignal): Promise<void> {
     const state = jobStateOf(this.connection);
-    this.arrivals++;
     this.remarks = [];
     state.change(filesChange(state.draft.files, state.draft));
     this.#show({ text: "Listing the files…", fraction: null });
@@ -104,7 +105,12 @@ export class Intake {
   }
 
   #show(reading: Reading | null): void {
+    const isTurn = !reading || !this.reading;
     this.reading = reading;
+    if (isTurn) this.turns++;
+    // Drawing takes longer than reading a small file.
+    else if (reading.fraction !== null && performance.now() - this.#shownAt < PROGRESS_EVERY_MS) return;
+    this.#shownAt = performance.now();
     for (const listener of this.listeners) listener();
   }
 }

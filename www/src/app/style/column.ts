@@ -24,6 +24,10 @@ export const columnStyle = css`
     /* Text for screen readers is positioned relative to the column, so that it does not make the page scroll. */
     position: relative;
   }
+  /* A job's buttons stick to either edge. */
+  .column:has(sb-mapreduce) {
+    scroll-padding-block: 76px 112px;
+  }
   /* The height of the details, above which a tool can stay in sight. */
   .column > :is(.tools, .detail) {
     --column-foot: 37px;
@@ -162,6 +166,9 @@ export const columnStyle = css`
     }
     .column {
       scroll-padding: 0;
+    }
+    .column:has(sb-mapreduce) {
+      scroll-padding-block: 86px;
     }
     .column > :is(.tools, .detail) {
       --column-foot: 0px;

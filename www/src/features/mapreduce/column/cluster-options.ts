@@ -28,7 +28,7 @@ export function drawCluster(state: JobState, { config }: View) {
   const cluster = clusterOf(draft, config);
   const set = (change: Partial<Cluster>) => state.change({ cluster: { ...state.draft.cluster, ...change } });
   const isOther = JSON.stringify(cluster) !== JSON.stringify(clusterOf({ cluster: {} }, config));
-  return html`<details class="cluster">
+  return html`<details class="cluster" @toggle=${reveal}>
       <summary title="The settings of the cluster and of the job"><span>${summaryOf(draft, cluster)}</span></summary>
       <div class="settings">
         ${drawNumber("Workers", cluster.workers, MAX_WORKERS, (workers) => set({ workers }))}
@@ -58,6 +58,10 @@ export function drawCluster(state: JobState, { config }: View) {
       </div>
     </details>
     ${draft.combine && !hasCombiner(state) ? html`<p class="fine hold">This program has no <code>combine</code> function, so nothing is combined.</p>` : nothing}`;
+}
+
+function reveal({ target }: Event): void {
+  if ((target as HTMLDetailsElement).open) (target as Element).scrollIntoView({ block: "nearest" });
 }
 
 export const drawRecords = (label: string, state: JobState) =>

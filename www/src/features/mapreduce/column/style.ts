@@ -5,7 +5,7 @@ import { css } from "lit";
 export const columnLook = css`
   .tools {
     /* The code takes the height that the other tools leave in the window. */
-    --listing: clamp(89px, 100dvh - 640px, 224px);
+    --listing: clamp(112px, round(down, 100dvh - 675px, 15px) + 7px, 217px);
     display: flex;
     flex-direction: column;
     gap: 6px;
@@ -102,6 +102,7 @@ export const columnLook = css`
     margin: -2px -16px -6px;
     padding: 6px 16px;
     background: var(--card);
+    box-shadow: 0 0 4px 2px var(--card);
   }
   .buttons {
     display: flex;
@@ -141,7 +142,7 @@ export const columnLook = css`
   }
   @container (max-width: 820px) {
     .tools {
-      --listing: 164px;
+      --listing: 157px;
       padding-inline: 14px;
     }
     .bar {

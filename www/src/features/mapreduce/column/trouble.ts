@@ -18,9 +18,6 @@ export class Trouble extends Panel {
     :host(:not([shown])) {
       display: none;
     }
-    :host {
-      scroll-margin-block: 80px 8px;
-    }
     .trouble {
       display: grid;
       grid-template-columns: minmax(0, 1fr);

@@ -26,11 +26,11 @@ function drawRecord({ key, text, cut: isCut, pairs, pairCount, logs, problem }: 
       ${pairs.slice(0, MAX_PAIRS).map(
         ({ key, value, partition }) =>
           html`<samp class="pair h${partitionHue(partition)}" title="Goes to reduce task ${partition}"
-            ><b>${cut(key, MAX_TEXT)}</b> ${cut(value, MAX_TEXT)}<small><span class="hidden-text"> to reduce task </span>${partition}</small></samp>`,
+            ><b>${cut(key, MAX_TEXT)}</b> ${cut(value, MAX_TEXT)}<small><span aria-hidden="true">→r</span><span class="hidden-text"> to reduce task </span>${partition}</small></samp>`,
       )}
       ${rest > 0 ? html`<span class="soft">and ${rest.toLocaleString("en")} more</span>` : nothing}
       ${isCut ? html`<span class="soft">from the first lines</span>` : nothing}
-      ${problem ? html`<span class="hold">✕ ${problem.message}</span>` : pairCount === 0 ? html`<span class="soft">no pairs</span>` : nothing}
+      ${problem ? html`<span class="hold failed" title=${problem.message}>✕ ${problem.message}</span>` : pairCount === 0 ? html`<span class="soft">no pairs</span>` : nothing}
     </div>
     ${drawLogs(logs)}
   </li>`;
@@ -61,7 +61,8 @@ export const previewLook = css`
     justify-content: space-between;
     gap: 12px;
   }
-  .record > * {
+  .record > *,
+  .failed {
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;
@@ -90,9 +91,7 @@ export const previewLook = css`
     display: inline-block;
     margin-left: 5px;
     padding: 0 3px;
-    border-radius: 0 4px 4px 0;
-    background: var(--fill);
-    color: var(--on);
+    border-left: 2px solid var(--edge);
     font-size: 11px;
   }
   .logs {

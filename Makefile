@@ -96,7 +96,7 @@ $(PAGE): $(DIST)
 
 # ---- Commands ------------------------------------------------------------------------------------------------------------------
 
-.PHONY: help play build package archive check test test-page test-hosts proofs bench manuals screenshot clean
+.PHONY: help play build package archive check test test-page test-hosts test-spark proofs bench manuals screenshot clean
 
 help: ## this list
 	@echo "Splitbrain: a distributed-systems laboratory in a browser tab"
@@ -280,6 +280,20 @@ $(HOSTS): tests/embedding-hosts/requirements.txt
 test-hosts: $(ELEMENT) $(HOSTS) ## the element in a notebook of JupyterLab and in a book of mdBook
 	@tools/setup.sh browser
 	@env CHROME="$$(tools/browser.sh)" $(node_test) tests/embedding-hosts/*.test.mjs
+
+# ---- make test-spark -----------------------------------------------------------------------------------------------------------
+# Not a stage of `make test`: it installs PySpark, about 500 MB, and needs Java 17 or newer.
+
+SPARK := target/spark/installed
+
+$(SPARK): tests/spark/requirements.txt
+	@echo "▸ PySpark"
+	@python3 -m venv --clear $(@D)
+	@$(@D)/bin/pip install --quiet --requirement $<
+	@touch $@
+
+test-spark: $(WASM) $(CLI) $(SPARK) ## the example programs on Spark, on 127.0.0.1
+	@env SPARK_VENV=$(abspath $(dir $(SPARK))) $(node_test) tests/spark/*.test.mjs
 
 # ---- make proofs ---------------------------------------------------------------------------------------------------------------
 

@@ -19,7 +19,10 @@ const json = (words, exitCode) => JSON.parse(out(`splitbrain ${words} --json`, e
 test("each help fits into 100 columns", () => {
   const overview = out("splitbrain");
   const names = new Set([...overview.matchAll(/^ {2}splitbrain (\w+)/gm)].map(([, name]) => name));
-  assert.deepEqual([...names], ["play", "test", "file", "grade", "merge", "check", "story", "completion"]);
+  assert.deepEqual(
+    [...names],
+    ["play", "test", "file", "grade", "merge", "check", "story", "job", "stream", "completion"],
+  );
   for (const name of names) {
     const help = out(`splitbrain help ${name}`);
     assert.match(help, new RegExp(`^Usage: splitbrain ${name}.*Exit codes: `, "s"));
@@ -56,6 +59,9 @@ test("bash completes commands, options and their values", () => {
   assert.equal(offers("test", "x", "--s"), "--suite --seeds");
   assert.equal(offers("grade", "--lab", "kv"), "kvsrv kvsrv-2024 kvraft");
   assert.equal(offers("check", "good"), "");
+  assert.equal(offers("job", "word"), "word-count");
+  assert.equal(offers("stream", "re"), "reduce");
+  assert.equal(offers("stream", "map", "inv"), "inverted-index");
   for (const shell of ["zsh", "fish", "powershell"]) assert.match(out(`splitbrain completion ${shell}`), /porcupine/);
   folder.refuses("splitbrain completion csh", 2, /bash, zsh, fish, powershell/);
 });

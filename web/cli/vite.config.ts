@@ -20,6 +20,7 @@ export default defineConfig({
         splitbrain: from("src/main.ts"),
         worker: from("src/labs/worker.ts"),
         "check-worker": from("src/commands/check/worker.ts"),
+        "job-worker": from("src/commands/job/worker.ts"),
       },
       external: /^splitbrain\//,
       output: { entryFileNames: "[name].js", chunkFileNames: "[name].js" },

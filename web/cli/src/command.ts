@@ -65,6 +65,11 @@ export function wholeNumber(option: string, value: string): number {
   return Number(value);
 }
 
+/** Blocks this thread. */
+export function sleep(milliseconds: number): void {
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
+}
+
 /** Waits for Ctrl+C, or for the signal with which a CI system stops a job. Returns the exit code that shells expect then. */
 export const interruption = (): Promise<number> =>
   new Promise((resolve) => {

@@ -17,6 +17,8 @@ const LOADERS: { [Name in CommandName]: Loader<Name> } = {
   merge: () => import("./commands/grade/merge.js"),
   check: () => import("./commands/check/check.js"),
   story: () => import("./commands/story.js"),
+  job: () => import("./commands/job/job.js"),
+  stream: () => import("./commands/stream/stream.js"),
   completion: () => import("./commands/completion.js"),
 };
 

@@ -11,14 +11,14 @@ interface Completions {
 }
 
 const COMMANDS = COMMAND_NAMES.map((name) => {
-  const { examples, options, choices } = declarationOf(name);
+  const { examples, options, choices, choicesAfter = {} } = declarationOf(name);
   const declared = Object.entries({ ...options, help: { about: "print the help" } }).map(([long, option]) => {
     const { about, value, choices = [] } = option as (typeof options)[string];
     const completions = value === undefined ? null : { words: choices, paths: value === "file" || value === "folder" };
     return { long, about, completions };
   });
   const operands: Completions = { words: choices ?? [], paths: choices === undefined };
-  return { name, about: examples[0]?.[1] ?? "", options: declared, operands };
+  return { name, about: examples[0]?.[1] ?? "", options: declared, operands, after: Object.entries(choicesAfter) };
 });
 
 /**
@@ -29,9 +29,10 @@ const RULES: readonly (readonly [pattern: string, completions: Completions])[] =
   [" * -*", { words: ["--help", "--version"], paths: false }],
   [" *", { words: [...COMMAND_NAMES, "help"], paths: false }],
   ["help *", { words: COMMAND_NAMES, paths: false }],
-  ...COMMANDS.flatMap(({ name, options, operands }) => [
+  ...COMMANDS.flatMap(({ name, options, operands, after }) => [
     ...options.flatMap(({ long, completions }) => (completions ? [[`${name} --${long} *`, completions] as const] : [])),
     [`${name} * -*`, { words: options.map(({ long }) => `--${long}`), paths: false }] as const,
+    ...after.map(([word, words]) => [`${name} ${word} *`, { words, paths: true }] as const),
     [`${name} *`, operands] as const,
   ]),
 ];
@@ -66,12 +67,15 @@ const SCRIPTS: Record<(typeof SHELLS)[number], () => string[]> = {
   fish: () => [
     "complete -c splitbrain -f",
     "complete -c splitbrain -n __fish_use_subcommand -l version",
-    ...COMMANDS.flatMap(({ name, about, options, operands }) => {
+    ...COMMANDS.flatMap(({ name, about, options, operands, after }) => {
       const within = `complete -c splitbrain -n 'test (commandline -opc)[2] = ${name} 2>/dev/null'`;
       const completing = ({ words, paths }: Completions) => `${paths ? "-F" : "-f"} -a ${inFish(words.join(" "))}`;
       return [
         `complete -c splitbrain -n __fish_use_subcommand -a ${name} -d ${inFish(about)}`,
         `${within} ${completing(operands)}`,
+        ...after.map(
+          ([word, words]) => `${within} -n 'test (commandline -opc)[-1] = ${word}' -a ${inFish(words.join(" "))}`,
+        ),
         ...options.map(
           ({ long, about, completions }) =>
             `${within} -l ${long} -d ${inFish(about)}${completions ? ` -r ${completing(completions)}` : ""}`,

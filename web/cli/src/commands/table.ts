@@ -1,6 +1,7 @@
 // The table of the commands. Parsing, help, suggestions and the shells' completions all come from it.
 
 import { buildCommands } from "@splitbrain/go-host/runtime/refusal.js";
+import { EXAMPLES } from "@splitbrain/shared/jobs/programs.js";
 import { LABS } from "../labs/table.js";
 
 export interface OptionDeclaration {
@@ -26,6 +27,8 @@ export interface Declaration {
   readonly options: Readonly<Record<string, OptionDeclaration>>;
   /** The operands that shells offer. Without this, they are paths. */
   readonly choices?: readonly string[];
+  /** Operands that shells offer besides paths, after each of these words. */
+  readonly choicesAfter?: Readonly<Record<string, readonly string[]>>;
   /** The exit code for a usage error and for a failure of the environment, if it is not `EXIT_USAGE`. */
   readonly usageExitCode?: number;
 }
@@ -35,7 +38,16 @@ export const DEFAULT_LAB = "raft";
 export const SHELLS = ["bash", "zsh", "fish", "powershell"] as const;
 export const OF_HISTORIES = "For a history:";
 export const OF_LOGS = "For logs:";
+export const OF_MAP = "For map:";
+export const OF_REDUCE = "For reduce:";
+export const STEPS = ["map", "combine", "reduce"] as const;
+export const FAULTS = ["crash", "disk-loss", "pause", "straggler", "isolation", "message-loss"] as const;
+/** The simulated cluster keeps the input and every intermediate file in the 4 GB of a WebAssembly module. */
+export const MAX_JOB_MB = 100;
 
+const INPUT = "Input:";
+const CLUSTER = "Cluster:";
+const PROGRAMS = EXAMPLES.filter(({ code }) => code !== null).map(({ name }) => name);
 const WHAT = "What to run:";
 const LAB_NAMES = LABS.map(({ name }) => name);
 const MODELS = "register kv queue stack set priority-queue max-priority-queue lock versions etcd".split(" ");
@@ -50,6 +62,15 @@ const year = {
 };
 const timeout = { value: "s", default: "300", about: "stop a run after this many seconds of real time" };
 const grades = { value: "folder", default: "splitbrain-grades", about: "where the results go" };
+const pattern = { value: "text", about: "what the program grep looks for" };
+const records = {
+  value: "kind",
+  choices: ["lines", "whole"],
+  about: "lines: map gets each line, with the key file:line. whole: map gets each file, with its name as the key",
+};
+const skipHeader = { about: "leave out the first line of each file" };
+const skipBadRecords = { about: "leave out and count the records on which the program fails" };
+const ABOUT_PROGRAMS = `The program is a .js file that defines map(key, value, emit) and reduce(key, values), and may define combine(key, values) and partition(key, n). Or it is an example: ${PROGRAMS.join(", ")}.`;
 
 export const COMMANDS = {
   play: {
@@ -268,6 +289,91 @@ Given the logs of Raft servers, it reports what happened, and whether terms, vot
       json,
     },
     notes: "Exit codes: 0 the story holds, 1 it has an error or the run differs from it, 2 usage error.",
+  },
+
+  job: {
+    examples: [["p.js *.txt", "run a MapReduce job on the simulated cluster"]],
+    usage: "<program> <file or folder>... [options]",
+    description: `Runs a MapReduce job on the simulated cluster, writes its output files, and compares them with those of a sequential run. The same input, options and seed give the same run.
+
+  splitbrain job word-count books/
+  splitbrain job mean.js cities.csv.gz --skip-header --faults all --seed 7
+
+${ABOUT_PROGRAMS}`,
+    options: {
+      pattern,
+      "reduce-tasks": { value: "n", about: "the number of partitions and output files (default: by the input's size)" },
+      combiner: {
+        value: "on|off",
+        choices: ["on", "off"],
+        about: "whether map tasks call combine (default: off; on for an example with a large input)",
+      },
+      out: { value: "folder", default: "splitbrain-output", about: "where the output goes; - prints it" },
+      "save-run": { about: "also write _run.json there, which the page opens" },
+      json,
+      records: { ...records, group: INPUT, about: `${records.about} (default: lines, or what the example needs)` },
+      "skip-header": { ...skipHeader, group: INPUT },
+      "skip-bad-records": { ...skipBadRecords, group: INPUT },
+      "skip-bad-files": { group: INPUT, about: "leave out the files that are not text" },
+      workers: { value: "n", default: "4", group: CLUSTER, about: "from 1 to 32" },
+      "backup-tasks": { group: CLUSTER, about: "idle workers race the last tasks of a phase" },
+      "local-disks": { group: CLUSTER, about: "intermediate files stay on the disks of the workers, as in the paper" },
+      "task-timeout": {
+        value: "s",
+        group: CLUSTER,
+        about: "the simulated time after which another worker gets a task (default: 10, more for a large job)",
+      },
+      faults: {
+        value: "kinds",
+        choices: ["all", ...FAULTS],
+        group: CLUSTER,
+        about: `all, or a list with commas: ${FAULTS.join(", ")}. Each kind hits a busy worker up to twice`,
+      },
+      seed: { value: "n", default: "1", group: CLUSTER, about: "decides every delay and fault" },
+    },
+    choicesAfter: { job: PROGRAMS },
+    notes: `A file can be gzip, and UTF-8, UTF-16 or Windows-1252. A job takes at most ${MAX_JOB_MB} MB; “splitbrain stream” takes any size. The output is mr-out-0, mr-out-1 and so on, and _SUCCESS, which is written last. It replaces all output of an earlier job in the folder.
+
+Exit codes: 0 the output equals that of a sequential run, 1 the job failed or its output differs, 2 usage error or a program that does not load, 130 or 143 interrupted.`,
+  },
+
+  stream: {
+    examples: [["map p.js", "run a step of the same program in a pipe, on Hadoop or Spark"]],
+    usage: "map|combine|reduce <program> [file or folder]... [options]",
+    description: `Runs one step of a MapReduce program on an input of any size, by the contract of Hadoop Streaming: lines come in, and lines with a key, a tab and a value go out. Counters go to the standard error.
+
+  splitbrain stream map p.js < in | LC_ALL=C sort | splitbrain stream reduce p.js
+
+combine can stand anywhere between map and reduce, any number of times. The program's partition is not called.
+
+${ABOUT_PROGRAMS}
+
+The program runs in Node's own engine, with your rights. That is NOT A SANDBOX: run only programs that you trust.`,
+    options: {
+      pattern,
+      "skip-bad-records": skipBadRecords,
+      name: {
+        value: "text",
+        group: OF_MAP,
+        about: "the input's name in the keys (default: the file, Hadoop's $mapreduce_map_input_file, or stdin)",
+      },
+      records: { ...records, group: OF_MAP, about: `${records.about} (default: lines)` },
+      "skip-header": { ...skipHeader, group: OF_MAP },
+      encoding: {
+        value: "name",
+        choices: ["utf-8", "utf-16le", "windows-1252"],
+        group: OF_MAP,
+        about: "such as windows-1252 (default: UTF-8, or UTF-16 with a byte order mark)",
+      },
+      plain: {
+        group: OF_REDUCE,
+        about: "write the lines of the page and of job: a space after the key, and no quotes",
+      },
+    },
+    choicesAfter: { stream: STEPS, map: PROGRAMS, combine: PROGRAMS, reduce: PROGRAMS },
+    notes: `Values are JSON, except that most texts need no quotes. A key with a tab or a line break is a JSON string. reduce needs its keys in the order of their bytes: it sorts a small input itself, and refuses a large one that is out of order.
+
+Exit codes: 0 done, or the reader has closed the pipe; 1 the program failed; 2 usage error, a program that does not load, or input that cannot be read or is not sorted; 130 or 143 interrupted.`,
   },
 
   completion: {

@@ -4,7 +4,7 @@ import { closeSync, existsSync, fstatSync, openSync, readSync, realpathSync, sta
 import { errorText } from "@splitbrain/shared/format.js";
 import { isTrap } from "@splitbrain/shared/trap.js";
 import { decodeTextFile } from "splitbrain/extras";
-import { reasonOf, UsageError } from "../command.js";
+import { reasonOf, sleep, UsageError } from "../command.js";
 import { loadEngine } from "../engine.js";
 import { printNote } from "./terminal.js";
 
@@ -28,9 +28,10 @@ export class InputError extends UsageError {
 }
 
 const MIB = 1 << 20;
+const CHUNK = 1 << 16;
 export const MAX_PROGRAM: Limit = { of: "a program", bytes: 256 * MIB };
 /** For stories, rubrics, log patterns, models and protocols. */
-const MAX_TEXT: Limit = { of: "such a text", bytes: 32 * MIB };
+export const MAX_TEXT: Limit = { of: "such a text", bytes: 32 * MIB };
 
 /** The real paths of all files that were read. */
 const inputs = new Set<string>();
@@ -62,8 +63,10 @@ export function readBytes(file: string, limit: Limit): Uint8Array<ArrayBuffer> {
 }
 
 /** Reads a text in any encoding that the engine knows, and prints the decoder's note. Throws `UsageError` if it is no text. */
-export function readText(file: string): string {
-  const bytes = readBytes(file, MAX_TEXT);
+export const readText = (file: string): string => decodeText(file, readBytes(file, MAX_TEXT));
+
+/** Decodes the bytes of a file as `readText` does. */
+export function decodeText(file: string, bytes: Uint8Array): string {
   loadEngine();
   try {
     const { text, note } = decodeTextFile(bytes);
@@ -76,19 +79,39 @@ export function readText(file: string): string {
 
 /** Reads the first `max` bytes of a file, or all if it has fewer. */
 export function readStart(file: string, max: number): Uint8Array<ArrayBuffer> {
+  const descriptor = open(file);
+  try {
+    return orUsageError(file, () => readUpTo(descriptor, max));
+  } finally {
+    if (file !== STANDARD_INPUT) closeSync(descriptor);
+  }
+}
+
+/** Yields the bytes of a file of any size, as they arrive. Throws `UsageError` if it cannot be read. */
+export function* readChunks(file: string): Generator<Buffer> {
+  const descriptor = open(file);
+  try {
+    const buffer = Buffer.allocUnsafe(CHUNK);
+    for (;;) {
+      const count = orUsageError(file, () => readSome(descriptor, buffer));
+      if (count === 0) return;
+      yield Buffer.from(buffer.subarray(0, count));
+    }
+  } finally {
+    if (file !== STANDARD_INPUT) closeSync(descriptor);
+  }
+}
+
+function open(file: string): number {
   if (file === STANDARD_INPUT) {
     if (hasReadStandardInput) throw new UsageError("The standard input can be read only once: name - only once.");
     hasReadStandardInput = true;
-    return orUsageError(file, () => readUpTo(0, max));
+    return 0;
   }
   return orUsageError(file, () => {
     const descriptor = openSync(file, "r");
-    try {
-      if (fstatSync(descriptor).isFile()) inputs.add(realPathOf(file));
-      return readUpTo(descriptor, max);
-    } finally {
-      closeSync(descriptor);
-    }
+    if (fstatSync(descriptor).isFile()) inputs.add(realPathOf(file));
+    return descriptor;
   });
 }
 
@@ -119,20 +142,27 @@ function readUpTo(descriptor: number, max: number): Uint8Array<ArrayBuffer> {
 function fill(chunk: Uint8Array, descriptor: number): number {
   let filled = 0;
   while (filled < chunk.length) {
+    const count = readSome(descriptor, chunk.subarray(filled));
+    if (count === 0) break;
+    filled += count;
+  }
+  return filled;
+}
+
+/** Waits for bytes, and reads those that are there. Returns their number, which is 0 at the end of the file. */
+function readSome(descriptor: number, chunk: Uint8Array): number {
+  for (;;) {
     try {
-      const count = readSync(descriptor, chunk, filled, chunk.length - filled, null);
-      if (count === 0) break;
-      filled += count;
+      return readSync(descriptor, chunk, 0, chunk.length, null);
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
       // That is how a pipe ends on Windows.
-      if (code === "EOF") break;
+      if (code === "EOF") return 0;
       if (code !== "EAGAIN") throw error;
       // Another program has made the pipe non-blocking, and it has no data yet.
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
+      sleep(10);
     }
   }
-  return filled;
 }
 
 /** Joins bytes in a buffer of their own, which can be transferred to a worker. */

@@ -1,8 +1,9 @@
 // The one place that writes to the standard output and the standard error. It takes lists of lines and escapes each line, so text from a
 // user's file can neither command the terminal nor begin a line of its own.
 
-import { fstatSync, writeFileSync } from "node:fs";
-import { reasonOf, UsageError } from "../command.js";
+import { fstatSync, writeFileSync, writeSync } from "node:fs";
+import { isatty } from "node:tty";
+import { reasonOf, sleep, UsageError } from "../command.js";
 
 /** Control characters except the tab, the marks that reorder text, and the separators of lines and paragraphs. */
 const UNSAFE = /[^\P{Cc}\t]|[\p{Bidi_Control}\p{Zl}\p{Zp}]/gu;
@@ -23,9 +24,32 @@ export async function print(lines: readonly string[]): Promise<void> {
     if (process.platform !== "win32" && fstatSync(1).isFile()) writeFileSync(1, textOf(lines));
     else await write("stdout", textOf(lines));
   } catch (error) {
-    if (!["EPIPE", "EOF", "ERR_STREAM_DESTROYED"].includes((error as NodeJS.ErrnoException).code ?? ""))
-      throw new UsageError(`The standard output cannot be written: ${reasonOf(error)}.`);
+    throwUnlessClosed(error);
   }
+}
+
+/**
+ * Writes data for another program on the standard output, and waits while that program is behind. Only a terminal gets it escaped. Returns
+ * false if the reader has closed the pipe. Throws `UsageError` for any other failure.
+ */
+export function writeData(text: string): boolean {
+  if (text === "") return true;
+  let bytes = Buffer.from(isatty(1) ? text.split("\n").map(escapeLine).join("\n") : text);
+  while (bytes.length > 0) {
+    try {
+      bytes = bytes.subarray(writeSync(1, bytes));
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== "EAGAIN") return throwUnlessClosed(error);
+      // Another program has made the pipe non-blocking, and it is full.
+      sleep(1);
+    }
+  }
+  return true;
+}
+
+function throwUnlessClosed(error: unknown): false {
+  if (["EPIPE", "EOF", "ERR_STREAM_DESTROYED"].includes((error as NodeJS.ErrnoException).code ?? "")) return false;
+  throw new UsageError(`The standard output cannot be written: ${reasonOf(error)}.`);
 }
 
 /** The line of progress that the terminal shows below all others. */

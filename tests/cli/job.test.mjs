@@ -1,0 +1,97 @@
+// `splitbrain job` runs a program on the simulated cluster, and keeps its folder of output whole.
+
+import assert from "node:assert/strict";
+import { readdirSync } from "node:fs";
+import { test } from "node:test";
+import { gzipSync } from "node:zlib";
+import init, { Playground } from "../../web/pkg/labs.node.js";
+import { Folder } from "./support.mjs";
+
+const MEAN = `function map(key, line, emit) {
+  const [city, degrees] = line.split(",");
+  console.log("row", key);
+  emit(city, Number(degrees));
+}
+const reduce = (city, values) => values.reduce((sum, value) => sum + value) / values.length;
+const combine = reduce;`;
+
+const folder = new Folder({
+  "mean.js": MEAN,
+  "data/a.csv": "city,degrees\r\nZürich,1\r\nZürich,2\r\nOslo,-4",
+  "data/deep/b.csv.gz": gzipSync(Buffer.from("\ufeffcity,degrees\nZürich,6\n", "utf16le")),
+  "data/.hidden": "left out",
+  "words.txt": "a whale and a ship\n".repeat(5_000),
+});
+const json = (words, exitCode = 0) => JSON.parse(folder.run(`splitbrain job ${words} --json`, exitCode).stdout);
+const namesIn = (name) => readdirSync(folder.at(name)).filter((name) => !name.startsWith("."));
+
+test("a user's program runs on a folder, and prints each line of its log once", () => {
+  const { stdout, stderr } = folder.run("splitbrain job mean.js data --skip-header --reduce-tasks 1", 0);
+  assert.equal(folder.read("splitbrain-output/mr-out-0"), "Oslo -4\nZürich 3\n");
+  assert.match(stdout, /4 {2}map-input-records.*equals that of a sequential run/s);
+  assert.match(stderr, /Left out 1 name.*\.hidden/);
+  const rows = ["a.csv:2", "a.csv:3", "a.csv:4", "deep/b.csv.gz:2"].map((row) => `row data/${row}`);
+  assert.deepEqual(stderr.match(/^row .*/gm).sort(), rows);
+  assert.equal(folder.run("echo b a b | splitbrain job word-count - --reduce-tasks 1 --out -", 0).stdout, "a 1\nb 2\n");
+});
+
+test("an error quotes the code and the record, and writes nothing", () => {
+  const { stdout, stderr } = folder.run("splitbrain job mean.js data/a.csv --out failed", 1);
+  assert.match(stdout, /^mean.js:4:\d+: .*NaN.*\n.*emit\(city.*\n.*data\/a.csv:1: city,degrees$/m);
+  assert.match(stderr, /looks like a header.*--skip-header/);
+  assert.equal(folder.has("failed"), false);
+  const { skipped, counters } = json("mean.js data/a.csv --skip-bad-records --out skipped");
+  assert.deepEqual([skipped[0].record.line, counters["skipped-records"]], [1, 1]);
+  folder.write("half.js", "function map() {}");
+  folder.refuses("splitbrain job half.js words.txt", 2, /^half.js: the function reduce is missing/);
+});
+
+test("a combiner that changes the result is noticed", () => {
+  assert.equal(json("mean.js data --skip-header --combiner on --reduce-tasks 1 --out wrong", 1).outcome, "different");
+  assert.deepEqual(namesIn("wrong"), ["mr-out-0"]);
+});
+
+test("a seed gives the same faults and the same run, which the page can replay", async () => {
+  const run = (seed) => json(`word-count words.txt --faults all --local-disks --seed ${seed} --save-run --out faults`);
+  const [other, first, again] = [run(2), run(1), run(1)];
+  assert.deepEqual(again, first);
+  assert.notDeepEqual(other.faults, first.faults);
+  assert.equal(new Set(first.faults.map(({ kind }) => kind)).size, 6);
+  assert.ok(first.redone.timedOut > 0);
+  await init();
+  const saved = folder.read(first.savedRun);
+  const replay = Playground.fromScript(saved, [], false);
+  const { at, step } = JSON.parse(saved).saved;
+  while (!replay.seek(at, step, 1_000).done);
+  assert.equal(replay.fingerprint(), first.fingerprint);
+});
+
+test("a job replaces all output of an earlier one, and nothing else", () => {
+  json("word-count words.txt --reduce-tasks 3 --save-run --out again");
+  folder.write("again/notes.txt", "mine");
+  json("sort words.txt --reduce-tasks 1 --out again");
+  assert.deepEqual(namesIn("again"), ["_SUCCESS", "mr-out-0", "notes.txt"]);
+  folder.refuses("splitbrain job sort again/mr-out-0 --out again", 2, /is an input of this command/);
+  folder.refuses("splitbrain job sort again --out again", 2, /--out must name another folder/);
+  folder.write("again/mr-out-7", "of another program");
+  folder.refuses("splitbrain job sort words.txt --out again", 2, /mr-out-7 was not written by Splitbrain/);
+});
+
+test("bad input and a wrong use are explained", () => {
+  folder.write("picture.png", Buffer.from("\x89PNG\r\n\x1a\n\0\0", "latin1"));
+  folder.refuses("splitbrain job sort words.txt picture.png", 2, /^picture.png: .*--skip-bad-files/);
+  assert.deepEqual(json("sort words.txt picture.png --skip-bad-files --out some").input.skippedFiles, ["picture.png"]);
+  folder.refuses("splitbrain job sort words.txt words.txt", 2, /named twice/);
+  folder.refuses("splitbrain job grep words.txt", 2, /--pattern/);
+  folder.refuses("splitbrain job sort words.txt --faults fire", 2, /no fault “fire”/);
+  folder.refuses("splitbrain job sort words.txt --workers 0", 2, /from 1 to 32/);
+  folder.refuses("splitbrain job sort - </dev/zero", 2, /at most .*splitbrain stream/);
+});
+
+test("SIGTERM ends a job, and leaves no file", () => {
+  folder.write("slow.js", `console.log("loaded"); ${MEAN.replace('console.log("row", key)', "for (;;)")}`);
+  const line = `mkfifo notes; "$NODE" "$COMMAND" job slow.js words.txt --out stopped 2>notes &
+    { grep -q loaded; kill $!; wait $!; } <notes`;
+  assert.match(folder.run(line, 143).stdout, /^Interrupted/);
+  assert.equal(folder.has("stopped"), false);
+});

@@ -1,0 +1,156 @@
+// `splitbrain job`: runs a MapReduce job on the simulated cluster, and writes its output. A worker runs it, so that this thread can show
+// the progress and take a signal.
+
+import { join } from "node:path";
+import { Worker } from "node:worker_threads";
+import { bytes, count } from "@splitbrain/shared/format.js";
+import { adviceFor } from "@splitbrain/shared/jobs/advice.js";
+import { MAX_PAGE_BYTES, planFor } from "@splitbrain/shared/jobs/plan.js";
+import { appOf } from "@splitbrain/shared/jobs/programs.js";
+import { type InputFile, inputsOf, totalBytes } from "@splitbrain/shared/jobs/splits.js";
+import { taskTimeoutFor } from "@splitbrain/shared/task-timeout.js";
+import { isTrap } from "@splitbrain/shared/trap.js";
+import type { JobInput } from "splitbrain/extras";
+import type { Arguments } from "../../arguments.js";
+import { interruption, type Outcome, UsageError } from "../../command.js";
+import { Progress } from "../../io/progress.js";
+import { printNote, writeData } from "../../io/terminal.js";
+import { inputPaths } from "../../jobs/input-paths.js";
+import { problemLines } from "../../jobs/problem.js";
+import { type ProgramSource, programNamed, recordsIn } from "../../jobs/program-source.js";
+import { readInputs } from "./inputs.js";
+import { type Options, optionsOf, type Values } from "./options.js";
+import { JobFolder, SAVED_RUN } from "./output.js";
+import { section, summary, verdict } from "./summary.js";
+import type { Result, Task, WorkerMessage } from "./worker.js";
+
+const WORKER = new URL("./job-worker.js", import.meta.url);
+const STANDARD_OUTPUT = "-";
+const EXAMPLE = "as in “splitbrain job word-count book.txt”";
+const SKIPS_QUOTED = 3;
+const OUT_OF_MEMORY =
+  "The simulated cluster has run out of memory, because it keeps every pair. Try --combiner on, or “splitbrain stream”, which takes any size.";
+
+export async function run({ values, operands }: Arguments<"job">): Promise<Outcome> {
+  const [program, ...named] = operands;
+  if (program === undefined) throw new UsageError(`Which program? Name an example or a .js file, ${EXAMPLE}.`);
+  const source = programNamed(program, values.pattern);
+  if (named.length === 0) throw new UsageError(`Which input? Name files, folders or -, ${EXAMPLE}.`);
+  const options = optionsOf(values);
+  const isPrinted = values.out === STANDARD_OUTPUT;
+  if (isPrinted && (values.json || values["save-run"]))
+    throw new UsageError(`--${values.json ? "json" : "save-run"} needs a folder for the output, not --out -.`);
+  const paths = inputPaths(named, isPrinted ? undefined : values.out);
+  const { files, skippedFiles } = await readInputs(paths, values["skip-bad-files"]);
+  const folder = isPrinted ? undefined : new JobFolder(values.out);
+  const task = taskFor(source, files, values, options);
+
+  const progress = new Progress("starting the cluster");
+  const result = await Promise.race([runInWorker(task, source, progress), interruption()]).finally(() =>
+    progress.end(),
+  );
+  if (typeof result === "number")
+    return {
+      lines: isPrinted ? [] : [`Interrupted (${progress.line}). No file was written.`],
+      json: { program: source.name, interrupted: true },
+      exitCode: result,
+    };
+
+  const { job, output, failure, skipped, faults, fingerprint, savedRun } = result;
+  if (output || savedRun !== undefined) folder?.replace(output, savedRun);
+  if (isPrinted) output?.files.every(({ text }) => writeData(text));
+  const input = { files: files.length, bytes: totalBytes(files), splits: task.job.inputs.length };
+  const lines = [
+    ...summary(source.name, input, task, result),
+    ...section(
+      "Skipped",
+      skipped.slice(0, SKIPS_QUOTED).flatMap((problem) => problemLines(source, problem)),
+    ),
+    ...(folder ? filesWritten(folder, result) : []),
+    "",
+    verdict(result, task),
+    ...(failure ? problemLines(source, failure) : []),
+  ];
+  if (isPrinted) await printNote(lines);
+  const json = {
+    program: source.name,
+    outcome: output ? (output.equal ? "equal" : "different") : job.phase === "failed" ? "failed" : "stuck",
+    input: { ...input, skippedFiles },
+    seed: options.seed,
+    fingerprint,
+    duration: job.doneAt === null ? null : job.doneAt - job.submittedAt,
+    faults,
+    redone: { timedOut: job.reissued, lost: job.lost, backups: job.backups },
+    counters: Object.fromEntries(job.counters.map(({ name, value }) => [name, value])),
+    files: output?.files.map(({ name }) => join(values.out, name)) ?? [],
+    lines: output?.lines ?? null,
+    savedRun: savedRun === undefined ? null : join(values.out, SAVED_RUN),
+    failure,
+    skipped,
+  };
+  return { lines: isPrinted ? [] : lines, json, exitCode: output?.equal ? 0 : 1 };
+}
+
+/** Splits the files and completes the options, as the page does. It prints the page's advice on the input. */
+function taskFor(source: ProgramSource, files: readonly InputFile[], values: Values, options: Options): Task {
+  if (values["save-run"] && totalBytes(files) > MAX_PAGE_BYTES)
+    throw new UsageError(`The page opens jobs of at most ${bytes(MAX_PAGE_BYTES)}, so leave out --save-run.`);
+  const { example, code } = source;
+  const records = recordsIn(values.records) ?? example?.records ?? "lines";
+  const splitting = { records, example, skipHeader: values["skip-header"] };
+  void printNote(
+    adviceFor(files, splitting).map(({ kind, text, example }) =>
+      [text, kind === "header" && "Add --skip-header to leave it out.", example && `Try the program ${example}.`]
+        .filter(Boolean)
+        .join(" "),
+    ),
+  );
+  const job: JobInput = {
+    app: example ? appOf(example, { pattern: values.pattern, records }) : { script: { code: code ?? "" } },
+    records,
+    ...planFor(files, { ...splitting, reduceTasks: options.reduceTasks, combine: options.combine }),
+    skipBadRecords: values["skip-bad-records"],
+    inputs: inputsOf(files, splitting),
+  };
+  const taskTimeout = options.taskTimeout ?? taskTimeoutFor(job);
+  const config: Task["config"] = {
+    servers: 0,
+    clients: 0,
+    workers: options.workers,
+    seed: options.seed,
+    taskTimeout,
+    backupAfter: values["backup-tasks"] ? Math.round(taskTimeout / 10) : null,
+    intermediate: values["local-disks"] ? "local" : "shared",
+  };
+  return { job, config, faults: options.faults, savesRun: values["save-run"] };
+}
+
+const runInWorker = (task: Task, source: ProgramSource, progress: Progress): Promise<Result> =>
+  new Promise((resolve, reject) => {
+    // With `stderr`, what the engine prints when it fails does not reach the terminal.
+    new Worker(WORKER, { workerData: task, stderr: true })
+      .on("error", (error: NodeJS.ErrnoException) =>
+        reject(isTrap(error) || error.code === "ERR_WORKER_OUT_OF_MEMORY" ? new UsageError(OUT_OF_MEMORY) : error),
+      )
+      .on("exit", () => reject(new Error("the worker thread ended without a result")))
+      .on("message", (message: WorkerMessage) => {
+        if ("progress" in message) progress.show(message.progress);
+        else if ("printed" in message) void printNote(message.printed);
+        else if ("result" in message) resolve(message.result);
+        else {
+          const [first = "", ...more] = problemLines(source, message.refusal);
+          reject(new UsageError(first, more));
+        }
+      });
+  });
+
+function filesWritten(folder: JobFolder, { output, savedRun }: Result): string[] {
+  const { path } = folder;
+  const last = (output?.files.length ?? 0) - 1;
+  const isEarlier = savedRun === undefined && folder.earlierFiles().length > 0;
+  const written = output
+    ? `${count(output.lines, "line")} in ${join(path, "mr-out-0")}${last > 0 ? ` to mr-out-${last}` : ""}`
+    : `none${isEarlier ? `; the files in ${path} are of an earlier job` : ""}`;
+  const saved = `${join(path, SAVED_RUN)}; type “splitbrain play”, and drop this file on the page`;
+  return [...section("Output", [written]), ...section("Run", savedRun === undefined ? [] : [saved])];
+}

@@ -1,0 +1,53 @@
+// The options of `splitbrain job` that describe the cluster and its faults.
+
+import type { Micros } from "splitbrain/extras";
+import type { Arguments } from "../../arguments.js";
+import { UsageError, wholeNumber } from "../../command.js";
+import { FAULTS } from "../table.js";
+import type { FaultKind } from "./faults.js";
+
+export type Values = Arguments<"job">["values"];
+
+const MAX_WORKERS = 32;
+const MAX_REDUCE_TASKS = 1_000;
+const MAX_TIMEOUT_SECONDS = 3_600;
+const SECOND: Micros = 1_000_000;
+
+export interface Options {
+  readonly workers: number;
+  readonly seed: number;
+  readonly faults: readonly FaultKind[];
+  /** Undefined where the size of the input decides. */
+  readonly reduceTasks: number | undefined;
+  readonly combine: boolean | undefined;
+  readonly taskTimeout: Micros | undefined;
+}
+
+/** Throws `UsageError` for a value that is not allowed. */
+export function optionsOf(values: Values): Options {
+  const { workers, seed, faults, "reduce-tasks": reduceTasks, "task-timeout": timeout, combiner } = values;
+  if (combiner !== undefined && combiner !== "on" && combiner !== "off")
+    throw new UsageError(`--combiner is on or off, not “${combiner}”.`);
+  return {
+    workers: numberIn("workers", workers, 1, MAX_WORKERS),
+    seed: numberIn("seed", seed, 0, Number.MAX_SAFE_INTEGER),
+    faults: faults === undefined ? [] : faultsIn(faults),
+    reduceTasks: reduceTasks === undefined ? undefined : numberIn("reduce-tasks", reduceTasks, 1, MAX_REDUCE_TASKS),
+    combine: combiner === undefined ? undefined : combiner === "on",
+    taskTimeout: timeout === undefined ? undefined : SECOND * numberIn("task-timeout", timeout, 1, MAX_TIMEOUT_SECONDS),
+  };
+}
+
+function numberIn(option: string, value: string, min: number, max: number): number {
+  const number = wholeNumber(option, value);
+  if (number < min || number > max) throw new UsageError(`--${option} is from ${min} to ${max}, not ${value}.`);
+  return number;
+}
+
+function faultsIn(list: string): FaultKind[] {
+  const names = list.split(",").map((name) => name.trim());
+  const unknown = names.find((name) => name !== "all" && !FAULTS.some((kind) => kind === name));
+  if (unknown !== undefined)
+    throw new UsageError(`--faults is all, or some of ${FAULTS.join(",")}. There is no fault “${unknown}”.`);
+  return FAULTS.filter((kind) => names.includes(kind) || names.includes("all"));
+}

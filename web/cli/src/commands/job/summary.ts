@@ -1,0 +1,73 @@
+// What `splitbrain job` prints about a job that has ended.
+
+import { bytes, count, list, seconds, span } from "@splitbrain/shared/format.js";
+import type { FaultKind, InjectedFault } from "./faults.js";
+import type { Result, Task } from "./worker.js";
+
+export interface InputSize {
+  readonly files: number;
+  readonly bytes: number;
+  readonly splits: number;
+}
+
+const FAULT_TEXTS: Record<FaultKind, string> = {
+  crash: "crashed",
+  "disk-loss": "crashed and lost its disk",
+  pause: "paused",
+  straggler: "became 20 times slower",
+  isolation: "was cut off",
+  "message-loss": "lost 30 % of its messages",
+};
+
+/** Returns a section: its first line has the label, and the others are indented as far. */
+export const section = (label: string, lines: readonly string[]): string[] =>
+  lines.map((line, i) => `${(i === 0 ? label : "").padEnd(10)}${line}`);
+
+export function summary(name: string, input: InputSize, task: Task, { job, faults }: Result): string[] {
+  const { config } = task;
+  const cluster = [
+    count(config.workers ?? 0, "worker"),
+    config.intermediate === "local" ? "local disks" : "a shared file system",
+    ...(config.backupAfter ? ["backup tasks"] : []),
+    `time-out ${span(config.taskTimeout)}`,
+    `seed ${config.seed}`,
+  ];
+  const combines = job.counters.some(({ name }) => name === "combine-output-pairs");
+  const tasks = `${count(job.maps.length, "map task")}, ${count(job.reduces.length, "reduce task")}`;
+  return [
+    ...section("Job", [`${name} on ${count(input.files, "file")} (${bytes(input.bytes)})`]),
+    ...section("Tasks", [`${tasks}, ${combines ? "with a" : "no"} combiner`]),
+    ...section("Cluster", [cluster.join(", ")]),
+    ...section("Faults", faults.map(faultLine)),
+    ...section("Redone", redone(job, faults.length > 0)),
+    ...section("Counters", counterLines(job.counters)),
+  ];
+}
+
+const faultLine = ({ kind, worker, task, from, to }: InjectedFault): string =>
+  `${seconds(from).padStart(9)}  ${worker} ${FAULT_TEXTS[kind]} during ${task}, ${to === null ? "until the end" : `for ${span(to - from)}`}`;
+
+function redone({ reissued, lost, backups }: Result["job"], hadFaults: boolean): string[] {
+  const parts = [
+    ...(reissued > 0 ? [`${count(reissued, "task")} after a time-out`] : []),
+    ...(lost > 0 ? [`${count(lost, "map task")} whose output was lost`] : []),
+    ...(backups > 0 ? [count(backups, "backup task")] : []),
+  ];
+  return parts.length > 0 ? [list(parts)] : hadFaults ? ["nothing"] : [];
+}
+
+function counterLines(counters: Result["job"]["counters"]): string[] {
+  const rows = counters.map(({ name, value }) => [value.toLocaleString("en"), name] as const);
+  const width = Math.max(0, ...rows.map(([value]) => value.length));
+  return rows.map(([value, name]) => `${value.padStart(width)}  ${name}`);
+}
+
+/** Says how the job ended. */
+export function verdict({ job, output }: Result, task: Task): string {
+  if (job.phase === "failed") return `The job failed in ${job.failure?.task}.`;
+  if (!output) return "The job was given up, because no task is completed any more. Try a longer --task-timeout.";
+  const done = `Done in ${span((job.doneAt ?? 0) - job.submittedAt)} of simulated time.`;
+  if (output.equal) return `${done} The output equals that of a sequential run.`;
+  const advice = task.job.combine ? " A combiner must not change the result: compare with --combiner off." : "";
+  return `${done} The output DIFFERS from that of a sequential run.${advice}`;
+}

@@ -1,0 +1,116 @@
+// The worker of `splitbrain job`: it runs one job on the simulated cluster.
+
+import { parentPort, workerData } from "node:worker_threads";
+import { errorText } from "@splitbrain/shared/format.js";
+import { isTrap } from "@splitbrain/shared/trap.js";
+import {
+  type Config,
+  type Job,
+  type JobInput,
+  type JobOutput,
+  JobReader,
+  type Micros,
+  Playground,
+  setInterpreter,
+} from "splitbrain/extras";
+import { loadEngine } from "../../engine.js";
+import type { Problem } from "../../jobs/problem.js";
+import { withConsole } from "./console.js";
+import { type FaultKind, Faults, type InjectedFault } from "./faults.js";
+
+export interface Task {
+  readonly job: JobInput;
+  readonly config: Partial<Config> & { seed: number; taskTimeout: Micros };
+  readonly faults: readonly FaultKind[];
+  readonly savesRun: boolean;
+}
+
+export interface Result {
+  /** Its phase is `done` or `failed`, unless it has made no progress for a long time. */
+  readonly job: Job;
+  readonly output: JobOutput | undefined;
+  readonly failure: Problem | null;
+  /** The first of the records that were skipped. */
+  readonly skipped: readonly Problem[];
+  readonly faults: readonly InjectedFault[];
+  readonly fingerprint: string;
+  readonly savedRun: string | undefined;
+}
+
+export type WorkerMessage =
+  | { readonly progress: string }
+  | { readonly printed: readonly string[] }
+  | { readonly refusal: Problem }
+  | { readonly result: Result };
+
+/** The job is looked at in steps of virtual time that depend only on its size, so that a seed always gives the same faults. */
+const MIN_STRIDE: Micros = 10_000;
+const INPUT_BYTES_PER_STRIDE_MICRO = 100;
+/** A job is given up if no task is completed during so many time-outs. */
+const MAX_IDLE_TIMEOUTS = 50;
+const MIN_IDLE: Micros = 600_000_000;
+
+const postToMain = (message: WorkerMessage) => parentPort?.postMessage(message);
+
+async function runTask({ job: input, config, faults: kinds, savesRun }: Task): Promise<WorkerMessage> {
+  loadEngine();
+  const code = typeof input.app === "object" && "script" in input.app ? input.app.script.code : undefined;
+  if (code !== undefined) await loadInterpreter(code);
+  let run: Playground;
+  try {
+    run = Playground.open(config);
+    const problem = code === undefined ? undefined : run.checkScript(code);
+    if (problem) return { refusal: { ...problem, record: null } };
+    run.submit(input);
+  } catch (error) {
+    if (isTrap(error)) throw error;
+    return { refusal: { message: errorText(error), line: null, column: null, record: null } };
+  }
+  const faults = new Faults(kinds, config.seed, config.taskTimeout);
+  const size = input.inputs.reduce((sum, { text }) => sum + text.length, 0);
+  const stride = MIN_STRIDE + Math.floor(size / INPUT_BYTES_PER_STRIDE_MICRO);
+  const job = runToEnd(run, faults, stride, Math.max(MIN_IDLE, MAX_IDLE_TIMEOUTS * config.taskTimeout));
+  const { failure = null, skipped = [] } = new JobReader().problems(run) ?? {};
+  return {
+    result: {
+      job,
+      output: run.jobOutput(),
+      failure,
+      skipped,
+      faults: faults.injected,
+      fingerprint: run.fingerprint(),
+      savedRun: savesRun ? run.script() : undefined,
+    },
+  };
+}
+
+async function loadInterpreter(code: string): Promise<void> {
+  const script = await import("splitbrain/script");
+  await script.default();
+  setInterpreter(code.includes("console") ? withConsole(script.run, (printed) => postToMain({ printed })) : script.run);
+}
+
+function runToEnd(run: Playground, faults: Faults, stride: Micros, maxIdle: Micros): Job {
+  let last = { progress: "", at: 0 };
+  for (let at = stride; ; at += stride) {
+    while (!run.runUntil(at, 1_000).done);
+    const frame = run.frame();
+    const { job } = frame;
+    if (!job) throw new Error("the coordinator has not accepted the job");
+    if (job.phase === "failed" || job.equal !== null || at - last.at > maxIdle) return job;
+    const [maps = 0, reduces = 0] = [job.maps, job.reduces].map(
+      (tasks) => tasks.filter(({ state }) => state === "done").length,
+    );
+    const progress =
+      job.phase === "loading"
+        ? `${job.loaded} of ${job.maps.length} splits loaded`
+        : `${maps} of ${job.maps.length} map tasks, ${reduces} of ${job.reduces.length} reduce tasks`;
+    if (progress !== last.progress) {
+      postToMain({ progress });
+      last = { progress, at };
+    }
+    if (job.phase !== "done") faults.act(run, frame, maps / job.maps.length + reduces / job.reduces.length);
+  }
+}
+
+postToMain(await runTask(workerData));

@@ -1,0 +1,100 @@
+// `splitbrain stream map`: lines in, pairs out.
+
+import type { Records } from "@splitbrain/shared/jobs/programs.js";
+import { UsageError } from "../../command.js";
+import { printNote } from "../../io/terminal.js";
+import type { QuotedRecord } from "../../jobs/problem.js";
+import { blocksOf, linesIn, MAX_RECORD, MAX_RECORD_BYTES } from "./lines.js";
+import type { Task } from "./task.js";
+
+/** The pairs of a longer record are not kept for the second call. */
+const MAX_REPEATED_LENGTH = 1 << 16;
+const BYTE_ORDER_MARK = Buffer.from("\ufeff");
+const NOT_UTF8 = "Name the encoding, as in --encoding windows-1252, or add --skip-bad-records.";
+
+export interface MapInput {
+  readonly file: string;
+  /** The name in the keys that `map` gets. */
+  readonly name: string;
+  readonly encoding: string | undefined;
+  readonly records: Records;
+  readonly skipsHeader: boolean;
+}
+
+/** Maps the records of one input. It stops early if the reader closes the pipe. */
+export async function mapInput(task: Task, input: MapInput): Promise<void> {
+  const { name, records, skipsHeader } = input;
+  if (records === "whole") return mapRecord(task, name, null, await wholeText(task, input));
+  let number = 0;
+  for await (const block of textBlocks(input)) {
+    for (const line of linesIn(block, true)) {
+      if (++number === 1 && skipsHeader) continue;
+      if (typeof line === "string") mapRecord(task, name, number, line);
+      else task.skipOrRefuse(name, number, line, NOT_UTF8);
+    }
+    if (!task.flush()) return;
+  }
+}
+
+function mapRecord(task: Task, file: string, line: number | null, text: string | null): void {
+  if (text === null) return;
+  const key = line === null ? file : `${file}:${line}`;
+  const isFirst = !task.hasFirstCall && text.length <= MAX_REPEATED_LENGTH;
+  try {
+    // A record that is skipped must leave no pairs, so they are held back until its call has ended.
+    if (isFirst || task.skipsBadRecords) mapHoldingBack(task, key, { kind: "input", file, line, text }, isFirst);
+    else task.program.map(key, text, task.write);
+  } catch (error) {
+    task.skipOrFail(error, { kind: "input", file, line, text });
+  }
+}
+
+function mapHoldingBack(task: Task, key: string, record: QuotedRecord & { kind: "input" }, isFirst: boolean): void {
+  const call = () => {
+    let pairs = "";
+    task.program.map(key, record.text, (pair) => {
+      pairs += pair;
+    });
+    return pairs;
+  };
+  const pairs = call();
+  if (isFirst) task.rememberCall("map", record, pairs, call);
+  task.write(pairs);
+}
+
+/** Returns all of an input as one text; null if it is skipped because it is not UTF-8. */
+async function wholeText(task: Task, input: MapInput): Promise<string | null> {
+  const texts: string[] = [];
+  let [bytes, number] = [0, 0];
+  for await (const block of textBlocks(input)) {
+    bytes += block.length;
+    if (bytes > MAX_RECORD_BYTES)
+      throw new UsageError(
+        `${input.name} has more than ${MAX_RECORD}, which is the limit for a record: use --records lines.`,
+      );
+    for (const line of linesIn(block, false)) {
+      number++;
+      if (typeof line === "string") continue;
+      task.skipOrRefuse(input.name, number, line, NOT_UTF8);
+      return null;
+    }
+    texts.push(block.toString().normalize());
+  }
+  const text = texts.join("").replaceAll(/\r\n?/g, "\n");
+  return input.skipsHeader ? text.replace(/^[^\n]*\n?/, "") : text;
+}
+
+/** Yields the blocks of an input without its byte order mark. */
+async function* textBlocks({ file, name, encoding }: MapInput): AsyncGenerator<Buffer> {
+  let isFirst = true;
+  let hasZeros = false;
+  for await (const block of blocksOf(file, name, encoding)) {
+    if (!hasZeros && block.includes(0)) {
+      hasZeros = true;
+      void printNote([`${name} has zero bytes: it is damaged, or needs --encoding utf-16le.`]);
+    }
+    const hasMark = isFirst && BYTE_ORDER_MARK.equals(block.subarray(0, BYTE_ORDER_MARK.length));
+    yield hasMark ? block.subarray(BYTE_ORDER_MARK.length) : block;
+    isFirst = false;
+  }
+}

@@ -1,0 +1,45 @@
+// The input files of `job` and `stream`.
+
+import { readdirSync, realpathSync } from "node:fs";
+import { join } from "node:path";
+import { count, cut } from "@splitbrain/shared/format.js";
+import { UsageError } from "../command.js";
+import { STANDARD_INPUT } from "../io/input.js";
+import { printNote } from "../io/terminal.js";
+import { isFolder } from "../labs/repository.js";
+
+/** Hadoop leaves out such names too, since a folder of results has `_SUCCESS` and hidden checksums. */
+const HIDDEN = /^[._]/;
+
+/** Replaces each folder by its files at any depth, in the order of their names. It says what it leaves out. Throws `UsageError`. */
+export function inputPaths(operands: readonly string[], outputFolder?: string): string[] {
+  const hidden: string[] = [];
+  const output = outputFolder !== undefined && isFolder(outputFolder) ? realpathSync(outputFolder) : undefined;
+  const filesIn = (folder: string, ancestors: readonly string[]): string[] => {
+    const real = realpathSync(folder);
+    if (ancestors.includes(real)) throw new UsageError(`${folder} is a link to a folder that contains it.`);
+    if (real === output) {
+      if (ancestors.length === 0) throw new UsageError(`${folder} is an input, so --out must name another folder.`);
+      void printNote([`${folder} is left out of the input, because the output goes there.`]);
+      return [];
+    }
+    return readdirSync(folder)
+      .sort()
+      .flatMap((name) => {
+        const path = join(folder, name);
+        if (!HIDDEN.test(name)) return isFolder(path) ? filesIn(path, [...ancestors, real]) : [path];
+        if (!name.startsWith(".splitbrain-")) hidden.push(path);
+        return [];
+      });
+  };
+  const paths = operands.flatMap((path) => (path !== STANDARD_INPUT && isFolder(path) ? filesIn(path, []) : [path]));
+  if (hidden.length > 0)
+    void printNote([
+      `Left out ${count(hidden.length, "name")} with . or _ at the start, as Hadoop does: ${cut(hidden.join(", "), 200)}`,
+    ]);
+  if (paths.length === 0) throw new UsageError(`There is no file in ${operands.join(", ")}.`);
+  const sorted = paths.toSorted();
+  const twice = sorted.find((path, i) => path === sorted[i + 1]);
+  if (twice !== undefined) throw new UsageError(`${twice} is named twice, so its records would count twice.`);
+  return paths;
+}

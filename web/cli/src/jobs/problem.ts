@@ -1,0 +1,39 @@
+// The report of an error in a MapReduce program: its place in the code, and the record that caused it.
+
+import { count, cut } from "@splitbrain/shared/format.js";
+import type { ProgramSource } from "./program-source.js";
+
+const MAX_QUOTE = 200;
+export const VALUES_QUOTED = 10;
+
+export interface Place {
+  readonly line: number | null;
+  readonly column: number | null;
+}
+
+export type QuotedRecord =
+  | { readonly kind: "input"; readonly file: string; readonly line: number | null; readonly text: string }
+  | { readonly kind: "group"; readonly key: string; readonly values: readonly string[]; readonly count: number };
+
+export interface Problem extends Place {
+  readonly message: string;
+  readonly record: QuotedRecord | null;
+}
+
+/** Returns the lines of the report. The first begins with `file:line:column`, which editors and terminals can follow. */
+export function problemLines({ name, code }: ProgramSource, { message, line, column, record }: Problem): string[] {
+  const place = [name, line, line && column].filter((part) => part !== null).join(":");
+  const source = line === null ? undefined : code?.split(/\r?\n/)[line - 1]?.trim();
+  return [
+    `${place}: ${message}`,
+    ...(source ? [`  in the code    ${cut(source, MAX_QUOTE)}`] : []),
+    ...(record ? [recordLine(record)] : []),
+  ];
+}
+
+function recordLine(record: QuotedRecord): string {
+  if (record.kind === "input")
+    return `  on the record  ${record.file}${record.line === null ? "" : `:${record.line}`}: ${cut(record.text, MAX_QUOTE)}`;
+  const values = [...record.values.slice(0, VALUES_QUOTED), ...(record.count > VALUES_QUOTED ? ["…"] : [])].join(", ");
+  return `  on the key     “${cut(record.key, MAX_QUOTE)}”, with ${count(record.count, "value")}: ${cut(values, MAX_QUOTE)}`;
+}

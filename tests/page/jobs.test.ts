@@ -35,12 +35,12 @@ for (const size of ["laptop", "phone"] as const) {
     const first = jobs.previewed.first().filter({ hasText: "cities.csv:2" });
     await first.getByText(/^Oslo 10/).waitFor();
     await first.getByText("read Oslo").waitFor();
+    expect((await page.locator("sb-job-editor").boundingBox())?.height).toBeGreaterThan(250);
 
     await jobs.editor.press("ControlOrMeta+Enter");
     const rows = page.getByRole("table", { name: "Output" }).getByRole("row");
     await comesIntoSight(rows.filter({ hasText: /Oslo\s*15/ }), "the mean of Oslo");
     await rows.filter({ hasText: /Lima\s*1\.5/ }).waitFor();
-    expect((await page.locator("sb-job-editor").boundingBox())?.height).toBeGreaterThan(250);
     await page.getByRole("tab", { name: "Shell" }).click();
     await page.getByText(/^npx splitbrain job program\.js cities\.csv .*--skip-header$/).waitFor();
   });

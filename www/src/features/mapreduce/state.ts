@@ -135,7 +135,6 @@ export class JobState {
 
   /** Takes what the user has typed. An edited example becomes the user's own program, and the earlier one is set aside. */
   editProgram(code: string): void {
-    if (code === this.source) return;
     if (this.draft.program === "script") this.code.edit(code);
     else this.code.replace(code);
     this.chooseProgram("script");

@@ -33,7 +33,7 @@ export function drawCluster(state: JobState, { config }: View) {
       <div class="settings">
         ${drawNumber("Workers", cluster.workers, MAX_WORKERS, (workers) => set({ workers }))}
         ${drawNumber("Reduce tasks", draft.reduceTasks, MAX_REDUCE_TASKS, (reduceTasks) => state.change({ reduceTasks }))}
-        ${drawRecords("Records", state)}
+        ${drawRecords(state)}
         ${drawSelect("Map output", MAP_OUTPUT, cluster.intermediate, (intermediate) => set({ intermediate }))}
         <p class="fine">${AFTER_A_CRASH[cluster.intermediate]}</p>
         ${drawSwitch(
@@ -64,8 +64,8 @@ function reveal({ target }: Event): void {
   if ((target as HTMLDetailsElement).open) (target as Element).scrollIntoView({ block: "nearest" });
 }
 
-export const drawRecords = (label: string, state: JobState) =>
-  drawSelect(label, RECORDS, state.draft.records, (records) => state.change({ records }));
+export const drawRecords = (state: JobState) =>
+  drawSelect("Records", RECORDS, state.draft.records, (records) => state.change({ records }));
 
 const hasCombiner = ({ draft, source }: JobState): boolean =>
   exampleNamed(draft.program)?.hasCombiner ?? /\bcombine\b/.test(source ?? "");

@@ -5,7 +5,7 @@ import { css } from "lit";
 export const columnLook = css`
   .tools {
     /* The code takes the height that the other tools leave in the window. */
-    --listing: clamp(112px, round(down, 100dvh - 675px, 15px) + 7px, 217px);
+    --listing: clamp(112px, round(down, 100dvh - 810px, 15px) + 7px, 217px);
     display: flex;
     flex-direction: column;
     gap: 6px;

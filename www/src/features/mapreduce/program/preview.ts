@@ -21,7 +21,7 @@ export function drawPreview(preview: Preview | string | null) {
 function drawRecord({ key, text, cut: isCut, pairs, pairCount, logs, problem }: PreviewRecord) {
   const rest = pairCount - Math.min(pairs.length, MAX_PAIRS);
   return html`<li>
-    <div class="record"><samp>${cut(text, MAX_TEXT)}</samp><span class="soft" title="The key that map gets">${key}</span></div>
+    <div class="record"><span class="soft" title="map gets the key ${key}">${key}</span><samp>${cut(text, MAX_TEXT)}</samp></div>
     <div class="pairs">
       ${pairs.slice(0, MAX_PAIRS).map(
         ({ key, value, partition }) =>
@@ -38,7 +38,7 @@ function drawRecord({ key, text, cut: isCut, pairs, pairCount, logs, problem }: 
 
 const drawLogs = (logs: readonly string[]) =>
   logs.length > 0
-    ? html`<div class="logs"><span class="soft">console</span><samp>${logs.join("\n")}</samp></div>`
+    ? html`<div class="logs"><span class="soft">console</span> <samp>${logs.join("\n")}</samp></div>`
     : nothing;
 
 export const previewLook = css`
@@ -49,27 +49,26 @@ export const previewLook = css`
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: 2px;
-    padding: 5px 12px 6px;
+    padding: 5px 10px 6px;
     font-size: 11.5px;
   }
   .records li + li {
     border-top: 1px solid color-mix(in oklab, var(--line), transparent 40%);
   }
   .record {
-    display: flex;
-    align-items: baseline;
-    justify-content: space-between;
-    gap: 12px;
+    overflow-wrap: anywhere;
   }
-  .record > *,
+  .record span {
+    float: right;
+    max-width: 100%;
+    margin-left: 8px;
+    font-size: 11px;
+    line-height: 18px;
+  }
   .failed {
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;
-  }
-  .record span {
-    flex: none;
-    max-width: 40%;
   }
   .pairs {
     display: flex;
@@ -81,6 +80,7 @@ export const previewLook = css`
   .pair {
     padding-left: 5px;
     border-radius: 4px;
+    box-shadow: inset 2px 0 var(--edge);
     background: color-mix(in oklab, var(--edge), transparent 88%);
   }
   .pair b {
@@ -89,22 +89,16 @@ export const previewLook = css`
   .pair small {
     position: relative;
     display: inline-block;
-    margin-left: 5px;
-    padding: 0 3px;
-    border-left: 2px solid var(--edge);
+    padding: 0 4px;
     font-size: 11px;
   }
   .logs {
-    display: flex;
-    align-items: baseline;
-    gap: 8px;
     padding: 1px 6px;
     border-radius: 4px;
     background: var(--ground);
     font-size: 11px;
   }
   .logs samp {
-    min-width: 0;
     white-space: pre-wrap;
     overflow-wrap: anywhere;
   }

@@ -25,7 +25,7 @@ import { openProgramFile, saveProgramFile } from "./file.js";
 import { drawPreview, previewLook } from "./preview.js";
 import { Previewer } from "./previewer.js";
 import { drawCommands, drawReference, referenceLook } from "./reference.js";
-import { layoutAround, programLook, STACKED_WIDTH } from "./style.js";
+import { type Layout, layoutAround, layoutFor, programLook } from "./style.js";
 
 const TABS = { preview: "Preview", input: "Input", output: "Output", reference: "Reference", commands: "Shell" };
 type Tab = keyof typeof TABS;
@@ -37,7 +37,7 @@ const WIDE_TABS: readonly Tab[] = ["output", "reference", "commands"];
 export class JobProgram extends Panel {
   static override styles = [hues, tabs, programLook, previewLook, referenceLook];
 
-  @state() private isStacked = isNarrow();
+  @state() private layout: Layout = isNarrow() ? "stacked" : "columns";
   @state() private chosenTab: Tab | null = null;
   @query("sb-job-editor") private editor!: JobEditor | null;
 
@@ -47,7 +47,7 @@ export class JobProgram extends Panel {
   constructor() {
     super();
     new Resized(this, (width) => {
-      this.isStacked = width <= STACKED_WIDTH;
+      this.layout = layoutFor(width);
     });
     this.addEventListener("keydown", (event) => {
       if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) consume(event, this.#run);
@@ -71,6 +71,19 @@ export class JobProgram extends Panel {
     if (this.#job.state.submission.kind === "preparing") this.chosenTab = "output";
   }
 
+  get #isStacked(): boolean {
+    return this.layout === "stacked";
+  }
+
+  get #tabs(): readonly Tab[] {
+    return this.#isStacked ? (Object.keys(TABS) as Tab[]) : WIDE_TABS;
+  }
+
+  get #tab(): Tab {
+    const usual = this.#isStacked ? "preview" : this.view.frame.job ? "output" : "reference";
+    return this.#tabs.find((tab) => tab === this.chosenTab) ?? usual;
+  }
+
   get #previewed(): Problem | null {
     const { result, isCurrent } = this.#previewer;
     return isCurrent && typeof result === "object" ? (result?.problem ?? null) : null;
@@ -86,13 +99,21 @@ export class JobProgram extends Panel {
 
   readonly #run = () => void runDraft(this.connection, { toEnd: true });
 
+  /** In a narrow box, typing brings back the preview, and with it the editor's full height. */
+  readonly #edit = ({ detail: code }: CustomEvent<string>) => {
+    const { state } = this.#job;
+    if (code === state.source) return;
+    if (this.#isStacked && this.#tab !== "reference") this.chosenTab = "preview";
+    state.editProgram(code);
+  };
+
   override render() {
-    return html`<div class="panes ${this.isStacked ? "stacked" : ""}">
+    return html`<div class="panes ${this.layout}" data-tab=${this.#tab}>
       ${this.#drawEditor()}
       ${
-        this.isStacked
+        this.#isStacked
           ? nothing
-          : html`<div class="pane preview"><div class="top small"><h2>What map emits</h2>${drawRecords("for", this.#job.state)}</div>
+          : html`<div class="pane preview"><div class="top small"><h2 title="The pairs that map emits for the first records">Preview</h2>${drawRecords(this.#job.state)}</div>
             ${this.#drawPreview()}</div>`
       }
       ${this.#drawTabs()}
@@ -120,7 +141,7 @@ export class JobProgram extends Panel {
           ? html`<p class="soft hint">This program is built in, and has no JavaScript.
             <button class="link" @click=${() => state.chooseProgram("script")}>Write my own</button></p>`
           : html`<sb-job-editor label="Program" .code=${source} .problem=${this.#problem} @run=${this.#run}
-            @edit=${({ detail }: CustomEvent<string>) => state.editProgram(detail)}></sb-job-editor>`
+            @edit=${this.#edit}></sb-job-editor>`
       }
       <div class="below">
         <sb-job-trouble editing .connection=${connection} .view=${view} .previewed=${this.#previewed}></sb-job-trouble>
@@ -136,9 +157,7 @@ export class JobProgram extends Panel {
   }
 
   #drawTabs() {
-    const offered = this.isStacked ? (Object.keys(TABS) as Tab[]) : WIDE_TABS;
-    const usual = this.isStacked ? "preview" : this.view.frame.job ? "output" : "reference";
-    const shown = offered.find((tab) => tab === this.chosenTab) ?? usual;
+    const [offered, shown] = [this.#tabs, this.#tab];
     const choose = (tab: Tab) => {
       this.chosenTab = tab;
     };
@@ -168,7 +187,7 @@ export class JobProgram extends Panel {
       case "preview":
         return drawPreview(this.#previewer.result);
       case "input":
-        return html`<div class="input"><sb-job-input .connection=${connection}></sb-job-input>${drawRecords("Records", state)}</div>`;
+        return html`<div class="input"><sb-job-input .connection=${connection}></sb-job-input>${drawRecords(state)}</div>`;
       case "output":
         return html`<sb-job-output .connection=${connection} .view=${view}></sb-job-output>`;
       case "reference":

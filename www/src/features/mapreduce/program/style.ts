@@ -3,7 +3,14 @@
 import { css } from "lit";
 
 /** Up to this width in pixels the editor stands above the other panes. */
-export const STACKED_WIDTH = 640;
+const STACKED_WIDTH = 640;
+/** From this width on the three panes stand side by side. */
+const COLUMNS_WIDTH = 900;
+
+export type Layout = "stacked" | "halves" | "columns";
+
+export const layoutFor = (width: number): Layout =>
+  width <= STACKED_WIDTH ? "stacked" : width < COLUMNS_WIDTH ? "halves" : "columns";
 
 /** Styles for the workspace, which the view adds so that the first load need not carry them. On a phone the editor takes the column's room. */
 export const layoutAround = css`
@@ -26,15 +33,23 @@ export const programLook = css`
   }
   .panes {
     position: absolute;
-    inset: 0 12px 10px;
+    inset: 2px 12px 10px;
     display: grid;
-    grid-template: "code preview" minmax(0, 9fr) "code results" minmax(0, 11fr) / minmax(0, 11fr) minmax(0, 9fr);
     gap: 8px;
+  }
+  .panes.columns {
+    grid-template: "code preview results" minmax(0, 1fr) / minmax(0, 47fr) minmax(0, 26fr) minmax(0, 27fr);
+  }
+  .panes.halves {
+    grid-template: "code preview" minmax(0, 2fr) "code results" minmax(0, 3fr) / minmax(0, 11fr) minmax(0, 9fr);
   }
   .panes.stacked {
     inset: 0 6px 6px;
     grid-template: "code" minmax(0, 3fr) "results" minmax(0, 2fr) / minmax(0, 1fr);
     gap: 6px;
+  }
+  .panes.stacked:is([data-tab="output"], [data-tab="input"]) {
+    grid-template-rows: minmax(0, 1fr) minmax(0, 2fr);
   }
   .pane {
     display: flex;
@@ -62,6 +77,7 @@ export const programLook = css`
     border-bottom: 1px solid var(--line);
   }
   .top h2 {
+    flex: 1;
     margin: 0;
     overflow: hidden;
     color: var(--ink);
@@ -69,13 +85,22 @@ export const programLook = css`
     text-overflow: ellipsis;
     white-space: nowrap;
   }
-  .code h2 {
-    flex: 1;
+  .preview .setting {
+    color: var(--soft);
+    font-size: 12px;
+  }
+  .preview h2 {
+    flex: 1 0 auto;
+  }
+  .preview select {
+    min-width: 0;
+    field-sizing: content;
   }
   .top .close {
     border-color: transparent;
   }
   .setting {
+    min-width: 0;
     display: flex;
     align-items: center;
     gap: 6px;
@@ -102,6 +127,7 @@ export const programLook = css`
   }
   .tabs {
     flex: none;
+    min-height: 37px;
     padding: 0 2px;
   }
   .stacked .tabs button {

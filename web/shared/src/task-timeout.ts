@@ -15,14 +15,17 @@ const MICROS_PER_FILE = 32_000 / 8;
 const GROWTH = 5;
 /** Leaves room for a partition that is larger than the average. */
 const MARGIN = 2;
+/** A sort of lines that begin alike, or a program with few keys, sends about this many bytes for each byte of input to one task. */
+const SKEWED_GROWTH = 1.25;
 
 /** Returns a time-out that the tasks of this job meet on healthy workers. */
 export function taskTimeoutFor({ inputs, reduceTasks }: Pick<JobInput, "inputs" | "reduceTasks">): Micros {
   const sizes = inputs.map(({ text }) => text.length);
   const largest = sizes.reduce((most, size) => Math.max(most, size), 0);
-  const partition = (sizes.reduce((sum, size) => sum + size, 0) * GROWTH) / Math.max(1, reduceTasks);
+  const total = sizes.reduce((sum, size) => sum + size, 0);
+  const partition = (total * GROWTH) / Math.max(1, reduceTasks);
   const map = largest * GROWTH * MICROS_PER_BYTE + reduceTasks * MICROS_PER_FILE;
   const reduce = partition * MICROS_PER_BYTE + inputs.length * MICROS_PER_FILE;
-  const needed = Math.max(map, MARGIN * reduce);
+  const needed = Math.max(map, MARGIN * reduce, total * SKEWED_GROWTH * MICROS_PER_BYTE);
   return Math.min(LONGEST, Math.max(1, Math.ceil(needed / USUAL)) * USUAL);
 }

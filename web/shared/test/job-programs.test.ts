@@ -1,9 +1,11 @@
 import initEngine, { type JobInput, Playground, setInterpreter } from "splitbrain";
 import initScript, { run } from "splitbrain/script";
 import { beforeAll, describe, expect, test } from "vitest";
+import { planFor } from "../src/jobs/plan.js";
 import { appOf, codeOf, EXAMPLES, type Example, exampleNamed, type Records } from "../src/jobs/programs.js";
 import { madeUpFiles, SHORT_TEXTS, sampleNamed } from "../src/jobs/samples.js";
 import { type InputFile, inputFile, inputsOf } from "../src/jobs/splits.js";
+import { taskTimeoutFor } from "../src/task-timeout.js";
 
 beforeAll(async () => {
   await Promise.all([initEngine(), initScript()]);
@@ -172,3 +174,23 @@ test("a server's access log is counted by page, without referrers and queries", 
   );
   expect(onFiles(named("requests-by-page"), [log], { reduceTasks: 1 })).toEqual(["/ 1\n/a 2\n"]);
 });
+
+test("no task times out, even if a large file's lines all go to one reduce task", () => {
+  const example = named("sort");
+  const options = { records: example.records, example };
+  const files = [
+    inputFile("log", Array.from({ length: 4000 }, (_, i) => `10.0.0.${i} ${"x".repeat(1000)}\n`).join("")),
+  ];
+  const job = {
+    app: appOf(example),
+    records: example.records,
+    ...planFor(files, options),
+    inputs: inputsOf(files, options),
+  };
+  const cluster = Playground.open({ servers: 0, clients: 0, workers: 3, seed: 1, taskTimeout: taskTimeoutFor(job) });
+  cluster.submit(job);
+  cluster.runUntil(40e6, 60_000);
+  const { phase, reissued, maps } = cluster.frame().job ?? {};
+  cluster.free();
+  expect([phase, reissued, maps?.length]).toEqual(["done", 0, 16]);
+}, 30_000);

@@ -85,8 +85,8 @@ async function contentOf(source: Source, room: number, signal?: AbortSignal): Pr
   const chunks: Uint8Array[] = [];
   let length = 0;
   try {
-    for await (const chunk of gunzipped(source.stream())) {
-      signal?.throwIfAborted();
+    // The pipe lets the signal end a read that is stuck, as on a network drive.
+    for await (const chunk of gunzipped(source.stream().pipeThrough(new TransformStream(), { signal }))) {
       length += chunk.length;
       if (length > room) throw new TooLarge();
       chunks.push(chunk);

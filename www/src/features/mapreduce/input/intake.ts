@@ -31,7 +31,7 @@ export class Intake {
   readonly listeners = new Set<() => void>();
 
   #cancelled = new AbortController();
-  #shownAt = 0;
+  #nextNotice: ReturnType<typeof setTimeout> | undefined;
   #queue = Promise.resolve();
 
   constructor(private readonly connection: Connection) {}
@@ -107,10 +107,17 @@ export class Intake {
   #show(reading: Reading | null): void {
     const isTurn = !reading || !this.reading;
     this.reading = reading;
-    if (isTurn) this.turns++;
+    if (isTurn) {
+      this.turns++;
+      this.#notify();
+    }
     // Drawing takes longer than reading a small file.
-    else if (reading.fraction !== null && performance.now() - this.#shownAt < PROGRESS_EVERY_MS) return;
-    this.#shownAt = performance.now();
+    else this.#nextNotice ??= setTimeout(() => this.#notify(), PROGRESS_EVERY_MS);
+  }
+
+  #notify(): void {
+    clearTimeout(this.#nextNotice);
+    this.#nextNotice = undefined;
     for (const listener of this.listeners) listener();
   }
 }

@@ -104,6 +104,10 @@ export const columnLook = css`
     background: var(--card);
     box-shadow: 0 0 4px 2px var(--card);
   }
+  /* The steps of a followed key need the room. */
+  .tools:has(sb-follow-key[following]) .bar {
+    top: auto;
+  }
   .buttons {
     display: flex;
     align-items: center;

@@ -42,12 +42,14 @@ export class FollowKey extends Panel {
   protected override updated() {
     const key = jobStateOf(this.connection).followedKey;
     const lineage = this.#lineage.value;
+    this.toggleAttribute("following", key !== null);
     if (key === null) this.#revealed = null;
     if (key === this.#revealed || !lineage) return;
     this.#revealed = key;
     // A lesson's text must stay in sight, and the field must not jump at each letter of a word.
     if (this.connection.story || (!lineage.found && this.shadowRoot?.activeElement === this.field)) return;
-    this.scrollIntoView({ block: "nearest" });
+    // An author's page is scrolled as little as possible.
+    this.scrollIntoView({ block: this.connection.draftScope === "" ? "start" : "nearest" });
   }
 
   async #suggest() {

@@ -27,12 +27,10 @@ export function headlineOf(lineage: Lineage, view: View): Subject | null {
 }
 
 function whyTheyMeet({ partition: { by } }: Lineage): string | null {
-  return by === "in-turn"
-    ? null
-    : "Every map task computes the partition from the key alone, so all of them choose the same one.";
+  return by === "in-turn" ? null : "The partition depends only on the key, so every map task chooses the same one.";
 }
 
-export function sentenceOf({ key, found, mapsPending, mapCount, emitted, written, reduce }: Lineage): string {
+function sentenceOf({ key, found, mapsPending, mapCount, emitted, written, reduce }: Lineage): string {
   const word = quoted(key);
   const line = reduce?.output && `“${cut(reduce.output.text, MAX_LINE_LENGTH)}”`;
   // The output of a map can be lost after a reduce task has read it.
@@ -42,13 +40,9 @@ export function sentenceOf({ key, found, mapsPending, mapCount, emitted, written
   const task = `reduce ${reduce.reduce}`;
   if (mapsPending > 0)
     return `So far, ${count(mapCount, "map task has", "map tasks have")} emitted ${count(emitted, `${word} pair`)} for ${task}.`;
-  const isOne = emitted === 1;
-  const all = isOne
-    ? `The only ${word} pair`
-    : emitted === 2
-      ? `Both ${word} pairs`
-      : `All ${count(emitted, `${word} pair`)}`;
-  const pairs = written < emitted ? `${all}, combined into ${written.toLocaleString("en")},` : all;
+  const isOne = written === 1;
+  const pair = `${written < emitted ? "combined " : ""}${word} pair`;
+  const pairs = isOne ? `The only ${pair}` : written === 2 ? `Both ${pair}s` : `All ${count(written, pair)}`;
   if (reduce.stage === "waiting") return `${pairs} ${isOne ? "waits" : "wait"} for ${task}.`;
   if (reduce.stage === "shuffling") return `${pairs} ${isOne ? "is" : "are"} being shuffled to ${task}.`;
   return `${pairs} ${isOne ? "goes to" : "meet in"} ${task}${line ? `, which writes ${line}` : ""}.`;

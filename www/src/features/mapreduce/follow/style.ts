@@ -1,14 +1,8 @@
 import { css } from "lit";
 
 export const followStyle = css`
-  /* The bar with Run sticks to the upper edge of the column. */
   :host {
-    scroll-margin-top: 44px;
-  }
-  @container (max-width: 820px) {
-    :host {
-      scroll-margin-top: 92px;
-    }
+    scroll-margin-top: 4px;
   }
   p {
     margin: 0;

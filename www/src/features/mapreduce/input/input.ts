@@ -34,7 +34,7 @@ export class JobInputElement extends Connected {
     /* The bar with Run sticks to the lower edge of the column. */
     :host,
     .advice {
-      scroll-margin-bottom: 76px;
+      scroll-margin-bottom: 92px;
     }
     .input,
     .drop {

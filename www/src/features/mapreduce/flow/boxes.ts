@@ -19,7 +19,7 @@ export interface Pen {
 }
 
 /** The width of a title that stands beside the records, and the room for the number of those that are left out. */
-const SIDE = { title: 58, more: 22 };
+const SIDE = { title: 62, titleWithNote: 92, more: 22 };
 
 function drawCell(pen: Pen, { text, value, key, isLit }: Cell) {
   const look = `${value === null ? "word" : "record"}${isLit ? " lit" : ""}`;
@@ -53,7 +53,9 @@ export function drawFile(pen: Pen, file: FileContents, box: Box, options: FileOp
     const isLow = !isDown && kind === "intermediate" && roomBelow(HEIGHT.title) < 2;
     const top = isLow ? 0 : roomBelow(level) >= Math.max(cells.length, file.expected) ? level : HEIGHT.title;
     const rowsIn = (width: number) => fitted(pen, cells, width, roomBelow(top), kind === "output" && !isDown);
-    const width = box.width - PADDING - (isLow ? SIDE.title : 0);
+    const hasNote = !isLow || (state !== "available" && note !== "" && box.height >= 2 * HEIGHT.title - 2);
+    const side = hasNote ? SIDE.titleWithNote : SIDE.title;
+    const width = box.width - PADDING - (isLow ? side : 0);
     const whole = rowsIn(width);
     const { rows, more } = isLow && whole.more > 0 ? rowsIn(width - SIDE.more) : whole;
     const leftBehind = behind.map(({ temporary }) =>
@@ -69,8 +71,8 @@ export function drawFile(pen: Pen, file: FileContents, box: Box, options: FileOp
     return html`${behind.length > 0 ? html`<div class="behind ${isAbandoned ? "abandoned" : ""}" ${placed(box)}></div>` : nothing}
       <div class="box file ${kind} ${state} ${hue} ${isLow ? "low" : ""} ${top > HEIGHT.title ? "level" : ""}" role="group" aria-label=${title} ${placed(box)}>
         <div class="title" role=${opens ? "button" : "img"} tabindex=${opens ? (isTabStop ? 0 : -1) : nothing} aria-label=${name} title=${name}
-          ${placed(isLow ? { width: SIDE.title } : { height: top - 1 })} @click=${() => opens && pen.open(opens)}>
-          <span class="name">${title}</span>${aside && !isLow ? html`<bdi class="note ${isAbandoned ? "hold" : ""}">${aside}</bdi>` : nothing}
+          ${placed(isLow ? { width: side } : { height: top - (isDown ? 0 : 1) })} @click=${() => opens && pen.open(opens)}>
+          <span class="name">${title}</span>${aside && hasNote ? html`<bdi class="note ${isAbandoned ? "hold" : ""}">${aside}</bdi>` : nothing}
         </div>
         ${drawRows(pen, rows)}${isLow && more > 0 ? html`<span class="note" aria-hidden="true">+${more}</span>` : nothing}
       </div>`;

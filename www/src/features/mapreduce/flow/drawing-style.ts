@@ -64,9 +64,9 @@ export const drawingStyle = css`
     justify-content: space-between;
   }
   .down .heading > :not(.lit) {
-    padding-right: 3px;
+    padding-right: 4px;
     background: var(--ground);
-    line-height: 12px;
+    line-height: 16px;
   }
 
   .box {
@@ -81,7 +81,7 @@ export const drawingStyle = css`
     justify-content: space-between;
     gap: 0 6px;
     padding: 0 7px;
-    line-height: 17px;
+    line-height: 15px;
   }
   .file .title,
   .note {
@@ -104,7 +104,8 @@ export const drawingStyle = css`
   .file.level .title {
     flex-direction: column;
     justify-content: start;
-    padding-top: 2px;
+    gap: 2px;
+    padding-top: 4px;
   }
   .file.level .note {
     max-width: 100%;
@@ -116,7 +117,10 @@ export const drawingStyle = css`
   }
   .low .title {
     flex: none;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
     padding-right: 0;
+    line-height: 13px;
   }
   .low .rows {
     flex: 1;
@@ -272,9 +276,17 @@ export const drawingStyle = css`
   }
   .record {
     display: flex;
-    gap: 5px;
-    margin-right: 3px;
+    gap: 4px;
+    margin: 1px 4px 1px 0;
     padding: 0 3px;
+    line-height: calc(var(--row) - 2px);
+  }
+  .intermediate .record,
+  .down .record {
+    background: color-mix(in oklab, var(--edge) 9%, var(--card));
+  }
+  .file:is(.abandoned, .lost) .record {
+    background: none;
   }
   .record bdi {
     min-width: 1ch;
@@ -282,12 +294,11 @@ export const drawingStyle = css`
   .record .value {
     color: var(--soft);
   }
-  .word:hover,
-  .record:hover {
+  .rows [role]:hover {
     background: var(--sunk);
     color: var(--accent);
   }
-  .drawing :is(span, bdi).lit {
+  .frame .drawing :is(span, bdi).lit {
     background: var(--lit);
     color: var(--ink);
   }

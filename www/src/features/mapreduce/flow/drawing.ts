@@ -15,7 +15,7 @@ import { placed } from "./placed.js";
 import { drawPackets, drawWires, wiresOf } from "./wires.js";
 
 /** Records of a usual width, by which a box gets its size before it is filled. */
-const USUAL = { pair: "whale 1", group: "sea [1,1]" };
+const USUAL = { pair: "ship 1", group: "sea [1,1]" };
 
 const linesOf = ({ flow, now }: View, { task }: TaskContents): AttemptLine[] => attemptLines(flow, task, now);
 

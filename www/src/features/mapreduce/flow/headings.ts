@@ -47,7 +47,7 @@ export function captionsOf(
       saved > 0
         ? { text: `combiner saved ${count(saved, "pair")}`, look: "saved" }
         : { text: "one for each partition" },
-    shuffle: sum ? { text: sum, look: "lit" } : { text: "moves the pairs" },
+    shuffle: sum ? { text: sum, look: "lit" } : { text: "moves pairs" },
     reduce: { text: "groups the values by key" },
     output: { text: lines > 0 ? count(lines, "line") : "one file each" },
   };

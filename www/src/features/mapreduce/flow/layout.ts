@@ -41,13 +41,13 @@ export interface Size {
 }
 
 /** The heights of a file's title, a task's title and the line of an attempt, and the room below the last row. */
-export const HEIGHT = { title: 17, task: 22, attempt: 17, foot: 3 };
+export const HEIGHT = { title: 15, task: 22, attempt: 17, foot: 3 };
 /** The width that the border and the padding take from a box. */
 export const PADDING = 10;
 export const MIN_ROW = 15;
 const MAX_ROW = 20;
-const HEADINGS = 36;
-const GAP = { file: 2, task: 8 };
+const HEADINGS = 34;
+const GAP = { file: 2, task: 7 };
 /** The drawing is made smaller down to this factor, at which its records have 10 pixels. */
 const MIN_SCALE = 0.85;
 const MIN_ACROSS_WIDTH = 740;

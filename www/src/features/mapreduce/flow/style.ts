@@ -14,7 +14,7 @@ export const frameStyle = css`
     inset: 0;
     display: flex;
     flex-direction: column;
-    padding: 2px 18px 0;
+    padding: 0 18px 2px;
   }
   .frame.narrow {
     padding-inline: 8px;
@@ -29,6 +29,11 @@ export const frameStyle = css`
     scrollbar-width: thin;
     scrollbar-gutter: stable;
     mask: linear-gradient(transparent, #000 6px, #000 calc(100% - 8px), transparent);
+  }
+  @media (max-width: 820px) {
+    .body:has(.down) {
+      scrollbar-width: none;
+    }
   }
   sb-flow-summary {
     position: absolute;
@@ -114,12 +119,12 @@ export const frameStyle = css`
   }
   .narrow .node {
     min-height: max(34px, var(--touch, 0px));
-    padding: 0 3px;
-    font-size: 11.5px;
+    padding: 0 2px;
+    font-size: 11px;
     text-align: center;
   }
   .narrow .node.coordinator {
-    width: 84px;
+    width: 86px;
   }
   .narrow .node.store {
     width: 58px;

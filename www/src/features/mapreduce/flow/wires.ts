@@ -134,8 +134,8 @@ export function drawPackets(wires: readonly Wire[], { isDown }: FlowLayout, { fr
     const part = flight ? travelled(flight, now) : 0;
     if (!flight || (flight.lost && part >= GONE)) return nothing;
     const cells = wire.file?.cells;
-    const lit = cells?.find(({ isLit }) => isLit);
-    const label = lit ? `${lit.text} ${lit.value}` : cells ? count(cells.length, "pair") : "";
+    const [lit, ...more] = cells?.filter(({ isLit }) => isLit) ?? [];
+    const label = lit ? `${lit.text} ${[lit, ...more].map(({ value }) => value).join(",")}` : cells ? count(cells.length, "pair") : "";
     return html`<bdi class="packet ${hueOf(wire)} ${wire.isLit ? "lit" : ""} ${label ? "" : "bare"}" ${placed(pointOn(curveOf(wire, isDown), part))}>${label}</bdi>`;
   };
   return html`<div aria-hidden="true">${wires.flatMap((wire) =>

@@ -26,7 +26,7 @@ export const columnStyle = css`
   }
   /* A job's buttons stick to either edge. */
   .column:has(sb-mapreduce) {
-    scroll-padding-block: 76px 112px;
+    scroll-padding-block: 56px 94px;
   }
   /* The height of the details, above which a tool can stay in sight. */
   .column > :is(.tools, .detail) {
@@ -168,7 +168,7 @@ export const columnStyle = css`
       scroll-padding: 0;
     }
     .column:has(sb-mapreduce) {
-      scroll-padding-block: 86px;
+      scroll-padding-block: 62px;
     }
     .column > :is(.tools, .detail) {
       --column-foot: 0px;

@@ -44,12 +44,12 @@ export class MapReduce extends Panel {
     if (view.config.workers === 0)
       return drawEmpty("This cluster has no MapReduce workers. Start a new run (n) with some: three are enough.");
     return html`<div class="tools">
-      <div><div class="heading"><h2>Program</h2>${drawEdit(state, editing)}</div>${drawProgram(state, editing)}</div>
+      <div class="program"><div class="heading"><h2>Program</h2>${drawEdit(state, editing)}</div>${drawProgram(state, editing)}</div>
       <div><div class="heading"><h2>Input</h2></div><sb-job-input .connection=${connection}></sb-job-input></div>
       <div><div class="heading"><h2>Cluster</h2>${drawCombiner(state)}</div>${drawCluster(state, view)}</div>
       ${drawRunBar(connection, view)}
-      ${editing ? nothing : html`<sb-job-trouble .connection=${connection} .view=${view}></sb-job-trouble>`}
       ${drawNotes(view)}
+      ${editing ? nothing : html`<sb-job-trouble .connection=${connection} .view=${view}></sb-job-trouble>`}
       <div><div class="heading"><h2>Follow a key</h2></div><sb-follow-key .connection=${connection} .view=${view}></sb-follow-key></div>
       <sb-job-demonstrations .connection=${connection} .view=${view}></sb-job-demonstrations>
     </div>`;

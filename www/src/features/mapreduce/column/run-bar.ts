@@ -29,7 +29,8 @@ export function drawRunBar(connection: Connection, view: View) {
       ${isPreparing && !job ? html`<span class="fine" role="status">Getting ready…</span>` : nothing}
     </div>
     ${job ? drawProgress(job) : nothing}
-  </div>`;
+  </div>
+  ${job ? html`<div class="phase">${drawPhase(job)}</div>` : nothing}`;
 }
 
 const drawRunning = (connection: Connection) =>
@@ -42,7 +43,7 @@ function drawProgress(job: Job) {
     html`<progress max=${Math.max(1, tasks.length)} .value=${countDone(tasks)} aria-label="${name} tasks done"></progress>`;
   const tasks = `${countDone(maps)} of ${maps.length} maps and ${countDone(reduces)} of ${reduces.length} reduces done`;
   return html`<div class="progress" role="group" aria-label="Tasks: ${tasks}, ${reissued} reassigned, ${backups} backups, ${lost} lost">
-    ${bar("map", maps)}${bar("reduce", reduces)}${drawPhase(job)}</div>`;
+    ${bar("map", maps)}${bar("reduce", reduces)}</div>`;
 }
 
 function drawPhase({ phase, loaded, maps, reduces, equal }: Job) {

@@ -102,7 +102,7 @@ export const columnLook = css`
     margin: -2px -16px -6px;
     padding: 6px 16px;
     background: var(--card);
-    box-shadow: 0 0 4px 2px var(--card);
+    box-shadow: 0 -2px 3px var(--card);
   }
   /* The steps of a followed key need the room. */
   .tools:has(sb-follow-key[following]) .bar {
@@ -124,36 +124,58 @@ export const columnLook = css`
     opacity: 0.6;
     cursor: progress;
   }
-  .progress {
+  .progress,
+  .phase {
     display: grid;
     grid-template-columns: 1fr 1fr;
-    gap: 3px 6px;
-    margin-top: 7px;
+    gap: 6px;
+  }
+  .progress progress {
+    height: 3px;
+    margin: 5px 0 -2px;
+  }
+  .phase {
     color: var(--soft);
     font-size: 12px;
     line-height: 16px;
     font-variant-numeric: tabular-nums;
   }
-  .progress progress {
-    height: 3px;
-  }
-  .progress p {
+  .phase p {
     grid-column: 1 / 3;
     margin: 0;
   }
   .notes {
     margin: 0;
   }
+  .phase + .notes {
+    margin-top: -5px;
+  }
   @container (max-width: 820px) {
     .tools {
       --listing: 157px;
       padding-inline: 14px;
     }
+    /* The choice of a program and Run are both in sight at first. */
+    .program {
+      display: grid;
+      grid-template-columns: auto minmax(0, 1fr) auto;
+      align-items: center;
+      column-gap: 10px;
+      margin-top: 4px;
+    }
+    .program .heading {
+      display: contents;
+    }
+    .program .choice {
+      grid-area: 1 / 2;
+    }
+    .program .choice ~ * {
+      grid-column: 1 / 4;
+    }
     .bar {
-      margin-inline: -14px;
-      padding-inline: 14px;
+      margin: 4px -14px 0;
+      padding: 5px 14px;
       box-shadow: 0 0 0 1px var(--line);
-      margin-block: 4px 2px;
     }
   }
 `;

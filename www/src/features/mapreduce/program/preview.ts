@@ -89,7 +89,8 @@ export const previewLook = css`
   .pair small {
     position: relative;
     display: inline-block;
-    padding: 0 4px;
+    padding: 0 4px 0 7px;
+    color: var(--soft);
     font-size: 11px;
   }
   .logs {

@@ -123,7 +123,8 @@ export class Goal extends Connected {
       }</p>`;
     if (this.hasBegun && judged?.why) return html`<p class="state">${judged.why}</p>`;
     const places = new Set(goal.allowance.filter(({ most }) => most !== 0).map(({ what }) => kindOf(what).at));
-    const noun = this.connection.view?.frame.protocol ? "node" : "server";
+    const frame = this.connection.view?.frame;
+    const noun = frame?.protocol ? "node" : frame?.job ? "worker or the coordinator" : "server";
     const onStage = [...places].flatMap((place) => (place === "node" ? `a ${noun}` : (ON_STAGE[place] ?? [])));
     const where = onStage.length > 0 ? `Click ${list(onStage, "or")} to act on it.` : "Click what you want to do.";
     const partitionHint = places.has("partition") ? ` A line drawn through the ring separates ${noun}s.` : "";

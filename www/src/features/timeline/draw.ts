@@ -70,6 +70,8 @@ function drawMarks(ink: Ink, picture: Picture): void {
   const signs: { mark: Mark; x: number; kind: keyof typeof SIGNS }[] = [];
   for (const kind of Object.keys(SIGNS) as (keyof typeof SIGNS)[]) {
     forVisible(picture.marks.ofKind(kind), timeOf, scale, 6, (mark, x) => {
+      // The bars of workers show the phases of a job already.
+      if (kind === "job" && picture.kind === "workers") return;
       if (kind === "feat" && !picture.isEarned(mark.at)) return;
       if (kind !== "fault" || !withBar.has(mark.at)) signs.push({ mark, x, kind });
     });

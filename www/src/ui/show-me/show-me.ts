@@ -20,12 +20,10 @@ export abstract class ShowMe<S extends Staging> extends Panel {
   /** The demonstration whose button gets the focus back. */
   #last: S["demonstration"] | null = null;
   #hadFocus = false;
+  /** The number of steps that were ticked off at the last update. */
+  #stepsBefore = 0;
 
   protected abstract get offered(): readonly S["demonstration"][];
-
-  protected buttonTextOf({ title }: S["demonstration"]): string {
-    return title;
-  }
 
   /** Returns the label of the rule with this name. */
   protected abstract labelOf(rule: string): string | undefined;
@@ -38,11 +36,18 @@ export abstract class ShowMe<S extends Staging> extends Panel {
   }
 
   protected override updated(changed: PropertyValues) {
-    if (!this.#last || !(changed.has("staging") || changed.has("conclusion"))) return;
+    // The view follows the runner a little later, and the conclusion is drawn only with it.
+    const hasGrown = this.#stepsBefore !== this.#stepsDone && this.conclusion !== null;
+    this.#stepsBefore = this.#stepsDone;
+    if (!this.#last || !(changed.has("staging") || changed.has("conclusion") || hasGrown)) return;
     // The button that was pressed has disappeared, so another one takes the focus.
     if (this.#hadFocus)
       this.renderRoot.querySelector<HTMLElement>(".card button, .last")?.focus({ preventScroll: true });
     if (this.staging || this.leftovers) this.scrollIntoView({ block: "nearest" });
+  }
+
+  get #stepsDone(): number {
+    return this.staging?.doneAt.filter((at) => at <= this.view.now).length ?? 0;
   }
 
   override render() {
@@ -50,7 +55,7 @@ export abstract class ShowMe<S extends Staging> extends Panel {
     return html`${this.leftovers ? this.#endedCard(this.leftovers) : nothing}<h2 id="title">Show me</h2>
       <div class="choices" role="group" aria-labelledby="title">${this.offered.map(
         (one) =>
-          html`<button class=${one === this.#last ? "last" : ""} @click=${() => this.start(one)}>${this.buttonTextOf(one)}</button>`,
+          html`<button class=${one === this.#last ? "last" : ""} @click=${() => this.start(one)}>${one.title}</button>`,
       )}</div>
       ${this.failure ? html`<p class="failure hold" role="alert">${this.failure}</p>` : nothing}`;
   }
@@ -73,10 +78,10 @@ export abstract class ShowMe<S extends Staging> extends Panel {
       ${runner.cleanRun.canGoBack ? html`<button class="link" title="Go on with the last run" @click=${() => void runner.goBack()}>Go back</button>` : nothing}</p>`;
   }
 
-  #card({ demonstration, doneAt }: S) {
+  #card({ demonstration }: S) {
     const { conclusion, runner, view } = this;
     const rule = view.rules.find(({ name, on }) => on && name === demonstration.rule?.(view.config));
-    const done = doneAt.filter((at) => at <= this.view.now).length;
+    const done = this.#stepsDone;
     return html`<div class="card" role="group" aria-label="Demonstration">
       <header class="small">
         <h3>${demonstration.title}</h3>

@@ -18,15 +18,14 @@ function* playJob(staging: JobStaging): Script<string> {
 }
 
 export const withCombiner: Demonstration = {
-  title: "The job with a combiner",
-  label: "What a combiner saves",
+  title: "With a combiner",
   steps: [
     "A map merges the pairs of each key",
     "All maps have written their files",
     "The shuffle moves the merged pairs",
   ],
   combine: true,
-  counterpart: () => withoutCombiner,
+  counterpart: () => ["Try it without the combiner", withoutCombiner],
 
   *script(staging) {
     const size = yield* playJob(staging);
@@ -40,8 +39,7 @@ export const withCombiner: Demonstration = {
 };
 
 export const withoutCombiner: Demonstration = {
-  title: "The job without a combiner",
-  label: "Try it without the combiner",
+  title: "Without a combiner",
   steps: ["A map writes every pair that it emits", "All maps have written their files", "The shuffle moves all pairs"],
   combine: false,
 

@@ -27,11 +27,10 @@ function* crashAfterFirstMap(staging: JobStaging): Script<{ crashed: number; don
 }
 
 export const loneCoordinator: Demonstration = {
-  title: "The only coordinator crashes",
-  label: "Coordinator crash",
+  title: "Coordinator crash",
   steps: ["A map is completed", "The coordinator crashes", "It restarts without its table of tasks"],
   cluster: { coordinator: "plain" },
-  counterpart: () => standby,
+  counterpart: () => ["Try it with a replicated coordinator", standby],
 
   *script(staging) {
     const { crashed, done } = yield* crashAfterFirstMap(staging);
@@ -44,8 +43,7 @@ export const loneCoordinator: Demonstration = {
 };
 
 export const standby: Demonstration = {
-  title: "A standby coordinator takes over",
-  label: "Try it with a replicated coordinator",
+  title: "A standby takes over",
   steps: ["A map is completed", "The coordinator crashes", "The standby reads the job from Raft"],
   cluster: { coordinator: "replicated" },
   rule: () => "kept-before-counted",

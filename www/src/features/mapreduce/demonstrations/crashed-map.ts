@@ -4,8 +4,7 @@ import { span } from "@splitbrain/shared/format.js";
 import type { Demonstration } from "./staging.js";
 
 export const crashedMap: Demonstration = {
-  title: "A worker crashes during a map",
-  label: "Crash during a map",
+  title: "Crash during a map",
   steps: [
     "A map task writes temporary files",
     "Its worker crashes before the rename",

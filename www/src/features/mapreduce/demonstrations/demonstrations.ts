@@ -2,21 +2,17 @@
 
 import { css, html, nothing } from "lit";
 import { customElement } from "lit/decorators.js";
-import type { Connection } from "../../../engine/connection.js";
-import { repairs } from "../../../engine/demonstrations/leftovers.js";
-import { Runner } from "../../../engine/demonstrations/runner.js";
+import type { Runner } from "../../../engine/demonstrations/runner.js";
 import { Panel } from "../../../ui/panel.js";
 import { ShowMe } from "../../../ui/show-me/show-me.js";
 import { PHONE } from "../../../ui/show-me/style.js";
-import { clusterOf } from "../cluster.js";
-import { runDraft } from "../run.js";
-import { jobStateOf } from "../state.js";
 import { withCombiner } from "./combiner.js";
 import { loneCoordinator } from "./coordinator-crash.js";
 import { crashedMap } from "./crashed-map.js";
 import { lateReport } from "./late-report.js";
 import { lostOutput } from "./lost-output.js";
-import { type Demonstration, JobStaging } from "./staging.js";
+import { jobRunner } from "./runner.js";
+import type { Demonstration, JobStaging } from "./staging.js";
 import { straggler } from "./straggler.js";
 
 const OFFERED = [crashedMap, straggler, lateReport, lostOutput, loneCoordinator, withCombiner];
@@ -29,25 +25,6 @@ const RULES: Readonly<Record<string, string>> = {
   "kept-before-counted": "Store before counting",
 };
 
-/** Another worker must be there to take a task over. */
-const MIN_WORKERS = 2;
-
-/** Repairs the cluster, and runs the draft with the settings that a demonstration needs. The column then shows those settings. */
-async function submit(connection: Connection, { cluster, combine }: Demonstration): Promise<boolean> {
-  const { view } = connection;
-  if (!view) return false;
-  const state = jobStateOf(connection);
-  const workers = Math.max(MIN_WORKERS, clusterOf(state.draft, view.config).workers);
-  state.change({ cluster: { ...state.draft.cluster, workers, ...cluster }, combine: combine ?? state.draft.combine });
-  // The details of a task would cover the picture.
-  state.open(null);
-  connection.flow = true;
-  const rules = view.rules.filter(({ on }) => !on).map(({ name }) => ({ do: "rule" as const, rule: name, on: true }));
-  const actions = [...repairs(view), ...rules];
-  if (actions.length > 0) await connection.act(...actions);
-  return runDraft(connection);
-}
-
 @customElement("sb-job-show-me")
 export class JobShowMe extends ShowMe<JobStaging> {
   static override styles = css`
@@ -59,6 +36,11 @@ export class JobShowMe extends ShowMe<JobStaging> {
       padding: 0 4px 0 8px;
       font-size: 12.5px;
       line-height: 1.2;
+    }
+    /* In this place only the followed key is lit. */
+    .conclusion {
+      background: var(--sunk);
+      font-weight: 500;
     }
     @container ${PHONE} {
       h2 {
@@ -74,19 +56,15 @@ export class JobShowMe extends ShowMe<JobStaging> {
     return OFFERED;
   }
 
-  protected override buttonTextOf({ label }: Demonstration) {
-    return label;
-  }
-
   protected labelOf(rule: string) {
     return RULES[rule];
   }
 
   protected drawCardEnd({ counterpart }: Demonstration) {
     const without = this.staging?.without;
-    const other = this.conclusion ? counterpart?.() : undefined;
+    const [label, other] = (this.conclusion && counterpart?.()) || [];
     return html`${without ? html`<p class="warning hold">“${RULES[without]}” is off until this demonstration ends.</p>` : nothing}
-      ${other ? html`<div class="without small"><button @click=${() => void this.runner.goOnWith(other)}>${other.label}</button></div>` : nothing}`;
+      ${other ? html`<div class="without small"><button @click=${() => void this.runner.goOnWith(other)}>${label}</button></div>` : nothing}`;
   }
 }
 
@@ -96,12 +74,7 @@ export class JobDemonstrations extends Panel {
 
   protected override willUpdate() {
     const { connection } = this;
-    if (this.#runner?.connection !== connection)
-      this.#runner = new Runner<JobStaging>(
-        connection,
-        { prepare: (one) => submit(connection, one), stage: (...all) => new JobStaging(...all) },
-        () => this.requestUpdate(),
-      );
+    if (this.#runner?.connection !== connection) this.#runner = jobRunner(connection, () => this.requestUpdate());
     // The element's own view may be a few frames old.
     this.#runner.leaveIfReplaced(connection.view ?? this.view);
   }

@@ -4,8 +4,7 @@ import { count } from "@splitbrain/shared/format.js";
 import type { Demonstration } from "./staging.js";
 
 export const lateReport: Demonstration = {
-  title: "A report comes too late",
-  label: "Late report",
+  title: "A late report",
   steps: [
     "A worker freezes during a map",
     "The task times out and runs again",

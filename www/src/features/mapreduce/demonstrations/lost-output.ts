@@ -4,8 +4,7 @@ import { count } from "@splitbrain/shared/format.js";
 import type { Demonstration } from "./staging.js";
 
 export const lostOutput: Demonstration = {
-  title: "Map output is lost with its worker",
-  label: "Lost map output",
+  title: "Lost map output",
   steps: [
     "The maps write to their workers’ disks",
     "One of those workers crashes",

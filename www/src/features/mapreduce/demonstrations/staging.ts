@@ -9,13 +9,11 @@ import type { Cluster } from "../cluster.js";
 export type Scene = Pick<View, "config" | "frame" | "now" | "flow">;
 
 export interface Demonstration extends Outline {
-  /** The text of its button. */
-  readonly label: string;
   /** The settings without which it would not happen. */
   readonly cluster?: Partial<Cluster>;
   readonly combine?: boolean;
-  /** The demonstration that its card offers for comparison. */
-  readonly counterpart?: () => Demonstration;
+  /** The demonstration that its card offers for comparison, with the text of that button. */
+  readonly counterpart?: () => readonly [label: string, Demonstration];
   /** Plays up to the decisive moment, and returns the conclusion. Throws `CannotStage`. */
   script(staging: JobStaging): Script<string>;
 }

@@ -8,8 +8,7 @@ import type { Demonstration } from "./staging.js";
 const SPEED = 1;
 
 export const straggler: Demonstration = {
-  title: "A straggler and its backup",
-  label: "Straggler and backup",
+  title: "A straggler",
   steps: ["A worker becomes 100 times slower", "The reduce tasks wait for its map", "That map is completed"],
   cluster: { backupTasks: true },
   rule: () => "backup-tasks",

@@ -12,6 +12,7 @@ import { runDraft } from "../run.js";
 const SLOW = 2;
 /** How many steps are taken to wait for a worker with a task. */
 const MAX_WAIT_STEPS = 400;
+const MAX_STEPS_AT_WORK = 40;
 /** A larger input, in bytes, takes too many steps to load one by one. */
 const LARGE_INPUT = 100_000;
 /** How much virtual time the input of a job may take to load. */
@@ -38,7 +39,10 @@ export async function injectWorkerFault(fault: WorkerFault, connection: Connecti
   const startsJob = !isStory && !isRunning(connection.view);
   if (startsJob && !(await runDraft(connection))) return;
   const playsOn = connection.playing;
-  const hit = (view: View) => candidates(fault, view).find((worker) => isHit(fault, worker));
+  const hit = (view: View) => {
+    const busy = candidates(fault, view).filter((worker) => isHit(fault, worker));
+    return busy.find(({ doing }) => doing === "writing") ?? busy[0];
+  };
 
   if (!isStory && !hit(connection.view)) {
     const isLoaded = ({ flow }: View) => flow?.job?.phase !== "loading";
@@ -48,7 +52,14 @@ export async function injectWorkerFault(fault: WorkerFault, connection: Connecti
     if ((connection.view.flow?.job?.inputBytes ?? 0) > LARGE_INPUT)
       await connection.runUntil("Loading the input", isLoaded, MAX_LOADING, loaded);
     const since = connection.view.now;
-    const isSettled = (view: View) => hit(view) || (view.flow?.job?.doneAt ?? 0) > since;
+    let stepsAtWork = 0;
+    // A crash shows most when the task has files to leave behind, but a large task takes long to get there.
+    const isRipe = ({ doing }: FlowWorker) =>
+      fault === "slow-worker" || doing === "writing" || stepsAtWork++ > MAX_STEPS_AT_WORK;
+    const isSettled = (view: View) => {
+      const worker = hit(view);
+      return worker ? isRipe(worker) : (view.flow?.job?.doneAt ?? 0) > since;
+    };
     await connection.actWhen("Waiting for a busy worker", (view) => (isSettled(view) ? [] : null), MAX_WAIT_STEPS);
   }
 

@@ -29,6 +29,8 @@ pub struct Attempts {
     all: Tree<u64, Attempt>,
     /// The numbers of the attempts that are still running, or whose result is not known yet.
     open: Tree<u64, ()>,
+    /// The numbers of the crashed attempts for which the coordinator may still wait.
+    unnoticed: Tree<u64, ()>,
     /// The number of attempts that have begun.
     begun: u64,
     /// The number of completed map tasks whose output the coordinator knows to be lost.
@@ -190,6 +192,7 @@ impl Attempts {
             self.lost = job.lost;
             self.mark_lost_outputs(job);
         }
+        self.mark_overdue_crashes(at, job);
         self.update_open(|attempt| {
             if attempt.end != End::Running {
                 return;
@@ -216,6 +219,22 @@ impl Attempts {
                 }
             }
         });
+    }
+
+    /// Records the time-out of each crashed attempt for which the coordinator has stopped waiting, unless another attempt has completed
+    /// the task.
+    fn mark_overdue_crashes(&mut self, at: Time, job: &JobView) {
+        for (&number, ()) in self.unnoticed.clone().iter() {
+            if let Some(attempt) = self.all.get(&number)
+                && let Some(task) = job.task(attempt.task).filter(|task| !task.is_completed())
+            {
+                if task.runs().any(|run| run.attempt == attempt.attempt) {
+                    continue;
+                }
+                self.all.insert(number, Attempt { overdue_at: Some(at), ..attempt.clone() });
+            }
+            self.unnoticed.remove(&number);
+        }
     }
 
     /// Marks committed attempts as lost if their map task has to run again (§3.3).
@@ -252,6 +271,9 @@ impl Attempts {
             }
         }
         for number in closed {
+            if self.all.get(&number).is_some_and(|one| one.end == End::Crashed && one.overdue_at.is_none()) {
+                self.unnoticed.insert(number, ());
+            }
             self.open.remove(&number);
         }
     }

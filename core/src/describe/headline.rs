@@ -9,7 +9,7 @@ use crate::base::time::Time;
 use crate::cluster::member::Member;
 use crate::cluster::watch::Watch;
 use crate::protocols::kv::Service;
-use crate::protocols::mapreduce::{JobView, Stage};
+use crate::protocols::mapreduce::{JobView, Rule, Stage};
 use crate::sim::World;
 use alloc::format;
 use alloc::string::String;
@@ -137,6 +137,15 @@ sentences! {
         "The job waits for {task}: its worker, {worker}, is down."
             when (let Some((task, worker)) = now.stuck_task())
             with (worker = now.name(worker));
+        "The output of {task} on {worker} was lost, so the task runs again."
+            when (let Some((task, worker)) = now.lost_output())
+            with (worker = now.name(worker));
+        "A backup task on {backup} races {worker} for {task}."
+            when (let Some((task, worker, backup)) = now.backup_race())
+            with (worker = now.name(worker), backup = now.name(backup));
+        "After a time-out, {worker} runs {task} again."
+            when (let Some((task, worker)) = now.repeated_task())
+            with (worker = now.name(worker));
         "Map phase: {done} of {all} map tasks are done."
             when (let Some(JobView { stage: Stage::Map, maps_completed: done, job, .. }) = now.job())
             with (all = job.map_tasks());
@@ -208,8 +217,18 @@ sentences! {
             when (now.hints_at_jobs() && now.is_storage_down());
         "Restart a worker: no task runs without one."
             when (now.hints_at_jobs() && now.workers_up() == 0);
-        "The coordinator cannot see a crash. It reassigns a task {timeout} after it assigned it."
+        "The coordinator cannot see a crash, so it waits up to {timeout}. Only one attempt counts, so nothing is counted twice."
             when (now.hints_at_jobs() && now.stuck_task().is_some() && let Some(timeout) = now.task_timeout());
+        "Map output stays on its worker's disk. A reduce task that cannot fetch it tells the coordinator."
+            when (now.hints_at_jobs() && now.lost_output().is_some());
+        "The attempt that finishes first counts, so a straggler cannot hold up the job."
+            when (now.hints_at_jobs() && now.backup_race().is_some());
+        "Each attempt writes temporary files of its own, and renames them at its end. So nothing is counted twice."
+            when (now.hints_at_jobs() && now.repeated_task().is_some() && now.keeps_rule(Rule::AtomicRename));
+        "In the shuffle, each reduce task fetches its partition from every map. Then it groups the pairs by key."
+            when (now.hints_at_jobs() && let Some(JobView { stage: Stage::Reduce, .. }) = now.job());
+        "Try this: follow a key from its input lines to its output line."
+            when (now.focus == Some(Focus::MapReduce) && let Some(JobView { stage: Stage::Done, .. }) = now.job());
         "Try this: crash a worker half-way, and see its task go to another."
             when (now.hints_at_jobs() && now.runs_job() && now.workers_up() > 1 && now.task_timeout().is_some());
         "A worker runs one task at a time, and then asks the coordinator for the next."

@@ -3,10 +3,11 @@
 use super::Focus;
 use super::state::ClusterState;
 use crate::base::time::Span;
+use crate::cluster::attempts::{Attempt, End};
 use crate::cluster::member::MemberConfig;
 use crate::cluster::roster::{coordinator, in_charge};
 use crate::node::NodeId;
-use crate::protocols::mapreduce::{CoordinatorView, JobView, Phase, Rule, TaskId};
+use crate::protocols::mapreduce::{Config, CoordinatorView, JobView, Phase, Rule, TaskId, TaskState};
 
 impl ClusterState<'_> {
     fn coordinator(&self) -> Option<&CoordinatorView> {
@@ -62,12 +63,62 @@ impl ClusterState<'_> {
         attempts.all(|(_, worker)| !self.is_up(worker)).then_some(first)
     }
 
+    /// Returns a map whose output was lost and that is not completed again, with the worker that had the output.
+    pub(super) fn lost_output(&self) -> Option<(TaskId, NodeId)> {
+        let job = self.job().filter(|job| job.is_running() && job.lost > 0)?;
+        let is_open = |task| job.task(task).is_some_and(|task| !task.is_completed());
+        let lost = self
+            .attempts_of(job)
+            .find(|one| one.end == End::Lost && one.task.phase == Phase::Map && is_open(one.task))?;
+        Some((lost.task, lost.worker))
+    }
+
+    /// Returns a task with the workers of its first attempt and of its backup, if both are up.
+    pub(super) fn backup_race(&self) -> Option<(TaskId, NodeId, NodeId)> {
+        let job = self.job().filter(|job| job.is_running() && job.backups > 0)?;
+        self.attempts_of(job).filter(|one| one.backup && one.end == End::Running).find_map(|one| {
+            let TaskState::InProgress { run, backup: Some(backup) } = job.task(one.task)?.state else {
+                return None;
+            };
+            (self.is_up(run.worker) && self.is_up(backup.worker)).then_some((
+                one.task,
+                run.worker,
+                backup.worker,
+            ))
+        })
+    }
+
+    /// Returns a task that has timed out and is in progress again, with its new worker.
+    pub(super) fn repeated_task(&self) -> Option<(TaskId, NodeId)> {
+        let job = self.job().filter(|job| job.is_running() && job.reissued > 0)?;
+        let has_timed_out =
+            |one: &&Attempt| one.overdue_at.is_some() && !matches!(one.end, End::Failed | End::Lost);
+        self.attempts_of(job).filter(has_timed_out).find_map(|one| {
+            let run =
+                job.task(one.task)?.runs().find(|run| run.attempt > one.attempt && self.is_up(run.worker))?;
+            Some((one.task, run.worker))
+        })
+    }
+
+    fn attempts_of(&self, job: &JobView) -> impl Iterator<Item = &Attempt> {
+        let attempts = self.watch.attempts();
+        let is_of_job = attempts.job() == job.id;
+        attempts.iter().take_while(move |_| is_of_job)
+    }
+
     /// Returns the time after which the coordinator reassigns a task; none if that rule is off.
     pub(super) fn task_timeout(&self) -> Option<Span> {
-        let MemberConfig::Coordinator(config) = self.world.config(in_charge(self.world, self.roster)?)?
-        else {
-            return None;
-        };
-        config.coordinator.rules.has(Rule::ReissueAfterTimeout).then_some(config.coordinator.timeout)
+        Some(self.job_config()?.timeout).filter(|_| self.keeps_rule(Rule::ReissueAfterTimeout))
+    }
+
+    pub(super) fn keeps_rule(&self, rule: Rule) -> bool {
+        self.job_config().is_some_and(|config| config.rules.has(rule))
+    }
+
+    fn job_config(&self) -> Option<&Config> {
+        match self.world.config(in_charge(self.world, self.roster)?)? {
+            MemberConfig::Coordinator(config) => Some(&config.coordinator),
+            _ => None,
+        }
     }
 }

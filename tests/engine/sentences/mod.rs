@@ -25,7 +25,7 @@ const SHORT: [&str; 3] = [
 ];
 
 /// Sentences that need a load, a chosen system, or a fault of MapReduce. The random runs have none of these, so [`taught`] stages them.
-const STAGED: [&str; 16] = [
+const STAGED: [&str; 23] = [
     "The job is done.",
     "The job waits for {task}: its worker, {worker}, is down.",
     "The job failed: {task} failed too often.",
@@ -36,7 +36,14 @@ const STAGED: [&str; 16] = [
     "Restart the coordinator: no job runs without it.",
     "Restart the storage: the tasks read and write their files there.",
     "Restart a worker: no task runs without one.",
-    "The coordinator cannot see a crash. It reassigns a task {timeout} after it assigned it.",
+    "The coordinator cannot see a crash, so it waits up to {timeout}. Only one attempt counts, so nothing is counted twice.",
+    "The output of {task} on {worker} was lost, so the task runs again.",
+    "A backup task on {backup} races {worker} for {task}.",
+    "After a time-out, {worker} runs {task} again.",
+    "Map output stays on its worker's disk. A reduce task that cannot fetch it tells the coordinator.",
+    "The attempt that finishes first counts, so a straggler cannot hold up the job.",
+    "Each attempt writes temporary files of its own, and renames them at its end. So nothing is counted twice.",
+    "Try this: follow a key from its input lines to its output line.",
     "A worker runs one task at a time, and then asks the coordinator for the next.",
     "Try this: run a job.",
     "Try this: put a key, and follow it through the logs into the stores.",

@@ -5,7 +5,7 @@ use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::member::View;
 use splitbrain::cluster::quorum::durable;
 use splitbrain::node::NodeId;
-use splitbrain::protocols::mapreduce::{JobView, Phase, Stage};
+use splitbrain::protocols::mapreduce::{JobView, Phase, Stage, Task};
 use splitbrain::protocols::raft::Role;
 use splitbrain::sim::{Fault, Gate, Status};
 
@@ -43,6 +43,13 @@ fn is_still(now: &Reading<'_>, seconds: u64) -> bool {
 fn job<'a>(now: &Reading<'a>) -> Option<&'a JobView> {
     let view = now.world.view(now.roster.coordinators().next()?)?;
     if let View::Coordinator(view) = view { view.job.as_ref() } else { None }
+}
+
+/// The task that a sentence names, such as `map 3`.
+fn task(now: &Reading<'_>, name: &str) -> Option<Task> {
+    let (phase, number) = name.split_once(' ')?;
+    let phase = if phase == "map" { Phase::Map } else { Phase::Reduce };
+    job(now)?.tasks(phase).get(&number.parse().ok()?).copied()
 }
 
 fn runs_job(now: &Reading<'_>) -> bool {
@@ -125,6 +132,18 @@ pub(crate) const HEADLINES: &[Judgement] = &[
         let tasks = [Phase::Map, Phase::Reduce].into_iter().flat_map(|phase| job.tasks(phase).iter());
         let busy: Vec<NodeId> = tasks.flat_map(|(_, task)| task.runs()).map(|run| run.worker).collect();
         busy.contains(&gaps.node(now, 1).unwrap()) && !busy.into_iter().any(|worker| now.is_up(worker))
+    }),
+    ("The output of {task} on {worker} was lost, so the task runs again.", |now, gaps| {
+        job(now).is_some_and(|job| job.lost > 0)
+            && task(now, gaps.0[0]).is_some_and(|task| !task.is_completed())
+    }),
+    ("A backup task on {backup} races {worker} for {task}.", |now, gaps| {
+        let workers = task(now, gaps.0[2]).into_iter().flat_map(Task::runs).map(|run| Some(run.worker));
+        workers.eq([gaps.node(now, 1), gaps.node(now, 0)])
+    }),
+    ("After a time-out, {worker} runs {task} again.", |now, gaps| {
+        let mut runs = task(now, gaps.0[1]).into_iter().flat_map(Task::runs);
+        runs.any(|run| run.attempt > 1 && Some(run.worker) == gaps.node(now, 0))
     }),
     ("Map phase: {done} of {all} map tasks are done.", |now, gaps| {
         let job = job(now).expect("there is a job");
@@ -228,8 +247,27 @@ pub(crate) const HINTS: &[Judgement] = &[
         !now.is_up(now.roster.store().unwrap())
     }),
     ("Restart a worker: no task runs without one.", |now, _| workers_up(now) == 0),
-    ("The coordinator cannot see a crash. It reassigns a task {timeout} after it assigned it.", |now, _| {
-        runs_job(now) && workers_up(now) < now.roster.workers().count()
+    (
+        "The coordinator cannot see a crash, so it waits up to {timeout}. Only one attempt counts, so nothing is counted twice.",
+        |now, _| runs_job(now) && workers_up(now) < now.roster.workers().count(),
+    ),
+    (
+        "Map output stays on its worker's disk. A reduce task that cannot fetch it tells the coordinator.",
+        |now, _| job(now).is_some_and(|job| job.lost > 0),
+    ),
+    ("The attempt that finishes first counts, so a straggler cannot hold up the job.", |now, _| {
+        job(now).is_some_and(|job| job.backups > 0)
+    }),
+    (
+        "Each attempt writes temporary files of its own, and renames them at its end. So nothing is counted twice.",
+        |now, _| job(now).is_some_and(|job| job.reissued > 0),
+    ),
+    (
+        "In the shuffle, each reduce task fetches its partition from every map. Then it groups the pairs by key.",
+        |now, _| job(now).is_some_and(|job| job.stage == Stage::Reduce),
+    ),
+    ("Try this: follow a key from its input lines to its output line.", |now, _| {
+        job(now).is_some_and(|job| job.stage == Stage::Done)
     }),
     ("Try this: crash a worker half-way, and see its task go to another.", |now, _| {
         runs_job(now) && workers_up(now) > 1

@@ -347,7 +347,7 @@ pub(crate) const STEPS: &[Judgement] = &[
     ("The coordinator gave {task} to {worker}.", |event, gaps| event.heard(gaps, 1)),
     ("The coordinator counts {task} as completed by {worker}.", |event, gaps| event.heard(gaps, 1)),
     (
-        "The coordinator counts {task} as completed by {worker}. That was the last map: reduces can begin.",
+        "The coordinator counts {task} as completed by {worker}. That was the last map: the shuffle can begin.",
         |event, gaps| event.heard(gaps, 1),
     ),
     (

@@ -8,7 +8,7 @@ use splitbrain::node::NodeId;
 use splitbrain::protocols::kv::Service;
 use splitbrain::protocols::kv::server::Reads;
 use splitbrain::protocols::mapreduce::job::{Input, Job};
-use splitbrain::protocols::mapreduce::{Phase, Program, TaskId};
+use splitbrain::protocols::mapreduce::{Disks, Phase, Program, TaskId};
 use splitbrain::sim::Fault;
 use splitbrain::sim::timeline::Timeline;
 
@@ -45,7 +45,11 @@ impl Lab {
 
     /// A cluster with three workers and no servers, which has just been given a job.
     fn with_job() -> Lab {
-        let config = Config { servers: 0, clients: 0, workers: 3, ..Config::default() };
+        Lab::with_job_in(Config::default())
+    }
+
+    fn with_job_in(config: Config) -> Lab {
+        let config = Config { servers: 0, clients: 0, workers: 3, ..config };
         let mut lab = Lab(Timeline::open(config).expect("a cluster for jobs needs no servers"));
         let said = lab.play(2_000);
         assert_eq!(
@@ -55,6 +59,12 @@ impl Lab {
         let inputs = (0..6).map(|i| Input::new(&format!("text-{i}"), &"some words ".repeat(10_000)));
         lab.act(Act::Submit { job: Job::new(Program::WordCount, 2, inputs) });
         lab
+    }
+
+    /// Plays until the headline begins with these words.
+    fn play_until(&mut self, words: &str) -> Headline {
+        let said = (0..6_000).map(|_| self.play(10)).find(|said| said.text.starts_with(words));
+        said.unwrap_or_else(|| panic!("no headline begins with {words:?}"))
     }
 
     fn named(&self, name: &str) -> NodeId {
@@ -266,7 +276,7 @@ fn a_job_is_told_by_its_phases_and_by_what_it_waits_for() {
     let mut said = lab.watch(5_000);
     assert_eq!(
         lab.play(0).hint,
-        "The coordinator cannot see a crash. It reassigns a task 10 s after it assigned it."
+        "The coordinator cannot see a crash, so it waits up to 10 s. Only one attempt counts, so nothing is counted twice."
     );
     said.extend(lab.watch(20_000));
     assert!(has(&said, "timed out on W1", HeadlineKind::Decisive), "{said:#?}");
@@ -277,6 +287,31 @@ fn a_job_is_told_by_its_phases_and_by_what_it_waits_for() {
     }
     assert!(said.iter().all(|one| one.1 != HeadlineKind::Step), "{said:#?}");
     assert!(lab.0.subject().verdicts().violations().is_empty());
+}
+
+#[test]
+fn a_task_that_runs_again_is_told_with_its_reason() {
+    let mut lab = Lab::with_job();
+    lab.play_until("Map phase: 3 of 6");
+    lab.play(100);
+    lab.act(Fault::Crash { node: lab.named("W1") });
+    let said = lab.play_until("After a time-out, W");
+    assert!(!said.text.contains("W1") && said.hint.ends_with("So nothing is counted twice."), "{said:?}");
+    assert!(lab.play_until("Shuffle and reduce phase").hint.starts_with("In the shuffle"));
+    lab.play_until("The job is done.");
+    let (said, _) = headline_for(lab.0.world(), lab.0.subject(), Some(Focus::MapReduce));
+    assert!(said.hint.starts_with("Try this: follow a key"), "{said:?}");
+
+    let mut lab = Lab::with_job_in(Config { backup_after: Some(Span::secs(1)), ..Config::default() });
+    lab.act(Act::Speed { node: lab.named("W2"), percent: 5 });
+    let said = lab.play_until("A backup task on W");
+    assert!(said.text.contains(" races W2 for map ") && said.hint.contains("straggler"), "{said:?}");
+
+    let mut lab = Lab::with_job_in(Config { intermediate: Disks::Local, ..Config::default() });
+    lab.play_until("Shuffle and reduce phase");
+    lab.act(Fault::Crash { node: lab.named("W3") });
+    let said = lab.play_until("The output of map ");
+    assert!(said.text.contains(" on W3 was lost") && said.hint.starts_with("Map output stays"), "{said:?}");
 }
 
 #[test]

@@ -168,7 +168,7 @@ fn describe_report(
     // The stage of the latest job; none if there is no job.
     let stage = |view: &mapreduce::CoordinatorView| view.job.as_ref().map(|job| job.stage);
     let rest = match stage(after).filter(|_| stage(before) != stage(after)) {
-        Some(Stage::Reduce) => " That was the last map: reduces can begin.",
+        Some(Stage::Reduce) => " That was the last map: the shuffle can begin.",
         Some(Stage::Done) => " That was the last one: the job is done.",
         _ => "",
     };

@@ -126,7 +126,7 @@ clean: ## forget all that was built; tools and npm packages stay
 # One stage, one mark. A stage whose files have not changed since it passed is not run again; `make clean` forgets that.
 
 QUICK_STAGES := fmt lint types architecture clippy rust-unit stories page-unit web-unit tools
-STAGES := $(QUICK_STAGES) clippy-wasm engine doc-tests processes browser script protocols logs cli go \
+STAGES := $(QUICK_STAGES) clippy-wasm engine doc-tests processes browser script protocols data-flow logs cli go \
 	crate package embedding installed promises sweep prove page first-load
 
 # $(call run_stages,NAMES,VARIABLES) runs the stages, also after one has failed, and prints their results.
@@ -225,6 +225,9 @@ $(OUT)/protocols.ok: $(WASM) $(NODE) $(RUNNERS) core/example-protocols/index.jso
 	@$(tests) "the example protocols take the same steps natively and in Chrome" $(in_chrome) sh -ec '\
 		cargo build --locked --quiet --workspace --bin runner; \
 		RUNNER=$${CARGO_TARGET_DIR:-target}/debug/runner SEEDS=3 $(node_test) tests/protocols/*.test.mjs'
+
+$(OUT)/data-flow.ok: $(WASM) $(NODE) $(call files,tests/data-flow)
+	@$(tests) "the flow, the records and the lineage of a job follow from its inputs" $(node_test) tests/data-flow/*.test.mjs
 
 $(OUT)/logs.ok: $(WASM) $(CLI) $(call files,tests/logs)
 	@$(tests) "the logs of other servers are read, checked and replayed" $(node_test) tests/logs/*.test.mjs

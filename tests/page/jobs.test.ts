@@ -194,9 +194,14 @@ test("a job survives two crashes of workers whose disks hold its intermediate fi
 test("a slow worker stays slow in a new cluster, where its task gets a backup", async ({ arrive }) => {
   const { lab, jobs } = await atJobs(arrive);
   await lab.button("Slow one down").click();
+  await lab.page
+    .locator("sb-data-flow")
+    .getByRole("button", { name: /^W\d.*(slow|10 ?%)/ })
+    .waitFor();
   await jobs.input("Moby Dick in 8 files");
   await jobs.set({ "Backup tasks": true });
   await jobs.run.click();
+  await lab.page.getByRole("group", { name: /^Tasks: \d of 8 maps/ }).waitFor();
   await jobs.toTheEnd();
   expect(Number(/(\d+) backups/.exec(await jobs.tasks())?.[1])).toBeGreaterThan(0);
   const { acts } = JSON.parse(await decoded(new URL(await lab.link()).hash));

@@ -123,7 +123,7 @@ test("Run starts the chosen job while another runs, after a rewind, and with eve
   await count("alone");
   await jobs.toNode("W1", "Crash");
   await count("crashed");
-  await page.getByText("No worker was up, so the job runs on a new cluster.").waitFor();
+  await page.getByText("The job runs on a new cluster, because no worker is up").waitFor();
 });
 
 test("Cancel gives a job up, and “my run” brings it back", async ({ arrive }) => {

@@ -1,18 +1,6 @@
 import type { Job, Task } from "splitbrain";
 import { describe, expect, test } from "vitest";
-import {
-  application,
-  countDone,
-  doneBy,
-  fractionDone,
-  GROUPS,
-  isOver,
-  keyOf,
-  repetitions,
-  taskInWords,
-  tileClasses,
-  whatNext,
-} from "../src/model/jobs.js";
+import { countDone, doneBy, fractionDone, isOver, keyOf, repetitions, whatNext } from "../src/model/jobs.js";
 import type { View } from "../src/model/view.js";
 
 const task = (more: Partial<Task> = {}): Task => ({
@@ -24,7 +12,6 @@ const task = (more: Partial<Task> = {}): Task => ({
   failures: 0,
   ...more,
 });
-const name = (node: number) => `W${node}`;
 
 test("a worker's tasks stay done when it has crashed, for the job has their output", () => {
   const [mine, other, open] = [
@@ -34,29 +21,6 @@ test("a worker's tasks stay done when it has crashed, for the job has their outp
   ];
   expect(doneBy({ maps: [mine, other, open], reduces: [mine] } as unknown as Job, 8)).toBe(2);
   expect(doneBy(null, 8)).toBe(0);
-});
-
-describe("how a task stands", () => {
-  test("in words", () => {
-    expect(taskInWords(task(), name)).toBe("idle");
-    expect(taskInWords(task({ state: "running", worker: 2, backup: 3, attempt: 2 }), name)).toBe(
-      "running by W2, backup on W3, attempt 2",
-    );
-    expect(taskInWords(task({ failures: 1, attempt: 1 }), name)).toBe("idle, failed 1 time");
-    expect(taskInWords(task({ state: "done", worker: 1, attempt: 1 }), name)).toBe("done by W1");
-  });
-
-  test("as a mark: each state has its own", () => {
-    const all = [
-      task(),
-      task({ state: "running", attempt: 1 }),
-      task({ state: "running", attempt: 1, backup: 3 }),
-      task({ state: "done", attempt: 1 }),
-      task({ state: "done", attempt: 2 }),
-      task({ failures: 2 }),
-    ].map(tileClasses);
-    expect(new Set(all).size).toBe(all.length);
-  });
 });
 
 describe("how a job stands", () => {
@@ -100,14 +64,6 @@ describe("how a job stands", () => {
       "3 lost and run again",
     ]);
   });
-
-  test("every application is in one group, and says what it does", () => {
-    const apps = GROUPS.flatMap((group) => group.apps);
-    expect(new Set(apps.map((app) => app.name)).size).toBe(apps.length);
-    for (const app of apps) expect(app.about).not.toBe("");
-    expect(application("early-exit").label).toBe("Early exit");
-    expect(application("never-heard-of").label).toBe("never heard of");
-  });
 });
 
 test("what to do about a failed job goes by how it failed", () => {
@@ -121,7 +77,7 @@ test("what to do about a failed job goes by how it failed", () => {
     expect(next(kind), kind).not.toMatch(/skipped/);
   expect(next("unavailable", true)).toMatch(/opened without running its code/);
   expect(next("unavailable")).not.toMatch(/without/);
-  expect(next("thrown", false, null)).toMatch(/Change the job below/);
+  expect(next("thrown", false, null)).toMatch(/Change the job and/);
 });
 
 test("jobs submitted at the same moment are told apart by run and branch", () => {

@@ -127,7 +127,7 @@ export class JobPanel {
       .getByRole("button", { name: new RegExp(`^${button}`) })
       .first()
       .click();
-    await this.page.keyboard.press("Escape");
+    await inspector.getByRole("button", { name: "Close the inspector" }).click();
     await inspector.waitFor({ state: "hidden" });
   }
 

@@ -69,10 +69,10 @@ export const isUnderWay = ({ frame }: View): boolean => isClaiming(frame) || !is
 /** Returns why the open cluster could not finish any job; null if it could. Faults that a job survives are no reason. */
 export function breakdownOf({ config, frame, flow }: View): string | null {
   const up = (kind: string) => frame.nodes.filter((node) => node.kind === kind && node.status === "up").length;
-  if (up("worker") === 0) return "No worker was up";
-  if (up("coordinator") === 0) return "No coordinator was up";
-  if (up("store") === 0) return "The storage was not up";
+  if (up("worker") === 0) return "no worker is up";
+  if (up("coordinator") === 0) return "no coordinator is up";
+  if (up("store") === 0) return "the storage is not up";
   if (config.coordinator === "replicated" && 2 * up("server") <= config.servers)
-    return "No majority of the servers was up";
-  return flow?.workers.every(({ status, cutOff }) => status !== "up" || cutOff) ? "Every worker was cut off" : null;
+    return "no majority of the servers is up";
+  return flow?.workers.every(({ status, cutOff }) => status !== "up" || cutOff) ? "every worker is cut off" : null;
 }

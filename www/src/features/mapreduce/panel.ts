@@ -12,7 +12,6 @@ import "./column/trouble.js";
 import "./demonstrations/demonstrations.js";
 import "./follow/follow-key.js";
 import "./input/input.js";
-import { runDraft } from "./run.js";
 import { JobStateController } from "./state.js";
 
 @customElement("sb-mapreduce")
@@ -23,13 +22,6 @@ export class MapReduce extends Panel {
   @property({ type: Boolean }) editing = false;
 
   readonly #job = new JobStateController(this);
-
-  /** Runs the word count on its sample. The user's own program and files stay in their lists. */
-  async countWords(): Promise<void> {
-    this.#job.state.change({ input: "short-texts" });
-    this.#job.state.chooseProgram("word-count");
-    await runDraft(this.connection);
-  }
 
   protected override willUpdate() {
     if (this.connection.flow) return;

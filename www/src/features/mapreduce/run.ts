@@ -82,7 +82,7 @@ async function prepareCluster(connection: Connection, job: JobInput): Promise<st
     const hasCoordinator = ({ frame }: View) => isInCharge(frame);
     await connection.runUntil("Waiting for a coordinator", hasCoordinator, MAX_START_TIME, () => 0);
   }
-  return breakdown && `${breakdown}, so the job runs on a new cluster.`;
+  return breakdown && `The job runs on a new cluster, because ${breakdown} in the old one.`;
 }
 
 /** A saved run holds the inputs of all its jobs. Above this many characters it would slow every action down. */

@@ -20,7 +20,7 @@ export function drawRunBar(connection: Connection, view: View) {
     <div class="buttons">
       <button class="primary" title=${title} aria-disabled=${isPreparing} @click=${() => void runDraft(connection)}
         >${job || isRunning ? "Run again" : "Run"}</button>
-      ${isRunning && !connection.busy ? drawRunning(connection) : nothing}
+      ${isRunning && !connection.busy ? drawRunning(connection, view) : nothing}
       ${
         job?.phase === "done"
           ? html`<button title="Save the output as a text file" @click=${() => void downloadOutput(connection)}>Download output</button>`
@@ -33,8 +33,9 @@ export function drawRunBar(connection: Connection, view: View) {
   ${job ? html`<div class="phase">${drawPhase(job)}</div>` : nothing}`;
 }
 
-const drawRunning = (connection: Connection) =>
-  html`<button title="Go to the result as fast as this machine can" @click=${() => void runToEnd(connection)}>Run to the end</button>
+const drawRunning = (connection: Connection, view: View) =>
+  html`<button title="Go to the result as fast as this machine can" ?disabled=${breakdownOf(view) !== null}
+    @click=${() => void runToEnd(connection)}>Run to the end</button>
     <button title="Give this job up. “my run” brings it back" @click=${() => void cancelJob(connection)}>Cancel</button>`;
 
 function drawProgress(job: Job) {
@@ -67,12 +68,13 @@ export function drawNotes(view: View) {
 }
 
 function waitOf(view: View): string | null {
+  const breakdown = (isUnderWay(view) || awaitsStandby(view)) && breakdownOf(view);
+  if (breakdown) return `The job waits, because ${breakdown}. Repair that, and it continues. Or run it again.`;
   if (isClaiming(view.frame))
     return "The job gets its number when the coordinator has put it into the servers' log. Until then a crash loses it.";
-  if (!awaitsStandby(view)) return null;
-  return breakdownOf(view)
-    ? "The servers' log says which tasks are finished. Restart what is down, and the job continues from there (§3.3)."
-    : "No coordinator is in charge. The standby takes over after two to three seconds, and continues from the servers' log (§3.3).";
+  return awaitsStandby(view)
+    ? "No coordinator is in charge. The standby takes over after two to three seconds, and continues from the servers' log (§3.3)."
+    : null;
 }
 
 function resultsOf({ frame: { job }, flow }: View): (string | false)[] {

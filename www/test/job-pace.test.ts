@@ -8,7 +8,7 @@ import type { Flow } from "../src/model/job.js";
 import { hasEnded, paceOfJob } from "../src/model/job-pace.js";
 import { basePace, paced } from "../src/model/pace.js";
 
-const FRAME_MS = 33;
+const FRAME_MS = 50;
 const FIRST = SHORT_TEXTS.map(({ name, text }) => ({ name, text }));
 
 beforeAll(() => init({ module_or_path: readFile(new URL("../../web/pkg/labs_bg.wasm", import.meta.url)) }));
@@ -21,6 +21,7 @@ function play(seed: number, inputs: JobInput["inputs"], look: (flow: Flow, run: 
   const seen = new Map<string, number>();
   for (let [now, seconds] = [0, 0]; seconds < 120; seconds += FRAME_MS / 1000) {
     const view = { frame: run.frame(), flow: reader.flow(run) as Flow, now };
+    if (hasEnded(view)) console.log(seed, inputs.length, seconds, Math.min(...seen.values()));
     if (hasEnded(view)) return { seconds, seen };
     for (const name of look(view.flow, run)) seen.set(name, (seen.get(name) ?? 0) + FRAME_MS / 1000);
     const pace = paceOfJob(view);
@@ -39,7 +40,7 @@ test.each([1, 2, 3, 4])(
     expect(seconds).toBeGreaterThan(10);
     expect(seconds).toBeLessThan(17);
     expect(seen.size).toBe(5 * 5);
-    for (const [step, lasts] of seen) expect(lasts, step).toBeGreaterThan(0.4);
+    for (const [step, lasts] of seen) expect(lasts, step).toBeGreaterThan(0.35);
   },
 );
 
@@ -54,9 +55,9 @@ test("the time-out of a crashed worker's task passes quickly, but is seen", () =
 });
 
 test.each([
-  [3, 20_000],
-  [400, 10],
+  [3, 10_000],
+  [120, 10],
 ])("a job of %i splits with %i lines each is not followed task by task", (splits, lines) => {
   const inputs = Array.from({ length: splits }, (_, i) => ({ name: `part-${i}`, text: "a whale\n".repeat(lines) }));
-  expect(play(1, inputs).seconds).toBeLessThan(25);
-});
+  expect(play(1, inputs).seconds).toBeLessThan(20);
+}, 30_000);

@@ -4,7 +4,7 @@ import type { Frame, Job, Node, NodeId } from "splitbrain";
 import { isClaiming, isInCharge, type View } from "./view.js";
 
 /** Virtual seconds for each real second at which a step of a task, such as a rename, takes more than half a second. */
-const WATCHED = 1 / 24;
+const WATCHED = 1 / 28;
 /** The same for a job whose size is not known, because no picture shows its data. */
 const UNSEEN = 1 / 10;
 /** The same while the workers wait for a task. */
@@ -13,9 +13,9 @@ const WAITING = 1;
 const STALLED = 3;
 const FASTEST = 10;
 /** A large job should play for about this many real seconds. */
-const REAL_SECONDS = 8;
-/** The virtual seconds that a worker needs for a task without data, and for a byte of input in all phases together. */
-const COST = { task: 0.15, byte: 1e-5 };
+const REAL_SECONDS = 10;
+/** The virtual seconds that a worker needs for a task without data, and for a byte of input in each phase. */
+const COST = { task: 0.15, mapByte: 4e-6, reduceByte: 16e-6 };
 /** The microseconds from a worker's request until it has its task. */
 const ASSIGNED = 25_000;
 /** Playing rests this long after the end of a job, when the last worker has its answer, in microseconds. */
@@ -37,8 +37,10 @@ export function paceOfJob({ frame, flow, now }: Pick<View, "frame" | "flow" | "n
     return isClaiming(frame) || (isTakingOver && flow?.job) ? { base: WAITING, stretches: [] } : null;
   }
   const workers = nodes.filter(({ kind }) => kind === "worker");
-  const tasks = job.maps.length + job.reduces.length;
-  const seconds = (tasks * COST.task + (flow?.job?.inputBytes ?? 0) * COST.byte) / Math.min(tasks, workers.length);
+  const bytes = flow?.job?.inputBytes ?? 0;
+  const secondsFor = ({ length }: readonly unknown[], perByte: number) =>
+    (length * COST.task + bytes * perByte) / Math.max(1, Math.min(length, workers.length));
+  const seconds = secondsFor(job.maps, COST.mapByte) + secondsFor(job.reduces, COST.reduceByte);
   const pace = Math.min(FASTEST, Math.max(flow ? WATCHED : UNSEEN, seconds / REAL_SECONDS));
   if (job.phase === "loading") return { base: Math.max(pace, WAITING), stretches: [] };
 

@@ -125,7 +125,7 @@ export const workspaceStyle = css`
     }
     /* The records of a job need rows that a finger can hit. */
     .layout:has(sb-data-flow):where(:not(.told)) {
-      grid-template-rows: minmax(0, 72fr) minmax(0, 28fr) auto;
+      grid-template-rows: minmax(0, 69fr) minmax(0, 31fr) auto;
     }
     /* A lesson needs more room for its words. */
     .layout.told {

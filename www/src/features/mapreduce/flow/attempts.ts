@@ -42,7 +42,7 @@ function lineOf({ workers }: Flow, task: FlowTask, attempt: FlowAttempt, now: nu
   const node = workers.find(({ id }) => id === attempt.worker);
   const line = (look: AttemptLine["look"], text: string) => ({ look, worker: node?.name ?? "", text });
   const { end, backup, activity, overdueAt } = attempt;
-  if (end === "lost") return line("fault", "✕ output lost");
+  if (end === "lost") return line("fault", task.phase === "map" ? "✕ output lost" : "✕ input lost");
   if (end === "crashed") return line("fault", overdueAt === null ? "✕ crashed" : "✕ timed out");
   if (end === "failed") return line("fault", "✕ failed");
   if (end === "late") return line("discarded", "discarded");

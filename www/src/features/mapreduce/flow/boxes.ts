@@ -8,7 +8,7 @@ import type { Opened } from "../state.js";
 import { type AttemptLine, attemptsInWords, drawAttemptLine } from "./attempts.js";
 import { type Cell, type Measure, rowsOf, shownRows } from "./cells.js";
 import type { FileContents, TaskContents } from "./contents.js";
-import { type FlowLayout, HEIGHT, PADDING } from "./layout.js";
+import { type FlowLayout, HEIGHT, MIN_ROW, PADDING, titleHeight } from "./layout.js";
 import { placed } from "./placed.js";
 
 export interface Pen {
@@ -25,11 +25,11 @@ function drawCell(pen: Pen, { text, value, key, isLit }: Cell) {
   const look = `${value === null ? "word" : "record"}${isLit ? " lit" : ""}`;
   if (key === null) return html`<span class="between ${isLit ? "lit" : ""}">${text}</span>`;
   return html`<span class=${look} role="button" tabindex="-1" aria-pressed=${isLit} title="${value ? `${text} ${value}\n` : ""}Follow this key"
-    @click=${() => pen.follow(key)}><bdi>${text}</bdi>${value ? html` <bdi class="value">${value}</bdi>` : nothing}</span>`;
+    @click=${() => pen.follow(key)}><bdi>${text}</bdi>${value ? html` <bdi class="value ${value.length < 8 ? "short" : ""}">${value}</bdi>` : nothing}</span>`;
 }
 
 const drawRows = (pen: Pen, rows: readonly Cell[][]) =>
-  html`<div class="rows">${rows.map((row) => html`<div dir=${row[0]?.value === null ? "auto" : "ltr"}>${row.map((cell) => drawCell(pen, cell))}</div>`)}</div>`;
+  html`<div class="rows ${rows.every((row) => row.length === 1) ? "list" : ""}">${rows.map((row) => html`<div dir=${row[0]?.value === null ? "auto" : "ltr"}>${row.map((cell) => drawCell(pen, cell))}</div>`)}</div>`;
 
 /** Returns the rows of a box that has `room` rows of `width` pixels. With `asList`, each record has its own row if there is room for that. */
 function fitted(pen: Pen, cells: readonly Cell[], width: number, room: number, asList: boolean) {
@@ -46,14 +46,15 @@ interface FileOptions {
 
 export function drawFile(pen: Pen, file: FileContents, box: Box, options: FileOptions) {
   const { row, isDown } = pen.layout;
-  const { kind, partition, isTabStop, level = HEIGHT.title } = options;
+  const titleRoom = titleHeight(row);
+  const { kind, partition, isTabStop, level = titleRoom } = options;
   return guard([file, box.x, box.y, box.width, box.height, row, level], () => {
     const { title, note, state, cells, behind, opens } = file;
     const roomBelow = (top: number) => Math.floor((box.height - top - HEIGHT.foot + 1) / row);
-    const isLow = !isDown && kind === "intermediate" && roomBelow(HEIGHT.title) < 2;
-    const top = isLow ? 0 : roomBelow(level) >= Math.max(cells.length, file.expected) ? level : HEIGHT.title;
+    const isLow = !isDown && kind === "intermediate" && roomBelow(titleRoom) < 2;
+    const top = isLow ? 0 : roomBelow(level) >= Math.max(cells.length, file.expected) ? level : titleRoom;
     const rowsIn = (width: number) => fitted(pen, cells, width, roomBelow(top), kind === "output" && !isDown);
-    const hasNote = !isLow || (state !== "available" && note !== "" && box.height >= 2 * HEIGHT.title - 2);
+    const hasNote = !isLow || (state !== "available" && note !== "" && box.height >= 2 * MIN_ROW - 2);
     const side = hasNote ? SIDE.titleWithNote : SIDE.title;
     const width = box.width - PADDING - (isLow ? side : 0);
     const whole = rowsIn(width);
@@ -65,13 +66,13 @@ export function drawFile(pen: Pen, file: FileContents, box: Box, options: FileOp
       .filter(Boolean)
       .join(", ");
     const aside =
-      more > 0 && !isLow ? `+${more}${box.width > 130 ? " more" : ""}` : behind.length > 0 ? "+ temporary" : note;
+      more > 0 && !isLow ? `+${more}${box.width > 130 ? " more" : ""}` : behind.length > 0 ? (box.width > 130 ? "+ temporary" : "+ temp") : note;
     const hue = partition === undefined ? "" : `h${partitionHue(partition)}`;
     const isAbandoned = behind.some(({ temporary }) => temporary?.abandoned);
     return html`${behind.length > 0 ? html`<div class="behind ${isAbandoned ? "abandoned" : ""}" ${placed(box)}></div>` : nothing}
-      <div class="box file ${kind} ${state} ${hue} ${isLow ? "low" : ""} ${top > HEIGHT.title ? "level" : ""}" role="group" aria-label=${title} ${placed(box)}>
+      <div class="box file ${kind} ${state} ${hue} ${isLow ? "low" : ""} ${top > titleRoom ? "level" : ""}" role="group" aria-label=${title} ${placed(box)}>
         <div class="title" role=${opens ? "button" : "img"} tabindex=${opens ? (isTabStop ? 0 : -1) : nothing} aria-label=${name} title=${name}
-          ${placed(isLow ? { width: side } : { height: top - (isDown ? 0 : 1) })} @click=${() => opens && pen.open(opens)}>
+          ${placed(isLow ? { width: side } : { height: top })} @click=${() => opens && pen.open(opens)}>
           <span class="name">${title}</span>${aside && hasNote ? html`<bdi class="note ${isAbandoned ? "hold" : ""}">${aside}</bdi>` : nothing}
         </div>
         ${drawRows(pen, rows)}${isLow && more > 0 ? html`<span class="note" aria-hidden="true">+${more}</span>` : nothing}
@@ -82,7 +83,10 @@ export function drawFile(pen: Pen, file: FileContents, box: Box, options: FileOp
 /** Returns the last lines of a task's attempts, as many as leave room for some of its groups. */
 export function linesThatFit(lines: readonly AttemptLine[], { cells }: TaskContents, box: Box, row: number) {
   const room = box.height - HEIGHT.task - HEIGHT.foot - Math.min(2, cells.length) * row;
-  return lines.slice(-Math.max(1, Math.floor((room + 1) / HEIGHT.attempt)));
+  const most = Math.max(1, Math.floor((room + 1) / HEIGHT.attempt));
+  // A race between two attempts matters more than their time-outs.
+  const isSpare = ({ look }: AttemptLine, i: number) => lines.length > most && look === "time-out" && lines[i - 1]?.look === "running";
+  return lines.filter((line, i) => !isSpare(line, i)).slice(-most);
 }
 
 export const headHeight = (lines: readonly AttemptLine[]): number => HEIGHT.task + lines.length * HEIGHT.attempt;

@@ -96,8 +96,8 @@ export function rowsOf(cells: readonly Cell[], width: number, measure: Measure):
   for (const cell of cells) {
     const needed = widthOf(cell, measure);
     const last = rows.at(-1);
-    // Spaces and punctuation stay with the word before them.
-    if (last && !cell.beginsLine && (needed <= room || cell.key === null)) last.push(cell);
+    // A row does not begin with a space.
+    if (last && !cell.beginsLine && (needed <= room || (cell.value === null && cell.text.trim() === ""))) last.push(cell);
     else {
       rows.push([cell]);
       room = width;

@@ -168,7 +168,7 @@ function fileOf(
   const holder = nameOf(output.at);
   const note = {
     available: holder ? `on ${holder}` : "",
-    unreachable: holder ? `unreachable on ${holder}` : "unreachable",
+    unreachable: "unreachable",
     lost: holder ? `lost with ${holder}` : "lost",
   }[output.state];
   return {

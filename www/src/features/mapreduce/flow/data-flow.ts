@@ -216,7 +216,7 @@ export class DataFlow extends Connected {
   }
 
   /** Scrolls a narrow drawing to the tasks that run, once at each change of the phase. */
-  #scrollWithJob({ headings, files }: FlowLayout, scale: number) {
+  #scrollWithJob({ headings, height }: FlowLayout, scale: number) {
     const job = this.view?.flow?.job;
     const half = job?.phase === "reduce" || job?.phase === "done" ? job.phase : "map";
     const part = `${job?.id} ${half}`;
@@ -224,12 +224,8 @@ export class DataFlow extends Connected {
     const isStill =
       this.#scrolledTo === "" || !this.connection.playing || matchMedia("(prefers-reduced-motion: reduce)").matches;
     this.#scrolledTo = part;
-    const top =
-      half === "map"
-        ? 0
-        : half === "done"
-          ? this.body.scrollHeight
-          : (files[0]?.at(-1)?.y ?? headings.shuffle.y) * scale;
+    const bottom = { map: 0, reduce: headings.output.y + 10, done: height }[half];
+    const top = Math.max(0, bottom * scale - this.body.clientHeight);
     this.body.scrollTo({ top, behavior: isStill ? "instant" : "smooth" });
   }
 }

@@ -83,6 +83,9 @@ export const drawingStyle = css`
     padding: 0 7px;
     line-height: 15px;
   }
+  .file:not(.level) .title {
+    align-items: center;
+  }
   .file .title,
   .note {
     font-size: 10.5px;
@@ -199,8 +202,8 @@ export const drawingStyle = css`
     display: flex;
     align-items: center;
     gap: 4px;
-    height: 17px;
-    padding: 0 4px 2px 7px;
+    height: 16px;
+    padding: 0 2px 2px 7px;
     font-size: 11px;
     line-height: 14px;
     font-variant-numeric: tabular-nums;
@@ -253,7 +256,7 @@ export const drawingStyle = css`
     font: 12px / var(--row) var(--mono);
   }
   .split .rows {
-    padding-inline: 6px 2px;
+    padding-inline: 6px 0;
   }
   .rows > div {
     display: flex;
@@ -261,13 +264,17 @@ export const drawingStyle = css`
     white-space: pre;
   }
   .word,
+  .between,
   .record bdi {
     overflow: hidden;
     text-overflow: ellipsis;
   }
-  .between {
-    flex: 0 1000 auto;
-    overflow: hidden;
+  .between:not(:last-child),
+  .value.short {
+    flex: none;
+  }
+  .between:last-child {
+    flex-shrink: 1000;
   }
   .word,
   .record {
@@ -290,6 +297,10 @@ export const drawingStyle = css`
   }
   .record bdi {
     min-width: 1ch;
+  }
+  /* The values of a list stand below each other. */
+  .across :is(.reduce, .output) .list bdi:first-child {
+    min-width: 6ch;
   }
   .record .value {
     color: var(--soft);

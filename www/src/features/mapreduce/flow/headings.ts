@@ -19,7 +19,7 @@ export const TITLES: Readonly<Record<Stage, string>> = {
 
 export interface Caption {
   readonly text: string;
-  readonly look?: "lit" | "saved" | "good";
+  readonly look?: "lit" | "saved";
 }
 
 /** Returns how a key gets its partition, such as `hash("whale") mod 2 = 0`; null if it has none. */
@@ -42,14 +42,15 @@ export function captionsOf(
   const lines = outputs.reduce((all, { state, cells }) => all + (state === "available" ? cells.length : 0), 0);
   return {
     splits: { text: "click a word to follow it" },
-    map: { text: emitted > 0 ? `emitted ${count(emitted, "pair")}` : "emits key/value pairs" },
-    files:
+    map:
       saved > 0
         ? { text: `combiner saved ${count(saved, "pair")}`, look: "saved" }
-        : { text: "one for each partition" },
+        : { text: emitted > 0 ? `emitted ${count(emitted, "pair")}` : "emits key/value pairs" },
+    // The arithmetic of the shuffle takes this room.
+    files: { text: sum ? "" : "one for each partition" },
     shuffle: sum ? { text: sum, look: "lit" } : { text: "moves pairs" },
     reduce: { text: "groups the values by key" },
-    output: { text: lines > 0 ? count(lines, "line") : "one file each" },
+    output: { text: lines > 0 ? count(lines, "line") : "a file each" },
   };
 }
 

@@ -40,8 +40,8 @@ export interface Size {
   readonly height: number;
 }
 
-/** The heights of a file's title, a task's title and the line of an attempt, and the room below the last row. */
-export const HEIGHT = { title: 15, task: 22, attempt: 17, foot: 3 };
+/** The heights of a task's title and the line of an attempt, and the room below the last row. */
+export const HEIGHT = { task: 22, attempt: 16, foot: 3 };
 /** The width that the border and the padding take from a box. */
 export const PADDING = 10;
 export const MIN_ROW = 15;
@@ -59,16 +59,18 @@ const MAX_DOWN_ROWS = 9;
 /** Each column's share of the width, and that of the gap after it, in per cent. */
 const SHARES: Readonly<Record<Stage, readonly [width: number, gap: number]>> = {
   splits: [16.2, 2.2],
-  map: [14.4, 3],
+  map: [15.6, 2.8],
   files: [21.6, 0],
   shuffle: [11.6, 0],
-  reduce: [17.4, 2.2],
-  output: [11.4, 0],
+  reduce: [17.4, 2],
+  output: [10.6, 0],
 };
 
 const numbers = (length: number) => Array.from({ length }, (_, i) => i);
 const sum = (all: readonly number[]) => all.reduce((a, b) => a + b, 0);
-const fileHeight = (rows: number, row: number) => HEIGHT.title + rows * row + HEIGHT.foot;
+/** Returns the height of a file's title, which grows a little with its rows. */
+export const titleHeight = (row: number): number => Math.min(19, row);
+const fileHeight = (rows: number, row: number) => titleHeight(row) + rows * row + HEIGHT.foot;
 const taskHeight = (lines: number) => HEIGHT.task + lines * HEIGHT.attempt + HEIGHT.foot;
 
 /** Returns how a job is drawn legibly in `size`: its direction, and the factor by which it shrinks. Null if it has too many tasks. */

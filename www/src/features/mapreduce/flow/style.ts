@@ -69,6 +69,11 @@ export const frameStyle = css`
   }
   .two-rows {
     flex-wrap: wrap;
+    justify-content: start;
+    row-gap: 3px;
+  }
+  .two-rows .store {
+    margin-left: auto;
   }
   .two-rows .workers {
     order: 1;
@@ -112,7 +117,7 @@ export const frameStyle = css`
     width: 100px;
   }
   .node.store {
-    width: 86px;
+    width: 92px;
   }
   .node.worker {
     flex: 0 1 124px;
@@ -122,6 +127,9 @@ export const frameStyle = css`
     padding: 0 2px;
     font-size: 11px;
     text-align: center;
+  }
+  .narrow .node small {
+    font-size: 10px;
   }
   .narrow .node.coordinator {
     width: 86px;
@@ -153,14 +161,14 @@ export const frameStyle = css`
   }
   .workers.tiles {
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(31px, 1fr));
+    grid-template-columns: repeat(auto-fit, minmax(26px, 1fr));
     gap: 2px;
   }
   .frame :is(.tiles, .servers) .node {
     min-height: 16px;
     padding: 0;
     border-radius: 4px;
-    font-size: 10.5px;
+    font-size: 10px;
     line-height: 14px;
     text-align: center;
   }

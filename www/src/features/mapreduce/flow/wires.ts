@@ -36,7 +36,7 @@ const flightsOf = (task: FlowTask | null, doing: "reading" | "writing", part: nu
 
 const stateOf = (isActive: boolean, isUsed: boolean) => (isActive ? "active" : isUsed ? "used" : "idle");
 const hasRead = (task: FlowTask | null) =>
-  !!task?.output || isDoing(task, "computing", "writing", "renaming", "reporting");
+  !!task?.output || isDoing(task, "computing", "writing", "renaming");
 
 /** Returns the wire from a task to a file that it writes. */
 const writing = (task: FlowTask | null, file: FileContents, part: number) =>

@@ -15,8 +15,8 @@ export class Trapped extends EngineLost {}
 /** The user cancelled a call, and the engine was stopped for that. */
 export class Cancelled extends EngineLost {}
 
-/** The time-out of an ordinary call. Most calls have a budget of about a hundredth of this. */
-const DEFAULT_TIMEOUT_MS = 8_000;
+/** The time-out of an ordinary call. Most calls take milliseconds, but a busy machine can keep a worker waiting for seconds. */
+const DEFAULT_TIMEOUT_MS = 30_000;
 
 export class Engine {
   /** Whether the engine may run user programs or jobs. A call can then take long, and the user can cancel it. */

@@ -35,6 +35,14 @@ test("a verdict stays although the task begins at the same moment, and the task 
   expect(await lab.story.getByText("who leads next").count()).toBe(0);
 });
 
+test("a lesson follows its key, and the next one does not keep it", async ({ arrive }) => {
+  const lab = new Lab(await arrive({ hash: "#story=mapreduce/reduce-after-maps" }));
+  const headline = lab.page.locator("sb-headline h1");
+  await headline.getByText("“whale”").waitFor();
+  await lab.story.getByRole("link", { name: "Next lesson" }).click();
+  await headline.getByText("W1 crashed").waitFor();
+});
+
 test("a lesson about a snapshot shows the service, and stops where the snapshot is installed", async ({ arrive }) => {
   const { lab, answer } = await guessWrong(arrive, "raft/snapshot-to-laggard");
   await lab.page.locator("sb-service").waitFor();

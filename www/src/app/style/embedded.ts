@@ -62,6 +62,13 @@ export const embeddedStyle = css`
       position: relative;
     }
   }
+  /* The data flow of a job needs the whole width. */
+  @container (min-width: 621px) and (max-width: 1000px) {
+    :host([embedded]) .layout:has(sb-data-flow) {
+      --column: 100%;
+      grid-template: "main" minmax(60%, 1fr) "side" minmax(0, auto) "time" auto / minmax(0, 1fr);
+    }
+  }
   @container (max-width: 620px) {
     :host([embedded]) .layout {
       --column: 100%;

@@ -1,0 +1,45 @@
+// The demonstrations, the fault bar and the timeline of a job. www/test/job-demonstrations.test.ts stages every demonstration.
+
+import { expect } from "vitest";
+import { atJobs } from "./support/job.js";
+import { comesIntoSight } from "./support/sight.js";
+import { test } from "./support/visit.js";
+
+test("a demonstration borrows its settings, stops with its conclusion in sight, and gives them back", async ({
+  arrive,
+}) => {
+  const { lab } = await atJobs(arrive, { size: "laptop" });
+  const combiner = lab.page.getByRole("switch", { name: "Combiner" });
+  await lab.button("With a combiner").click();
+  const card = lab.page.getByRole("group", { name: "Demonstration" });
+  await comesIntoSight(card.getByText("emitted 17 pairs, and the shuffle moved only 13 pairs"), "the conclusion");
+  await comesIntoSight(card.getByRole("button", { name: "Try it without the combiner" }), "the comparison");
+  expect(await combiner.isChecked()).toBe(true);
+  await card.getByRole("button", { name: "Continue" }).click();
+  await expect.poll(() => combiner.isChecked()).toBe(false);
+});
+
+test("“Crash a worker” starts a job if none runs, and the timeline opens the crashed attempt's task", async ({
+  arrive,
+}) => {
+  const { lab } = await atJobs(arrive);
+  const { page } = lab;
+  await lab.button("Crash a worker").click();
+  await page.getByText(/^No job was running, so a new one was started\. W\d crashed during map 0\./).waitFor();
+  await lab.pause();
+  const attempts = page.getByRole("listbox", { name: "Attempts of the workers" });
+  const crashed = attempts.getByRole("option", { name: /^W\d: map 0, from .* to .*, ended by a crash/ });
+  const box = await crashed.boundingBox();
+  if (!box) throw new Error("the attempt is not drawn");
+  expect(box.width, "a task of a tenth of a second is no sliver").toBeGreaterThan(30);
+
+  const details = page.locator("sb-job-details").getByRole("heading", { name: /map 0/i }).first();
+  const now = await lab.now();
+  await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
+  await details.waitFor();
+  expect(await lab.now(), "opening a task does not move the run").toBe(now);
+  await page.keyboard.press("Escape");
+  await details.waitFor({ state: "detached" });
+  await attempts.press("Enter");
+  await details.waitFor();
+});

@@ -104,7 +104,7 @@ function runToEnd(run: Playground, faults: Faults, stride: Micros, maxIdle: Micr
     const progress =
       job.phase === "loading"
         ? `${job.loaded} of ${job.maps.length} splits loaded`
-        : `${maps} of ${job.maps.length} map tasks, ${reduces} of ${job.reduces.length} reduce tasks`;
+        : `${maps} of ${job.maps.length} map tasks, ${reduces} of ${job.reduces.length} reduce tasks, then the sequential run`;
     if (progress !== last.progress) {
       postToMain({ progress });
       last = { progress, at };

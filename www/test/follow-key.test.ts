@@ -121,5 +121,5 @@ test("a long line is cut around the key", () => {
       [99, 102],
       [201, 204],
     ]),
-  ).toEqual([`…${"x".repeat(16)}`, "key", `${"y".repeat(36)}…`]);
+  ).toEqual([`…${"x".repeat(14)}`, "key", `${"y".repeat(16)}…`]);
 });

@@ -24,7 +24,7 @@ export interface Sample {
 const TABLE: Record<SampleName, Omit<Sample, "name">> = {
   "short-texts": {
     title: "Three short texts",
-    about: "Six lines, so that you see every record.",
+    about: "You see every record.",
     reduceTasks: 2,
   },
   unsorted: {

@@ -138,6 +138,6 @@ function drawStep({ title, isReached, text, rows, more, conclusion, setbacks }: 
 
 function drawRow({ label, parts, by }: Row) {
   return html`<div>${label ? html`<span class="soft">${label}</span> ` : nothing}
-    <span>${parts.map((part, i) => (i % 2 === 1 ? html`<mark>${part}</mark>` : part))}</span>
+    <span class="parts">${parts.map((part, i) => (i % 2 === 1 ? html`<mark>${part}</mark>` : part))}</span>
     ${by ? html`<span class="by" title="The attempt whose output counted"><span class="hidden-text">committed by </span>${by} <span aria-hidden="true">✓</span></span>` : nothing}</div>`;
 }

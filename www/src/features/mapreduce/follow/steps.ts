@@ -34,8 +34,12 @@ const MAX_VALUES = 12;
 const MAX_VALUE_LENGTH = 40;
 const MAX_PAIR_KEY_LENGTH = 28;
 /** The characters of an input line that are shown before and after the key. */
-const BEFORE = 16;
-const AFTER = 36;
+const BEFORE = 14;
+const AFTER = 16;
+/** A line of up to this length, such as a row of a table, is shown whole. */
+const SHORT_LINE = 64;
+/** Longer pairs of one map task stand below each other. */
+const MAX_PAIRS_LENGTH = 30;
 
 const number = (n: number) => n.toLocaleString("en");
 const moreText = (n: number, noun: string) => (n > 0 ? `and ${count(n, `more ${noun}`)}` : undefined);
@@ -62,9 +66,9 @@ function input({ found, maps, lineCount, mapCount, mapsPending, linesBy }: Linea
 
 /** Cuts a line to the surroundings of the key's first occurrence, and at the ends of each occurrence. */
 export function excerpt(text: string, ranges: readonly (readonly [number, number])[]): string[] {
-  const [first = 0, firstEnd = BEFORE] = ranges[0] ?? [];
-  const start = first > BEFORE + 4 ? first - BEFORE : 0;
-  const end = Math.min(text.length, firstEnd + AFTER);
+  const [first = 0, firstEnd = SHORT_LINE - AFTER] = ranges[0] ?? [];
+  const start = text.length <= SHORT_LINE ? 0 : Math.max(0, first - BEFORE);
+  const end = text.length <= SHORT_LINE ? text.length : Math.min(text.length, firstEnd + AFTER);
   const cuts = [start, ...ranges.filter(([, to]) => to <= end).flat(), end];
   const parts = cuts.slice(1).map((to, i) => text.slice(cuts[i], to));
   if (start > 0) parts[0] = `…${parts[0]}`;
@@ -97,10 +101,11 @@ function pairsOf(key: string, { emitted, emittedCount, written, writtenCount }: 
   const shortKey = cut(key, MAX_PAIR_KEY_LENGTH);
   const pair = (value = "") => `(${shortKey}, ${cut(value, MAX_VALUE_LENGTH)})`;
   const areAlike = emitted.length === emittedCount && emitted.every((value) => value === emitted[0]);
-  const others = emittedCount > 2 ? ` and ${number(emittedCount - 1)} more` : ` ${pair(emitted[1])}`;
+  const others = emittedCount > 2 ? `and ${number(emittedCount - 1)} more` : pair(emitted[1]);
   const times = emittedCount > 1 ? ` ×${number(emittedCount)}` : "";
-  const before = areAlike ? pair(emitted[0]) + times : pair(emitted[0]) + others;
-  return [writtenCount < emittedCount ? `${before} → ${pair(written[0])}` : before];
+  const before = areAlike ? [pair(emitted[0]) + times] : [pair(emitted[0]), others];
+  const all = writtenCount < emittedCount ? [...before, `→ ${pair(written[0])}`] : before;
+  return [all.join(all.join(" ").length > MAX_PAIRS_LENGTH ? "\n" : " ")];
 }
 
 function combinerText({ emitted, written, mapCount }: Lineage, { pairsCombined }: FlowJob): string | undefined {

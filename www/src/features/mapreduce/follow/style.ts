@@ -1,8 +1,14 @@
 import { css } from "lit";
 
 export const followStyle = css`
-  :host {
-    scroll-margin-top: 4px;
+  /* The column keeps room for the bar with Run, which does not stick to its top while a key is followed. */
+  :host([following]) {
+    scroll-margin-top: -50px;
+  }
+  @container (max-width: 820px) {
+    :host([following]) {
+      scroll-margin-top: -84px;
+    }
   }
   p {
     margin: 0;
@@ -90,6 +96,13 @@ export const followStyle = css`
     flex-wrap: wrap;
     gap: 0 8px;
     overflow-wrap: anywhere;
+  }
+  .parts {
+    white-space: pre-line;
+  }
+  /* Beside the attempt, long pairs wrap in their own column. */
+  .parts:has(+ .by) {
+    flex: 1 1 120px;
   }
   .by {
     margin-left: auto;

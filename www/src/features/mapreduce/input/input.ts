@@ -31,11 +31,6 @@ const NO_FINDINGS: Findings = { advice: [], tooLarge: null };
 @customElement("sb-job-input")
 export class JobInputElement extends Connected {
   static override styles = css`
-    /* The bar with Run sticks to the lower edge of the column. */
-    :host,
-    .advice {
-      scroll-margin-bottom: 92px;
-    }
     .input,
     .drop {
       display: grid;

@@ -68,12 +68,8 @@ describe.each(["laptop", "phone"] as const)("two clicks from a first load (%s)",
       .first()
       .waitFor();
     await click(stage("split 0").getByRole("button", { name: "whale" }));
-    await seen(stage("Intermediate files").getByRole("button", { name: "whale 1", pressed: true }).first());
-    // Playing rests by itself when the job is done.
-    await stage("Output").getByRole("button", { name: "whale 4", pressed: true }).waitFor();
-    await lab.rests();
-    await lab.settled();
-    await seen(stage("Output").getByRole("button", { name: "whale 4", pressed: true }));
+    await seen(stage("split 2").getByRole("button", { name: "whale", pressed: true }));
+    await stage("Intermediate files").getByRole("button", { name: "whale 1", pressed: true }).first().waitFor();
   });
 
   test("a leader is replaced", async ({ arrive }) => {

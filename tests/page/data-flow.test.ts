@@ -4,7 +4,7 @@ import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 import { barriers } from "./support/barriers.js";
 import { JobRun } from "./support/job-run.js";
-import { Lab } from "./support/lab.js";
+import { Lab, until } from "./support/lab.js";
 import { misplaced } from "./support/misplaced.js";
 import { test } from "./support/visit.js";
 
@@ -25,7 +25,7 @@ test.for(["laptop", "phone"] as const)(
     const words = await texts(box(page, "Input splits").locator(".word"));
     expect(words).toHaveLength(17);
     expect((await records(page, "Intermediate files")).sort()).toEqual(words.map((word) => `${word} 1`).sort());
-    const counts = [...Map.groupBy(words, (word) => word)];
+    const counts = [...new Set(words)].map((word) => [word, words.filter((one) => one === word)] as const);
     expect((await records(page, "Reduce")).sort()).toEqual(
       counts.map(([word, all]) => `${word} [${all.map(() => 1)}]`).sort(),
     );
@@ -35,6 +35,25 @@ test.for(["laptop", "phone"] as const)(
     expect([...(await misplaced(page)), ...(await barriers(page))]).toEqual([]);
   },
 );
+
+test("playing rests when the job is done, and a phone has scrolled to the output", async ({ arrive }) => {
+  const run = new JobRun().until(({ job }) => job?.reducesDone === 1);
+  const page = await arrive({ size: "phone", hash: await run.link() });
+  const lab = new Lab(page);
+  await box(page, "reduce 0").waitFor();
+  await lab.pause();
+  await lab.play();
+  await lab.stage.getByRole("button", { name: /^coordinator, .*2\/2 reduces/ }).waitFor();
+  await lab.rests();
+  expect(await lab.now()).toBeLessThan((run.toTheEnd().flow.job?.doneAt ?? 0) + 100_000);
+  const [last, picture] = [box(page, "mr-out-1"), page.locator("sb-data-flow")];
+  const bottom = async (one: Locator) => one.evaluate((element) => element.getBoundingClientRect().bottom);
+  await until(
+    async () => (await bottom(picture)) - (await bottom(last)),
+    (room) => room >= 0,
+    "the output is in sight",
+  );
+});
 
 test("the keys reach a word and a task", async ({ arrive }) => {
   const page = await arrive({ hash: await new JobRun().toTheEnd().link() });
@@ -75,9 +94,7 @@ test("a backup wins against a straggler, whose attempt is discarded, and a combi
   arrive,
 }) => {
   const run = new JobRun({ backupAfter: 100_000 }, { combine: true }).until(({ maps }) => maps[0]?.attempts[0]);
-  run
-    .act({ do: "speed", node: run.workerOf(0).id, percent: 2 })
-    .until(({ maps }) => maps[0]?.attempts[0]?.end === "late");
+  run.act({ do: "speed", node: run.workerOf(0).id, percent: 2 }).toTheEnd();
   const page = await arrive({ hash: await run.link() });
   await part(page, /^map 0, W\d discarded, W\d backup won, 6 → 5 pairs/).waitFor();
   await drawing(page).getByText("combiner saved 4 pairs").waitFor();

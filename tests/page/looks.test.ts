@@ -67,7 +67,7 @@ test("a story about a job shows its workers, and its records, and no idle server
     await lab.openStory("A job survives a crashed worker");
     await lab.stage.getByRole("button", { name: /^W1, worker/ }).waitFor();
     await lab.settled();
-    await page.getByRole("group", { name: "Data flow" }).getByRole("group", { name: "split 3" }).waitFor();
+    await page.getByRole("group", { name: "Data flow" }).getByRole("group", { name: "split 2" }).waitFor();
     expect(await lab.stage.getByRole("button", { name: /^S1/ }).count()).toBe(0);
     expect(await misplaced(page)).toEqual([]);
   }

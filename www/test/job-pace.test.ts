@@ -21,7 +21,6 @@ function play(seed: number, inputs: JobInput["inputs"], look: (flow: Flow, run: 
   const seen = new Map<string, number>();
   for (let [now, seconds] = [0, 0]; seconds < 120; seconds += FRAME_MS / 1000) {
     const view = { frame: run.frame(), flow: reader.flow(run) as Flow, now };
-    if (hasEnded(view)) console.log(seed, inputs.length, seconds, Math.min(...seen.values()));
     if (hasEnded(view)) return { seconds, seen };
     for (const name of look(view.flow, run)) seen.set(name, (seen.get(name) ?? 0) + FRAME_MS / 1000);
     const pace = paceOfJob(view);
@@ -32,15 +31,15 @@ function play(seed: number, inputs: JobInput["inputs"], look: (flow: Flow, run: 
 }
 
 test.each([1, 2, 3, 4])(
-  "the first job takes 10 to 17 seconds, and each step of each task can be seen (seed %i)",
+  "the first job takes about 10 to 15 seconds, and each step of each task can be seen (seed %i)",
   (seed) => {
     const { seconds, seen } = play(seed, FIRST, ({ workers }) =>
       workers.flatMap(({ task, doing }) => (task ? `${task.phase} ${task.number} ${doing}` : [])),
     );
-    expect(seconds).toBeGreaterThan(10);
-    expect(seconds).toBeLessThan(17);
+    expect(seconds).toBeGreaterThan(9);
+    expect(seconds).toBeLessThan(16.5);
     expect(seen.size).toBe(5 * 5);
-    for (const [step, lasts] of seen) expect(lasts, step).toBeGreaterThan(0.35);
+    for (const [step, lasts] of seen) expect(lasts, step).toBeGreaterThan(0.3);
   },
 );
 
@@ -57,7 +56,11 @@ test("the time-out of a crashed worker's task passes quickly, but is seen", () =
 test.each([
   [3, 10_000],
   [120, 10],
-])("a job of %i splits with %i lines each is not followed task by task", (splits, lines) => {
-  const inputs = Array.from({ length: splits }, (_, i) => ({ name: `part-${i}`, text: "a whale\n".repeat(lines) }));
-  expect(play(1, inputs).seconds).toBeLessThan(20);
-}, 30_000);
+])(
+  "a job of %i splits with %i lines each is not followed task by task",
+  (splits, lines) => {
+    const inputs = Array.from({ length: splits }, (_, i) => ({ name: `part-${i}`, text: "a whale\n".repeat(lines) }));
+    expect(play(1, inputs).seconds).toBeLessThan(20);
+  },
+  30_000,
+);

@@ -1,6 +1,6 @@
 import type { Job, Task } from "splitbrain";
 import { describe, expect, test } from "vitest";
-import { countDone, doneBy, fractionDone, isOver, keyOf, repetitions, whatNext } from "../src/model/jobs.js";
+import { countDone, fractionDone, isOver, keyOf, repetitions, whatNext } from "../src/model/jobs.js";
 import type { View } from "../src/model/view.js";
 
 const task = (more: Partial<Task> = {}): Task => ({
@@ -11,16 +11,6 @@ const task = (more: Partial<Task> = {}): Task => ({
   input: "chapter-001",
   failures: 0,
   ...more,
-});
-
-test("a worker's tasks stay done when it has crashed, for the job has their output", () => {
-  const [mine, other, open] = [
-    task({ state: "done", worker: 8 }),
-    task({ state: "done", worker: 9 }),
-    task({ state: "running", worker: 8 }),
-  ];
-  expect(doneBy({ maps: [mine, other, open], reduces: [mine] } as unknown as Job, 8)).toBe(2);
-  expect(doneBy(null, 8)).toBe(0);
 });
 
 describe("how a job stands", () => {

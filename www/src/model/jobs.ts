@@ -10,10 +10,6 @@ export const keyOf = ({ opened, frame: { moment, job } }: View): string =>
 
 export const countDone = (tasks: readonly Task[]): number => tasks.filter((task) => task.state === "done").length;
 
-/** Counts the job's finished tasks that the node `worker` did. The count stays when that worker crashes. */
-export const doneBy = (job: Job | null, worker: number): number =>
-  countDone([...(job?.maps ?? []), ...(job?.reduces ?? [])].filter((task) => task.worker === worker));
-
 /** The progress of a job, from 0 to 1. */
 export const fractionDone = (job: Job | null): number =>
   job ? (countDone(job.maps) + countDone(job.reduces)) / Math.max(1, job.maps.length + job.reduces.length) : 0;

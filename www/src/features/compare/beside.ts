@@ -307,7 +307,7 @@ export class Beside extends Panel {
               ><b aria-hidden="true">≠</b> ${seconds(start.at)}</button>`
             : html`<span class="soft">${this.difference === null ? "no difference" : "comparing…"}</span>`
         }
-        ${pair && pair.highlight.nodes.length > 0 ? html`<small class="soft">ringed: another ${differs}</small>` : nothing}</div>
+        ${pair && pair.highlight.nodes.length > 0 && !hasJob(pair.here) ? html`<small class="soft">ringed: another ${differs}</small>` : nothing}</div>
         ${this.#drawSide("The other branch", there, this.#companion, what("there", there))}
       </div>
       ${

@@ -17,6 +17,8 @@ export class Companion extends Connection {
   constructor(onRefused: () => void) {
     super(() => {});
     this.#onRefused = onRefused;
+    // Nothing redraws the page when this run refreshes, so its first view must have the flow of a job.
+    this.flow = true;
   }
 
   /**

@@ -43,6 +43,9 @@ export function differing(here: Frame, there: Frame): NodeId[] {
 export function summaryOf(frame: Frame): string {
   const { broken } = frame.verdict;
   if (frame.protocol) return broken > 0 ? `${count(broken, "property", "properties")} violated` : "no violation";
+  const { job } = frame;
+  if (job) return job.phase === "done" || job.phase === "failed" ? `job ${job.phase}` : `${job.phase} phase`;
+  if (!frame.nodes.some(({ kind }) => kind === "server")) return "";
   const leader = nodeOf(frame, frame.leader);
   return leader ? `${leader.name} leads in term ${leader.server?.term}` : "no leader";
 }

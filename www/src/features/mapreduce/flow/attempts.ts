@@ -7,6 +7,8 @@ export interface AttemptLine {
   readonly look: "waiting" | "running" | "good" | "fault" | "discarded" | "time-out";
   readonly worker: string;
   readonly text: string;
+  /** What a narrow box says instead. */
+  readonly short: string;
   /** The part of the attempt that is done, or of the time-out that is left, from 0 to 1. */
   readonly fraction?: number;
 }
@@ -20,15 +22,23 @@ export const activityWord = (doing: Activity["doing"], phase: FlowTask["phase"])
   doing === "reading" && phase === "reduce" ? "fetching" : doing;
 
 export function attemptLines(flow: Flow | null, task: FlowTask | null, now: number): AttemptLine[] {
-  const waiting = (text: string): AttemptLine => ({ look: "waiting", worker: "", text });
+  const waiting = (text: string): AttemptLine => ({
+    look: "waiting",
+    worker: "",
+    text,
+    short: text.replace(/ for .*/, ""),
+  });
   if (!flow?.job || !task) return [waiting("not started")];
   const { phase, control, taskTimeout } = flow.job;
   const lines = task.attempts.flatMap((attempt): AttemptLine[] => {
     const line = lineOf(flow, task, attempt, now);
     const left = Math.max(0, (attempt.deadline ?? 0) - now);
     if (attempt.deadline === null || (line.look === "running" && taskTimeout - left < QUIET)) return [line];
-    const text = `time-out in ${(left / 1e6).toFixed(1)} s`;
-    return [line, { look: "time-out", worker: "", text, fraction: Math.min(1, left / taskTimeout) }];
+    const short = `${(left / 1e6).toFixed(1)} s`;
+    return [
+      line,
+      { look: "time-out", worker: "", text: `time-out in ${short}`, short, fraction: Math.min(1, left / taskTimeout) },
+    ];
   });
   if (task.state !== "idle") return lines.length > 0 ? lines : [waiting(task.state === "done" ? "done" : "assigned")];
   if (phase === "failed" || control === "aborted") return lines.length > 0 ? lines : [waiting("not started")];
@@ -38,22 +48,29 @@ export function attemptLines(flow: Flow | null, task: FlowTask | null, now: numb
   ];
 }
 
-function lineOf({ workers }: Flow, task: FlowTask, attempt: FlowAttempt, now: number): AttemptLine {
+function lineOf({ job, workers }: Flow, task: FlowTask, attempt: FlowAttempt, now: number): AttemptLine {
   const node = workers.find(({ id }) => id === attempt.worker);
-  const line = (look: AttemptLine["look"], text: string) => ({ look, worker: node?.name ?? "", text });
+  const line = (look: AttemptLine["look"], text: string, short = text) => ({
+    look,
+    worker: node?.name ?? "",
+    text,
+    short,
+  });
   const { end, backup, activity, overdueAt } = attempt;
-  if (end === "lost") return line("fault", task.phase === "map" ? "✕ output lost" : "✕ input lost");
-  if (end === "crashed") return line("fault", overdueAt === null ? "✕ crashed" : "✕ timed out");
+  if (end === "lost") return line("fault", task.phase === "map" ? "✕ output lost" : "✕ input lost", "✕ lost");
+  if (end === "crashed") return line("fault", overdueAt === null ? "✕ crashed" : "✕ timed out", "crashed");
   if (end === "failed") return line("fault", "✕ failed");
-  if (end === "late") return line("discarded", "discarded");
+  if (end === "late") return line("discarded", "discarded", "too late");
   if (end === "committed" || task.counted === attempt.attempt)
-    return line("good", backup ? "✓ backup won" : "✓ committed");
+    return line("good", backup ? "✓ backup won" : "✓ committed", "✓ done");
+  // The coordinator has stopped listening, so the engine never marks this attempt as late.
+  if (job?.phase === "done" || (task.state === "done" && !activity)) return line("discarded", "discarded", "too late");
   const fraction = activity ? progressOf(activity, now) : 0;
   if (node?.status === "paused" || node?.cutOff)
     return { ...line("fault", node.cutOff ? "cut off" : "paused"), fraction };
   const doing = activity ? activityWord(activity.doing, task.phase) : "assigned";
   const prefix = task.state === "done" || overdueAt !== null ? "late, " : backup ? "backup, " : "";
-  return { ...line("running", prefix + doing), fraction };
+  return { ...line("running", prefix + doing, prefix.slice(0, -2) || doing), fraction };
 }
 
 /** Each step of an attempt counts for a fifth. */
@@ -66,7 +83,9 @@ function progressOf({ doing, done, total, since, until }: Activity, now: number)
 export const attemptsInWords = (lines: readonly AttemptLine[]): string =>
   lines.map(({ worker, text }) => `${worker} ${text.replace(/^[✓✕] /, "")}`.trim()).join(", ");
 
-export function drawAttemptLine({ look, worker, text, fraction }: AttemptLine) {
+export function drawAttemptLine(line: AttemptLine, isTight: boolean) {
+  const { look, worker, fraction } = line;
+  const text = isTight ? line.short : line.text;
   const percent = Math.round((fraction ?? 0) * 100);
   if (look === "time-out")
     return html`<div class="attempt time-out"><svg class="ring" viewBox="0 0 12 12">${svg`<circle cx="6" cy="6" r="4.5" />

@@ -14,6 +14,8 @@ import { placed } from "./placed.js";
 export interface Pen {
   readonly layout: FlowLayout;
   readonly measure: Measure;
+  /** Returns the lines that tell the attempts at a task. */
+  attemptsOf(task: TaskContents): AttemptLine[];
   follow(key: string | null): void;
   open(opened: Opened): void;
 }
@@ -21,11 +23,16 @@ export interface Pen {
 /** The width of a title that stands beside the records, and the room for the number of those that are left out. */
 const SIDE = { title: 62, titleWithNote: 92, more: 22 };
 
+/** A narrower box leaves out notes, and shortens its lines. */
+const TIGHT = 114;
+/** The width at which the title of a file has room for a long note. */
+const WIDE_TITLE = 160;
+
 function drawCell(pen: Pen, { text, value, key, isLit }: Cell) {
   const look = `${value === null ? "word" : "record"}${isLit ? " lit" : ""}`;
   if (key === null) return html`<span class="between ${isLit ? "lit" : ""}">${text}</span>`;
   return html`<span class=${look} role="button" tabindex="-1" aria-pressed=${isLit} title="${value ? `${text} ${value}\n` : ""}Follow this key"
-    @click=${() => pen.follow(key)}><bdi>${text}</bdi>${value ? html` <bdi class="value ${value.length < 8 ? "short" : ""}">${value}</bdi>` : nothing}</span>`;
+    @click=${() => pen.follow(key)}><bdi>${text}</bdi>${value ? html` <bdi class="value ${value.length < 4 ? "short" : ""}">${value}</bdi>` : nothing}</span>`;
 }
 
 const drawRows = (pen: Pen, rows: readonly Cell[][]) =>
@@ -42,6 +49,13 @@ interface FileOptions {
   readonly isTabStop?: boolean;
   /** The height of the title with which its rows stand level with those of the box beside it. */
   readonly level?: number;
+}
+
+/** Returns what stands beside a file's title: the number of records that are left out, a file behind it, or its note. */
+function asideOf({ note, state, behind }: FileContents, more: number, isNarrow: boolean): string {
+  if (more > 0) return isNarrow ? `+${more}` : `+${more} more`;
+  if (behind.length > 0) return isNarrow ? "+ temp" : "+ temporary";
+  return isNarrow && state === "abandoned" ? "✕" : isNarrow && state === "temporary" ? "" : note;
 }
 
 export function drawFile(pen: Pen, file: FileContents, box: Box, options: FileOptions) {
@@ -65,15 +79,14 @@ export function drawFile(pen: Pen, file: FileContents, box: Box, options: FileOp
     const name = [title, note, state === "absent" && "not written yet", ...leftBehind, more > 0 && `${more} more`]
       .filter(Boolean)
       .join(", ");
-    const aside =
-      more > 0 && !isLow ? `+${more}${box.width > 130 ? " more" : ""}` : behind.length > 0 ? (box.width > 130 ? "+ temporary" : "+ temp") : note;
+    const aside = asideOf(file, isLow ? 0 : more, isDown && box.width < WIDE_TITLE);
     const hue = partition === undefined ? "" : `h${partitionHue(partition)}`;
     const isAbandoned = behind.some(({ temporary }) => temporary?.abandoned);
     return html`${behind.length > 0 ? html`<div class="behind ${isAbandoned ? "abandoned" : ""}" ${placed(box)}></div>` : nothing}
       <div class="box file ${kind} ${state} ${hue} ${isLow ? "low" : ""} ${top > titleRoom ? "level" : ""}" role="group" aria-label=${title} ${placed(box)}>
-        <div class="title" role=${opens ? "button" : "img"} tabindex=${opens ? (isTabStop ? 0 : -1) : nothing} aria-label=${name} title=${name}
+        <div class="title" role=${opens ? "button" : nothing} tabindex=${opens ? (isTabStop ? 0 : -1) : nothing} title=${name}
           ${placed(isLow ? { width: side } : { height: top })} @click=${() => opens && pen.open(opens)}>
-          <span class="name">${title}</span>${aside && hasNote ? html`<bdi class="note ${isAbandoned ? "hold" : ""}">${aside}</bdi>` : nothing}
+          <div class="named" role="img" aria-label=${name}><span class="name">${title}</span>${aside && hasNote ? html`<bdi class="note ${isAbandoned ? "hold" : ""}">${aside}</bdi>` : nothing}</div>
         </div>
         ${drawRows(pen, rows)}${isLow && more > 0 ? html`<span class="note" aria-hidden="true">+${more}</span>` : nothing}
       </div>`;
@@ -85,7 +98,8 @@ export function linesThatFit(lines: readonly AttemptLine[], { cells }: TaskConte
   const room = box.height - HEIGHT.task - HEIGHT.foot - Math.min(2, cells.length) * row;
   const most = Math.max(1, Math.floor((room + 1) / HEIGHT.attempt));
   // A race between two attempts matters more than their time-outs.
-  const isSpare = ({ look }: AttemptLine, i: number) => lines.length > most && look === "time-out" && lines[i - 1]?.look === "running";
+  const isSpare = ({ look }: AttemptLine, i: number) =>
+    lines.length > most && look === "time-out" && lines[i - 1]?.look === "running";
   return lines.filter((line, i) => !isSpare(line, i)).slice(-most);
 }
 
@@ -97,15 +111,16 @@ export function drawTask(pen: Pen, contents: TaskContents, lines: readonly Attem
   const shown = linesThatFit(lines, contents, box, row);
   const room = Math.floor((box.height - headHeight(shown) - HEIGHT.foot + 1) / row);
   const { rows, more } = fitted(pen, cells, box.width - PADDING, room, !isDown && contents.expected <= room);
+  const isTight = box.width < TIGHT;
   const title = `${phase} ${number}`;
   const name = [title, attemptsInWords(lines), note].filter(Boolean).join(", ");
   const isStuck = task?.state === "running" && !lines.some(({ look }) => look === "running");
   const hue = phase === "reduce" ? `h${partitionHue(number)}` : "";
   return html`<div class="box task ${phase} ${task?.state ?? "idle"} ${isStuck ? "stuck" : ""} ${hue}" role="group" aria-label=${title} ${placed(box)}>
-    <div class="head" role=${task ? "button" : "img"} tabindex=${task ? -1 : nothing} aria-label=${name} title=${name}
+    <div class="head" role=${task ? "button" : nothing} tabindex=${task ? -1 : nothing} title=${name}
       @click=${() => task && pen.open({ kind: "task", phase, index: number })}>
-      <div class="title"><b class="name">${title}</b><span class="note">${more > 0 ? `+${more} more` : note}</span></div>
-      ${shown.map(drawAttemptLine)}
+      <div class="named" role="img" aria-label=${name}><div class="title"><b class="name">${title}</b><span class="note">${more > 0 ? `+${more}${isTight ? "" : " more"}` : isTight && phase === "map" ? "" : note}</span></div>
+      ${shown.map((line) => drawAttemptLine(line, isTight))}</div>
     </div>
     ${guard([cells, box.width, room], () => drawRows(pen, rows))}
   </div>`;

@@ -20,6 +20,8 @@ export type Measure = (text: string) => number;
 export const RECORD_MARGIN = 9;
 /** No box is wide enough for more characters. */
 const MAX_LENGTH = 80;
+/** A larger group shows its first values and their number. */
+const MAX_VALUES = 5;
 const WORD = /[\p{L}\p{M}\p{N}]+/gu;
 
 /** Returns a text as one short line. Control characters become their symbols, and marks that change the direction are left out. */
@@ -43,7 +45,11 @@ export const pairCells = (pairs: readonly Pair[], followed: string | null): Cell
 
 export const groupCells = (groups: readonly Group[], followed: string | null): Cell[] =>
   groups.map(({ key, values, count }) =>
-    record(key, `[${values.join(",")}${count > values.length ? ",…" : ""}]`, followed),
+    record(
+      key,
+      count > MAX_VALUES ? `[${values.slice(0, 2).join(",")},… ×${count}]` : `[${values.join(",")}]`,
+      followed,
+    ),
   );
 
 /**
@@ -97,7 +103,8 @@ export function rowsOf(cells: readonly Cell[], width: number, measure: Measure):
     const needed = widthOf(cell, measure);
     const last = rows.at(-1);
     // A row does not begin with a space.
-    if (last && !cell.beginsLine && (needed <= room || (cell.value === null && cell.text.trim() === ""))) last.push(cell);
+    if (last && !cell.beginsLine && (needed <= room || (cell.value === null && cell.text.trim() === "")))
+      last.push(cell);
     else {
       rows.push([cell]);
       room = width;

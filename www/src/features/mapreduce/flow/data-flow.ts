@@ -20,8 +20,10 @@ import { JobStateController } from "../state.js";
 import "../records/details.js";
 import type { DraftShape } from "../summary/figures.js";
 import "../summary/summary.js";
+import { attemptLines } from "./attempts.js";
+import type { Pen } from "./boxes.js";
 import type { Measure } from "./cells.js";
-import { type Contents, contentsOfDraft, contentsOfJob, type Following } from "./contents.js";
+import { type Contents, contentsOfDraft, contentsOfJob, type Following, type TaskContents } from "./contents.js";
 import { drawDetailed, needsOf } from "./drawing.js";
 import { drawingStyle } from "./drawing-style.js";
 import { type FlowLayout, fitOf, layoutAcross, layoutDown, type Size } from "./layout.js";
@@ -38,8 +40,6 @@ const MAX_ZOOM = 1.5;
 const NARROW = 620;
 /** The heights of a row of records in a narrow picture. */
 const ROW = { finger: 26, mouse: 18 };
-
-type Fit = NonNullable<ReturnType<typeof fitOf>>;
 
 @customElement("sb-data-flow")
 export class DataFlow extends Connected {
@@ -181,21 +181,27 @@ export class DataFlow extends Connected {
 
   #drawContents(view: View, contents: Contents, room: Size) {
     const shape = { maps: contents.maps.length, reduces: contents.reduces.length };
-    const fit: Fit | null = fitOf(room, shape);
+    const fit = fitOf(room, shape);
     if (!fit) return nothing;
     const size = { width: Math.floor(room.width / fit.scale), height: Math.floor(room.height / fit.scale) };
-    const needs = needsOf(contents, view, this.#widthOf);
+    // A time-out that runs down would answer the question of a lesson.
+    const asks = !!this.connection.story?.asked(view);
+    const attemptsOf = ({ task }: TaskContents) =>
+      attemptLines(view.flow, task, view.now).filter(({ look }) => !asks || look !== "time-out");
+    const measure = this.#widthOf;
+    const needs = needsOf(contents, { attemptsOf, measure });
     const row = isNarrow() || matchMedia("(pointer: coarse)").matches ? ROW.finger : ROW.mouse;
     const layout = fit.isDown ? layoutDown(size.width, shape, needs, row) : layoutAcross(size, shape, needs);
     this.#drawn = { layout, scale: fit.scale };
     const { state } = this.#job;
-    const follow = (key: string | null) => state.follow(key);
-    return drawDetailed(
-      { layout, measure: this.#widthOf, follow, open: (opened) => state.open(opened) },
-      contents,
-      this.#following,
-      view,
-    );
+    const pen: Pen = {
+      layout,
+      measure,
+      attemptsOf,
+      follow: (key) => state.follow(key),
+      open: (opened) => state.open(opened),
+    };
+    return drawDetailed(pen, contents, this.#following, view);
   }
 
   #drawSummary(view: View, draft: DraftShape | null) {

@@ -299,8 +299,17 @@ export const drawingStyle = css`
     min-width: 1ch;
   }
   /* The values of a list stand below each other. */
-  .across :is(.reduce, .output) .list bdi:first-child {
+  .across .reduce .list bdi:first-child,
+  .across .output .list bdi:has(+ .short) {
     min-width: 6ch;
+  }
+  /* A long value is cut before its key. */
+  .record:has(.value:not(.short)) bdi:first-child {
+    flex: none;
+    max-width: calc(100% - 3ch - 4px);
+  }
+  .record:has(.value:not(.short)):only-child {
+    flex: 1;
   }
   .record .value {
     color: var(--soft);

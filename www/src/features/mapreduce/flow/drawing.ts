@@ -5,9 +5,8 @@ import { guard } from "lit/directives/guard.js";
 import type { Box } from "../../../model/geometry/layout.js";
 import type { View } from "../../../model/view.js";
 import { onPictureKey } from "../../../ui/dom/arrow-keys.js";
-import { type AttemptLine, attemptLines } from "./attempts.js";
 import { drawFile, drawTask, headHeight, linesThatFit, type Pen } from "./boxes.js";
-import { type Cell, type Measure, RECORD_MARGIN, rowsOf } from "./cells.js";
+import { type Cell, RECORD_MARGIN, rowsOf } from "./cells.js";
 import type { Contents, FileContents, Following, TaskContents } from "./contents.js";
 import { captionsOf, drawHeading, TITLES } from "./headings.js";
 import type { Needs, Stage } from "./layout.js";
@@ -17,9 +16,10 @@ import { drawPackets, drawWires, wiresOf } from "./wires.js";
 /** Records of a usual width, by which a box gets its size before it is filled. */
 const USUAL = { pair: "ship 1", group: "sea [1,1]" };
 
-const linesOf = ({ flow, now }: View, { task }: TaskContents): AttemptLine[] => attemptLines(flow, task, now);
-
-export function needsOf({ splits, maps, files, reduces, outputs }: Contents, view: View, measure: Measure): Needs {
+export function needsOf(
+  { splits, maps, files, reduces, outputs }: Contents,
+  { attemptsOf, measure }: Pick<Pen, "attemptsOf" | "measure">,
+): Needs {
   const rows = (box: { cells: readonly Cell[]; expected: number } | undefined, width: number, usual: string) => {
     const inRow = Math.max(1, Math.floor(width / (measure(usual) + RECORD_MARGIN)));
     return Math.max(rowsOf(box?.cells ?? [], width, measure).length, Math.ceil((box?.expected ?? 0) / inRow));
@@ -29,12 +29,12 @@ export function needsOf({ splits, maps, files, reduces, outputs }: Contents, vie
     fileRows: (r, width) => Math.max(...files.map((ofMap) => rows(ofMap[r], width, USUAL.pair))),
     groupRows: (r, width) => rows(reduces[r], width, USUAL.group),
     outputRows: (r, width) => rows(outputs[r], width, USUAL.pair),
-    attemptLines: (phase, number) => linesOf(view, (phase === "map" ? maps : reduces)[number] as TaskContents).length,
+    attemptLines: (phase, number) => attemptsOf((phase === "map" ? maps : reduces)[number] as TaskContents).length,
   };
 }
 
 export function drawDetailed(pen: Pen, contents: Contents, following: Following, view: View) {
-  const { layout } = pen;
+  const { layout, attemptsOf } = pen;
   const job = view.flow?.job ?? null;
   const captions = captionsOf(job, contents, following);
   const wires = wiresOf(contents, layout);
@@ -42,10 +42,10 @@ export function drawDetailed(pen: Pen, contents: Contents, following: Following,
   const stage = (name: Stage, boxes: unknown) =>
     html`<div role="group" aria-label=${TITLES[name]}>${drawHeading(name, captions[name], layout, name === "output" ? openResult : undefined)}${boxes}</div>`;
   const tasks = (all: readonly TaskContents[], boxes: readonly Box[]) =>
-    all.map((task, i) => drawTask(pen, task, linesOf(view, task), boxes[i] as Box));
+    all.map((task, i) => drawTask(pen, task, attemptsOf(task), boxes[i] as Box));
   const drawOutput = (file: FileContents, r: number) => {
     const reduce = contents.reduces[r] as TaskContents;
-    const lines = linesThatFit(linesOf(view, reduce), reduce, layout.reduces[r] as Box, layout.row);
+    const lines = linesThatFit(attemptsOf(reduce), reduce, layout.reduces[r] as Box, layout.row);
     const level = layout.isDown ? undefined : headHeight(lines);
     return drawFile(pen, file, layout.outputs[r] as Box, { kind: "output", partition: r, level });
   };

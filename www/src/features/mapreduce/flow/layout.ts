@@ -58,12 +58,12 @@ const MAX_DOWN_ROWS = 9;
 
 /** Each column's share of the width, and that of the gap after it, in per cent. */
 const SHARES: Readonly<Record<Stage, readonly [width: number, gap: number]>> = {
-  splits: [16.2, 2.2],
+  splits: [15.8, 2],
   map: [15.6, 2.8],
-  files: [21.6, 0],
-  shuffle: [11.6, 0],
+  files: [21, 0],
+  shuffle: [10.4, 0],
   reduce: [17.4, 2],
-  output: [10.6, 0],
+  output: [13, 0],
 };
 
 const numbers = (length: number) => Array.from({ length }, (_, i) => i);

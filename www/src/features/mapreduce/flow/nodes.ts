@@ -13,6 +13,9 @@ const MIN_CARD = 46;
 /** The width of the cards of a coordinator and the storage, with their gaps. */
 const OTHERS = { wide: 250, narrow: 140 };
 
+/** The characters that fit on the second line of the coordinator's card. */
+const MAX_PROGRESS = 23;
+
 interface Card {
   /** Its state for the style. */
   readonly look: string;
@@ -58,31 +61,33 @@ function workerCard({ flow }: View, { id, worker }: Node, isNarrow: boolean): Ca
   };
 }
 
-function coordinatorCard({ flow, config }: View, node: Node, isNarrow: boolean): Card {
+/** Returns how far the job is. `isBrief` leaves out the phase that does not run. */
+function progressOf({ flow }: View, isBrief: boolean): string {
+  if (!flow) return "";
+  const { job } = flow;
+  if (!job) return "no job yet";
+  if (job.control === "aborted") return "lost its job";
+  if (job.phase === "failed") return "job failed";
+  const [maps, reduces] = [
+    `${job.mapsDone}/${flow.maps.length} maps`,
+    `${job.reducesDone}/${flow.reduces.length} reduces`,
+  ];
+  if (!isBrief) return `${maps}, ${reduces}`;
+  return job.phase === "done" ? "job done" : job.phase === "reduce" ? reduces : maps;
+}
+
+function coordinatorCard(view: View, node: Node, isNarrow: boolean): Card {
+  const progress = progressOf(view, false);
+  if (view.config.coordinator !== "replicated")
+    return {
+      look: "",
+      beside: "",
+      below: progressOf(view, isNarrow || progress.length > MAX_PROGRESS),
+      words: progress,
+    };
   const role = coordinatorRole(node);
-  const job = flow?.job;
-  const isLeading = node.coordinator?.seat === "alone" || node.coordinator?.seat === "in-charge";
-  const done = job && `${job.mapsDone}/${flow.maps.length} maps, ${job.reducesDone}/${flow.reduces.length} reduces`;
-  const progress = !job
-    ? "no job yet"
-    : job.control === "aborted"
-      ? "lost its job"
-      : job.phase === "failed"
-        ? "job failed"
-        : done;
-  const brief =
-    job?.phase === "done"
-      ? "job done"
-      : job?.phase === "reduce"
-        ? `${job.reducesDone}/${flow?.reduces.length} reduces`
-        : `${job?.mapsDone}/${flow?.maps.length} maps`;
-  const isReplicated = config.coordinator === "replicated";
-  return {
-    look: isLeading && isReplicated ? "busy" : "",
-    beside: "",
-    below: isReplicated ? role : isNarrow && progress === done ? brief : (progress ?? ""),
-    words: isLeading ? `${isReplicated ? `${role}, ` : ""}${progress}` : role,
-  };
+  const isInCharge = node.coordinator?.seat === "in-charge";
+  return { look: isInCharge ? "busy" : "", beside: "", below: role, words: isInCharge ? `${role}, ${progress}` : role };
 }
 
 export interface Strip {
@@ -99,10 +104,10 @@ export function drawNodes({ view, width, isNarrow, selected, select }: Strip) {
   const servers = view.config.coordinator === "replicated" ? of("server") : [];
   const button = (node: Node, look: string, label: string, drawing: unknown) =>
     html`<div class="node ${node.kind} ${look}" role="button" tabindex=${node === coordinators[0] ? 0 : -1} data-node=${node.id} title=${label}
-      aria-label=${label} aria-pressed=${selected !== null && "node" in selected && selected.node === node.id} @click=${() => select(node.id)}>${drawing}</div>`;
+      aria-pressed=${selected !== null && "node" in selected && selected.node === node.id} @click=${() => select(node.id)}><div class="named" role="img" aria-label=${label}>${drawing}</div></div>`;
   const draw = (node: Node, usual: Card, isTile = false) => {
     const { look, beside, below, words, sign } = faultOf(view, node) ?? usual;
-    const label = [...new Set([node.name, node.kind === "store" ? "store" : node.kind, words])].join(", ");
+    const label = [...new Set([node.name, node.kind, words])].join(", ");
     const drawing = isTile
       ? html`<b>${sign}${node.name.slice(sign ? 1 : 0)}</b>`
       : html`<div><b>${displayName(node)}</b> ${beside}</div><small>${below}</small>`;

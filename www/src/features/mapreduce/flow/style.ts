@@ -98,7 +98,10 @@ export const frameStyle = css`
     line-height: 15px;
     white-space: nowrap;
   }
-  .node > * {
+  .named {
+    display: contents;
+  }
+  .node .named > * {
     overflow: hidden;
     text-overflow: ellipsis;
   }

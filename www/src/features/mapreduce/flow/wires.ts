@@ -35,8 +35,7 @@ const flightsOf = (task: FlowTask | null, doing: "reading" | "writing", part: nu
     .flatMap((transfer) => (transfer.part === part ? transfer.flight : []));
 
 const stateOf = (isActive: boolean, isUsed: boolean) => (isActive ? "active" : isUsed ? "used" : "idle");
-const hasRead = (task: FlowTask | null) =>
-  !!task?.output || isDoing(task, "computing", "writing", "renaming");
+const hasRead = (task: FlowTask | null) => !!task?.output || isDoing(task, "computing", "writing", "renaming");
 
 /** Returns the wire from a task to a file that it writes. */
 const writing = (task: FlowTask | null, file: FileContents, part: number) =>
@@ -61,7 +60,11 @@ export function wiresOf({ splits, maps, files, reduces, outputs }: Contents, lay
     const boxes = layout.files[m] ?? [];
     wires.push({
       from: port(layout.splits[m], "out"),
-      to: port(layout.maps[m], "in"),
+      // Rounding must not bend this wire.
+      to: {
+        ...port(layout.splits[m], "out"),
+        ...(layout.isDown ? { y: layout.maps[m]?.y ?? 0 } : { x: layout.maps[m]?.x ?? 0 }),
+      },
       state: stateOf(isDoing(task, "reading"), hasRead(task)),
       partition: null,
       isLit: hasLit(splits[m] as FileContents),
@@ -135,7 +138,11 @@ export function drawPackets(wires: readonly Wire[], { isDown }: FlowLayout, { fr
     if (!flight || (flight.lost && part >= GONE)) return nothing;
     const cells = wire.file?.cells;
     const [lit, ...more] = cells?.filter(({ isLit }) => isLit) ?? [];
-    const label = lit ? `${lit.text} ${[lit, ...more].map(({ value }) => value).join(",")}` : cells ? count(cells.length, "pair") : "";
+    const label = lit
+      ? `${lit.text} ${[lit, ...more].map(({ value }) => value).join(",")}`
+      : cells
+        ? count(cells.length, "pair")
+        : "";
     return html`<bdi class="packet ${hueOf(wire)} ${wire.isLit ? "lit" : ""} ${label ? "" : "bare"}" ${placed(pointOn(curveOf(wire, isDown), part))}>${label}</bdi>`;
   };
   return html`<div aria-hidden="true">${wires.flatMap((wire) =>

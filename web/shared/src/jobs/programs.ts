@@ -1,5 +1,7 @@
 // The programs that users can choose. A program from the paper is built into the engine, and its JavaScript gives the same output.
 
+/// <reference types="vite/client" />
+
 import type { JobInput } from "splitbrain";
 import anagrams from "../../../script/examples/anagrams.js?raw";
 import averageLength from "../../../script/examples/average-length.js?raw";

@@ -1,0 +1,23 @@
+// The time-out that is chosen for a job is long enough for its tasks in the engine.
+
+import init, { Playground } from "splitbrain";
+import { expect, test } from "vitest";
+import { taskTimeoutFor } from "../src/task-timeout.js";
+
+test("a small job keeps ten seconds, and no task of a large one times out", async () => {
+  await init();
+  const job = (repeats: number) => ({
+    app: "word-count" as const,
+    reduceTasks: 1,
+    inputs: ["a", "b", "c"].map((name) => ({ name, text: "call me Ishmael some years ago\n".repeat(repeats) })),
+  });
+  const reissued = (taskTimeout: number) => {
+    const run = Playground.open({ servers: 0, clients: 0, workers: 2, taskTimeout });
+    run.submit(job(12_000));
+    run.runUntil(30_000_000, 60_000);
+    return run.frame().job?.reissued;
+  };
+  expect(taskTimeoutFor(job(10))).toBe(10_000_000);
+  expect(reissued(10_000_000)).toBeGreaterThan(0);
+  expect(reissued(taskTimeoutFor(job(12_000)))).toBe(0);
+});

@@ -6,6 +6,12 @@
 //! The price: memory that has held small blocks serves only blocks of that size from then on.
 #![no_std]
 
+#[cfg(target_arch = "wasm32")]
+mod grow_ahead;
+
+#[cfg(target_arch = "wasm32")]
+pub use grow_ahead::GrowAhead;
+
 use core::alloc::{GlobalAlloc, Layout};
 use core::cell::Cell;
 use core::ptr;

@@ -16,24 +16,39 @@ use crate::limits::{Limits, WEIGHT_OF_A_TEXT};
 use crate::meter::{Limit, Meter};
 use crate::program::{Functions, Program, ProgramResult};
 use crate::sandbox::engine;
+use crate::shortcuts::Shortcuts;
 
 /// Loads the program `code` into a new JavaScript engine, and answers `call` with it, within limits that grow with the input.
 /// Also returns what the program printed, even if it failed.
 pub fn run_with_console(code: &str, call: &Call<'_>) -> (Result<Answer, Failure>, Printed) {
-    let console = Rc::default();
-    (run(code, call, &console), console.take())
+    let quick = Some(run(code, call, true)).filter(|quick| !quick.shortcuts_failed);
+    let Outcome { answer, printed, .. } = quick.unwrap_or_else(|| run(code, call, false));
+    (answer, printed)
 }
 
-fn run(code: &str, call: &Call<'_>, console: &Rc<Console>) -> Result<Answer, Failure> {
-    let meter = Rc::new(Meter::new(Limits::of(code, call)));
+struct Outcome {
+    answer: Result<Answer, Failure>,
+    printed: Printed,
+    /// True if the other fields are void.
+    shortcuts_failed: bool,
+}
+
+fn run(code: &str, call: &Call<'_>, with_shortcuts: bool) -> Outcome {
+    let limits = Limits::of(code, call);
+    let ledger = Rc::new(Ledger::new(Rc::new(Meter::new(limits))));
+    let console = Rc::new(Console::default());
+    let shortcuts = with_shortcuts.then(|| Shortcuts::new(Rc::clone(&ledger), limits.steps));
     // Setting up an engine can fail only for lack of memory.
-    let engine = engine(&meter).map_err(|_| of_limit(Limit::Memory))?;
-    let ledger = Rc::new(Ledger::new(meter));
-    engine.with(|ctx| {
-        console.install(&ctx, &ledger.meter).map_err(|_| of_limit(Limit::Memory))?;
-        let (program, functions) = Program::read(&ctx, code, &ledger)?;
-        Session { program, ledger: Rc::clone(&ledger), console }.answer(&functions, call)
-    })
+    let out_of_memory = |_| of_limit(Limit::Memory);
+    let answer = engine(&ledger.meter).map_err(out_of_memory).and_then(|engine| {
+        engine.with(|ctx| {
+            console.install(&ctx, &ledger.meter).map_err(out_of_memory)?;
+            let (program, functions) = Program::read(&ctx, code, &ledger, shortcuts.as_ref())?;
+            Session { program, ledger: Rc::clone(&ledger), console: &console }.answer(&functions, call)
+        })
+    });
+    let shortcuts_failed = shortcuts.is_some_and(|shortcuts| shortcuts.have_failed());
+    Outcome { answer, printed: console.take(), shortcuts_failed }
 }
 
 /// A loaded program that answers one call.
@@ -242,4 +257,67 @@ impl<'js> Session<'_, 'js> {
 /// Returns an optional function of the program, or the failure that it is missing.
 fn required<'a, 'js>(name: &str, function: &'a Option<Function<'js>>) -> ProgramResult<&'a Function<'js>> {
     function.as_ref().ok_or_else(|| failure(FailureKind::Program, format!("the function {name} is missing")))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const MAP: Call<'_> = Call::Map { records: &[("a", "the whale é 🐋"), ("b", "")], skipping: false };
+
+    fn with_map(body: &str) -> String {
+        format!("function map(key, value, emit) {{ {body} }}\nfunction reduce() {{ return 0 }}")
+    }
+
+    #[test]
+    fn shortcuts_give_the_ordinary_answer_or_give_up() {
+        for (body, gives_up) in [
+            (r"for (const [word] of value.matchAll(/\p{L}+/gu)) emit(word, 1)", false),
+            (
+                r"for (const v of [0, -7, 1.5, -0, '', 'x', '1', '-', 'true', 'a\n', '\0', [1], {}, true]) emit(value, v)",
+                false,
+            ),
+            (
+                "emit(1, 1); emit(true, 1); emit(value.repeat(99) + value.repeat(99), value.repeat(999).slice(1))",
+                false,
+            ),
+            ("emit(emit.name + emit.length, /./.exec.name + /./.exec.length + /undefined/.exec())", false),
+            ("emit(key, value.replace(/e/g, '$&$&').split(/ /)); throw new Error('mine')", false),
+            (r"emit('a\nb', 1)", true),
+            (r"emit('\ud800', 1)", true),
+            (r"emit(key, '\ud800')", true),
+            ("emit(key)", true),
+            ("try { /a/.exec.call(1, value) } catch (error) { emit(key, error.stack) }", true),
+            ("for (;;) emit(key, 1)", true),
+            ("for (;;) /e/.exec(value)", true),
+            ("for (;;);", false),
+        ] {
+            let code = with_map(body);
+            let (quick, ordinary) = (run(&code, &MAP, true), run(&code, &MAP, false));
+            assert_eq!(quick.shortcuts_failed, gives_up, "{body}");
+            assert!(gives_up || quick.answer == ordinary.answer, "{body}");
+        }
+    }
+
+    #[test]
+    fn shortcuts_never_let_a_program_do_more() {
+        // The search takes no time, but costs 7.5 million steps. So few rounds use up the rest.
+        let program = |work: &str, rounds: u32| {
+            with_map(&format!(
+                "if (key === 'b') {{ 'x'.repeat(4e3).indexOf('y'.repeat(3e4)); for (let i = 0; i < {rounds}; i++) {work} }}"
+            ))
+        };
+        for work in ["/e/.exec(value)", "emit('', 1)"] {
+            let (mut enough, mut too_many) = (0, 1 << 17);
+            while too_many - enough > 100 {
+                let rounds = (enough + too_many) / 2;
+                match run(&program(work, rounds), &MAP, true).answer {
+                    Ok(_) => enough = rounds,
+                    Err(_) => too_many = rounds,
+                }
+            }
+            assert!(enough > 10_000 && too_many < 1 << 17, "{work}: {enough}");
+            assert!(run(&program(work, too_many), &MAP, false).answer.is_ok(), "{work}");
+        }
+    }
 }

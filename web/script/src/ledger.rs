@@ -71,7 +71,9 @@ impl Ledger {
 
     /// Removes and returns the pairs after the first `from` pairs.
     pub(crate) fn take_pairs(&self, from: usize) -> Vec<(String, String)> {
-        self.pairs.borrow_mut().split_off(from)
+        let mut pairs = self.pairs.borrow_mut();
+        // `split_off` would copy them all.
+        if from == 0 { mem::take(&mut pairs) } else { pairs.split_off(from) }
     }
 
     /// Adds `by` to the current record's count called `name`. Returns false if a limit is exceeded, such as that on the number of counters

@@ -6,11 +6,13 @@ use rquickjs::function::IntoArgs;
 use rquickjs::{Coerced, Ctx, Error, FromJs, Function, Object, Result, Value};
 use splitbrain::protocols::mapreduce::script::{Failure, FailureKind};
 
+use crate::direct::array_of;
 use crate::failure::{failure, of_limit, of_thrown, shown};
 use crate::ledger::Ledger;
 use crate::limits::STEPS_A_CALL;
 use crate::meter::Limit;
 use crate::sandbox::{Helpers, called, complain, prepare_globals, program, script, stop};
+use crate::shortcuts::Shortcuts;
 
 /// Returns the functions of a program: `undefined` if the name is not defined, and `null` if it is defined but is not a
 /// function.
@@ -36,6 +38,7 @@ pub(crate) struct Program<'a, 'js> {
     ledger: Rc<Ledger>,
     /// JavaScript helpers that were set up before the program ran, so that it cannot replace them. `write` makes JSON of plain data.
     helpers: Helpers<'js>,
+    shortcuts: Option<&'a Rc<Shortcuts>>,
 }
 
 pub(crate) struct Functions<'js> {
@@ -51,10 +54,14 @@ impl<'a, 'js> Program<'a, 'js> {
         ctx: &Ctx<'js>,
         code: &'a str,
         ledger: &Rc<Ledger>,
+        shortcuts: Option<&'a Rc<Shortcuts>>,
     ) -> ProgramResult<(Self, Functions<'js>)> {
         // `prepare_globals` prepares the globals, such as `count`. It can fail only for lack of memory.
         let helpers = prepare_globals(ctx, ledger).map_err(|_| of_limit(Limit::Memory))?;
-        let loaded = Program { ctx: ctx.clone(), code, ledger: Rc::clone(ledger), helpers };
+        if let Some(shortcuts) = shortcuts {
+            shortcuts.replace_exec(ctx, &helpers.exec).map_err(|_| of_limit(Limit::Memory))?;
+        }
+        let loaded = Program { ctx: ctx.clone(), code, ledger: Rc::clone(ledger), helpers, shortcuts };
         if code.contains('\0') {
             return Err(failure(
                 FailureKind::Program,
@@ -107,7 +114,11 @@ impl<'a, 'js> Program<'a, 'js> {
         };
         let made = Function::new(self.ctx.clone(), add_pair)
             .and_then(|add_pair| self.helpers.emitter.call((add_pair,)));
-        self.settle(made)
+        let emit = self.settle(made)?;
+        match self.shortcuts {
+            Some(shortcuts) => self.settle(shortcuts.emit(&self.ctx, &emit)),
+            None => Ok(emit),
+        }
     }
 
     /// Calls a function of the program with `arguments`, and returns its value. Fails if it throws, exceeds a limit, or uses
@@ -160,6 +171,12 @@ impl<'a, 'js> Program<'a, 'js> {
 
     /// Decodes texts of intermediate files into a JavaScript array of their values, with a single call into the engine.
     pub(crate) fn list(&self, texts: &[&str]) -> ProgramResult<Value<'js>> {
+        if let Some(counts) = texts.iter().map(|text| small_count(text)).collect::<Option<Vec<_>>>() {
+            // The call of `parse` is a step, which must be taken here too.
+            return self.settle(
+                self.helpers.parse.call::<_, Value>((0,)).and_then(|_| array_of(&self.ctx, &counts)),
+            );
+        }
         let mut json = String::from("[");
         for (index, text) in texts.iter().enumerate() {
             json.push_str(if index > 0 { "," } else { "" });
@@ -285,10 +302,19 @@ fn encode<'js>(ctx: &Ctx<'js>, ledger: &Ledger, value: &Value<'js>, write: &Func
 }
 
 /// Returns true if this text of an intermediate file is decoded as JSON.
-fn looks_like_json(text: &str) -> bool {
+pub(crate) fn looks_like_json(text: &str) -> bool {
     text.starts_with(['"', '[', '{', '-'])
         || text.starts_with(|c: char| c.is_ascii_digit())
         || matches!(text, "true" | "false")
+}
+
+/// Returns the number that a text of an intermediate file stands for, if it is the JSON of a whole number from 0 to 2^31 - 1.
+fn small_count(text: &str) -> Option<i32> {
+    match text.as_bytes() {
+        [digit @ b'0'..=b'9'] => Some(i32::from(digit - b'0')),
+        [b'1'..=b'9', ..] => text.parse().ok(),
+        _ => None,
+    }
 }
 
 /// Returns a text as a JSON string, with quotes and escapes.

@@ -1,5 +1,7 @@
 //! Calls and answers as JSON, for the exchange between the page's engine and this module.
 
+use std::borrow::Cow;
+
 use serde::{Deserialize, Serialize};
 use splitbrain::protocols::mapreduce::script::{Answer, Call, Failure, FailureKind, Printed};
 
@@ -9,24 +11,30 @@ use crate::failure::failure;
 /// A request: a program and a call of it.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Request {
+struct Request<'a> {
     code: String,
-    call: OwnedCall,
+    #[serde(borrow)]
+    call: ReadCall<'a>,
     /// True if the response is to say what the program printed.
     #[serde(default)]
     console: bool,
 }
 
-/// A [`Call`] that owns its texts.
+/// A [`Call`] as it was read from a request.
 #[derive(Deserialize)]
-#[serde(rename_all = "kebab-case", deny_unknown_fields)]
-enum OwnedCall {
+#[serde(rename_all = "kebab-case", deny_unknown_fields, bound(deserialize = "'de: 'a"))]
+enum ReadCall<'a> {
     Check,
     Map { records: Vec<(String, String)>, skipping: bool },
     Partition { keys: Vec<String>, reduces: u32 },
-    Combine { groups: Vec<(String, Vec<String>)> },
-    Reduce { groups: Vec<(String, Vec<String>)>, skipping: bool },
+    Combine { groups: Vec<(String, Vec<Text<'a>>)> },
+    Reduce { groups: Vec<(String, Vec<Text<'a>>)>, skipping: bool },
 }
+
+/// A value. It is borrowed from the request unless it has an escape.
+#[derive(Deserialize)]
+#[serde(transparent)]
+struct Text<'a>(#[serde(borrow)] Cow<'a, str>);
 
 /// The response to a request.
 #[derive(Serialize)]
@@ -55,28 +63,28 @@ pub fn answer(request: &str) -> String {
 }
 
 /// Converts a request into a [`Call`] that borrows its texts, and runs it.
-fn run(Request { code, call, .. }: &Request) -> (Result<Answer, Failure>, Printed) {
+fn run(Request { code, call, .. }: &Request<'_>) -> (Result<Answer, Failure>, Printed) {
     /// Borrows each key and its values, in the form that a `Call` takes.
-    fn borrow_groups(groups: &[(String, Vec<String>)]) -> Vec<(&str, Vec<&str>)> {
+    fn borrow_groups<'a>(groups: &'a [(String, Vec<Text<'_>>)]) -> Vec<(&'a str, Vec<&'a str>)> {
         groups
             .iter()
-            .map(|(key, values)| (key.as_str(), values.iter().map(String::as_str).collect()))
+            .map(|(key, values)| (key.as_str(), values.iter().map(|value| &*value.0).collect()))
             .collect()
     }
     match call {
-        OwnedCall::Check => run_with_console(code, &Call::Check),
-        OwnedCall::Map { records, skipping } => {
+        ReadCall::Check => run_with_console(code, &Call::Check),
+        ReadCall::Map { records, skipping } => {
             let records: Vec<_> = records.iter().map(|(key, value)| (key.as_str(), value.as_str())).collect();
             run_with_console(code, &Call::Map { records: &records, skipping: *skipping })
         }
-        OwnedCall::Partition { keys, reduces } => {
+        ReadCall::Partition { keys, reduces } => {
             let keys: Vec<_> = keys.iter().map(String::as_str).collect();
             run_with_console(code, &Call::Partition { keys: &keys, reduces: *reduces })
         }
-        OwnedCall::Combine { groups } => {
+        ReadCall::Combine { groups } => {
             run_with_console(code, &Call::Combine { groups: &borrow_groups(groups) })
         }
-        OwnedCall::Reduce { groups, skipping } => {
+        ReadCall::Reduce { groups, skipping } => {
             run_with_console(code, &Call::Reduce { groups: &borrow_groups(groups), skipping: *skipping })
         }
     }

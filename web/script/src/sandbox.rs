@@ -8,6 +8,7 @@ use rquickjs::function::Opt;
 use rquickjs::{Context, Ctx, Error, Exception, Function, Object, Result, Runtime, Value};
 
 use crate::absent::RANDOM;
+use crate::direct::OwnScript;
 use crate::failure::PROGRAM;
 use crate::ledger::Ledger;
 use crate::limits::{STACK, STEPS_A_CALL};
@@ -16,8 +17,8 @@ use crate::memory::Counted;
 use crate::meter::Meter;
 use crate::trace::note;
 
-const SANDBOX: &str = include_str!("sandbox.js");
-const FUEL: &str = include_str!("fuel.js");
+static SANDBOX: OwnScript = OwnScript::new(include_str!("sandbox.js"));
+static FUEL: OwnScript = OwnScript::new(include_str!("fuel.js"));
 
 /// The parts of the language that a program can use. Dates are missing. So are features that show when memory is collected,
 /// and binary arrays: they show the bits of a number, and machines differ in the sign bit of *not a number*.
@@ -59,6 +60,8 @@ pub(crate) struct Helpers<'js> {
     pub(crate) write: Function<'js>,
     /// Makes the function `emit` of one that takes the key, the value and `write`.
     pub(crate) emitter: Function<'js>,
+    /// `RegExp.prototype.exec`, before fuel.js has wrapped it.
+    pub(crate) exec: Function<'js>,
 }
 
 /// Prepares a new context for a program: adds `count`, makes `Math.random` throw, and makes errors and built-in functions cost steps.
@@ -91,17 +94,21 @@ pub(crate) fn prepare_globals<'js>(ctx: &Ctx<'js>, ledger: &Rc<Ledger>) -> Resul
 
     // `note` installs the hook that charges for each new error. It returns the function that formats a stack trace.
     let trace = note(ctx, ledger)?;
-    let sandbox: Function = ctx.eval_with_options(SANDBOX, script("splitbrain", true))?;
-    let helpers: Object = sandbox.call((count, throwing_random, trace))?;
-    let fuel: Function = ctx.eval_with_options(FUEL, script("splitbrain", true))?;
-    fuel.call::<_, ()>((pay, within))?;
+    let helpers: Object = SANDBOX.evaluate(ctx)?.call((count, throwing_random, trace))?;
+    let exec = regexp_prototype(ctx)?.get("exec")?;
+    FUEL.evaluate(ctx)?.call::<_, ()>((pay, within))?;
     Ok(Helpers {
         describe_exception: helpers.get(0)?,
         kind: helpers.get(1)?,
         parse: helpers.get(2)?,
         write: helpers.get(3)?,
         emitter: helpers.get(4)?,
+        exec,
     })
+}
+
+pub(crate) fn regexp_prototype<'js>(ctx: &Ctx<'js>) -> Result<Object<'js>> {
+    ctx.globals().get::<_, Object>("RegExp")?.get("prototype")
 }
 
 /// Returns the options for evaluating a script, in strict mode if `strict`. `name` is its file name in stack traces.

@@ -13,12 +13,12 @@ use std::rc::Rc;
 use rquickjs::function::FuncArg;
 use rquickjs::{Ctx, Function, Object, Result, Value, qjs};
 
+use crate::direct::OwnScript;
 use crate::ledger::Ledger;
 use crate::limits::{STACK, STACK_TO_NOTE, STEPS_AN_ERROR};
 use crate::meter::Limit;
-use crate::sandbox::script;
 
-const TRACE: &str = include_str!("trace.js");
+static TRACE: OwnScript = OwnScript::new(include_str!("trace.js"));
 
 /// Installs the hook that the engine calls for each new error, which reports to the meter of `ledger`, the counter of a program's limits.
 /// Returns the JavaScript function that gives the stack trace of an error as a text.
@@ -40,8 +40,7 @@ pub(crate) fn note<'js>(ctx: &Ctx<'js>, ledger: &Rc<Ledger>) -> Result<Function<
         });
         frames
     };
-    let trace: Function = ctx.eval_with_options(TRACE, script("splitbrain", true))?;
-    trace.call((Function::new(ctx.clone(), on_error)?,))
+    TRACE.evaluate(ctx)?.call((Function::new(ctx.clone(), on_error)?,))
 }
 
 /// Calls the method `name` that trace.js has put on the hook, and returns its answer: `ranOut` tells whether `error` is an overflow of the

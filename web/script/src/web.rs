@@ -2,8 +2,13 @@
 #![allow(unsafe_code)] // C finds a function by its name: it must be `no_mangle`.
 
 use splitbrain::protocols::scripted::Interpreter as _;
+use splitbrain_allocator::{FreeLists, GrowAhead};
+use std::alloc::System;
 use wasm_bindgen::JsError;
 use wasm_bindgen::prelude::wasm_bindgen;
+
+#[global_allocator]
+static MEMORY: FreeLists<GrowAhead<System>> = FreeLists::new(GrowAhead(System));
 
 /// Runs one call of a user's MapReduce program, such as to map a list of records. The request has the code and the call; both it and the
 /// answer are JSON.

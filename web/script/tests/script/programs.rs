@@ -270,6 +270,35 @@ const reduce = (k, vs) => JSON.stringify(vs)"#;
 }
 
 #[test]
+fn counts_come_as_numbers_like_any_others() {
+    let code = "function map() {}\nfunction reduce(key, values) { return JSON.stringify(values.concat(5)) }";
+    let groups = [
+        ("a", vec!["0", "1", "2147483647"]),
+        ("b", vec!["2147483648", "1"]),
+        ("c", vec!["1e3"]),
+        ("d", vec![]),
+    ];
+    let texts = QuickJs.run(code, &Call::Reduce { groups: &groups, skipping: false }).unwrap().texts;
+    assert_eq!(texts, ["[0,1,2147483647,5]", "[2147483648,1,5]", "[1000,5]", "[5]"]);
+}
+
+#[test]
+fn a_program_runs_out_of_steps_where_it_always_did() {
+    // A saved run holds this place. One step more or less in a wrapper of fuel.js moves it.
+    for (statement, times, place) in
+        [("/a/.exec(value)", 37, (22, 10)), ("value.replace(/e/g,'x')", 23, (17, 7))]
+    {
+        let body = vec![statement; times].join(";\n");
+        let code = format!(
+            "function map(key,value,emit){{for(;;){{\n{body}}}}}\nfunction reduce(k,v){{return v.length}}"
+        );
+        let call = Call::Map { records: &[("a", "the whale é 🐋 and the sea")], skipping: false };
+        let failure = QuickJs.run(&code, &call).unwrap_err();
+        assert_eq!(failure.line.zip(failure.column), Some(place), "{statement}");
+    }
+}
+
+#[test]
 fn an_average_of_emitted_numbers_is_their_average() {
     let code = "const map = (k, v, emit) => { for (const word of v.split(' ')) emit(word[0], word.length) }
         const reduce = (k, vs) => vs.reduce((sum, value) => sum + value) / vs.length";

@@ -17,6 +17,7 @@ const SEEN_FROM_OUTSIDE: &[&str] = &[
     "kv::store",
     "kv::text",
     "kv::view",
+    "mapreduce::engine::Packed",
     "mapreduce::job",
     "mapreduce::message",
     "mapreduce::program",

@@ -1,6 +1,7 @@
 //! The interpreter of user code. It is another WebAssembly module, which the page loads only if there is user code. The page
 //! passes it to this module as a function from a request to an answer, both in JSON.
 
+use crate::engine_pairs::take_pairs;
 use crate::error::Code;
 use js_sys::Function;
 use serde::de::DeserializeOwned;
@@ -56,8 +57,10 @@ enum Response {
 
 impl Interpreter for JsInterpreter {
     fn run(&self, code: &str, call: &Call<'_>) -> Result<Answer, Failure> {
-        match exchange(&Request { code, call, console: false })? {
-            Response::Ok(answer) => Ok(answer),
+        let response = exchange(&Request { code, call, console: false })?;
+        let (pairs, rest) = take_pairs(&response).unzip();
+        match parse(&rest.unwrap_or(response))? {
+            Response::Ok(answer) => Ok(Answer { pairs: pairs.unwrap_or(answer.pairs), ..answer }),
             Response::Failed(failure) => Err(failure),
         }
     }
@@ -72,7 +75,7 @@ pub fn run_with_console(code: &str, call: &Call<'_>) -> (Result<Answer, Failure>
         #[serde(default)]
         printed: Printed,
     }
-    match exchange(&Request { code, call, console: true }) {
+    match exchange(&Request { code, call, console: true }).and_then(|response| parse(&response)) {
         Ok(WithConsole { ok, failed, printed }) => {
             (ok.ok_or_else(|| failed.unwrap_or_else(|| unavailable("it did not answer"))), printed)
         }
@@ -80,17 +83,20 @@ pub fn run_with_console(code: &str, call: &Call<'_>) -> (Result<Answer, Failure>
     }
 }
 
-/// Sends a request to the page's interpreter as JSON, and parses its response. Fails as `Unavailable` if no interpreter is set or it gives
-/// no valid response. A trap of the interpreter is thrown on to JavaScript.
-fn exchange<T: DeserializeOwned>(request: &Request<'_>) -> Result<T, Failure> {
+/// Sends a request to the page's interpreter as JSON, and returns its response. Fails as `Unavailable` if no interpreter is set or it gives
+/// no text. A trap of the interpreter is thrown on to JavaScript.
+fn exchange(request: &Request<'_>) -> Result<String, Failure> {
     let request = serde_json::to_string(request).map_err(|error| unavailable(&error.to_string()))?;
     let run = INTERPRETER.with_borrow(Option::clone).ok_or_else(|| unavailable("it is not loaded"))?;
     let response = match run.call1(&JsValue::NULL, &JsValue::from_str(&request)) {
         Err(error) if is_trap(&error) => throw_val(error),
         response => response.ok().and_then(|response| response.as_string()),
     };
-    let response = response.ok_or_else(|| unavailable("it did not answer"))?;
-    json::read(&response).map_err(|error| unavailable(&error.to_string()))
+    response.ok_or_else(|| unavailable("it did not answer"))
+}
+
+fn parse<T: DeserializeOwned>(response: &str) -> Result<T, Failure> {
+    json::read(response).map_err(|error| unavailable(&error.to_string()))
 }
 
 /// Returns true if the interpreter's module has trapped or has used up the host's stack, which Firefox reports as an

@@ -30,6 +30,7 @@ pub mod files;
 mod input;
 pub mod convert;
 mod engine;
+mod engine_pairs;
 mod guest;
 pub mod protocol;
 pub mod jobs;

@@ -54,7 +54,7 @@ impl Bytes {
 
     /// Returns the bytes as text, with replacement characters for what is not valid UTF-8.
     pub fn text(&self) -> Cow<'_, str> {
-        String::from_utf8_lossy(&self.bytes)
+        text_of(&self.bytes)
     }
 
     /// Cuts the bytes into pieces of `size` bytes and returns piece number `index`, or none if there are fewer pieces.
@@ -82,6 +82,11 @@ impl Bytes {
     pub fn pieces(&self, size: u32) -> u32 {
         u32::try_from(self.len().div_ceil(u64::from(size.max(1)))).unwrap_or(u32::MAX)
     }
+}
+
+/// Does what `String::from_utf8_lossy` does, but checks valid text several times quicker.
+pub(crate) fn text_of(bytes: &[u8]) -> Cow<'_, str> {
+    core::str::from_utf8(bytes).map_or_else(|_| String::from_utf8_lossy(bytes), Cow::Borrowed)
 }
 
 impl Default for Bytes {

@@ -49,9 +49,7 @@ impl Fingerprint {
             self.word(u64::from_le_bytes(chunk));
         }
         if !rest.is_empty() {
-            let mut last = [0; 8];
-            last[..rest.len()].copy_from_slice(rest);
-            self.word(u64::from_le_bytes(last));
+            self.word(rest.iter().rfold(0, |word, &byte| word << 8 | u64::from(byte)));
         }
     }
 }

@@ -6,6 +6,7 @@
 //! (Output Equals Sequential, Counters Equal Sequential). A job fails if and only if its program fails in a sequential
 //! run.
 
+mod gathered;
 pub mod sequential;
 
 use sequential::Sequential;

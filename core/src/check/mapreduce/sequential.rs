@@ -1,13 +1,14 @@
 //! A sequential run of a job, without MapReduce's tasks, partitions and files (§4.7). The checker compares a job's output
-//! with it.
+//! with it. It shares the program and the division into records with the workers, and nothing else: it groups the pairs in its own way.
 
+use super::gathered::Gathered;
+use crate::protocols::mapreduce::engine::Packed;
 use crate::protocols::mapreduce::program::{Program, Sink};
-use crate::protocols::mapreduce::script::{Answer, Call, Failure, FailureKind};
+use crate::protocols::mapreduce::script::{Call, Failure, FailureKind};
 use crate::protocols::mapreduce::{Bytes, Counters, Engine, Job, Spec};
-use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::rc::Rc;
-use alloc::string::{String, ToString};
+use alloc::string::String;
 use alloc::vec::Vec;
 
 /// The result of a sequential run.
@@ -22,7 +23,7 @@ pub struct Sequential {
 /// Runs a job: collects all values under their keys, and calls reduce once for each key. If the program fails for a
 /// record, the record is skipped or the run fails, as the job says.
 pub fn run(job: &Job, engine: &Engine) -> Result<Sequential, Failure> {
-    let mut run = Run { spec: job.spec(), engine, counters: Counters::new(), gathered: BTreeMap::new() };
+    let mut run = Run { spec: job.spec(), engine, counters: Counters::new(), gathered: Gathered::default() };
     for input in run.spec.inputs.iter() {
         let text = input.text.as_ref().map(Bytes::text).unwrap_or_default();
         run.map(&input.name, &text)?;
@@ -34,21 +35,14 @@ struct Run<'a> {
     spec: &'a Spec,
     engine: &'a Engine,
     counters: Counters,
-    gathered: BTreeMap<String, Vec<String>>,
+    gathered: Gathered,
 }
 
-#[derive(Default)]
-struct Emitted {
-    pairs: Vec<(String, String)>,
-    counters: Counters,
-}
-
-impl Sink for Emitted {
+impl Sink for Run<'_> {
     fn emit(&mut self, key: &str, value: &str) {
-        self.pairs.push((key.to_string(), value.to_string()));
+        self.gathered.add(key, value);
     }
 
-    /// Returns the counters to which the map function may add.
     fn counters(&mut self) -> &mut Counters {
         &mut self.counters
     }
@@ -60,25 +54,21 @@ impl Run<'_> {
     fn map(&mut self, name: &str, text: &str) -> Result<(), Failure> {
         // Splits the file into records, in the way that the job specifies.
         let records = self.spec.records.of(name, text);
-        let mut emitted = Emitted::default();
-        let skipped = match &self.spec.app {
+        let spec = self.spec;
+        let skipped = match &spec.app {
             Program::Script { code } => {
                 let records: Vec<(&str, &str)> =
                     records.iter().map(|(key, value)| (&**key, *value)).collect();
                 let answer = self.run_script(code, |skipping| Call::Map { records: &records, skipping })?;
-                emitted.pairs.clone_from(&answer.pairs);
-                answer.counters.iter().for_each(|(name, count)| emitted.counters.add(name, *count));
-                answer.skipped.len() as u64
+                answer.pairs().for_each(|(key, value)| self.gathered.add(key, value));
+                answer.rest.counters.iter().for_each(|(name, count)| self.counters.add(name, *count));
+                answer.rest.skipped.len() as u64
             }
             program => {
                 let mut skipped = 0;
                 for (key, value) in &records {
-                    let mut of_record = Emitted::default();
-                    match program.map(key, value, &mut of_record) {
-                        Ok(()) => {
-                            emitted.pairs.append(&mut of_record.pairs);
-                            emitted.counters.merge(&of_record.counters);
-                        }
+                    match program.map(key, value, self) {
+                        Ok(()) => {}
                         Err(_) if self.spec.skip_bad_records => skipped += 1,
                         Err(why) => return Err(thrown_failure(why)),
                     }
@@ -86,32 +76,25 @@ impl Run<'_> {
                 skipped
             }
         };
-        self.counters.merge(&emitted.counters);
-        let (pairs, records) = (emitted.pairs.len() as u64, records.len() as u64);
-        let mut keys: Vec<&str> = emitted.pairs.iter().map(|(key, _)| &**key).collect();
-        keys.sort_unstable();
-        keys.dedup();
+        let (tally, records) = (self.gathered.end_input(), records.len() as u64);
         // A combiner leaves one pair for each key.
-        let pairs_for_reduce = if self.combines()? { keys.len() as u64 } else { pairs };
+        let pairs_for_reduce = if self.combines()? { tally.keys } else { tally.pairs };
         self.counters.add(Counters::MAP_RECORDS, records - skipped);
         self.counters.add(Counters::SKIPPED, skipped);
-        self.counters.add(Counters::MAP_PAIRS, pairs);
+        self.counters.add(Counters::MAP_PAIRS, tally.pairs);
         self.counters.add(Counters::REDUCE_PAIRS, pairs_for_reduce);
         if self.combines()? {
             self.counters.add(Counters::COMBINED_PAIRS, pairs_for_reduce);
-        }
-        for (key, value) in emitted.pairs {
-            self.gathered.entry(key).or_default().push(value);
         }
         Ok(())
     }
 
     /// Runs the user's `code` exactly as tasks do, so that their cached answers are reused. `call` builds the request; its argument says
     /// whether to skip bad records. That is false at first, and true in a second attempt if a record fails and the job allows skipping.
-    fn run_script<'a>(&self, code: &Bytes, call: impl Fn(bool) -> Call<'a>) -> Result<Rc<Answer>, Failure> {
-        match self.engine.ask(code, &call(false)) {
+    fn run_script<'a>(&self, code: &Bytes, call: impl Fn(bool) -> Call<'a>) -> Result<Rc<Packed>, Failure> {
+        match self.engine.ask_packed(code, &call(false)) {
             Err(failure) if self.spec.skip_bad_records && failure.kind.is_of_a_record() => {
-                self.engine.ask(code, &call(true))
+                self.engine.ask_packed(code, &call(true))
             }
             answer => answer,
         }
@@ -122,7 +105,7 @@ impl Run<'_> {
         Ok(self.spec.combine
             && match &self.spec.app {
                 // `Check` asks which functions the user's program defines.
-                Program::Script { code } => self.engine.ask(code, &Call::Check)?.combine,
+                Program::Script { code } => self.engine.ask_packed(code, &Call::Check)?.rest.combine,
                 // A built-in program without a combiner returns none, whatever the values are.
                 program => program.combine(&[]).is_some(),
             })
@@ -131,20 +114,19 @@ impl Run<'_> {
     /// Reduces the gathered values of each key, and returns the sorted output lines with the counters. Fails if the program fails, unless
     /// the job skips that key.
     fn reduce(mut self) -> Result<Sequential, Failure> {
-        let mut groups: Vec<(&str, Vec<&str>)> = Vec::new();
-        for (key, values) in &self.gathered {
-            groups.push((key, values.iter().map(String::as_str).collect()));
-        }
+        let keys = self.gathered.sorted_keys();
         let (texts, skipped) = match &self.spec.app {
             Program::Script { code } => {
-                let answer = self.run_script(code, |skipping| Call::Reduce { groups: &groups, skipping })?;
+                let groups: Vec<_> = keys.iter().map(|&key| (key, self.gathered.values(key))).collect();
+                let answer =
+                    &self.run_script(code, |skipping| Call::Reduce { groups: &groups, skipping })?.rest;
                 answer.counters.iter().for_each(|(name, count)| self.counters.add(name, *count));
                 (answer.texts.clone(), answer.skipped.clone())
             }
             program => {
                 let (mut texts, mut skipped) = (Vec::new(), Vec::new());
-                for (index, (key, values)) in (0..).zip(&groups) {
-                    match program.reduce(key, values) {
+                for (index, key) in (0..).zip(&keys) {
+                    match program.reduce(key, &self.gathered.values(key)) {
                         Ok(text) => texts.push(text),
                         Err(_) if self.spec.skip_bad_records => skipped.push(index),
                         Err(why) => return Err(thrown_failure(why)),
@@ -154,8 +136,8 @@ impl Run<'_> {
             }
         };
         // `texts` has one result for each key that was not skipped.
-        let reduced = (0u32..).zip(&groups).filter(|(index, _)| !skipped.contains(index));
-        let keys = reduced.map(|(_, (key, _))| key);
+        let reduced = (0u32..).zip(&keys).filter(|(index, _)| !skipped.contains(index));
+        let keys = reduced.map(|(_, key)| key);
         let outputs: Vec<String> = keys.zip(&texts).map(|(key, text)| format!("{key} {text}")).collect();
         self.counters.add(Counters::REDUCE_GROUPS, outputs.len() as u64);
         self.counters.add(Counters::SKIPPED, skipped.len() as u64);

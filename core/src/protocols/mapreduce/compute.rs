@@ -2,19 +2,19 @@
 //! Messages, timers and disks are left to the worker.
 
 use super::counters::Counters;
-use super::engine::Engine;
+use super::engine::{Engine, Packed};
+use super::groups::{Group, Groups};
+use super::intermediate;
 use super::job::{Phase, Recipe};
 use super::program::{Complaint, Program, Sink};
 use super::rules::{Rule, Rules};
-use super::script::{Answer, Call, Failure, FailureKind};
+use super::script::{Call, Failure, FailureKind};
 use crate::base::bytes::Bytes;
 use crate::base::time::Span;
-use alloc::borrow::Cow;
 use alloc::rc::Rc;
-use alloc::string::{String, ToString};
+use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
-use serde::{Deserialize, Serialize};
 
 /// What a worker needs to compute a task: the job's recipe, an engine for user programs, and the records to skip.
 #[derive(Clone, Copy, Debug)]
@@ -39,28 +39,6 @@ pub(super) struct Computed {
     pub(super) whole: bool,
 }
 
-/// A pair in an intermediate file, in the format of MIT's `enc.Encode(&kv)`: one JSON object per line.
-#[derive(Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-struct Pair<'a> {
-    #[serde(rename = "Key", borrow)]
-    key: Cow<'a, str>,
-    #[serde(rename = "Value", borrow)]
-    value: Cow<'a, str>,
-}
-
-impl Pair<'_> {
-    /// Appends a pair to a file, as a line of JSON.
-    fn write(key: &str, value: &str, file: &mut Vec<u8>) {
-        let pair = Pair { key: Cow::Borrowed(key), value: Cow::Borrowed(value) };
-        // Two strings always make a JSON object.
-        if let Ok(line) = serde_json::to_vec(&pair) {
-            file.extend_from_slice(&line);
-            file.push(b'\n');
-        }
-    }
-}
-
 /// Collects the pairs that a map emits. Each pair goes into the file of its reduce task, or first into a group if pairs are to
 /// be combined.
 struct PairCollector<'a> {
@@ -71,7 +49,7 @@ struct PairCollector<'a> {
     emitted: u32,
     files: Vec<Vec<u8>>,
     /// The pairs to combine, for each reduce task.
-    pairs: Option<Vec<Vec<Pair<'static>>>>,
+    groups: Option<Vec<Groups>>,
     counters: Counters,
 }
 
@@ -95,16 +73,15 @@ impl Sink for PairCollector<'_> {
     /// Adds a pair to the file of its reduce task, or keeps it in memory if a combiner runs first.
     fn emit(&mut self, key: &str, value: &str) {
         let partition = self.partition(key);
-        match &mut self.pairs {
+        match &mut self.groups {
             None => {
                 if let Some(file) = self.files.get_mut(partition) {
-                    Pair::write(key, value, file);
+                    intermediate::write(key, value, file);
                 }
             }
-            Some(pairs) => {
-                if let Some(pairs) = pairs.get_mut(partition) {
-                    let (key, value) = (Cow::Owned(key.to_string()), Cow::Owned(value.to_string()));
-                    pairs.push(Pair { key, value });
+            Some(groups) => {
+                if let Some(groups) = groups.get_mut(partition) {
+                    groups.add(key, value);
                 }
             }
         }
@@ -137,8 +114,8 @@ impl Compute<'_> {
         let mut sleep = (Span::ZERO, Span::ZERO);
         match answer.as_deref() {
             Some(answer) => {
-                answer.pairs.iter().for_each(|(key, value)| collector.emit(key, value));
-                answer.counters.iter().for_each(|(name, count)| collector.counters.add(name, *count));
+                answer.pairs().for_each(|(key, value)| collector.emit(key, value));
+                answer.rest.counters.iter().for_each(|(name, count)| collector.counters.add(name, *count));
             }
             None => {
                 for index in &record_indexes {
@@ -154,7 +131,7 @@ impl Compute<'_> {
         collector.counters.add(Counters::MAP_PAIRS, u64::from(collector.emitted));
         collector.counters.add(Counters::SKIPPED, (records.len() - record_indexes.len()) as u64);
         self.combine(&mut collector)?;
-        let files = collector.files.iter().map(|file| Bytes::new(file)).collect();
+        let files = collector.files.into_iter().map(|file| Bytes::new(&file)).collect();
         let records = record_indexes.len() as u64;
         Ok(Computed { files, counters: collector.counters, records, sleep, whole: true })
     }
@@ -163,7 +140,7 @@ impl Compute<'_> {
     /// emitted, and the program's own `partition`, if there is one, is called for their keys. Fails if the user's program fails.
     fn new_collector<'b>(
         &'b self,
-        answer: Option<&'b Answer>,
+        answer: Option<&'b Packed>,
         reduces: u32,
     ) -> Result<PairCollector<'b>, Failure> {
         let (program, reduces) = (&self.recipe.program, reduces.max(1));
@@ -172,17 +149,17 @@ impl Compute<'_> {
         let mut user_partitions = Vec::new();
         if let (Some(code), Some(answer)) = (program.code(), answer) {
             // `Check` asks which of the optional functions the user's code defines.
-            let defined_functions = self.call_user_code(code, &Call::Check, &[])?;
+            let defined_functions = &self.call_user_code(code, &Call::Check, &[])?.rest;
             combines = self.recipe.combine && defined_functions.combine;
             if defined_functions.partition {
-                let mut keys: Vec<&str> = answer.pairs.iter().map(|(key, _)| &**key).collect();
+                let mut keys: Vec<&str> = answer.pairs().map(|(key, _)| key).collect();
                 keys.sort_unstable();
                 keys.dedup();
                 let numbers = self.call_user_code(code, &Call::Partition { keys: &keys, reduces }, &[])?;
-                user_partitions = keys.into_iter().zip(numbers.numbers.iter().copied()).collect();
+                user_partitions = keys.into_iter().zip(numbers.rest.numbers.iter().copied()).collect();
             }
         }
-        let pairs = combines.then(|| (0..reduces).map(|_| Vec::new()).collect());
+        let groups = combines.then(|| (0..reduces).map(|_| Groups::default()).collect());
         let files = vec![Vec::new(); reduces as usize];
         Ok(PairCollector {
             program,
@@ -190,7 +167,7 @@ impl Compute<'_> {
             user_partitions,
             emitted: 0,
             files,
-            pairs,
+            groups,
             counters: Counters::new(),
         })
     }
@@ -198,20 +175,19 @@ impl Compute<'_> {
     /// Combines the values of each key and writes the results into the files (§4.3). Counts made by the combiner itself are ignored,
     /// because they depend on how the input was split. Does nothing if no combiner is used.
     fn combine(&self, collector: &mut PairCollector<'_>) -> Result<(), Failure> {
-        let Some(mut pairs_by_partition) = collector.pairs.take() else { return Ok(()) };
-        let mut groups: Vec<(&str, Vec<&str>)> = Vec::new();
+        let Some(groups_by_partition) = collector.groups.take() else { return Ok(()) };
+        let mut groups: Vec<Group<'_>> = Vec::new();
         let mut partitions = Vec::new();
-        for (partition, pairs) in pairs_by_partition.iter_mut().enumerate() {
-            sort(pairs);
-            for (key, values) in grouped(pairs) {
-                groups.push((key, values));
-                partitions.push(partition);
-            }
+        for (partition, of_partition) in groups_by_partition.iter().enumerate() {
+            groups.append(&mut of_partition.list());
+            partitions.resize(groups.len(), partition);
         }
         let texts = match self.recipe.program.code() {
-            Some(code) => self.call_user_code(code, &Call::Combine { groups: &groups }, &[])?.texts.clone(),
+            Some(code) => {
+                self.call_user_code(code, &Call::Combine { groups: &groups }, &[])?.rest.texts.clone()
+            }
             None => {
-                let combine = |(_, values): &(&str, Vec<&str>)| self.recipe.program.combine(values);
+                let combine = |(_, values): &Group<'_>| self.recipe.program.combine(values);
                 let texts: Result<_, _> = groups.iter().filter_map(combine).collect();
                 // A combiner's failure belongs to no single record, so it is reported for the first one.
                 texts.map_err(|why| failure_at(why, 0))?
@@ -220,7 +196,7 @@ impl Compute<'_> {
         collector.counters.add(Counters::COMBINED_PAIRS, texts.len() as u64);
         for ((partition, (key, _)), text) in partitions.iter().zip(&groups).zip(&texts) {
             if let Some(file) = collector.files.get_mut(*partition) {
-                Pair::write(key, text, file);
+                intermediate::write(key, text, file);
             }
         }
         Ok(())
@@ -229,27 +205,19 @@ impl Compute<'_> {
     /// Runs the reduce function over the pairs in these intermediate files, key by key in increasing order (§3.1). Like the
     /// lab's decoding loop, it stops reading a file at the first invalid pair and uses the pairs before that.
     pub(super) fn reduce(&self, files: &[Vec<u8>]) -> Result<Computed, Failure> {
-        let mut whole = true;
-        let mut pairs = Vec::new();
-        for file in files {
-            for pair in serde_json::Deserializer::from_slice(file).into_iter::<Pair<'_>>() {
-                match pair {
-                    Ok(pair) => pairs.push(pair),
-                    Err(_) => {
-                        whole = false;
-                        break;
-                    }
-                }
-            }
-        }
         // A user can switch this rule off to see what breaks: a key then forms several groups.
-        if self.rules.has(Rule::SortByKey) {
-            sort(&mut pairs);
+        let add = if self.rules.has(Rule::SortByKey) { Groups::add } else { Groups::add_to_last };
+        let (mut gathered, mut pairs, mut whole) = (Groups::default(), 0, true);
+        for file in files {
+            whole &= intermediate::read(file, &mut |key, value| {
+                add(&mut gathered, key, value);
+                pairs += 1;
+            });
         }
-        let mut groups: Vec<(&str, Vec<&str>)> = Vec::new();
+        let mut groups: Vec<Group<'_>> = Vec::new();
         let mut record_indexes: Vec<u32> = Vec::new();
         let mut skipped = 0;
-        for (index, group) in (0..).zip(grouped(&pairs)) {
+        for (index, group) in (0..).zip(gathered.list()) {
             if self.skip.contains(&index) {
                 skipped += 1;
             } else {
@@ -267,8 +235,8 @@ impl Compute<'_> {
                     &Call::Reduce { groups: &groups, skipping: false },
                     &record_indexes,
                 )?;
-                answer.counters.iter().for_each(|(name, count)| counters.add(name, *count));
-                answer.texts.clone()
+                answer.rest.counters.iter().for_each(|(name, count)| counters.add(name, *count));
+                answer.rest.texts.clone()
             }
             None => {
                 let mut texts = Vec::with_capacity(groups.len());
@@ -280,7 +248,7 @@ impl Compute<'_> {
                 texts
             }
         };
-        counters.add(Counters::REDUCE_PAIRS, pairs.len() as u64);
+        counters.add(Counters::REDUCE_PAIRS, pairs);
         counters.add(Counters::REDUCE_GROUPS, groups.len() as u64);
         counters.add(Counters::SKIPPED, skipped);
         let mut output = String::new();
@@ -298,25 +266,12 @@ impl Compute<'_> {
         code: &Bytes,
         call: &Call<'_>,
         record_indexes: &[u32],
-    ) -> Result<Rc<Answer>, Failure> {
-        self.engine.ask(code, call).map_err(|mut failure| {
+    ) -> Result<Rc<Packed>, Failure> {
+        self.engine.ask_packed(code, call).map_err(|mut failure| {
             failure.record = failure.record.and_then(|index| record_indexes.get(index as usize).copied());
             failure
         })
     }
-}
-
-/// Sorts pairs by key. The values of a key keep their order.
-fn sort(pairs: &mut [Pair<'_>]) {
-    pairs.sort_by(|one, other| one.key.cmp(&other.key));
-}
-
-/// Groups neighbouring pairs that have the same key: each key with all its values.
-fn grouped<'a>(pairs: &'a [Pair<'_>]) -> impl Iterator<Item = (&'a str, Vec<&'a str>)> {
-    pairs.chunk_by(|one, other| one.key == other.key).filter_map(|group| {
-        let key = &*group.first()?.key;
-        Some((key, group.iter().map(|pair| &*pair.value).collect()))
-    })
 }
 
 /// Returns the sum of two ranges of time, each given as its shortest and its longest time.

@@ -6,6 +6,8 @@ use crate::base::fingerprint::fingerprint;
 use crate::base::tree::Tree;
 use alloc::format;
 use alloc::rc::Rc;
+use alloc::string::String;
+use alloc::vec::Vec;
 use core::cell::RefCell;
 use core::fmt;
 use serde::{Serialize, Serializer};
@@ -30,7 +32,60 @@ struct Cache {
 struct CacheEntry {
     /// The code itself is compared as well, because a user could write two programs with the same hash.
     code: Bytes,
-    answer: Result<Rc<Answer>, Failure>,
+    answer: Result<Rc<Packed>, Failure>,
+}
+
+/// An answer whose pairs are packed. A word and its count take 8 bytes here and 54 in an [`Answer`], so the cache holds the maps of a job
+/// seven times as large, and the sequential run need not repeat them.
+pub(crate) struct Packed {
+    /// The answer without its pairs.
+    pub(crate) rest: Rc<Answer>,
+    /// All keys and values, one after the other.
+    texts: String,
+    /// The length of each of them, as bytes that add up to it. Only the last byte of a length is below 255.
+    lengths: Vec<u8>,
+}
+
+impl Packed {
+    fn new(mut answer: Answer) -> Packed {
+        let (mut texts, mut lengths) = (String::new(), Vec::new());
+        for (key, value) in &core::mem::take(&mut answer.pairs) {
+            for text in [key, value] {
+                texts.push_str(text);
+                (0..text.len() / 255).for_each(|_| lengths.push(u8::MAX));
+                lengths.push((text.len() % 255) as u8);
+            }
+        }
+        texts.shrink_to_fit();
+        lengths.shrink_to_fit();
+        Packed { rest: Rc::new(answer), texts, lengths }
+    }
+
+    /// Returns the emitted pairs, in order.
+    pub(crate) fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
+        let (mut texts, mut lengths) = (self.texts.as_str(), self.lengths.iter());
+        let mut next = move || {
+            let mut length = 0;
+            lengths.find(|&&part| {
+                length += usize::from(part);
+                part < u8::MAX
+            })?;
+            let text;
+            (text, texts) = texts.split_at_checked(length)?;
+            Some(text)
+        };
+        core::iter::from_fn(move || Some((next()?, next()?)))
+    }
+
+    /// Estimates the bytes that this takes in the cache. Besides their contents, a string takes 24 bytes and a counter with its number 32.
+    /// Any other number takes 4.
+    fn size(&self) -> u64 {
+        let Answer { texts, numbers, skipped, counters, pairs: _, combine: _, partition: _ } = &*self.rest;
+        let texts = texts.iter().map(|text| text.len() + 24);
+        let counters = counters.iter().map(|(name, _)| name.len() + 32);
+        let others = self.texts.len() + self.lengths.len() + 4 * (numbers.len() + skipped.len());
+        texts.chain(counters).chain([others]).map(|len| len as u64).sum()
+    }
 }
 
 /// Approximate size of a cache entry without its answer, in bytes.
@@ -51,6 +106,16 @@ impl Engine {
     /// Makes one call to the user's code and caches the result, or returns the cached result. Fails if the code fails or is too long, or if
     /// there is no interpreter.
     pub fn ask(&self, code: &Bytes, call: &Call<'_>) -> Result<Rc<Answer>, Failure> {
+        let packed = self.ask_packed(code, call)?;
+        let pairs: Vec<_> = packed.pairs().map(|(key, value)| (key.into(), value.into())).collect();
+        Ok(match pairs.is_empty() {
+            true => Rc::clone(&packed.rest),
+            false => Rc::new(Answer { pairs, ..Answer::clone(&packed.rest) }),
+        })
+    }
+
+    /// Like [`Engine::ask`], but returns the answer as the cache holds it, which saves a copy of the pairs.
+    pub(crate) fn ask_packed(&self, code: &Bytes, call: &Call<'_>) -> Result<Rc<Packed>, Failure> {
         if code.as_slice().len() > MAX_PROGRAM_BYTES {
             let sentence =
                 format!("the program has {} bytes; {MAX_PROGRAM_BYTES} is the most", code.as_slice().len());
@@ -65,14 +130,14 @@ impl Engine {
         let interpreter = self.interpreter.as_ref().ok_or_else(|| {
             Failure::new(FailureKind::Unavailable, "there is no interpreter for programs of your own here")
         })?;
-        let answer = interpreter.run(&code.text(), call).map(Rc::new);
+        let answer = interpreter.run(&code.text(), call).map(|answer| Rc::new(Packed::new(answer)));
         // Do not cache this failure: an interpreter may be available the next time.
         if answer.as_ref().is_err_and(|failure| failure.kind == FailureKind::Unavailable) {
             return answer;
         }
         let mut cache = self.cache.borrow_mut();
         let bytes =
-            answer.as_ref().map_or_else(|failure| failure.message.len() as u64, |answer| size(answer))
+            answer.as_ref().map_or_else(|failure| failure.message.len() as u64, |answer| answer.size())
                 + ENTRY_OVERHEAD;
         if cache.bytes.saturating_add(bytes) > CACHE_LIMIT {
             *cache = Cache::default();
@@ -81,17 +146,6 @@ impl Engine {
         cache.answers.insert(key, CacheEntry { code: code.clone(), answer: answer.clone() });
         answer
     }
-}
-
-/// Estimates the bytes that an answer takes in the cache. Besides their contents, a string takes 24 bytes, so
-/// a pair takes 48 and a counter with its number 32. Any other number takes 4.
-fn size(answer: &Answer) -> u64 {
-    let Answer { pairs, texts, numbers, skipped, counters, combine: _, partition: _ } = answer;
-    let pairs = pairs.iter().map(|(key, value)| key.len() + value.len() + 48);
-    let texts = texts.iter().map(|text| text.len() + 24);
-    let counters = counters.iter().map(|(name, _)| name.len() + 32);
-    let numbers = 4 * (numbers.len() + skipped.len());
-    pairs.chain(texts).chain(counters).chain([numbers]).map(|len| len as u64).sum()
 }
 
 impl fmt::Debug for Engine {

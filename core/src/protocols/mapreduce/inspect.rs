@@ -61,14 +61,14 @@ pub fn map_records(
 ) -> Result<Vec<u32>, Failure> {
     if let Some(code) = program.code() {
         // Workers never ask with `skipping`, so the answer without it is usually in the engine's cache.
-        let answer = match engine.ask(code, &Call::Map { records, skipping: false }) {
+        let answer = match engine.ask_packed(code, &Call::Map { records, skipping: false }) {
             Err(failure) if skipping && failure.kind.is_of_a_record() => {
-                engine.ask(code, &Call::Map { records, skipping })
+                engine.ask_packed(code, &Call::Map { records, skipping })
             }
             answer => answer,
         }?;
-        answer.pairs.iter().for_each(|(key, value)| emit(key, value));
-        return Ok(answer.skipped.clone());
+        answer.pairs().for_each(|(key, value)| emit(key, value));
+        return Ok(answer.rest.skipped.clone());
     }
     let mut sink = Forward { emit, counters: Counters::new() };
     let mut skipped = Vec::new();

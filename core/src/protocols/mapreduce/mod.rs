@@ -39,6 +39,8 @@ pub mod coordinator;
 pub mod worker;
 mod running;
 pub mod kept;
+mod intermediate;
+mod groups;
 mod compute;
 pub mod local;
 pub mod inspect;

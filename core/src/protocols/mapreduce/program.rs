@@ -125,7 +125,7 @@ impl Program {
     }
 
     /// Runs a built-in map function on a record, and emits its pairs to `out`; a user's code emits nothing here. Fails if the record has
-    /// a replacement character, the sign of invalid UTF-8.
+    /// a replacement character, the sign of invalid UTF-8. It has then emitted and counted nothing.
     pub(crate) fn map(&self, key: &str, value: &str, out: &mut dyn Sink) -> Result<(), Complaint> {
         if value.contains(char::REPLACEMENT_CHARACTER) {
             return Err(NOT_TEXT);
@@ -234,11 +234,34 @@ impl fmt::Display for Program {
 /// Splits a text into words. A word is a maximal run of letters, as in MIT's lab: `whale's` is two words. Unlike there, the combining marks
 /// and zero-width joiners after a letter belong to its word, since Hindi, Thai and Persian are spelled with them.
 fn words(text: &str) -> impl Iterator<Item = &str> {
-    let extends = |c: char| !c.is_ascii() && (is_combining_mark(c) || matches!(c, '\u{200c}' | '\u{200d}'));
-    // A mark without a letter before it, as after an emoji, begins no word.
-    text.split(move |c: char| !c.is_alphabetic() && !extends(c))
-        .map(|run| run.trim_start_matches(|c: char| !c.is_alphabetic()))
-        .filter(|word| !word.is_empty())
+    let mut rest = text;
+    core::iter::from_fn(move || {
+        // A mark without a letter before it, as after an emoji, begins no word.
+        rest = &rest[find(rest, true, char::is_alphabetic)..];
+        let is_in_word =
+            |c: char| c.is_alphabetic() || is_combining_mark(c) || matches!(c, '\u{200c}' | '\u{200d}');
+        let word;
+        (word, rest) = rest.split_at(find(rest, false, is_in_word));
+        (!word.is_empty()).then_some(word)
+    })
+}
+
+/// Returns the offset of the first character that is a letter, or of the first that is none, as `letter` says; the length if there is no
+/// such character. `is_letter` decides outside of ASCII.
+#[inline]
+fn find(text: &str, letter: bool, is_letter: fn(char) -> bool) -> usize {
+    let mut at = 0;
+    while let Some(byte) = text.as_bytes().get(at) {
+        let (found, length) = match byte.is_ascii() {
+            true => (byte.is_ascii_alphabetic(), 1),
+            false => text[at..].chars().next().map_or((letter, 0), |c| (is_letter(c), c.len_utf8())),
+        };
+        if found == letter {
+            break;
+        }
+        at += length;
+    }
+    at
 }
 
 /// Returns the distinct texts in sorted order.
@@ -264,7 +287,10 @@ pub(super) fn host(address: &str) -> &str {
 /// Adds up decimal numbers. Fails if a value is not a whole number, or if the sum overflows.
 fn sum(values: &[&str]) -> Result<u64, Complaint> {
     values.iter().try_fold(0u64, |sum, value| {
-        let value: u64 = value.parse().map_err(|_| "a value is no number")?;
+        let value = match value.as_bytes() {
+            [digit @ b'0'..=b'9'] => u64::from(digit - b'0'),
+            _ => value.parse().map_err(|_| "a value is no number")?,
+        };
         sum.checked_add(value).ok_or("the sum is too large")
     })
 }

@@ -313,7 +313,7 @@ impl StoredFile {
 
     /// Returns the contents as text. Invalid UTF-8 becomes replacement characters.
     pub fn text(&self) -> String {
-        let bytes: Vec<u8> = self.chunks.iter().flat_map(|(_, chunk)| chunk.as_slice()).copied().collect();
+        let bytes = self.chunks.iter().map(|(_, chunk)| chunk.as_slice()).collect::<Vec<_>>().concat();
         String::from_utf8(bytes)
             .unwrap_or_else(|error| String::from_utf8_lossy(error.as_bytes()).into_owned())
     }

@@ -5,6 +5,7 @@ pub(crate) mod simulator;
 mod coordinator;
 mod job;
 mod lost;
+mod quick;
 mod replica;
 mod store;
 mod worker;

@@ -2,14 +2,16 @@
 //! reports.
 
 use super::disk::forward_disk_effect;
+use super::output::Output;
 use super::{State, Worker};
-use crate::base::bytes::Bytes;
+use crate::base::bytes::{Bytes, text_of};
 use crate::base::time::{Span, Time};
 use crate::base::tree::Tree;
 use crate::node::{Outbox, Through};
 use crate::protocols::mapreduce::calls::Question;
 use crate::protocols::mapreduce::compute::{Compute, Computed};
 use crate::protocols::mapreduce::config::{Config, Disks, Timer};
+use crate::protocols::mapreduce::counters::Counters;
 use crate::protocols::mapreduce::job::{File, FileName, Phase, TaskId};
 use crate::protocols::mapreduce::message::{Assignment, Call, Ending, FileOutcome, FileRequest, Move};
 use crate::protocols::mapreduce::note::Note;
@@ -17,7 +19,6 @@ use crate::protocols::mapreduce::rules::Rule;
 use crate::protocols::mapreduce::script::Failure;
 use crate::protocols::mapreduce::view::Doing;
 use alloc::rc::Rc;
-use alloc::string::String;
 use alloc::vec::Vec;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,9 +32,9 @@ pub(super) struct Attempt {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Stage {
     Reading(Reading),
-    Working { bytes: u64, outcome: Result<Computed, Rc<Failure>> },
+    Working { bytes: u64, outcome: Result<Output, Rc<Failure>> },
     Writing(Writing),
-    Renaming(Computed),
+    Renaming(Rc<Counters>),
     Reporting,
 }
 
@@ -54,8 +55,7 @@ pub(super) struct Reading {
 /// The output of an attempt.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Writing {
-    /// The contents of the files.
-    pub(super) computed: Computed,
+    pub(super) output: Output,
     complete: u32,
     /// True if the files are written directly under their final names.
     in_place: bool,
@@ -120,8 +120,8 @@ impl Worker {
             (Stage::Writing(_), &FileRequest::Append { file, chunk, .. }, FileOutcome::Done) => {
                 self.write_chunk(file, chunk.saturating_add(1), out);
             }
-            (Stage::Renaming(computed), FileRequest::Rename { .. }, FileOutcome::Done) => {
-                let ending = Ending::Completed(Rc::new(computed.counters.clone()));
+            (Stage::Renaming(counters), FileRequest::Rename { .. }, FileOutcome::Done) => {
+                let ending = Ending::Completed(Rc::clone(counters));
                 self.report(ending, out);
             }
             // A map's input or one of this attempt's own files is missing.
@@ -178,7 +178,8 @@ impl Worker {
             out.note(Note::IntermediateTorn);
         }
         let within = computing_time(&self.config, reading.bytes, records, sleep);
-        self.set_stage(Stage::Working { bytes: reading.bytes, outcome: outcome.map_err(Rc::new) });
+        let outcome = outcome.map(|computed| Output::new(computed, self.config.chunk)).map_err(Rc::new);
+        self.set_stage(Stage::Working { bytes: reading.bytes, outcome });
         out.set_timer(Timer::Work, within);
     }
 
@@ -189,8 +190,8 @@ impl Worker {
         else {
             return;
         };
-        let computed = match outcome {
-            Ok(computed) => computed.clone(),
+        let output = match outcome {
+            Ok(output) => output.clone(),
             Err(failure) => {
                 let ending = Ending::Failed(failure.clone());
                 return self.report(ending, out);
@@ -203,25 +204,23 @@ impl Worker {
             false => assignment.temporary_name(part),
         });
         let request = FileRequest::Create { files: names.collect(), truncate: in_place };
-        self.set_stage(Stage::Writing(Writing { computed, complete: 0, in_place }));
+        self.set_stage(Stage::Writing(Writing { output, complete: 0, in_place }));
         self.send_write_request(request, out);
     }
 
     /// Sends the chunk number `chunk` of an output file; the chunks before it are written already. If there is no such chunk, the file is
     /// complete. After the last file, asks for the renaming, or reports at once if the files were written under their final names.
     fn write_chunk(&mut self, file: FileName, chunk: u32, out: &mut impl Outbox<Worker>) {
-        // The size of a chunk, in bytes.
-        let size = self.config.chunk;
         let Some(Stage::Writing(writing)) = self.stage() else { return };
-        let contents = writing.computed.files.get(output_number(file.file) as usize);
-        if let Some(bytes) = contents.and_then(|contents| contents.piece(chunk, size)) {
+        let contents = writing.output.files.get(output_number(file.file) as usize);
+        if let Some(bytes) = contents.and_then(|contents| contents.chunks.get(chunk as usize).cloned()) {
             self.send_write_request(FileRequest::Append { file, chunk, bytes }, out);
             return;
         }
         writing.complete += 1;
-        if writing.complete as usize == writing.computed.files.len() {
+        if writing.complete as usize == writing.output.files.len() {
             if writing.in_place {
-                let ending = Ending::Completed(Rc::new(writing.computed.counters.clone()));
+                let ending = Ending::Completed(Rc::clone(&writing.output.counters));
                 self.report(ending, out);
             } else {
                 self.rename(out);
@@ -236,15 +235,15 @@ impl Worker {
         else {
             return;
         };
-        let moves = (0..).zip(writing.computed.files.iter()).map(|(part, contents)| Move {
+        let moves = (0..).zip(writing.output.files.iter()).map(|(part, contents)| Move {
             from: assignment.temporary_name(part),
             to: assignment.final_name(part),
-            len: contents.len(),
+            len: contents.len,
         });
         let moves = moves.collect();
-        let computed = writing.computed.clone();
-        let ending = Ending::Completed(Rc::new(computed.counters.clone()));
-        self.set_stage(Stage::Renaming(computed));
+        let counters = Rc::clone(&writing.output.counters);
+        let ending = Ending::Completed(Rc::clone(&counters));
+        self.set_stage(Stage::Renaming(counters));
         self.send_write_request(FileRequest::Rename { moves }, out);
         if !self.config.rules.has(Rule::ReportAfterRename) {
             self.report(ending, out);
@@ -341,11 +340,11 @@ impl Worker {
                     Doing::Reading { got: reading.received_chunks, of: reading.known_chunks }
                 }
                 Stage::Working { bytes, outcome } => {
-                    let records = outcome.as_ref().map_or(0, |computed| computed.records);
+                    let records = outcome.as_ref().map_or(0, |output| output.records);
                     Doing::Working { bytes: *bytes, records }
                 }
                 Stage::Writing(writing) => {
-                    let of = u32::try_from(writing.computed.files.len()).unwrap_or(u32::MAX);
+                    let of = u32::try_from(writing.output.files.len()).unwrap_or(u32::MAX);
                     Doing::Writing { complete: writing.complete, of }
                 }
                 Stage::Renaming(_) => Doing::Renaming,
@@ -364,7 +363,7 @@ fn compute(assignment: &Assignment, reading: &Reading, config: &Config) -> Resul
             // A map has one input file, number 0.
             let contents = reading.contents(0);
             let name = assignment.input.as_deref().unwrap_or_default();
-            compute.map(name, &String::from_utf8_lossy(&contents), assignment.reduces)
+            compute.map(name, &text_of(&contents), assignment.reduces)
         }
         Phase::Reduce => {
             let files: Vec<_> = (0..assignment.maps).map(|map| reading.contents(map)).collect();
@@ -391,7 +390,7 @@ impl Reading {
     /// Joins the chunks of the input file number `source`; empty if the file does not exist.
     fn contents(&self, source: u32) -> Vec<u8> {
         let chunks = self.chunks.range((source, 0)..=(source, u32::MAX));
-        chunks.flat_map(|(_, bytes)| bytes.as_slice()).copied().collect()
+        chunks.map(|(_, bytes)| bytes.as_slice()).collect::<Vec<_>>().concat()
     }
 }
 

@@ -6,6 +6,7 @@
 
 mod attempt;
 mod disk;
+mod output;
 mod progress;
 
 pub use disk::{WorkerContent, WorkerFile};

@@ -36,7 +36,7 @@ impl Worker {
                 progress.queued = self.calls.waiting().filter_map(map_read_by).collect();
             }
             Stage::Writing(writing) => {
-                progress.bytes_to_write = writing.computed.files.iter().map(|file| file.len()).sum();
+                progress.bytes_to_write = writing.output.files.iter().map(|file| file.len).sum();
             }
             Stage::Reporting => {
                 let is_unread =

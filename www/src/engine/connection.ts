@@ -271,10 +271,6 @@ export class Connection {
   /** Returns the console output of a guest. */
   readonly printed = (node: NodeId) =>
     this.#queue.query("reading what a program printed", (host) => host.printed(node));
-  readonly files = () => this.#queue.query("listing files", (host) => host.run.files());
-  /** Reads up to `count` bytes of a file on the disk of node `at`, starting at byte `from`. */
-  readonly file = (at: number, name: string, from: number, count: number) =>
-    this.#queue.query("reading a file", (host) => host.run.file(at, name, from, count));
   /** Returns the output of the last MapReduce job; undefined if the job is not done. */
   readonly jobOutput = () => this.#queue.query("reading the output", (host) => host.run.jobOutput(), LONG_CALL_MS);
   /** For tests only: makes the engine trap. */

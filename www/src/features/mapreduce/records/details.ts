@@ -37,17 +37,17 @@ export class JobDetails extends Panel {
       .card {
         position: absolute;
         z-index: 4;
-        inset: 0 0 0 auto;
+        inset: 2px 8px 4px auto;
         display: flex;
         flex-direction: column;
-        width: min(100%, max(340px, min(470px, 50%)));
+        width: min(100% - 16px, max(340px, min(470px, 50%)));
         background: var(--card);
-        border: 1px solid var(--line);
+        border: 1px solid var(--faint);
         border-radius: 12px;
-        box-shadow: 0 6px 24px #0003;
+        box-shadow: 0 1px 5px #0002;
       }
       .card.left {
-        inset: 0 auto 0 0;
+        inset: 2px auto 4px 8px;
       }
       @media (max-width: 620px) {
         .card.sheet {

@@ -32,6 +32,9 @@ export abstract class PartView extends Panel {
         margin: 0 0 4px;
         overflow-wrap: anywhere;
       }
+      .attempts th {
+        width: 1%;
+      }
       .row {
         margin-top: 4px;
       }

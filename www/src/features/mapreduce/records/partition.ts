@@ -1,6 +1,6 @@
 // One partition: its size against the others, the keys that make it large, and its file from each map task.
 
-import { bytes, count, trim } from "@splitbrain/shared/format.js";
+import { bytes, count } from "@splitbrain/shared/format.js";
 import { html, nothing, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { HeavyKeys } from "../../../model/job.js";
@@ -31,7 +31,7 @@ export class JobPartition extends PartView {
     const heavy = this.#heavy.value;
     const keys = html`<h3>Heaviest keys</h3>${heavy ? this.#drawKeys(heavy) : html`<p class="soft">${this.#heavy.hasFailed ? "The keys could not be counted." : "Counting…"}</p>`}`;
     const files = html`<h3>Files, one from each map task</h3>${this.drawFiles(flow.maps.length, (map) => ({ map, reduce: index }))}`;
-    return html`<p>${bytes(size)}${median > 0 && sizes.length > 1 ? `, ${trim(size / median, 1)} × the median` : ""}${
+    return html`<p>${bytes(size)}${median > 0 && sizes.length > 1 ? `, ${(size / median).toFixed(1)} × the median` : ""}${
       heavy ? `: ${count(heavy.pairs, "pair")} with ${count(heavy.keys, "key")}` : nothing
     }.</p>
       ${this.map === undefined ? [keys, files] : [files, keys]}`;

@@ -50,7 +50,7 @@ export const piecesStyle = css`
   }
   td,
   th {
-    padding: 3px 6px;
+    padding: max(0px, 3px - var(--touch)) 6px;
     vertical-align: baseline;
   }
   thead th {

@@ -29,7 +29,7 @@ export class JobTask extends PartView {
       ${
         task.attempts.length === 0
           ? html`<p class="soft">${task.state === "idle" ? "No worker has got this task yet." : "The engine keeps only the latest attempts of so large a job."}</p>`
-          : html`<table aria-label="Attempts"><tbody>${task.attempts.map((attempt) => this.#drawAttempt(attempt))}</tbody></table>`
+          : html`<table class="attempts" aria-label="Attempts"><tbody>${task.attempts.map((attempt) => this.#drawAttempt(attempt))}</tbody></table>`
       }
       ${task.phase === "map" ? this.#drawMap() : this.#drawReduce()}
       ${details && details.skippedCount > 0 ? this.#drawSkipped(details) : nothing}
@@ -41,7 +41,7 @@ export class JobTask extends PartView {
     const { end, temporary } = attempt;
     const colour = end === "committed" ? "good" : end === "running" || end === "late" ? "" : "hold";
     const parts = (temporary?.parts ?? []).flatMap((size, part) => (size > 0 ? [{ size, part }] : []));
-    return html`<tr><th scope="row" class="number">${attempt.ordinal}</th>
+    return html`<tr><th scope="row">${attempt.ordinal}</th>
       <td><b>${nameIn(view.frame, attempt.worker)}</b>${attempt.backup ? ", backup" : ""} ·
         <button class="link" title="Go to the moment at which this attempt began" @click=${() => this.connection.goTo(attempt.from)}>${timesOf(attempt)}</button>
         <div class=${colour}>${outcomeOf(task, attempt, view.now)}</div>

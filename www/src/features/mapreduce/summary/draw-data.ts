@@ -1,13 +1,15 @@
 // Draws the data of a large job, all of it by its bytes: splits, intermediate files, the shuffle and output files.
 
 import { bytes, cut } from "@splitbrain/shared/format.js";
+import { FONT } from "../../../ui/dom/canvas.js";
+import { textWidth } from "../../../ui/dom/measure.js";
 import { largest, leadingAttempt, sum } from "./figures.js";
 import { type Box, boxOf, TEXT_HEIGHT } from "./layout.js";
 import { inset, type Pen } from "./pen.js";
 import type { Scene } from "./scene.js";
 
 /** The part of a reduce task's height, or of its rows' height, that the bands may cover. */
-const BAND_ROOM = 0.8;
+const BAND_ROOM = 0.92;
 
 export function drawSplits(pen: Pen, { layout, splits, maps, lit }: Scene): void {
   const { colours } = pen;
@@ -18,11 +20,11 @@ export function drawSplits(pen: Pen, { layout, splits, maps, lit }: Scene): void
     const bar = inset({ ...place, width: Math.max(place.width, 1) });
     const isLit = lit?.maps.has(map);
     if (!split?.loaded) {
-      pen.fill(bar, colours.line, 0.45);
+      pen.fill(bar, colours.line, 0.6, false);
       continue;
     }
     if (!hasCards) {
-      pen.fill(bar, isLit ? pen.trail : colours.soft, isLit ? 0.8 : maps[map]?.output ? 0.25 : 0.5);
+      pen.fill(bar, isLit ? pen.trail : colours.soft, isLit ? 0.8 : maps[map]?.output ? 0.25 : 0.5, false);
       continue;
     }
     const card = inset(boxOf(layout, { column: "splits", index: map }));
@@ -78,10 +80,9 @@ export function drawFiles(pen: Pen, { layout, cells, lit }: Scene): void {
         step === 1 ? (cells[at] ?? 0) : largest(cells.subarray(at, Math.min(at + step, (row + 1) * partitions)));
       const box = inset({ x: x + r * cellWidth, y: top + row * rowHeight, width: cellWidth * step, height: rowHeight });
       const isLit = lit?.reduce === r && litRows.has(row);
-      if (isLit) pen.fill(box, hasText ? colours.lit : pen.trail);
+      if (isLit) pen.light(box);
       else if (size === 0) pen.fill(box, colours.line, 0.4);
       else pen.fill(box, colour, (0.1 + (0.9 * size) / most) * (hasText || lit ? 0.5 : 1));
-      if (isLit && hasText) pen.outline(box, pen.trail, 1.5);
       if (hasText && size > 0)
         pen.write([bytes(size)], box.x + box.width / 2, box.y + box.height / 2, box.width, { size: 10.5, anchor: 0.5 });
     }
@@ -113,7 +114,8 @@ export function drawShuffle(pen: Pen, { layout, bands, fetched, lit }: Scene, ch
   const trails: [number, number][] = [];
 
   sources.forEach((source, i) => {
-    pen.fill({ x: left - 2, y: source.y + 2, width: 2, height: Math.max(1, source.height - 4) }, colours.faint);
+    if (rowsPerBand > 1)
+      pen.fill({ x: left - 2, y: source.y + 2, width: 2, height: Math.max(1, source.height - 4) }, colours.faint);
     let from = start(source);
     targets.forEach((_, r) => {
       const size = bands[i * reduces.length + r] ?? 0;
@@ -123,10 +125,10 @@ export function drawShuffle(pen: Pen, { layout, bands, fetched, lit }: Scene, ch
       const strength = emphasised === null ? 1 : emphasised === r ? 1.5 : 0.4;
       ink.fillStyle = pen.hue(r);
       for (const [until, alpha] of part === 1
-        ? [[1, 0.5]]
+        ? [[1, 0.6]]
         : [
-            [1, 0.14],
-            [part, 0.5],
+            [1, 0.18],
+            [part, 0.6],
           ]) {
         if (!until || !alpha) continue;
         ink.globalAlpha = alpha * strength;
@@ -194,7 +196,7 @@ export function drawOutputs(pen: Pen, { layout, reduces, lit }: Scene): void {
     pen.fill(
       { ...box, width: Math.max(1, (box.width * size) / most) },
       pen.hue(number),
-      (hasText ? 0.28 : 0.8) * (output ? 1 : 0.5),
+      output && !lit ? 0.36 : 0.2,
     );
     if (hasText || !output) pen.outline(box, output ? colours.line : colours.soft, 1, !output);
     if (!hasText) continue;
@@ -213,14 +215,12 @@ export function drawOutputs(pen: Pen, { layout, reduces, lit }: Scene): void {
 export function drawResult(pen: Pen, { layout, lit }: Scene): void {
   if (!lit || lit.reduce === null || lit.result === null) return;
   const { x, y, width, height } = boxOf(layout, { column: "outputs", index: lit.reduce });
+  const style = { size: layout.isNarrow ? 10 : 11.5, isBold: true, anchor: 0.5 };
+  const text = cut(lit.result, layout.isNarrow ? 12 : 22);
+  // A long line reaches over the reduce task.
+  const wide = Math.max(width, textWidth(text, `600 ${style.size}px ${FONT}`) + 10);
   const tall = Math.max(16, Math.min(38, height - 2));
-  const box = { x, y: Math.min(y + (height - tall) / 2, y + height - 12), width, height: tall };
-  pen.fill(box, pen.colours.lit);
-  pen.outline(box, pen.trail, 1.5);
-  const texts = [40, 24, 18, 14, 11, 9, 7, 5].map((length) => cut(lit.result ?? "", length));
-  pen.write(texts, x + width / 2, box.y + tall / 2, width - 6, {
-    size: layout.isNarrow ? 9.5 : 11.5,
-    isBold: true,
-    anchor: 0.5,
-  });
+  const box = { x: x + width - wide, y: Math.min(y + (height - tall) / 2, y + height - 14), width: wide, height: tall };
+  pen.light(box);
+  pen.write([text], box.x + wide / 2, box.y + tall / 2, wide, style);
 }

@@ -11,6 +11,9 @@ const MIN_CARD_WIDTH = 44;
 /** The width of the stripe that gives a reduce task its partition's colour. */
 const STRIPE = 5;
 
+/** A running task with a smaller tile is drawn solid, without the ring of its time-out. */
+export const hasRing = ({ width, height }: Box): boolean => Math.min(width, height) >= 8;
+
 export function drawTasks(pen: Pen, scene: Scene): void {
   const { layout, lit } = scene;
   // A ring is larger than a small tile, so the rings are drawn over all tiles.
@@ -20,7 +23,7 @@ export function drawTasks(pen: Pen, scene: Scene): void {
     if (box.height >= TEXT_HEIGHT && box.width >= MIN_CARD_WIDTH)
       return drawCard(pen, scene, task, standing, box, isLit);
     drawTile(pen, task, standing, box, isLit, lit !== null);
-    const needsRing = standing === "running" && (Math.min(box.width, box.height) >= 11 || hasBackup(task));
+    const needsRing = standing === "running" && (hasRing(box) || hasBackup(task));
     if (needsRing || standing === "crashed" || standing === "failed") rings.push([task, box]);
   };
   for (const task of scene.maps)
@@ -43,10 +46,9 @@ function drawTile(pen: Pen, task: FlowTask, standing: Standing, box: Box, isLit:
     ink.moveTo(x + 1, y + height - 1);
     ink.lineTo(x + width - 1, y + 1);
     ink.stroke();
-  } else if (isLit) {
-    pen.fill(box, pen.trail);
-  } else if (standing === "done") pen.fill(box, colours.good, isFollowing ? 0.22 : 0.62);
-  else if (standing === "running") pen.fill(box, Math.min(width, height) >= 11 ? colours.card : colours.ink);
+  } else if (isLit) pen.light(box);
+  else if (standing === "done") pen.fill(box, colours.good, isFollowing ? 0.22 : 0.62);
+  else if (standing === "running") pen.fill(box, hasRing(box) ? colours.card : colours.ink);
   else pen.fill(box, standing === "idle" ? colours.line : colours.card);
   if (standing !== "done" || task.attempts.length < 2) return;
   // A finished task that needed more than one attempt has a hole.
@@ -113,7 +115,7 @@ function drawRing(pen: Pen, { job, now }: Scene, task: FlowTask, x: number, y: n
   const { ink, colours } = pen;
   const standing = standingOf(task);
   const sign = standing === "crashed" ? "✕" : standing === "failed" ? "!" : hasBackup(task) ? "B" : "";
-  const radius = sign ? 6.5 : 4.5;
+  const radius = sign ? 6.5 : 4;
   const deadline = deadlineOf(task);
   const left = job && deadline !== null ? Math.max(0, Math.min(1, (deadline - now) / job.taskTimeout)) : 0;
   const colour = sign ? colours.hold : colours.ink;

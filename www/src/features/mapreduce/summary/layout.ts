@@ -7,18 +7,18 @@ export const COLUMNS = ["splits", "maps", "files", "shuffle", "reduces", "output
 export type Column = (typeof COLUMNS)[number];
 
 /** The width of each column in per cent, with the gap after it. The headings use the same numbers. */
-export const WIDTHS = { wide: [14, 22, 18, 19, 16, 11], narrow: [12, 26, 18, 14, 17, 13] } as const;
+export const WIDTHS = { wide: [15, 22, 18, 18, 16, 11], narrow: [12, 26, 18, 14, 17, 13] } as const;
 export const NARROW_BELOW = 640;
 
 /** The room above the rows for the numbers of the partitions. */
 const TOP = 14;
 const MAX_ROW_HEIGHT = 44;
 /** A row of this height has room for text. */
-export const TEXT_HEIGHT = 13;
+export const TEXT_HEIGHT = 11.5;
 /** The numbers of maps that a row can have. They are round, so that a map is easy to find. */
 const ROW_LENGTHS = [1, 2, 4, 5, 8, 10, 15, 20, 25, 30, 40, 50, 75, 100, 150];
 /** More shuffle bands than this cannot be told apart, so neighbouring rows then share theirs. */
-const MAX_BANDS = 100;
+const MAX_BANDS = 70;
 
 export interface Box {
   readonly x: number;
@@ -93,7 +93,7 @@ function placeColumns(width: number, isNarrow: boolean): Layout["columns"] {
 
 /** Gives each map a row of its own if text then fits. Otherwise chooses the length with the largest tiles. */
 function rowLength(maps: number, width: number, height: number): number {
-  if (height / maps >= TEXT_HEIGHT + 2) return 1;
+  if (height / maps >= TEXT_HEIGHT + 3) return 1;
   const side = (length: number) => Math.min(width / length, height / Math.ceil(maps / length));
   return ROW_LENGTHS.reduce((best, length) => (side(length) > side(best) ? length : best));
 }

@@ -35,12 +35,12 @@ export class Pen {
     return pick(EDGE[partitionHue(partition)] ?? PLAIN.soft, this.theme);
   }
 
-  fill({ x, y, width, height }: Box, colour: string, alpha = 1): void {
+  fill({ x, y, width, height }: Box, colour: string, alpha = 1, isRound = true): void {
     const { ink } = this;
     ink.globalAlpha = alpha;
     ink.fillStyle = colour;
     // Round corners cost far more than square ones, and do not show on a small tile.
-    if (Math.min(width, height) < 12) ink.fillRect(x, y, width, height);
+    if (!isRound || Math.min(width, height) < 12) ink.fillRect(x, y, width, height);
     else {
       ink.beginPath();
       ink.roundRect(x, y, width, height, height < 20 ? 3 : 5);
@@ -59,6 +59,13 @@ export class Pen {
     ink.roundRect(x + thickness / 2, y + thickness / 2, width - thickness, height - thickness, radius);
     ink.stroke();
     if (isDashed) ink.setLineDash([]);
+  }
+
+  /** Marks a box as one that the followed key has passed. */
+  light(box: Box): void {
+    const isSmall = Math.min(box.width, box.height) < 12;
+    this.fill(box, isSmall ? this.trail : this.colours.lit);
+    if (!isSmall) this.outline(box, this.trail, 1.5);
   }
 
   /** Writes the first of `texts` that fits into `room`, and returns its width. */

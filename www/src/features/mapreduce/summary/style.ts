@@ -138,6 +138,9 @@ export const summaryStyle = css`
     border: 2px solid var(--ink);
     border-radius: 50%;
   }
+  i.solid {
+    background: var(--ink);
+  }
   i.crashed::before {
     content: "✕";
   }

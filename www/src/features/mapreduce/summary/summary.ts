@@ -14,7 +14,7 @@ import { LineageController } from "../follow/lineage.js";
 import { percent } from "../records/words.js";
 import { JobStateController, type Opened } from "../state.js";
 import { drawFiles, drawOutputs, drawResult, drawShuffle, drawSplits } from "./draw-data.js";
-import { drawTasks } from "./draw-tasks.js";
+import { drawTasks, hasRing } from "./draw-tasks.js";
 import { type DraftShape, type Picture, pictureOfDraft, skewOf, sum, type Tally, tally } from "./figures.js";
 import {
   boxOf,
@@ -27,7 +27,7 @@ import {
   spotAfterKey,
   spotAt,
 } from "./layout.js";
-import { Pen } from "./pen.js";
+import { inset, Pen } from "./pen.js";
 import { cache, type Scene, Scenes } from "./scene.js";
 import { summaryStyle } from "./style.js";
 import { Uncombined } from "./uncombined.js";
@@ -129,7 +129,8 @@ export class FlowSummary extends Panel {
     )}</div>`;
   }
 
-  #drawNotes({ job, maps: tasks }: Scene, maps: Tally, reduces: Tally) {
+  #drawNotes({ job, maps: tasks, layout }: Scene, maps: Tally, reduces: Tally) {
+    const isSolid = !hasRing(inset(boxOf(layout, { column: maps.running > 0 ? "maps" : "reduces", index: 0 })));
     const skew = job && skewOf(job.partitionBytes);
     const notable = NOTABLE.filter(([state]) => maps[state] + reduces[state] > 0);
     return html`<div>${
@@ -141,7 +142,8 @@ export class FlowSummary extends Panel {
         : html`<p class="soft">${job?.phase === "done" ? "Map emitted no pairs, so there was nothing to shuffle." : "Each map task writes one file for each reduce task. Sizes and shades show bytes."}</p>`
     }</div>
       <div class="legend" aria-hidden="true">${notable.map(
-        ([state, words]) => html`<span><i class=${state}></i>${maps[state] + reduces[state]} ${words}</span>`,
+        ([state, words]) =>
+          html`<span><i class=${state === "running" && isSolid ? "solid" : state}></i>${maps[state] + reduces[state]} ${words}</span>`,
       )}</div>`;
   }
 

@@ -14,7 +14,9 @@ export class Uncombined {
   #isWanted = false;
   #isAsking = false;
 
-  constructor(private readonly host: ReactiveControllerHost & { readonly connection: Connection; readonly view: View }) {}
+  constructor(
+    private readonly host: ReactiveControllerHost & { readonly connection: Connection; readonly view: View },
+  ) {}
 
   /** The result; else the part that is measured, from 0 to 1; else "offered". Null unless all maps are done and have combined. */
   get state(): { bytes: number } | { fraction: number } | "offered" | null {

@@ -1,6 +1,6 @@
 // A large job in words: the headings of its columns, each item, its skew, and what its combiner saved.
 
-import { bytes, count, span, trim } from "@splitbrain/shared/format.js";
+import { bytes, count, span } from "@splitbrain/shared/format.js";
 import type { FlowJob, FlowTask } from "../../../model/job.js";
 import { linesOf, percent } from "../records/words.js";
 import { deadlineOf, leadingAttempt, skewOf, standingOf, sum, type Tally } from "./figures.js";
@@ -49,15 +49,9 @@ export function headingsOf(scene: Scene, maps: Tally, reduces: Tally): Record<Co
   const output = bytes(sum(scene.reduces.map((task) => task.output?.bytes ?? 0)));
   const shape = `${splits.length.toLocaleString("en")} × ${scene.reduces.length}`;
   return {
-    splits: heading(
-      "Input splits",
-      "Input",
-      `${splits.length.toLocaleString("en")} · ${input}`,
-      input,
-      `Input: ${count(splits.length, "split")}, ${input}`,
-    ),
+    splits: heading("Input", "Input", `${count(splits.length, "split")}, ${input}`, input),
     maps: tasks("Map", maps, splits.length),
-    files: heading("Intermediate files", "Files", `${shape} · ${bytes(written)}`, bytes(written)),
+    files: heading("Intermediate files", "Files", `${shape}, ${bytes(written)}`, bytes(written)),
     shuffle: heading("Shuffle", "Shuffle", `${bytes(fetched)} fetched`, percent(fetched, written)),
     reduces: tasks("Reduce", reduces, scene.reduces.length),
     outputs: heading("Output", "Output", output, output),
@@ -125,7 +119,7 @@ export function skewSentence(partitionBytes: readonly number[]): string | null {
   const holds = `partition ${skew.partition} holds ${bytes(skew.bytes)}`;
   if (skew.median === 0)
     return `Skew: ${holds}, and ${partitionBytes.filter((size) => size === 0).length} of ${partitionBytes.length} are empty.`;
-  const times = `${trim(skew.bytes / skew.median, 1)} × the median`;
+  const times = `${(skew.bytes / skew.median).toFixed(1)} × the median`;
   return skew.isSkewed ? `Skew: ${holds}, ${times}.` : `Little skew: the largest partition is ${times}.`;
 }
 

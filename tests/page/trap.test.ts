@@ -1,4 +1,5 @@
 import { expect } from "vitest";
+import { JobRun } from "./support/job-run.js";
 import { Lab, until } from "./support/lab.js";
 import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
@@ -42,3 +43,17 @@ for (const size of PHONE_IN_PROOFS) {
     expect(await lab.replied("C2", "get x")).toBe('"1"');
   });
 }
+
+test("after a trap a job is drawn again, and its keys can be followed", async ({ arrive }) => {
+  const hash = await new JobRun().toTheEnd().link();
+  const page = await arrive({ hash, excused: /a test asked for it/ });
+  const output = page.getByRole("group", { name: "Output", exact: true });
+  await output.getByRole("button", { name: "whale 4" }).waitFor();
+  await page.locator("sb-page").evaluate((one) => (one as unknown as { provokeTrap(): Promise<void> }).provokeTrap());
+  await page.getByRole("alert").getByRole("button", { name: "Dismiss" }).click();
+  await output.getByRole("button", { name: "whale 4" }).click();
+  await page
+    .getByRole("group", { name: "Data flow" })
+    .getByText(/^hash\(".whale."\) mod 2 = \d$/)
+    .waitFor();
+});

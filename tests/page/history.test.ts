@@ -234,7 +234,8 @@ test("a search without end shows how far it is, and stops when it is told to", a
   await page.getByText("Not decided.").waitFor();
   await page.getByRole("button", { name: "Search ten times longer" }).click();
   await going.getByText(/Checking it: [\d,]+ steps/).waitFor();
-  await going.getByRole("button", { name: "Cancel" }).click();
+  // `click` waits for a few frames, and on a busy machine the search can end meanwhile.
+  await going.getByRole("button", { name: "Cancel" }).dispatchEvent("click");
   await page.getByText("Not decided.").waitFor();
   expect(await going.count()).toBe(0);
   // The operations are there, and the page goes on.

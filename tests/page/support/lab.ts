@@ -207,7 +207,10 @@ export class Lab {
   }
 
   async pause() {
-    if (await this.playButton("Pause").isVisible()) await this.playButton("Pause").click();
+    // A story or a job pauses by itself, so the look and the click must be one step.
+    await this.playButton("Pause").evaluateAll((buttons: HTMLElement[]) => {
+      if (buttons[0]?.textContent?.includes("Pause")) buttons[0].click();
+    });
     await this.playButton("Play").waitFor();
     await this.settled();
   }

@@ -17,7 +17,7 @@ export function drawTime(workspace: Workspace, theme: Theme) {
   return html`<sb-time-bar .connection=${connection} .view=${panels.view} .controls=${isHome ? ONLY_PLAY : parts.controls} .lanes=${lanes}>${drawHeal(workspace)}${drawAchievement(workspace, "bar")}</sb-time-bar>
     ${
       parts.controls.has("timeline")
-        ? html`<sb-timeline role="region" aria-label="Timeline" .connection=${connection} .view=${panels.view} .theme=${theme}
+        ? html`<sb-timeline role=${workspace.place ? "region" : "group"} aria-label="Timeline" .connection=${connection} .view=${panels.view} .theme=${theme}
             .lanes=${workspace.scenes.isAboutJob ? "workers" : lanes} .followed=${selection.followed} ?bare=${isHome}></sb-timeline>`
         : nothing
     }`;

@@ -29,11 +29,18 @@ const ENDS: Record<End, readonly [sign: string, word: string, description: strin
   lost: ["∅", "lost", "its input or its output was lost"],
 };
 
+/** A task that has not changed keeps its identity from view to view, so its labels are made only once. */
+const barsOfTask = new WeakMap<FlowTask, AttemptBar[]>();
+
 /** Returns the bars of all attempts, in the order in which they began. */
 export function barsOf({ job, maps, reduces }: Flow): AttemptBar[] {
   if (!job) return [];
   return [...maps, ...reduces]
-    .flatMap((task) => task.attempts.map((attempt) => barOf(attempt, task, job)))
+    .flatMap((task) => {
+      const bars = barsOfTask.get(task) ?? task.attempts.map((attempt) => barOf(attempt, task, job));
+      barsOfTask.set(task, bars);
+      return bars;
+    })
     .sort((a, b) => a.from - b.from);
 }
 

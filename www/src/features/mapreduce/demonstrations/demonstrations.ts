@@ -49,6 +49,10 @@ export class JobShowMe extends ShowMe<JobStaging> {
       .choices {
         grid-auto-flow: row;
       }
+      /* Below the picture there is room for the steps or for the conclusion. */
+      .card:has(.conclusion:not(:empty)) ol {
+        display: none;
+      }
     }
   `;
 

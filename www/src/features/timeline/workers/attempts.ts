@@ -57,7 +57,7 @@ function barOf(attempt: FlowAttempt, task: FlowTask, job: FlowJob): AttemptBar {
     ? [`${sign} ${title}, ${word}`, `${sign} ${name}`, `${sign} ${brief}`, sign]
     : [title, `${name}${backup ? " B" : ordinal > 1 ? " ↻" : ""}`, brief];
   const when = to === null ? `since ${seconds(from)}` : `from ${seconds(from)} to ${seconds(to)}`;
-  const overdue = overdueAt === null ? "" : `. It timed out at ${seconds(overdueAt)}`;
+  const overdue = overdueAt === null ? "" : `. The coordinator gave it up at ${seconds(overdueAt)}`;
   return {
     node: worker,
     from,

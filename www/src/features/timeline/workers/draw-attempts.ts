@@ -32,6 +32,9 @@ const MIN_OUTLINED_HEIGHT = 6;
 /** An attempt that did not commit is drawn at least this wide and high, so that it stands out among a thousand others. */
 const MIN_FAULT_SIZE = 4;
 
+/** The coordinator gives an attempt up at its time-out, and when a standby takes over. */
+const GIVEN_UP = "given up";
+
 /** `isLit` says whether an attempt counted for the followed key. */
 export function drawAttempts(ink: Ink, picture: Picture, isLit: (bar: AttemptBar) => boolean): void {
   const bars = picture.bars as readonly AttemptBar[];
@@ -71,8 +74,8 @@ function drawBar(ink: Ink, { theme, scale }: Picture, bar: AttemptBar, box: Box,
   const overdue = xOf(scale, bar.overdueAt);
   ink.fillStyle = plain("hold", theme);
   ink.fillRect(overdue - 1, y, 2, height);
-  if (height >= MIN_TEXT_HEIGHT && free + ink.measureText("timed out").width + 12 < overdue)
-    ink.fillText("timed out", overdue - ink.measureText("timed out").width - 5, y + height / 2 + 0.5);
+  if (height >= MIN_TEXT_HEIGHT && free + ink.measureText(GIVEN_UP).width + 12 < overdue)
+    ink.fillText(GIVEN_UP, overdue - ink.measureText(GIVEN_UP).width - 5, y + height / 2 + 0.5);
 }
 
 function drawWait(ink: Ink, picture: Picture, bar: AttemptBar, bars: readonly AttemptBar[]): void {

@@ -41,6 +41,9 @@ for (const size of ["laptop", "phone"] as const) {
     const rows = page.getByRole("table", { name: "Output" }).getByRole("row");
     await comesIntoSight(rows.filter({ hasText: /Oslo\s*15/ }), "the mean of Oslo");
     await rows.filter({ hasText: /Lima\s*1\.5/ }).waitFor();
+    await jobs.editor.fill(`${MEAN}// Changed.`);
+    await page.getByRole("tab", { name: "Output" }).click();
+    await page.getByText("The program has changed since this run.").waitFor();
     await page.getByRole("tab", { name: "Shell" }).click();
     await page.getByText(/^npx splitbrain job program\.js cities\.csv .*--skip-header$/).waitFor();
   });

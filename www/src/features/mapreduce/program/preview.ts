@@ -1,6 +1,6 @@
 // What `map` emits and prints for each of the first records.
 
-import { count, cut } from "@splitbrain/shared/format.js";
+import { cut } from "@splitbrain/shared/format.js";
 import { css, html, nothing } from "lit";
 import type { Preview, PreviewRecord } from "../../../model/job.js";
 import { partitionHue } from "../../../model/partition-hue.js";
@@ -15,13 +15,13 @@ export function drawPreview(preview: Preview | string | null) {
   if (records.length === 0)
     return html`${drawLogs(logs)}<p class="soft hint">${problem ? "The pairs appear here when the program has no error." : "The input has no records."}</p>`;
   return html`${drawLogs(logs)}<ol class="records" aria-label="Records and their pairs">${records.map(drawRecord)}</ol>
-    ${more ? html`<p class="fine hint">These are the first ${count(records.length, "record")}. Run the program to see all.</p>` : nothing}`;
+    ${more && !problem ? html`<p class="fine hint">The preview ends here. Run the program for the whole input.</p>` : nothing}`;
 }
 
 function drawRecord({ key, text, cut: isCut, pairs, pairCount, logs, problem }: PreviewRecord) {
   const rest = pairCount - Math.min(pairs.length, MAX_PAIRS);
   return html`<li>
-    <div class="record"><span class="soft" title="map gets the key ${key}">${key}</span><samp>${cut(text, MAX_TEXT)}</samp></div>
+    <div class="record"><samp>${cut(text, MAX_TEXT)}</samp><span class="soft" title="The key that map gets">${key}</span></div>
     <div class="pairs">
       ${pairs.slice(0, MAX_PAIRS).map(
         ({ key, value, partition }) =>
@@ -55,13 +55,15 @@ export const previewLook = css`
   .records li + li {
     border-top: 1px solid color-mix(in oklab, var(--line), transparent 40%);
   }
+  /* The key goes above a record that needs the whole width. */
   .record {
+    display: flex;
+    flex-wrap: wrap-reverse;
+    column-gap: 8px;
     overflow-wrap: anywhere;
   }
   .record span {
-    float: right;
-    max-width: 100%;
-    margin-left: 8px;
+    margin-left: auto;
     font-size: 11px;
     line-height: 18px;
   }

@@ -137,9 +137,17 @@ export const programLook = css`
   .panel {
     scrollbar-width: thin;
   }
-  sb-job-output {
-    box-sizing: border-box;
+  .output {
+    display: flex;
+    flex-direction: column;
+    height: 100%;
     padding: 6px 10px;
+  }
+  .output > p {
+    margin: 0 0 4px;
+  }
+  sb-job-output {
+    flex: 1;
   }
   .input {
     display: grid;

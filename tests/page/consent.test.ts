@@ -33,17 +33,12 @@ async function told(lab: Lab, what: RegExp) {
   await lab.button("Dismiss").click();
 }
 
-/** The run with a program, opened by that choice. It has one server, which leads nothing at the beginning of the run. Until the run is
- * open, the page shows its first cluster, of five. */
+/** The run with a program, opened by that choice. It has a server, unlike the cluster that the page shows until then. */
 async function opened(arrive: Visits["arrive"], choice: string) {
   const page = await arrive({ hash: await run() });
   await page.getByRole("button", { name: choice }).click();
   const lab = new Lab(page);
-  await until(
-    () => lab.servers(),
-    (servers) => servers.length === 1,
-    "the run with a program is open",
-  );
+  await page.getByRole("navigation", { name: "Views" }).getByRole("link", { name: "Ring" }).waitFor();
   return { page, lab, jobs: new JobPanel(page) };
 }
 
@@ -128,8 +123,8 @@ test("what does not open leaves a run with code as it was", async ({ arrive }) =
   await jobs.text("one two one");
   await jobs.program("function map(key, value, emit) { emit(key, 1) }\nfunction reduce() { return 1 }");
   await jobs.run.click();
-  // The job before was equal too: this one is not done yet, and so can be run to its end.
-  await jobs.toTheEnd();
+  await page.getByRole("table", { name: "Output" }).getByText("pasted-001").waitFor();
+  await jobs.equal.waitFor();
 });
 
 test("a run agreed to before the engine has started is not replaced by the first one", async ({ arrive }) => {
@@ -146,8 +141,10 @@ test("a run agreed to before the engine has started is not replaced by the first
   await page.goto(inject("address") + (await run()));
   await page.getByRole("button", { name: "Run this code" }).click();
   sendEngine();
-  const lab = await Lab.at(page);
+  const lab = new Lab(page);
   await new JobPanel(page).equal.waitFor();
+  await lab.view("Ring");
+  await lab.leader();
   await lab.settled();
   expect(await lab.servers()).toHaveLength(1);
 });

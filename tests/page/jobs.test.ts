@@ -208,7 +208,7 @@ test("a slow worker stays slow in a new cluster, where its task gets a backup", 
   await jobs.toTheEnd();
   expect(Number(/(\d+) backups/.exec(await jobs.tasks())?.[1])).toBeGreaterThan(0);
   const { acts } = JSON.parse(await decoded(new URL(await lab.link()).hash));
-  expect(acts[0].act).toMatchObject({ do: "speed", percent: 10 });
+  expect(acts.map(({ act }: { act: { do: string } }) => act.do)).toEqual(["speed", "submit"]);
 });
 
 test("a plain coordinator takes its job with it, a replicated one does not", async ({ arrive }) => {

@@ -42,8 +42,6 @@ export class Connection {
   history: Ask["history"] = null;
   /** The system that the user looks at, which the hint suits. */
   focus: Ask["focus"] = null;
-  /** Whether the view has the attempts at tasks; again only a panel that shows them asks for them. */
-  attempts = false;
   /** Whether the view has the flow of the job. */
   flow = false;
   /** Whether the view has how clients were served over time. */

@@ -12,7 +12,7 @@ const MIN_LOOK_AHEAD = 300_000;
 /** What decides the contents of a request. `Connection` documents the fields. */
 interface Wanted
   extends Readonly<
-    Pick<Ask, "focus" | "operations" | "askedOperations" | "pinned" | "machines" | "history" | "attempts" | "service">
+    Pick<Ask, "focus" | "operations" | "askedOperations" | "pinned" | "machines" | "history" | "service">
   > {
   readonly flow: boolean;
   readonly logsCount: number;
@@ -51,8 +51,7 @@ export class ViewStore {
    * automatic speed, a look ahead. `whole` asks for the panels' data too, and not only the cluster's state.
    */
   ask(whole: boolean, view = this.view): Ask {
-    const { logsFrom, logsCount, operations, askedOperations, pinned, machines, history, attempts, service } =
-      this.wanted;
+    const { logsFrom, logsCount, operations, askedOperations, pinned, machines, history, service } = this.wanted;
     const { focus, playing, auto } = this.wanted;
     // Without a view, -1 matches no branch.
     const branch = view?.frame.moment.branch ?? -1;
@@ -68,7 +67,6 @@ export class ViewStore {
       pinned: pinned && { client: pinned.client, life: pinned.life, number: pinned.number },
       machines,
       history,
-      attempts,
       service,
       flow: this.wanted.flow ? (view?.flow ? this.#flowSerial : 0) : null,
       ahead: playing && auto && (view?.ahead?.until ?? 0) - (view?.now ?? 0) < MIN_LOOK_AHEAD,

@@ -3,7 +3,6 @@
 import { count } from "@splitbrain/shared/format.js";
 import type {
   Ahead,
-  Attempt,
   Branch,
   Check,
   ClientHistory,
@@ -45,8 +44,6 @@ export interface View {
   readonly machines: readonly StateMachine[];
   /** The operations in a range of time, with their linearization points, if a panel has asked for them. */
   readonly history: ClientHistory | null;
-  /** The attempts at the tasks of the job, oldest first, if a panel has asked for them. */
-  readonly attempts: readonly Attempt[];
   /** The job with its tasks, files and nodes, if a panel has asked for it and the run has workers. */
   readonly flow: Flow | null;
   /** How clients were served over time, if it is shown. */

@@ -38,8 +38,6 @@ export interface Ask {
   history: { from: Micros; to: Micros; limit: number } | null;
   /** How clients were served over time. */
   service: boolean;
-  /** The attempts at the job's tasks. */
-  attempts: boolean;
   /** The `serial` of the last update of the job's flow that the page has, or 0; null if the flow is not wanted. */
   flow: number | null;
   /** Whether the marks that will follow are wanted. */
@@ -55,7 +53,7 @@ export interface Answer {
   /** What the panels show, if it is wanted now. */
   panels?: Pick<
     View,
-    "logs" | "checks" | "rules" | "feats" | "branches" | "operations" | "attempts" | "service" | "machines" | "history"
+    "logs" | "checks" | "rules" | "feats" | "branches" | "operations" | "service" | "machines" | "history"
   >;
   /** The changes of the job's flow; null if the run has no workers. */
   flow?: exported.FlowUpdate | null;

@@ -156,7 +156,6 @@ export class Host {
       machines: ask.machines ? engine.stateMachines(ask.machines) : [],
       history:
         ask.history && engine.clientHistory(wholeTime(ask.history.from), wholeTime(ask.history.to), ask.history.limit),
-      attempts: ask.attempts ? engine.attempts() : [],
       service: ask.service ? engine.service() : null,
     };
 

@@ -181,7 +181,7 @@ export class JobDetails extends Panel {
   }
 
   #drawLink(part: Opened, text = nameOf(part)) {
-    return html`<button class="link" @click=${() => this.#go(part)}>${text}</button>`;
+    return html`<button class="link" title="Open ${nameOf(part)}" @click=${() => this.#go(part)}>${text}</button>`;
   }
 
   readonly #go = (part: Opened) => this.#show(part, this.#shown ? [...this.#trail, this.#shown] : [], true);

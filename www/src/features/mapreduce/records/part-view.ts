@@ -50,7 +50,7 @@ export abstract class PartView extends Panel {
   readonly #lineage = new LineageController(this);
 
   protected drawLink(part: Opened, text = nameOf(part)) {
-    return html`<button class="link" @click=${() => this.go(part)}>${text}</button>`;
+    return html`<button class="link" title="Open ${nameOf(part)}" @click=${() => this.go(part)}>${text}</button>`;
   }
 
   /** Lists `total` intermediate files with their sizes. `fileAt` returns the map and the partition of each. */

@@ -83,6 +83,9 @@ export const piecesStyle = css`
   }
   td > button.key {
     width: 100%;
+    min-width: max(24px, var(--touch));
+    min-height: max(24px, var(--touch));
+    margin-block: min(0px, var(--touch) - 3px);
   }
   button:is(.key, .link):focus-visible {
     outline: 2px solid var(--accent);

@@ -193,11 +193,7 @@ export function drawOutputs(pen: Pen, { layout, reduces, lit }: Scene): void {
       result === null ? colours.faint : pen.trail,
     );
     pen.fill(box, colours.card);
-    pen.fill(
-      { ...box, width: Math.max(1, (box.width * size) / most) },
-      pen.hue(number),
-      output && !lit ? 0.36 : 0.2,
-    );
+    pen.fill({ ...box, width: Math.max(1, (box.width * size) / most) }, pen.hue(number), output && !lit ? 0.36 : 0.2);
     if (hasText || !output) pen.outline(box, output ? colours.line : colours.soft, 1, !output);
     if (!hasText) continue;
     const pad = layout.isNarrow ? 3 : 7;

@@ -1,12 +1,12 @@
-// Measures what a frame of the page costs while five servers serve three busy clients, in the places Raft and Key/value. The figure is
-// CPU time of the main thread, so other work on the machine hardly changes it. At 60 frames a second, a frame has 16.7 ms.
+// Measures what a frame of the page costs while five servers serve three busy clients, in the places Raft and Key/value, and while
+// 32 workers run a job of 1,000 maps and 32 reduces. The figure is CPU time of the main thread, so other work on the machine hardly
+// changes it. At 60 frames a second, a frame has 16.7 ms.
 //
-//   CHROME=/path/to/chromium node tools/frame-cost.mjs [--json]
+//   CHROME=/path/to/chromium node tools/frame-cost.mjs [--json] ['#PLACE']
 
 import { chromium } from "playwright-core";
 import { serve } from "./serve.mjs";
 
-const PLACES = ["#raft", "#kv"];
 /** Frames that are played before the measurement, so that the code is compiled and the logs are full; and frames that are measured. */
 const WARM_UP = 200;
 const FRAMES = 400;
@@ -19,7 +19,7 @@ const server = await serve("www/dist", 0);
 const browser = await chromium.launch({ executablePath: process.env.CHROME, args: ["--no-sandbox"] });
 
 /** Runs in the page: starts the cluster and its load. */
-async function start({ connection }, { every, speed }) {
+async function startLoad({ connection }, { every, speed }) {
   await connection.start({ servers: 5, clients: 3 });
   for (const { id, kind } of connection.view.frame.nodes)
     if (kind === "client") await connection.act({ do: "load", client: id, every, keys: 8, writes: 600 });
@@ -27,6 +27,32 @@ async function start({ connection }, { every, speed }) {
   connection.setSpeed(speed);
   connection.play();
 }
+
+/** Runs in the page: starts a word count of 1,000 splits, and plays it from the beginning of a phase. */
+async function startJob({ connection }, { phase, speed }) {
+  const word = (n) => [...n.toString(26)].map((digit) => String.fromCharCode(97 + Number.parseInt(digit, 26))).join("");
+  const text = (split) => Array.from({ length: 200 }, (_, i) => word((split * 31 + i * i) % 5_000)).join(" ");
+  const inputs = Array.from({ length: 1_000 }, (_, split) => ({ name: `part-${split}`, text: text(split) }));
+  await connection.open({
+    ...(await connection.defaults()),
+    servers: 0,
+    clients: 0,
+    workers: 32,
+    taskTimeout: 60_000_000,
+  });
+  await connection.submit({ app: "word-count", reduceTasks: 32, inputs });
+  connection.pause();
+  while (connection.view.frame.job?.phase !== phase) await connection.seek(connection.view.now + 100_000);
+  connection.setSpeed(speed);
+  connection.play();
+}
+
+const CASES = [
+  { place: "#raft", what: "five busy servers", start: startLoad },
+  { place: "#kv", what: "five busy servers", start: startLoad },
+  { place: "#mapreduce", what: "1,000 maps on 32 workers", start: startJob, phase: "map" },
+  { place: "#mapreduce", what: "the shuffle of 1,000 maps to 32 reduces", start: startJob, phase: "reduce" },
+];
 
 /** Runs in the page: waits until the cluster has moved in `frames` animation frames. */
 async function play({ connection }, frames) {
@@ -37,13 +63,13 @@ async function play({ connection }, frames) {
 }
 
 /** Returns the milliseconds of one frame: in all, and in style and layout. The frame rate holds only on an idle machine. */
-async function measure(place) {
+async function measure({ place, start, phase }) {
   const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, serviceWorkers: "block" });
   const page = await context.newPage();
   await page.goto(server.address + place);
   await page.getByRole("slider", { name: "Time" }).waitFor();
   const workspace = page.locator("sb-workspace");
-  await workspace.evaluate(start, { every: EVERY, speed: SPEED });
+  await workspace.evaluate(start, { every: EVERY, speed: SPEED, phase });
   await workspace.evaluate(play, WARM_UP);
   const session = await context.newCDPSession(page);
   await session.send("Performance.enable", { timeDomain: "threadTicks" });
@@ -60,9 +86,10 @@ async function measure(place) {
 }
 
 try {
-  for (const place of PLACES) {
-    const { all, layout, rate } = await measure(place);
-    const name = `a frame of five busy servers in ${place}, main thread`;
+  const only = process.argv.find((argument) => argument.startsWith("#"));
+  for (const one of CASES.filter(({ place }) => !only || place === only)) {
+    const { all, layout, rate } = await measure(one);
+    const name = `a frame of ${one.what} in ${one.place}, main thread`;
     if (process.argv.includes("--json")) console.log(JSON.stringify({ name, value: all, unit: "ms", aim: "≤ 16.7" }));
     else
       console.log(

@@ -160,6 +160,13 @@ async function job(lab: Lab, look: Look) {
   await lab.button("Crash a worker").click();
   await look("a job");
   await jobs.toTheEnd();
+  await page.getByRole("listbox", { name: /^Map tasks/ }).press("Enter");
+  await page.getByRole("table", { name: "Counters" }).waitFor();
+  await look("a task's attempts and files");
+  await lab.button("mr-0-0").click();
+  await page.getByRole("table", { name: "Records" }).waitFor();
+  await look("the records of a file");
+  await page.keyboard.press("Escape");
   await jobs.edit();
   await page.getByRole("tab", { name: "Output" }).click();
   await page.getByRole("searchbox", { name: "Search the output" }).waitFor();

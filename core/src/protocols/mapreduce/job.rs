@@ -13,6 +13,7 @@ use alloc::vec::Vec;
 use core::fmt::{self, Debug};
 use core::num::NonZeroU32;
 use serde::de::Error;
+use serde::ser::SerializeStruct;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// A job as a user submits it: a program, its inputs and the number of reduce tasks. Each input is one split, and so one map
@@ -319,21 +320,22 @@ fn split_name(file: Rc<str>, first_line: Option<NonZeroU32>) -> Rc<str> {
 }
 
 impl Serialize for Input {
-    /// Leaves out a first line of 1, so that a whole file has the fingerprint that it had before there were splits.
+    /// A whole file must keep the fingerprint that it had before there were splits. A skipped field counts in a fingerprint, so a first
+    /// line of 1 is no field at all, which a derived implementation cannot express.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        #[derive(Serialize)]
-        #[serde(rename = "Input", rename_all = "camelCase")]
-        struct Written<'a> {
-            name: &'a str,
-            #[serde(skip_serializing_if = "Option::is_none")]
-            first_line: Option<u32>,
-            hash: Hash,
-            #[serde(skip_serializing_if = "Option::is_none")]
-            text: Option<&'a Bytes>,
-        }
         let (name, first_line) = file_and_first_line(&self.name);
-        let first_line = (first_line != 1).then_some(first_line);
-        Written { name, first_line, hash: self.hash, text: self.text.as_ref() }.serialize(serializer)
+        let fields = 2 + usize::from(first_line != 1) + usize::from(self.text.is_some());
+        let mut input = serializer.serialize_struct("Input", fields)?;
+        input.serialize_field("name", name)?;
+        if first_line != 1 {
+            input.serialize_field("firstLine", &first_line)?;
+        }
+        input.serialize_field("hash", &self.hash)?;
+        match &self.text {
+            Some(text) => input.serialize_field("text", text)?,
+            None => input.skip_field("text")?,
+        }
+        input.end()
     }
 }
 

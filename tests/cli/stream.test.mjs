@@ -49,10 +49,10 @@ test("keys survive and values keep their types, through any number of combiners"
 
 test("the pairs of another mapper are read as they were meant", () => {
   folder.write("types.js", program("", "return values.map((value) => typeof value + ':' + value).join(' ')"));
-  folder.write("theirs.txt", '"Ahoy"\t1.50\r\nC:\\new\t2024-05-01\nC:\\new\t007\nbig\t12345678901234567890\nno tab');
+  folder.write("theirs.txt", '"Ahoy"\t1.50\r\na\\new\t2024-05-01\na\\new\t007\nbig\t12345678901234567890\nno tab');
   assert.equal(
     out("splitbrain stream reduce types.js theirs.txt"),
-    '"Ahoy"\tnumber:1.5\nC:\\new\tstring:2024-05-01 string:007\nbig\tstring:12345678901234567890\nno tab\tstring:\n',
+    '"Ahoy"\tnumber:1.5\na\\new\tstring:2024-05-01 string:007\nbig\tstring:12345678901234567890\nno tab\tstring:\n',
   );
 });
 

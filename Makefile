@@ -187,7 +187,7 @@ $(OUT)/stories.ok: $(RUNNERS) $(call files,core/scenarios core/example-protocols
 	@$(tests) "stories" $(cargo_test) --test engine -- --quiet stories::
 
 $(OUT)/page-unit.ok: $(WASM) $(GO) $(NODE) $(PAGE_SOURCES) $(call files,www/test www/vite.config.ts) docs/embedding.md \
-		docs/playground.md docs/raft.md docs/key-value.md
+		docs/playground.md docs/raft.md docs/key-value.md docs/mapreduce.md
 	@$(tests) "unit tests of the page" $(BIN)/vitest run --root www
 
 $(OUT)/web-unit.ok: $(WASM) $(GO) $(NODE) $(CLI_SOURCES) $(call files,web/cli/test web/go-host/test web/shared/test)
@@ -320,7 +320,7 @@ bench: build ## measure, and print one table
 
 # ---- make manuals, make screenshot ---------------------------------------------------------------------------------------------
 
-manuals: $(WASM) $(NODE) ## write the tables of docs/playground.md, raft.md and key-value.md from the code
+manuals: $(WASM) $(NODE) ## write the tables of the manuals in docs from the code
 	@$(BIN)/vitest run --root www manuals.test.ts --update
 
 screenshot: $(DIST) ## take the README's picture, docs/screenshot.png

@@ -5,6 +5,7 @@ import { span } from "@splitbrain/shared/format.js";
 import init, { type Config, Playground } from "splitbrain";
 import { expect, test } from "vitest";
 import keyValue from "../../docs/key-value.md?raw";
+import mapreduce from "../../docs/mapreduce.md?raw";
 import playground from "../../docs/playground.md?raw";
 import raft from "../../docs/raft.md?raw";
 import { GROUPS, type Group, NODES, type Setting } from "../src/features/runs/settings.js";
@@ -83,7 +84,7 @@ const checksTable = (isListed: (name: string, citation: string) => boolean) =>
     ["property", "source", "what must hold"],
     checks
       .filter(({ name, citation }) => isListed(name, citation))
-      .map(({ name, citation, sentence }) => [code(name), citation.replace(/^Raft /, ""), sentence]),
+      .map(({ name, citation, sentence }) => [code(name), citation.replace(/^(Raft|MapReduce) /, ""), sentence]),
   );
 
 const SERVICES: readonly Service[] = ["sessions", "versions", "shards"];
@@ -114,9 +115,11 @@ const TABLES: Readonly<Record<string, () => string>> = {
   "service settings": () => settingsTable({ clients: NODES.clients, ...GROUPS["Key/value service"] }),
   "service rules": () => rulesTable("Key/value service"),
   "service invariants": () => checksTable((name) => SERVICE_CHECKS.includes(name)),
+  "mapreduce rules": () => rulesTable("MapReduce"),
+  "mapreduce invariants": () => checksTable((_, citation) => citation.startsWith("MapReduce")),
 };
 
-const MANUALS = { playground, raft, "key-value": keyValue };
+const MANUALS = { playground, raft, "key-value": keyValue, mapreduce };
 const MARKED = /<!-- table: (.+?) -->.*?<!-- end -->/gs;
 
 test.each(Object.entries(MANUALS))("docs/%s.md is up to date; if not, run `make manuals`", async (name, text) => {

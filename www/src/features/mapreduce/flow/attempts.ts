@@ -58,7 +58,7 @@ function lineOf({ job, workers }: Flow, task: FlowTask, attempt: FlowAttempt, no
   });
   const { end, backup, activity, overdueAt } = attempt;
   if (end === "lost") return line("fault", task.phase === "map" ? "✕ output lost" : "✕ input lost", "✕ lost");
-  if (end === "crashed") return line("fault", overdueAt === null ? "✕ crashed" : "✕ timed out", "crashed");
+  if (end === "crashed") return line("fault", "✕ crashed", "crashed");
   if (end === "failed") return line("fault", "✕ failed");
   if (end === "late") return line("discarded", "discarded", "too late");
   if (end === "committed" || task.counted === attempt.attempt)

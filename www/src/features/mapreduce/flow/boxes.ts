@@ -21,7 +21,7 @@ export interface Pen {
 }
 
 /** The width of a title that stands beside the records, and the room for the number of those that are left out. */
-const SIDE = { title: 62, titleWithNote: 92, more: 22 };
+const SIDE = { title: 48, temporary: 62, titleWithNote: 92, more: 22 };
 
 /** A narrower box leaves out notes, and shortens its lines. */
 const TIGHT = 114;
@@ -69,7 +69,7 @@ export function drawFile(pen: Pen, file: FileContents, box: Box, options: FileOp
     const top = isLow ? 0 : roomBelow(level) >= Math.max(cells.length, file.expected) ? level : titleRoom;
     const rowsIn = (width: number) => fitted(pen, cells, width, roomBelow(top), kind === "output" && !isDown);
     const hasNote = !isLow || (state !== "available" && note !== "" && box.height >= 2 * MIN_ROW - 2);
-    const side = hasNote ? SIDE.titleWithNote : SIDE.title;
+    const side = hasNote ? SIDE.titleWithNote : title.length > 6 ? SIDE.temporary : SIDE.title;
     const width = box.width - PADDING - (isLow ? side : 0);
     const whole = rowsIn(width);
     const { rows, more } = isLow && whole.more > 0 ? rowsIn(width - SIDE.more) : whole;
@@ -79,7 +79,7 @@ export function drawFile(pen: Pen, file: FileContents, box: Box, options: FileOp
     const name = [title, note, state === "absent" && "not written yet", ...leftBehind, more > 0 && `${more} more`]
       .filter(Boolean)
       .join(", ");
-    const aside = asideOf(file, isLow ? 0 : more, isDown && box.width < WIDE_TITLE);
+    const aside = asideOf(file, isLow ? 0 : more, box.width < WIDE_TITLE);
     const hue = partition === undefined ? "" : `h${partitionHue(partition)}`;
     const isAbandoned = behind.some(({ temporary }) => temporary?.abandoned);
     return html`${behind.length > 0 ? html`<div class="behind ${isAbandoned ? "abandoned" : ""}" ${placed(box)}></div>` : nothing}

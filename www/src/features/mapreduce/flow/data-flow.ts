@@ -29,13 +29,14 @@ import { drawingStyle } from "./drawing-style.js";
 import { type FlowLayout, fitOf, layoutAcross, layoutDown, type Size } from "./layout.js";
 import { drawMessages, portsIn } from "./messages.js";
 import { drawNodes } from "./nodes.js";
+import { recordStyle } from "./record-style.js";
 import { MAX_DETAILED_BYTES, Sources } from "./sources.js";
 import { frameStyle } from "./style.js";
 
 /** The size for which the picture is designed. In a larger box it grows. */
 const USUAL: Size = { width: 930, height: 400 };
 /** On a projector it is laid out in a smaller box, so that its letters grow more. */
-const PRESENTED: Size = { width: 860, height: 350 };
+const PRESENTED: Size = { width: 860, height: 360 };
 const MAX_ZOOM = 1.5;
 const NARROW = 620;
 /** The heights of a row of records in a narrow picture. */
@@ -43,7 +44,7 @@ const ROW = { finger: 26, mouse: 18 };
 
 @customElement("sb-data-flow")
 export class DataFlow extends Connected {
-  static override styles = [hues, frameStyle, drawingStyle];
+  static override styles = [hues, frameStyle, drawingStyle, recordStyle];
 
   @property({ attribute: false }) view: View | null = null;
   @property({ attribute: false }) selected: Selection = null;

@@ -80,7 +80,9 @@ export function fitOf({ width, height }: Size, { maps, reduces }: Shape): { isDo
   const reduceRow = taskHeight(1) + MIN_ROW;
   const least = HEADINGS + Math.max(maps * (mapRow + GAP.task), reduces * (reduceRow + GAP.task)) - GAP.task;
   const across = Math.min(1, width / MIN_ACROSS_WIDTH, height / least);
-  if (across >= MIN_SCALE) return { isDown: false, scale: across };
+  // A little shrinking is worth it if it gives each file a second row.
+  const forTwoRows = height / (HEADINGS + maps * (reduces * (2 * MIN_ROW + HEIGHT.foot + GAP.file) + GAP.task));
+  if (across >= MIN_SCALE) return { isDown: false, scale: Math.min(across, forTwoRows >= MIN_SCALE ? forTwoRows : 1) };
   const isNarrow = width < MIN_ACROSS_WIDTH * MIN_SCALE;
   const down = Math.min(1, width / (Math.max(maps, reduces) * MIN_DOWN_COLUMN));
   return isNarrow && down >= MIN_SCALE && maps * reduces <= MAX_DOWN_FILES ? { isDown: true, scale: down } : null;

@@ -2,10 +2,9 @@
 //! with it. It shares the program and the division into records with the workers, and nothing else: it groups the pairs in its own way.
 
 use super::gathered::Gathered;
-use crate::protocols::mapreduce::engine::Packed;
 use crate::protocols::mapreduce::program::{Program, Sink};
 use crate::protocols::mapreduce::script::{Call, Failure, FailureKind};
-use crate::protocols::mapreduce::{Bytes, Counters, Engine, Job, Spec};
+use crate::protocols::mapreduce::{Bytes, Counters, Engine, Job, Packed, Spec};
 use alloc::format;
 use alloc::rc::Rc;
 use alloc::string::String;

@@ -57,6 +57,7 @@ pub use config::{Config, Disks, Nothing, Output, Refused, Request, Timer};
 pub use coordinator::{Coordinator, Journal, JournalFile};
 pub use counters::Counters;
 pub use engine::Engine;
+pub(crate) use engine::Packed;
 pub use job::{File, FileName, Input, Job, JobError, JobId, Phase, Recipe, Records, Spec, TaskId};
 pub use kept::{Keep, Kept};
 pub use message::{Answer, Assignment, Call, Ending, FileOutcome, FileRequest, Message, Move, Source};

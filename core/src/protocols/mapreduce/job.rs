@@ -332,7 +332,7 @@ impl Serialize for Input {
         }
         input.serialize_field("hash", &self.hash)?;
         match &self.text {
-            Some(text) => input.serialize_field("text", text)?,
+            Some(_) => input.serialize_field("text", &self.text)?,
             None => input.skip_field("text")?,
         }
         input.end()

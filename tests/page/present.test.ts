@@ -17,7 +17,7 @@ function texts(page: Page): Promise<{ text: string; size: number }[]> {
         const text = own.map((node) => node.textContent?.trim()).join("");
         const box = one.getBoundingClientRect();
         if (!text || one.matches("style, title") || box.width === 0 || !one.checkVisibility()) continue;
-        const zoom = one instanceof SVGGraphicsElement ? (one.getScreenCTM()?.a ?? 1) : 1;
+        const zoom = one instanceof SVGGraphicsElement ? (one.getScreenCTM()?.a ?? 1) : one.currentCSSZoom;
         found.push({ text, size: Number.parseFloat(getComputedStyle(one).fontSize) * zoom });
       }
     };

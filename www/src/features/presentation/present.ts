@@ -152,7 +152,7 @@ export class Present extends Panel {
         }
       }
       sb-data-flow {
-        margin-block: calc(1.6 * var(--u)) calc(0.3 * var(--u));
+        margin-block: calc(1.5 * var(--u)) calc(0.2 * var(--u));
       }
       sb-stage,
       sb-data-flow {

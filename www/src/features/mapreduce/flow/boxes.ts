@@ -21,7 +21,7 @@ export interface Pen {
 }
 
 /** The width of a title that stands beside the records, and the room for the number of those that are left out. */
-const SIDE = { title: 48, temporary: 62, titleWithNote: 92, more: 22 };
+const SIDE = { title: 48, temporary: 70, titleWithNote: 92, more: 22 };
 
 /** A narrower box leaves out notes, and shortens its lines. */
 const TIGHT = 114;

@@ -26,7 +26,7 @@ import type { Measure } from "./cells.js";
 import { type Contents, contentsOfDraft, contentsOfJob, type Following, type TaskContents } from "./contents.js";
 import { drawDetailed, needsOf } from "./drawing.js";
 import { drawingStyle } from "./drawing-style.js";
-import { type FlowLayout, fitOf, layoutAcross, layoutDown, type Size } from "./layout.js";
+import { type FlowLayout, fitOf, layoutAcross, layoutDown, type Shape, type Size } from "./layout.js";
 import { drawMessages, portsIn } from "./messages.js";
 import { drawNodes } from "./nodes.js";
 import { recordStyle } from "./record-style.js";
@@ -35,8 +35,8 @@ import { frameStyle } from "./style.js";
 
 /** The size for which the picture is designed. In a larger box it grows. */
 const USUAL: Size = { width: 930, height: 400 };
-/** On a projector it is laid out in a smaller box, so that its letters grow more. */
-const PRESENTED: Size = { width: 860, height: 360 };
+/** On a projector it is laid out in a smaller box, so that its letters have 20 pixels in a window of 1280 × 720. */
+const PRESENTED: Size = { width: 768, height: 240 };
 const MAX_ZOOM = 1.5;
 const NARROW = 620;
 /** The heights of a row of records in a narrow picture. */
@@ -50,7 +50,7 @@ export class DataFlow extends Connected {
   @property({ attribute: false }) selected: Selection = null;
   @property() theme: Theme = "light";
   /** Whether it is on a projector. */
-  @property({ type: Boolean }) large = false;
+  @property({ type: Boolean, reflect: true }) large = false;
 
   @state() private size: Size = { width: 0, height: 0 };
   /** The room below the strip, before zooming. */
@@ -131,6 +131,10 @@ export class DataFlow extends Connected {
     ${view ? html`<sb-job-details .connection=${this.connection} .view=${view}></sb-job-details>` : nothing}`;
   }
 
+  #fitIn(room: Size, shape: Shape) {
+    return fitOf(room, shape, this.large);
+  }
+
   #drawBody(view: View, flow: Flow, room: Size) {
     return flow.job ? this.#drawJob(view, flow, flow.job, room) : this.#drawDraft(view, room);
   }
@@ -141,7 +145,8 @@ export class DataFlow extends Connected {
 
   #drawJob(view: View, flow: Flow, job: FlowJob, room: Size) {
     const fit =
-      job.inputBytes <= MAX_DETAILED_BYTES && fitOf(room, { maps: flow.maps.length, reduces: flow.reduces.length });
+      job.inputBytes <= MAX_DETAILED_BYTES &&
+      this.#fitIn(room, { maps: flow.maps.length, reduces: flow.reduces.length });
     const records = fit ? this.#sources.records(this.connection, view.opened, job) : null;
     if (!fit || records === null) return this.#drawSummary(view, null);
     // What was drawn before stays for the moment until the records are there.
@@ -162,7 +167,7 @@ export class DataFlow extends Connected {
     if (!inputs) return nothing;
     const { reduceTasks } = state.draft;
     const isSmall = inputs.reduce((bytes, { text }) => bytes + text.length, 0) <= MAX_DETAILED_BYTES;
-    if (!isSmall || !fitOf(room, { maps: inputs.length, reduces: reduceTasks }))
+    if (!isSmall || !this.#fitIn(room, { maps: inputs.length, reduces: reduceTasks }))
       return this.#drawSummary(view, this.#sources.shapeOf(inputs, reduceTasks));
     const from = [inputs, reduceTasks, state.followedKey];
     return this.#drawContents(
@@ -182,7 +187,7 @@ export class DataFlow extends Connected {
 
   #drawContents(view: View, contents: Contents, room: Size) {
     const shape = { maps: contents.maps.length, reduces: contents.reduces.length };
-    const fit = fitOf(room, shape);
+    const fit = this.#fitIn(room, shape);
     if (!fit) return nothing;
     const size = { width: Math.floor(room.width / fit.scale), height: Math.floor(room.height / fit.scale) };
     // A time-out that runs down would answer the question of a lesson.
@@ -225,7 +230,13 @@ export class DataFlow extends Connected {
   /** Scrolls a narrow drawing to the tasks that run, once at each change of the phase. */
   #scrollWithJob({ headings, height }: FlowLayout, scale: number) {
     const job = this.view?.flow?.job;
-    const half = job?.phase === "reduce" || job?.phase === "done" ? job.phase : "map";
+    // The maps stay in sight until a worker has begun a reduce task.
+    const isReducing =
+      job?.phase === "reduce" &&
+      this.view?.flow?.reduces.some(
+        ({ output, attempts }) => output || attempts.some(({ activity, to }) => activity || to !== null),
+      );
+    const half = job?.phase === "done" ? "done" : isReducing ? "reduce" : "map";
     const part = `${job?.id} ${half}`;
     if (part === this.#scrolledTo) return;
     const isStill =

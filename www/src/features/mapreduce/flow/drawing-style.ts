@@ -5,7 +5,7 @@ import { css } from "lit";
 export const drawingStyle = css`
   .drawing {
     position: relative;
-    font-size: 11.5px;
+    font-size: max(11.5px, var(--least));
     white-space: nowrap;
   }
   .box,
@@ -28,7 +28,7 @@ export const drawingStyle = css`
     pointer-events: none;
   }
   .heading b {
-    font-size: 11px;
+    font-size: max(11px, var(--least));
     font-weight: 650;
     letter-spacing: 0.04em;
     text-transform: uppercase;
@@ -39,7 +39,7 @@ export const drawingStyle = css`
     pointer-events: auto;
   }
   .heading span {
-    font-size: 11px;
+    font-size: max(11px, var(--least));
   }
   .heading .saved {
     color: var(--ink);
@@ -88,7 +88,7 @@ export const drawingStyle = css`
   }
   .file .title,
   .note {
-    font-size: 10.5px;
+    font-size: max(10.5px, var(--least));
     color: var(--soft);
   }
   .note {
@@ -204,7 +204,7 @@ export const drawingStyle = css`
     gap: 4px;
     height: 16px;
     padding: 0 2px 2px 7px;
-    font-size: 11px;
+    font-size: max(11px, var(--least));
     line-height: 14px;
     font-variant-numeric: tabular-nums;
   }

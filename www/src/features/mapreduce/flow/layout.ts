@@ -66,6 +66,17 @@ const SHARES: Readonly<Record<Stage, readonly [width: number, gap: number]>> = {
   output: [13, 0],
 };
 
+/** The same in a drawing that is narrower than `COMPACT_WIDTH`, where the records keep their room. */
+const COMPACT_SHARES: typeof SHARES = {
+  splits: [16.2, 1.6],
+  map: [14.4, 2],
+  files: [23.6, 0],
+  shuffle: [9.2, 0],
+  reduce: [19, 1.6],
+  output: [12.4, 0],
+};
+const COMPACT_WIDTH = 800;
+
 const numbers = (length: number) => Array.from({ length }, (_, i) => i);
 const sum = (all: readonly number[]) => all.reduce((a, b) => a + b, 0);
 /** Returns the height of a file's title, which grows a little with its rows. */
@@ -73,16 +84,24 @@ export const titleHeight = (row: number): number => Math.min(19, row);
 const fileHeight = (rows: number, row: number) => titleHeight(row) + rows * row + HEIGHT.foot;
 const taskHeight = (lines: number) => HEIGHT.task + lines * HEIGHT.attempt + HEIGHT.foot;
 
-/** Returns how a job is drawn legibly in `size`: its direction, and the factor by which it shrinks. Null if it has too many tasks. */
-export function fitOf({ width, height }: Size, { maps, reduces }: Shape): { isDown: boolean; scale: number } | null {
+/**
+ * Returns how a job is drawn legibly in `size`: its direction, and the factor by which it shrinks. Null if it has too many tasks.
+ * With `keepsSize` it shrinks only if it must.
+ */
+export function fitOf(
+  { width, height }: Size,
+  { maps, reduces }: Shape,
+  keepsSize = false,
+): { isDown: boolean; scale: number } | null {
   if (maps === 0) return null;
-  const mapRow = Math.max(taskHeight(2), reduces * (MIN_ROW + 2 + GAP.file) - GAP.file);
+  const mapRow = Math.max(taskHeight(keepsSize ? 1 : 2), reduces * (MIN_ROW + 2 + GAP.file) - GAP.file);
   const reduceRow = taskHeight(1) + MIN_ROW;
   const least = HEADINGS + Math.max(maps * (mapRow + GAP.task), reduces * (reduceRow + GAP.task)) - GAP.task;
   const across = Math.min(1, width / MIN_ACROSS_WIDTH, height / least);
   // A little shrinking is worth it if it gives each file a second row.
   const forTwoRows = height / (HEADINGS + maps * (reduces * (2 * MIN_ROW + HEIGHT.foot + GAP.file) + GAP.task));
-  if (across >= MIN_SCALE) return { isDown: false, scale: Math.min(across, forTwoRows >= MIN_SCALE ? forTwoRows : 1) };
+  if (across >= MIN_SCALE)
+    return { isDown: false, scale: Math.min(across, forTwoRows >= MIN_SCALE && !keepsSize ? forTwoRows : 1) };
   const isNarrow = width < MIN_ACROSS_WIDTH * MIN_SCALE;
   const down = Math.min(1, width / (Math.max(maps, reduces) * MIN_DOWN_COLUMN));
   return isNarrow && down >= MIN_SCALE && maps * reduces <= MAX_DOWN_FILES ? { isDown: true, scale: down } : null;
@@ -91,7 +110,7 @@ export function fitOf({ width, height }: Size, { maps, reduces }: Shape): { isDo
 export function layoutAcross({ width, height }: Size, { maps, reduces }: Shape, needs: Needs): FlowLayout {
   let left = 0;
   const headings = Object.fromEntries(
-    Object.entries(SHARES).map(([stage, [share, gap]]) => {
+    Object.entries(width < COMPACT_WIDTH ? COMPACT_SHARES : SHARES).map(([stage, [share, gap]]) => {
       const box = { x: Math.round(left), y: 0, width: Math.floor((width * share) / 100), height: HEADINGS };
       left += (width * (share + gap)) / 100;
       return [stage, box];

@@ -19,7 +19,7 @@ export const recordStyle = css`
   .word,
   .between,
   .record bdi {
-    overflow: hidden;
+    overflow-x: clip;
     text-overflow: ellipsis;
   }
   .word {
@@ -31,6 +31,7 @@ export const recordStyle = css`
     flex: none;
   }
   .word,
+  .between,
   .record {
     min-width: 0;
     border-radius: 3px;
@@ -121,7 +122,7 @@ export const recordStyle = css`
     border-radius: 9px;
     background: var(--fill);
     color: var(--on);
-    font: 10.5px/15px var(--mono);
+    font: max(10.5px, var(--least)) / 15px var(--mono);
     text-overflow: ellipsis;
     pointer-events: none;
   }

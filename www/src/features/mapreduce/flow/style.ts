@@ -10,11 +10,23 @@ export const frameStyle = css`
     overflow: hidden;
   }
   .frame {
+    --least: 0px;
     position: absolute;
     inset: 0;
     display: flex;
     flex-direction: column;
     padding: 0 18px 2px;
+  }
+  /* On a projector no text is smaller than a record, and the captions that only explain make room. */
+  :host([large]) .frame {
+    --least: 12px;
+    padding-inline: 12px;
+  }
+  :host([large]) .heading span:not(.lit, .saved) {
+    display: none;
+  }
+  :host([large]) .node.coordinator:not(.replicated *) {
+    width: 168px;
   }
   .frame.narrow {
     padding-inline: 8px;
@@ -109,7 +121,7 @@ export const frameStyle = css`
     font-weight: 600;
   }
   .strip small {
-    font-size: 11px;
+    font-size: max(11px, var(--least));
     line-height: 14px;
     color: var(--soft);
   }
@@ -128,11 +140,11 @@ export const frameStyle = css`
   .narrow .node {
     min-height: max(34px, var(--touch, 0px));
     padding: 0 2px;
-    font-size: 11px;
+    font-size: max(11px, var(--least));
     text-align: center;
   }
   .narrow .node small {
-    font-size: 10px;
+    font-size: max(10px, var(--least));
   }
   .narrow .node.coordinator {
     width: 86px;
@@ -171,7 +183,7 @@ export const frameStyle = css`
     min-height: 16px;
     padding: 0;
     border-radius: 4px;
-    font-size: 10px;
+    font-size: max(10px, var(--least));
     line-height: 14px;
     text-align: center;
   }

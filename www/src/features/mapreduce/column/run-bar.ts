@@ -4,7 +4,7 @@ import { span } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
 import type { Job, Task } from "splitbrain";
 import type { Connection } from "../../../engine/connection.js";
-import { countDone, repetitions } from "../../../model/jobs.js";
+import { countDone, keyOf, repetitions } from "../../../model/jobs.js";
 import { isClaiming, isInCharge, type View } from "../../../model/view.js";
 import { breakdownOf, isUnderWay } from "../cluster.js";
 import { downloadOutput } from "../records/download.js";
@@ -14,6 +14,8 @@ import { jobStateOf } from "../state.js";
 export function drawRunBar(connection: Connection, view: View) {
   const { job } = view.frame;
   const isPreparing = jobStateOf(connection).submission.kind === "preparing";
+  // The column's view can be some frames old, and the earlier job's result must not pass for that of the new one.
+  const isStale = isPreparing || keyOf(view) !== keyOf(connection.view ?? view);
   const isRunning = isUnderWay(view) || awaitsStandby(view);
   const title = isRunning ? "Give this job up, and start the one above" : "Submit the job to the coordinator";
   return html`<div class="bar">
@@ -22,7 +24,7 @@ export function drawRunBar(connection: Connection, view: View) {
         >${job || isRunning ? "Run again" : "Run"}</button>
       ${isRunning && !connection.busy ? drawRunning(connection, view) : nothing}
       ${
-        job?.phase === "done"
+        job?.phase === "done" && !isStale
           ? html`<button title="Save the output as a text file" @click=${() => void downloadOutput(connection)}>Download output</button>`
           : nothing
       }
@@ -30,7 +32,7 @@ export function drawRunBar(connection: Connection, view: View) {
     </div>
     ${job ? drawProgress(job) : nothing}
   </div>
-  ${job ? html`<div class="phase">${drawPhase(job)}</div>` : nothing}`;
+  ${job ? html`<div class="phase">${isStale ? html`<p>Getting ready…</p>` : drawPhase(job)}</div>` : nothing}`;
 }
 
 const drawRunning = (connection: Connection, view: View) =>

@@ -132,7 +132,7 @@ export class JobInputElement extends Connected {
       (event) => event.currentTarget as Element,
     );
     return html`<div class="input" @dragover=${zone} @dragleave=${zone} @drop=${zone}>
-      <select aria-label="Input" @change=${this.#choose}>
+      <select aria-label="Input" title="What the job reads" @change=${this.#choose}>
         ${brought.length > 0 ? option("run", "Input of this run") : nothing}
         ${SAMPLES.map(({ name, title }) => option(name, title))} ${option("own", "My own files or text…")}
       </select>

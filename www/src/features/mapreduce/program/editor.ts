@@ -1,5 +1,6 @@
 // The editor of a job's program. It fills its pane.
 
+import { EditorView } from "@codemirror/view";
 import { css } from "lit";
 import { customElement } from "lit/decorators.js";
 import { Code } from "../../../ui/code-editor/code.js";
@@ -38,4 +39,9 @@ export class JobEditor extends Code {
 
   /** Errors come and go as the user types. */
   protected override readonly scrollsToProblem = false;
+
+  /** Without it, checkers of accessibility do not see that the keyboard can scroll the code. */
+  protected override more() {
+    return EditorView.contentAttributes.of({ tabindex: "0" });
+  }
 }

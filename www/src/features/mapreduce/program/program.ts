@@ -29,6 +29,13 @@ import { type Layout, layoutAround, layoutFor, programLook } from "./style.js";
 
 const TABS = { preview: "Preview", input: "Input", output: "Output", reference: "Reference", commands: "Shell" };
 type Tab = keyof typeof TABS;
+const ABOUT: Record<Tab, string> = {
+  preview: "The pairs that map emits for the first records",
+  input: "What the job reads",
+  output: "What the last job wrote",
+  reference: "The functions of a program",
+  commands: "The commands that run this job outside the page",
+};
 
 /** Beside the editor the preview has a pane of its own, and the input is in the column. */
 const WIDE_TABS: readonly Tab[] = ["output", "reference", "commands"];
@@ -120,7 +127,7 @@ export class JobProgram extends Panel {
       ${
         this.#isStacked
           ? nothing
-          : html`<div class="pane preview"><div class="top small"><h2 title="The pairs that map emits for the first records">Preview</h2>${drawRecords(this.#job.state)}</div>
+          : html`<div class="pane preview"><div class="top small"><h2 title=${ABOUT.preview}>Preview</h2>${drawRecords(this.#job.state)}</div>
             ${this.#drawPreview()}</div>`
       }
       ${this.#drawTabs()}
@@ -180,7 +187,7 @@ export class JobProgram extends Panel {
     return html`<div class="pane results">
       <div class="tabs" role="tablist" aria-label="Beside the program" @keydown=${onKey}>${offered.map(
         (tab) =>
-          html`<button role="tab" id="tab-${tab}" aria-controls="panel" aria-selected=${tab === shown} tabindex=${tab === shown ? 0 : -1}
+          html`<button role="tab" id="tab-${tab}" title=${ABOUT[tab]} aria-controls="panel" aria-selected=${tab === shown} tabindex=${tab === shown ? 0 : -1}
             @click=${() => choose(tab)}>${TABS[tab]}</button>`,
       )}</div>
       <div class="panel" id="panel" role="tabpanel" aria-labelledby="tab-${shown}" tabindex="0">${this.#drawTab(shown)}</div>

@@ -25,6 +25,7 @@ const SIDE = { title: 48, temporary: 70, titleWithNote: 92, more: 22 };
 
 /** A narrower box leaves out notes, and shortens its lines. */
 const TIGHT = 114;
+const REDUCE_WITH_NOTE = 146;
 /** The width at which the title of a file has room for a long note. */
 const WIDE_TITLE = 160;
 
@@ -68,7 +69,7 @@ export function drawFile(pen: Pen, file: FileContents, box: Box, options: FileOp
     const isLow = !isDown && kind === "intermediate" && roomBelow(titleRoom) < 2;
     const top = isLow ? 0 : roomBelow(level) >= Math.max(cells.length, file.expected) ? level : titleRoom;
     const rowsIn = (width: number) => fitted(pen, cells, width, roomBelow(top), kind === "output" && !isDown);
-    const hasNote = !isLow || (state !== "available" && note !== "" && box.height >= 2 * MIN_ROW - 2);
+    const hasNote = !isLow || ((state === "lost" || state === "unreachable") && box.height >= 2 * MIN_ROW - 2);
     const side = hasNote ? SIDE.titleWithNote : title.length > 6 ? SIDE.temporary : SIDE.title;
     const width = box.width - PADDING - (isLow ? side : 0);
     const whole = rowsIn(width);
@@ -112,6 +113,7 @@ export function drawTask(pen: Pen, contents: TaskContents, lines: readonly Attem
   const room = Math.floor((box.height - headHeight(shown) - HEIGHT.foot + 1) / row);
   const { rows, more } = fitted(pen, cells, box.width - PADDING, room, !isDown && contents.expected <= room);
   const isTight = box.width < TIGHT;
+  const hasNote = box.width >= (phase === "map" ? TIGHT : REDUCE_WITH_NOTE);
   const title = `${phase} ${number}`;
   const name = [title, attemptsInWords(lines), note].filter(Boolean).join(", ");
   const isStuck = task?.state === "running" && !lines.some(({ look }) => look === "running");
@@ -119,7 +121,7 @@ export function drawTask(pen: Pen, contents: TaskContents, lines: readonly Attem
   return html`<div class="box task ${phase} ${task?.state ?? "idle"} ${isStuck ? "stuck" : ""} ${hue}" role="group" aria-label=${title} ${placed(box)}>
     <div class="head" role=${task ? "button" : nothing} tabindex=${task ? -1 : nothing} title=${name}
       @click=${() => task && pen.open({ kind: "task", phase, index: number })}>
-      <div class="named" role="img" aria-label=${name}><div class="title"><b class="name">${title}</b><span class="note">${more > 0 ? `+${more}${isTight ? "" : " more"}` : isTight && phase === "map" ? "" : note}</span></div>
+      <div class="named" role="img" aria-label=${name}><div class="title"><b class="name">${title}</b><span class="note">${more > 0 ? `+${more}${isTight ? "" : " more"}` : hasNote ? note : ""}</span></div>
       ${shown.map((line) => drawAttemptLine(line, isTight))}</div>
     </div>
     ${guard([cells, box.width, room], () => drawRows(pen, rows))}

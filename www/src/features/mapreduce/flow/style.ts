@@ -22,6 +22,10 @@ export const frameStyle = css`
     --least: 12px;
     padding-inline: 12px;
   }
+  :host([large]) .heading b {
+    letter-spacing: 0;
+    text-transform: none;
+  }
   :host([large]) .heading span:not(.lit, .saved) {
     display: none;
   }

@@ -229,16 +229,19 @@ export class Present extends Panel {
     const slides: Slide[] = scene.paragraphs.map((text) => ({ text }));
     const answered = story.answered(view);
     const isAnswered = answered !== null && isReached(view.frame.moment, answeredAt(answered.question));
-    // This is an answer that was revealed during the current scene.
-    if (isAnswered && isReached(answeredAt(answered.question), scene)) {
-      const { question } = answered;
-      const right = question.choices.find((choice) => choice.right)?.text ?? "";
-      const answer = { text: `${question.text} ${right}` };
-      // The question was asked in this scene too, so its paragraphs have been shown already.
-      if (isReached(askedAt(question), scene)) return [answer];
-      slides.unshift(answer);
-    }
     const openQuestion = story.asked(view) ?? (isAnswered ? null : answered?.question);
+    // The last answer that was revealed during this scene. The next question may be asked at the same moment.
+    const revealed = story.questions.findLast(
+      (one) =>
+        one !== openQuestion && isReached(view.frame.moment, answeredAt(one)) && isReached(answeredAt(one), scene),
+    );
+    if (revealed) {
+      const answer = { text: `${revealed.text} ${revealed.choices.find((choice) => choice.right)?.text ?? ""}` };
+      // If the question was asked in this scene too, its paragraphs have been shown already.
+      if (!isReached(askedAt(revealed), scene)) slides.unshift(answer);
+      else if (openQuestion) slides.splice(0, slides.length, answer);
+      else return [answer];
+    }
     if (openQuestion)
       return [...slides, { text: openQuestion.text, choices: openQuestion.choices.map(({ text }) => text) }];
     // `story.next` is null at the story's end. `take` is its closing summary.

@@ -10,14 +10,12 @@ import { playSort, SAMPLE_EVERY, type SortKind, type SortTrial, sortConfig } fro
 beforeAll(() => init());
 
 const records = sortRecords();
-/** A quarter of the splits keeps the test quick. */
-const inputs = records.slice(0, 44);
-const INPUT_BYTES = inputs.length * 64_000;
+const INPUT_BYTES = records.length * 64_000;
 
 function played(kind: SortKind) {
-  const settings = { seed: 1, stragglerSpeed: 3 };
+  const settings = { seed: 1, stragglerSpeed: 10 };
   const run = Playground.open(sortConfig(kind, settings));
-  const trial = playSort(run, kind, settings, inputs, jobBytes);
+  const trial = playSort(run, kind, settings, records, jobBytes);
   run.free();
   return trial;
 }
@@ -38,7 +36,11 @@ test("a sort without backup tasks waits for the straggler, and killed workers lo
   expect([normal.backups > 0, plain.backups, normal.lost, killed.lost > 0]).toEqual([true, 0, 0, true]);
   const lowest = (trial: SortTrial) => Math.min(...ratesOf(trial, "input"));
   expect([lowest(normal), lowest(killed) < 0]).toEqual([0, true]);
-  expect(plain.duration).toBeGreaterThan(1.5 * normal.duration);
+  // docs/mapreduce.md has these figures.
+  expect([plain, killed].map(({ duration }) => increase(duration, normal.duration))).toEqual([
+    "+52\u00a0%",
+    "+35\u00a0%",
+  ]);
   expect(plain.tail).toBeGreaterThan(normal.tail);
 }, 60_000);
 

@@ -3,10 +3,8 @@
 import { transfer } from "comlink";
 import type { History, HistoryOptions } from "splitbrain/extras";
 import { type Call, type Handle, isHandle, type WasmObject } from "./contract.js";
-import { runElectionTrials, saveElectionTrial } from "./election-trials.js";
 import { guestAbilities, loadGuest, runGuestJob, runGuestTest, takeGuestRefusal } from "./guest.js";
 import { allowPrograms, forPage, loadExtras, loadInterpreter } from "./modules.js";
-import { runSortTrial } from "./sort-trials.js";
 
 /** Functions that the page calls like those of the extras. They need a second module, which cannot be sent in a message, or make many calls. */
 export const additions = {
@@ -17,10 +15,15 @@ export const additions = {
   takeGuestRefusal,
   allowPrograms,
   readHistory,
-  runElectionTrials,
-  saveElectionTrial,
-  runSortTrial,
+  runElectionTrials: onDemand(async () => (await import("./election-trials.js")).runElectionTrials),
+  saveElectionTrial: onDemand(async () => (await import("./election-trials.js")).saveElectionTrial),
+  runSortTrial: onDemand(async () => (await import("./sort-trials.js")).runSortTrial),
 };
+
+/** Keeps a function's code out of the first load. */
+function onDemand<Values extends unknown[], Result>(load: () => Promise<(...values: Values) => Promise<Result>>) {
+  return async (...values: Values): Promise<Result> => (await load())(...values);
+}
 
 /** The objects that the page has handles of. */
 const objects = new Map<number, WasmObject>();

@@ -11,7 +11,7 @@ import { CallQueue, LONG_CALL_MS, type Run } from "./call-queue.js";
 import { ConsentPrompt, type PendingRun } from "./consent.js";
 import { Demonstrated } from "./demonstrations/demonstrated.js";
 import { JobQueries } from "./job-queries.js";
-import { Notices } from "./notices.js";
+import { ignoreHandled, Notices } from "./notices.js";
 import { type Director, Player } from "./player.js";
 import { RunEditor } from "./run-editor.js";
 import { RunLoader } from "./run-loader.js";
@@ -70,6 +70,7 @@ export class Connection {
 
   /** `changed` is called whenever the page must be redrawn. */
   constructor(changed: () => void) {
+    window.addEventListener("unhandledrejection", ignoreHandled);
     const notices = new Notices(changed);
     const queue = new CallQueue(notices, (label, lost) => this.#loader.recover(label, lost));
     const store = new ViewStore(this, {
@@ -243,7 +244,6 @@ export class Connection {
   readonly dropNextReply = (how: ReplyDrop | null = {}) => this.#acting().dropNextReply(how);
   readonly actWhen: RunEditor["actWhen"] = (...all) => this.#acting().actWhen(...all);
   readonly submit = (job: JobInput) => this.#acting().submit(job);
-  readonly tryJob = (job: JobInput) => this.jobs.tryJob(job);
   readonly checkScript = (code: string) => this.#editor.checkScript(code);
   readonly switchBranch = (id: number) => this.#editor.switchBranch(id);
   readonly branchAs = (json: string, label: string) => this.#editor.branchAs(json, label);

@@ -3,7 +3,7 @@
 
 import type { Remote } from "comlink";
 import type { JobInput } from "splitbrain";
-import type { Lineage, Preview, Problem, RecordQuery, TaskRef } from "../model/job.js";
+import type { Lineage, Problem, RecordQuery, TaskRef } from "../model/job.js";
 import { type CallQueue, LONG_CALL_MS } from "./call-queue.js";
 import type { WorkerHost } from "./worker/contract.js";
 
@@ -40,7 +40,6 @@ export class JobQueries {
     this.#ask("counting keys", (jobs) => jobs.heaviestKeys(reduce, limit));
   readonly problems = () => this.#ask("reading bad records", (jobs) => jobs.problems());
   readonly task = ({ phase, number }: TaskRef) => this.#ask("reading a task", (jobs) => jobs.task({ phase, number }));
-  readonly bytes = () => this.#ask("counting bytes", (jobs) => jobs.bytes());
 
   /** Follows a key through the job. Also null if `signal` has aborted the search. */
   lineage(key: string, { signal, progress }: LineageOptions = {}): Promise<Lineage | null> {
@@ -57,25 +56,16 @@ export class JobQueries {
     return search;
   }
 
-  /** Returns what `map` emits and prints for the first `limit` records. Only the beginning of the input is sent to the engine. */
-  preview(job: JobInput, limit = 20): Promise<Preview> {
-    return this.#try(job, (jobs) => jobs.preview(cutForPreview(job, limit), limit));
-  }
-
   /** Runs a job outside the cluster as a trial. Returns the problem that would make it fail, if there is one. */
   tryJob(job: JobInput): Promise<Problem | undefined> {
-    return this.#try(job, async (jobs) => (await jobs.findProblem(job)) ?? undefined);
+    return this.queue.exclusive("trying the program", async () => {
+      if (hasUserProgram(job)) await this.admitPrograms();
+      return (await this.queue.engine.call((host) => host.jobs.findProblem(job), LONG_CALL_MS)) ?? undefined;
+    });
   }
 
   #ask<T>(label: string, call: (jobs: Jobs) => Promise<T>): Promise<T> {
     return this.queue.query(label, (host) => call(host.jobs), LONG_CALL_MS);
-  }
-
-  #try<T>(job: JobInput, call: (jobs: Jobs) => Promise<T>): Promise<T> {
-    return this.queue.exclusive("trying the program", async () => {
-      if (hasUserProgram(job)) await this.admitPrograms();
-      return this.queue.engine.call((host) => call(host.jobs), LONG_CALL_MS);
-    });
   }
 }
 

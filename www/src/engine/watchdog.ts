@@ -93,7 +93,8 @@ export class Engine {
   /** Terminates the worker, and rejects any call under way with `Cancelled`. The next call starts another worker. */
   discard(): void {
     this.giveUp();
-    void this.#started?.then(({ worker }) => worker.terminate());
+    // If the worker could not start, the call that needed it has the error.
+    this.#started?.then(({ worker }) => worker.terminate()).catch(() => {});
     this.#started = null;
     this.#sentGuest = null;
     this.interprets = false;

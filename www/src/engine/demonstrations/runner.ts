@@ -100,11 +100,14 @@ export class Runner<S extends Staging> {
   async finish(): Promise<void> {
     const { staging, connection } = this;
     if (!staging) return;
+    const opened = this.#opened;
     this.#release();
     // An action in the past would begin a branch without the demonstration.
     if ((connection.view?.now ?? 0) < this.#reached) await connection.seek(this.#reached);
     await connection.dropNextReply(null);
-    const actions: Action[] = connection.view ? [...repairs(connection.view), ...staging.restore] : [];
+    // Another run may have been opened meanwhile, which the repairs would not fit.
+    if (connection.view?.opened !== opened) return;
+    const actions: Action[] = [...repairs(connection.view), ...staging.restore];
     if (actions.length > 0) await this.#act(actions);
     connection.play();
   }

@@ -5,12 +5,12 @@ import type { JobReader, Playground, RecordQuery, TaskRef } from "splitbrain/ext
 import { type ExtrasModule, guarded, loadExtras } from "./modules.js";
 
 export class JobHost {
-  #open: { readonly run: Playground; readonly extras: ExtrasModule; readonly reader: JobReader } | null = null;
+  #open: { readonly run: Playground; readonly reader: JobReader } | null = null;
 
   /** Turns to a new run. A run that the extras have not opened has no job to describe. */
   follow(run: Playground, extras: ExtrasModule | null): void {
     this.#open?.reader.free();
-    this.#open = extras && { run, extras, reader: new extras.JobReader() };
+    this.#open = extras && { run, reader: new extras.JobReader() };
   }
 
   readonly flowSince = (serial: number) => this.#read((reader, run) => reader.flowSince(run, serial));
@@ -22,20 +22,14 @@ export class JobHost {
     this.#read((reader, run) => reader.lineage(run, key, budgetMs, afresh));
   readonly problems = () => this.#read((reader, run) => reader.problems(run));
   readonly task = (task: TaskRef) => this.#read((reader, run) => reader.task(run, task));
-  readonly bytes = () => this.#read((_, run, extras) => extras.jobBytes(run));
-
-  async preview(job: JobInput, limit: number) {
-    const { previewJob } = await loadExtras();
-    return guarded(() => previewJob(job, limit));
-  }
 
   async findProblem(job: JobInput) {
     const { findJobProblem } = await loadExtras();
     return guarded(() => findJobProblem(job));
   }
 
-  #read<T>(ask: (reader: JobReader, run: Playground, extras: ExtrasModule) => T): T | null {
+  #read<T>(ask: (reader: JobReader, run: Playground) => T): T | null {
     const open = this.#open;
-    return open && guarded(() => ask(open.reader, open.run, open.extras));
+    return open && guarded(() => ask(open.reader, open.run));
   }
 }

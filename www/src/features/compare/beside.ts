@@ -235,13 +235,14 @@ export class Beside extends Panel {
   async #actOnNewBranch(...actions: Action[]) {
     const { connection } = this;
     const { playing } = connection;
-    const { now, frame } = this.view;
+    const { now, frame, opened } = this.view;
     this.chosen = String(this.#current);
     // An action at the end of a run is no branch: it goes on with that run. After one step more it is an action in the past.
     if (frame.moment.step >= frame.end.step) {
       await connection.step();
       await connection.seek(now, frame.moment.step);
     }
+    if (connection.view?.opened !== opened) return;
     await connection.act(...actions);
     if (playing) connection.play();
   }

@@ -235,8 +235,10 @@ export class GuestView extends LitElement {
   readonly #startRun = async () => {
     if (!guest.raft) return;
     const { name, hash } = guest.raft;
+    const defaults = await this.connection.defaults().catch(this.connection.showError);
+    if (!defaults) return;
     const config = {
-      ...(await this.connection.defaults()),
+      ...defaults,
       workers: 0,
       program: { name, hash },
       ...guestConfig(guest.can, this.servers),

@@ -31,12 +31,18 @@ export async function runDraft(connection: Connection, { toEnd = false, anyway =
   state.report({ kind: "preparing" });
   if (connection.busy) connection.cancel();
   try {
+    // A run that is still being opened is the one that the user means.
+    await connection.refresh();
+    const opened = connection.view?.opened;
     const job = await state.job();
     const objection = anyway ? null : await tryProgram(connection, job);
     if (objection) {
       state.report(objection);
       return false;
     }
+    // The view is up to date only when the engine has finished what it was asked before.
+    await connection.refresh();
+    if (connection.view?.opened !== opened) throw new Error("Another run was opened meanwhile.");
     const remark = await prepareCluster(connection, job);
     state.submitting(job);
     await connection.submit(job);
@@ -57,7 +63,7 @@ async function tryProgram(connection: Connection, job: JobInput): Promise<Submis
   if (code === null) return null;
   const invalid = await connection.checkScript(code);
   if (invalid) return { kind: "invalid", problem: { ...invalid, kind: "program", task: null, record: null } };
-  const problem = await connection.tryJob({ ...job, inputs: trialInputs(job) });
+  const problem = await connection.jobs.tryJob({ ...job, inputs: trialInputs(job) });
   return problem ? { kind: "tried", problem } : null;
 }
 
@@ -70,8 +76,6 @@ function trialInputs({ inputs, records }: JobInput): JobInput["inputs"] {
 
 /** Opens another cluster if the open one cannot take the job. Returns a sentence about that if the user would not expect it. */
 async function prepareCluster(connection: Connection, job: JobInput): Promise<string | null> {
-  // The view is up to date only when the engine has finished what it was asked before.
-  await connection.refresh();
   const { view } = connection;
   if (!view) throw new Error("The engine has not started yet. Try again in a moment.");
   const config = configFor(view.config, clusterOf(jobStateOf(connection).draft, view.config), taskTimeoutFor(job));

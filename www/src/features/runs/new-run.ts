@@ -69,7 +69,8 @@ export class NewRun extends Dialog {
 
   /** Fills the form with the place's usual settings, or with those of the run `last`. */
   async #fillForm(last: Config | null) {
-    this.config = initialConfig({ ...(await this.connection.defaults()), ...this.usual }, last);
+    const defaults = await this.connection.defaults().catch(this.connection.showError);
+    if (defaults) this.config = initialConfig({ ...defaults, ...this.usual }, last);
   }
 
   /** Draws the form: the nodes, the settings of the place's system, the other settings folded away, and the buttons. */

@@ -39,6 +39,7 @@ export async function injectWorkerFault(fault: WorkerFault, connection: Connecti
   const startsJob = !isStory && !isRunning(connection.view);
   if (startsJob && !(await runDraft(connection))) return;
   const playsOn = connection.playing;
+  const { opened } = connection.view;
   const hit = (view: View) => {
     const busy = candidates(fault, view).filter((worker) => isHit(fault, worker));
     return busy.find(({ doing }) => doing === "writing") ?? busy[0];
@@ -51,6 +52,7 @@ export async function injectWorkerFault(fault: WorkerFault, connection: Connecti
     // Running ahead may pass over the tasks of a small job, whose input is loaded within a few steps.
     if ((connection.view.flow?.job?.inputBytes ?? 0) > LARGE_INPUT)
       await connection.runUntil("Loading the input", isLoaded, MAX_LOADING, loaded);
+    if (connection.view.opened !== opened) return;
     const since = connection.view.now;
     let stepsAtWork = 0;
     // A crash shows most when the task has files to leave behind, but a large task takes long to get there.
@@ -64,6 +66,7 @@ export async function injectWorkerFault(fault: WorkerFault, connection: Connecti
   }
 
   const { view } = connection;
+  if (view.opened !== opened) return;
   const all = candidates(fault, view);
   const worker = hit(view) ?? all.find(({ task }) => task) ?? all[0];
   if (!worker) return connection.say("No worker is left for that. Restart one, or choose More faults, Repair all.");
@@ -84,10 +87,10 @@ function describe(fault: WorkerFault, worker: FlowWorker, { flow }: View): strin
   if (fault === "slow-worker") {
     const help = job?.backupAfter
       ? "An idle worker may run a backup."
-      : "Backup tasks are off, so the job waits for it.";
+      : "Backup tasks are off, so the job waits for it or for its time-out.";
     return `${name} now computes ${100 / SLOW} times slower${during ? `, beginning with ${during}. ${help}` : "."}`;
   }
   return during && job
     ? `${name} crashed during ${during}. The coordinator notices only when the task times out after ${span(job.taskTimeout)}.`
-    : `${name} crashed. It had no unfinished task.`;
+    : `${name} crashed.${task ? "" : " It had no task."}`;
 }

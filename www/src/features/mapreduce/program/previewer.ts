@@ -61,7 +61,8 @@ export class Previewer implements ReactiveController {
     // Only the end of its worker stops a program that is still at an earlier preview.
     if (this.#isRunning) engine.discard();
     const job = await this.state().job();
-    await extras.allowPrograms();
+    // After the element has gone, a call would start a worker that nobody ends.
+    if (draft === this.#wanted) await extras.allowPrograms();
     if (draft !== this.#wanted) return "";
     let isLate = false;
     const watchdog = setTimeout(() => {

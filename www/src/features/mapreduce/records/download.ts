@@ -2,7 +2,7 @@
 
 import { csvRow } from "@splitbrain/shared/csv.js";
 import type { OutputFile } from "splitbrain";
-import { type Connection, Handled } from "../../../engine/connection.js";
+import type { Connection } from "../../../engine/connection.js";
 import { download } from "../../../ui/dom/dom.js";
 
 export type Format = "text" | "csv" | "files";
@@ -26,7 +26,7 @@ export async function downloadOutput(connection: Connection, format: Format = "t
       download(`${NAME}.csv`, [BYTE_ORDER_MARK, csvRow(["key", "value"]), lines.join("")], "text/csv");
     }
   } catch (error) {
-    if (!(error instanceof Handled)) connection.showError(error);
+    connection.showError(error);
   }
 }
 

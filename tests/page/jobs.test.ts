@@ -119,6 +119,15 @@ test("an endless loop in the preview leaves the run alone, and the next program 
     .waitFor();
 });
 
+test("Undo does not write an example over the user's program", async ({ arrive }) => {
+  const { jobs } = await atJobs(arrive);
+  await jobs.program("// mine");
+  await jobs.choose("Inverted index");
+  await jobs.choose("My own program");
+  await jobs.editor.press("ControlOrMeta+z");
+  expect(await jobs.editor.innerText()).toBe("// mine");
+});
+
 test("an edited example and a dropped file become the user's program, and set the earlier one aside", async ({
   arrive,
 }) => {

@@ -2,6 +2,7 @@
 
 import { html, nothing } from "lit";
 import { customElement, query, state } from "lit/decorators.js";
+import { keyed } from "lit/directives/keyed.js";
 import type { ScriptProblem } from "splitbrain";
 import type { Problem } from "../../../model/job.js";
 import { fileOf, isNarrow, send } from "../../../ui/dom/dom.js";
@@ -50,6 +51,8 @@ export class JobProgram extends Panel {
 
   readonly #job = new JobStateController(this);
   readonly #previewer = new Previewer(this, () => this.#job.state);
+  /** The program in the editor. Each choice gets a new editor, since Undo would write the previous choice over the user's own program. */
+  #edited = { program: "" };
 
   constructor() {
     super();
@@ -75,6 +78,8 @@ export class JobProgram extends Panel {
   }
 
   protected override willUpdate() {
+    const { program } = this.#job.state.draft;
+    if (program !== this.#edited.program) this.#edited = { program };
     if (this.#job.state.submission.kind === "preparing") this.chosenTab = "output";
   }
 
@@ -119,6 +124,7 @@ export class JobProgram extends Panel {
     if (code === state.source) return;
     if (this.#isStacked && this.#tab !== "reference") this.chosenTab = "preview";
     state.editProgram(code);
+    this.#edited.program = state.draft.program;
   };
 
   override render() {
@@ -154,8 +160,11 @@ export class JobProgram extends Panel {
         source === null
           ? html`<p class="soft hint">This program is built in, and has no JavaScript.
             <button class="link" @click=${() => state.chooseProgram("script")}>Write my own</button></p>`
-          : html`<sb-job-editor label="Program" .code=${source} .problem=${this.#problem} @run=${this.#run}
-            @edit=${this.#edit}></sb-job-editor>`
+          : keyed(
+              this.#edited,
+              html`<sb-job-editor label="Program" .code=${source} .problem=${this.#problem} @run=${this.#run}
+            @edit=${this.#edit}></sb-job-editor>`,
+            )
       }
       <div class="below">
         <sb-job-trouble editing .connection=${connection} .view=${view} .previewed=${this.#previewed}></sb-job-trouble>

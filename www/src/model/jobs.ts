@@ -2,11 +2,21 @@
 
 import { count } from "@splitbrain/shared/format.js";
 import type { Job, Task } from "splitbrain";
+import type { FlowAttempt, FlowJob, FlowTask } from "./job.js";
 import type { View } from "./view.js";
 
+const keyIn = ({ opened, frame }: View, job: Job | FlowJob | null | undefined): string =>
+  job ? `${opened} ${frame.moment.branch} ${job.id} ${job.submittedAt}` : "";
+
 /** Returns a key that identifies the job in view across runs and branches; empty if there is no job. */
-export const keyOf = ({ opened, frame: { moment, job } }: View): string =>
-  job ? `${opened} ${moment.branch} ${job.id} ${job.submittedAt}` : "";
+export const keyOf = (view: View): string => keyIn(view, view.frame.job);
+
+/** Like `keyOf`, for the job of the flow, which outlives its coordinator. */
+export const flowKeyOf = (view: View): string => keyIn(view, view.flow?.job);
+
+/** The engine calls an attempt late only at the coordinator's next change, and after the end of a job there is none. */
+export const endOf = ({ state }: FlowTask, { end, to }: FlowAttempt): FlowAttempt["end"] =>
+  end === "running" && to !== null && state === "done" ? "late" : end;
 
 export const countDone = (tasks: readonly Task[]): number => tasks.filter((task) => task.state === "done").length;
 

@@ -1,6 +1,6 @@
 // The buttons that run a job, with its progress. They stay in sight while the column scrolls.
 
-import { span } from "@splitbrain/shared/format.js";
+import { count, span } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
 import type { Job, Task } from "splitbrain";
 import type { Connection } from "../../../engine/connection.js";
@@ -82,10 +82,11 @@ function waitOf(view: View): string | null {
 function resultsOf({ frame: { job }, flow }: View): (string | false)[] {
   if (!job || job.doneAt === null) return [];
   const { pairsEmitted = 0, pairsCombined = null } = flow?.job ?? {};
-  const number = (n: number) => n.toLocaleString("en");
   return [
     job.phase === "done" && `${[`Done in ${span(job.doneAt - job.submittedAt)}`, ...repetitions(job)].join(", ")}.`,
-    pairsCombined !== null && `The combiner made ${number(pairsCombined)} pairs of ${number(pairsEmitted)}.`,
+    pairsCombined !== null &&
+      pairsCombined < pairsEmitted &&
+      `The combiner cut ${count(pairsEmitted, "pair")} to ${pairsCombined.toLocaleString("en")}.`,
     job.unportable &&
       "The program reached a limit of memory or stack, or was not run here. From then on the run may differ on another machine.",
   ];

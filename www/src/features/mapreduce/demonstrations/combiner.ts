@@ -2,6 +2,7 @@
 
 import { bytes, count } from "@splitbrain/shared/format.js";
 import { CannotStage, type Script } from "../../../engine/demonstrations/staging.js";
+import { percent } from "../records/words.js";
 import type { Demonstration, JobStaging } from "./staging.js";
 
 /** Plays the job to its end. Returns the size of what the shuffle has moved. */
@@ -33,8 +34,8 @@ export const withCombiner: Demonstration = {
     const shuffled = pairsCombined ?? pairsEmitted;
     if (shuffled === pairsEmitted)
       return `No map emitted a key twice, so the combiner had nothing to merge. The shuffle moved all ${count(shuffled, "pair")} (${size}).`;
-    const saved = Math.round((100 * (pairsEmitted - shuffled)) / pairsEmitted);
-    return `The maps emitted ${count(pairsEmitted, "pair")}, and the shuffle moved only ${count(shuffled, "pair")} (${size}). The combiner saved ${Math.min(99, saved)} %.`;
+    const saved = percent(pairsEmitted - shuffled, pairsEmitted);
+    return `The maps emitted ${count(pairsEmitted, "pair")}, and the shuffle moved only ${count(shuffled, "pair")} (${size}). The combiner saved ${saved}.`;
   },
 };
 

@@ -36,8 +36,10 @@ export const straggler: Demonstration = {
       () => 5 * staging.hop,
     );
     const { now } = staging.scene;
-    if (staging.without)
-      return `No worker was allowed to help ${worker}, so the whole job waited ${span(now - waitsSince)} for ${map}.`;
+    if (staging.without) {
+      const until = winner.attempt === slow.attempt ? "" : " before its time-out";
+      return `No worker was allowed to help ${worker}${until}, so the whole job waited ${span(now - waitsSince)} for ${map}.`;
+    }
     if (!winner.backup) throw new CannotStage(`${map} was completed without a backup`);
     const left = (staging.latest(slow).activity?.until ?? now) - now;
     const lead = left > 0 ? `, while ${worker} must still compute for ${span(left)}` : ` before ${worker}`;

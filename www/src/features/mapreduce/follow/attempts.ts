@@ -1,6 +1,7 @@
 // Says which attempt at a task counted, and why the others did not.
 
 import type { Counted, FlowAttempt, FlowTask } from "../../../model/job.js";
+import { endOf } from "../../../model/jobs.js";
 import { nameIn, type View } from "../../../model/view.js";
 
 /** Names the attempt whose output counts: `W1`, `W3, attempt 2` or `W2, backup`. */
@@ -23,7 +24,7 @@ function setback({ frame }: View, task: FlowTask, attempt: FlowAttempt): string 
   // With a rule switched off, pairs may well be counted twice.
   const once = frame.rulesOff.length === 0 ? ", so nothing is counted twice" : "";
   const outcome = winner ? `Only ${winner}, was committed${once}.` : "The task must run again.";
-  switch (attempt.end) {
+  switch (endOf(task, attempt)) {
     case "crashed":
       return attempt.temporary
         ? `${worker} crashed during ${name}, and its temporary file was never renamed. ${outcome}`

@@ -4,6 +4,7 @@ import { html, nothing } from "lit";
 import { customElement, query, state } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
 import type { FlowJob, Lineage } from "../../../model/job.js";
+import { flowKeyOf } from "../../../model/jobs.js";
 import { partitionHue } from "../../../model/partition-hue.js";
 import { textOf } from "../../../ui/dom/dom.js";
 import { Panel } from "../../../ui/panel.js";
@@ -55,7 +56,7 @@ export class FollowKey extends Panel {
   async #suggest() {
     const job = this.view.flow?.job;
     const hasKeys = job && job.mapsDone > 0;
-    const wanted = hasKeys ? `${this.view.opened} ${job.id} ${job.submittedAt} ${job.phase === "map"}` : "";
+    const wanted = hasKeys ? `${flowKeyOf(this.view)} ${job.phase === "map"}` : "";
     if (wanted === this.#suggestedFor) return;
     this.#suggestedFor = wanted;
     const sizes = hasKeys ? [...job.partitionBytes.entries()] : [];

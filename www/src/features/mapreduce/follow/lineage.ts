@@ -4,6 +4,7 @@ import type { ReactiveController, ReactiveControllerHost } from "lit";
 import type { Connection } from "../../../engine/connection.js";
 import { perConnection } from "../../../engine/per-connection.js";
 import type { Lineage } from "../../../model/job.js";
+import { flowKeyOf } from "../../../model/jobs.js";
 import { jobStateOf } from "../state.js";
 import { headlineOf } from "./sentence.js";
 
@@ -30,7 +31,7 @@ class LineageQuery {
     const key = this.hosts.size > 0 ? jobStateOf(connection).followedKey : null;
     const { view } = connection;
     const job = view?.flow?.job;
-    const subject = key !== null && job ? JSON.stringify([key, view.opened, job.id, job.submittedAt]) : "";
+    const subject = key !== null && job ? JSON.stringify([key, flowKeyOf(view)]) : "";
     if (subject !== this.#subject) {
       this.#underWay?.abort();
       this.#underWay = null;

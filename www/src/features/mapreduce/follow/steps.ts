@@ -144,7 +144,7 @@ function arithmetic(key: string, { by, reduces, reduce, hashed, hash, firstByte 
   const literal = (text: string) => JSON.stringify(cut(text, MAX_PAIR_KEY_LENGTH));
   if (by === "program") return [`partition(${literal(key)}, ${reduces}) = ${reduce}`];
   if (by !== "range") return [`hash(${literal(hashed ?? key)}) = ${hash}`, `${hash} mod ${reduces} = ${reduce}`];
-  const code = Math.min(firstByte ?? 0, 127);
+  const code = firstByte ?? 0;
   return [
     `code(${literal([...key][0] ?? "")}) ${code === 127 ? "≥" : "="} ${code}`,
     `floor(${code} × ${reduces} / 128) = ${reduce}`,

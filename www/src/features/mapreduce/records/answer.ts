@@ -2,6 +2,7 @@
 
 import type { ReactiveControllerHost } from "lit";
 import type { Connection } from "../../../engine/connection.js";
+import { flowKeyOf } from "../../../model/jobs.js";
 import type { View } from "../../../model/view.js";
 
 type Host = ReactiveControllerHost & { readonly connection: Connection; readonly view: View };
@@ -30,10 +31,10 @@ export class Answer<T> {
   update(subject: unknown, options: unknown, ask: () => Promise<T | null>): void {
     const { view, connection } = this.host;
     const job = view.flow?.job;
-    const about = JSON.stringify([view.opened, job?.id, job?.submittedAt, subject]);
+    const about = JSON.stringify([flowKeyOf(view), subject]);
     if (about !== this.#subject) [this.#subject, this.#asked, this.value, this.hasFailed] = [about, null, null, false];
     if (!job || this.#isAsking) return;
-    const [question, version] = [JSON.stringify(options), `${view.frame.moment.branch} ${job.version}`];
+    const [question, version] = [JSON.stringify(options), job.version];
     if (this.#asked?.question === question) {
       if (this.#asked.version === version) return;
       const rest = this.#restsUntil - performance.now();

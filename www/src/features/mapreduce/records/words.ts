@@ -2,6 +2,7 @@
 
 import { count, seconds, sentence, span } from "@splitbrain/shared/format.js";
 import type { FlowAttempt, FlowJob, FlowSplit, FlowTask } from "../../../model/job.js";
+import { endOf } from "../../../model/jobs.js";
 
 /** Formats a share. Only the whole is 100%, and only nothing is 0%. */
 export function percent(part: number, whole: number): string {
@@ -21,7 +22,7 @@ export const timesOf = ({ from, to }: FlowAttempt): string =>
 
 const ENDS: Record<Exclude<FlowAttempt["end"], "running">, string> = {
   committed: "✓ Committed.",
-  late: "Too late: another attempt was committed first.",
+  late: "Discarded: another attempt was committed first.",
   failed: "Failed.",
   crashed: "✕ Its worker crashed.",
   lost: "Its input or output was lost.",
@@ -37,7 +38,8 @@ const ACTIVITIES = {
 
 /** Says what an attempt does, or why it ended, and what the coordinator makes of that. */
 export function outcomeOf(task: FlowTask, attempt: FlowAttempt, now: number): string {
-  const { end, activity, note, deadline, overdueAt, fetched, temporary } = attempt;
+  const { activity, note, deadline, overdueAt, fetched, temporary } = attempt;
+  const end = endOf(task, attempt);
   const isFetching = task.phase === "reduce" && activity?.doing === "reading";
   const doing = isFetching
     ? `Has fetched ${count(fetched?.length ?? 0, "file")}.`

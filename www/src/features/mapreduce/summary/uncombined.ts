@@ -3,6 +3,7 @@
 
 import type { ReactiveControllerHost } from "lit";
 import type { Connection } from "../../../engine/connection.js";
+import { flowKeyOf } from "../../../model/jobs.js";
 import type { View } from "../../../model/view.js";
 
 const MAX_AUTOMATIC_BYTES = 2_000_000;
@@ -37,7 +38,7 @@ export class Uncombined {
     const { view } = this.host;
     const job = view.flow?.job;
     if (!job) return;
-    const key = `${view.opened} ${job.id} ${job.submittedAt}`;
+    const key = flowKeyOf(view);
     if (key !== this.#job)
       [this.#job, this.#measured, this.#isWanted] = [key, { maps: 0, bytes: 0 }, job.inputBytes <= MAX_AUTOMATIC_BYTES];
     if (this.#isMeasuring && !this.#isAsking) void this.#measure();

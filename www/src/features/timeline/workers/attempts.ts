@@ -3,6 +3,7 @@
 import { seconds, sentence, span } from "@splitbrain/shared/format.js";
 import type { Micros } from "splitbrain";
 import type { Flow, FlowAttempt, FlowJob, FlowTask, TaskRef } from "../../../model/job.js";
+import { endOf } from "../../../model/jobs.js";
 import type { Bar } from "../bars.js";
 import type { Span } from "../compress.js";
 
@@ -23,7 +24,7 @@ export interface AttemptBar extends Bar {
 const ENDS: Record<End, readonly [sign: string, word: string, description: string]> = {
   running: ["", "", "still running"],
   committed: ["", "", "committed"],
-  late: ["–", "ignored", "ignored, because another attempt was committed first"],
+  late: ["–", "discarded", "discarded, because another attempt was committed first"],
   failed: ["!", "failed", "failed"],
   crashed: ["✕", "crashed", "ended by a crash of the worker"],
   lost: ["∅", "lost", "its input or its output was lost"],
@@ -47,8 +48,7 @@ export function barsOf({ job, maps, reduces }: Flow): AttemptBar[] {
 function barOf(attempt: FlowAttempt, task: FlowTask, job: FlowJob): AttemptBar {
   const { worker, from, to, backup, ordinal, overdueAt, note } = attempt;
   const { phase, number } = task;
-  // The engine calls an attempt late only at the coordinator's next change, and after the end of a job there is none.
-  const end = attempt.end === "running" && to !== null && task.state === "done" ? "late" : attempt.end;
+  const end = endOf(task, attempt);
   const [sign, word, description] = ENDS[end];
   const name = `${phase} ${number}`;
   const title = name + (backup ? ", backup" : ordinal > 1 ? " again" : "");

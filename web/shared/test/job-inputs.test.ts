@@ -67,6 +67,14 @@ describe("reading", () => {
     expect(bad.map(({ problem }) => problem)).toEqual(contents.map(() => "This gzip file is damaged or cut off."));
   });
 
+  test("a gzip member is refused wherever it is cut, also with Java's header of zeros", async () => {
+    const whole = gzipSync("first\n");
+    const member = gzipSync("a".repeat(70_000), { level: 0 }).fill(0, 3, 10);
+    const cuts = Array.from({ length: 30 }, (_, i) => member.subarray(0, i + 2));
+    const { files } = await read(cuts.flatMap((cut) => [file("a.gz", cut), file("b.gz", whole, cut)]));
+    expect(files).toEqual([]);
+  });
+
   test("inflating stops at the limit", async () => {
     const member = gzipSync(Buffer.alloc(1_000_000, "a"));
     const endless = { name: "a.gz", size: 0, stream: () => new ReadableStream({ pull: (out) => out.enqueue(member) }) };
@@ -165,6 +173,12 @@ describe("advice", () => {
   test("a header is pointed out until it is skipped", () => {
     expect(advice("script", "city,t\nOslo,3", false)).toMatchObject([{ kind: "header" }]);
     expect(advice("script", "city,t\nOslo,3")).toEqual([]);
+  });
+
+  test("a program for rows is pointed out if it gets whole files", () => {
+    const kinds = (name: string) =>
+      adviceFor([inputFile("f", "a")], { records: "whole", example: exampleNamed(name) }).map(({ kind }) => kind);
+    expect([kinds("requests-by-page"), kinds("anagrams")]).toEqual([["needs-lines"], []]);
   });
 
   test("a title above the header is pointed out", () => {

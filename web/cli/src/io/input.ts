@@ -1,6 +1,7 @@
 // The one place that reads the files that a user names. `-` is the standard input.
 
 import { closeSync, existsSync, fstatSync, openSync, readSync, realpathSync, statSync } from "node:fs";
+import { joined } from "@splitbrain/shared/bytes.js";
 import { errorText } from "@splitbrain/shared/format.js";
 import { isTrap } from "@splitbrain/shared/trap.js";
 import { decodeTextFile } from "splitbrain/extras";
@@ -135,7 +136,7 @@ function readUpTo(descriptor: number, max: number): Uint8Array<ArrayBuffer> {
     length += filled;
     if (filled < chunk.length) break;
   }
-  return joined(chunks);
+  return joinedOrOnly(chunks);
 }
 
 /** Reads until the chunk is full or the file ends. Returns the number of bytes. */
@@ -165,17 +166,9 @@ function readSome(descriptor: number, chunk: Uint8Array): number {
   }
 }
 
-/** Joins bytes in a buffer of their own, which can be transferred to a worker. */
-export function joined(parts: readonly Uint8Array<ArrayBuffer>[]): Uint8Array<ArrayBuffer> {
-  if (parts.length === 1 && parts[0]) return parts[0];
-  const whole = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
-  let at = 0;
-  for (const part of parts) {
-    whole.set(part, at);
-    at += part.length;
-  }
-  return whole;
-}
+/** Joins bytes in a buffer that can be transferred to a worker. A single part, which can be very large, is not copied. */
+export const joinedOrOnly = (parts: readonly Uint8Array<ArrayBuffer>[]): Uint8Array<ArrayBuffer> =>
+  parts.length === 1 && parts[0] ? parts[0] : joined(parts);
 
 function orUsageError<Value>(file: string, read: () => Value): Value {
   try {

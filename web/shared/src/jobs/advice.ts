@@ -4,7 +4,15 @@ import { bytes, count, cut } from "../format.js";
 import { type InputFile, lineBreaksIn, MAX_SPLIT_BYTES, mayCut, type SplitOptions } from "./splits.js";
 
 export interface Advice {
-  readonly kind: "header" | "preamble" | "quoted-line-break" | "access-log" | "no-urls" | "large-record" | "damaged";
+  readonly kind:
+    | "header"
+    | "preamble"
+    | "quoted-line-break"
+    | "access-log"
+    | "no-urls"
+    | "needs-lines"
+    | "large-record"
+    | "damaged";
   readonly text: string;
   /** The name of a program that suits the input better. */
   readonly example?: string;
@@ -23,7 +31,7 @@ const SERVER_LOG = /\] "[A-Z]+ \/\S* HTTP\//;
 type Adviser = (files: readonly InputFile[], options: SplitOptions) => Advice | null;
 
 export function adviceFor(files: readonly InputFile[], options: SplitOptions): Advice[] {
-  return [header, preamble, quotedLineBreak, urls, largeRecord, damage].flatMap(
+  return [header, preamble, quotedLineBreak, urls, needsLines, largeRecord, damage].flatMap(
     (advise) => advise(files, options) ?? [],
   );
 }
@@ -129,6 +137,15 @@ const urls: Adviser = (files, { example }) => {
   return {
     kind: "no-urls",
     text: "The input has no URL that begins with http:// or https://, so the output will be empty.",
+  };
+};
+
+const needsLines: Adviser = (_, { records, example }) => {
+  const readsRows = example?.group === "javascript" && (example.sample === "web-log" || example.sample === "sales");
+  if (!readsRows || records === "lines") return null;
+  return {
+    kind: "needs-lines",
+    text: "This program takes each record for one line, so it misses the rest of a whole file. Make lines the records.",
   };
 };
 

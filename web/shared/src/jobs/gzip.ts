@@ -1,6 +1,7 @@
 // Inflates gzip in constant memory. `DecompressionStream` will not do: it refuses a file with several members, as `cat a.gz b.gz` makes.
 
 import { Gunzip } from "fflate";
+import { joined } from "../bytes.js";
 
 /** Deflate expands at most a thousandfold, so a slice of this size inflates to at most 8 MB. */
 const SLICE_BYTES = 8 << 10;
@@ -52,6 +53,7 @@ class Inflater {
   #crc = 0;
   #length = 0;
   #pushedBytes = 0;
+  #memberStart = 0;
   #recent = new Uint8Array(0);
 
   constructor() {
@@ -76,9 +78,12 @@ class Inflater {
   #checkMemberBefore(offset: number): void {
     const at = this.#recent.length - (this.#pushedBytes - offset) - TRAILER_BYTES;
     const field = (i: number) => new DataView(this.#recent.buffer).getInt32(at + 4 * i, true);
-    if (at < MIN_MEMBER_BYTES || field(0) !== this.#crc || field(1) !== (this.#length | 0)) throw new DamagedGzip();
+    // In a member that is cut off early, the zeros of the header would pass for the trailer of an empty text.
+    const isTooShort = offset - this.#memberStart < MIN_MEMBER_BYTES + TRAILER_BYTES;
+    if (isTooShort || at < 0 || field(0) !== this.#crc || field(1) !== (this.#length | 0)) throw new DamagedGzip();
     this.#crc = 0;
     this.#length = 0;
+    this.#memberStart = offset;
   }
 }
 
@@ -92,14 +97,4 @@ function crc32(bytes: Uint8Array, before: number): number {
   let crc = ~before;
   for (let i = 0; i < bytes.length; i++) crc = (CRC_TABLE[(crc ^ (bytes[i] as number)) & 0xff] as number) ^ (crc >>> 8);
   return ~crc;
-}
-
-export function joined(parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
-  const whole = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
-  let at = 0;
-  for (const part of parts) {
-    whole.set(part, at);
-    at += part.length;
-  }
-  return whole;
 }

@@ -3,8 +3,6 @@
 import { bytes as size } from "../format.js";
 import { type InputFile, type SplitOptions, totalBytes } from "./splits.js";
 
-export { totalBytes };
-
 /** The page keeps the input and every intermediate file in memory, so that the run can be rewound. */
 export const MAX_PAGE_BYTES = 32_000_000;
 /** The engine's limit on map tasks is 10,000, and large files take several. */

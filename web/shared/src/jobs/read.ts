@@ -1,9 +1,10 @@
 // Reads the files of a job, one after the other. A bad file is reported by its name, and the others are kept.
 
 import type { DecodedText } from "splitbrain";
+import { joined } from "../bytes.js";
 import { bytes, count, errorText, sentence } from "../format.js";
 import { isTrap } from "../trap.js";
-import { DamagedGzip, gunzipped, joined } from "./gzip.js";
+import { DamagedGzip, gunzipped } from "./gzip.js";
 import { MAX_FILES, wayOut } from "./plan.js";
 import { type InputFile, inputFile, totalBytes } from "./splits.js";
 

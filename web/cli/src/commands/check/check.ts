@@ -10,7 +10,7 @@ import type { Arguments } from "../../arguments.js";
 import { interruption, type Outcome, oneFile, UsageError, wholeNumber } from "../../command.js";
 import { loadEngine } from "../../engine.js";
 import {
-  joined,
+  joinedOrOnly,
   type Limit,
   nameOf,
   readBytes,
@@ -100,7 +100,7 @@ function readHistory(path: string, mayBeLog: boolean): Uint8Array<ArrayBuffer> {
     throw new UsageError(`${path} is a folder without */operations.json, as a report of etcd has: name a file.`);
   const size = files.reduce((sum, file) => sum + sizeOf(file), 0);
   refuseOversized(path, size, maxHistory());
-  return joined(files.map((file) => readBytes(file, maxHistory())));
+  return joinedOrOnly(files.map((file) => readBytes(file, maxHistory())));
 }
 
 /** Returns true if the start of a file is lines of text that are neither a history nor a list of objects. */

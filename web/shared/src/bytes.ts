@@ -1,0 +1,12 @@
+// Helpers for arrays of bytes.
+
+/** Copies bytes into a buffer of their own, which can be transferred to a worker. */
+export function joined(parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
+  const whole = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
+  let at = 0;
+  for (const part of parts) {
+    whole.set(part, at);
+    at += part.length;
+  }
+  return whole;
+}

@@ -142,6 +142,17 @@ test("grep's pattern is text in its code too", () => {
   expect(() => appOf(named("grep"), { pattern: "" })).toThrow("needs a text");
 });
 
+test.each(["whole", "lines"] as const)("grep finds a pattern with a decomposed accent in %s records", (records) => {
+  const app = appOf(named("grep"), { pattern: "cafe\u0301", records });
+  expect(onFiles(named("grep"), [inputFile("f", "café")], { app, records }).join("")).toBe("café f\n");
+});
+
+test("the table may have empty lines, and a missing number does not count as 0", () => {
+  const sales = (text: string) => onFiles(named("sales-by-product"), [inputFile("f", text)]).join("");
+  expect(sales("Mon,oil,3\n\n")).toBe("oil sum 3, max 3\n");
+  expect(() => sales("Mon,oil,\n")).toThrow("a cell is missing");
+});
+
 test("the table's sums and maxima are right", () => {
   const lines = onFiles(named("sales-by-product"), madeUpFiles("sales") ?? [])
     .join("")

@@ -170,9 +170,13 @@ export const EXAMPLES: readonly Example[] = [
 
 export const exampleNamed = (name: string): Example | undefined => EXAMPLES.find((example) => example.name === name);
 
+/** Inputs are in NFC, so a pattern with a decomposed accent would match nothing. */
+const likeInput = (pattern: string): string => pattern.normalize("NFC");
+
 /** Returns the JavaScript of an example. `pattern` is what grep looks for. */
 export function codeOf({ name, code }: Example, pattern = DEFAULT_PATTERN): string | null {
-  return name === "grep" ? grep.replace(JSON.stringify(DEFAULT_PATTERN), () => JSON.stringify(pattern)) : code;
+  const literal = JSON.stringify(likeInput(pattern));
+  return name === "grep" ? grep.replace(JSON.stringify(DEFAULT_PATTERN), () => literal) : code;
 }
 
 /** Returns the program as the engine takes it. Throws an error for the user if grep has no pattern. */
@@ -183,5 +187,5 @@ export function appOf(example: Example, options: { pattern?: string; records?: R
   // A built-in program for whole files lists the keys of its records, and those of lines have a number, which the JavaScript cuts off.
   const differs = example.records === "whole" && records === "lines";
   if (code !== null && (example.group === "javascript" || differs)) return { script: { code } };
-  return example.name === "grep" ? { grep: { pattern } } : (example.name as JobInput["app"]);
+  return example.name === "grep" ? { grep: { pattern: likeInput(pattern) } } : (example.name as JobInput["app"]);
 }

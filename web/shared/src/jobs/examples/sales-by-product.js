@@ -1,8 +1,11 @@
 // The columns: day,product,units
 function map(key, line, emit) {
   const [, product, cell] = line.split(",");
-  // The header is no sale.
-  if (cell === "units") return;
+  // Skip the header and empty lines.
+  if (cell === "units" || !line.trim())
+    return;
+  if (!product || !cell?.trim())
+    throw new Error("a cell is missing");
   const units = Number(cell);
   // A value can be an object.
   emit(product, { sum: units, max: units });

@@ -3,7 +3,7 @@
 import type { JobInput, Micros } from "splitbrain";
 
 /** The time-out of MIT's lab, and the step in which a longer one grows. */
-const USUAL: Micros = 10_000_000;
+export const USUAL_TIMEOUT: Micros = 10_000_000;
 /** The longest time-out that the engine accepts. */
 const LONGEST: Micros = 3_600_000_000;
 
@@ -18,6 +18,9 @@ const MARGIN = 2;
 /** A sort of lines that begin alike, or a program with few keys, sends about this many bytes for each byte of input to one task. */
 const SKEWED_GROWTH = 1.25;
 
+/** Returns how long a task runs before an idle worker makes a backup attempt. */
+export const backupAfterFor = (taskTimeout: Micros): Micros => Math.round(taskTimeout / 20);
+
 /** Returns a time-out that the tasks of this job meet on healthy workers. */
 export function taskTimeoutFor({ inputs, reduceTasks }: Pick<JobInput, "inputs" | "reduceTasks">): Micros {
   const sizes = inputs.map(({ text }) => text.length);
@@ -27,5 +30,5 @@ export function taskTimeoutFor({ inputs, reduceTasks }: Pick<JobInput, "inputs" 
   const map = largest * GROWTH * MICROS_PER_BYTE + reduceTasks * MICROS_PER_FILE;
   const reduce = partition * MICROS_PER_BYTE + inputs.length * MICROS_PER_FILE;
   const needed = Math.max(map, MARGIN * reduce, total * SKEWED_GROWTH * MICROS_PER_BYTE);
-  return Math.min(LONGEST, Math.max(1, Math.ceil(needed / USUAL)) * USUAL);
+  return Math.min(LONGEST, Math.max(1, Math.ceil(needed / USUAL_TIMEOUT)) * USUAL_TIMEOUT);
 }

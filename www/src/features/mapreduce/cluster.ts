@@ -1,5 +1,6 @@
 // The cluster that a job needs, and whether the open run has it.
 
+import { backupAfterFor, USUAL_TIMEOUT } from "@splitbrain/shared/task-timeout.js";
 import type { Config, Micros } from "splitbrain";
 import { isOver } from "../../model/jobs.js";
 import { isClaiming, type View } from "../../model/view.js";
@@ -13,9 +14,6 @@ export interface Cluster {
 }
 
 export const MAX_WORKERS = 32;
-const USUAL_TIMEOUT: Micros = 10_000_000;
-/** A task gets a backup after this share of its time-out. */
-const BACKUP_SHARE = 1 / 20;
 /** The Raft servers that keep the state of a replicated coordinator. */
 const SERVERS = 3;
 
@@ -35,7 +33,7 @@ export function configFor(config: Config, cluster: Cluster, needed: Micros): Con
   const { workers, intermediate, coordinator, backupTasks } = cluster;
   const taskTimeout = timeoutFor(config, needed);
   const keptBackup = taskTimeout === config.taskTimeout ? config.backupAfter : null;
-  const backupAfter = backupTasks ? (keptBackup ?? Math.round(taskTimeout * BACKUP_SHARE)) : null;
+  const backupAfter = backupTasks ? (keptBackup ?? backupAfterFor(taskTimeout)) : null;
   return {
     ...config,
     workers,

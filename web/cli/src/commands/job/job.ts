@@ -8,7 +8,7 @@ import { adviceFor } from "@splitbrain/shared/jobs/advice.js";
 import { MAX_PAGE_BYTES, planFor } from "@splitbrain/shared/jobs/plan.js";
 import { appOf } from "@splitbrain/shared/jobs/programs.js";
 import { type InputFile, inputsOf, totalBytes } from "@splitbrain/shared/jobs/splits.js";
-import { taskTimeoutFor } from "@splitbrain/shared/task-timeout.js";
+import { backupAfterFor, taskTimeoutFor } from "@splitbrain/shared/task-timeout.js";
 import { isTrap } from "@splitbrain/shared/trap.js";
 import type { JobInput } from "splitbrain/extras";
 import type { Arguments } from "../../arguments.js";
@@ -119,7 +119,7 @@ function taskFor(source: ProgramSource, files: readonly InputFile[], values: Val
     workers: options.workers,
     seed: options.seed,
     taskTimeout,
-    backupAfter: values["backup-tasks"] ? Math.round(taskTimeout / 10) : null,
+    backupAfter: values["backup-tasks"] ? backupAfterFor(taskTimeout) : null,
     intermediate: values["local-disks"] ? "local" : "shared",
   };
   return { job, config, faults: options.faults, savesRun: values["save-run"] };

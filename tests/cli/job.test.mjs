@@ -82,6 +82,7 @@ test("bad input and a wrong use are explained", () => {
   folder.refuses("splitbrain job sort words.txt picture.png", 2, /^picture.png: .*--skip-bad-files/);
   assert.deepEqual(json("sort words.txt picture.png --skip-bad-files --out some").input.skippedFiles, ["picture.png"]);
   folder.refuses("splitbrain job sort words.txt words.txt", 2, /named twice/);
+  folder.refuses("splitbrain job sort words.txt ./words.txt", 2, /named twice/);
   folder.refuses("splitbrain job grep words.txt", 2, /--pattern/);
   folder.refuses("splitbrain job sort words.txt --faults fire", 2, /no fault “fire”/);
   folder.refuses("splitbrain job sort words.txt --workers 0", 2, /from 1 to 32/);

@@ -1,7 +1,7 @@
 // The input files of `job` and `stream`.
 
 import { readdirSync, realpathSync } from "node:fs";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { count, cut } from "@splitbrain/shared/format.js";
 import { UsageError } from "../command.js";
 import { STANDARD_INPUT } from "../io/input.js";
@@ -38,8 +38,11 @@ export function inputPaths(operands: readonly string[], outputFolder?: string): 
       `Left out ${count(hidden.length, "name")} with . or _ at the start, as Hadoop does: ${cut(hidden.join(", "), 200)}`,
     ]);
   if (paths.length === 0) throw new UsageError(`There is no file in ${operands.join(", ")}.`);
-  const sorted = paths.toSorted();
-  const twice = sorted.find((path, i) => path === sorted[i + 1]);
-  if (twice !== undefined) throw new UsageError(`${twice} is named twice, so its records would count twice.`);
+  const seen = new Set<string>();
+  for (const path of paths) {
+    const absolute = path === STANDARD_INPUT ? path : resolve(path);
+    if (seen.has(absolute)) throw new UsageError(`${path} is named twice, so its records would count twice.`);
+    seen.add(absolute);
+  }
   return paths;
 }

@@ -6,6 +6,7 @@ import { Decoration, type DecorationSet, EditorView, MatchDecorator, ViewPlugin,
 import { css, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import { Code } from "../../ui/code-editor/code.js";
+import { paneLook } from "../../ui/code-editor/pane.js";
 import { assistance, type Knowledge } from "./completion.js";
 import { changedLines } from "./edits.js";
 
@@ -37,31 +38,14 @@ const marks = StateField.define<DecorationSet>({
 export class ProtocolCode extends Code {
   static override styles = [
     Code.styles,
+    paneLook,
     css`
-      :host .cm-editor {
-        height: 100%;
-        border: 0;
-        border-radius: 0;
-        }
-      :host .cm-editor.cm-focused {
-        outline: 0;
-        box-shadow: inset 3px 0 var(--accent);
-      }
       :host .cm-editor .cm-scroller {
         max-height: none;
         line-height: 1.55;
       }
       :host .cm-editor .cm-content {
         padding: 12px 0;
-      }
-      :host .cm-editor .cm-gutters {
-        padding-left: 4px;
-        background: none;
-      }
-      /* A line that is too long goes on further to the right. */
-      :host .cm-editor .cm-line {
-        padding: 0 8px 0 calc(6ch + 2px);
-        text-indent: -6ch;
       }
       :host .cm-editor:not(.cm-focused) .cm-activeLine:not(.edited, .running, .wrong) {
         background: none;
@@ -114,10 +98,7 @@ export class ProtocolCode extends Code {
           flex-shrink: 0;
           white-space: pre;
         }
-        :host .cm-editor .cm-gutters {
-          background: var(--card);
-        }
-        .sentence {
+          .sentence {
           max-width: 78cqw;
         }
       }

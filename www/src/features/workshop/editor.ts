@@ -98,7 +98,10 @@ export class ProtocolCode extends Code {
           flex-shrink: 0;
           white-space: pre;
         }
-          .sentence {
+        :host .cm-editor .cm-gutters {
+          background: var(--card);
+        }
+        .sentence {
           max-width: 78cqw;
         }
       }

@@ -67,7 +67,7 @@ test("the keyboard goes down from a task to the records of its files, which foll
   );
   expect(attempts).toEqual([
     expect.stringMatching(/crashed.*timed out/),
-    expect.stringMatching(/Committed\. Its output counts/),
+    expect.stringMatching(/Committed: it renamed its files.* Its output counts/),
   ]);
   await details.getByRole("row", { name: "Map output pairs 180" }).waitFor();
   expect(await barriers(page)).toEqual([]);

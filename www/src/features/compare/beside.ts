@@ -21,6 +21,7 @@ import { hues } from "../../ui/style/controls.js";
 import type { Theme } from "../../ui/style/palette.js";
 import { Companion } from "./companion.js";
 import { commonStep, differing, drawDifference, otherOf, startOf, summaryOf } from "./differences.js";
+import { drawJobInvitation, showsJob } from "./job.js";
 import { drawLogs, logsStyle } from "./logs.js";
 import {
   beatBeside,
@@ -282,7 +283,7 @@ export class Beside extends Panel {
   override render() {
     if (this.#story) return this.#drawWithStory(this.#story);
     const other = this.#otherBranch;
-    if (!other) return this.#drawEmpty();
+    if (!other) return showsJob(this.view) ? drawJobInvitation(this.connection, this.view) : this.#drawEmpty();
     const { pair } = this;
     const [here, there] = [pair?.here ?? this.view, pair?.there ?? null];
     const start = this.difference ? startOf(this.difference) : null;
@@ -294,7 +295,7 @@ export class Beside extends Panel {
       <div class="row small bar">
         ${this.#drawChoice()}
         <button title="Go on with the other branch, and show this one beside it" @click=${this.#swap}>⇄ Swap</button>
-        <button title="Start a branch with new random numbers from this moment on" @click=${this.#branchWithNewSeed}>Reseed from here</button>
+        ${showsJob(here) ? nothing : html`<button title="Start a branch with new random numbers from this moment on" @click=${this.#branchWithNewSeed}>Reseed from here</button>`}
       </div>
       ${this.problem ? html`<p class="problem hold" role="alert">${this.problem}</p>` : nothing}
       <div class="body"><div class="both ${here.frame.protocol ? "protocol" : ""}">
@@ -358,7 +359,7 @@ export class Beside extends Panel {
     }}>
       ${shown === "" ? option("", "choose a story…") : nothing}
       ${branches.length > 0 ? html`<optgroup label="Branches of this run">${branches.map(({ id, label }) => option(String(id), label))}</optgroup>` : nothing}
-      ${this.stories.length > 0 ? html`<optgroup label="Stories">${this.stories.map(({ name, title }) => option(name, title))}</optgroup>` : nothing}
+      ${this.stories.length > 0 && (this.#story || !showsJob(this.view)) ? html`<optgroup label="Stories">${this.stories.map(({ name, title }) => option(name, title))}</optgroup>` : nothing}
     </select></label>`;
   }
 
@@ -382,7 +383,7 @@ export class Beside extends Panel {
   #drawCluster(view: View, connection: Connection | null) {
     // This listener blocks clicks and keys on the other run's picture, which is read-only.
     const refuseInput = connection === this.connection ? nothing : this.#companion?.refuseInput;
-    if (hasJob(view) || (view.config.workers > 0 && view.config.servers === 0))
+    if (showsJob(view))
       return html`<sb-data-flow .connection=${connection} .view=${view} .theme=${this.theme} @sb-select=${refuseInput}></sb-data-flow>`;
     return html`<sb-stage .connection=${connection} .view=${view} .highlight=${this.pair?.highlight ?? null} .playing=${this.connection.playing}
       .theme=${this.theme} @click=${refuseInput} @keydown=${refuseInput} @sb-select=${refuseInput}></sb-stage>`;

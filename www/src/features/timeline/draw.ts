@@ -12,6 +12,8 @@ type Ink = CanvasRenderingContext2D;
 
 /** The height that the name of a lane needs. */
 const NAME_HEIGHT = 9;
+/** The distance of the names where only some of many workers have one. */
+const SPARSE_NAME_HEIGHT = 13;
 /** The width that the label of a fault's bar may take beside it. */
 const FAULT_LABEL_WIDTH = 120;
 const SMALL_FONT = `11px ${FONT}`;
@@ -39,14 +41,15 @@ export function drawTimeline(canvas: HTMLCanvasElement, picture: Picture): void 
 /** Writes the name of each lane, and draws its line. In low lanes only every second or third is named. */
 function drawNames(ink: Ink, picture: Picture): void {
   const { nodes, rows, scale, theme } = picture;
-  const nameEvery = Math.ceil(NAME_HEIGHT / rows.laneHeight);
+  const isSparse = picture.kind === "workers" && rows.laneHeight < NAME_HEIGHT;
+  const nameEvery = Math.ceil((isSparse ? SPARSE_NAME_HEIGHT : NAME_HEIGHT) / rows.laneHeight);
   const x = scale.left < 50 ? 10 : 18;
   ink.textAlign = "left";
   ink.font = `600 ${rows.laneHeight < 12 ? 9.5 : rows.laneHeight < 18 ? 11 : 12}px ${FONT}`;
   nodes.forEach(({ name }, lane) => {
     const y = laneMiddle(picture, lane);
     ink.fillStyle = plain("ink", theme);
-    if (lane % nameEvery === 0) ink.fillText(name, x, y + 0.5, scale.left - x - 4);
+    if (lane % nameEvery === 0) ink.fillText(name, x, Math.max(NAME_HEIGHT / 2, y + 0.5), scale.left - x - 4);
     ink.fillStyle = plain("line", theme);
     ink.fillRect(scale.left, Math.floor(y), scale.right - scale.left, 1);
   });
@@ -141,7 +144,7 @@ function drawFuture(ink: Ink, { scale, rows, theme, now, known, hidden }: Pictur
     ink.fillText(hidden, (from + scale.right) / 2, rows.axis / 2 - 1);
 }
 
-/** Draws the axis as the track of a slider. A compressed axis is labelled at its knots, and dotted where it leaves time out. */
+/** Draws the axis as the track of a slider. A compressed axis is labelled at its knots unless the lanes name round times, and dotted where it leaves time out. */
 function drawAxis(ink: Ink, picture: Picture): void {
   const { scale, rows, theme, now } = picture;
   const here = xOf(scale, now);
@@ -159,16 +162,14 @@ function drawAxis(ink: Ink, picture: Picture): void {
   ink.fillStyle = plain("soft", theme);
   ink.font = `10px ${FONT}`;
   let free = 0;
-  for (const at of isCompressed ? scale.times : ticks(0, scale.end, (scale.right - scale.left) / 100)) {
+  const round = picture.labelled ?? (isCompressed ? null : ticks(0, scale.end, (scale.right - scale.left) / 100));
+  for (const at of round ?? scale.times) {
     const x = xOf(scale, at);
     if (Math.abs(x - Math.min(here, scale.right - 24)) < 54 || x < free || x > scale.right - 16) continue;
     ink.textAlign = x === scale.left ? "left" : "center";
-    ink.fillText(
-      !isCompressed ? tickLabel(at, scale.end) : at < 1e6 ? (at ? span(at) : "0") : seconds(at),
-      x,
-      rows.axis + 10,
-    );
-    free = isCompressed ? x + 90 : 0;
+    const label = round ? tickLabel(at, scale.end) : at < 1e6 ? span(at) : seconds(at);
+    ink.fillText(isCompressed && at === 0 ? "0" : label, x, rows.axis + 10);
+    free = isCompressed ? x + (round ? 48 : 90) : 0;
   }
 }
 

@@ -21,6 +21,8 @@ export interface Lanes {
   readonly until: Micros;
   /** The stretches of time that the scale shortens. */
   readonly breaks?: readonly Span[];
+  /** The times at which the axis is labelled, if not at the scale's knots. */
+  readonly labelled?: readonly Micros[];
   /** Paints the bars of workers. */
   readonly draw?: (ink: CanvasRenderingContext2D, picture: Picture) => void;
 }

@@ -12,7 +12,7 @@ import { runDraft } from "../run.js";
 const SLOW = 2;
 /** How many steps are taken to wait for a worker with a task. */
 const MAX_WAIT_STEPS = 400;
-const MAX_STEPS_AT_WORK = 40;
+const MAX_STEPS_AT_WORK = 80;
 /** A larger input, in bytes, takes too many steps to load one by one. */
 const LARGE_INPUT = 100_000;
 /** How much virtual time the input of a job may take to load. */
@@ -26,6 +26,13 @@ const candidates = (fault: WorkerFault, { flow }: View) =>
 /** Whether the fault changes the worker's present task. A finished task survives a crash, and a computation keeps its first speed. */
 const isHit = (fault: WorkerFault, { doing }: FlowWorker) =>
   doing === "reading" || (fault === "crash-worker" && (doing === "computing" || doing === "writing"));
+
+/** Whether the worker's attempt has a temporary file that a crash would leave behind. */
+function hasWritten({ flow }: View, { task, attempt, doing }: FlowWorker): boolean {
+  const attempts = task && (task.phase === "map" ? flow?.maps : flow?.reduces)?.[task.number]?.attempts;
+  const { temporary, activity } = attempts?.find((one) => one.attempt === attempt) ?? {};
+  return doing === "writing" && !!temporary && (temporary.bytes > 0 || activity?.total === 0);
+}
 
 const actionOn = (fault: WorkerFault, { id: node }: FlowWorker): Action =>
   fault === "crash-worker" ? { do: "crash", node } : { do: "speed", node, percent: SLOW };
@@ -42,25 +49,25 @@ export async function injectWorkerFault(fault: WorkerFault, connection: Connecti
   const { opened } = connection.view;
   const hit = (view: View) => {
     const busy = candidates(fault, view).filter((worker) => isHit(fault, worker));
-    return busy.find(({ doing }) => doing === "writing") ?? busy[0];
+    return busy.find((worker) => hasWritten(view, worker)) ?? busy[0];
   };
 
-  if (!isStory && !hit(connection.view)) {
+  if (!isStory) {
     const isLoaded = ({ flow }: View) => flow?.job?.phase !== "loading";
     const loaded = ({ flow }: View) =>
       (flow?.splits.filter((split) => split.loaded).length ?? 0) / (flow?.splits.length || 1);
     // Running ahead may pass over the tasks of a small job, whose input is loaded within a few steps.
-    if ((connection.view.flow?.job?.inputBytes ?? 0) > LARGE_INPUT)
+    if ((connection.view.flow?.job?.inputBytes ?? 0) > LARGE_INPUT && !isLoaded(connection.view))
       await connection.runUntil("Loading the input", isLoaded, MAX_LOADING, loaded);
     if (connection.view.opened !== opened) return;
     const since = connection.view.now;
     let stepsAtWork = 0;
     // A crash shows most when the task has files to leave behind, but a large task takes long to get there.
-    const isRipe = ({ doing }: FlowWorker) =>
-      fault === "slow-worker" || doing === "writing" || stepsAtWork++ > MAX_STEPS_AT_WORK;
+    const isRipe = (view: View, worker: FlowWorker) =>
+      fault === "slow-worker" || hasWritten(view, worker) || stepsAtWork++ > MAX_STEPS_AT_WORK;
     const isSettled = (view: View) => {
       const worker = hit(view);
-      return worker ? isRipe(worker) : (view.flow?.job?.doneAt ?? 0) > since;
+      return worker ? isRipe(view, worker) : (view.flow?.job?.doneAt ?? 0) > since;
     };
     await connection.actWhen("Waiting for a busy worker", (view) => (isSettled(view) ? [] : null), MAX_WAIT_STEPS);
   }
@@ -80,17 +87,18 @@ export async function injectWorkerFault(fault: WorkerFault, connection: Connecti
     );
 }
 
-function describe(fault: WorkerFault, worker: FlowWorker, { flow }: View): string {
+function describe(fault: WorkerFault, worker: FlowWorker, view: View): string {
   const { name, task } = worker;
   const during = task && isHit(fault, worker) ? `${task.phase} ${task.number}` : null;
-  const job = flow?.job;
+  const job = view.flow?.job;
   if (fault === "slow-worker") {
     const help = job?.backupAfter
       ? "An idle worker may run a backup."
       : "Backup tasks are off, so the job waits for it or for its time-out.";
     return `${name} now computes ${100 / SLOW} times slower${during ? `, beginning with ${during}. ${help}` : "."}`;
   }
+  const files = hasWritten(view, worker) ? " Its temporary files are never renamed, so nothing reads them." : "";
   return during && job
-    ? `${name} crashed during ${during}. The coordinator notices only when the task times out after ${span(job.taskTimeout)}.`
+    ? `${name} crashed during ${during}.${files} The coordinator notices only when the task times out after ${span(job.taskTimeout)}.`
     : `${name} crashed.${task ? "" : " It had no task."}`;
 }

@@ -26,6 +26,7 @@ import type { Measure } from "./cells.js";
 import { type Contents, contentsOfDraft, contentsOfJob, type Following, type TaskContents } from "./contents.js";
 import { drawDetailed, needsOf } from "./drawing.js";
 import { drawingStyle } from "./drawing-style.js";
+import { TITLES } from "./headings.js";
 import { type FlowLayout, fitOf, layoutAcross, layoutDown, type Shape, type Size } from "./layout.js";
 import { drawMessages, portsIn } from "./messages.js";
 import { drawNodes } from "./nodes.js";
@@ -41,6 +42,8 @@ const MAX_ZOOM = 1.5;
 const NARROW = 620;
 /** The heights of a row of records in a narrow picture. */
 const ROW = { finger: 26, mouse: 18 };
+/** The height of the note that names what is scrolled away. */
+const ABOVE_HEIGHT = 15;
 
 @customElement("sb-data-flow")
 export class DataFlow extends Connected {
@@ -56,6 +59,8 @@ export class DataFlow extends Connected {
   /** The room below the strip, before zooming. */
   @state() private room: Size | null = null;
   @state() private ports: ReadonlyMap<NodeId, number> | null = null;
+  /** The stages of a narrow drawing that are scrolled away. */
+  @state() private above = "";
 
   @query(".frame") private frame!: HTMLElement;
   @query(".strip") private strip!: HTMLElement;
@@ -126,9 +131,22 @@ export class DataFlow extends Connected {
         ${view && width > 0 ? drawNodes({ view, width: this.room?.width ?? width, isNarrow: narrow, selected: this.selected, select }) : nothing}
         ${view ? drawMessages(view, this.ports, (flight) => send(this, "sb-select", { flight })) : nothing}
       </div>
-      <div class="body">${view?.flow && this.room ? this.#drawBody(view, view.flow, this.room) : nothing}</div>
+      <div class="above" aria-hidden="true">${this.above ? html`<span>↑ ${this.above}</span>` : nothing}</div>
+      <div class="body" @scroll=${this.#nameStagesAbove}>${view?.flow && this.room ? this.#drawBody(view, view.flow, this.room) : nothing}</div>
     </div>
     ${view ? html`<sb-job-details .connection=${this.connection} .view=${view}></sb-job-details>` : nothing}`;
+  }
+
+  #nameStagesAbove() {
+    const { scrollTop } = this.body;
+    const drawn = this.#drawn;
+    const stages = (["splits", "map", "files"] as const).filter(
+      (stage) =>
+        drawn &&
+        scrollTop > ABOVE_HEIGHT &&
+        drawn.layout.headings[stage].y * drawn.scale < scrollTop + ABOVE_HEIGHT / 2,
+    );
+    this.above = stages.map((stage) => TITLES[stage]).join(" · ");
   }
 
   #fitIn(room: Size, shape: Shape) {
@@ -230,11 +248,12 @@ export class DataFlow extends Connected {
   /** Scrolls a narrow drawing to the tasks that run, once at each change of the phase. */
   #scrollWithJob({ headings, height }: FlowLayout, scale: number) {
     const job = this.view?.flow?.job;
-    // The maps stay in sight until a worker has begun a reduce task.
+    // The maps stay in sight while a straggler is at one, and until a reduce task has fetched a file.
     const isReducing =
       job?.phase === "reduce" &&
+      !this.view?.flow?.workers.some(({ status, task }) => status === "up" && task?.phase === "map") &&
       this.view?.flow?.reduces.some(
-        ({ output, attempts }) => output || attempts.some(({ activity, to }) => activity || to !== null),
+        ({ output, attempts }) => output || attempts.some(({ fetched, to }) => fetched?.length || to !== null),
       );
     const half = job?.phase === "done" ? "done" : isReducing ? "reduce" : "map";
     const part = `${job?.id} ${half}`;

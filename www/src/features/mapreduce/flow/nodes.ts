@@ -41,7 +41,15 @@ function faultOf({ flow }: View, node: Node): Card | null {
   return word ? { look: "fault", beside: sign as string, below: word, words: word, sign } : null;
 }
 
-function workerCard({ flow }: View, { id, worker }: Node, isNarrow: boolean): Card {
+/** Says when an idle worker asks for a task again, as long as a job runs. */
+function nextRequest({ flow, now }: View, { timers }: Node): string {
+  const isRunning = flow?.job && flow.job.doneAt === null && flow.job.control !== "aborted";
+  const poll = isRunning && timers.find(({ name }) => name === "poll");
+  return poll ? `asks in ${(Math.ceil((poll.firesAt - now) / 1e5) / 10).toFixed(1)} s` : "";
+}
+
+function workerCard(view: View, node: Node, isNarrow: boolean): Card {
+  const [{ flow }, { id, worker }] = [view, node];
   const speed = worker?.speed ?? 100;
   const slow = speed < 100 ? `slow, ${speed}%` : "";
   const task = worker?.task;
@@ -52,6 +60,8 @@ function workerCard({ flow }: View, { id, worker }: Node, isNarrow: boolean): Ca
   const words = [name, task && nth(task.attempt) > 1 && "retry", step, slow].filter(Boolean).join(", ");
   const sign = slow ? "▾" : undefined;
   if (isNarrow) return { look, beside: sign ?? "", below: name, words, sign };
+  const request = task || slow ? "" : nextRequest(view, node);
+  if (request) return { look, beside: name, below: request, words };
   return {
     look,
     beside: task ? name : "",

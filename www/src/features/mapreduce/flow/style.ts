@@ -44,7 +44,30 @@ export const frameStyle = css`
     overflow: hidden auto;
     scrollbar-width: thin;
     scrollbar-gutter: stable;
-    mask: linear-gradient(transparent, #000 6px, #000 calc(100% - 8px), transparent);
+    mask: linear-gradient(#000 calc(100% - 8px), transparent);
+  }
+  /* A rule parts the nodes from a drawing that scrolls, so that its wires do not seem to come from them. */
+  .above {
+    display: none;
+    position: relative;
+    z-index: 1;
+    margin-inline: -8px;
+    border-top: 1px solid var(--faint);
+    pointer-events: none;
+  }
+  .above:has(+ .body .down) {
+    display: block;
+  }
+  .above span {
+    position: absolute;
+    inset: 0 0 auto;
+    background: var(--sunk);
+    box-shadow: 0 1px 2px #0004;
+    color: var(--soft);
+    font-size: 11px;
+    font-weight: 600;
+    line-height: 15px;
+    text-align: center;
   }
   @media (max-width: 820px) {
     .body:has(.down) {

@@ -3,11 +3,11 @@ import { css } from "lit";
 export const followStyle = css`
   /* The column keeps room for the bar with Run, which does not stick to its top while a key is followed. */
   :host([following]) {
-    scroll-margin-top: -50px;
+    scroll-margin-top: -52px;
   }
   @container (max-width: 820px) {
     :host([following]) {
-      scroll-margin-top: -84px;
+      scroll-margin-top: -58px;
     }
   }
   p {

@@ -11,6 +11,8 @@ import { drawCounters, drawKey } from "./pieces.js";
 import { linesOf, outcomeOf, timesOf } from "./words.js";
 
 const MAX_QUOTE_LENGTH = 200;
+const WHY_ONCE =
+  "Nothing is counted twice. An attempt writes temporary files, and renames them when they are complete. Only renamed files are read, and every attempt uses the same final names.";
 
 @customElement("sb-job-task")
 export class JobTask extends PartView {
@@ -31,6 +33,7 @@ export class JobTask extends PartView {
           ? html`<p class="soft">${task.state === "idle" ? "No worker has got this task yet." : "The engine keeps only the latest attempts of so large a job."}</p>`
           : html`<table class="attempts" aria-label="Attempts"><tbody>${task.attempts.map((attempt) => this.#drawAttempt(attempt))}</tbody></table>`
       }
+      ${task.attempts.length > 1 && this.view.frame.rulesOff.length === 0 ? html`<p class="soft">${WHY_ONCE}</p>` : nothing}
       ${task.phase === "map" ? this.#drawMap() : this.#drawReduce()}
       ${details && details.skippedCount > 0 ? this.#drawSkipped(details) : nothing}
       ${details && details.counters.length > 0 ? html`<h3>Counters</h3>${drawCounters(details.counters)}` : nothing}`;

@@ -21,7 +21,7 @@ export const timesOf = ({ from, to }: FlowAttempt): string =>
   to === null ? `since ${seconds(from)}` : `${seconds(from)}, for ${span(to - from)}`;
 
 const ENDS: Record<Exclude<FlowAttempt["end"], "running">, string> = {
-  committed: "✓ Committed.",
+  committed: "✓ Committed: it renamed its files, and the coordinator accepted its report.",
   late: "Discarded: another attempt was committed first.",
   failed: "Failed.",
   crashed: "✕ Its worker crashed.",
@@ -52,7 +52,9 @@ export function outcomeOf(task: FlowTask, attempt: FlowAttempt, now: number): st
     note && sentence(note),
     deadline !== null && `It times out in ${span(Math.max(0, deadline - now))}.`,
     overdueAt !== null && `It timed out at ${seconds(overdueAt)}.`,
-    temporary?.abandoned && "What it wrote is never renamed.",
+    // A finished job has deleted its temporary files.
+    end === "crashed" && !temporary && "It was never committed, and files that it had not renamed are never read.",
+    temporary?.abandoned && "Its temporary files were never renamed, so nothing reads them.",
   ]
     .filter(Boolean)
     .join(" ");

@@ -71,7 +71,7 @@ export function drawFiles(pen: Pen, { layout, cells, lit }: Scene): void {
   // Where partitions are narrower than a pixel, a cell shows the largest of them.
   const step = Math.ceil(1 / cellWidth);
   const labelEvery =
-    [1, 2, 4, 8, 20, 50, 100].find((n) => n * cellWidth >= (partitions > 100 ? 26 : partitions > 10 ? 15 : 9)) ?? 250;
+    [1, 2, 5, 10, 20, 50, 100].find((n) => n * cellWidth >= (partitions > 100 ? 32 : partitions > 10 ? 22 : 11)) ?? 250;
   for (let r = 0; r < partitions; r += step) {
     const colour = pen.hue(r);
     for (let row = 0; row < rows; row++) {

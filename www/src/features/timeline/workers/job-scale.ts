@@ -19,12 +19,16 @@ const MIN_SHARE = 1 / 30;
 /** While a job runs, the axis has room for at least this many tasks in a row, and grows by this factor when it is full. */
 const MIN_TASKS = 6;
 const GROWTH = 1.4;
-const TICK_PIXELS = 50;
+/** The least distance of the axis's labels, and the least width of a stretch that gets one. */
+const TICK_PIXELS = 70;
+const MIN_LABELLED_PIXELS = 24;
 
 export interface JobScale {
   readonly scale: Scale;
   /** The stretches that are shortened. */
   readonly breaks: readonly Span[];
+  /** Round times at which to label the axis. */
+  readonly labelled: readonly Micros[];
 }
 
 interface Stretch {
@@ -54,20 +58,17 @@ export function jobScale(
   const slope = (right - left) / room;
 
   const [times, xs] = [[0], [left]];
+  const labelled = [0];
   let x = left;
   for (const { from, to, room } of stretches) {
-    const isLinear = room === to - from;
-    for (const at of isLinear ? ticks(from, to, (room * slope) / TICK_PIXELS) : [])
-      if (at > from && at < to) {
-        times.push(at);
-        xs.push(x + (at - from) * slope);
-      }
-    x += room * slope;
+    const width = room * slope;
+    if (width >= MIN_LABELLED_PIXELS) labelled.push(...ticks(from, to, width / TICK_PIXELS));
+    x += width;
     times.push(to);
     xs.push(Math.min(x, right));
   }
   const breaks = stretches.filter(({ from, to, room }) => room < (to - from) * 0.7);
-  return { scale: scaleThrough(times, xs, right), breaks };
+  return { scale: scaleThrough(times, xs, right), breaks, labelled };
 }
 
 /** Cuts the time at the ends of the bars, and joins the pieces that stay linear. */

@@ -30,7 +30,12 @@ export class WorkerLanes {
   }
 
   /** `whole` is the linear scale of the whole run. `hasFuture`: a story has more to show. */
-  lay(view: View, { bars, until }: Known, whole: Scale, hasFuture: boolean): Pick<Lanes, "scale" | "breaks" | "draw"> {
+  lay(
+    view: View,
+    { bars, until }: Known,
+    whole: Scale,
+    hasFuture: boolean,
+  ): Pick<Lanes, "scale" | "breaks" | "labelled" | "draw"> {
     const times = { until, end: furthest(view), mayGrow: hasFuture || !this.#hasEnded(view) };
     const lineage = this.#lineage.value;
     const maps = new Set(lineage?.emittedBy);

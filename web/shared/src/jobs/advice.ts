@@ -8,6 +8,7 @@ export interface Advice {
     | "header"
     | "preamble"
     | "quoted-line-break"
+    | "quoted-delimiter"
     | "access-log"
     | "no-urls"
     | "needs-lines"
@@ -23,7 +24,7 @@ const HEAD_LENGTH = 1 << 14;
 const HEAD_LINES = 20;
 const MAX_PREAMBLE_LINES = 8;
 const LARGE_RECORD_BYTES = 4 * MAX_SPLIT_BYTES;
-const DELIMITERS = [",", ";", "\t", "|"];
+const DELIMITERS: Readonly<Record<string, string>> = { ",": "comma", ";": "semicolon", "\t": "tab", "|": "bar" };
 const QUOTED = /"[^"]*"/g;
 /** A line in the Common Log Format whose request has a path and no host. */
 const SERVER_LOG = /\] "[A-Z]+ \/\S* HTTP\//;
@@ -31,7 +32,7 @@ const SERVER_LOG = /\] "[A-Z]+ \/\S* HTTP\//;
 type Adviser = (files: readonly InputFile[], options: SplitOptions) => Advice | null;
 
 export function adviceFor(files: readonly InputFile[], options: SplitOptions): Advice[] {
-  return [header, preamble, quotedLineBreak, urls, needsLines, largeRecord, damage].flatMap(
+  return [header, preamble, quotedLineBreak, quotedDelimiter, urls, needsLines, largeRecord, damage].flatMap(
     (advise) => advise(files, options) ?? [],
   );
 }
@@ -41,7 +42,6 @@ export function headerOf(file: InputFile): string | null {
   const table = tableIn(file);
   if (!table) return null;
   const [names = [], ...rows] = table.rows;
-  const isNumeric = (cell = "") => /^\s*[-+$€£]?\.?\d[\d.,:/ eET%+Z-]*$/.test(cell);
   // R and pandas leave the name of their first column empty, and a row may end with a delimiter.
   const areNames = names.every((name, i) =>
     name.trim() === "" ? i === 0 || i === names.length - 1 : !isNumeric(name) || /^\d{4}$/.test(name),
@@ -51,15 +51,20 @@ export function headerOf(file: InputFile): string | null {
   return areNames && (namesNumbers || (isWordy && hasTableName(file))) ? table.firstLine : null;
 }
 
-const hasTableName = ({ name }: InputFile) => /\.(csv|tsv)(\.gz)?$/i.test(name);
+export const isNumeric = (cell = "") => /^\s*[-+$€£]?\.?\d[\d.,:/ eET%+Z-]*$/.test(cell);
+
+export const hasTableName = ({ name }: InputFile) => /\.(csv|tsv)(\.gz)?$/i.test(name);
 
 /** Returns the first rows of a file if most have the same number of columns. A quoted cell keeps only its letters and digits. */
-function tableIn({ text }: InputFile) {
+export function tableIn({ text }: InputFile) {
   const head = text.slice(0, HEAD_LENGTH);
   const unquoted = head.replace(QUOTED, (cell) => cell.replace(/[^\p{L}\d.]/gu, ""));
   const lines = unquoted.split("\n", HEAD_LINES).filter((line) => line !== "");
   if (lines.length < 2 || /^\s*[[{<]/.test(head)) return null;
-  const tables = DELIMITERS.map((delimiter) => ({ delimiter, rows: lines.map((line) => line.split(delimiter)) }));
+  const tables = Object.keys(DELIMITERS).map((delimiter) => ({
+    delimiter,
+    rows: lines.map((line) => line.split(delimiter)),
+  }));
   const table = tables.find(({ rows }) => {
     const columns = rows[0]?.length ?? 0;
     return columns > 1 && rows.filter(({ length }) => length === columns).length >= 0.8 * rows.length;
@@ -106,22 +111,37 @@ const preamble: Adviser = (files) => {
   return null;
 };
 
-const quotedLineBreak: Adviser = (files, { records }) => {
-  if (records !== "lines") return null;
+/** Returns the first quoted cell of a table that `isWanted`. */
+function findQuoted(files: readonly InputFile[], isWanted: (cell: string, delimiter: string) => boolean) {
   for (const file of files) {
     const delimiter = tableIn(file)?.delimiter;
     if (!delimiter) continue;
     // Only a quote at the start of a cell opens a quoted cell.
-    for (const { 0: cell, index } of file.text.matchAll(new RegExp(`(?<=^|[${delimiter}])(?:"[^"]*")+`, "gm"))) {
-      if (!cell.includes("\n")) continue;
-      const line = lineBreaksIn(file.text.slice(0, index)) + 1;
-      return {
-        kind: "quoted-line-break",
-        text: `Line ${line} of ${file.name} has a line break inside quotes, so map gets that row in pieces. To keep it whole, make whole files the records.`,
-      };
-    }
+    for (const { 0: cell, index } of file.text.matchAll(new RegExp(`(?<=^|[${delimiter}])(?:"[^"]*")+`, "gm")))
+      if (isWanted(cell, delimiter))
+        return { where: `Line ${lineBreaksIn(file.text.slice(0, index)) + 1} of ${file.name}`, delimiter };
   }
   return null;
+}
+
+const quotedLineBreak: Adviser = (files, { records }) => {
+  const found = records === "lines" && findQuoted(files, (cell) => cell.includes("\n"));
+  if (!found) return null;
+  return {
+    kind: "quoted-line-break",
+    text: `${found.where} has a line break inside quotes, so map gets that row in pieces. To keep it whole, make whole files the records.`,
+  };
+};
+
+const quotedDelimiter: Adviser = (files) => {
+  const tables = files.filter((file) => hasTableName(file) || headerOf(file) !== null);
+  const found = findQuoted(tables, (cell, delimiter) => cell.includes(delimiter));
+  if (!found) return null;
+  const { where, delimiter } = found;
+  return {
+    kind: "quoted-delimiter",
+    text: `${where} has a ${DELIMITERS[delimiter]} inside quotes. There split(${JSON.stringify(delimiter)}) would cut a cell in two.`,
+  };
 };
 
 const urls: Adviser = (files, { example }) => {

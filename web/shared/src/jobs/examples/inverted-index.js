@@ -1,3 +1,7 @@
+// Letters, with accents and joiners.
+const WORD =
+  /\p{Alpha}[\p{Alpha}\p{M}\p{Join_C}]*/gu;
+
 function map(key, text, emit) {
   // A line's key is "file:number".
   const file = key.replace(/:\d+$/, "");
@@ -10,7 +14,3 @@ function reduce(word, files) {
   const all = [...new Set(files)].sort();
   return `${all.length} ${all.join()}`;
 }
-
-// Letters, with accents and joiners.
-const WORD =
-  /\p{Alpha}[\p{Alpha}\p{M}\p{Join_C}]*/gu;

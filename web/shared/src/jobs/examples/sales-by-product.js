@@ -1,6 +1,6 @@
 // The columns: day,product,units
 function map(key, line, emit) {
-  const [, product, cell] = line.split(",");
+  const [, product, cell] = cellsOf(line);
   // Skip the header and empty lines.
   if (cell === "units" || !line.trim())
     return;
@@ -27,4 +27,14 @@ function combine(product, values) {
 function reduce(product, values) {
   const all = combine(product, values);
   return `sum ${all.sum}, max ${all.max}`;
+}
+
+// Splits a row, but not inside quotes.
+function cellsOf(line) {
+  const cell = /"((?:[^"]|"")*)",|([^,]*),/g;
+  const row = `${line},`;
+  return [...row.matchAll(cell)].map(
+    ([, quoted, plain]) =>
+      plain ?? quoted.replaceAll('""', '"'),
+  );
 }

@@ -1,3 +1,7 @@
+// Letters, with accents and joiners.
+const WORD =
+  /\p{Alpha}[\p{Alpha}\p{M}\p{Join_C}]*/gu;
+
 function map(key, text, emit) {
   const words = text.match(WORD) ?? [];
   for (const w of words) emit(w, 1);
@@ -11,7 +15,3 @@ function reduce(word, counts) {
 function combine(word, counts) {
   return reduce(word, counts);
 }
-
-// Letters, with accents and joiners.
-const WORD =
-  /\p{Alpha}[\p{Alpha}\p{M}\p{Join_C}]*/gu;

@@ -49,6 +49,32 @@ for (const size of ["laptop", "phone"] as const) {
   });
 }
 
+test("a table gets a program that reads its quoted cells, and the earlier job does not pass for its result", async ({
+  arrive,
+}) => {
+  const { lab, jobs } = await atJobs(arrive);
+  const { page } = lab;
+  await jobs.run.click();
+  await jobs.toTheEnd();
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), lab.button("Use your own files").click()]);
+  const buffer = Buffer.from(`${CITIES}"Washington, D.C.",1,4\n`);
+  await chooser.setFiles({ name: "cities.csv", mimeType: "text/csv", buffer });
+  await comesIntoSight(page.getByText("Line 6 of cities.csv has a comma inside quotes."), "the advice");
+  await comesIntoSight(page.getByText("The earlier job is still shown."), "the note below Run");
+  await lab.button("Start a program for this table").click();
+  await jobs.previewed.getByText(/^Washington, D\.C\. 1/).waitFor();
+  expect(await jobs.equal.count()).toBe(0);
+  await lab.button("Run program").click();
+  await page
+    .getByRole("table", { name: "Output" })
+    .getByRole("row")
+    .filter({ hasText: /Oslo\s*2/ })
+    .waitFor();
+  expect(await page.getByText("The earlier job is still shown.").count()).toBe(0);
+  await jobs.editor.fill("function map(key, line, emit) { emit(key, { n: NaN }) }\nfunction reduce() {}");
+  await page.getByText(/^A common cause is NaN/).waitFor();
+});
+
 for (const size of PHONE_IN_PROOFS) {
   test(`a word count typed in by hand counts Moby Dick's words (${size})`, async ({ arrive }) => {
     const { lab, jobs } = await atJobs(arrive, { size });

@@ -68,3 +68,10 @@ describe("while the run plays", () => {
     expect(play((ms) => (ms < 100 ? routine("calm") : decisive("elected")))).toHaveLength(2);
   });
 });
+
+test("the count of a job's tasks is never held, but another sentence waits", () => {
+  const progress = (text: string): Sentence => ({ text, isDecisive: false, isProgress: true });
+  const held = hold(null, progress("58 of 135 maps are done."), 0);
+  expect(hold(held, progress("74 of 135 maps are done."), 1).shown.text).toMatch(/^74/);
+  expect(hold(held, progress("0 of 6 reduces are done."), 1).shown.text).toMatch(/^58/);
+});

@@ -64,7 +64,12 @@ export class HeadlineBox extends Styled {
       ? { ...this.instead, section: null, isDecisive: true }
       : subject
         ? { ...subject, hint: subject.hint ?? frame.hint, step: null, isDecisive: false }
-        : { ...headline(view), hint: frame.hint, isDecisive: DECISIVE.includes(frame.headlineKind) };
+        : {
+            ...headline(view),
+            hint: frame.hint,
+            isDecisive: DECISIVE.includes(frame.headlineKind),
+            isProgress: frame.headlineKind === "state" && frame.job !== null,
+          };
     this.#held = hold(playsOn ? this.#held : null, current, performance.now());
     this.#context = context;
     this.#step = frame.moment.step;

@@ -4,6 +4,8 @@ export interface Sentence {
   readonly text: string;
   /** Whether it tells an event that the user must not miss. */
   readonly isDecisive: boolean;
+  /** Whether it tells how far a job is. Its numbers are not held, because the picture shows them too. */
+  readonly isProgress?: boolean;
 }
 
 export interface Held<S extends Sentence> {
@@ -29,13 +31,16 @@ export const readingTime = ({ text, isDecisive }: Sentence): number =>
   Math.min(MAX_READING_MS, Math.max(MIN_READING_MS, text.length * MS_PER_CHARACTER)) +
   (isDecisive ? DECISIVE_EXTRA_MS : 0);
 
+const isRecount = (one: Sentence, other: Sentence) =>
+  other.isProgress && one.text.replace(/\d+/g, "") === other.text.replace(/\d+/g, "");
+
 /** Returns what to show at the real time `now`, when the run's own sentence is `current`. With `held` null, that is `current`. */
 export function hold<S extends Sentence>(held: Held<S> | null, current: S, now: number): Held<S> {
   if (!held) return { shown: current, since: now, waiting: [] };
   const { shown, since } = held;
   const isNew = current.text !== (held.waiting.at(-1) ?? shown).text;
   // The same words may come with a newer hint.
-  if (!isNew && held.waiting.length === 0) return { ...held, shown: current };
+  if ((!isNew || isRecount(shown, current)) && held.waiting.length === 0) return { ...held, shown: current };
   const waiting = isNew && current.isDecisive ? [...held.waiting, current].slice(-MAX_WAITING) : held.waiting;
   const [next, ...later] = waiting;
   const stay = !next ? readingTime(shown) : shown.isDecisive ? MIN_READING_MS : GLANCE_MS;

@@ -2,9 +2,11 @@
 
 import { html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";
+import type { Job } from "splitbrain";
+import { fractionDone } from "../../model/jobs.js";
 import { onlyRaft } from "../../ui/only-raft.js";
 import { drawEmpty, Panel } from "../../ui/panel.js";
-import { drawCluster, drawCombiner } from "./column/cluster-options.js";
+import { drawCluster, drawCombiner, drawCombinerNote } from "./column/cluster-options.js";
 import { drawEdit, drawProgram } from "./column/program-choice.js";
 import { drawNotes, drawRunBar } from "./column/run-bar.js";
 import { columnLook } from "./column/style.js";
@@ -20,6 +22,12 @@ export class MapReduce extends Panel {
 
   /** Whether the view Program is shown, which has the code and its errors. */
   @property({ type: Boolean }) editing = false;
+  /** The job as the picture has it. `view` can be some frames older, and its counts would differ from the picture's. */
+  @property({
+    attribute: false,
+    hasChanged: (job: Job | null, old?: Job | null) => fractionDone(job) !== fractionDone(old ?? null),
+  })
+  latest: Job | null = null;
 
   readonly #job = new JobStateController(this);
 
@@ -29,6 +37,13 @@ export class MapReduce extends Panel {
     void this.connection.refresh();
   }
 
+  readonly #showMe = () => {
+    const demonstrations = this.renderRoot.querySelector<HTMLElement>("sb-job-demonstrations");
+    demonstrations?.scrollIntoView({ block: "nearest" });
+    const choices = demonstrations?.shadowRoot?.querySelector("sb-job-show-me");
+    choices?.shadowRoot?.querySelector("button")?.focus({ preventScroll: true });
+  };
+
   override render() {
     const { connection, view, editing } = this;
     const { state } = this.#job;
@@ -36,10 +51,11 @@ export class MapReduce extends Panel {
     if (view.config.workers === 0)
       return drawEmpty("This cluster has no MapReduce workers. Start a new run (n) with some: three are enough.");
     return html`<div class="tools">
-      <div class="program"><div class="heading"><h2>Program</h2>${drawEdit(state, editing)}</div>${drawProgram(state, editing)}</div>
+      <div class="program"><div class="heading"><h2>Program</h2>${drawCombiner(state)}${drawEdit(state, editing)}</div>
+        ${drawProgram(state, editing)}${drawCombinerNote(state)}</div>
       <div><div class="heading"><h2>Input</h2></div><sb-job-input .connection=${connection}></sb-job-input></div>
-      <div><div class="heading"><h2>Cluster</h2>${drawCombiner(state)}</div>${drawCluster(state, view)}</div>
-      ${drawRunBar(connection, view)}
+      <div><div class="heading"><h2>Cluster</h2></div>${drawCluster(state, view)}</div>
+      ${drawRunBar(connection, view, this.latest, this.#showMe)}
       ${drawNotes(view)}
       ${editing ? nothing : html`<sb-job-trouble .connection=${connection} .view=${view}></sb-job-trouble>`}
       <div><div class="heading"><h2>Follow a key</h2></div><sb-follow-key .connection=${connection} .view=${view}></sb-follow-key></div>

@@ -1,6 +1,6 @@
 // What the buttons Run, Run to the end and Cancel do.
 
-import { errorText } from "@splitbrain/shared/format.js";
+import { errorText, list } from "@splitbrain/shared/format.js";
 import { taskTimeoutFor } from "@splitbrain/shared/task-timeout.js";
 import type { Action, Config, JobInput } from "splitbrain";
 import { type Connection, Handled } from "../../engine/connection.js";
@@ -86,7 +86,16 @@ async function prepareCluster(connection: Connection, job: JobInput): Promise<st
     const hasCoordinator = ({ frame }: View) => isInCharge(frame);
     await connection.runUntil("Waiting for a coordinator", hasCoordinator, MAX_START_TIME, () => 0);
   }
-  return breakdown && `The job runs on a new cluster, because ${breakdown} in the old one.`;
+  return breakdown ? `The job runs on a new cluster, because ${breakdown} in the old one.` : stillDown(connection.view);
+}
+
+/** A cluster keeps its faults from one job to the next. */
+function stillDown(view: View | null): string | null {
+  const names =
+    view?.frame.nodes.flatMap(({ kind, status, name }) => (kind === "worker" && status === "down" ? name : [])) ?? [];
+  if (names.length === 0) return null;
+  const [is, it] = names.length === 1 ? ["is", "it"] : ["are", "them"];
+  return `${list(names)} ${is} still crashed. The job runs without ${it} until you restart ${it}.`;
 }
 
 /** A saved run holds the inputs of all its jobs. Above this many characters it would slow every action down. */

@@ -2,7 +2,7 @@
 
 import { EXAMPLES } from "@splitbrain/shared/jobs/programs.js";
 import type { ReactiveController, ReactiveControllerHost } from "lit";
-import type { JobInput, Text } from "splitbrain";
+import type { Job, JobInput, Text } from "splitbrain";
 import type { Connection } from "../../engine/connection.js";
 import { perConnection } from "../../engine/per-connection.js";
 import type { Problem } from "../../model/job.js";
@@ -67,6 +67,8 @@ export class JobState {
   #lastFingerprint = "";
   /** The program and the input in which the followed key was chosen. */
   #followedIn = "";
+  /** What the input of the run's last job was made from; empty if that is not known. */
+  #lastInput: readonly unknown[] = [];
 
   constructor(private readonly connection: Connection) {
     const scope = connection.draftScope;
@@ -122,6 +124,19 @@ export class JobState {
     return this.#submission;
   }
 
+  /** Returns the part of the draft that is no longer that of `job`; null if there is none. */
+  changedSince(job: Job | null): "program" | "input" | null {
+    if (!job) return null;
+    if (job.code === null ? job.app !== this.draft.program : job.code !== this.source) return "program";
+    const parts = this.#inputParts;
+    return this.#lastInput.every((part, i) => part === parts[i]) ? null : "input";
+  }
+
+  get #inputParts(): readonly unknown[] {
+    const { input, skipHeader, files } = this.#draft;
+    return input === "own" ? [input, skipHeader, files, this.pasted.text] : [input, skipHeader];
+  }
+
   change(change: Partial<JobDraft>): void {
     this.#followRun();
     this.#brought = [];
@@ -170,6 +185,7 @@ export class JobState {
     this.#followedIn = `${program} ${input}`;
     this.#opened = null;
     this.#lastFingerprint = fingerprintOf(app, inputs);
+    this.#lastInput = this.#inputParts;
     this.change({ cluster: {} });
   }
 
@@ -217,6 +233,7 @@ export class JobState {
     this.#shown = job;
     this.#set({ ...optionsOf(job), ...this.#programOf(job), ...inputOf(job), cluster: {} });
     this.#followedIn = `${this.#draft.program} ${this.#draft.input}`;
+    this.#lastInput = this.#inputParts;
   }
 
   #enterRun(run: number, jobs: readonly SavedJob[]): void {
@@ -230,6 +247,7 @@ export class JobState {
     const isReload = stored?.after === this.#lastFingerprint;
     this.#brought = isReload ? [] : jobs;
     this.#set(isFirst ? this.#lostParts(last) : { cluster: {} });
+    this.#lastInput = last && isReload ? this.#inputParts : [];
   }
 
   /** Returns a replacement for the files and the brought program, which a reload loses. `job` is the last one of the restored run. */

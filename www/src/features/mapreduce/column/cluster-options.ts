@@ -23,6 +23,11 @@ export function drawCombiner(state: JobState) {
   return drawSwitch("Combiner", title, state.draft.combine, (combine) => state.change({ combine }));
 }
 
+export const drawCombinerNote = (state: JobState) =>
+  state.draft.combine && !hasCombiner(state)
+    ? html`<p class="fine hold">This program has no <code>combine</code> function, so nothing is combined.</p>`
+    : nothing;
+
 export function drawCluster(state: JobState, { config }: View) {
   const { draft } = state;
   const cluster = clusterOf(draft, config);
@@ -56,8 +61,7 @@ export function drawCluster(state: JobState, { config }: View) {
         )}
         ${isOther ? html`<p class="fine">Run opens a new cluster with these settings.</p>` : nothing}
       </div>
-    </details>
-    ${draft.combine && !hasCombiner(state) ? html`<p class="fine hold">This program has no <code>combine</code> function, so nothing is combined.</p>` : nothing}`;
+    </details>`;
 }
 
 function reveal({ target }: Event): void {

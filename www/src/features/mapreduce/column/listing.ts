@@ -15,10 +15,10 @@ export class Listing extends Styled {
   static override styles = css`
     pre {
       max-height: var(--listing);
-      padding: 7px 10px;
+      padding: 4px 10px;
       background: var(--ground);
       font-size: 11px;
-      line-height: 15px;
+      line-height: 14px;
       scrollbar-width: thin;
     }
     .keyword {

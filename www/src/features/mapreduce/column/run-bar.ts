@@ -11,28 +11,36 @@ import { downloadOutput } from "../records/download.js";
 import { cancelJob, runDraft, runToEnd } from "../run.js";
 import { jobStateOf } from "../state.js";
 
-export function drawRunBar(connection: Connection, view: View) {
-  const { job } = view.frame;
+/** `latest` is the job as the picture has it. `showMe` leads to the demonstrations. */
+export function drawRunBar(connection: Connection, view: View, latest: Job | null, showMe: () => void) {
+  const job = view.frame.job && (latest ?? view.frame.job);
   const isPreparing = jobStateOf(connection).submission.kind === "preparing";
   // The column's view can be some frames old, and the earlier job's result must not pass for that of the new one.
   const isStale = isPreparing || keyOf(view) !== keyOf(connection.view ?? view);
   const isRunning = isUnderWay(view) || awaitsStandby(view);
+  const isEarlier = !isStale && jobStateOf(connection).changedSince(job) !== null;
   const title = isRunning ? "Give this job up, and start the one above" : "Submit the job to the coordinator";
   return html`<div class="bar">
     <div class="buttons">
       <button class="primary" title=${title} aria-disabled=${isPreparing} @click=${() => void runDraft(connection)}
-        >${job || isRunning ? "Run again" : "Run"}</button>
+        >${(job || isRunning) && !isEarlier ? "Run again" : "Run"}</button>
       ${isRunning && !connection.busy ? drawRunning(connection, view) : nothing}
       ${
         job?.phase === "done" && !isStale
           ? html`<button title="Save the output as a text file" @click=${() => void downloadOutput(connection)}>Download output</button>`
           : nothing
       }
+      ${
+        job || isRunning || isPreparing || connection.story
+          ? nothing
+          : html`<button title="Go to the demonstrations: a crash, a straggler, a combiner and more" @click=${showMe}>Show me… <span aria-hidden="true">↓</span></button>`
+      }
       ${isPreparing && !job ? html`<span class="fine" role="status">Getting ready…</span>` : nothing}
     </div>
     ${job ? drawProgress(job) : nothing}
+    ${isEarlier ? html`<p class="fine hold" role="note">The earlier job is still shown. Click Run.</p>` : nothing}
   </div>
-  ${job ? html`<div class="phase">${isStale ? html`<p>Getting ready…</p>` : drawPhase(job)}</div>` : nothing}`;
+  ${job && !(isEarlier && job.phase === "done") ? html`<div class="phase">${isStale ? html`<p>Getting ready…</p>` : drawPhase(job)}</div>` : nothing}`;
 }
 
 const drawRunning = (connection: Connection, view: View) =>
@@ -86,7 +94,7 @@ function resultsOf({ frame: { job }, flow }: View): (string | false)[] {
     job.phase === "done" && `${[`Done in ${span(job.doneAt - job.submittedAt)}`, ...repetitions(job)].join(", ")}.`,
     pairsCombined !== null &&
       pairsCombined < pairsEmitted &&
-      `The combiner cut ${count(pairsEmitted, "pair")} to ${pairsCombined.toLocaleString("en")}.`,
+      `The combiner saved ${(pairsEmitted - pairsCombined).toLocaleString("en")} of ${count(pairsEmitted, "pair")}.`,
     job.unportable &&
       "The program reached a limit of memory or stack, or was not run here. From then on the run may differ on another machine.",
   ];

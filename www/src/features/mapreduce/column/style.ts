@@ -5,10 +5,10 @@ import { css } from "lit";
 export const columnLook = css`
   .tools {
     /* The code takes the height that the other tools leave in the window. */
-    --listing: clamp(112px, round(down, 100dvh - 810px, 15px) + 7px, 217px);
+    --listing: clamp(131px, round(down, 100dvh - 810px, 14px) + 5px, 215px);
     display: flex;
     flex-direction: column;
-    gap: 6px;
+    gap: 4px;
     padding: 4px 16px 10px;
   }
   .heading {
@@ -28,6 +28,7 @@ export const columnLook = css`
   }
   .heading .switch {
     gap: 6px;
+    margin: 0 12px 0 auto;
   }
   p {
     margin: 4px 0 0;
@@ -99,10 +100,19 @@ export const columnLook = css`
     position: sticky;
     inset-block: 0 var(--column-foot, 0px);
     z-index: 1;
-    margin: -2px -16px -6px;
+    margin: -2px -16px -4px;
     padding: 6px 16px;
     background: var(--card);
-    box-shadow: 0 -2px 3px var(--card);
+    container-type: scroll-state;
+  }
+  /* An edge shows that the column goes on behind the bar. */
+  @container scroll-state(stuck: bottom) {
+    .bar::before {
+      content: "";
+      position: absolute;
+      inset: 0 0 auto;
+      border-top: 1px solid var(--line);
+    }
   }
   /* The steps of a followed key need the room. */
   .tools:has(sb-follow-key[following]) .bar {
@@ -152,7 +162,7 @@ export const columnLook = css`
   }
   @container (max-width: 820px) {
     .tools {
-      --listing: 157px;
+      --listing: 145px;
       padding-inline: 14px;
     }
     /* The choice of a program and Run are both in sight at first. */
@@ -168,6 +178,11 @@ export const columnLook = css`
     }
     .program .choice {
       grid-area: 1 / 2;
+    }
+    .program .switch {
+      order: 1;
+      grid-column: 1 / 4;
+      margin: 0;
     }
     .program .choice ~ * {
       grid-column: 1 / 4;

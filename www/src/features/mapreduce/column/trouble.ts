@@ -8,7 +8,7 @@ import type { Problem } from "../../../model/job.js";
 import { keyOf, whatNext } from "../../../model/jobs.js";
 import { send } from "../../../ui/dom/dom.js";
 import { Panel } from "../../../ui/panel.js";
-import { isFromHeader, positionText, quoteOf } from "../problem.js";
+import { hintFor, isFromHeader, positionText, quoteOf } from "../problem.js";
 import { runDraft } from "../run.js";
 import { JobStateController } from "../state.js";
 
@@ -102,7 +102,7 @@ export class Trouble extends Panel {
     const anyway = () => void runDraft(this.connection, { anyway: true, toEnd: this.editing });
     return drawBox(
       role,
-      html`<p><b>The program failed</b>${positionText(problem)}${problem.message}</p>${drawQuote(problem)}
+      html`<p><b>The program failed</b>${positionText(problem)}${problem.message}</p>${drawQuote(problem)}${drawHint(problem)}
         <div class="row">${this.#drawSkipHeader(problem)}${this.#drawEdit()}
           ${isTrial ? html`<button title="The program was only tried on a part of the input" @click=${anyway}>Run it anyway</button>` : nothing}</div>`,
     );
@@ -121,7 +121,7 @@ export class Trouble extends Panel {
     };
     return drawBox(
       "alert",
-      html`<p><b>The job failed</b> in ${failure.task}${positionText(failure)}${failure.message}</p>${problem && drawQuote(problem)}
+      html`<p><b>The job failed</b> in ${failure.task}${positionText(failure)}${failure.message}</p>${problem && drawQuote(problem)}${drawHint(failure)}
         <p class="soft">${whatNext(job, isRefused)}</p>
         <div class="row">${problem && this.#drawSkipHeader(problem)}${job.code === null || isRefused ? nothing : this.#drawEdit()}
           ${canSkip ? html`<button title="Run again, and leave out the records on which the program fails (§4.6)" @click=${skip}>Run without bad records</button>` : nothing}</div>`,
@@ -157,6 +157,11 @@ export class Trouble extends Panel {
 }
 
 const drawBox = (role: string, content: unknown) => html`<div class="trouble small" role=${role}>${content}</div>`;
+
+function drawHint(problem: Pick<Problem, "kind">) {
+  const hint = hintFor(problem);
+  return hint ? html`<p class="soft">${hint}</p>` : nothing;
+}
 
 function drawQuote({ record }: Problem) {
   if (!record) return nothing;

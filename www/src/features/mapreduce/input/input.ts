@@ -6,10 +6,11 @@ import { MAX_PAGE_BYTES, refusal } from "@splitbrain/shared/jobs/plan.js";
 import { exampleNamed } from "@splitbrain/shared/jobs/programs.js";
 import { SAMPLES, type SampleName } from "@splitbrain/shared/jobs/samples.js";
 import { totalBytes } from "@splitbrain/shared/jobs/splits.js";
+import { hasSplitter, type TableProgram, tableProgramFor } from "@splitbrain/shared/jobs/table-program.js";
 import { css, html, nothing } from "lit";
 import { customElement, state } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
-import { isChecked, textOf } from "../../../ui/dom/dom.js";
+import { isChecked, send, textOf } from "../../../ui/dom/dom.js";
 import "../../../ui/drafts/status.js";
 import { drawFileButton } from "../../../ui/files/button.js";
 import { chosenFiles, dropZone } from "../../../ui/files/drops.js";
@@ -24,9 +25,10 @@ import { filesOf, splitOptionsOf } from "./splits.js";
 interface Findings {
   readonly advice: readonly Advice[];
   readonly tooLarge: string | null;
+  readonly table: TableProgram | null;
 }
 
-const NO_FINDINGS: Findings = { advice: [], tooLarge: null };
+const NO_FINDINGS: Findings = { advice: [], tooLarge: null, table: null };
 
 @customElement("sb-job-input")
 export class JobInputElement extends Connected {
@@ -58,6 +60,11 @@ export class JobInputElement extends Connected {
       padding: 6px 8px;
       resize: vertical;
     }
+    /* Run stands over the end of the column, with a note below it. */
+    .advice,
+    .table {
+      scroll-margin-bottom: 20px;
+    }
     .advice {
       display: grid;
       gap: 4px;
@@ -72,7 +79,7 @@ export class JobInputElement extends Connected {
     .advice button {
       white-space: normal;
     }
-    .header:not(.advice) > p {
+    :is(.header, .table):not(.advice) > p {
       display: none;
     }
   `;
@@ -105,7 +112,8 @@ export class JobInputElement extends Connected {
     this.#turns = turns;
     // The list and the advice are drawn by then. If they are taller than the column, the advice matters more.
     requestAnimationFrame(() => {
-      for (const part of [this, this.renderRoot.querySelector(".advice")]) part?.scrollIntoView({ block: "nearest" });
+      for (const part of [this, ...[...this.renderRoot.querySelectorAll(".advice, .table")].reverse()])
+        part.scrollIntoView({ block: "nearest" });
     });
   }
 
@@ -118,7 +126,11 @@ export class JobInputElement extends Connected {
     // Run reports a sample that cannot be downloaded.
     const files = await filesOf(draft, pasted.text).catch(() => []);
     if (this.#examined !== from) return;
-    this.findings = { advice: adviceFor(files, splitOptionsOf(draft)), tooLarge: refusal(totalBytes(files)) };
+    this.findings = {
+      advice: adviceFor(files, splitOptionsOf(draft)),
+      tooLarge: refusal(totalBytes(files)),
+      table: draft.input === "own" ? tableProgramFor(files) : null,
+    };
   }
 
   override render() {
@@ -137,8 +149,8 @@ export class JobInputElement extends Connected {
         ${SAMPLES.map(({ name, title }) => option(name, title))} ${option("own", "My own files or text…")}
       </select>
       ${input === "own" ? this.#drawOwn() : this.#drawAbout()} ${reading ? this.#drawProgress(reading) : nothing}
-      ${tooLarge ? html`<p class="advice" role="alert">${tooLarge}</p>` : nothing} ${this.#drawHeader()}
-      ${advice.filter(({ kind }) => kind !== "header").map((one) => this.#drawAdvice(one))}
+      ${tooLarge ? html`<p class="advice" role="alert">${tooLarge}</p>` : nothing} ${this.#drawTable()} ${this.#drawHeader()}
+      ${advice.filter(({ kind }) => kind !== "header" && kind !== "quoted-delimiter").map((one) => this.#drawAdvice(one))}
     </div>`;
   }
 
@@ -179,6 +191,23 @@ export class JobInputElement extends Connected {
       <p class="fine">${text}</p>
       <button aria-label="Cancel reading" @click=${() => this.#intake.cancel()}>Cancel</button>
       <progress aria-label="Reading files" value=${fraction ?? nothing}></progress>
+    </div>`;
+  }
+
+  #drawTable() {
+    const { state } = this.#job;
+    const { table, advice } = this.findings;
+    if (!table) return nothing;
+    const quoted = hasSplitter(state.source ?? "") ? null : advice.find(({ kind }) => kind === "quoted-delimiter");
+    const start = () => {
+      state.replaceProgram(table.code);
+      state.change({ records: "lines", combine: false, skipHeader: table.hasHeader });
+      send(this, "sb-scene", "program");
+    };
+    return html`<div class="table small ${quoted ? "advice" : ""}">
+      <p role="note">${quoted?.text}</p>
+      <button title="It splits each row into its columns, and counts the rows by one of them. Your own program is set aside"
+        @click=${start}>Start a program for this table</button>
     </div>`;
   }
 

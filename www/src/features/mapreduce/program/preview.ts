@@ -30,7 +30,7 @@ function drawRecord({ key, text, cut: isCut, pairs, pairCount, logs, problem }: 
       )}
       ${rest > 0 ? html`<span class="soft">and ${rest.toLocaleString("en")} more</span>` : nothing}
       ${isCut ? html`<span class="soft">from the first lines</span>` : nothing}
-      ${problem ? html`<span class="hold failed" title=${problem.message}>✕ ${problem.message}</span>` : pairCount === 0 ? html`<span class="soft">no pairs</span>` : nothing}
+      ${problem ? html`<span class="hold">✕ ${problem.message}</span>` : pairCount === 0 ? html`<span class="soft">no pairs</span>` : nothing}
     </div>
     ${drawLogs(logs)}
   </li>`;
@@ -66,11 +66,6 @@ export const previewLook = css`
     margin-left: auto;
     font-size: 11px;
     line-height: 18px;
-  }
-  .failed {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .pairs {
     display: flex;

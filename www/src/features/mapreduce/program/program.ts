@@ -96,13 +96,6 @@ export class JobProgram extends Panel {
     return this.#tabs.find((tab) => tab === this.chosenTab) ?? usual;
   }
 
-  /** Whether the job in view has another program than the editor. */
-  get #hasChanged(): boolean {
-    const { draft, source } = this.#job.state;
-    const { job } = this.view.frame;
-    return job !== null && (job.code === null ? job.app !== draft.program : job.code !== source);
-  }
-
   get #previewed(): Problem | null {
     const { result, isCurrent } = this.#previewer;
     return isCurrent && typeof result === "object" ? (result?.problem ?? null) : null;
@@ -206,6 +199,7 @@ export class JobProgram extends Panel {
   #drawTab(tab: Tab) {
     const { connection, view } = this;
     const { state } = this.#job;
+    const changed = state.changedSince(view.frame.job);
     switch (tab) {
       case "preview":
         return drawPreview(this.#previewer.result);
@@ -213,8 +207,8 @@ export class JobProgram extends Panel {
         return html`<div class="input"><sb-job-input .connection=${connection}></sb-job-input>${drawRecords(state)}</div>`;
       case "output":
         return html`<div class="output">
-          ${this.#hasChanged ? html`<p class="fine hold" role="note">The program has changed since this run.</p>` : nothing}
-          <sb-job-output .connection=${connection} .view=${view}></sb-job-output></div>`;
+          ${changed ? html`<p class="fine hold" role="note">The ${changed} has changed since this run. This is the earlier output.</p>` : nothing}
+          <sb-job-output ?outdated=${changed !== null} .connection=${connection} .view=${view}></sb-job-output></div>`;
       case "reference":
         return drawReference();
       case "commands":

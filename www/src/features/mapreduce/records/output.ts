@@ -1,7 +1,7 @@
 // The output of a job over all its files: the comparison with the sequential run, the records, the downloads and the counters.
 
 import { css, html, nothing } from "lit";
-import { customElement, state } from "lit/decorators.js";
+import { customElement, property, state } from "lit/decorators.js";
 import type { FlowJob, RecordSource } from "../../../model/job.js";
 import { Panel } from "../../../ui/panel.js";
 import { downloadOutput, type Format } from "./download.js";
@@ -50,6 +50,8 @@ export class JobOutputTable extends Panel {
     `,
   ];
 
+  /** Whether the output stands beside another program or input than its own, to which its verdict does not apply. */
+  @property({ type: Boolean }) outdated = false;
   @state() private unfolded: "formats" | "counters" | null = null;
 
   protected override willUpdate() {
@@ -68,7 +70,7 @@ export class JobOutputTable extends Panel {
     if (!job || !reduces.some(({ output }) => output))
       return html`<p class="empty">${incomplete ?? "The output files are gone."}</p>
         ${counters.length > 0 ? html`<div class="scroll" tabindex="0" role="group" aria-label="Counters so far">${drawCounters(counters)}</div>` : nothing}`;
-    return html`${incomplete ? html`<p class="soft">${incomplete}</p>` : drawVerdict(job)}
+    return html`${incomplete ? html`<p class="soft">${incomplete}</p>` : this.outdated ? nothing : drawVerdict(job)}
       <sb-job-records .connection=${connection} .view=${view} .source=${ALL_FILES} label="Output" searchLabel="Search the output"
         .empty=${incomplete ? "The files so far are empty." : whyEmpty(job)} class="small">
         ${counters.length > 0 ? this.#drawToggle("counters", "Counters", "What the library and the program counted (§4.9)") : nothing}

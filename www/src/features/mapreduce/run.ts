@@ -8,6 +8,7 @@ import { fractionDone } from "../../model/jobs.js";
 import { isInCharge, type View } from "../../model/view.js";
 import { breakdownOf, clusterOf, configFor, isSameCluster, isUnderWay } from "./cluster.js";
 import { scriptOf } from "./job-draft.js";
+import { awaitRequests } from "./spread.js";
 import { jobStateOf, type Submission } from "./state.js";
 
 /** “Run to the end” stops after this much virtual time, in microseconds. */
@@ -22,10 +23,15 @@ interface How {
   readonly toEnd?: boolean;
   /** Submits the job although its program has failed in the trial. */
   readonly anyway?: boolean;
+  /** Submits a small job when several workers are about to ask for a task. */
+  readonly spreads?: boolean;
 }
 
 /** Submits the draft and plays. Returns false if it was refused; the state's `submission` or a notice then says why. */
-export async function runDraft(connection: Connection, { toEnd = false, anyway = false }: How = {}): Promise<boolean> {
+export async function runDraft(
+  connection: Connection,
+  { toEnd = false, anyway = false, spreads = false }: How = {},
+): Promise<boolean> {
   const state = jobStateOf(connection);
   if (state.submission.kind === "preparing") return false;
   state.report({ kind: "preparing" });
@@ -44,6 +50,7 @@ export async function runDraft(connection: Connection, { toEnd = false, anyway =
     await connection.refresh();
     if (connection.view?.opened !== opened) throw new Error("Another run was opened meanwhile.");
     const remark = await prepareCluster(connection, job);
+    if (spreads) await awaitRequests(connection, job.inputs.length);
     state.submitting(job);
     await connection.submit(job);
     state.report({ kind: "none" });

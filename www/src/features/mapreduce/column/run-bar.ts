@@ -22,7 +22,7 @@ export function drawRunBar(connection: Connection, view: View, latest: Job | nul
   const title = isRunning ? "Give this job up, and start the one above" : "Submit the job to the coordinator";
   return html`<div class="bar">
     <div class="buttons">
-      <button class="primary" title=${title} aria-disabled=${isPreparing} @click=${() => void runDraft(connection)}
+      <button class="primary" title=${title} aria-disabled=${isPreparing} @click=${() => void runDraft(connection, { spreads: true })}
         >${(job || isRunning) && !isEarlier ? "Run again" : "Run"}</button>
       ${isRunning && !connection.busy ? drawRunning(connection, view) : nothing}
       ${

@@ -23,15 +23,21 @@ const isRunning = ({ flow }: View) => !!flow?.job && flow.job.doneAt === null &&
 const candidates = (fault: WorkerFault, { flow }: View) =>
   flow?.workers.filter(({ status, speed }) => status === "up" && (fault === "crash-worker" || speed > SLOW)) ?? [];
 
+const taskOf = ({ flow }: View, { task }: FlowWorker) =>
+  task && (task.phase === "map" ? flow?.maps : flow?.reduces)?.[task.number];
+
 /** Whether the fault changes the worker's present task. A finished task survives a crash, and a computation keeps its first speed. */
-const isHit = (fault: WorkerFault, { doing }: FlowWorker) =>
-  doing === "reading" || (fault === "crash-worker" && (doing === "computing" || doing === "writing"));
+function isHit(fault: WorkerFault, view: View, worker: FlowWorker): boolean {
+  const { doing } = worker;
+  if (taskOf(view, worker)?.state === "done") return false;
+  return doing === "reading" || (fault === "crash-worker" && (doing === "computing" || doing === "writing"));
+}
 
 /** Whether the worker's attempt has a temporary file that a crash would leave behind. */
-function hasWritten({ flow }: View, { task, attempt, doing }: FlowWorker): boolean {
-  const attempts = task && (task.phase === "map" ? flow?.maps : flow?.reduces)?.[task.number]?.attempts;
-  const { temporary, activity } = attempts?.find((one) => one.attempt === attempt) ?? {};
-  return doing === "writing" && !!temporary && (temporary.bytes > 0 || activity?.total === 0);
+function hasWritten(view: View, worker: FlowWorker): boolean {
+  const { temporary, activity } =
+    taskOf(view, worker)?.attempts.find(({ attempt }) => attempt === worker.attempt) ?? {};
+  return worker.doing === "writing" && !!temporary && (temporary.bytes > 0 || activity?.total === 0);
 }
 
 const actionOn = (fault: WorkerFault, { id: node }: FlowWorker): Action =>
@@ -48,7 +54,7 @@ export async function injectWorkerFault(fault: WorkerFault, connection: Connecti
   const playsOn = connection.playing;
   const { opened } = connection.view;
   const hit = (view: View) => {
-    const busy = candidates(fault, view).filter((worker) => isHit(fault, worker));
+    const busy = candidates(fault, view).filter((worker) => isHit(fault, view, worker));
     return busy.find((worker) => hasWritten(view, worker)) ?? busy[0];
   };
 
@@ -89,7 +95,7 @@ export async function injectWorkerFault(fault: WorkerFault, connection: Connecti
 
 function describe(fault: WorkerFault, worker: FlowWorker, view: View): string {
   const { name, task } = worker;
-  const during = task && isHit(fault, worker) ? `${task.phase} ${task.number}` : null;
+  const during = task && isHit(fault, view, worker) ? `${task.phase} ${task.number}` : null;
   const job = view.flow?.job;
   if (fault === "slow-worker") {
     const help = job?.backupAfter

@@ -25,7 +25,11 @@ test("“Crash a worker” starts a job if none runs, and the timeline opens the
   const { lab } = await atJobs(arrive);
   const { page } = lab;
   await lab.button("Crash a worker").click();
-  await page.getByText(/^No job was running, so a new one was started\. W\d crashed during map 0\./).waitFor();
+  await page
+    .getByText(
+      /^No job was running, so a new one was started\. W\d crashed during map 0\. Its temporary files are never renamed/,
+    )
+    .waitFor();
   await lab.pause();
   const attempts = page.getByRole("listbox", { name: "Attempts of the workers" });
   const crashed = attempts.getByRole("option", { name: /^W\d: map 0, from .* to .*, ended by a crash/ });

@@ -1,6 +1,7 @@
 // The timeline's lanes of workers, on runs of the real engine.
 
 import { expect, test } from "vitest";
+import { areAboutToAsk } from "../src/features/mapreduce/spread.js";
 import { xOf } from "../src/features/timeline/scale.js";
 import { barsOf } from "../src/features/timeline/workers/attempts.js";
 import { jobScale } from "../src/features/timeline/workers/job-scale.js";
@@ -10,9 +11,14 @@ const WIDTH = 1_200;
 
 function lanesOf({ flow, now }: JobRun) {
   const bars = barsOf(flow);
-  const { scale, breaks } = jobScale(bars, { until: now, end: now, mayGrow: flow.job?.doneAt === null }, 0, WIDTH);
+  const { scale, breaks, labelled } = jobScale(
+    bars,
+    { until: now, end: now, mayGrow: flow.job?.doneAt === null },
+    0,
+    WIDTH,
+  );
   const widthOf = ({ from, to }: { from: number; to: number | null }) => xOf(scale, to ?? now) - xOf(scale, from);
-  return { bars, scale, breaks, widthOf };
+  return { bars, scale, breaks, labelled, widthOf };
 }
 
 /** Submits a small job after a long idle time, and applies a fault to the first worker that reads a split. */
@@ -35,6 +41,26 @@ test("a short job fills the axis, however long the run is before and after it", 
   expect([scale.start, scale.end, Math.round(scale.xs.at(-1) ?? 0)]).toEqual([0, run.now, WIDTH]);
   expect(scale.times).toEqual([...new Set(scale.times)].sort((a, b) => a - b));
 });
+
+test("the axis has round labels, also around a time-out", () => {
+  const run = runWith((node) => [{ do: "crash", node }]);
+  run.playUntil(({ job }) => job?.doneAt, 50_000);
+  const { labelled } = lanesOf(run);
+  expect(labelled.length).toBeGreaterThan(4);
+  expect(labelled.filter((at) => at % 10_000 !== 0)).toEqual([]);
+});
+
+test.each([1, 2, 3, 4, 5])(
+  "a job that arrives when three workers are about to ask has a lane for each map (seed %i)",
+  (seed) => {
+    const run = new JobRun({ seed });
+    run.play(5_000_000);
+    run.playUntil(() => areAboutToAsk(run.scene, 3, 3), 250_000);
+    run.run.submit(wordCount(3));
+    run.playUntil(({ job }) => job?.doneAt, 50_000);
+    expect(new Set(run.flow.maps.map(({ attempts }) => attempts[0]?.worker)).size).toBe(3);
+  },
+);
 
 test("after a crash the wait lasts until the time-out, and leaves the tasks room for their labels", () => {
   const run = runWith((node) => [{ do: "crash", node }]);

@@ -15,7 +15,8 @@ const TOGETHER = 100_000;
 const HOP = 250_000;
 const MAX_HOPS = 30;
 
-function areAboutToAsk({ frame, now }: View, workers: number, maps: number): boolean {
+/** Whether so many workers ask together, and late enough to find the splits loaded. */
+export function areAboutToAsk({ frame, now }: Pick<View, "frame" | "now">, workers: number, maps: number): boolean {
   const times = frame.nodes
     .flatMap(({ status, timers }) => (status === "up" ? timers.filter(({ name }) => name === "poll") : []))
     .map(({ firesAt }) => firesAt)

@@ -49,7 +49,8 @@ function drawNames(ink: Ink, picture: Picture): void {
   nodes.forEach(({ name }, lane) => {
     const y = laneMiddle(picture, lane);
     ink.fillStyle = plain("ink", theme);
-    if (lane % nameEvery === 0) ink.fillText(name, x, Math.max(NAME_HEIGHT / 2, y + 0.5), scale.left - x - 4);
+    if (lane % nameEvery === 0)
+      ink.fillText(name, x, Math.max(isSparse ? NAME_HEIGHT / 2 : 0, y + 0.5), scale.left - x - 4);
     ink.fillStyle = plain("line", theme);
     ink.fillRect(scale.left, Math.floor(y), scale.right - scale.left, 1);
   });

@@ -1,6 +1,7 @@
 // The paper's Figure 1 for a job whose records do not fit into the picture. The items are on a canvas, because there can be thousands.
 // Each column is a list box for the keyboard and for screen readers, with one option: the item that the user is at.
 
+import { count } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import { keyed } from "lit/directives/keyed.js";
@@ -144,7 +145,7 @@ export class FlowSummary extends Panel {
       <div class="legend" aria-hidden="true">${notable.map(
         ([state, words]) =>
           html`<span><i class=${state === "running" && isSolid ? "solid" : state}></i>${maps[state] + reduces[state]} ${words}</span>`,
-      )}</div>`;
+      )}${job?.skippedRecords ? html`<span class="hold">${count(job.skippedRecords, "record")} skipped</span>` : nothing}</div>`;
   }
 
   #drawSaving(job: FlowJob, maps: readonly FlowTask[]) {

@@ -136,6 +136,8 @@ export function drawPackets(wires: readonly Wire[], { isDown }: FlowLayout, { fr
   const draw = (wire: Wire, flight: Flight | undefined) => {
     const part = flight ? travelled(flight, now) : 0;
     if (!flight || (flight.lost && part >= GONE)) return nothing;
+    // Files that wait at a paused worker would pile up over its task.
+    if (frame.nodes[flight.to]?.status === "paused") return nothing;
     const cells = wire.file?.cells;
     const [lit, ...more] = cells?.filter(({ isLit }) => isLit) ?? [];
     const label = lit

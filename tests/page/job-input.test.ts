@@ -93,4 +93,9 @@ test("a typed key is told in five steps and in the headline", async ({ arrive })
   await page.getByRole("button", { name: "Stop following" }).click();
   await headline.waitFor({ state: "hidden" });
   expect(await field.inputValue()).toBe("");
+
+  await field.fill("whale");
+  await headline.waitFor();
+  await page.getByRole("combobox", { name: "Input" }).selectOption("own");
+  await headline.waitFor({ state: "hidden" });
 });

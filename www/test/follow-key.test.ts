@@ -35,7 +35,7 @@ test("a word goes from its lines to its output line", () => {
   const job = submitted("word-count", true);
   job.finish();
   const { headline, steps, rows } = job.about("whale");
-  expect(headline?.text).toBe("All 3 combined “whale” pairs meet in reduce 0, which writes “whale 4”.");
+  expect(headline?.text).toBe("All 3 combined “whale” pairs meet in reduce 0, which writes “whale\u00a04”.");
   expect(rows).toMatchInlineSnapshot(`
     [
       [

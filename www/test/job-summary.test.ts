@@ -100,7 +100,9 @@ test("skew is the largest partition against the median", () => {
   expect(skewSentence([0, 0])).toBeNull();
   expect(skewSentence([1000, 9000, 2000])).toBe("Skew: partition 1 holds 9 KB, 4.5 × the median.");
   expect(skewSentence([90, 100, 100, 120])).toBe("Little skew: the largest partition is 1.2 × the median.");
-  expect(skewSentence([0, 0, 500])).toBe("Skew: partition 2 holds 500 B, and 2 of 3 are empty.");
+  const why = "A key's hash usually picks its partition, so a few keys can miss one.";
+  expect(skewSentence([0, 0, 500])).toBe(`Skew: partition 2 holds 500 B, and 2 of 3 are empty. ${why}`);
+  expect(skewSentence([0, 500])).toBe(`Skew: partition 1 holds 500 B, and partition 0 is empty. ${why}`);
 });
 
 test("the combiner's saving is told in pairs and bytes", () => {

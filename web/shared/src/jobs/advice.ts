@@ -140,7 +140,7 @@ const quotedDelimiter: Adviser = (files) => {
   const { where, delimiter } = found;
   return {
     kind: "quoted-delimiter",
-    text: `${where} has a ${DELIMITERS[delimiter]} inside quotes. There split(${JSON.stringify(delimiter)}) would cut a cell in two.`,
+    text: `${where} has a ${DELIMITERS[delimiter]} inside quotes. A program that uses split(${JSON.stringify(delimiter)}) would cut that cell in two.`,
   };
 };
 

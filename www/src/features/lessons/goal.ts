@@ -146,7 +146,7 @@ export class Goal extends Connected {
         return html`<li title=${left}>${this.#drawActionName(what)}
         ${most !== null && most <= MAX_DOTS ? Array.from({ length: most }, (_, n) => html`<i class=${n < spent ? "spent" : ""}></i>`) : nothing}
         ${most === null ? html`<span aria-hidden="true">∞</span>` : nothing}
-        <span class=${most !== null && most > MAX_DOTS ? "" : "hidden-text"}>${left}</span></li>`;
+        <span class=${most !== null && (most > MAX_DOTS || allowance.length === 1) ? "" : "hidden-text"}>${left}</span></li>`;
       },
     )}${forbidden.map((what) => html`<li>${what === "rule" ? "Rules stay on" : `You may not ${kindOf(what).name}`}</li>`)}</ul>`;
   }

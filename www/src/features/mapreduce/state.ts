@@ -140,6 +140,8 @@ export class JobState {
   change(change: Partial<JobDraft>): void {
     this.#followRun();
     this.#brought = [];
+    const isChanged = (part: keyof JobDraft) => part in change && change[part] !== this.#draft[part];
+    if (isChanged("program") || isChanged("input") || isChanged("files")) this.#stopFollowing();
     this.#set(change);
     store(this.#storageKey, entryOf(this.#draft, this.#lastFingerprint));
   }
@@ -150,6 +152,7 @@ export class JobState {
 
   /** Takes what the user has typed. An edited example becomes the user's own program, and the earlier one is set aside. */
   editProgram(code: string): void {
+    if (code !== this.source) this.#stopFollowing();
     if (this.draft.program === "script") this.code.edit(code);
     else this.code.replace(code);
     this.chooseProgram("script");
@@ -157,6 +160,7 @@ export class JobState {
 
   /** Makes `code` the user's own program, and sets the earlier one aside. */
   replaceProgram(code: string): void {
+    this.#stopFollowing();
     this.code.replace(code);
     this.chooseProgram("script");
   }
@@ -165,6 +169,11 @@ export class JobState {
     this.#followRun();
     this.#followedKey = key;
     this.#notify();
+  }
+
+  /** A key of the earlier job would keep its headline above another program or input. */
+  #stopFollowing(): void {
+    if (this.connection.view?.frame.job) this.#followedKey = null;
   }
 
   open(opened: Opened | null): void {

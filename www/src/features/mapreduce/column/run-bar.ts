@@ -8,6 +8,7 @@ import { countDone, keyOf, repetitions } from "../../../model/jobs.js";
 import { isClaiming, isInCharge, type View } from "../../../model/view.js";
 import { breakdownOf, isUnderWay } from "../cluster.js";
 import { downloadOutput } from "../records/download.js";
+import { SEQUENTIAL_RUN } from "../records/words.js";
 import { cancelJob, runDraft, runToEnd } from "../run.js";
 import { jobStateOf } from "../state.js";
 
@@ -63,8 +64,8 @@ function drawPhase({ phase, loaded, maps, reduces, equal }: Job) {
   if (equal === null)
     return html`<span>Map: ${countDone(maps)} of ${maps.length}</span><span>Reduce: ${countDone(reduces)} of ${reduces.length}</span>`;
   return equal
-    ? html`<p class="good" role="status">✓ The output equals the sequential run's.</p>`
-    : html`<p class="broken" role="status">✕ The output differs from the sequential run's.</p>`;
+    ? html`<p class="good" role="status" title=${SEQUENTIAL_RUN}>✓ The output equals the sequential run's.</p>`
+    : html`<p class="broken" role="status" title=${SEQUENTIAL_RUN}>✕ The output differs from the sequential run's.</p>`;
 }
 
 /** While nobody is in charge, no coordinator reports the job. */

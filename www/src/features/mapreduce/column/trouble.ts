@@ -102,7 +102,7 @@ export class Trouble extends Panel {
     const anyway = () => void runDraft(this.connection, { anyway: true, toEnd: this.editing });
     return drawBox(
       role,
-      html`<p><b>The program failed</b>${positionText(problem)}${problem.message}</p>${drawQuote(problem)}${drawHint(problem)}
+      html`<p><b>The program failed</b>${positionText(problem)}${drawMessage(problem)}</p>${drawQuote(problem)}
         <div class="row">${this.#drawSkipHeader(problem)}${this.#drawEdit()}
           ${isTrial ? html`<button title="The program was only tried on a part of the input" @click=${anyway}>Run it anyway</button>` : nothing}</div>`,
     );
@@ -121,7 +121,7 @@ export class Trouble extends Panel {
     };
     return drawBox(
       "alert",
-      html`<p><b>The job failed</b> in ${failure.task}${positionText(failure)}${failure.message}</p>${problem && drawQuote(problem)}${drawHint(failure)}
+      html`<p><b>The job failed</b> in ${failure.task}${positionText(failure)}${drawMessage(failure)}</p>${problem && drawQuote(problem)}
         <p class="soft">${whatNext(job, isRefused)}</p>
         <div class="row">${problem && this.#drawSkipHeader(problem)}${job.code === null || isRefused ? nothing : this.#drawEdit()}
           ${canSkip ? html`<button title="Run again, and leave out the records on which the program fails (§4.6)" @click=${skip}>Run without bad records</button>` : nothing}</div>`,
@@ -158,9 +158,12 @@ export class Trouble extends Panel {
 
 const drawBox = (role: string, content: unknown) => html`<div class="trouble small" role=${role}>${content}</div>`;
 
-function drawHint(problem: Pick<Problem, "kind">) {
+/** The hint comes first, because it is plainer than the engine's message. */
+function drawMessage(problem: Pick<Problem, "kind" | "message">) {
   const hint = hintFor(problem);
-  return hint ? html`<p class="soft">${hint}</p>` : nothing;
+  return hint
+    ? html`it used a value or a function wrongly. <span>${hint}</span><br /><span class="soft">In detail: ${problem.message}</span>`
+    : problem.message;
 }
 
 function drawQuote({ record }: Problem) {

@@ -74,6 +74,7 @@ export class DataFlow extends Connected {
   #drawn: { readonly layout: FlowLayout; readonly scale: number } | null = null;
   /** The part of a narrow drawing that was last scrolled into view. */
   #scrolledTo = "";
+  #scrolledTop = 0;
   #font = { name: "", characterWidth: 0 };
 
   constructor() {
@@ -257,12 +258,16 @@ export class DataFlow extends Connected {
       );
     const half = job?.phase === "done" ? "done" : isReducing ? "reduce" : "map";
     const part = `${job?.id} ${half}`;
-    if (part === this.#scrolledTo) return;
+    const bottom = { map: 0, reduce: headings.output.y + 10, done: height }[half];
+    const top = Math.max(0, bottom * scale - this.body.clientHeight);
+    // A longer headline or a new row pushes the reduce tasks out of sight. A reader who has scrolled away is left there.
+    const isPushed =
+      half === "reduce" && top > this.#scrolledTop + 1 && Math.abs(this.body.scrollTop - this.#scrolledTop) < 2;
+    if (part === this.#scrolledTo && !isPushed) return;
     const isStill =
       this.#scrolledTo === "" || !this.connection.playing || matchMedia("(prefers-reduced-motion: reduce)").matches;
     this.#scrolledTo = part;
-    const bottom = { map: 0, reduce: headings.output.y + 10, done: height }[half];
-    const top = Math.max(0, bottom * scale - this.body.clientHeight);
+    this.#scrolledTop = top;
     this.body.scrollTo({ top, behavior: isStill ? "instant" : "smooth" });
   }
 }

@@ -79,7 +79,11 @@ export class JobInputElement extends Connected {
     .advice button {
       white-space: normal;
     }
-    :is(.header, .table):not(.advice) > p {
+    .table > p {
+      margin: 4px 0 0;
+    }
+    .table > p:empty,
+    .header:not(.advice) > p {
       display: none;
     }
   `;
@@ -204,10 +208,10 @@ export class JobInputElement extends Connected {
       state.change({ records: "lines", combine: false, skipHeader: table.hasHeader });
       send(this, "sb-scene", "program");
     };
-    return html`<div class="table small ${quoted ? "advice" : ""}">
-      <p role="note">${quoted?.text}</p>
+    return html`<div class="table small">
       <button title="It splits each row into its columns, and counts the rows by one of them. Your own program is set aside"
         @click=${start}>Start a program for this table</button>
+      <p class="fine" role="note">${quoted ? `It also reads quoted cells. ${quoted.text}` : nothing}</p>
     </div>`;
   }
 

@@ -6,7 +6,7 @@ import type { FlowJob, RecordSource } from "../../../model/job.js";
 import { Panel } from "../../../ui/panel.js";
 import { downloadOutput, type Format } from "./download.js";
 import { drawCounters, piecesStyle } from "./pieces.js";
-import { whyEmpty, whyIncomplete } from "./words.js";
+import { SEQUENTIAL_RUN, whyEmpty, whyIncomplete } from "./words.js";
 import "./table.js";
 
 const ALL_FILES: RecordSource = { kind: "output", reduce: null };
@@ -96,7 +96,7 @@ export class JobOutputTable extends Panel {
 
 function drawVerdict({ equal }: FlowJob) {
   if (equal === null) return html`<p class="soft">The output is not yet compared with the sequential run's.</p>`;
-  return html`<p class="verdict ${equal ? "good" : "broken"}" role="status" title="The same program ran once more in one process, without tasks and faults">${
+  return html`<p class="verdict ${equal ? "good" : "broken"}" role="status" title=${SEQUENTIAL_RUN}>${
     equal ? "✓ The output equals the sequential run's." : "✕ The output differs from the sequential run's."
   }</p>`;
 }

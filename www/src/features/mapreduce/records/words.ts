@@ -80,3 +80,6 @@ export function whyEmpty({ pairsEmitted, inputLines, skippedRecords }: FlowJob):
     ? `The output is empty: map emitted no pair for the ${count(inputLines, "line")} of the input.${skipped || " Check that the program suits this input."}`
     : `The output is empty: map emitted ${count(pairsEmitted, "pair")}, but reduce wrote no line.${skipped}`;
 }
+
+export const SEQUENTIAL_RUN =
+  "The sequential run is the same program on the same input in one process, without tasks and faults";

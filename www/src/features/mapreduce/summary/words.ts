@@ -117,8 +117,12 @@ export function skewSentence(partitionBytes: readonly number[]): string | null {
   if (!skew) return null;
   if (partitionBytes.length === 1) return `The only partition holds all ${bytes(skew.bytes)}.`;
   const holds = `partition ${skew.partition} holds ${bytes(skew.bytes)}`;
-  if (skew.median === 0)
-    return `Skew: ${holds}, and ${partitionBytes.filter((size) => size === 0).length} of ${partitionBytes.length} are empty.`;
+  const empty = partitionBytes.filter((size) => size === 0).length;
+  if (empty > 0) {
+    const which =
+      empty === 1 ? `partition ${partitionBytes.indexOf(0)} is` : `${empty} of ${partitionBytes.length} are`;
+    return `${skew.isSkewed ? "Skew" : "Little skew"}: ${holds}, and ${which} empty. A key's hash usually picks its partition, so a few keys can miss one.`;
+  }
   const times = `${(skew.bytes / skew.median).toFixed(1)} × the median`;
   return skew.isSkewed ? `Skew: ${holds}, ${times}.` : `Little skew: the largest partition is ${times}.`;
 }

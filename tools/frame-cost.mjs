@@ -20,7 +20,7 @@ const browser = await chromium.launch({ executablePath: process.env.CHROME, args
 
 /** Runs in the page: starts the cluster and its load. */
 async function startLoad({ connection }, { every, speed }) {
-  await connection.start({ servers: 5, clients: 3 });
+  await connection.open({ ...(await connection.defaults()), servers: 5, clients: 3, workers: 0 });
   for (const { id, kind } of connection.view.frame.nodes)
     if (kind === "client") await connection.act({ do: "load", client: id, every, keys: 8, writes: 600 });
   await connection.seek(connection.view.now + 3_000_000);

@@ -72,10 +72,10 @@ async function faultsOf(page: Page, withAxe: boolean): Promise<string[]> {
 }
 
 /** Visits each address, and lists what is wrong there. */
-async function tour(page: Page, addresses: readonly string[], withAxe: (index: number) => boolean): Promise<string[]> {
+async function tour(page: Page, addresses: readonly string[]): Promise<string[]> {
   const found: string[] = [];
   const seen = new Set<string>();
-  for (const [i, address] of addresses.entries()) {
+  for (const address of addresses) {
     const scene = await open(page, address);
     // Several addresses lead to the usual view of a place: its own, that view's, and that of a view which the place lacks.
     const route = routeOf(address);
@@ -87,7 +87,7 @@ async function tour(page: Page, addresses: readonly string[], withAxe: (index: n
     const hasFailed = await page
       .locator("sb-page")
       .evaluate((one) => (one as unknown as Frame).connection.notice?.kind === "error");
-    const faults = [...(hasFailed ? ["it opens with an error"] : []), ...(await faultsOf(page, withAxe(i)))];
+    const faults = [...(hasFailed ? ["it opens with an error"] : []), ...(await faultsOf(page, true))];
     found.push(...faults.map((fault) => `${address || "home"}: ${fault}`));
   }
   return found;
@@ -95,8 +95,8 @@ async function tour(page: Page, addresses: readonly string[], withAxe: (index: n
 
 const sizes = Object.keys(SIZES) as Size[];
 for (const [turn, size] of sizes.entries()) {
-  // axe takes most of the time, so `make test` runs it on each story and protocol at one size only.
-  const inTurn = (index: number) => inject("proofs") || index % sizes.length === turn;
+  // They share one layout, so `make test` opens each story and protocol at one size only. The proofs use all three.
+  const inTurn = (_: string, index: number) => inject("proofs") || index % sizes.length === turn;
 
   test(`every place, view, story and protocol fits the window, shows its nodes and has no barriers (${size})`, {
     timeout: 900_000,
@@ -105,10 +105,7 @@ for (const [turn, size] of sizes.entries()) {
     const lab = await Lab.paused(page);
     const stories = (await lab.listing()).stories.map(({ name }) => `#story=${name}`);
     expect(stories.length).toBeGreaterThan(50);
-    const found = [
-      ...(await tour(page, PLACES_AND_VIEWS, () => true)),
-      ...(await tour(page, [...PROTOCOLS, ...stories], inTurn)),
-    ];
+    const found = await tour(page, [...PLACES_AND_VIEWS, ...[...PROTOCOLS, ...stories].filter(inTurn)]);
     expect(found.join("\n")).toBe("");
   });
 }

@@ -183,11 +183,11 @@ test("a tab that is reloaded after another has changed and run its protocol show
   await beginsWith(text, 'show(() => "newer");');
 });
 
-test("an example or a file sets the typed text aside", async ({ arrive }) => {
+test("a file sets the typed text aside", async ({ arrive }) => {
   const page = await arrive(STILL);
   const file = (name: string) => ({ name, mimeType: "text/plain", buffer: Buffer.from("\ufeff# é\r\n", "utf16le") });
   for (const [editor, replace] of [
-    [PROGRAM, () => choose(page, "Example", "1")],
+    [PROGRAM, () => page.locator("sb-job-program input[type=file]").first().setInputFiles(file("program.js"))],
     [STORY, () => page.getByLabel("Story file").setInputFiles(file("story.txt"))],
     [MODEL, () => page.getByLabel("JavaScript file").setInputFiles(file("model.js"))],
   ] as const) {
@@ -196,7 +196,7 @@ test("an example or a file sets the typed text aside", async ({ arrive }) => {
     await type(text, "// 1 ");
     await replace();
     await asideIn(page).getByText("Your earlier text is set aside.").waitFor();
-    if (editor !== PROGRAM) await beginsWith(text, "# é\n");
+    await beginsWith(text, "# é\n");
     await button(asideIn(page), "Restore").click();
     await beginsWith(text, "// 1 ");
     // What was not typed is not kept.

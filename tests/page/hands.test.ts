@@ -69,6 +69,10 @@ async function message(lab: Lab): Promise<{ from: string; to: string }> {
   await lab.server(leader.name).click();
   const inspector = page.getByRole("region", { name: "Inspector" });
   const sent = inspector.locator("button").filter({ hasText: `${leader.name} → ${to}` });
+  await inspector
+    .getByRole("button", { name: /^Crash/ })
+    .first()
+    .waitFor();
   await page.locator("sb-page").focus();
   // A message that is on its way already may be at the door, where it cannot be hurried.
   for (const isSent of [false, true]) {

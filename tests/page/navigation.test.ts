@@ -152,12 +152,14 @@ test("a lesson has its own run and address, and Back returns to it where it was"
 test("a run with servers and a job opens whole, and the visitor's own run there is kept", async ({ arrive }) => {
   const page = await arrive({ hash: "#mapreduce" });
   const lab = new Lab(page);
+  const runAgain = page.getByRole("button", { name: "Run again" });
   await lab.stage.waitFor();
   await lab.newRun({ Servers: "5", Clients: "2" });
+  await lab.view("Ring");
   await lab.leader();
   await page.getByRole("button", { name: "Run", exact: true }).click();
-  await page.getByRole("heading", { name: "Another job" }).waitFor();
-  const script = JSON.parse(await decoded(new URL(await lab.link()).hash));
+  await runAgain.waitFor();
+  const script = JSON.parse(await decoded(new URL(await lab.link()).hash.replace(/&.*/, "")));
   await lab.newRun({ Servers: "2" });
   await hasServers(lab, 2);
   await lab.go("Learn");
@@ -165,9 +167,10 @@ test("a run with servers and a job opens whole, and the visitor's own run there 
   const hash = `#run=${await encoded(JSON.stringify(script))}`;
   await page.goto(new URL(hash, page.url()).href);
   await isAt(page, hash, "MapReduce");
-  await hasServers(lab, 5);
   await lab.stage.getByRole("button", { name: /^W1, / }).waitFor();
-  await page.getByRole("heading", { name: "Another job" }).waitFor();
+  await runAgain.waitFor();
+  await lab.view("Ring");
+  await hasServers(lab, 5);
   for (const name of ["Raft", "Console"] as const) {
     await lab.show(name);
     await lab.section(name).waitFor();

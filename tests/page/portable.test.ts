@@ -9,8 +9,9 @@ test("a job of one's own gives the fingerprint in the browser that it gives nati
   expect(JSON.parse(json).fingerprint).toMatch(/^[0-9a-f]{16}$/);
   const page = await arrive({ hash: `#run=${await encoded(json)}` });
   await page.getByRole("button", { name: "Run this code" }).click();
-  const lab = await Lab.at(page);
+  const lab = new Lab(page);
   await page.getByText("✓ The output equals the sequential run's.").waitFor();
+  await lab.settled();
   expect(await page.getByText(/the engine has changed/).count()).toBe(0);
   expect(await lab.now()).toBe(JSON.parse(json).saved.at);
 });

@@ -209,7 +209,10 @@ export class Lab {
   async pause() {
     // A story or a job pauses by itself, so the look and the click must be one step.
     await this.playButton("Pause").evaluateAll((buttons: HTMLElement[]) => {
-      if (buttons[0]?.textContent?.includes("Pause")) buttons[0].click();
+      const [button] = buttons;
+      if (!button?.textContent?.includes("Pause")) return;
+      button.focus();
+      button.click();
     });
     await this.playButton("Play").waitFor();
     await this.settled();

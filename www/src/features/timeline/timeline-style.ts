@@ -32,10 +32,6 @@ export const timelineStyle = css`
       height: 62px;
       padding-right: 0;
     }
-    /* Each of four workers has room for its name. */
-    :host([workers]:not([unfolded], [bare])) {
-      height: 72px;
-    }
   }
   .plot {
     position: relative;

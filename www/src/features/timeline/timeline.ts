@@ -163,7 +163,6 @@ export class Timeline extends Connected {
   protected override updated() {
     const picture = this.#picture;
     if (!picture) return;
-    this.toggleAttribute("workers", picture.kind === "workers");
     const { slider, option, canvas } = this;
     // The user may have moved the thumb, so Lit's last value is not reliable: the input itself is compared.
     const at = String(Math.round(picture.now));

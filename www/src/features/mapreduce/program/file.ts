@@ -10,7 +10,10 @@ import { programFileOf } from "./commands.js";
 /** Makes a file the user's own program, and sets the earlier one aside. Throws an error for the user if the file cannot be read. */
 export async function openProgramFile(connection: Connection, file: File): Promise<void> {
   const { text, note } = await readText(file, LIMITS.jobProgram);
-  jobStateOf(connection).replaceProgram(text);
+  const state = jobStateOf(connection);
+  // The user still has the file, so its text need not be set aside later.
+  state.code.supplied.add(text);
+  state.replaceProgram(text);
   connection.remark(note);
 }
 

@@ -18,7 +18,8 @@ export async function runHostile(arrive: Arrive, these: readonly Hostile[]) {
   const { page } = lab;
   await lab.fast();
   await jobs.text("one two", "two three");
-  // A program's `combine` is called only with this option.
+  await jobs.program(WORD_COUNT);
+  // A program's `combine` is called only with this option, which the first edit of an example switches off.
   await jobs.set({ "Reduce tasks": 1, Records: "whole files", Combiner: true });
   // The first job also fetches and compiles the interpreter and the editor, which is not measured below.
   await goodJob(jobs, "a good job is done");

@@ -21,7 +21,7 @@ export function drawRunBar(connection: Connection, view: View, latest: Job | nul
   const isRunning = isUnderWay(view) || awaitsStandby(view);
   const isEarlier = !isStale && jobStateOf(connection).changedSince(job) !== null;
   const title = isRunning ? "Give this job up, and start the one above" : "Submit the job to the coordinator";
-  return html`<div class="bar">
+  return html`<div class="bar ${job && !isRunning && !isEarlier ? "ended" : ""}">
     <div class="buttons">
       <button class="primary" title=${title} aria-disabled=${isPreparing} @click=${() => void runDraft(connection, { spreads: true })}
         >${(job || isRunning) && !isEarlier ? "Run again" : "Run"}</button>

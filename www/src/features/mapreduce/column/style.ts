@@ -161,6 +161,10 @@ export const columnLook = css`
     margin-top: -5px;
   }
   @container (max-width: 820px) {
+    /* A phone's column can be so low that the bar would cover all of it. */
+    .bar.ended {
+      position: static;
+    }
     .tools {
       --listing: 145px;
       padding-inline: 14px;

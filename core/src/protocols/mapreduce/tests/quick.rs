@@ -36,9 +36,9 @@ const PARTS: [&str; 24] = [
     "a-rather-long-word-of-many-bytes",
 ];
 
-struct Dice(KeyedRng);
+struct Generator(KeyedRng);
 
-impl Dice {
+impl Generator {
     fn below(&mut self, n: usize) -> usize {
         self.0 = self.0.key(1);
         self.0.below(n as u32) as usize
@@ -53,8 +53,8 @@ impl Dice {
     }
 }
 
-fn dice(seeds: u64) -> impl Iterator<Item = Dice> {
-    (0..seeds).map(|seed| Dice(KeyedRng::new(seed)))
+fn generators(seeds: u64) -> impl Iterator<Item = Generator> {
+    (0..seeds).map(|seed| Generator(KeyedRng::new(seed)))
 }
 
 #[derive(serde::Serialize, serde::Deserialize)]
@@ -76,9 +76,9 @@ fn assert_is_read_as_by_serde(file: &[u8]) {
 
 #[test]
 fn an_intermediate_file_is_written_and_read_as_by_serde_even_if_it_is_damaged() {
-    for mut dice in dice(300) {
+    for mut generator in generators(300) {
         let (mut file, mut expected) = (Vec::new(), String::new());
-        for (key, value) in dice.pairs(5) {
+        for (key, value) in generator.pairs(5) {
             intermediate::write(&key, &value, &mut file);
             expected.extend([&serde_json::to_string(&Pair { key, value }).unwrap(), "\n"]);
         }
@@ -88,7 +88,7 @@ fn an_intermediate_file_is_written_and_read_as_by_serde_even_if_it_is_damaged() 
             assert_is_read_as_by_serde(before);
             assert_is_read_as_by_serde(after);
             let strays: [&[u8]; 8] = [b"\xff", b"\0", b" ", b"\n", b"\"", b"\\", b"\\ud800", br#"["a","b"]"#];
-            assert_is_read_as_by_serde(&[before, strays[dice.below(strays.len())], after].concat());
+            assert_is_read_as_by_serde(&[before, strays[generator.below(strays.len())], after].concat());
         }
     }
 }
@@ -104,8 +104,8 @@ fn a_line_of_any_length_is_written_whole() {
 
 #[test]
 fn groups_are_those_of_a_stable_sort() {
-    for mut dice in dice(40) {
-        let mut pairs = dice.pairs(2_000);
+    for mut generator in generators(40) {
+        let mut pairs = generator.pairs(2_000);
         let (mut by_key, mut as_they_come) = (Groups::default(), Groups::default());
         for (key, value) in &pairs {
             by_key.add(key, value);
@@ -124,8 +124,8 @@ fn groups_are_those_of_a_stable_sort() {
 #[test]
 fn a_word_count_is_that_of_a_plain_split() {
     let is_in_word = |c: char| c.is_alphabetic() || is_combining_mark(c) || c == '\u{200c}';
-    for mut dice in dice(100) {
-        let texts = [dice.text(1_000), dice.text(1_000)];
+    for mut generator in generators(100) {
+        let texts = [generator.text(1_000), generator.text(1_000)];
         let (mut counts, mut combined) = (BTreeMap::<&str, u64>::new(), BTreeSet::new());
         for (input, text) in texts.iter().enumerate() {
             let runs = text
@@ -156,8 +156,8 @@ fn the_cache_gives_an_answer_back_as_it_was() {
             Ok(self.0.clone())
         }
     }
-    for mut dice in dice(20) {
-        let mut pairs = dice.pairs(50);
+    for mut generator in generators(20) {
+        let mut pairs = generator.pairs(50);
         pairs.extend([254, 255, 256, 510, 0].map(|length| ("k".repeat(length), "é".repeat(length))));
         let answer = script::Answer { pairs, skipped: [3].into(), ..script::Answer::default() };
         let engine = Engine::new(Rc::new(Always(answer.clone())));

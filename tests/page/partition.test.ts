@@ -48,8 +48,8 @@ for (const { by, sizes, cut, heal } of CUTS) {
       const sides = ((await status.textContent()) ?? "").replace("Partition: ", "").split(" | ");
       expect(sides.sort()).toEqual([[...minority].sort().join(" "), majority.join(" ")].sort());
 
-      // A follower may still hear of a commit that its leader, on the same side, knew of before the cut.
-      const limit = Math.max(...before.filter((one) => minority.includes(one.name)).map((one) => one.committed));
+      // An entry that a majority held before the cut may still be committed after it. No later entry may.
+      const limit = before[at]?.log ?? 0;
       await lab.fast();
       await lab.play();
       const committed = async (names: readonly string[]) =>

@@ -26,6 +26,14 @@ const MAX_LOOP_NANOS = 125 * SECOND;
 /** The work after which a test is given up: one or two minutes of a real processor. */
 const MAX_TEST_WORK = 400_000_000_000;
 
+/** How fast the computer is in one run of a test. */
+export interface Pace {
+  /** Whether the computer is slowed while the test keeps it busy. */
+  readonly maySlow: boolean;
+}
+
+export const FULL_PACE: Pace = { maySlow: false };
+
 export class WorkClock {
   /** The virtual time in nanoseconds at which the computer was last slowed; null if it never was. */
   slowedAt: number | null = null;
@@ -41,8 +49,8 @@ export class WorkClock {
   /** The last time at which no goroutine was known to run without waiting. */
   #idleAt = 0;
 
-  /** Gives the machine its first turns. With `maySlow` false, the computer always runs at full speed. */
-  constructor(machine: Machine, maySlow: boolean) {
+  /** Gives the machine its first turns. */
+  constructor(machine: Machine, { maySlow }: Pace) {
     this.#machine = machine;
     this.#maySlow = maySlow;
     machine.work = TURN;

@@ -121,7 +121,11 @@ test.each([
 const A: Test = { kind: "course", name: "a", title: "Test (3A): one" };
 const B: Test = { kind: "course", name: "b", title: "Test (3B): two" };
 const passed = (...figures: number[]): Result => ({ verdict: "passed", figures, failure: null });
-const failed: Result = { verdict: "failed", figures: [], failure: { why: "no leader", at: 1.5, kept: null } };
+const failed: Result = {
+  verdict: "failed",
+  figures: [],
+  failure: { class: "course", cause: "panic", why: "no leader", at: 1.5, kept: null },
+};
 
 test("the summary has the course's form, with averages, and the first failures of a test", () => {
   const [one, two] = [new Tally(A), new Tally(B)];

@@ -19,15 +19,26 @@ export interface Recipe {
   readonly replaced?: Readonly<Record<string, string>>;
 }
 
+export interface Built {
+  readonly bytes: Uint8Array<ArrayBuffer>;
+  /** Sentences for the user that say what the build has left out. */
+  readonly notes: readonly string[];
+}
+
+/**
+ * - `code`: the student's code is wrong for certain.
+ * - `limit`: the code builds for Linux, but not for WebAssembly.
+ * - `setup`: the cause may be this computer, a missing module, the staff's files or our host file.
+ */
+export type BuildErrorKind = "code" | "limit" | "setup";
+
 /** A build that gave no program. */
 export class BuildError extends UsageError {
-  /**
-   * The lines are what Go printed, or a sentence. `isInCode` is true if the student's code is wrong for certain, and false if the cause may
-   * be this computer or our host file.
-   */
+  /** The lines are what Go printed, or a sentence. `cause` is a short, stable phrase by which a table can count. */
   constructor(
     [first = "", ...more]: readonly string[],
-    readonly isInCode = false,
+    readonly kind: BuildErrorKind = "setup",
+    override readonly cause = "cannot be built here",
   ) {
     super(first, more);
   }
@@ -47,7 +58,7 @@ interface Prepared {
 }
 
 /** Builds the folder with its tests, and returns the program. The same sources and the same Go give the same bytes. Throws `BuildError`. */
-export const build = (recipe: Recipe, signal: AbortSignal): Promise<Uint8Array<ArrayBuffer>> =>
+export const build = (recipe: Recipe, signal: AbortSignal): Promise<Built> =>
   withOverlay(recipe, async (prepared) => {
     const { folder } = recipe;
     const { scratch, flags, settings } = prepared;
@@ -57,7 +68,7 @@ export const build = (recipe: Recipe, signal: AbortSignal): Promise<Uint8Array<A
     const { succeeded, output } = await go(args, { folder, settings, signal });
     if (!succeeded) throw errorOf(withRepositoryPaths(output, recipe, prepared), recipe);
     if (!existsSync(program)) throw new BuildError([`The folder ${basename(folder)} has no Go tests to run.`]);
-    return new Uint8Array(readFileSync(program));
+    return { bytes: new Uint8Array(readFileSync(program)), notes: [] };
   });
 
 /** Returns the folders that the build reads, without Go's own library: the lab's, that of go.mod, and those of imported packages. */
@@ -145,5 +156,5 @@ function errorOf(output: string, { folder, hostFiles, replaced = {} }: Recipe): 
   const ofStaff = Object.keys(replaced).filter((path) => replaced[path] !== "");
   const foreign = [...Object.keys(hostFiles), ...ofStaff.map((path) => basename(path))];
   const isInCode = !LACKING.test(output) && files.some((name) => !foreign.includes(name));
-  return new BuildError(lines, isInCode);
+  return isInCode ? new BuildError(lines, "code", "does not compile") : new BuildError(lines);
 }

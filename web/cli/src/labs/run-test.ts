@@ -3,11 +3,15 @@
 import { runMapReduceTest } from "@splitbrain/go-host/mapreduce/tests.js";
 import type { Program } from "@splitbrain/go-host/runtime/program.js";
 import { runGoTest } from "@splitbrain/go-host/runtime/suite.js";
+import type { BugClass } from "@splitbrain/shared/failure-class.js";
 import { inWords } from "@splitbrain/shared/format.js";
 import { run, trial } from "splitbrain/extras";
 import type { Run, Test } from "./tests.js";
 
 export interface Failure {
+  readonly class: BugClass;
+  /** A short, stable phrase by which a table can count failures, such as "Election Safety" or "lost put". */
+  readonly cause: string;
   readonly why: string;
   /** The virtual time in seconds; null if it is not known. */
   readonly at: number | null;
@@ -15,8 +19,6 @@ export interface Failure {
   readonly kept: { readonly ending: "json" | "txt"; readonly text: string } | null;
   /** The violated property, in words, if it was one. */
   readonly rule?: string | undefined;
-  /** Why the run has no verdict: it reached the limit of real time, or its worker died. */
-  readonly unfinished?: "timeout" | "crash";
 }
 
 export interface Result {
@@ -25,10 +27,14 @@ export interface Result {
   /** What the course's tester prints: seconds, servers, requests, bytes, and commands. Of other tests there are only the seconds. */
   readonly figures: readonly number[];
   readonly failure: Failure | null;
+  /** What the student should know although it fails no test, such as the line of a busy wait. */
+  readonly warnings?: readonly string[];
+  /** Set if the run was skipped at a limit of the simulator. A test that skips itself has no class. */
+  readonly class?: "limit";
+  /** A short, stable phrase for that limit, such as "real time". */
+  readonly cause?: string;
   /** Why a skipped test has no verdict. */
   readonly whySkipped?: string;
-  /** Whether it was skipped at a limit of memory or work. */
-  readonly reachedLimit?: boolean;
   /** Why our Go file has refused to run the program, if that is the cause of the failure. */
   readonly refusal?: string;
 }
@@ -60,7 +66,14 @@ function runCourseTest(name: string, seed: number, file: string): Result {
   if (report.verdict.kind === "passed") return { verdict: "passed", figures, failure: null };
   const { why, at } = report.verdict.failure;
   const rule = propertyName(property);
-  const failure: Failure = { why, rule, at: at / SECOND, kept: { ending: "json", text: script } };
+  const failure: Failure = {
+    class: "course",
+    cause: rule ?? "a condition of the test",
+    why,
+    rule,
+    at: at / SECOND,
+    kept: { ending: "json", text: script },
+  };
   return { verdict: report.verdict.kind, figures, failure };
 }
 
@@ -72,7 +85,11 @@ function runJob(title: string, seed: number, program: Program, file: { name: str
   const { verdict, why, seconds, trace } = runMapReduceTest(program, title, seed);
   if (why === null) return { verdict, figures: [seconds], failure: null };
   const text = JSON.stringify({ config: { program: file }, job: { name: title, seed }, failure: { why, trace } });
-  return { verdict, figures: [seconds], failure: { why, at: seconds, kept: { ending: "json", text } } };
+  return {
+    verdict,
+    figures: [seconds],
+    failure: { class: "course", cause: "a condition of the test", why, at: seconds, kept: { ending: "json", text } },
+  };
 }
 
 /** Runs the program whose file name is `file` under random faults. The run fails if a check breaks. */
@@ -87,6 +104,8 @@ function runUnderFaults(seed: number, file: string): Result {
     verdict: "failed",
     figures,
     failure: {
+      class: "missed",
+      cause: rule ? inWords(rule.name) : (propertyName(broken.property) ?? "crash"),
       why,
       rule: rule ? inWords(rule.name) : propertyName(broken.property),
       at: broken.at / SECOND,
@@ -98,8 +117,12 @@ function runUnderFaults(seed: number, file: string): Result {
 /** Runs the Go test `name` that is compiled into the student's program. */
 function runOwnTest(name: string, seed: number, program: Program): Result {
   const { outcome, seconds, output, reason, reachedLimit } = runGoTest(program, name, seed);
-  if (outcome === "skipped") return { verdict: outcome, figures: [], failure: null, whySkipped: reason, reachedLimit };
+  if (outcome === "skipped") {
+    const limit = reachedLimit ? ({ class: "limit", cause: "memory or work" } as const) : {};
+    return { verdict: outcome, figures: [], failure: null, whySkipped: reason, ...limit };
+  }
   const kept = { ending: "txt", text: `${output}\n` } as const;
-  const failure = outcome === "failed" ? { why: reason, at: seconds, kept } : null;
+  const failure: Failure | null =
+    outcome === "failed" ? { class: "course", cause: "a condition of the test", why: reason, at: seconds, kept } : null;
   return { verdict: outcome, figures: [seconds], failure };
 }

@@ -4,14 +4,18 @@ import { once } from "node:events";
 import type { Worker } from "node:worker_threads";
 import { errorText } from "@splitbrain/shared/format.js";
 import { NO_MEMORY, UsageError } from "../command.js";
-import type { Failure, Result } from "./run-test.js";
+import type { Result } from "./run-test.js";
 import type { Run } from "./tests.js";
 import type { Request } from "./worker.js";
 
 /** The exit code of a worker that gets no memory for WebAssembly. */
 export const EXIT_NO_MEMORY = 12;
 
-export type NoAnswer = Required<Pick<Failure, "why" | "unfinished">>;
+/** Why a worker has not answered: it reached the limit of real time, or it died. */
+export interface NoAnswer {
+  readonly unfinished: "timeout" | "crash";
+  readonly why: string;
+}
 
 export interface WorkerPool {
   readonly size: number;
@@ -23,7 +27,7 @@ export interface WorkerPool {
 }
 
 /**
- * Performs all runs in `size` workers, and passes each result to `onResult`. If a worker crashes or hangs, its run fails as unfinished and
+ * Performs all runs in `size` workers, and passes each result to `onResult`. If a worker crashes or hangs, its run ends at a limit and
  * the worker is replaced. When the signal aborts or `onResult` throws, all workers end, and runs in progress have no result.
  */
 export async function runAll(
@@ -102,8 +106,11 @@ export function timeLimit(seconds: number): { signal: AbortSignal; cancel: () =>
 }
 
 /** The result of a run whose worker crashed or was stopped. */
-const unfinished = (noAnswer: NoAnswer): Result => ({
-  verdict: "failed",
+const unfinished = ({ unfinished, why }: NoAnswer): Result => ({
+  verdict: "skipped",
+  class: "limit",
+  cause: unfinished === "timeout" ? "real time" : "worker died",
+  whySkipped: unfinished === "timeout" ? why : `The worker thread died: ${why}`,
   figures: [],
-  failure: { ...noAnswer, at: null, kept: null },
+  failure: null,
 });

@@ -111,7 +111,7 @@ function markOfError(error: unknown): Mark {
   if (error instanceof UnsuitableProgram) return noVerdict("Start", error.message);
   if (!(error instanceof BuildError)) throw error;
   const why = errorLines(error).join("\n");
-  if (!error.isInCode) return noVerdict("Build", why);
+  if (error.kind !== "code") return noVerdict("Build", why);
   return { test: "Build", verdict: "failed", why: `It does not compile.\n${why}`, rule: "does not compile" };
 }
 
@@ -153,16 +153,16 @@ function markOfTest(
   if (runs.filter(({ seed }) => seed <= last).length < last - from + 1)
     return noVerdict(test.title, outOfTime(options));
   // A limit of ours must not take a test out of the count: a program that reaches it in every hard test would get all points.
-  const stopped = runs.find(({ result }) => result.reachedLimit)?.result.whySkipped;
+  const stopped = runs.find(({ result }) => result.class === "limit")?.result.whySkipped;
   if (!first && stopped) return noVerdict(test.title, stopped);
   if (!first || !failure)
     return {
       test: test.title,
       verdict: runs.every(({ result }) => result.verdict === "skipped") ? "skipped" : "passed",
     };
-  const { why, rule = OTHER_RULE, unfinished } = failure;
+  const { why, rule = OTHER_RULE } = failure;
   const { refusal } = first.result;
-  if (unfinished || refusal) return { ...noVerdict(test.title, refusal ?? why), seed: first.seed };
+  if (refusal) return { ...noVerdict(test.title, refusal), seed: first.seed };
   // Two labs can have tests of one name.
   const file = saveFailure(
     { test: { ...test, title: `${labName} ${fileNameOf(test.title)}` }, seed: first.seed },

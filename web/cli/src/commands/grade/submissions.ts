@@ -108,7 +108,8 @@ export async function programOf(
     const location = locateLab(lab, repository, year);
     if (!location) throw new BuildError([`There are no Go files in src/${lab.folders.join(" or src/")}.`]);
     const replaced = staffTests === undefined ? {} : replacements(location, staffTests);
-    return await build({ folder: location.folder, repository, hostFiles: own ? {} : lab.hostFiles, replaced }, signal);
+    const recipe = { folder: location.folder, repository, hostFiles: own ? {} : lab.hostFiles, replaced };
+    return (await build(recipe, signal)).bytes;
   } catch (error) {
     const { syscall, code } = error as NodeJS.ErrnoException;
     // The system's own message has a path of this computer.

@@ -67,7 +67,7 @@ export function recipeOf({ file, lab, own }: Options): Recipe {
 }
 
 const built = async (options: Options, signal: AbortSignal): Promise<GuestFile> =>
-  guestFile(programName(options), await build(recipeOf(options), signal));
+  guestFile(programName(options), (await build(recipeOf(options), signal)).bytes);
 
 /** Runs the selected tests, saves the runs that fail, and prints the first failure of each test at once. */
 async function runTests(
@@ -92,10 +92,6 @@ async function runTests(
   const onResult = (run: Run, result: Result) => {
     // If the program cannot run here at all, every other run would fail in the same way.
     if (result.refusal) throw new UsageError(result.refusal);
-    if (result.failure?.unfinished === "crash")
-      throw new UsageError(
-        `The worker thread of “${run.test.title}” with seed ${run.seed} died: ${result.failure.why}`,
-      );
     const isFailure = result.verdict === "failed";
     const file = isFailure ? saveFailure(run, result.failure, folder) : null;
     const opensInPage = file?.endsWith(".json") === true;

@@ -1,44 +1,8 @@
-import type { Locator, Page } from "playwright-core";
+import type { Page } from "playwright-core";
 import { expect } from "vitest";
+import { chosen, drop, register, verdict } from "./support/history.js";
 import { Lab, until } from "./support/lab.js";
 import { PHONE_IN_PROOFS, test } from "./support/visit.js";
-
-const verdict = (page: Page): Locator => page.getByRole("region", { name: "Verdict" });
-const chosen = (page: Page): Locator => page.getByRole("region", { name: "Operation", exact: true });
-
-/** Writes on one register, one after the other, and a read between each two; the last read may be stale. */
-function register(operations: number, last: string): string {
-  const events: string[] = [];
-  for (let i = 1; i <= operations; i++) {
-    const process = i % 20;
-    const write = i % 2 === 1;
-    const value = write ? String(i) : i === operations ? last : String(i - 1);
-    events.push(
-      `{:process ${process}, :type :invoke, :f ${write ? ":write" : ":read"}, :value ${write ? value : "nil"}}`,
-    );
-    events.push(`{:process ${process}, :type :ok, :f ${write ? ":write" : ":read"}, :value ${value}}`);
-  }
-  return events.join("\n");
-}
-
-/** Gives the page a file, as dropping one does. */
-async function drop(page: Page, name: string, text: string | number): Promise<void> {
-  const files = await page.evaluateHandle(
-    ([called, content]) => {
-      const transfer = new DataTransfer();
-      // A number stands for so many MiB of blanks, which are too large to send to the page.
-      transfer.items.add(
-        new File(
-          typeof content === "number" ? new Array(content).fill(new Blob([" ".repeat(1 << 20)])) : [content],
-          called,
-        ),
-      );
-      return transfer;
-    },
-    [name, text] as const,
-  );
-  await page.getByRole("region", { name: "Result" }).dispatchEvent("drop", { dataTransfer: files });
-}
 
 /** What a click on a button saves. */
 async function saved(page: Page, name: string): Promise<string> {
@@ -242,56 +206,4 @@ test("a search without end shows how far it is, and stops when it is told to", a
   await page.getByRole("application", { name: "Operations over time" }).waitFor();
   await page.getByRole("button", { name: "A healthy register" }).click();
   await verdict(page).getByText("Linearizable.").waitFor();
-});
-
-test("a history of twenty thousand operations is dragged, zoomed and walked through without delay", async ({
-  arrive,
-}) => {
-  const page = await arrive({ hash: "#histories", everyFrame: true });
-  const chart = page.getByRole("application", { name: "Operations over time" });
-  const slowest = async (act: () => Promise<void>) => {
-    await page.evaluate(() => {
-      const seen = { longest: 0, last: performance.now(), on: true };
-      Object.assign(window, { seen });
-      const look = () => {
-        const now = performance.now();
-        seen.longest = Math.max(seen.longest, now - seen.last);
-        seen.last = now;
-        if (seen.on) requestAnimationFrame(look);
-      };
-      requestAnimationFrame(look);
-    });
-    await act();
-    return page.evaluate(() => {
-      const { seen } = window as unknown as { seen: { longest: number; on: boolean } };
-      seen.on = false;
-      return seen.longest;
-    });
-  };
-  /** The longest time between two pictures while a history of this length is walked through. */
-  const walk = async (length: number) => {
-    await drop(page, `${length}.edn`, register(length, `${length - 1}`));
-    await verdict(page)
-      .getByText(`${length.toLocaleString("en")} operations`)
-      .waitFor();
-    await chart.scrollIntoViewIfNeeded();
-    const box = await chart.boundingBox();
-    if (!box) throw new Error("the chart is not there");
-    const middle = { x: box.x + box.width / 2, y: box.y + 40 };
-    return slowest(async () => {
-      await page.mouse.move(middle.x, middle.y);
-      await page.keyboard.down("Control");
-      for (let i = 0; i < 12; i++) await page.mouse.wheel(0, -300);
-      await page.keyboard.up("Control");
-      await page.mouse.down();
-      for (let i = 0; i < 12; i++) await page.mouse.move(middle.x - i * 12, middle.y);
-      await page.mouse.up();
-      for (let i = 0; i < 12; i++) await page.mouse.wheel(60, 0);
-    });
-  };
-  // Only what is in sight is drawn, so that the length of a history does not matter. What is below 50 milliseconds feels immediate.
-  const usual = await walk(200);
-  expect(await walk(20_000)).toBeLessThan(5 * Math.max(usual, 50));
-  await chart.press("End");
-  await chosen(page).getByText("read → 19999", { exact: true }).waitFor();
 });

@@ -6,6 +6,7 @@ import { decoded, encoded } from "./support/code.js";
 import { atJobs, JobPanel, occurrences, WORD_COUNT } from "./support/job.js";
 import { Lab, until } from "./support/lab.js";
 import { comesIntoSight } from "./support/sight.js";
+import { withSlowEngine } from "./support/slow-engine.js";
 import { PHONE_IN_PROOFS, test } from "./support/visit.js";
 
 const CITIES = "city,month,rain\nOslo,1,10\nLima,1,1\nOslo,2,20\nLima,2,2\n";
@@ -204,9 +205,11 @@ test("a long computation is cancelled half-way and can go on", async ({ arrive }
   await jobs.input("Moby Dick, 135 chapters");
   await jobs.run.click();
   await jobs.phase("map").waitFor();
-  await page.getByRole("button", { name: "Run to the end" }).click();
   const busy = page.getByRole("group", { name: "Running the job" });
-  await busy.getByRole("button", { name: "Cancel" }).click();
+  await withSlowEngine(page, async () => {
+    await page.getByRole("button", { name: "Run to the end" }).click();
+    await busy.getByRole("button", { name: "Cancel" }).click();
+  });
   await busy.waitFor({ state: "hidden" });
   await lab.settled();
   expect(await jobs.equal.count()).toBe(0);

@@ -1,6 +1,7 @@
 import { expect } from "vitest";
 import { atJobs } from "./support/job.js";
 import { Lab, until } from "./support/lab.js";
+import { withSlowEngine } from "./support/slow-engine.js";
 import { test } from "./support/visit.js";
 
 test("the theme follows the system until it is chosen, and the choice is kept", async ({ arrive }) => {
@@ -85,10 +86,13 @@ test("a long job shows how far it is and can be cancelled", async ({ arrive }) =
   const { page } = lab;
   await jobs.input("233 addresses, 11 MB");
   await jobs.run.click();
-  await page.getByRole("button", { name: "Run to the end" }).click();
+  await jobs.phase("map").waitFor();
   const busy = page.getByRole("group", { name: "Running the job" });
-  await busy.getByRole("progressbar").waitFor();
-  await busy.getByRole("button", { name: "Cancel" }).click();
+  await withSlowEngine(page, async () => {
+    await page.getByRole("button", { name: "Run to the end" }).click();
+    await busy.getByRole("progressbar").waitFor();
+    await busy.getByRole("button", { name: "Cancel" }).click();
+  });
   await until(
     () => busy.count(),
     (n) => n === 0,

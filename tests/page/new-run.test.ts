@@ -24,5 +24,5 @@ test("a new run shows the settings of its place first, and can mix the systems",
   };
   await lab.button("New run").click();
   await expect.poll(() => field("Groups").inputValue()).toBe("3");
-  await expect.poll(groupsOfLastRun, { timeout: 30_000 }).toBe("2");
+  await expect.poll(groupsOfLastRun).toBe("2");
 });

@@ -83,7 +83,7 @@ test("one change breaks Paxos, and the link to the counterexample runs only afte
   // The same acts do no harm to the right code.
   await workshop.change("Undo this change");
   await workshop.properties.getByText("Your new code runs under the actions of the old counterexample").waitFor();
-  await expect.poll(() => workshop.broken.count(), { timeout: 30_000 }).toBe(0);
+  await expect.poll(() => workshop.broken.count()).toBe(0);
 
   // Another program is not judged by the requests of that run.
   await workshop.write(`const got = disk({ all: [] });

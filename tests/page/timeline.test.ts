@@ -118,6 +118,12 @@ test("acting in the past starts a branch, and the old branch is still there", as
   const { page } = lab;
   await lab.fast();
   const leader = await lab.leader();
+  const beforeCrash = await lab.now();
+  await until(
+    () => lab.now(),
+    (now) => now > beforeCrash,
+    "time goes on",
+  );
   await lab.doBreak("Crash the leader");
   const heir = await lab.leader((one) => one.name !== leader.name);
   await lab.pause();
@@ -125,8 +131,7 @@ test("acting in the past starts a branch, and the old branch is still there", as
 
   // Back to before the crash, where the leader still leads.
   const ended = await lab.back("Previous election");
-  await page.getByRole("slider", { name: "Time" }).press("PageDown");
-  await page.getByRole("slider", { name: "Time" }).press("PageDown");
+  await lab.goTo(beforeCrash);
   await until(
     async () => (await lab.servers()).find((one) => one.name === leader.name)?.role,
     (role) => role === "leader",

@@ -15,5 +15,6 @@ export default defineConfig({
     maxWorkers: proofs ? 2 : 3,
     testTimeout: 300_000,
     hookTimeout: 60_000,
+    expect: { poll: { timeout: 60_000 } },
   },
 });

@@ -240,11 +240,12 @@ export class Lab {
     await this.settled();
   }
 
-  /** Waits until the run does not play, and the page has shown the same moment several times in a row. */
+  /** Waits until the run does not play, the engine owes no answer, and the page has shown the same moment several times in a row. */
   async settled() {
     // This runs in the page, which saves a search by role for each look.
     const staysStill = async (slider: HTMLInputElement) => {
-      const page = (slider.getRootNode() as ShadowRoot).host.getRootNode() as ShadowRoot;
+      const timeline = (slider.getRootNode() as ShadowRoot).host as Element & { connection: { isIdle: boolean } };
+      const page = timeline.getRootNode() as ShadowRoot;
       const moment = slider.value;
       for (let look = 0; look < 4; look++) {
         await new Promise((done) => setTimeout(done, 50));
@@ -252,7 +253,7 @@ export class Lab {
           .querySelector("sb-time-bar")
           ?.shadowRoot?.querySelector("button.play")
           ?.textContent?.includes("Pause");
-        if (plays || !slider.isConnected || slider.value !== moment) return false;
+        if (plays || !timeline.connection.isIdle || !slider.isConnected || slider.value !== moment) return false;
       }
       return true;
     };

@@ -190,6 +190,11 @@ export class Connection {
     this.#editor.demonstrated[director ? "begin" : "end"](this.view?.now ?? 0);
   }
 
+  /** Whether the engine has answered every call. */
+  get isIdle(): boolean {
+    return this.#queue.waiting === 0;
+  }
+
   setSubject(subject: Subject | null): void {
     if (JSON.stringify(subject) === JSON.stringify(this.subject)) return;
     this.subject = subject;

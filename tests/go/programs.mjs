@@ -19,7 +19,7 @@ import * as shard from "./shard-bugs.mjs";
  * @property {string} [line] A text in the line of the edited file that a failure must name.
  */
 
-const endOf2026 = { "labrpc/end.go": "../2026/end.go" };
+const endOf2026 = { "labrpc/end.go": "../2026/labrpc/end.go" };
 
 /** Our Raft and its versions. */
 const rafts = Object.entries({

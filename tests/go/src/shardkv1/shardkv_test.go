@@ -5,7 +5,6 @@ import (
 	"testing"
 	"time"
 
-	kvsrv "6.5840/kvsrv1"
 	kvtest "6.5840/kvtest1"
 	"6.5840/labrpc"
 	"6.5840/shardkv1/shardcfg"
@@ -19,17 +18,15 @@ type service struct {
 	network    *labrpc.Network
 	groups     map[tester.Tgid]*tester.Group
 	controller *shardctrler.ShardCtrler
+	watch      func(kvtest.IKVClerk) kvtest.IKVClerk
 }
 
 // start starts a service in which group 1 serves all shards.
 func start(t *testing.T) *service {
-	s := &service{network: labrpc.MakeNetwork(), groups: map[tester.Tgid]*tester.Group{}}
-	tester.StartGroup(s.network, tester.GRP0, 1, kvsrv.StartKVServer)
+	s := &service{network: labrpc.MakeNetwork(), groups: map[tester.Tgid]*tester.Group{}, watch: watcher(t)}
+	t.Cleanup(startStore(s.network).Stop)
 	for _, gid := range []tester.Tgid{1, 2} {
-		s.groups[gid] = tester.StartGroup(s.network, gid, 3,
-			func(ends []*labrpc.ClientEnd, gid tester.Tgid, me int, disk *tester.Persister) []tester.IService {
-				return shardgrp.StartServerShardGrp(ends, gid, me, disk, 1000)
-			})
+		s.groups[gid] = startGroup(s.network, gid)
 		t.Cleanup(s.groups[gid].Stop)
 	}
 	s.controller = shardctrler.MakeShardCtrler(s.client("controller"))
@@ -56,7 +53,7 @@ func (s *service) changeTo(gids ...tester.Tgid) {
 // writer returns a step that writes a key and reads it back, with a clerk of its own.
 func (s *service) writer(key string) func(round int) error {
 	clnt := s.client(key)
-	return kvtest.Writer(MakeClerk(clnt, shardctrler.MakeShardCtrler(clnt)), key)
+	return kvtest.Writer(s.watch(MakeClerk(clnt, shardctrler.MakeShardCtrler(clnt))), key)
 }
 
 // write lets three clients write while the changes happen.

@@ -4,7 +4,7 @@ package shardcfg
 
 import (
 	"encoding/json"
-	"hash/crc32"
+	"hash/fnv"
 	"sort"
 
 	tester "6.5840/tester1"
@@ -21,7 +21,12 @@ const NShards = 12
 // Gid1 is the group that serves all shards at first.
 const Gid1 = tester.Tgid(1)
 
-func Key2Shard(key string) Tshid { return Tshid(crc32.ChecksumIEEE([]byte(key)) % NShards) }
+// Key2Shard uses the course's hash function, because a failure names the shard that this function gives.
+func Key2Shard(key string) Tshid {
+	hash := fnv.New32a()
+	hash.Write([]byte(key))
+	return Tshid(hash.Sum32() % NShards)
+}
 
 // A ShardConfig is a configuration.
 type ShardConfig struct {

@@ -80,6 +80,10 @@ func (r *recorder) Put(key string, value string, version rpc.Tversion) rpc.Err {
 	start := time.Now()
 	err := r.clerk.Put(key, value, version)
 	r.add(start, fmt.Sprintf("put('%s', '%s', '%d') -> ('%s')", key, value, version, err))
+	if err == rpc.ErrVersion {
+		// As in the course's tests, a Get shows what the key has instead.
+		r.Get(key)
+	}
 	return err
 }
 

@@ -2,8 +2,6 @@ package labrpc
 
 import (
 	"math/rand"
-	"reflect"
-	"strings"
 	"sync"
 	"time"
 )
@@ -95,19 +93,4 @@ func (h *Host) travel(name string) *Host {
 		return nil
 	}
 	return to
-}
-
-// Dispatch calls the method that svcMeth names as "Type.Method" on one of the services, and returns the encoded reply.
-func Dispatch(services []any, svcMeth string, encoded []byte) []byte {
-	typeName, methodName, _ := strings.Cut(svcMeth, ".")
-	for _, service := range services {
-		if reflect.TypeOf(service).Elem().Name() == typeName {
-			method := reflect.ValueOf(service).MethodByName(methodName)
-			args, reply := reflect.New(method.Type().In(0).Elem()), reflect.New(method.Type().In(1).Elem())
-			decode(encoded, args.Interface())
-			method.Call([]reflect.Value{args, reply})
-			return encode(reply.Interface())
-		}
-	}
-	panic("there is no service " + typeName)
 }

@@ -3,14 +3,14 @@ package tester
 import (
 	"fmt"
 	"log"
-	"net"
-	"net/rpc"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 
 	"6.5840/labrpc"
+	"6.5840/tester1/sockrpc"
 )
 
 // A Group is the servers that replicate one service in a test. Each is a process.
@@ -24,19 +24,15 @@ type Group struct {
 }
 
 type server struct {
-	host    *labrpc.Host
+	socket  string
+	relay   *Relay
 	process *exec.Cmd // Nil after the server has been stopped.
-	daemon  *rpc.Client
+	daemon  *sockrpc.RPCClnt
 	disk    Disk // What the server had saved when it was stopped.
 }
 
-// A Relay puts the requests of one server on the tester's network.
-type Relay struct{ host *labrpc.Host }
-
-func (r *Relay) Send(request Request, reply *Reply) error {
-	reply.Data, reply.Ok = r.host.Send(request.To, request.Method, request.Args)
-	return nil
-}
+// started counts the processes, so that each has sockets of its own.
+var started atomic.Int64
 
 // StartGroup starts size servers with empty disks. Each runs the program of this name in src/main, with these arguments.
 func StartGroup(network *labrpc.Network, gid Tgid, size int, program string, args ...string) *Group {
@@ -57,12 +53,16 @@ func (g *Group) Stop() {
 			continue
 		}
 		// The server is cut off first, so that it confirms nothing that the copy of its disk lacks.
-		server.host.Connect(false)
-		check(server.daemon.Call("Daemon.ReadDisk", struct{}{}, &server.disk))
+		server.relay.host.Connect(false)
+		if !server.daemon.RPCMarshall("Daemon.ReadDisk", &struct{}{}, &server.disk) {
+			log.Fatal("a server has ended by itself")
+		}
 		check(server.process.Process.Kill())
 		server.process.Wait()
-		server.daemon.Close()
 		server.process = nil
+		server.daemon.Close()
+		close(server.relay.stopped)
+		os.Remove(sockrpc.SockName(server.socket))
 	}
 }
 
@@ -74,30 +74,24 @@ func (g *Group) Restart() {
 	}
 }
 
-// runDaemon starts the process of server i. The process connects twice: for its own requests, then for the tester's.
+// runDaemon starts the process of server i, and returns when it takes requests.
 func runDaemon(g *Group, i int, disk Disk) *server {
-	socket := filepath.Join(os.TempDir(), fmt.Sprintf("labs-%d-%s", os.Getpid(), g.Names[i]))
-	listener, err := net.Listen("unix", socket)
-	check(err)
+	host := g.network.AddHost(g.Names[i])
+	s := &server{
+		socket: fmt.Sprintf("%d-%d", os.Getpid(), started.Add(1)),
+		relay:  &Relay{host, Boot{g.gid, i, g.Names, disk}, make(chan struct{}), make(chan struct{})},
+	}
+	listener := sockrpc.NewRPCSrv(relayOf(s.socket))
+	listener.AddService(s.relay)
+	// Closing ends only the listening. The process keeps its connection.
 	defer listener.Close()
 
-	s := &server{host: g.network.AddHost(g.Names[i])}
-	s.process = exec.Command(pathOf(g.program), append(append([]string{}, g.args...), socket)...)
+	s.process = exec.Command(pathOf(g.program), append(append([]string{}, g.args...), s.socket)...)
 	s.process.Stdout, s.process.Stderr = os.Stdout, os.Stderr
 	check(s.process.Start())
-	incoming, err := listener.Accept()
-	check(err)
-	go func() { check(serve(&Relay{s.host}, incoming)) }()
-	outgoing, err := listener.Accept()
-	check(err)
-	s.daemon = rpc.NewClient(outgoing)
-
-	check(s.daemon.Call("Daemon.Start", Boot{g.gid, i, g.Names, disk}, &struct{}{}))
-	s.host.Serve(func(method string, args []byte) ([]byte, bool) {
-		var reply []byte
-		err := s.daemon.Call("Daemon.Deliver", Request{Method: method, Args: args}, &reply)
-		return reply, err == nil
-	})
+	<-s.relay.ready
+	s.daemon = sockrpc.NewRPCClnt("tester", s.socket)
+	host.Serve(s.daemon.RPC)
 	return s
 }
 

@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from "n
 import { dirname, join, sep } from "node:path";
 import { MAX_PROGRAM, readBytes } from "../io/input.js";
 import { hashOf } from "../io/output.js";
-import { LABS, type Lab, yearsOf } from "./table.js";
+import { foldersIn, LABS, type Lab } from "./table.js";
 
 /** Where a lab is. `root` is the folder that holds all labs, usually `src`. */
 export interface LabLocation {
@@ -48,7 +48,7 @@ export function labIn(folder: string): Lab | undefined {
   const byFolder = LABS.find(({ folders }) => folders.some((name) => path.endsWith(`/${name}`)));
   if (byFolder) return byFolder;
   const goPackage = packageIn(folder);
-  return LABS.find(({ name }) => name === goPackage);
+  return LABS.find(({ name, folders }) => name === goPackage || folders[0] === goPackage);
 }
 
 /**
@@ -57,7 +57,7 @@ export function labIn(folder: string): Lab | undefined {
  */
 export function locateLab(lab: Lab, repository: string, year: number): LabLocation | undefined {
   const roots = ["src", "", ...namesIn(repository).map((name) => join(name, "src"))];
-  const folders = yearsOf(year) === "since-2025" ? lab.folders.toReversed() : lab.folders;
+  const folders = foldersIn(lab, year);
   return roots
     .map((root) => join(repository, root))
     .flatMap((root) => folders.map((folder) => ({ root, folder: join(root, folder) })))

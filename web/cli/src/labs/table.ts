@@ -9,7 +9,7 @@ import raftHost from "../../../go-host/go/splitbrain_test.go?raw";
 export interface Lab {
   /** The name in a rubric and after `--lab`. The built program is called `<name>.wasm`. */
   readonly name: string;
-  /** Its folder below `src` in a student's repository: the one until 2024 first, and the one since 2025 last. */
+  /** Its folder below `src` in a student's repository, the earliest year's first. */
   readonly folders: readonly string[];
   /** A file in that folder that the student writes. */
   readonly work: string;
@@ -65,7 +65,7 @@ export const LABS: readonly Lab[] = [
   },
   {
     name: "shardctrler",
-    folders: ["shardctrler"],
+    folders: ["shardmaster", "shardctrler"],
     work: "server.go",
     numbers: { "until-2023": "4A", "in-2024": "5A" },
     ...OWN_TESTS,
@@ -78,6 +78,20 @@ export const LABS: readonly Lab[] = [
     ...OWN_TESTS,
   },
 ];
+
+/** The year in which a folder replaced an earlier one. */
+const FOLDER_SINCE: Readonly<Record<string, number>> = {
+  shardctrler: 2021,
+  raft1: 2025,
+  kvraft1: 2025,
+  shardkv1: 2025,
+};
+
+/** Returns the folders of a lab, with that of `year` first. */
+export function foldersIn({ folders }: Lab, year: number): string[] {
+  const ofYear = folders.findLast((name) => (FOLDER_SINCE[name] ?? year) <= year);
+  return folders.toSorted((a, b) => Number(b === ofYear) - Number(a === ofYear));
+}
 
 export const SUITES: readonly string[] = LABS.flatMap(({ suites }) => suites);
 

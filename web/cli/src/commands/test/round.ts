@@ -1,6 +1,6 @@
 // One round of `splitbrain test`: builds or reads a program, runs each test with each seed, and counts the results.
 
-import { existsSync, realpathSync } from "node:fs";
+import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { basename, join } from "node:path";
 import { type GuestFile, guestFile } from "@splitbrain/go-host/guest-file.js";
 import { UnsuitableProgram } from "@splitbrain/go-host/runtime/refusal.js";
@@ -62,8 +62,11 @@ const read = (file: string): Promise<GuestFile> =>
 /** Returns how to build the folder that the options name. A host file that the student has put there stays, since they may edit it. */
 export function recipeOf({ file, lab, own }: Options): Recipe {
   const folder = realpathSync(file);
-  const hosts = Object.entries(own ? {} : (lab?.hostFiles ?? {}));
-  return { folder, hostFiles: Object.fromEntries(hosts.filter(([name]) => !existsSync(join(folder, name)))) };
+  const hosts = Object.entries(own ? {} : (lab?.hostFiles ?? {})).map(([name, ours]) => {
+    const path = join(folder, name);
+    return [name, existsSync(path) ? readFileSync(path, "utf8") : ours];
+  });
+  return { folder, hostFiles: Object.fromEntries(hosts) };
 }
 
 const built = async (options: Options, signal: AbortSignal): Promise<GuestFile> =>

@@ -118,5 +118,6 @@ test("too little memory is no verdict", { skip: LINUX.skip || process.arch !== "
 test("a worker that dies is no verdict", () => {
   folder.refuses("NODE_FLAGS='--require ./exit.cjs'; splitbrain check good.jsonl", 3, /worker thread ended/);
   folder.refuses(`NODE_FLAGS='--require ./exit.cjs'; splitbrain ${TEST}`, 2, /thread ended/);
-  folder.refuses(`NODE_FLAGS='--require ./throw.cjs'; splitbrain ${TEST}`, 2, /with seed 1 died: out of order/);
+  const { stdout } = folder.run(`NODE_FLAGS='--require ./throw.cjs'; splitbrain ${TEST}`, 2);
+  assert.match(stdout, /^LIMIT .*\n.* died: out of order\n.*\n\n1 run, 0 failed, 1 not tested\. Nothing was tested\./);
 });

@@ -88,7 +88,7 @@ export class Folder {
     const before = this.contents();
     const { stdout, stderr } = this.run(line, exitCode);
     // A slow machine also prints its progress.
-    const message = stderr.replaceAll(/^(\d+ of \d+ (run|submission)|reading ).*\n/gm, "");
+    const message = stderr.replaceAll(/^(\d+ of \d+ (run|submission)|reading |building ).*\n/gm, "");
     assert.match(message, reason);
     assert.match(message, /^.+\n$/);
     assert.equal(stdout, "");

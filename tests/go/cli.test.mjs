@@ -36,8 +36,9 @@ test("it writes the Go file, but not over another one", () => {
 test("a correct Raft passes", () => {
   const { status, stdout, stderr } = splitbrain("test", program("raft"), "--suite", "3A", "--seeds", "2");
   assert.equal(status, 0, stdout);
-  assert.match(stdout, /^Test \(3A\): initial election \.\.\.\n {2}\.\.\. Passed -- {3}3\.\d {2}3 /);
-  assert.match(stdout, /\n6 runs, 0 failed\./);
+  assert.match(stdout, /^ok +Test \(3A\): initial election +\(3\.\d s, \d+ requests/m);
+  assert.equal(stdout.match(/^ok /gm).length, 3);
+  assert.match(stdout, /\n6 runs, 0 failed\. All 3 tests passed\./);
   assert.match(stderr, /^(\d of 6 runs.*\n)*$/);
 });
 
@@ -45,11 +46,13 @@ test("a broken Raft fails, and its run opens at the failure", async () => {
   const words = ["--run", "more persistence|faults", "--seeds", "3-5", "--json", "--out", "found"];
   const { status, stdout } = splitbrain("test", program("any-leader"), ...words);
   assert.equal(status, 1);
-  const { hash, tests } = JSON.parse(stdout);
+  const { hash, tests, classes } = JSON.parse(stdout);
   assert.deepEqual(
     tests.map(({ name }) => name),
     ["Test (3C): more persistence", "Faults at the worst moments"],
   );
+  assert.ok(tests[1].failures.every((failure) => failure.class === "missed" && failure.cause !== ""));
+  assert.equal(classes.course + classes.missed, tests.flatMap(({ failures }) => failures).length);
 
   const { default: init, Playground, setGuestProgram } = await import(pathToFileURL(join(home, "labs.node.js")));
   // The package has this only inside the command.
@@ -87,8 +90,11 @@ test("the trace of a panic stands beside the failure, and a Raft without snapsho
 test("the tests in a program run too", () => {
   const { status, stdout } = splitbrain("test", program("lost-log"), "--own", "--suite", "3B,3C", "--seeds", "1");
   assert.equal(status, 1);
-  assert.match(stdout, /TestBasicAgree3B \.\.\.\n {2}\.\.\. Passed/);
-  assert.match(stdout, /TestPersist3C \.\.\.\n {2}\.\.\. FAILED\n {6}seed 1.*: after a restart/);
+  assert.match(stdout, /^ok +TestBasicAgree3B /m);
+  assert.match(
+    stdout,
+    /^FAIL +TestPersist3C fails with seed 1.*\n.*: after a restart.*\n +The course's test would fail/m,
+  );
 });
 
 test("a wrong use and a wrong file are refused with a sentence", () => {
@@ -109,14 +115,15 @@ for (const [signal, code] of [
   ["SIGINT", 130],
   ["SIGTERM", 143],
 ])
-  test(`it tells its progress into a pipe, and ${signal} ends it with the summary so far`, async () => {
-    const running = spawn(process.execPath, [COMMAND, "test", program("raft"), "--suite", "3A", "--seeds", "100000"]);
-    running.stderr.on("data", (text) => {
-      if (/^[1-9]\d* of 300,000 runs/.test(text)) running.kill(signal);
-    });
+  test(`it tells the first seed's result into a pipe, and ${signal} ends it with the summary so far, also twice`, async () => {
+    const words = ["test", program("raft"), "--suite", "3A", "--seeds", "100000", "--jobs", "1"];
+    // GNU timeout signals twice. Here the second signal comes right after the command has noticed the first.
+    const again = `process.once("${signal}", () => process.nextTick(() => process.kill(process.pid, "${signal}")))`;
+    const running = spawn(process.execPath, ["--import", `data:text/javascript,${again}`, COMMAND, ...words]);
     let said = "";
     running.stdout.on("data", (text) => {
       said += text;
+      if (!running.killed && /Seed 1: all 3 tests passed\.\n.* about \d+ (h|min) left/.test(said)) running.kill(signal);
     });
     assert.deepEqual(await once(running, "close"), [code, null]);
     assert.match(said, /\nInterrupted\. [1-9]\d* runs?, 0 failed\./);

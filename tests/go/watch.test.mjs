@@ -26,7 +26,9 @@ test("the watcher begins with the last failure, links it to the page, and starts
   // These runs would take hours, so only a save can end a round.
   const watcher = started(folder, "test --watch lab/src/raft --run election|basic.agreement --seeds 99999 --jobs 1");
   t.after(watcher.stop);
-  const [, first, link, file] = await watcher.next(/(.*) fails with seed \d+: .*\n {2}(http:\S+)\n {2}(\S+)\n/);
+  const [, first, link, file] = await watcher.next(
+    /FAIL +(.*) fails with seed \d+, .*\n.*\n.*\n +(http:\S+)\n +(\S+)\n/,
+  );
   assert.equal(first, "Test (3B): basic agreement");
   assert.equal(file, join("splitbrain-failures", "3B-basic-agreement-77.json"));
 

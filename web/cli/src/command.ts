@@ -70,11 +70,24 @@ export function sleep(milliseconds: number): void {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
 }
 
-/** Waits for Ctrl+C, or for the signal with which a CI system stops a job. Returns the exit code that shells expect then. */
+const SIGNALS = ["SIGINT", "SIGTERM"] as const;
+/** For so many milliseconds after a signal, another one is the same request: GNU `timeout` signals its child, and then its whole group. */
+const SAME_INTERRUPTION = 2_000;
+
+/**
+ * Waits for Ctrl+C, or for the signal with which a CI system stops a job. Returns the exit code that shells expect then. A later signal
+ * ends the process at once.
+ */
 export const interruption = (): Promise<number> =>
   new Promise((resolve) => {
-    for (const signal of ["SIGINT", "SIGTERM"] as const)
-      process.once(signal, () => resolve(128 + constants.signals[signal]));
+    const stopListening = () => {
+      for (const signal of SIGNALS) process.off(signal, onSignal);
+    };
+    const onSignal = (signal: (typeof SIGNALS)[number]) => {
+      resolve(128 + constants.signals[signal]);
+      setTimeout(stopListening, SAME_INTERRUPTION).unref();
+    };
+    for (const signal of SIGNALS) process.on(signal, onSignal);
   });
 
 /**

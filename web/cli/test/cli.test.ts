@@ -8,14 +8,11 @@ import type { LabTest } from "splitbrain/extras";
 import { expect, test } from "vitest";
 import { parseArguments } from "../src/arguments.js";
 import { parseRubric } from "../src/commands/grade/rubric.js";
-import { failedFirst } from "../src/commands/test/last-failures.js";
 import { optionsOf } from "../src/commands/test/options.js";
 import { fileNameOf } from "../src/commands/test/save-failures.js";
-import { summary } from "../src/commands/test/summary.js";
-import { progressLine } from "../src/io/progress.js";
 import type { Result } from "../src/labs/run-test.js";
-import { Tally } from "../src/labs/tally.js";
-import { courseTests, ownTests, type Run, runsOf, type Test } from "../src/labs/tests.js";
+import { foldersIn, LABS } from "../src/labs/table.js";
+import { courseTests, ownTests, type Run, type Test } from "../src/labs/tests.js";
 import { ask, runAll } from "../src/labs/worker-pool.js";
 
 const options = (words = "") =>
@@ -98,11 +95,6 @@ test("the tests in a program of any lab all run, unless a part is named", () => 
   expect(titles("--suite 4")).toEqual(["TestBasic4A", "TestSnapshotRPC4B"]);
 });
 
-test("what failed last time runs first, then the other seeds of its test, and each run once", () => {
-  const runs = failedFirst([{ test: B, seed: 2 }], [A, B], { from: 1, to: 2 });
-  expect([...runs].map(({ test, seed }) => test.name + seed)).toEqual(["b2", "b1", "a1", "a2"]);
-});
-
 test("a link to a failure names only files beside the page", () => {
   const failure = { hash: "0123456789abcdef", program: "raft.wasm", run: "3B-basic-agreement-1.json" };
   expect(servedFailureIn(failureLink(failure))).toEqual(failure);
@@ -119,55 +111,12 @@ test.each([
 });
 
 const A: Test = { kind: "course", name: "a", title: "Test (3A): one" };
-const B: Test = { kind: "course", name: "b", title: "Test (3B): two" };
-const passed = (...figures: number[]): Result => ({ verdict: "passed", figures, failure: null });
-const failed: Result = {
-  verdict: "failed",
-  figures: [],
-  failure: { class: "course", cause: "panic", why: "no leader", at: 1.5, kept: null },
-};
-
-test("the summary has the course's form, with averages, and the first failures of a test", () => {
-  const [one, two] = [new Tally(A), new Tally(B)];
-  one.add(1, passed(3, 3, 50, 1000, 0), null);
-  one.add(2, passed(4, 3, 60, 2000, 0), null);
-  for (const seed of [5, 1, 4, 2, 3]) two.add(seed, failed, `out/${seed}.json`);
-  expect(summary([one, two, new Tally(A)], "raft.wasm", true).join("\n")).toBe(`Test (3A): one ...
-  ... Passed --   3.5  3    55     1500     0
-Test (3B): two ...
-  ... FAILED with 5 of 5 seeds
-      seed 1, at 1.500 s: no leader
-        out/1.json
-      seed 2, at 1.500 s: no leader
-        out/2.json
-      seed 3, at 1.500 s: no leader
-        out/3.json
-      and with seeds 4, 5
-
-Interrupted. 7 runs, 5 failed.
-The numbers are seconds, servers, requests, bytes and commands, on average.
-To see a failure, type “splitbrain play”, and drop raft.wasm and the failure's file on the page.`);
-});
-
-test("bad luck is told, and is no failure", () => {
-  const tally = new Tally(A);
-  tally.add(7, { ...failed, verdict: "unlucky" }, null);
-  expect(summary([tally], "raft.wasm", false).join("\n")).toMatch(
-    /Unlucky with seed 7\n\n1 run, 0 failed\.\nA run is unlucky/,
-  );
-});
-
-test("progress fits into a line", () => {
-  expect(progressLine(0, 50, 0, 0)).toBe("0 of 50 runs");
-  expect(progressLine(10, 50, 2, 30_000)).toBe("10 of 50 runs, 2 failed, about 2 min left");
-  expect(progressLine(50, 50, 0, 30_000)).toBe("50 of 50 runs");
-});
 
 test("a failure's file has the name of its test", () => {
   expect(fileNameOf("Test (2B): RPC counts aren't too high")).toBe("2B-RPC-counts-arent-too-high");
 });
 
-test("a worker that crashes or hangs is replaced, and costs only its run", async () => {
+test("a worker that crashes or hangs is replaced, and its run has reached a limit", async () => {
   // Seed 2 crashes its worker, and seed 3 never answers.
   const code = `const { parentPort } = require("node:worker_threads");
     parentPort.on("message", ({ seed }) => {
@@ -181,11 +130,14 @@ test("a worker that crashes or hangs is replaced, and costs only its run", async
     return new Worker(code, { eval: true });
   };
   const results: [Run, Result][] = [];
-  const runs = runsOf([A], { from: 1, to: 6 });
+  const runs = [1, 2, 3, 4, 5, 6].map((seed) => ({ test: A, seed }));
   await runAll(runs, { size: 2, timeout: 2, startWorker }, (run, result) => results.push([run, result]));
-  const verdicts = results.sort(([a], [b]) => a.seed - b.seed).map(([, { failure }]) => failure?.why ?? "passed");
-  const stopped = "The run was stopped after 2 seconds of real time.";
-  expect(verdicts).toEqual(["passed", "no memory", stopped, "passed", "passed", "passed"]);
+  const all = results.sort(([a], [b]) => a.seed - b.seed).map(([, result]) => result);
+  expect(all.map(({ verdict }) => verdict)).toEqual(["passed", "skipped", "skipped", "passed", "passed", "passed"]);
+  expect(all.slice(1, 3)).toMatchObject([
+    { class: "limit", cause: "worker died", whySkipped: expect.stringContaining("no memory"), failure: null },
+    { class: "limit", cause: "real time", whySkipped: expect.stringContaining("after 2 seconds"), failure: null },
+  ]);
   expect(started).toBeLessThanOrEqual(4);
 });
 
@@ -201,4 +153,13 @@ test("an item of a rubric gives no points for the tests of another lab", () => {
   const text = JSON.stringify([{ name: "Service", lab: "kvraft", points: 100 }]);
   const chosen = parseRubric(text, "rubric.json", 2023).flatMap(({ selection }) => courseTests(known, selection));
   expect(chosen.map(({ title }) => title)).toEqual(["Test: one client (3A)"]);
+});
+
+test.each([
+  ["shardctrler", 2020, "shardmaster"],
+  ["shardctrler", 2021, "shardctrler"],
+  ["raft", 2024, "raft"],
+  ["raft", 2025, "raft1"],
+])("the lab %s of %i is looked for in %s first", (name, year, folder) => {
+  expect(LABS.filter((lab) => lab.name === name).map((lab) => foldersIn(lab, year)[0])).toEqual([folder]);
 });

@@ -3,6 +3,7 @@
 
 import { fstatSync, writeFileSync, writeSync } from "node:fs";
 import { isatty } from "node:tty";
+import { cut } from "@splitbrain/shared/format.js";
 import { reasonOf, sleep, UsageError } from "../command.js";
 
 /** Control characters except the tab, the marks that reorder text, and the separators of lines and paragraphs. */
@@ -22,7 +23,7 @@ export async function print(lines: readonly string[]): Promise<void> {
   try {
     // On POSIX systems a full disk can take a part of the text, which Node's stream does not notice.
     if (process.platform !== "win32" && fstatSync(1).isFile()) writeFileSync(1, textOf(lines));
-    else await write("stdout", textOf(lines));
+    else await aboveStatus(() => write("stdout", textOf(lines)));
   } catch (error) {
     throwUnlessClosed(error);
   }
@@ -59,9 +60,18 @@ let status = "";
 export const printNote = (lines: readonly string[]): Promise<void> =>
   write("stderr", `${status && ERASE_LINE}${textOf(lines)}${status}`).catch(() => {});
 
+/** Erases the line of progress while `print` writes, because both streams may go to one terminal. */
+async function aboveStatus(print: () => Promise<void>): Promise<void> {
+  if (status === "") return print();
+  write("stderr", ERASE_LINE).catch(() => {});
+  await print();
+  showStatus(status);
+}
+
 /** Replaces the line of progress. Only for a standard error that is a terminal. */
 export function showStatus(line: string): void {
-  status = escapeLine(line);
+  // Only the last row of a wrapped line could be erased.
+  status = cut(escapeLine(line), (process.stderr.columns || Number.POSITIVE_INFINITY) - 1);
   write("stderr", `${ERASE_LINE}${status}`).catch(() => {});
 }
 

@@ -38,7 +38,7 @@ function ourTests(program: Program): Omit<AvailableTests, "own"> {
   if (!program.serves)
     throw new UnsuitableProgram(
       "This program cannot be a server, because the file “splitbrain_test.go” is not in it. " +
-        "“splitbrain file” writes that file. Or run your own tests, with --own.",
+        "“splitbrain file” writes that file. Without it, only “splitbrain test --own” can run the program.",
     );
   const { snapshots } = probe(program);
   // 2D is the suite on snapshots.

@@ -4,7 +4,7 @@ import { Worker } from "node:worker_threads";
 import type { GuestFile } from "@splitbrain/go-host/guest-file.js";
 import { UnsuitableProgram } from "@splitbrain/go-host/runtime/refusal.js";
 import type { AvailableTests } from "./available-tests.js";
-import { ask, type WorkerPool } from "./worker-pool.js";
+import { ask, endWorker, type WorkerPool } from "./worker-pool.js";
 
 const WORKER = new URL("./worker.js", import.meta.url);
 
@@ -45,6 +45,6 @@ export async function withLoadedProgram<Value>(
     const ready = [first];
     return await use({ available, pool: { timeout, signal, startWorker: () => ready.pop() ?? start() } });
   } finally {
-    await first.terminate();
+    await endWorker(first, signal);
   }
 }

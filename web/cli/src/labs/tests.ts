@@ -1,7 +1,7 @@
 // The tests to run: the course's as the engine has them, a run under faults, or those in the student's program.
 
 import type { LabTest } from "splitbrain/extras";
-import type { Seeds, TestSelection } from "../commands/test/options.js";
+import type { TestSelection } from "../commands/test/options.js";
 import type { AvailableTests } from "./available-tests.js";
 import { partOf, RAFT } from "./table.js";
 
@@ -64,17 +64,4 @@ export function ownTests(names: readonly string[], { parts, run }: TestSelection
     return part === undefined ? RAFT.suites.every((suite) => wanted.includes(suite)) : wanted.includes(earlier(part));
   };
   return names.filter((name) => isInParts(name) && run.test(name)).map((name) => ({ kind: "own", name, title: name }));
-}
-
-/**
- * Yields the runs in order: all tests with the first seed, then all with the next, so that a test that often fails is noticed soon. The
- * runs under faults find the most bugs for their time, so one follows each other run until their seeds are used up.
- */
-export function* runsOf(tests: readonly Test[], { from, to }: Seeds): Generator<Run, undefined> {
-  let nextFaultSeed = tests.includes(FAULTS) ? from : to + 1;
-  for (let seed = from; seed <= to; seed++)
-    for (const test of tests) {
-      if (test !== FAULTS) yield { test, seed };
-      if (nextFaultSeed <= to) yield { test: FAULTS, seed: nextFaultSeed++ };
-    }
 }

@@ -2,7 +2,7 @@
 
 import { once } from "node:events";
 import type { Worker } from "node:worker_threads";
-import { errorText } from "@splitbrain/shared/format.js";
+import { count, errorText } from "@splitbrain/shared/format.js";
 import { NO_MEMORY, UsageError } from "../command.js";
 import type { Result } from "./run-test.js";
 import type { Run } from "./tests.js";
@@ -54,10 +54,16 @@ export async function runAll(
         onResult(next.value, "unfinished" in result ? unfinished(result) : result);
       }
     } finally {
-      await worker?.terminate();
+      if (worker) await endWorker(worker, signal);
     }
   };
   await Promise.all(Array.from({ length: size }, keepWorkerBusy)).finally(() => finished.abort());
+}
+
+/** Ends a worker. After `signal` has aborted it does not wait: a worker that compiles a program ends only seconds later. */
+export async function endWorker(worker: Worker, signal: AbortSignal | undefined): Promise<void> {
+  const ended = worker.terminate();
+  if (!signal?.aborted) await ended;
 }
 
 /**
@@ -85,7 +91,10 @@ export async function ask<Answer extends object>(
       error instanceof RangeError || (error as NodeJS.ErrnoException).code === "ERR_WORKER_INIT_FAILED";
     if (cannotStart || exited.signal.reason === EXIT_NO_MEMORY) throw new UsageError(NO_MEMORY);
     if (limit.signal.aborted)
-      return { why: `The run was stopped after ${timeout} seconds of real time.`, unfinished: "timeout" };
+      return {
+        why: `The run was stopped after ${count(timeout, "second")} of real time. --timeout allows more.`,
+        unfinished: "timeout",
+      };
     // A worker that throws also exits, sometimes before this line runs.
     const isSilent = (error as Error).name === "AbortError";
     return { why: isSilent ? "The thread ended without an answer." : errorText(error), unfinished: "crash" };

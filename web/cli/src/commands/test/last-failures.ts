@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { OutputFolder } from "../../io/output.js";
 import type { Result } from "../../labs/run-test.js";
-import { type Run, runsOf, type Test } from "../../labs/tests.js";
+import type { Run, Test } from "../../labs/tests.js";
 import type { Seeds } from "./options.js";
 
 /** A run that failed: the name of its test, its seed, and the virtual second of the failure. */
@@ -28,12 +28,13 @@ export class LastFailures {
     this.#entries = name === null ? [] : entriesIn(join(folder.path, name));
   }
 
-  /** Returns the runs that failed last time among these tests and seeds. The earliest failure is first, because it costs least. */
+  /** Returns one run for each of these tests that failed last time with one of these seeds. It prefers early failures, which cost least. */
   among(tests: readonly Test[], { from, to }: Seeds): Run[] {
     return this.#entries
       .filter(({ seed }) => from <= seed && seed <= to)
       .sort((a, b) => a.at - b.at)
-      .flatMap(({ test: name, seed }) => tests.filter((test) => test.name === name).map((test) => ({ test, seed })));
+      .flatMap(({ test: name, seed }) => tests.filter((test) => test.name === name).map((test) => ({ test, seed })))
+      .filter((run, i, runs) => runs.findIndex(({ test }) => test === run.test) === i);
   }
 
   /** Records a result at once, so that an interruption loses nothing. A run that does not fail is forgotten. */
@@ -44,18 +45,6 @@ export class LastFailures {
     this.#entries = verdict === "failed" ? [...others, { test: test.name, seed, at: failure?.at ?? LAST }] : others;
     this.folder.write(this.name, `${JSON.stringify(this.#entries)}\n`);
   }
-}
-
-/**
- * Yields each run of these tests and seeds once: those in `failed`, then the other seeds of their tests, then the rest. After an edit, the
- * same bug often shows with another seed.
- */
-export function* failedFirst(failed: readonly Run[], tests: readonly Test[], seeds: Seeds): Generator<Run, undefined> {
-  yield* failed;
-  const hasFailed = (test: Test) => failed.some((run) => run.test === test);
-  for (const group of [tests.filter(hasFailed), tests.filter((test) => !hasFailed(test))])
-    for (const run of runsOf(group, seeds))
-      if (!failed.some(({ test, seed }) => test === run.test && seed === run.seed)) yield run;
 }
 
 /** Reads the entries in a file. A damaged file has none: it only decides the order of runs. */

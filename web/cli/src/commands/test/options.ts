@@ -33,6 +33,8 @@ export interface Options extends TestSelection {
   /** The lab in that folder, if it is one of the course's. */
   readonly lab: Lab | undefined;
   readonly watch: boolean;
+  /** Whether the standard output is reserved for the JSON. */
+  readonly json: boolean;
   /** The port at which `--watch` serves the page; 0 for any. */
   readonly port: number;
   readonly seeds: Seeds;
@@ -63,6 +65,7 @@ export function optionsOf({ values, operands }: Arguments<"test">): Options {
     isFolder: isBuilt,
     lab,
     watch: values.watch,
+    json: values.json,
     port: portOf(values.port),
     seeds: seedsOf(values.seeds),
     jobs: jobsOf(values.jobs),

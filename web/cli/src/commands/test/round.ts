@@ -7,43 +7,66 @@ import { UnsuitableProgram } from "@splitbrain/go-host/runtime/refusal.js";
 import { UsageError } from "../../command.js";
 import { MAX_PROGRAM, readBytes, STANDARD_INPUT } from "../../io/input.js";
 import { OutputFolder } from "../../io/output.js";
-import { Progress, progressLine } from "../../io/progress.js";
 import { isTestOutput } from "../../io/recognisers.js";
-import { printNote } from "../../io/terminal.js";
+import type { AvailableTests } from "../../labs/available-tests.js";
 import { build, type Recipe } from "../../labs/build.js";
 import { type LoadedProgram, withLoadedProgram } from "../../labs/loaded-program.js";
 import type { Result } from "../../labs/run-test.js";
 import { Tally } from "../../labs/tally.js";
-import { chosenTests, type Run } from "../../labs/tests.js";
+import { chosenTests, type Run, type Test } from "../../labs/tests.js";
 import { runAll } from "../../labs/worker-pool.js";
-import { failedFirst, LastFailures } from "./last-failures.js";
+import { Display } from "./display.js";
+import { LastFailures } from "./last-failures.js";
+import { entry, News } from "./news.js";
 import type { Options } from "./options.js";
 import { failureNamed, fileNameOf, saveFailure } from "./save-failures.js";
+import { progressText, Schedule } from "./schedule.js";
 
 export interface Round {
   readonly program: GuestFile;
   /** The program's file, as it is shown to the user. That of a folder is written beside the first failure that needs it. */
   readonly path: string;
   readonly tallies: readonly Tally[];
+  /** Sentences that say what the build or the choice of tests has left out. */
+  readonly notes: readonly string[];
 }
 
 /** Returns a link that opens the failure of `program` that is kept in `file`. */
 export type Linker = (program: GuestFile, file: string) => string;
+
+/** What the runs of a round share. */
+interface Setting extends Pick<LoadedProgram, "pool"> {
+  readonly program: GuestFile;
+  readonly folder: OutputFolder;
+  readonly display: Display;
+  readonly link: Linker | undefined;
+}
+
+const NO_TEST = "No test has such a name in these labs.";
 
 /**
  * Runs a round. Throws `UsageError` if there is nothing to test. When `signal` aborts, it returns the results so far, or
  * throws the signal's reason if no run has begun.
  */
 export async function runRound(options: Options, signal: AbortSignal, link?: Linker): Promise<Round> {
-  const { isFolder, own, timeout, out } = options;
+  const { file, isFolder, own, timeout, out } = options;
   const folder = outputOf(options);
-  const program = isFolder ? await built(options, signal) : await read(options.file);
-  const tallies = await withLoadedProgram(program, { own, timeout, signal }, (loaded) =>
-    runTests(loaded, program, { ...options, folder }, link),
-  ).catch((error: unknown) => {
+  const display = new Display(options.json);
+  try {
+    display.showProgress(() => (isFolder ? `building ${file}` : "reading the program"));
+    const { program, notes: ofBuild } = await programOf(options, signal);
+    return await withLoadedProgram(program, { own, timeout, signal }, async ({ available, pool }) => {
+      const tests = testsOf(available, options, folder);
+      const notes = [...ofBuild, ...(available.lacks ? [available.lacks.why] : [])];
+      display.print(notes.flatMap((note) => entry("NOTE", note)));
+      const tallies = await runTests(tests, { program, pool, folder, display, link }, options);
+      return { program, path: isFolder ? join(out, program.name) : program.name, tallies, notes };
+    });
+  } catch (error) {
     throw error instanceof UnsuitableProgram ? new UsageError(error.message) : error;
-  });
-  return { program, path: isFolder ? join(out, program.name) : program.name, tallies };
+  } finally {
+    await display.end();
+  }
 }
 
 /** Returns the folder for the failures. Throws `UsageError` if the files whose names are known before the build cannot be written. */
@@ -56,9 +79,6 @@ export function outputOf(options: Options): OutputFolder {
 const programName = ({ lab }: Options): string => `${lab?.name ?? "program"}.wasm`;
 const lastFailuresName = (options: Options): string => programName(options).replace(/wasm$/, "failed");
 
-const read = (file: string): Promise<GuestFile> =>
-  guestFile(file === STANDARD_INPUT ? "program.wasm" : basename(file), readBytes(file, MAX_PROGRAM));
-
 /** Returns how to build the folder that the options name. A host file that the student has put there stays, since they may edit it. */
 export function recipeOf({ file, lab, own }: Options): Recipe {
   const folder = realpathSync(file);
@@ -69,59 +89,62 @@ export function recipeOf({ file, lab, own }: Options): Recipe {
   return { folder, hostFiles: Object.fromEntries(hosts) };
 }
 
-const built = async (options: Options, signal: AbortSignal): Promise<GuestFile> =>
-  guestFile(programName(options), (await build(recipeOf(options), signal)).bytes);
+/** Builds the folder, or reads the program. */
+async function programOf(options: Options, signal: AbortSignal): Promise<Pick<Round, "program" | "notes">> {
+  const { file, isFolder } = options;
+  if (!isFolder) {
+    const name = file === STANDARD_INPUT ? "program.wasm" : basename(file);
+    return { program: await guestFile(name, readBytes(file, MAX_PROGRAM)), notes: [] };
+  }
+  const { bytes, notes } = await build(recipeOf(options), signal);
+  return { program: await guestFile(programName(options), bytes), notes };
+}
 
-/** Runs the selected tests, saves the runs that fail, and prints the first failure of each test at once. */
-async function runTests(
-  { available, pool }: LoadedProgram,
-  program: GuestFile,
-  options: Options & { readonly folder: OutputFolder },
-  link?: Linker,
-): Promise<Tally[]> {
-  const { seeds, folder, jobs, isFolder } = options;
-  if (available.lacks) await printNote([available.lacks.why]);
+/** Returns the selected tests. Throws `UsageError` if there is none, or if a failure could not be saved. */
+function testsOf(available: AvailableTests, options: Options, folder: OutputFolder): Test[] {
   const tests = chosenTests(available, options);
-  if (tests.length === 0) throw new UsageError("No test has such a name in these labs.");
+  if (tests.length === 0) throw new UsageError(available.lacks?.why ?? NO_TEST, available.lacks ? [NO_TEST] : []);
   const titles = tests.map(({ title }) => fileNameOf(title));
-  folder.check(folder.names().filter((name) => titles.includes(failureNamed(name, seeds) ?? "")));
+  folder.check(folder.names().filter((name) => titles.includes(failureNamed(name, options.seeds) ?? "")));
+  return tests;
+}
+
+/** Runs the tests with each seed, saves the runs that fail, and prints the news. */
+async function runTests(
+  tests: readonly Test[],
+  { program, pool, folder, display, link }: Setting,
+  options: Options,
+): Promise<Tally[]> {
+  const { seeds, jobs, isFolder } = options;
   const tallies = new Map(tests.map((test) => [test, new Tally(test)]));
   const last = new LastFailures(folder, isFolder ? lastFailuresName(options) : null);
-  const total = tests.length * (seeds.to - seeds.from + 1);
-  const progress = new Progress(progressLine(0, total, 0, 0));
+  const schedule = new Schedule(tests, seeds, last.among(tests, seeds), jobs);
+  const news = new News(schedule);
+  display.showProgress(() => progressText(schedule));
 
-  const start = performance.now();
-  let [done, failed, isProgramKept] = [0, 0, !isFolder];
+  let isProgramKept = !isFolder;
   const onResult = (run: Run, result: Result) => {
     // If the program cannot run here at all, every other run would fail in the same way.
     if (result.refusal) throw new UsageError(result.refusal);
-    const isFailure = result.verdict === "failed";
-    const file = isFailure ? saveFailure(run, result.failure, folder) : null;
+    const hasFailed = result.verdict === "failed";
+    const file = hasFailed ? saveFailure(run, result.failure, folder) : null;
     const opensInPage = file?.endsWith(".json") === true;
     if (opensInPage && !isProgramKept) folder.write(program.name, program.bytes);
     isProgramKept ||= opensInPage;
-    const tally = tallies.get(run.test);
-    tally?.add(run.seed, result, file);
+    tallies.get(run.test)?.add(run.seed, result, file);
     last.record(run, result);
-    if (isFailure) failed++;
-    if (isFailure && tally?.failures.length === 1) {
-      const places = file && isFolder ? [...(link && opensInPage ? [link(program, file)] : []), file] : [];
-      const heading = `${run.test.title} fails with seed ${run.seed}: ${result.failure?.why}`;
-      void printNote([heading, ...places.map((place) => `  ${place}`)]);
-    }
-    progress.show(progressLine(++done, total, failed, performance.now() - start));
+    schedule.end(run, hasFailed);
+    display.print(
+      news.of(run, result, () => (file ? [...(link && opensInPage ? [link(program, file)] : []), file] : [])),
+    );
   };
 
-  const failedLastTime = last.among(tests, seeds);
-  const runs = failedFirst(failedLastTime, tests, seeds);
-  try {
+  if (schedule.failedLastTime.length > 0) {
     // The run that is most likely to fail has the computer to itself, while no other worker reads the program.
-    const first = failedLastTime.length > 0 ? runs.next().value : undefined;
-    if (first) await runAll([first], { ...pool, size: 1 }, onResult);
-    await runAll(runs, { ...pool, size: Math.min(jobs, total) }, onResult);
-  } finally {
-    progress.end();
+    const [first] = schedule;
+    await runAll(first ? [first] : [], { ...pool, size: 1 }, onResult);
   }
+  await runAll(schedule, { ...pool, size: Math.min(jobs, schedule.total) }, onResult);
   folder.compact();
   return [...tallies.values()];
 }

@@ -1,77 +1,88 @@
-// The summary at the end, in the format of the course's tester.
+// The end of `splitbrain test`: the counts, and the tests that did not pass by class. The details were printed when they came.
 
-import { count } from "@splitbrain/shared/format.js";
-import type { Reported, Tally } from "../../labs/tally.js";
+import { FAILURE_CLASSES, type FailureClass } from "@splitbrain/shared/failure-class.js";
+import { count, sentence } from "@splitbrain/shared/format.js";
+import { errorLines } from "../../command.js";
+import { BuildError } from "../../labs/build.js";
+import type { Tally } from "../../labs/tally.js";
+import { entry, passedText } from "./news.js";
 
-/** This many failures of a test are printed in full, and this many more seeds are listed. */
-const MAX_DETAILED_FAILURES = 3;
-const MAX_LISTED_SEEDS = 20;
+export const BEFORE_FIRST_TEST = "Interrupted before the first test.";
 
-/** The widths of the figures, and their digits after the point. */
-const COLUMNS = [
-  [5, 1],
-  [2, 0],
-  [5, 0],
-  [8, 0],
-  [5, 0],
-] as const;
+const MAX_LISTED_SEEDS = 10;
+const CLASSES = Object.keys(FAILURE_CLASSES) as FailureClass[];
+
+/** Returns the number of runs in each class. */
+export const runsByClass = (tallies: readonly Tally[]): Record<FailureClass, number> => {
+  const runs = (one: FailureClass) => tallies.reduce((sum, tally) => sum + tally.ofClass(one).length, 0);
+  return { course: runs("course"), missed: runs("missed"), limit: runs("limit") };
+};
+
+/** Returns true if some runs reached a limit, and no run gave a verdict. */
+export const isNothingTested = (tallies: readonly Tally[]): boolean =>
+  runsByClass(tallies).limit > 0 && tallies.every(({ runs, skipped }) => runs === skipped);
 
 /** Formats the results of all tests. `program` is the tested file's name; `isInterrupted` is true if runs were left undone. */
 export function summary(tallies: readonly Tally[], program: string, isInterrupted: boolean): string[] {
-  const begun = tallies.filter(({ runs }) => runs > 0);
-  const sum = (of: (tally: Tally) => number) => begun.reduce((total, tally) => total + of(tally), 0);
-  const runs = sum((tally) => tally.runs);
-  const failed = sum(({ failures }) => failures.length);
-  const lines = [
-    ...begun.flatMap(linesOfTest),
-    "",
-    `${isInterrupted ? "Interrupted. " : ""}${count(runs, "run")}, ${failed.toLocaleString("en")} failed.`,
+  const { course, missed, limit } = runsByClass(tallies);
+  const sum = (of: (tally: Tally) => number) => tallies.reduce((total, tally) => total + of(tally), 0);
+  const others = [
+    [limit, "not tested"],
+    [sum(({ skipped }) => skipped) - limit, "skipped"],
+    [sum(({ unlucky }) => unlucky.length), "unlucky"],
+  ] as const;
+  const counts = [
+    count(
+      sum(({ runs }) => runs),
+      "run",
+    ),
+    `${(course + missed).toLocaleString("en")} failed`,
+    ...others.flatMap(([runs, name]) => (runs > 0 ? [`${runs.toLocaleString("en")} ${name}`] : [])),
   ];
-  // Only the course's tests have more figures than the seconds.
-  if (begun.some(({ figures }) => figures.length > 1))
-    lines.push("The numbers are seconds, servers, requests, bytes and commands, on average.");
-  if (begun.some(({ unlucky }) => unlucky.length > 0))
-    lines.push("A run is unlucky if it fails as a correct Raft can fail too. It does not count as a failure.");
+  const warnings = new Set(tallies.flatMap((tally) => [...tally.warnings])).size;
   // A .json file is a saved run that the page can open. Other failures leave only the program's output.
-  if (begun.some(({ failures }) => failures.some(({ file }) => file?.endsWith(".json"))))
-    lines.push(`To see a failure, type “splitbrain play”, and drop ${program} and the failure's file on the page.`);
-  return lines;
-}
-
-/** Returns the summary lines of one test: its title, then its verdict or its first failures. */
-function linesOfTest(tally: Tally): string[] {
-  const { test, runs, failures } = tally;
-  const title = `${test.title} ...`;
-  if (failures.length === 0) return [title, `  ... ${verdictLine(tally)}`];
-  const others = failures.slice(MAX_DETAILED_FAILURES).map(({ seed }) => seed);
+  const opensInPage = tallies.some(({ failures }) => failures.some(({ file }) => file?.endsWith(".json")));
   return [
-    title,
-    `  ... FAILED${runs > 1 ? ` with ${failures.length} of ${runs} seeds` : ""}`,
-    ...failures.slice(0, MAX_DETAILED_FAILURES).flatMap(failureLines),
-    ...(others.length > 0 ? [`      and with ${listSeeds(others)}`] : []),
+    "",
+    `${isInterrupted ? "Interrupted. " : ""}${counts.join(", ")}. ${testsText(tallies)}`,
+    ...CLASSES.flatMap((one) => linesOfClass(tallies, one)),
+    ...(warnings > 0 ? [`  ${count(warnings, "warning")}, see above`] : []),
+    ...(opensInPage
+      ? [`To see a failure, type “splitbrain play”, and drop ${program} and the failure's file on the page.`]
+      : []),
   ];
 }
 
-/** Formats the result of a test without failures: “Passed” with the average figures, “Skipped” or “Unlucky”. */
-function verdictLine({ passed, skipped, whySkipped, unlucky, figures }: Tally): string {
-  const reason = whySkipped ? `: ${whySkipped}` : "";
-  if (passed === 0) return unlucky.length > 0 ? `Unlucky with ${listSeeds(unlucky)}` : `Skipped${reason}`;
-  const columns = figures.map((figure, i) => {
-    const [width, digits] = COLUMNS[i] ?? [0, 0];
-    return figure.toFixed(digits).padStart(width);
+/** Formats the error that has kept a round from its tests. A limit of the build has the form of any other limit. */
+export const linesOfError = (error: unknown): string[] =>
+  error instanceof BuildError && error.kind === "limit"
+    ? [...entry("LIMIT", ...errorLines(error), FAILURE_CLASSES.limit.sentence), "", "Nothing was tested."]
+    : errorLines(error);
+
+/** Says how many tests have passed with at least one seed and failed with none, and how many have not run. */
+function testsText(tallies: readonly Tally[]): string {
+  if (isNothingTested(tallies)) return "Nothing was tested.";
+  const passed = tallies.filter(({ passed, failures }) => passed > 0 && failures.length === 0).length;
+  const notRun = tallies.filter(({ runs }) => runs === 0).length;
+  return sentence(`${passedText(passed, tallies.length)}${notRun > 0 ? `, ${notRun} did not run` : ""}`);
+}
+
+/** Counts the tests of a class. It lists them too, unless each ran only once: then its lines above say it all. */
+function linesOfClass(tallies: readonly Tally[], one: FailureClass): string[] {
+  const affected = tallies.filter((tally) => tally.ofClass(one).length > 0);
+  if (affected.length === 0) return [];
+  const lines = affected.map((tally) => {
+    const runs = tally.ofClass(one);
+    const seeds = runs.length === tally.runs && runs.length > 1 ? `all ${runs.length} seeds` : listSeeds(runs);
+    return `    ${tally.test.title}, ${seeds}: ${[...new Set(runs.map(({ cause }) => cause))].join("; ")}`;
   });
-  const notes = [
-    ...(skipped > 0 ? [`skipped with ${count(skipped, "seed")}${reason}`] : []),
-    ...(unlucky.length > 0 ? [`unlucky with ${listSeeds(unlucky)}`] : []),
-  ];
-  return `Passed -- ${columns.join(" ")}${notes.map((note) => `, ${note}`).join("")}`;
+  const heading = `  ${FAILURE_CLASSES[one].label}: ${count(affected.length, "test")}`;
+  return [heading, ...(tallies.some(({ runs }) => runs > 1) ? lines : [])];
 }
 
-/** Lists seeds as text, at most `MAX_LISTED_SEEDS` of them: `seed 7`, `seeds 7, 9`. */
-const listSeeds = (seeds: readonly number[]): string =>
-  `seed${seeds.length > 1 ? "s" : ""} ${seeds.slice(0, MAX_LISTED_SEEDS).join(", ")}${seeds.length > MAX_LISTED_SEEDS ? ", …" : ""}`;
-
-const failureLines = ({ seed, at, why, file }: Reported): string[] => [
-  `      seed ${seed}${at === null ? "" : `, at ${at.toFixed(3)} s`}: ${why}`,
-  ...(file === null ? [] : [`        ${file}`]),
-];
+/** Lists the seeds of runs: `seed 7`, `seeds 7, 9`, `seeds 1, 2, … and 30 more`. */
+function listSeeds(runs: readonly { readonly seed: number }[]): string {
+  const listed = runs.slice(0, MAX_LISTED_SEEDS).map(({ seed }) => seed);
+  const more = runs.length - listed.length;
+  return `seed${runs.length > 1 ? "s" : ""} ${listed.join(", ")}${more > 0 ? ` and ${more.toLocaleString("en")} more` : ""}`;
+}

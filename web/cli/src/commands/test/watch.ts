@@ -3,54 +3,60 @@
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { errorLines, interruptible, type Outcome, UsageError } from "../../command.js";
+import { type Outcome, UsageError } from "../../command.js";
 import { print } from "../../io/terminal.js";
 import { foldersOf } from "../../labs/build.js";
 import { goFilesIn } from "../../labs/repository.js";
 import { FailureServer } from "./failure-server.js";
 import type { Options } from "./options.js";
 import { outputOf, recipeOf, runRound } from "./round.js";
-import { summary } from "./summary.js";
+import { BEFORE_FIRST_TEST, linesOfError, summary } from "./summary.js";
 
 /** The milliseconds between two looks at the files. Events of the file system are not used: shared and network folders send none. */
 const PAUSE = 150;
 
-/** Tests the folder that the options name after each change, until the process is interrupted. */
-export const watch = (options: Options): Promise<Outcome> =>
-  interruptible(async (interrupted) => {
-    outputOf(options);
-    const server = await FailureServer.open(options.port);
-    const recipe = recipeOf(options);
-    let folders = [options.file];
-    try {
-      while (!interrupted.aborted) {
-        // An edit can add an import, so the folders are listed anew.
-        folders = await foldersOf(recipe, interrupted).catch((error: unknown) => {
-          if (!isFileGone(error)) throw error;
-          return folders;
-        });
-        const outdated = new AbortController();
-        const saved = nextSave(folders, interrupted).finally(() => outdated.abort());
-        await Promise.all([saved, testOnce(options, server, outdated.signal)]);
-      }
-    } finally {
-      await server.close();
+/** Tests the folder that the options name after each change, until `interrupted` aborts. Returns the summary of a round that this cuts off. */
+export async function watch(options: Options, interrupted: AbortSignal): Promise<Outcome> {
+  outputOf(options);
+  const server = await FailureServer.open(options.port);
+  const recipe = recipeOf(options);
+  let folders = [options.file];
+  let lines: readonly string[] = [BEFORE_FIRST_TEST];
+  try {
+    while (!interrupted.aborted) {
+      // An edit can add an import, so the folders are listed anew.
+      folders = await foldersOf(recipe, interrupted).catch((error: unknown) => {
+        if (!isFileGone(error)) throw error;
+        return folders;
+      });
+      const outdated = new AbortController();
+      const saved = nextSave(folders, interrupted).finally(() => outdated.abort());
+      [lines] = await Promise.all([testOnce(options, server, outdated.signal), saved]);
     }
-    return { lines: [], exitCode: 0 };
-  });
+  } finally {
+    await server.close();
+  }
+  return { lines, exitCode: 0 };
+}
 
-/** Builds and tests the folder once, and prints the summary or the compiler's errors. It ends silently when `outdated` aborts. */
-async function testOnce(options: Options, server: FailureServer, outdated: AbortSignal): Promise<void> {
-  await print(["", `Building ${options.file} …`]);
+/**
+ * Builds and tests the folder once, and prints the summary or the compiler's errors. When `outdated` aborts, it prints nothing, and returns
+ * the summary so far.
+ */
+async function testOnce(options: Options, server: FailureServer, outdated: AbortSignal): Promise<string[]> {
+  await print(["", `Testing ${options.file} …`]);
   const lines = await runRound(options, outdated, (program, file) => server.add(program, file)).then(
-    ({ tallies, path }) => summary(tallies, path, false),
+    ({ tallies, path }) => summary(tallies, path, outdated.aborted),
     (error: unknown) => {
-      if (error instanceof UsageError) return errorLines(error);
-      if (outdated.aborted || isFileGone(error)) return ["A file is gone."];
+      if (outdated.aborted) return [BEFORE_FIRST_TEST];
+      if (error instanceof UsageError) return linesOfError(error);
+      if (isFileGone(error)) return ["A file is gone."];
       throw error;
     },
   );
-  if (!outdated.aborted) await print([...lines, "", "Waiting for a Go file to change. Ctrl+C ends it."]);
+  if (outdated.aborted) return lines;
+  await print([...lines, "", "Waiting for a Go file to change. Ctrl+C ends it."]);
+  return [];
 }
 
 /** Waits until a Go file in these folders has changed and the editor has stopped writing, or until `interrupted` aborts. */

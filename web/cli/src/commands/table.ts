@@ -60,7 +60,11 @@ const year = {
   group: WHAT,
   about: "the year of the course, which names the labs: Raft is 3A to 3D since 2024, 2A to 2D before",
 };
-const timeout = { value: "s", default: "300", about: "stop a run after this many seconds of real time" };
+const timeout = {
+  value: "s",
+  default: "300",
+  about: "stop a run after this many seconds of real time; it then has no verdict",
+};
 const grades = { value: "folder", default: "splitbrain-grades", about: "where the results go" };
 const pattern = { value: "text", about: "what the program grep looks for" };
 const records = {
@@ -96,7 +100,14 @@ export const COMMANDS = {
   splitbrain test src/raft           builds it with the Go on your PATH, and changes no file of it
   splitbrain test --watch src/raft   does so at each save; a failure has a link to the page
 
-In a folder, what failed last time runs first. To build the program yourself, type in the folder of your lab:
+Every test runs with the first seed before any runs with the second. Each verdict of the first seed is printed at once, and after that only what is new. In a folder, what failed last time runs first.
+
+  FAIL   says whether the course's test would fail too, or whether only ours finds the bug
+  LIMIT  the simulator cannot run this, so it is not tested; that is no failure
+  WARN   something that you should know, although it fails no test
+  NOTE   what was left out, such as a test file of yours that does not compile
+
+To build the program yourself, type in the folder of your lab:
 
   splitbrain file
   ${BUILD.posix}
@@ -128,7 +139,7 @@ The labs until 2020 have no go.mod: set GO111MODULE=off GOFLAGS=-vet=off GOPATH=
     },
     notes: `To see a failure, type “splitbrain play”, and drop your program and the file of the failure on the page. The .log file beside it has the servers' last output, and the full stack trace of a panic, a loop or a deadlock.
 
-Exit codes: 0 all passed, 1 something failed, 2 usage error, compile error or unsuitable program, 130 or 143 interrupted.`,
+Exit codes: 0 nothing failed, 1 something failed, 2 usage error, compile error, unsuitable program or nothing could be tested, 130 or 143 interrupted.`,
   },
 
   file: {

@@ -2,7 +2,7 @@
 
 import { basename } from "node:path";
 import { UsageError } from "../command.js";
-import { adviceOnModules, lacksModule } from "./modules.js";
+import { adviceOnModules, lacksModule, withoutAdvice } from "./modules.js";
 import { compile, listPackages, type Recipe } from "./overlay.js";
 
 /**
@@ -42,8 +42,10 @@ export function linesOf(errors: string): string[] {
 /** Turns the errors of a build for WebAssembly into a `BuildError`. It may build again, without our files or for Linux. */
 export async function errorOf(errors: string, recipe: Recipe, signal: AbortSignal): Promise<BuildError> {
   const lines = linesOf(errors);
-  if (lacksModule(errors))
-    return new BuildError([...lines, ...(await adviceOnModules(recipe, signal))], "setup", "missing module");
+  if (lacksModule(errors)) {
+    const advice = await adviceOnModules(recipe, signal);
+    return new BuildError([...linesOf(withoutAdvice(errors)), ...advice], "setup", "missing module");
+  }
   if (LACKING.test(errors)) return new BuildError(lines);
 
   const plain = { ...recipe, hostFiles: {} };

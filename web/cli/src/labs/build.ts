@@ -3,7 +3,7 @@
 import { basename, dirname, isAbsolute, join } from "node:path";
 import { list } from "@splitbrain/shared/format.js";
 import { BuildError, errorOf, filesIn, linesOf } from "./build-error.js";
-import { lacksModule, withoutUnusedModules } from "./modules.js";
+import { lacksModule, withoutAdvice, withoutUnusedModules } from "./modules.js";
 import { type Compiled, compile, listPackages, type Recipe } from "./overlay.js";
 import { goFilesIn, labIn, moduleOf } from "./repository.js";
 import { HOST_FILE } from "./table.js";
@@ -20,6 +20,12 @@ export interface Built {
 interface Attempt extends Compiled {
   readonly recipe: Recipe;
   readonly notes: readonly string[];
+}
+
+/** A test file with which the lab does not build. */
+interface Blocking {
+  readonly name: string;
+  readonly errors: string;
 }
 
 /** The names of the course's test files, in all years. Any other test file is the student's addition. */
@@ -71,17 +77,32 @@ async function forTestsInFolder(recipe: Recipe, signal: AbortSignal): Promise<At
   const isOfStaff = (name: string) => recipe.replaced?.[join(recipe.folder, name)] !== undefined;
   const added = testFiles.filter((name) => !COURSE_TEST_FILE.test(name) && !isOfStaff(name));
   const named = added.filter((name) => filesIn(errors).includes(name));
-  // An error that names none of these files can still be in a package that only they import.
-  const suspects = named.length > 0 ? named : added;
-  if (suspects.length === 0) return attempt;
-  const next = await forTestsInFolder(without(recipe, suspects), signal);
-  if (named.length === 0 && next.errors !== null) return attempt;
-  const notes = suspects.map((name) => {
-    const lines = linesOf(errors);
-    const error = lines.find((line) => filesIn(line).includes(name)) ?? lines[0] ?? "";
-    return `The tests in ${name} are left out, because the lab does not build with that file: ${error.trim()}`;
-  });
-  return { ...next, notes: [...notes, ...next.notes] };
+  const blocking =
+    named.length > 0 ? named.map((name) => ({ name, errors })) : await withBrokenImports(recipe, added, signal);
+  if (blocking.length === 0) return attempt;
+  const names = blocking.map(({ name }) => name);
+  const next = await forTestsInFolder(without(recipe, names), signal);
+  return { ...next, notes: [...blocking.map(noteOn), ...next.notes] };
+}
+
+/** Returns those of the `added` test files that import a package or a module that does not build. Go's errors do not name such a file. */
+async function withBrokenImports(recipe: Recipe, added: readonly string[], signal: AbortSignal): Promise<Blocking[]> {
+  const errorsWithout = async (names: readonly string[]) =>
+    (await withNeededModules(without(recipe, names), signal)).errors;
+  if (added.length === 0 || (await errorsWithout(added)) !== null) return [];
+  const blocking: Blocking[] = [];
+  for (const name of added) {
+    const errors = await errorsWithout(added.filter((other) => other !== name));
+    // An error in the file itself may only mean that it needs another of these files.
+    if (errors !== null && !filesIn(errors).includes(name)) blocking.push({ name, errors });
+  }
+  return blocking;
+}
+
+function noteOn({ name, errors }: Blocking): string {
+  const lines = linesOf(withoutAdvice(errors));
+  const error = lines.find((line) => filesIn(line).includes(name)) ?? lines[0] ?? "";
+  return `The tests in ${name} are left out, because the lab does not build with that file: ${error.trim()}`;
 }
 
 /** Builds as the recipe says. If a module is missing, it builds again without the modules that nothing imports. */

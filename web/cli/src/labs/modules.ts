@@ -12,6 +12,9 @@ const REQUIREMENT = /^[ \t]*(?:require[ \t]+)?"?([^\s"()]+)"?[ \t]+(v\d\S*)[ \t]
 export const lacksModule = (errors: string): boolean =>
   /GOPROXY=off|missing go\.sum entry|updates to go\.mod needed|cannot find package "[^"/]+\.\w+\//.test(errors);
 
+/** Removes Go's own advice on a module from its errors, since it may name a module that the lab does not need. */
+export const withoutAdvice = (errors: string): string => errors.replaceAll(/; to add\b.*\r?\n\tgo .*/g, "");
+
 /** Returns the recipe with a go.mod that requires only what the lab imports, and the modules that it no longer requires. */
 export async function withoutUnusedModules(
   recipe: Recipe,
@@ -37,9 +40,10 @@ export async function adviceOnModules(recipe: Recipe, signal: AbortSignal): Prom
   if (module === undefined)
     return ["This lab has no go.mod, so Go looks for that package in its folder src. Put it there."];
   const absent = await listPackages(recipe, "{{if not .Dir}}{{.ImportPath}}{{end}}", signal);
-  const missing = [...goModOf(recipe).matchAll(REQUIREMENT)]
-    .filter(([, path = ""]) => absent.some((name) => provides(path, name)))
-    .map(([, path, version]) => `${path}@${version}`);
+  const required = [...goModOf(recipe).matchAll(REQUIREMENT)];
+  const lacking = required.filter(([, path = ""]) => absent.some((name) => provides(path, name)));
+  // With a go.mod from before Go 1.17, one missing module keeps Go from listing any package.
+  const missing = (lacking.length > 0 ? lacking : required).map(([, path, version]) => `${path}@${version}`);
   // The results of a grading hold no path of this computer.
   const place = relative(repository ?? process.cwd(), module).replaceAll(sep, "/") || ".";
   const where = repository === undefined ? place : `${place} of the submission`;

@@ -19,6 +19,9 @@ const { outputFiles } = buildSync({
 const code = Buffer.from(`${outputFiles[0].text}\n//# sourceURL=go-mapreduce.js`).toString("base64");
 export const { MAPREDUCE_TESTS, Program, runMapReduceTest } = await import(`data:text/javascript;base64,${code}`);
 
+/** A program of an older form gets the conditions of 2025. */
+export const YEAR = 2026;
+
 /** Builds a version if it is stale, and reads it. */
 export const read = (name) => Program.read(readFileSync(build(name)));
 
@@ -26,8 +29,9 @@ export const read = (name) => Program.read(readFileSync(build(name)));
 export function assertPasses(program, seeds, tests = MAPREDUCE_TESTS.map(({ name }) => name)) {
   for (const test of tests)
     for (let seed = 1; seed <= seeds; seed++) {
-      const { verdict, why } = runMapReduceTest(program, test, seed);
+      const { verdict, why, warnings } = runMapReduceTest(program, test, seed, YEAR);
       assert.equal(verdict, "passed", `${test}, seed ${seed}: ${why}`);
+      assert.deepEqual(warnings, []);
     }
 }
 
@@ -36,12 +40,13 @@ const SEEDS = 20;
 
 /** Throws unless the first failure of a version with a bug has the right sentence. Returns that failure. */
 export function assertFound(name) {
-  const { test, says } = bugs[name];
+  const { test, says, cause } = bugs[name];
   const program = read(name);
   for (let seed = 1; seed <= SEEDS; seed++) {
-    const result = runMapReduceTest(program, test, seed);
+    const result = runMapReduceTest(program, test, seed, YEAR);
     if (result.verdict === "passed") continue;
     assert.match(result.why, says);
+    assert.deepEqual([result.class, result.cause], [test === "worst-moments" ? "missed" : "course", cause]);
     return { seed, ...result };
   }
   assert.fail(`${name} passes ${test} with ${SEEDS} seeds`);

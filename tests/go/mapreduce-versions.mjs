@@ -40,6 +40,7 @@ export const bugs = {
   "mr-no-timeout": {
     edits: [["coordinator.go", "time.Since(task.givenAt) > patience", "task.givenAt.IsZero()"]],
     test: "crash",
+    cause: "never hands a task out again",
     says: /W\d+ crashed at [\d.]+ s .*the map of \S+, and that task was never reassigned/,
   },
   "mr-in-place": {
@@ -48,16 +49,19 @@ export const bugs = {
       ["worker.go", "\tcheck(os.Rename(file.Name(), name))\n", ""],
     ],
     test: "worst-moments",
+    cause: "writes intermediate files in place",
     says: /mr-\w+-\d .*half written: W\d+ /,
   },
   "mr-early-reduce": {
     edits: [["coordinator.go", "c.maps.left > 0", "false"]],
     test: "wc",
+    cause: "reduces before all maps are done",
     says: /“\w+”.* W\d began .* before any worker had finished the map of /,
   },
   "mr-counts-twice": {
     edits: [["coordinator.go", LATE, "\t\tp.left--\n\t\treturn nil\n"]],
     test: "worst-moments",
+    cause: "counts a late report",
     says: /before any worker had finished .* was finished twice, by W\d+ at .* and by W\d+ at /,
   },
   "mr-early-done": {
@@ -69,16 +73,19 @@ export const bugs = {
       ],
     ],
     test: "early-exit",
+    cause: "says too early that the job is done",
     says: /Done\(\) returned true at [\d.]+ s, before any worker had finished the reduce of /,
   },
   "mr-early-exit": {
     edits: [["coordinator.go", "} else if c.reduces.left <= 0 {", "} else {"]],
     test: "early-exit",
+    cause: "exits too early",
     says: /^W\d exited at [\d.]+ s, before the output was complete/,
   },
   "mr-impatient": {
     edits: [["coordinator.go", "10 * time.Second", "2 * time.Second"]],
     test: "job-count",
+    cause: "hands a task out again too soon",
     says: /^Map was called \d+ times for 8 files.* by W\d at .* and again by W\d at /,
   },
   "mr-one-at-a-time": {
@@ -90,31 +97,72 @@ export const bugs = {
       ],
     ],
     test: "map-parallelism",
+    cause: "runs no tasks in parallel",
     says: /^No two workers were in map at the same time/,
   },
   "mr-panic": {
     edits: [["worker.go", "values := map[string][]string{}", "var values map[string][]string"]],
     test: "wc",
+    cause: "panic",
     says: /W\d panicked at [\d.]+ s in worker\.go:67, called from worker\.go:33: assignment to entry in nil map/,
   },
   "mr-fatal": {
     edits: [["coordinator.go", LATE, '\t\tlog.Fatal("reported twice")\n']],
     test: "worst-moments",
+    cause: "exits with an error",
     says: /^The coordinator called log\.Fatal at [\d.]+ s in coordinator\.go:72: .*reported twice/,
   },
   "mr-deadlock": {
     edits: [["coordinator.go", "c.reduces.left <= 0 {", "c.Done() {"]],
     test: "wc",
+    cause: "deadlock",
     says: /coordinator waits for a lock in coordinator\.go:81, called from coordinator\.go:57/,
   },
   "mr-endless": {
     edits: [["coordinator.go", "c.maps.left > 0 {\n", "c.maps.left > 0 {\n\t\tfor c.maps.left > 0 {\n\t\t}\n"]],
     test: "wc",
+    cause: "endless loop",
     says: /^The coordinator .* loop that never waits, near coordinator\.go:5[234]\./,
   },
   "mr-unsuitable": {
     edits: [["coordinator.go", "nReduce int) *Coordinator", "nReduce int, _ bool) *Coordinator"]],
     test: "wc",
+    cause: "does not have the course's form",
     says: /^Splitbrain cannot run this MapReduce: MakeCoordinator\(files \[\]string, nReduce int\) is the course's form/,
+  },
+  "mr-skips-empty": {
+    edits: [
+      ["worker.go", "runReduce(task, reducef)\n", "if !runReduce(task, reducef) {\n\t\t\t\tcontinue\n\t\t\t}\n"],
+      ["worker.go", "string) string) {\n\tvalues :=", "string) string) bool {\n\tvalues :="],
+      ["worker.go", "values[key]))\n\t\t}\n\t})\n", "values[key]))\n\t\t}\n\t})\n\treturn len(keys) > 0\n"],
+    ],
+    test: "worst-moments",
+    cause: "never reports a task",
+    says: /task without keys was handed out repeatedly .* and never reported/,
+  },
+  // Until 2025 this works, because all processes start in one directory.
+  "mr-2026-looks-at-inputs": {
+    edits: [
+      ...correct["mr-2026"].edits,
+      [
+        "coordinator.go",
+        "\tcheck(rpc.Register(c))\n",
+        "\t_, missing := os.Stat(files[0])\n\tcheck(missing)\n\tcheck(rpc.Register(c))\n",
+      ],
+    ],
+    test: "wc",
+    cause: "looks for files in the wrong directory",
+    says: /The coordinator did not find \.\.\/\.\.\/main\/pg-/,
+  },
+};
+
+/** Versions whose verdict depends on the year, or on a limit of the simulator. */
+export const special = {
+  "mr-pauses": { edits: [["worker.go", "new(bool))\n", "new(bool))\n\t\ttime.Sleep(5 * time.Second)\n"]] },
+  "mr-tcp": {
+    edits: [
+      ["coordinator.go", '"unix", socket', '"tcp", "127.0.0.1:7777"'],
+      ["worker.go", '"unix", socket', '"tcp", "127.0.0.1:7777"'],
+    ],
   },
 };

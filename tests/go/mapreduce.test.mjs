@@ -2,20 +2,20 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertFound, assertPasses, read, runMapReduceTest } from "./mapreduce-support.mjs";
+import { assertFound, assertPasses, read, runMapReduceTest, YEAR } from "./mapreduce-support.mjs";
 
 const program = read("mr");
 
 test("a correct MapReduce passes every test", () => assertPasses(program, 1));
 
 test("a seed gives the same run again, whatever ran in between", () => {
-  const first = runMapReduceTest(program, "worst-moments", 2);
-  assert.notDeepEqual(runMapReduceTest(program, "worst-moments", 3).trace, first.trace);
-  assert.deepEqual(runMapReduceTest(program, "worst-moments", 2), first);
+  const first = runMapReduceTest(program, "worst-moments", 2, YEAR);
+  assert.notDeepEqual(runMapReduceTest(program, "worst-moments", 3, YEAR).trace, first.trace);
+  assert.deepEqual(runMapReduceTest(program, "worst-moments", 2, YEAR), first);
 });
 
 test("the trace has calls with their fields, files and crashes, and the attempts say how each ended", () => {
-  const { trace, attempts } = runMapReduceTest(program, "crash", 1);
+  const { trace, attempts } = runMapReduceTest(program, "crash", 1, YEAR);
   const text = trace.join("\n");
   assert.match(text, /calls Coordinator\.Assign \{Worker: 400\d\} and gets \{Kind: "map", Number: 0, File: "\.\.\/pg-/);
   assert.match(text, /and gets \{Kind: "wait".* \(\d+ times, until /);
@@ -27,8 +27,19 @@ test("the trace has calls with their fields, files and crashes, and the attempts
 });
 
 test("an unknown test is refused with the names of the tests", () => {
-  assert.throws(() => runMapReduceTest(program, "grep", 1), /no test “grep”\. Its tests are wc, indexer, /);
+  assert.throws(() => runMapReduceTest(program, "grep", 1, YEAR), /no test “grep”\. Its tests are wc, indexer, /);
 });
 
 for (const name of ["mr-in-place", "mr-fatal"])
   test(`the bug of ${name} is found and named`, () => void assertFound(name));
+
+test("a worker that skips its report for an empty task passes the course's script, with a warning", () => {
+  const { verdict, warnings } = runMapReduceTest(read("mr-skips-empty"), "early-exit", 1, 2025);
+  assert.equal(verdict, "passed");
+  assert.match(warnings.join(), /handed out repeatedly, and never reported/);
+});
+
+test("a failure that was saved without a year fails again, and the course's test gives its class", () => {
+  const result = runMapReduceTest(read("mr-skips-empty"), "map-parallelism", 1, null);
+  assert.deepEqual([result.verdict, result.class, result.seconds], ["failed", "missed", 45]);
+});

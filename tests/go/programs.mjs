@@ -40,10 +40,9 @@ const rafts = Object.entries({
 }).map(([name, version]) => [name, { folder: "raft", file: "raft/raft.go", ...version }]);
 
 /** Our MapReduce and its versions. */
-const jobs = Object.entries({ ...mapreduce.correct, ...mapreduce.bugs }).map(([name, { edits }]) => [
-  name,
-  { folder: "mr", edits },
-]);
+const jobs = Object.entries({ ...mapreduce.correct, ...mapreduce.special, ...mapreduce.bugs }).map(
+  ([name, { edits }]) => [name, { folder: "mr", edits }],
+);
 
 /** @type {Record<string, Version>} */
 export const programs = {
@@ -79,4 +78,5 @@ export const usual = [
   "mr",
   "mr-in-place",
   "mr-fatal",
+  "mr-skips-empty",
 ];

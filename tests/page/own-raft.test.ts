@@ -177,6 +177,7 @@ test("the file of a failed job runs its test again, and shows what happened", as
     .getByText(/^The coordinator called log\.Fatal at [\d.]+ s in coordinator\.go:\d+/)
     .first()
     .waitFor();
+  await failure.getByText("This is a real bug that the course's tests miss.").waitFor();
   await failure.getByText("What happened, in order").click();
   await failure.locator("pre").getByText(/mr-/).waitFor();
   await failure.getByRole("searchbox").fill("w2 RENAME");

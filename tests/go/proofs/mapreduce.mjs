@@ -25,9 +25,23 @@ export default [
       run: () => assertPasses(read(name), 2),
     })),
   {
+    claim: "lab 1: the time limit is that of the year",
+    run() {
+      const verdictIn = (year) => runMapReduceTest(read("mr-pauses"), "job-count", 1, year).verdict;
+      assert.deepEqual([2022, 2023].map(verdictIn), ["passed", "failed"]);
+    },
+  },
+  {
+    claim: "lab 1: a TCP port that the simulator cannot connect is a limit, and no failure",
+    run() {
+      const result = runMapReduceTest(read("mr-tcp"), "wc", 1, 2025);
+      assert.deepEqual([result.verdict, result.class, result.cause], ["skipped", "limit", "socket"]);
+    },
+  },
+  {
     claim: "lab 1: a worker's dial is refused after the coordinator has exited",
     run() {
-      const { trace } = runMapReduceTest(read("mr-stays"), "early-exit", 1);
+      const { trace } = runMapReduceTest(read("mr-stays"), "early-exit", 1, 2025);
       const afterwards = trace.slice(trace.findIndex((line) => line.endsWith("coordinator exited")));
       assert.match(
         afterwards.join("\n"),

@@ -30,10 +30,14 @@ export const configIn = (json: string) => (fieldsOf(json).config ?? {}) as Parti
 /** The user's Raft that runs as the servers of this run, if there is one. */
 export const raftIn = (json: string) => fieldsOf(json).config?.program as { name: string; hash: string } | undefined;
 
-/** The test of a user's MapReduce, by its title, and the seed on which it failed; null if the file is no record of such a failure. */
-export function jobIn(json: string): { name: string; seed: number } | null {
-  const { name, seed } = fieldsOf(json).job ?? {};
-  return typeof name === "string" && typeof seed === "number" ? { name, seed } : null;
+/**
+ * The test of a user's MapReduce, by its title, with the seed and the year in which it failed; null if the file is no record of such a
+ * failure. Release 86b51139 saved no year.
+ */
+export function jobIn(json: string): { name: string; seed: number; year: number | null } | null {
+  const { name, seed, year } = fieldsOf(json).job ?? {};
+  if (typeof name !== "string" || typeof seed !== "number") return null;
+  return { name, seed, year: typeof year === "number" ? year : null };
 }
 
 /** The user's protocol that the nodes of this run follow, if there is one. */

@@ -1,6 +1,7 @@
 // Runs one test with one seed on a student's program, and returns the result.
 
 import { runMapReduceTest } from "@splitbrain/go-host/mapreduce/tests.js";
+import { GO_TESTS_SINCE } from "@splitbrain/go-host/mapreduce/years.js";
 import type { Program } from "@splitbrain/go-host/runtime/program.js";
 import { runGoTest } from "@splitbrain/go-host/runtime/suite.js";
 import type { BugClass } from "@splitbrain/shared/failure-class.js";
@@ -47,7 +48,7 @@ const SECOND = 1_000_000;
 export function runTest({ test, seed }: Run, program: Program, file: string, hash: string): Result {
   const runners: Record<Test["kind"], () => Result> = {
     course: () => runCourseTest(test.name, seed, file),
-    job: () => runJob(test.name, seed, program, { name: file, hash }),
+    job: () => runJob(test, seed, program, { name: file, hash }),
     faults: () => runUnderFaults(seed, file),
     own: () => runOwnTest(test.name, seed, program),
   };
@@ -80,16 +81,22 @@ function runCourseTest(name: string, seed: number, file: string): Result {
 /** Formats the name of a property for the table of violations. */
 const propertyName = (name: string | null): string | undefined => name?.replaceAll("-", " ");
 
-/** Runs the test of MapReduce that has this title. The file of a failure names the program's `file`, and lets the page run the test again. */
-function runJob(title: string, seed: number, program: Program, file: { name: string; hash: string }): Result {
-  const { verdict, why, seconds, trace } = runMapReduceTest(program, title, seed);
-  if (why === null) return { verdict, figures: [seconds], failure: null };
-  const text = JSON.stringify({ config: { program: file }, job: { name: title, seed }, failure: { why, trace } });
-  return {
-    verdict,
-    figures: [seconds],
-    failure: { class: "course", cause: "a condition of the test", why, at: seconds, kept: { ending: "json", text } },
-  };
+/** Runs a test of MapReduce. The file of a failure names the program's `file`, and lets the page run the test again. */
+function runJob(
+  { name, year = GO_TESTS_SINCE }: Test,
+  seed: number,
+  program: Program,
+  file: { name: string; hash: string },
+): Result {
+  const result = runMapReduceTest(program, name, seed, year);
+  const { verdict, warnings, seconds, trace } = result;
+  if (result.verdict === "passed") return { verdict, figures: [seconds], failure: null, warnings };
+  const { cause, why } = result;
+  if (result.verdict === "skipped")
+    return { verdict, figures: [], failure: null, class: "limit", cause, whySkipped: why };
+  const text = JSON.stringify({ config: { program: file }, job: { name, seed, year }, failure: { why, trace } });
+  const failure: Failure = { class: result.class, cause, why, at: seconds, kept: { ending: "json", text } };
+  return { verdict, figures: [seconds], failure, warnings };
 }
 
 /** Runs the program whose file name is `file` under random faults. The run fails if a check breaks. */

@@ -1,5 +1,6 @@
 // The tests to run: the course's as the engine has them, a run under faults, or those in the student's program.
 
+import { existsIn } from "@splitbrain/go-host/mapreduce/years.js";
 import type { LabTest } from "splitbrain/extras";
 import type { TestSelection } from "../commands/test/options.js";
 import type { AvailableTests } from "./available-tests.js";
@@ -11,6 +12,8 @@ export interface Test {
   readonly name: string;
   /** The name for people, as it is in their year. */
   readonly title: string;
+  /** The year whose conditions hold, in a test that is modelled on the course's. */
+  readonly year?: number;
 }
 
 /** A test with a seed, which together decide everything. */
@@ -41,9 +44,10 @@ export function courseTests(known: readonly LabTest[], { labs, run, year, advers
   const tests = chosen
     .map(({ name, suite, function: code }) => ({ name, suite, title: inYear(name, suite), code: inYear(code, suite) }))
     .filter(({ title, code }) => run.test(title) || run.test(code))
+    .filter(({ suite, code }) => suite !== "1" || existsIn(code, year))
     // Lab 1, MapReduce, has its faults at the worst moments among its tests.
     .filter(({ code }) => adversary || code !== "worst-moments")
-    .map(({ name, suite, title }): Test => ({ kind: suite === "1" ? "job" : "course", name, title }));
+    .map(({ name, suite, title }): Test => ({ kind: suite === "1" ? "job" : "course", name, title, year }));
   const includesFaults = adversary && chosen.some(({ suite }) => SURVIVE_CRASHES.includes(suite));
   return includesFaults && run.test(FAULTS.title) ? [...tests, FAULTS] : tests;
 }

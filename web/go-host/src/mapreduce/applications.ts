@@ -40,6 +40,32 @@ export const withKeys = (keys: string): Application => ({
   reduce: sortedList,
 });
 
+export const REDUCE_TASKS = 10;
+
+/** The number of the reduce task of a key, by the hash function of the course's skeleton (FNV-1a). */
+export function reduceTaskOf(key: string): number {
+  let hash = 0x811c9dc5;
+  for (const byte of new TextEncoder().encode(key)) hash = Math.imul(hash ^ byte, 0x01000193);
+  return (hash & 0x7fffffff) % REDUCE_TASKS;
+}
+
+/** Leaves out the keys of one reduce task, which `seed` chooses. */
+export const withEmptyPartition = ({ map, reduce }: Application, seed: number): Application => ({
+  map: (file, contents) => map(file, contents).filter(([key]) => reduceTaskOf(key) !== (seed >>> 0) % REDUCE_TASKS),
+  reduce,
+});
+
+/** The names of the course's files. “early exit” has them as keys, so they decide which of its reduce tasks are slow or empty. */
+const COURSE_TITLES = [
+  "being_ernest",
+  "dorian_gray",
+  "frankenstein",
+  "grimm",
+  "huckleberry_finn",
+  "metamorphosis",
+  "sherlock_holmes",
+  "tom_sawyer",
+];
 const TITLES = ["brook", "canyon", "desert", "forest", "glacier", "harbour", "island", "meadow"];
 const VOCABULARY =
   wordsIn(`the a and of to in was The A it that he she with for on at by from It old new small long cold
@@ -47,12 +73,22 @@ const VOCABULARY =
   fish king sailor child friend morning night summer winter walked saw found carried opened waited slept sang Anna Boris`);
 const WORDS_PER_FILE = 80;
 
-/** Makes eight small texts. As in the course, they lie in the parent of the working directory. */
-export function makeInputs(rng: Rng): Inputs {
+function randomText(rng: Rng): string {
   // The smaller of two draws makes the first words of the vocabulary frequent, and the last ones rare.
   const draw = () => rng.between(0, VOCABULARY.length - 1);
   const word = (_: unknown, i: number) => `${VOCABULARY[Math.min(draw(), draw())]}${i % 10 === 9 ? ".\n" : " "}`;
-  return new Map(TITLES.map((title) => [`../pg-${title}.txt`, Array.from({ length: WORDS_PER_FILE }, word).join("")]));
+  return Array.from({ length: WORDS_PER_FILE }, word).join("");
+}
+
+/** Makes eight small texts in `directory`. A text can lack words for a reduce task. */
+export const smallInputs = (rng: Rng, directory: string): Inputs =>
+  new Map(TITLES.map((title) => [`${directory}/pg-${title}.txt`, randomText(rng)]));
+
+/** Makes eight small texts in `directory`. Like each of the course's books, each has words for every reduce task. */
+export function courseInputs(rng: Rng, directory: string): Inputs {
+  const wordForEachTask = new Map(VOCABULARY.map((word) => [reduceTaskOf(word), word]));
+  const lastLine = `${[...wordForEachTask.values()].join(" ")}.\n`;
+  return new Map(COURSE_TITLES.map((title) => [`${directory}/pg-${title}.txt`, randomText(rng) + lastLine]));
 }
 
 /** Runs all maps one after another, and returns the values of each key. */

@@ -4,7 +4,7 @@
 import { OPEN } from "../runtime/files.js";
 import { HostError } from "../runtime/values.js";
 
-/** The working directory of every process at its start. */
+/** The directory in which the course's script starts every process. */
 export const WORKING_DIRECTORY = "/src/main/mr-tmp";
 const DISK_BYTES = 256 * 1024 * 1024;
 

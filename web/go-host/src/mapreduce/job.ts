@@ -4,24 +4,41 @@
 import { seconds } from "@splitbrain/shared/format.js";
 import { resolve } from "../runtime/files.js";
 import type { Program } from "../runtime/program.js";
-import { type Application, type Inputs, makeInputs } from "./applications.js";
+import { type Application, type Inputs, REDUCE_TASKS } from "./applications.js";
 import { EventQueue, MILLISECOND, Rng, SECOND } from "./event-queue.js";
 import type { FaultPoint, Faults, Phase } from "./faults.js";
-import { Folder, WORKING_DIRECTORY } from "./folder.js";
+import { Folder } from "./folder.js";
 import { Network } from "./network.js";
 import { type Ending, type JobContext, JobProcess, textOf } from "./process.js";
-import { type Operation, USER_ID } from "./system-calls.js";
+import { type Operation, shortPath, USER_ID } from "./system-calls.js";
 import { JobHistory } from "./trace.js";
+import type { Layout } from "./years.js";
 
-export const REDUCE_TASKS = 10;
+/** A job is stopped after this many file operations, messages and time-outs. An ordinary one has fewer than 20,000. */
+export const MAX_STEPS = 1_000_000;
+/** How long, and for how many steps, workers may go on after the coordinator's exit. It is longer than any stall. */
+const AFTERWARDS = { time: 30 * SECOND, steps: 20_000 };
 
 export interface Setup {
   readonly application: Application;
+  readonly layout: Layout;
+  inputs(rng: Rng, directory: string): Inputs;
   readonly workers: number;
+  /** How many of the first workers are not replaced when they end. */
+  readonly unreplaced?: number;
   /** How long a call of map or reduce takes. `subject` is its file or key. */
   duration(rng: Rng, phase: Phase, subject: string): number;
   /** Creates the faults of one run. In a test with faults, a worker that ends is replaced after a second. */
   readonly faults?: (rng: Rng) => Faults;
+}
+
+/** A call of map or reduce for a file or a key, from its start to its return. */
+export interface ApplicationCall {
+  readonly worker: string;
+  readonly phase: Phase;
+  readonly subject: string;
+  readonly from: number;
+  readonly to: number;
 }
 
 /** The socket that is offered to a program with the API of 2026. */
@@ -58,14 +75,17 @@ export class Job implements JobContext {
   readonly inputs: Inputs;
   readonly coordinator: JobProcess;
   readonly workers: JobProcess[] = [];
-  /** When each call of map or reduce began and returned. */
-  readonly calls: { readonly worker: string; readonly phase: Phase; readonly from: number; readonly to: number }[] = [];
+  readonly calls: ApplicationCall[] = [];
   /** When `Done()` returned true; null while it has not. */
   doneAt: number | null = null;
   /** Whether the program has the API of 2026, in which its functions take the name of a socket. */
   takesSocket = false;
-  /** Whether the coordinator was seen to listen on a socket. */
-  hasListened = false;
+  /** The processes that were seen to listen on a socket. */
+  readonly listeners = new Set<JobProcess>();
+  /** The first name that the coordinator has not found in its own directory, although the workers' directory has it. */
+  strayName: string | null = null;
+  /** What the program has used although the simulator lacks it. */
+  unsupported: string | null = null;
   /** The names that the coordinator has removed. Before the workers start, it is asked again whether it listens at one of them. */
   readonly #removed = new Set<string>();
   readonly #rng: Rng;
@@ -79,20 +99,48 @@ export class Job implements JobContext {
     this.#rng = new Rng(seed);
     this.#faults = setup.faults?.(new Rng(this.#rng.bits())) ?? null;
     this.network = new Network(this.events, this.#rng, (call) => this.history.noteCall(call));
-    this.inputs = makeInputs(this.#rng);
-    for (const [file, contents] of this.inputs) this.folder.put(resolve(`${WORKING_DIRECTORY}/${file}`), contents);
-    this.coordinator = new JobProcess(this, "coordinator", FIRST_PID, this.#rng.bits());
+    const { layout } = setup;
+    for (const path of [layout.coordinator, layout.workers])
+      if (!this.folder.has(path)) this.folder.makeDirectory(path);
+    this.inputs = setup.inputs(this.#rng, layout.inputs);
+    for (const [file, contents] of this.inputs) this.folder.put(resolve(`${layout.workers}/${file}`), contents);
+    this.coordinator = new JobProcess(this, "coordinator", FIRST_PID, this.#rng.bits(), layout.coordinator);
     this.events.at(0, () => this.coordinator.start());
     this.events.at(SECOND - MILLISECOND, () => {
       for (const [kind, address] of DEFAULT_SOCKETS) this.#probe(this.coordinator, kind, address);
       for (const name of this.#removed) this.#probe(this.coordinator, "unix", name);
     });
     for (let i = 0; i < setup.workers; i++)
-      this.events.at(SECOND + this.#rng.between(1, 20 * MILLISECOND), () => this.#startWorker());
+      this.events.at(SECOND + this.#rng.between(1, 20 * MILLISECOND), () => this.startWorker());
   }
 
   get processes(): JobProcess[] {
     return [this.coordinator, ...this.workers];
+  }
+
+  get hasListened(): boolean {
+    return this.listeners.has(this.coordinator);
+  }
+
+  /** A process that was stopped in an endless loop before the job was done. */
+  get looping(): JobProcess | undefined {
+    return this.doneAt === null ? this.processes.find(({ ending }) => ending?.kind === "looped") : undefined;
+  }
+
+  /** Runs the job until `isOver`, or until a time or a number of steps is reached, or until it cannot go on. */
+  run(time: number, isOver: () => boolean, steps = MAX_STEPS): void {
+    const canGoOn = () => this.events.steps < steps && this.program.refusal === null && !this.looping;
+    while (!isOver() && canGoOn() && this.events.step(time));
+  }
+
+  /** Like `run`, for a while after the coordinator's exit. */
+  runAfterwards(isOver: () => boolean, { time, steps } = AFTERWARDS): void {
+    this.run((this.coordinator.ending?.at ?? 0) + time, isOver, Math.min(MAX_STEPS, this.events.steps + steps));
+  }
+
+  /** Writes a path as the workers see it. */
+  nameOf(path: string): string {
+    return shortPath(path, this.setup.layout.workers);
   }
 
   /** Frees the memory of all processes. */
@@ -127,7 +175,7 @@ export class Job implements JobContext {
     const attempt = this.history.current(process.name);
     if (attempt && (kind === "write" || kind === "rename")) this.#pass(process, kind, attempt.phase, proceed);
     else if (!attempt && file && kind === "open to read" && process !== this.coordinator) {
-      const isInput = [...this.inputs.keys()].some((input) => file.path.endsWith(input.slice("..".length)));
+      const isInput = [...this.inputs.keys()].some((input) => file.path.endsWith(input.slice(input.lastIndexOf("/"))));
       const { phase } = this.history.begin(process.name, isInput ? "map" : "reduce");
       this.#pass(process, "start", phase, proceed);
     } else proceed();
@@ -138,14 +186,15 @@ export class Job implements JobContext {
     this.history.finish(process.name, ending);
     this.network.leave(process);
     if (process === this.coordinator || this.#faults === null) return;
+    if (this.workers.indexOf(process) < (this.setup.unreplaced ?? 0)) return;
     this.events.after(SECOND, () => {
-      if (this.coordinator.ending === null && this.doneAt === null) this.#startWorker();
+      if (this.coordinator.ending === null && this.doneAt === null) this.startWorker();
     });
   }
 
-  #startWorker(): void {
+  startWorker(): void {
     const number = this.workers.length + 1;
-    const worker = new JobProcess(this, `W${number}`, FIRST_PID + number, this.#rng.bits());
+    const worker = new JobProcess(this, `W${number}`, FIRST_PID + number, this.#rng.bits(), this.setup.layout.workers);
     this.workers.push(worker);
     worker.start();
   }
@@ -162,11 +211,27 @@ export class Job implements JobContext {
   #complete(process: JobProcess, operation: Operation): void {
     const { kind, file } = operation;
     const wasMissing = file !== null && !this.folder.has(file.path);
+    if (file !== null) this.#noteFile(process, kind, file, wasMissing);
     process.complete(operation);
     if (file === null || (kind !== "unlink" && kind !== "rmdir")) return;
     if (!wasMissing) this.network.withdraw(file.name);
     else process.after(PROBE_DELAY, () => this.#probe(process, "unix", file.name));
     if (process === this.coordinator) this.#removed.add(file.name);
+  }
+
+  /** Records what may explain a failure later. */
+  #noteFile(
+    process: JobProcess,
+    kind: string,
+    { name, path }: NonNullable<Operation["file"]>,
+    wasMissing: boolean,
+  ): void {
+    if (kind === "symlink") this.unsupported = "symbolic links";
+    if (kind === "open to read") this.history.noteRead(process.name, path, wasMissing);
+    if (kind === "unlink" && !wasMissing) this.history.noteRemoval(process.name, path);
+    // A coordinator that fails to clean up does no harm.
+    if (process !== this.coordinator || !wasMissing || kind === "unlink" || kind === "rmdir") return;
+    if (this.folder.has(resolve(`${this.setup.layout.workers}/${name}`))) this.strayName ??= name;
   }
 
   /** Asks a process whether the user's code listens at an address. If so, the record "listens" follows. */
@@ -176,11 +241,11 @@ export class Job implements JobContext {
 
   #publish(process: JobProcess, kind: string, address: string): void {
     if (this.network.sockets.has(address)) return;
-    this.hasListened ||= process === this.coordinator;
+    this.listeners.add(process);
     process.note(`listens on ${address}`);
     this.network.publish(process, kind, address);
     // A socket has a file, which some workers look for.
-    const path = resolve(address.startsWith("/") ? address : `${WORKING_DIRECTORY}/${address}`);
+    const path = resolve(address.startsWith("/") ? address : `${process.directory}/${address}`);
     if (kind === "unix" && this.folder.has(resolve(`${path}/..`))) this.folder.put(path, "");
   }
 
@@ -214,7 +279,7 @@ export class Job implements JobContext {
     count(1);
     const answer = (delay: number) => {
       const duration = delay + this.setup.duration(this.#rng, phase, subject);
-      this.calls.push({ worker: worker.name, phase, from: this.events.now, to: this.events.now + duration });
+      this.calls.push({ worker: worker.name, phase, subject, from: this.events.now, to: this.events.now + duration });
       worker.after(duration, () => {
         count(-1);
         worker.send("result", call, ...result);

@@ -1,7 +1,7 @@
 // Compares the output files of a job with the result of a sequential run.
 
 import { mapSequentially } from "./applications.js";
-import { type Entry, WORKING_DIRECTORY } from "./folder.js";
+import type { Entry } from "./folder.js";
 import type { Job } from "./job.js";
 
 /** The first thing that is wrong with the output. */
@@ -19,15 +19,28 @@ export const quote = (text: string): string =>
   `“${(text.length > MAX_QUOTE_LENGTH ? `${text.slice(0, MAX_QUOTE_LENGTH)}…` : text).replaceAll("\0", "\\0")}”`;
 
 /**
- * The output files by name. Until 2025 the course's tests read all of `mr-out*`. With `exactNames`, a temporary file such as
- * mr-out-3471120 is left out.
+ * Which files count as output. The course's script reads all of `mr-out*`. Its Go tests read `mr-out-[0-9]`, in any subdirectory too.
+ * "exact" leaves out a temporary file such as mr-out-3471120, unless there are only such files.
  */
-export function outputFiles({ folder }: Job, exactNames: boolean): Map<string, Entry> {
-  const names = folder.list(WORKING_DIRECTORY).filter((name) => name.startsWith("mr-out"));
-  const exact = names.filter((name) => /^mr-out-\d\d?$/.test(name));
-  const chosen = exactNames && exact.length > 0 ? exact : names;
-  return new Map(chosen.map((name) => [name, folder.find(`${WORKING_DIRECTORY}/${name}`)]));
+export type OutputNames = "script" | "go tests" | "exact";
+
+/** The output files, by their paths from the workers' directory. */
+export function outputFiles({ folder, setup }: Job, which: OutputNames): Map<string, Entry> {
+  const entry = (path: string) => folder.find(`${setup.layout.workers}/${path}`);
+  const below = (prefix: string): string[] =>
+    folder
+      .list(`${setup.layout.workers}/${prefix}`.slice(0, -1))
+      .flatMap((name) => (entry(prefix + name).isDirectory ? below(`${prefix + name}/`) : [prefix + name]));
+  const paths = below("").filter((path) => (which === "go tests" ? /(^|\/)mr-out-\d$/ : /^mr-out[^/]*$/).test(path));
+  const exact = paths.filter((path) => /^mr-out-\d\d?$/.test(path));
+  return new Map((which === "exact" && exact.length > 0 ? exact : paths).map((path) => [path, entry(path)]));
 }
+
+const linesOf = ({ bytes, size }: Entry): string[] =>
+  new TextDecoder().decode(bytes.subarray(0, size)).split("\n").filter(Boolean);
+
+/** The lines of the files that are not empty. */
+export const outputLines = (files: ReadonlyMap<string, Entry>): string[] => [...files.values()].flatMap(linesOf);
 
 /** Returns the first mismatch in the output, in the order of the keys; null if the output is right. */
 export function firstMismatch(job: Job, files: ReadonlyMap<string, Entry>): Mismatch | null {
@@ -57,10 +70,10 @@ interface Line {
 /** Groups the lines of the files that are not empty by their first word. */
 function linesByKey(files: ReadonlyMap<string, Entry>): Map<string, Line[]> {
   const lines = new Map<string, Line[]>();
-  for (const [file, { bytes, size }] of files)
-    for (const text of new TextDecoder().decode(bytes.subarray(0, size)).split("\n")) {
+  for (const [file, entry] of files)
+    for (const text of linesOf(entry)) {
       const [key = ""] = text.split(" ", 1);
-      if (text !== "") lines.set(key, [...(lines.get(key) ?? []), { file, text }]);
+      lines.set(key, [...(lines.get(key) ?? []), { file, text }]);
     }
   return lines;
 }

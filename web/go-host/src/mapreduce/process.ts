@@ -44,6 +44,7 @@ export const textOf = (field: Uint8Array | undefined): string => utf8.decode(fie
 export class JobProcess implements Owner {
   readonly name: string;
   readonly pid: number;
+  readonly directory: string;
   ending: Ending | null = null;
   readonly #job: JobContext;
   readonly #process: Process;
@@ -61,10 +62,11 @@ export class JobProcess implements Owner {
   #printedAt = 0;
   #partialLine = "";
 
-  constructor(job: JobContext, name: string, pid: number, seed: number) {
+  constructor(job: JobContext, name: string, pid: number, seed: number, directory: string) {
     this.#job = job;
     this.name = name;
     this.pid = pid;
+    this.directory = directory;
     const machine = job.program.takeMachine();
     machine.load(job.program.initialMemory);
     if (job.program.lines) machine.stopWithin(job.program.lines.own);
@@ -121,9 +123,19 @@ export class JobProcess implements Owner {
 
   /** Asks the process which of the user's goroutines wait for another one. A stalled or ended process reports none. */
   waiting(): Waiting[] {
+    return waitingIn(this.stacks(), this.#ourFile);
+  }
+
+  /** Asks the process for the stack traces of its goroutines. They are empty if it is stalled or has ended. */
+  stacks(): string {
     this.#stacks = "";
     this.send("stacks");
-    return waitingIn(this.#stacks, this.#ourFile);
+    return this.#stacks;
+  }
+
+  /** The last lines that the process has printed. */
+  get printed(): readonly string[] {
+    return this.#printed;
   }
 
   /** Frees the memory for another process, unless the end of the process has done so. */

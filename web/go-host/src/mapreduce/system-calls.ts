@@ -4,7 +4,7 @@
 import { OPEN_FLAGS } from "../runtime/environment.js";
 import { OPEN, resolve } from "../runtime/files.js";
 import { GoFunction, HostError, HostFunction, JsObject, type Value } from "../runtime/values.js";
-import { type Entry, emptyEntry, type Folder, type OpenFile, WORKING_DIRECTORY, writes } from "./folder.js";
+import { type Entry, emptyEntry, type Folder, type OpenFile, writes } from "./folder.js";
 
 export const USER_ID = 1000;
 /** The date at virtual time 0 as the processes see it, in milliseconds since 1970. */
@@ -27,6 +27,8 @@ export interface Operation {
 export interface Owner {
   readonly name: string;
   readonly pid: number;
+  /** The working directory at its start. */
+  readonly directory: string;
   print(bytes: Uint8Array): void;
   /** Receives an operation, to perform it later. */
   request(operation: Operation): void;
@@ -34,9 +36,9 @@ export interface Owner {
   note(text: string): void;
 }
 
-/** Writes a path as it is seen from the first working directory. */
-export const shortPath = (path: string): string =>
-  path.replace(`${WORKING_DIRECTORY}/`, "").replace(`${resolve(`${WORKING_DIRECTORY}/..`)}/`, "../");
+/** Writes a path as it is seen from `directory`. */
+export const shortPath = (path: string, directory: string): string =>
+  path.replace(`${directory}/`, "").replace(`${resolve(`${directory}/..`)}/`, "../");
 
 const returning = (value: Value): HostFunction => new HostFunction(() => value);
 
@@ -45,11 +47,12 @@ export class SystemCalls {
   readonly #owner: Owner;
   readonly #openings = new Map<number, OpenFile>();
   #lastDescriptor = LAST_STANDARD_STREAM;
-  #directory = WORKING_DIRECTORY;
+  #directory: string;
 
   constructor(folder: Folder, owner: Owner) {
     this.#folder = folder;
     this.#owner = owner;
+    this.#directory = owner.directory;
   }
 
   /** The members of the global object that replace those of a process on its own. */
@@ -98,7 +101,7 @@ export class SystemCalls {
       link: (from, to) => folder.link(this.#entry(from), this.#path(to)),
       unlink: (path) => {
         folder.remove(this.#path(path), false);
-        this.#owner.note(`removes ${shortPath(this.#path(path))}`);
+        this.#owner.note(`removes ${this.#short(this.#path(path))}`);
       },
       rmdir: (path) => folder.remove(this.#path(path), true),
       ...{ stat: status, lstat: status, fstat: status, truncate, ftruncate: truncate },
@@ -132,7 +135,7 @@ export class SystemCalls {
 
   #open(path: string, flags: number): number {
     const existed = this.#folder.has(path);
-    const name = shortPath(path);
+    const name = this.#short(path);
     if (!existed && (flags & OPEN.create) === 0) this.#owner.note(`does not find ${name}`);
     const opening = this.#folder.open(path, flags, this.#owner.name);
     if (!existed) this.#owner.note(`creates ${name}`);
@@ -148,7 +151,7 @@ export class SystemCalls {
     const opening = this.#opening(descriptor);
     this.#folder.close(opening);
     this.#openings.delete(Number(descriptor));
-    if (opening.written > 0) this.#owner.note(`has written ${opening.written} bytes to ${shortPath(opening.path)}`);
+    if (opening.written > 0) this.#owner.note(`has written ${opening.written} bytes to ${this.#short(opening.path)}`);
   }
 
   #write(descriptor: Value, bytes: Uint8Array, position: number | null): number {
@@ -161,8 +164,12 @@ export class SystemCalls {
     const replaces = from !== to && this.#folder.has(to);
     this.#folder.rename(from, to);
     this.#owner.note(
-      `renames ${shortPath(from)} to ${shortPath(to)}${replaces ? ", which replaces an older one" : ""}`,
+      `renames ${this.#short(from)} to ${this.#short(to)}${replaces ? ", which replaces an older one" : ""}`,
     );
+  }
+
+  #short(path: string): string {
+    return shortPath(path, this.#owner.directory);
   }
 
   #path(name: Value): string {

@@ -43,7 +43,17 @@ const MAX_TRACE_LINES = 50_000;
 
 export class JobHistory {
   readonly reductions: Reduction[] = [];
+  /** The calls that were answered, in the order of their replies. */
+  readonly answered: Call[] = [];
+  /** The worker's last answered call before each attempt. Its reply is taken to be the task. */
+  readonly assignments = new Map<Attempt, Call>();
+  /** The files that a worker has read in a reduce task, and has removed before its next task. */
+  readonly removals: { readonly attempt: Attempt; readonly path: string; readonly at: number }[] = [];
+  /** The files that a process wanted to read, and did not find. */
+  readonly misses: { readonly by: string; readonly path: string; readonly at: number }[] = [];
   readonly #attempts: Attempt[] = [];
+  /** The attempts in which each file was read. */
+  readonly #readers = new Map<string, Attempt[]>();
   /** The attempt that each worker is in. */
   readonly #current = new Map<string, Attempt>();
   readonly #lines: Line[] = [];
@@ -81,6 +91,8 @@ export class JobHistory {
     const { now } = this.#clock;
     const attempt: Attempt = { worker, phase, subjects: [], from: now, to: now, ending: "unfinished", stalls: [] };
     this.#attempts.push(attempt);
+    const assignment = this.answered.findLast(({ caller }) => caller.name === worker);
+    if (assignment) this.assignments.set(attempt, assignment);
     this.#current.set(worker, attempt);
     return attempt;
   }
@@ -93,6 +105,19 @@ export class JobHistory {
     attempt.to = this.#clock.now;
     if (how === "reported") attempt.ending = how;
     else attempt.ending = how.kind === "crashed" ? "crashed" : "exited";
+  }
+
+  /** Records that a process has opened a file to read it, or has tried to. */
+  noteRead(by: string, path: string, wasMissing: boolean): void {
+    const attempt = this.#current.get(by);
+    if (wasMissing) this.misses.push({ by, path, at: this.#clock.now });
+    else if (attempt) this.#readers.set(path, [...(this.#readers.get(path) ?? []), attempt]);
+  }
+
+  noteRemoval(by: string, path: string): void {
+    const attempt = this.#attempts.findLast(({ worker }) => worker === by);
+    if (attempt?.phase === "reduce" && this.#readers.get(path)?.includes(attempt))
+      this.removals.push({ attempt, path, at: this.#clock.now });
   }
 
   /** Adds a line to the trace. `text` continues a sentence that begins with `who`. */
@@ -119,6 +144,7 @@ export class JobHistory {
       return;
     }
     this.#callLines.delete(call);
+    this.answered.push(call);
     const { line, before } = made;
     const late = this.#clock.now - call.at > SECOND / 10 ? ` at ${seconds(this.#clock.now)}` : "";
     line.text += ` and gets${late} ${call.reply}`;

@@ -48,9 +48,9 @@ export async function runGuestTest(test: string, seed: number) {
 }
 
 /** Runs the test of MapReduce that has this title on the guest. Returns its result. */
-export async function runGuestJob(title: string, seed: number) {
+export async function runGuestJob(title: string, seed: number, year: number | null) {
   const { runMapReduceTest } = await import("@splitbrain/go-host/mapreduce/tests.js");
-  return runMapReduceTest(await readProgram(), title, seed);
+  return runMapReduceTest(await readProgram(), title, seed, year);
 }
 
 /**

@@ -107,6 +107,43 @@ export const guestStyle = css`
   .finding p {
     margin: 0 0 4px;
   }
+  .finding.limit {
+    border-left: 3px dashed var(--faint);
+  }
+  .finding.warning {
+    border-left-color: var(--hold);
+  }
+  .class {
+    display: flex;
+    gap: 6px;
+    color: var(--broken);
+    font-size: 12px;
+    line-height: 18px;
+  }
+  .class.limit {
+    color: var(--soft);
+  }
+  .class .sign {
+    flex: none;
+    box-sizing: border-box;
+    width: 16px;
+    height: 16px;
+    margin-top: 1px;
+    border: 1px solid;
+    border-radius: 50%;
+    font-size: 10px;
+    font-weight: 700;
+    line-height: 14px;
+    text-align: center;
+  }
+  .class.course .sign {
+    border-color: var(--broken);
+    background: var(--broken);
+    color: var(--card);
+  }
+  .class.limit .sign {
+    border-style: dashed;
+  }
   td,
   th {
     vertical-align: top;

@@ -2,6 +2,7 @@
 // the page does not ask for its file again.
 
 import { inYears } from "@splitbrain/shared/course-years.js";
+import type { BugClass } from "@splitbrain/shared/failure-class.js";
 import { count } from "@splitbrain/shared/format.js";
 import { del, get, set } from "idb-keyval";
 import { guest } from "../../engine/guest.js";
@@ -15,11 +16,14 @@ export interface Task {
   readonly kind: "test" | "job" | "own" | "trial";
   readonly name: string;
   readonly seed: number;
+  /** The year whose conditions hold; null for a failure of MapReduce that was saved without one. */
+  readonly year: number | null;
 }
 
 /** What went wrong in a run. */
 export interface Finding {
   readonly task: Task;
+  readonly class: BugClass;
   readonly why: string;
   /** The rule of the paper that was broken, and where it stands. */
   readonly rule?: { readonly name: string; readonly sentence: string; readonly citation: string } | null;
@@ -31,13 +35,21 @@ export interface Finding {
 export interface Tally {
   readonly passed: number;
   readonly findings: readonly Finding[];
-  /** Why a run of this test was skipped, if one was. */
-  readonly skipped?: string;
+  /** Why a run of this test has no verdict, if one has none. */
+  readonly skip?: Skip;
 }
 
-/** A run without a verdict, and the reason. */
 interface Skip {
-  readonly skipped: string;
+  readonly why: string;
+  /** Whether the simulator has reached a limit. Otherwise the test has skipped itself. */
+  readonly isLimit: boolean;
+}
+
+/** The result of one run. It has passed if it has neither a finding nor a skip. */
+interface Result {
+  readonly finding?: Finding;
+  readonly skip?: Skip;
+  readonly warnings?: readonly string[];
 }
 
 /** How long a run under faults is, in virtual seconds. */
@@ -46,6 +58,8 @@ const TRIAL_SECONDS = 20;
 class GuestTests extends Search {
   /** The results by the name of the test, in the order in which the tests began. */
   readonly tallies = new Map<string, Tally>();
+  /** The distinct warnings of all runs. */
+  readonly warnings = new Set<string>();
 
   /** Each worker has a cluster of its own, which takes about 200 MB. */
   protected override readonly maxWorkers = 6;
@@ -60,6 +74,7 @@ class GuestTests extends Search {
   /** Clears the results, and runs these tasks on the open guest in several workers. `onFirstFailure` is called for the first failure. */
   async run(tasks: readonly Task[], onFirstFailure: (finding: Finding) => void): Promise<void> {
     this.tallies.clear();
+    this.warnings.clear();
     const program = guest.raft?.name ?? "";
     const waiting = tasks.values();
     let done = 0;
@@ -73,7 +88,7 @@ class GuestTests extends Search {
       for (const task of waiting) {
         showProgress(task);
         const result = await runTask(extras, program, task);
-        const finding = result && "why" in result ? result : null;
+        const { finding } = result;
         // After a refusal every other run would fail in the same way.
         const refusal = finding && (await extras.takeGuestRefusal());
         if (refusal) throw new Error(refusal);
@@ -91,21 +106,21 @@ class GuestTests extends Search {
   clear(): void {
     this.cancel();
     this.tallies.clear();
+    this.warnings.clear();
     this.problem = null;
   }
 
-  /** Adds one run to the results of its test. `result` is null if the run passed. */
-  #record({ name }: Task, result: Finding | Skip | null) {
+  #record({ name }: Task, { finding, skip, warnings = [] }: Result) {
+    for (const warning of warnings) this.warnings.add(warning);
     const tally = this.tallies.get(name) ?? { passed: 0, findings: [] };
-    if (result === null) this.tallies.set(name, { ...tally, passed: tally.passed + 1 });
-    else
-      this.tallies.set(name, { ...tally, ...("why" in result ? { findings: [...tally.findings, result] } : result) });
+    if (finding) this.tallies.set(name, { ...tally, findings: [...tally.findings, finding] });
+    else this.tallies.set(name, skip ? { ...tally, skip } : { ...tally, passed: tally.passed + 1 });
   }
 }
 
-/** Runs one task in the worker `extras`, on the guest whose file name is `program`. Returns the failure; null if there is none. */
-async function runTask(extras: Extras, program: string, task: Task): Promise<Finding | Skip | null> {
-  const { kind, name, seed } = task;
+/** Runs one task in the worker `extras`, on the guest whose file name is `program`. */
+async function runTask(extras: Extras, program: string, task: Task): Promise<Result> {
+  const { kind, name, seed, year } = task;
   try {
     // `loadGuest` makes the guest the program of the simulated servers. The guest's own tests do not use those servers.
     if (kind === "test" || kind === "trial") await extras.loadGuest();
@@ -114,26 +129,30 @@ async function runTask(extras: Extras, program: string, task: Task): Promise<Fin
         // The empty lists are the rules to switch off and the input texts for MapReduce.
         const { report, script } = await extras.run(name, seed, [], [], program);
         // Only the verdict "failed" counts. The verdict "unlucky" can also happen to a correct program.
-        return report.verdict.kind === "failed" ? { task, why: report.verdict.failure.why, script } : null;
+        if (report.verdict.kind !== "failed") return {};
+        return { finding: { task, class: "course", why: report.verdict.failure.why, script } };
       }
       case "trial": {
         const { broken, script } = await extras.trial(seed, program, TRIAL_SECONDS);
-        return broken ? { task, why: broken.why, rule: broken.rule, script } : null;
+        return broken ? { finding: { task, class: "missed", why: broken.why, rule: broken.rule, script } } : {};
       }
       case "job": {
-        const { why, trace } = await extras.runGuestJob(name, seed);
-        return why === null ? null : { task, why, output: trace.join("\n") };
+        const result = await extras.runGuestJob(name, seed, year);
+        if (result.verdict === "passed") return { warnings: result.warnings };
+        if (result.verdict === "skipped") return { skip: { why: result.why, isLimit: true } };
+        return { finding: { task, class: result.class, why: result.why, output: result.trace.join("\n") } };
       }
       case "own": {
-        const { outcome, reason, output } = await extras.runGuestTest(name, seed);
-        if (outcome === "passed") return null;
-        return outcome === "skipped" ? { skipped: reason } : { task, why: reason, output };
+        const { outcome, reason, output, reachedLimit } = await extras.runGuestTest(name, seed);
+        if (outcome === "passed") return {};
+        if (outcome === "skipped") return { skip: { why: reason, isLimit: Boolean(reachedLimit) } };
+        return { finding: { task, class: "course", why: reason, output } };
       }
     }
   } catch (error) {
-    // A run that does not answer counts against the guest. A trap of our engine does not.
+    // Only a run that does not answer in real time is a limit. The other errors end all tests.
     if (!(error instanceof EngineLost) || error instanceof Cancelled || error instanceof Trapped) throw error;
-    return { task, why: `The run was stopped: ${error.message}.` };
+    return { skip: { why: `The run was stopped: ${error.message}.`, isLimit: true } };
   }
 }
 

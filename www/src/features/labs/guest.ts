@@ -5,7 +5,7 @@ import type { Abilities } from "@splitbrain/go-host/guest-file.js";
 import { guestFile } from "@splitbrain/go-host/guest-file.js";
 import { WITHOUT_SNAPSHOTS } from "@splitbrain/go-host/unsuitable.js";
 import { inYears, type Years } from "@splitbrain/shared/course-years.js";
-import { bytes, count, errorText, sentence } from "@splitbrain/shared/format.js";
+import { bytes, errorText } from "@splitbrain/shared/format.js";
 import { jobIn, raftIn } from "@splitbrain/shared/saved-run.js";
 import { html, LitElement, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
@@ -21,28 +21,17 @@ import { findingStyle, statusOf } from "../../ui/search-panel.js";
 import { controls } from "../../ui/style/controls.js";
 import { mit } from "./course-tests.js";
 import { drawInstructions, type GoLab, RAFT_LAB } from "./guest-instructions.js";
+import { drawResults } from "./guest-results.js";
 import { guestStyle } from "./guest-style.js";
 import { type Finding, guestTests, restoreGuest, storeGuest, type Task } from "./guest-tests.js";
-import "./printout.js";
 
 /** The runs under faults, with their name among the results. */
 const FAULT_TRIAL = { kind: "trial", name: "Faults at the worst moments" } as const;
 /** How much of a run is played before its failure, in microseconds. */
 const REPLAY_LEAD = 300_000;
 
-/** For each property that can break, the section of the tutorial `lost-entry.html` that explains it. */
-const HELP: Readonly<Record<string, string>> = {
-  "election-safety": "two-leaders",
-  "role-changes": "two-leaders",
-  "single-vote": "voted-twice",
-  "only-forward": "voted-twice",
-  "state-machine-safety": "disappears",
-  "same-state": "order",
-  "in-order": "snapshot-index",
-  "exactly-once": "twice",
-  "leader-in-time": "never-settles",
-  "answer-in-time": "no-commit",
-};
+/** The year whose conditions hold, for each choice of years. */
+const LAST_YEARS: Readonly<Record<Years, number>> = { "since-2025": 2026, "in-2024": 2024, "until-2023": 2023 };
 
 /** Says in a sentence or two how a program runs here. */
 function whatItRunsAs({ serves, service, jobs }: Abilities): string {
@@ -56,7 +45,9 @@ function whatItRunsAs({ serves, service, jobs }: Abilities): string {
 }
 
 /** Divides the tests of MapReduce, by their titles, into the one under the worst faults and those of the course. */
-function tasksOfJobs(titles: readonly string[]): [trials: Omit<Task, "seed">[], course: Omit<Task, "seed">[]] {
+function tasksOfJobs(
+  titles: readonly string[],
+): [trials: Omit<Task, "seed" | "year">[], course: Omit<Task, "seed" | "year">[]] {
   const tasks = titles.map((name) => ({ kind: "job", name }) as const);
   const isFaultTrial = ({ name }: { name: string }) => name.toLowerCase() === FAULT_TRIAL.name.toLowerCase();
   return [tasks.filter(isFaultTrial), tasks.filter((task) => !isFaultTrial(task))];
@@ -301,10 +292,6 @@ export class GuestView extends LitElement {
       </section>`;
   }
 
-  #nameInCourseYear(name: string) {
-    return inYears(name, this.years);
-  }
-
   /** Draws the choice of the number of servers, and the button that starts a run with the user's program on them. */
   #serversChoice(hasOneServer: boolean) {
     return html`<label class="row" ?hidden=${hasOneServer}>Servers <select aria-label="Number of servers" @change=${(
@@ -316,10 +303,12 @@ export class GuestView extends LitElement {
   }
 
   /** Runs a single test on the chosen number of seeds, or several tests on a twentieth of that number each. */
-  #runOnSeeds(tests: readonly Omit<Task, "seed">[]) {
+  #runOnSeeds(tests: readonly Omit<Task, "seed" | "year">[]) {
     // Seed by seed, so that every test has run once before any runs again. A run under faults is short; a whole suite takes a minute.
     const seeds = tests.length === 1 ? this.seeds : Math.ceil(this.seeds / 20);
-    const tasks = Array.from({ length: seeds }, (_, i) => tests.map((one) => ({ ...one, seed: i + 1 }))).flat();
+    const tasks = Array.from({ length: seeds }, (_, i) =>
+      tests.map((one) => ({ ...one, seed: i + 1, year: LAST_YEARS[this.years] })),
+    ).flat();
     this.#runTasks(tasks);
   }
 
@@ -328,56 +317,11 @@ export class GuestView extends LitElement {
   }
 
   #results(tests: readonly LabTest[]) {
-    if (guestTests.tallies.size === 0) return nothing;
-    const { findings } = guestTests;
-    /** Returns the name to show for a test: a course test gets the lab number of the visitor's year, and others stay as they are. */
-    const title = (name: string) => (tests.some((test) => test.name === name) ? this.#nameInCourseYear(name) : name);
-    const runs = [...guestTests.tallies.values()].reduce((sum, tally) => sum + tally.passed, 0);
-    return html`
-      ${
-        findings.length === 0 && !guestTests.isRunning && !guestTests.problem
-          ? html`<p role="status"><strong>No failure in ${count(runs, "run")}.</strong>
-            That is a good sign, but not a proof: more seeds find rarer bugs.</p>`
-          : nothing
-      }
-      ${findings.slice(0, 3).map((finding) => this.#drawFailure(finding, title(finding.task.name)))}
-      <table class="small" aria-label="Results">
-        <thead><tr><th scope="col">test</th><th scope="col">passed</th><th scope="col">failed on seed</th></tr></thead>
-        <tbody>${[...guestTests.tallies].map(
-          ([
-            name,
-            { passed, findings, skipped },
-          ]) => html`<tr><th scope="row">${title(name)}${skipped ? html` <span class="soft">skipped: ${skipped}</span>` : nothing}</th>
-            <td class=${findings.length === 0 && passed > 0 ? "good" : ""}>${passed}</td>
-            <td>${findings.map(
-              (finding) =>
-                html`<button class="link" title=${finding.why} @click=${() => void this.#openFailedRun(finding)}>${finding.task.seed}</button> `,
-            )}</td></tr>`,
-        )}</tbody>
-      </table>`;
-  }
-
-  /** Draws one failure of the test `title`: its reason, the broken rule, and links to the run and to help. */
-  #drawFailure(finding: Finding, title: string) {
-    const { why, rule, script, output, task } = finding;
-    const help = rule && HELP[rule.name];
-    // The sentence about a job is whole already, and may begin with the name of a file.
-    return html`<div class="finding" role="group" aria-label="A failure">
-      <p><strong>${task.kind === "job" ? why : sentence(why)}</strong></p>
-      ${rule ? html`<p class="soft">${rule.sentence} (${rule.citation})</p>` : nothing}
-      <p class="soft">${title}, seed ${task.seed}. ${
-        script
-          ? html`<button class="link" title="Open the run, and play the moments before the failure"
-            @click=${() => void this.#replay(finding)}>Replay the failure</button>`
-          : nothing
-      }</p>
-      ${
-        help
-          ? html`<p class="soft"><a href="learn/lost-entry.html#${help}" target="_blank">What usually causes this, and which lines to check</a></p>`
-          : nothing
-      }
-      ${output ? html`<details><summary>${task.kind === "job" ? "What happened, in order" : "Output"}</summary><sb-printout .text=${output}></sb-printout></details>` : nothing}
-    </div>`;
+    return drawResults({
+      title: (name) => (tests.some((test) => test.name === name) ? inYears(name, this.years) : name),
+      open: (finding) => void this.#openFailedRun(finding),
+      replay: (finding) => void this.#replay(finding),
+    });
   }
 
   /** Opens the run of a failure a little earlier, and plays to it. */

@@ -88,6 +88,6 @@ function reasonForStudent(why: string): string {
   // People print these files on terminals too.
   const text = lines.map(escapeLine).join("\n");
   if (text.length > MAX_REASON_LENGTH) return `${text.slice(0, MAX_REASON_LENGTH)} …`;
-  // Several lines are a compiler's output.
-  return text.includes("\n") || /^\S+\.go:/.test(text) ? text : sentence(text);
+  // Several lines are a compiler's output, and the name of a file keeps its case.
+  return text.includes("\n") || /^(\S+\.go:|\S*mr-)/.test(text) ? text : sentence(text);
 }

@@ -1,0 +1,100 @@
+// The results of the tests of a user's lab: the first failures with their classes, the limits, the warnings, and a row for each test.
+
+import { FAILURE_CLASSES, type FailureClass } from "@splitbrain/shared/failure-class.js";
+import { count, sentence } from "@splitbrain/shared/format.js";
+import { html, nothing } from "lit";
+import { type Finding, guestTests, type Tally } from "./guest-tests.js";
+import "./printout.js";
+
+/** For each property that can break, the section of the tutorial `lost-entry.html` that explains it. */
+const HELP: Readonly<Record<string, string>> = {
+  "election-safety": "two-leaders",
+  "role-changes": "two-leaders",
+  "single-vote": "voted-twice",
+  "only-forward": "voted-twice",
+  "state-machine-safety": "disappears",
+  "same-state": "order",
+  "in-order": "snapshot-index",
+  "exactly-once": "twice",
+  "leader-in-time": "never-settles",
+  "answer-in-time": "no-commit",
+};
+
+/** A sign for each class, so that it does not depend on colour. */
+const SIGNS: Readonly<Record<FailureClass, string>> = { course: "✕", missed: "!", limit: "–" };
+
+const FAILURES_SHOWN = 3;
+
+export interface ResultActions {
+  /** Returns the name that a test has in the visitor's year. */
+  title(name: string): string;
+  open(finding: Finding): void;
+  replay(finding: Finding): void;
+}
+
+export function drawResults(actions: ResultActions) {
+  const { tallies, findings, warnings, isRunning, problem } = guestTests;
+  if (tallies.size === 0) return nothing;
+  const passed = [...tallies.values()].reduce((sum, tally) => sum + tally.passed, 0);
+  const limits = new Set([...tallies.values()].flatMap(({ skip }) => (skip?.isLimit ? [skip.why] : [])));
+  return html`
+    ${
+      findings.length === 0 && passed > 0 && !isRunning && !problem
+        ? html`<p role="status"><strong>No failure in ${count(passed, "run")}.</strong>
+          That is a good sign, but not a proof: more seeds find rarer bugs.</p>`
+        : nothing
+    }
+    ${findings.slice(0, FAILURES_SHOWN).map((finding) => drawFailure(finding, actions))}
+    ${[...limits].map(
+      (why) => html`<div class="finding limit" role="group" aria-label="Not tested">
+        <p>${drawClass("limit", FAILURE_CLASSES.limit.sentence)}</p><p>${why}</p></div>`,
+    )}
+    ${[...warnings].map(
+      (warning) =>
+        html`<div class="finding warning" role="group" aria-label="A warning"><p><strong>Warning:</strong> ${warning}</p></div>`,
+    )}
+    <table class="small" aria-label="Results">
+      <thead><tr><th scope="col">test</th><th scope="col">passed</th><th scope="col">failed on seed</th></tr></thead>
+      <tbody>${[...tallies].map(([name, tally]) => drawRow(actions.title(name), tally, actions))}</tbody>
+    </table>`;
+}
+
+const drawClass = (kind: FailureClass, words: string) =>
+  html`<span class="class ${kind}"><span class="sign" aria-hidden="true">${SIGNS[kind]}</span><span>${words}</span></span>`;
+
+function drawRow(title: string, { passed, findings, skip }: Tally, { open }: ResultActions) {
+  const classes = new Set<FailureClass>(findings.map((finding) => finding.class));
+  if (skip?.isLimit) classes.add("limit");
+  return html`<tr>
+    <th scope="row">${title} ${[...classes].map((kind) => drawClass(kind, FAILURE_CLASSES[kind].label))}
+      ${skip && !skip.isLimit ? html`<span class="soft">skipped: ${skip.why}</span>` : nothing}</th>
+    <td class=${findings.length === 0 && passed > 0 ? "good" : ""}>${passed}</td>
+    <td>${findings.map(
+      (finding) =>
+        html`<button class="link" title=${finding.why} @click=${() => open(finding)}>${finding.task.seed}</button> `,
+    )}</td></tr>`;
+}
+
+/** Draws one failure: its class, its reason, the broken rule, and links to the run and to help. */
+function drawFailure(finding: Finding, { title, replay }: ResultActions) {
+  const { why, rule, script, output, task } = finding;
+  const help = rule && HELP[rule.name];
+  // The sentence about a job is whole already, and may begin with the name of a file.
+  return html`<div class="finding" role="group" aria-label="A failure">
+      <p>${drawClass(finding.class, FAILURE_CLASSES[finding.class].sentence)}</p>
+      <p><strong>${task.kind === "job" ? why : sentence(why)}</strong></p>
+      ${rule ? html`<p class="soft">${rule.sentence} (${rule.citation})</p>` : nothing}
+      <p class="soft">${title(task.name)}, seed ${task.seed}. ${
+        script
+          ? html`<button class="link" title="Open the run, and play the moments before the failure"
+            @click=${() => replay(finding)}>Replay the failure</button>`
+          : nothing
+      }</p>
+      ${
+        help
+          ? html`<p class="soft"><a href="learn/lost-entry.html#${help}" target="_blank">What usually causes this, and which lines to check</a></p>`
+          : nothing
+      }
+      ${output ? html`<details><summary>${task.kind === "job" ? "What happened, in order" : "Output"}</summary><sb-printout .text=${output}></sb-printout></details>` : nothing}
+    </div>`;
+}

@@ -48,11 +48,13 @@ export async function errorOf(errors: string, recipe: Recipe, signal: AbortSigna
   }
   if (LACKING.test(errors)) return new BuildError(lines);
 
-  const plain = { ...recipe, hostFiles: {} };
+  const plain = { ...recipe, hostFiles: {}, withServers: false };
   const withCgo = await filesWithCgo(plain, signal);
   if (withCgo.length > 0) return limit("it uses cgo, which does not exist for WebAssembly", withCgo);
   const namesHostFile = filesIn(errors).some((name) => name in recipe.hostFiles);
-  const ownErrors = namesHostFile ? (await compile(plain, signal)).errors : errors;
+  const ownErrors = namesHostFile || recipe.withServers ? (await compile(plain, signal)).errors : errors;
+  if (ownErrors === null && recipe.withServers)
+    return limit("its tester or its servers' main files differ from the course's", lines);
   if (ownErrors === null)
     return new BuildError(["This lab compiles, but not together with the file that Splitbrain adds to it:", ...lines]);
   // The first build for Linux compiles Go's library, which is too slow for every typing mistake.

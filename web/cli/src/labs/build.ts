@@ -35,7 +35,9 @@ const COURSE_TEST_FILE = /^(test|mr|kvsrv|lock|raft|rsm|kvraft|shardkv)_test\.go
 export async function build(recipe: Recipe, signal: AbortSignal): Promise<Built> {
   const { folder, hostFiles } = recipe;
   if (goFilesIn(folder).length === 0) throw new BuildError([`The folder ${basename(folder)} has no Go files.`]);
-  const attempt = await (HOST_FILE in hostFiles ? forOurTests : forTestsInFolder)(recipe, signal);
+  const attempt = await (HOST_FILE in hostFiles
+    ? forOurTests(recipe, signal)
+    : forTestsInFolder({ ...recipe, withServers: true }, signal));
   const { bytes, errors, notes } = attempt;
   if (errors !== null) {
     const { message, more, kind, cause } = await errorOf(errors, attempt.recipe, signal);

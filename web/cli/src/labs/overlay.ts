@@ -7,6 +7,7 @@ import { reasonOf, UsageError } from "../command.js";
 import { go } from "./go.js";
 import { withoutLocalImports } from "./local-imports.js";
 import { goFilesIn, moduleOf, packageIn } from "./repository.js";
+import { filesForServers } from "./servers.js";
 
 export interface Recipe {
   /** The real path of the lab's folder. */
@@ -17,6 +18,8 @@ export interface Recipe {
   readonly hostFiles: Readonly<Record<string, string>>;
   /** For a path in the repository, the file that takes its place. An empty string removes the file. */
   readonly replaced?: Readonly<Record<string, string>>;
+  /** Whether the program gets the servers that the folder's tests start, if they start any. */
+  readonly withServers?: boolean;
   /** The text that takes the place of go.mod. */
   readonly goMod?: string;
   /** Go's environment variables for another platform than WebAssembly. */
@@ -94,10 +97,12 @@ function layoutOf({ folder, repository }: Recipe): Record<string, string> {
 }
 
 /** Returns the files that the build reads from our copies, by their paths in the repository: sources of 2020, go.mod and the host files. */
-function textsOf({ folder, repository, hostFiles, replaced = {}, goMod }: Recipe): Map<string, string> {
+function textsOf({ folder, repository, hostFiles, replaced = {}, goMod, withServers }: Recipe): Map<string, string> {
   const module = moduleOf(folder, repository);
   const texts = module === undefined ? withoutLocalImports(folder, replaced) : new Map<string, string>();
   if (module !== undefined && goMod !== undefined) texts.set(join(module, "go.mod"), goMod);
+  if (module !== undefined && withServers)
+    for (const [path, code] of filesForServers(folder, module, replaced)) texts.set(path, code);
   const goPackage = packageIn(folder);
   // Until 2020 the coordinator of MapReduce was called the master.
   const hasMaster = goFilesIn(folder).some((name) =>

@@ -1,6 +1,6 @@
 // The map and reduce functions that the workers call, their input files, and the result of a sequential run.
 
-import type { Rng } from "./event-queue.js";
+import type { Rng } from "../system/event-queue.js";
 
 export type Pair = readonly [key: string, value: string];
 

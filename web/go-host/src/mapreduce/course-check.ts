@@ -1,7 +1,7 @@
 // Checks a job as the course's test of one year does: at its moment, and only for what it looks at. If that test passes, wrong output is
 // still a failure, of the class `missed`. Any other defect is a warning, and fails “faults at the worst moments”.
 
-import { SECOND } from "./event-queue.js";
+import { SECOND } from "../system/event-queue.js";
 import type { Phase } from "./faults.js";
 import { type Job, MAX_STEPS } from "./job.js";
 import { firstMismatch, type OutputNames, outputFiles, outputLines } from "./output.js";

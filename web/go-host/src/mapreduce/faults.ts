@@ -1,7 +1,7 @@
 // The faults that are injected into workers. A job asks its `Faults` at each `FaultPoint` of a task. The number of faults is limited, so
 // that bad luck alone never takes a correct solution past a test's time limit.
 
-import { type Rng, SECOND } from "./event-queue.js";
+import { type Rng, SECOND } from "../system/event-queue.js";
 
 export type Phase = "map" | "reduce";
 

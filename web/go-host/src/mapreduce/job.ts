@@ -4,12 +4,13 @@
 import { seconds } from "@splitbrain/shared/format.js";
 import { resolve } from "../runtime/files.js";
 import type { Program } from "../runtime/program.js";
+import { EventQueue, MILLISECOND, Rng, SECOND } from "../system/event-queue.js";
+import { textOf } from "../system/fields.js";
 import { type Application, type Inputs, REDUCE_TASKS } from "./applications.js";
-import { EventQueue, MILLISECOND, Rng, SECOND } from "./event-queue.js";
 import type { FaultPoint, Faults, Phase } from "./faults.js";
 import { Folder } from "./folder.js";
 import { Network } from "./network.js";
-import { type Ending, type JobContext, JobProcess, textOf } from "./process.js";
+import { type Ending, type JobContext, JobProcess } from "./process.js";
 import { type Operation, shortPath, USER_ID } from "./system-calls.js";
 import { JobHistory } from "./trace.js";
 import type { Layout } from "./years.js";

@@ -1,7 +1,7 @@
 // The sockets of a job. Go's own sockets work only within a process. So when the user's code listens in one process, our file listens at the
 // same address in all others, and the bytes of each connection pass through here. As on one computer, nothing is lost or reordered.
 
-import { type EventQueue, MILLISECOND, type Rng } from "./event-queue.js";
+import { type EventQueue, MILLISECOND, type Rng } from "../system/event-queue.js";
 import { RpcStream } from "./gob.js";
 import type { JobProcess } from "./process.js";
 

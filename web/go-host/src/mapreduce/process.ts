@@ -6,9 +6,11 @@ import { MAX_CALL_WORK } from "../runtime/instance.js";
 import { Process } from "../runtime/process.js";
 import type { Program } from "../runtime/program.js";
 import { GoFunction, type JsObject } from "../runtime/values.js";
-import type { EventQueue } from "./event-queue.js";
+import type { EventQueue } from "../system/event-queue.js";
+import { traceOfExit } from "../system/exit-trace.js";
+import { type Field, joinFields, splitFields, textOf } from "../system/fields.js";
 import type { Folder } from "./folder.js";
-import { locationIn, traceOfExit, type Waiting, waitingIn } from "./source-lines.js";
+import { locationIn, type Waiting, waitingIn } from "./source-lines.js";
 import { type Operation, type Owner, SystemCalls } from "./system-calls.js";
 import type { JobHistory } from "./trace.js";
 
@@ -36,10 +38,6 @@ export interface JobContext {
   onOperation(process: JobProcess, operation: Operation): void;
   onEnd(process: JobProcess, ending: Ending): void;
 }
-
-const utf8 = new TextDecoder("utf-8", { ignoreBOM: true });
-const toUtf8 = new TextEncoder();
-export const textOf = (field: Uint8Array | undefined): string => utf8.decode(field);
 
 export class JobProcess implements Owner {
   readonly name: string;
@@ -81,11 +79,11 @@ export class JobProcess implements Owner {
   }
 
   /** Sends an event. One that comes before the record "ready" is dropped. */
-  send(...fields: readonly (string | Uint8Array)[]): void {
+  send(...fields: readonly Field[]): void {
     this.#enter((process) => {
       const wake = this.#globals.get("splitbrainWake");
       if (!(wake instanceof GoFunction)) return;
-      process.inbox = encode(fields);
+      process.inbox = joinFields(fields);
       process.callGo(wake, []);
     });
   }
@@ -147,7 +145,7 @@ export class JobProcess implements Owner {
   // ── Calls of the program ───────────────────────────────────────────────────────────────────────────────────────
 
   emit(bytes: Uint8Array): void {
-    const [first, ...fields] = decode(bytes.slice());
+    const [first, ...fields] = splitFields(bytes.slice());
     const kind = textOf(first);
     if (kind === "ready") this.#ourFile = textOf(fields[0]);
     if (kind === "stacks") this.#stacks = textOf(fields[0]);
@@ -255,27 +253,4 @@ export class JobProcess implements Owner {
     this.release();
     this.#job.onEnd(this, ending);
   }
-}
-
-/** Encodes an event: each field follows its length, which takes four bytes. */
-function encode(fields: readonly (string | Uint8Array)[]): Uint8Array {
-  const parts = fields.map((field) => (typeof field === "string" ? toUtf8.encode(field) : field));
-  const bytes = new Uint8Array(parts.reduce((sum, { length }) => sum + 4 + length, 0));
-  const view = new DataView(bytes.buffer);
-  let at = 0;
-  for (const part of parts) {
-    view.setUint32(at, part.length, true);
-    bytes.set(part, at + 4);
-    at += 4 + part.length;
-  }
-  return bytes;
-}
-
-/** Splits a record, which has the form of an event, into its fields. */
-function decode(bytes: Uint8Array): Uint8Array[] {
-  const view = new DataView(bytes.buffer, bytes.byteOffset);
-  const fields: Uint8Array[] = [];
-  for (let at = 0; at < bytes.length; at += 4 + view.getUint32(at, true))
-    fields.push(bytes.subarray(at + 4, at + 4 + view.getUint32(at, true)));
-  return fields;
 }

@@ -1,8 +1,6 @@
 // Finds the lines of the user's code in Go's stack traces. `ourFile` is the path that splitbrain_test.go has in those traces: the user's
 // files are the others in its folder, or below it.
 
-import { FIRST_POSITION, type LineTable } from "../runtime/lines.js";
-import type { Machine } from "../runtime/machine.js";
 import { framesIn } from "../runtime/stack-trace.js";
 
 /** Returns where the first goroutine of a trace is, as “a.go:1, called from b.go:2”; empty if none of the user's code is in it. */
@@ -32,17 +30,4 @@ export function waitingIn(stacks: string, ourFile: string): Waiting[] {
     if (/^sync\.\(\*(Cond|WaitGroup)\)\.Wait/m.test(trace)) return [{ on: "condition", location }];
     return /^goroutine \d+ \[(chan |select)/.test(trace) ? [{ on: "channel", location }] : [];
   });
-}
-
-/**
- * Returns the stack trace of the goroutine that has called `os.Exit`; empty if none has. Go prints no trace then, but the stack is still in
- * the memory. Where its innermost return address lies depends on the version of Go, so the first few words are tried.
- */
-export function traceOfExit({ view, size, stackPointer }: Machine, lines: LineTable): string {
-  for (let at = stackPointer(); at < stackPointer() + 64 && at + 8 <= size; at += 8) {
-    const stoppedAt = view.getUint32(at, true) - FIRST_POSITION - 1;
-    const trace = lines.trace({ view, size, stoppedAt, stackPointer: () => at + 8 } as Machine);
-    if (/^os\.Exit\(/m.test(trace)) return trace;
-  }
-  return "";
 }

@@ -1,7 +1,7 @@
 // Checks a job with all of our conditions: the coordinator exits in time, the output is right then, and no worker spoils it later. This is
 // the check of “faults at the worst moments”. A failure of any test that was saved without a year is replayed with it too.
 
-import { SECOND } from "./event-queue.js";
+import { SECOND } from "../system/event-queue.js";
 import type { Job } from "./job.js";
 import type { OutputNames } from "./output.js";
 import type { Outcome, Problem } from "./problem.js";

@@ -1,8 +1,8 @@
 // What can be wrong with a job. Each function returns the symptom with its cause, as far as one was seen, or null if it does not find it.
 
 import { seconds } from "@splitbrain/shared/format.js";
+import { SECOND } from "../system/event-queue.js";
 import { endOf, whyWrong, wrongDirectory } from "./causes.js";
-import { SECOND } from "./event-queue.js";
 import type { Phase } from "./faults.js";
 import type { ApplicationCall, Job } from "./job.js";
 import { firstMismatch, type OutputNames, outputFiles } from "./output.js";

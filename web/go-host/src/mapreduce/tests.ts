@@ -2,6 +2,7 @@
 
 import type { BugClass } from "@splitbrain/shared/failure-class.js";
 import type { Program } from "../runtime/program.js";
+import { MILLISECOND, type Rng, SECOND } from "../system/event-queue.js";
 import {
   type Application,
   courseInputs,
@@ -13,7 +14,6 @@ import {
   withKeys,
 } from "./applications.js";
 import { checkAsCourse } from "./course-check.js";
-import { MILLISECOND, type Rng, SECOND } from "./event-queue.js";
 import { crashesInCalls, type Phase, worstMoments } from "./faults.js";
 import { Job, type Setup } from "./job.js";
 import { limitReached } from "./limits.js";

@@ -3,7 +3,7 @@
 // such a call, which is taken to be its report.
 
 import { seconds } from "@splitbrain/shared/format.js";
-import { SECOND } from "./event-queue.js";
+import { SECOND } from "../system/event-queue.js";
 import type { Phase } from "./faults.js";
 import type { Call } from "./network.js";
 import type { Ending } from "./process.js";

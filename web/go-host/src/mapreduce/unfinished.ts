@@ -1,6 +1,7 @@
 // Explains why a job does not end. Each function looks for one cause, and returns what was seen of it, or undefined.
 
 import { seconds } from "@splitbrain/shared/format.js";
+import { SECOND } from "../system/event-queue.js";
 import { mapSequentially } from "./applications.js";
 import {
   endOf,
@@ -14,7 +15,6 @@ import {
   taskOf,
   wrongDirectory,
 } from "./causes.js";
-import { SECOND } from "./event-queue.js";
 import type { Job } from "./job.js";
 import type { Call } from "./network.js";
 import { quote } from "./output.js";

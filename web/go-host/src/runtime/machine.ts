@@ -4,7 +4,7 @@
 import { callsFor } from "./calls.js";
 import { EMPTY, type Image, putImage, sizeOf, takeImage } from "./image.js";
 import type { Process } from "./process.js";
-import { exportName, PAGE, type Rewritten } from "./rewrite.js";
+import { exportName, MAIN_LOOP, PAGE, type Rewritten } from "./rewrite.js";
 
 /** Everything that a machine holds of an idle process. */
 export interface Contents {
@@ -25,10 +25,15 @@ export class Machine {
   /** The process that uses the machine now. */
   user: Process | null = null;
 
+  /** Whether the program has returned although some goroutines can run. It then takes no event until `proceed` is called. */
+  isSuspended = false;
+
   /** The memory. Both views are new after it has grown. */
   bytes = new Uint8Array();
   view = new DataView(new ArrayBuffer(0));
 
+  /** Undefined for a program without the names of its functions. */
+  readonly #mainLoop: (() => void) | undefined;
   readonly #memory: WebAssembly.Memory;
   readonly #globals: readonly WebAssembly.Global[];
   /** The globals that the host reads and sets. `pages` is the size of the memory as the program sees it; beyond it all bytes are zero. */
@@ -48,6 +53,7 @@ export class Machine {
     this.run = exported("run", isFunction);
     this.resume = exported("resume", isFunction);
     this.stackPointer = exported("getsp", isFunction) as () => number;
+    this.#mainLoop = MAIN_LOOP in exports ? exported(MAIN_LOOP, isFunction) : undefined;
     this.#memory = exported("mem", (value) => value instanceof WebAssembly.Memory);
     const globalAt = (number: number) => exported(exportName(number), isGlobal);
     this.#globals = globals.map(globalAt);
@@ -108,6 +114,22 @@ export class Machine {
     }
   }
 
+  /**
+   * Makes the program return at its next switch of goroutines, which must come before it waits. It does nothing while the program handles
+   * the answer to a call of the host, because that call must return first.
+   */
+  suspend(): void {
+    if (this.#mainLoop === undefined || this.#named.caller.value !== 0n) return;
+    this.#named.pause.value = 1;
+    this.isSuspended = true;
+  }
+
+  /** Lets a suspended program go on, until all of it waits or it is suspended again. */
+  proceed(): void {
+    this.isSuspended = false;
+    this.#mainLoop?.();
+  }
+
   /** Sets the range of code positions in which an endless loop is stopped at once. `load` resets the range to all code. */
   stopWithin({ from, to }: { readonly from: number; readonly to: number }): void {
     this.#named.from.value = from;
@@ -131,6 +153,7 @@ export class Machine {
   load({ image, globals }: Contents): void {
     this.stopWithin({ from: 0, to: 2 ** 31 });
     this.turns = 0;
+    this.isSuspended = false;
     this.#named.runner.value = 0n;
     this.#named.barred.value = 0n;
     const used = this.size;

@@ -5,7 +5,7 @@ import { type Caller, globalObject, goObject } from "./environment.js";
 import { Files } from "./files.js";
 import type { Contents, Machine } from "./machine.js";
 import { References } from "./references.js";
-import { type GoFunction, JsObject, type Value } from "./values.js";
+import { GoFunction, HostFunction, JsObject, type Value } from "./values.js";
 import type { WorkClock } from "./work-clock.js";
 
 /** Nanoseconds that pass with each look at the clock. A loop that waits for a time would never end if the clock stood still. */
@@ -46,7 +46,8 @@ export interface SavedProcess {
   readonly files: Files;
 }
 
-/** The index of `syscall/js`'s own object among the references. */
+/** The indexes of the global object and of `syscall/js`'s own object among the references. */
+const GLOBAL = 5;
 const GO = 6;
 
 /** The event for the first function that a program hands out. It has no arguments, and is the same one always, which saves references. */
@@ -64,6 +65,8 @@ export class Process implements Caller {
   /** Says how long work takes, and lets goroutines take turns. Without it the computer is infinitely fast. It is not saved. */
   #workClock: WorkClock | null = null;
   readonly #listener: Listener;
+  /** The event of `announceEvent`. It is the same one always, which saves references. */
+  #announcement: JsObject | undefined;
 
   /** Creates a process on a machine that holds the program's initial memory. */
   static create(machine: Machine, seed: number, listener: Listener, workClock: WorkClock | null = null): Process {
@@ -171,6 +174,22 @@ export class Process implements Caller {
    */
   look(): void {
     this.#sendEvent(LOOK);
+  }
+
+  /** Calls the function `splitbrainWake` of our Go file, which fetches the inbox. Returns false if the program has not set it yet. */
+  announceEvent(): boolean {
+    const wake = (this.references.at(GLOBAL) as JsObject).members.get("splitbrainWake");
+    if (!(wake instanceof GoFunction)) return false;
+    this.#announcement ??= new JsObject({ id: wake.id, this: null, args: new JsObject({ length: 0 }, true) }, true);
+    this.#sendEvent(this.#announcement);
+    return true;
+  }
+
+  /** Sets the process's number and its working directory. */
+  identify(pid: number, directory: string): void {
+    const { members } = this.references.at(GLOBAL) as JsObject;
+    const usual = Object.fromEntries((members.get("process") as JsObject).members);
+    members.set("process", new JsObject({ ...usual, pid, cwd: new HostFunction(() => directory) }));
   }
 
   /**

@@ -17,6 +17,9 @@ const RUNS_TESTS = "testing.(*M).Run";
 /** A function of MIT's tester since 2026. */
 const STARTS_PROCESSES = "tester1.runDaemon";
 
+/** A function of our package through which that tester starts its servers. */
+const HAS_SERVERS = ".splitbrainProcesses";
+
 /** A function that only our file for a key/value service has. */
 const OF_A_SERVICE = ".splitbrainForm";
 
@@ -33,8 +36,10 @@ export class Program {
   readonly isMapReduce: boolean;
   /** Whether it has Go tests. */
   readonly tests: boolean;
-  /** Whether its tests start each server as a process of its own. Here there is only one process, so they cannot run. */
+  /** Whether its tests start each server as a process of its own. They can run only if `hasServers` is true. */
   readonly startsProcesses: boolean;
+  /** Whether the command has built it, with the servers that its tests start. */
+  readonly hasServers: boolean;
   /** What a new process finds in its memory. */
   readonly initialMemory: Contents;
   readonly names: Uint8Array | null;
@@ -77,10 +82,11 @@ export class Program {
     refuseForeign(modules);
     // Our file splitbrain_test.go imports the host's functions from the module `lab`.
     this.isMapReduce = modules.has("lab") && contains(bytes, OF_MAPREDUCE, "M");
-    this.serves = modules.has("lab") && !this.isMapReduce;
+    this.hasServers = modules.has("lab") && contains(bytes, HAS_SERVERS, "P");
+    this.serves = modules.has("lab") && !this.isMapReduce && !this.hasServers;
     this.#hasClerk = this.serves && contains(bytes, OF_A_SERVICE, "F");
     this.tests = contains(bytes, RUNS_TESTS, "*");
-    this.startsProcesses = contains(bytes, STARTS_PROCESSES, "D");
+    this.startsProcesses = !this.hasServers && contains(bytes, STARTS_PROCESSES, "D");
     if (!modules.has("lab") && !this.tests)
       throw new UnsuitableProgram(
         `This Go program has neither the file “splitbrain_test.go” nor tests in it. Save that file in the directory of your Raft, and build there with ${BUILD}.`,

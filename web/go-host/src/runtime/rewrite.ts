@@ -17,6 +17,11 @@ const MAX_PAGES = (256 * 1024 * 1024) / PAGE;
 /** The work that a program gets beyond its limit, to come back to a loop of the user. */
 const EXTRA_WORK = 200_000_000;
 
+/** The name under which Go's loop over the calls of the running goroutine is exported. */
+export const MAIN_LOOP = "wasm_pc_f_loop";
+/** Go's global that makes this loop return. */
+const PAUSE = 7;
+
 const FUNCTION = 0;
 const GLOBAL = 3;
 
@@ -48,8 +53,8 @@ export interface Rewritten {
   readonly bytes: Uint8Array<ArrayBuffer>;
   /** The numbers of the program's mutable globals, with that of the memory's size. */
   readonly globals: readonly number[];
-  /** The numbers of the added globals, and of the one with the running goroutine. */
-  readonly named: Added & { readonly goroutine: number };
+  /** The numbers of the added globals, of the one with the running goroutine, and of `PAUSE`. */
+  readonly named: Added & { readonly goroutine: number; readonly pause: number };
 }
 
 /** The name under which a global is exported. Go has no names with a space, so it is free. */
@@ -120,7 +125,7 @@ export function rewrite(bytes: Uint8Array): Rewritten {
     // One memory, which now has a maximum.
     [SECTION.memory, new Writer().append([1, 1]).number(initialPages).number(MAX_PAGES).written],
     [SECTION.global, withItemsAppended(body(SECTION.global), Object.keys(ADDED).length, declarations)],
-    [SECTION.export, exportAll(body(SECTION.export), [...mutable, ...Object.values(globals)])],
+    [SECTION.export, exportAll(body(SECTION.export), [...mutable, ...Object.values(globals)], names)],
     [SECTION.code, rewriteCode(body(SECTION.code), additions, added)],
   ]);
 
@@ -130,7 +135,7 @@ export function rewrite(bytes: Uint8Array): Rewritten {
   return {
     bytes: new Uint8Array(out.written),
     globals: [...mutable, pages],
-    named: { ...globals, goroutine: GOROUTINE },
+    named: { ...globals, goroutine: GOROUTINE, pause: PAUSE },
   };
 }
 
@@ -144,15 +149,17 @@ function withItemsAppended(section: Reader, more: number, items: Uint8Array | re
     .append(items).written;
 }
 
-/** Returns a copy of the export section that also exports the globals with these numbers, so that the host can read and set them. */
-function exportAll(section: Reader, globals: readonly number[]): Uint8Array {
+/** Returns a copy of the export section that also exports the globals with these numbers, and the function `MAIN_LOOP`. */
+function exportAll(section: Reader, globals: readonly number[], names: ReadonlyMap<number, string>): Uint8Array {
   const items = new Writer();
   for (const global of globals)
     items
       .sized(new TextEncoder().encode(exportName(global)))
       .byte(GLOBAL)
       .number(global);
-  return withItemsAppended(section, globals.length, items.written);
+  const loops = [...names].filter(([, name]) => name === MAIN_LOOP).slice(0, 1);
+  for (const [number, name] of loops) items.sized(new TextEncoder().encode(name)).byte(FUNCTION).number(number);
+  return withItemsAppended(section, globals.length + loops.length, items.written);
 }
 
 /** Reads the initial size of the memory, in pages, from the memory section. Throws `MalformedModule` if Go would not have made that section. */

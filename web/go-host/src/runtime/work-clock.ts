@@ -37,7 +37,8 @@ export const FULL_PACE: Pace = { maySlow: false };
 export class WorkClock {
   /** The virtual time in nanoseconds at which the computer was last slowed; null if it never was. */
   slowedAt: number | null = null;
-  readonly #machine: Machine;
+  /** The machine of the process that runs. */
+  #machine: Machine | null = null;
   readonly #maySlow: boolean;
   /** All work so far, and what is saved of the allowance. */
   #total = 0;
@@ -48,13 +49,23 @@ export class WorkClock {
   #slowedFor = 0;
   /** The last time at which no goroutine was known to run without waiting. */
   #idleAt = 0;
+  /** That time for the other machines. */
+  readonly #othersIdleAt = new Map<Machine, number>();
 
-  /** Gives the machine its first turns. */
-  constructor(machine: Machine, { maySlow }: Pace) {
-    this.#machine = machine;
+  constructor({ maySlow }: Pace) {
     this.#maySlow = maySlow;
-    machine.work = TURN;
-    machine.turns = MAX_TURNS;
+  }
+
+  /** Gives the processor to a machine. The processes of a test share one allowance, and each goes on with the turn of the one before. */
+  switchTo(machine: Machine): void {
+    const before = this.#machine;
+    if (before !== null) this.#othersIdleAt.set(before, this.#idleAt);
+    this.#idleAt = this.#othersIdleAt.get(machine) ?? 0;
+    // A machine that has no turns was just loaded, or its process has ended.
+    const { work, turns } = before?.turns ? before : this.#last;
+    machine.work = work;
+    machine.turns = turns;
+    this.#machine = machine;
   }
 
   /** Whether the test has done too much work to go on. It gets no more turns, and so traps. */
@@ -64,14 +75,16 @@ export class WorkClock {
 
   /** Returns the nanoseconds that the work since the last look at the clock has taken, and renews the turns. `now` is the time without them. */
   timeOfWork(now: number): number {
-    const { work, turns } = this.#machine;
+    const machine = this.#machine;
+    if (machine === null) throw new Error("a process must get the processor before it runs");
+    const { work, turns } = machine;
     const done = (this.#last.turns - turns) * TURN + this.#last.work - work;
     this.#total += done;
-    if (!this.#machine.hasRunner) this.#idleAt = now;
-    else if (now - this.#idleAt > MAX_LOOP_NANOS) this.#machine.stopRunner();
+    if (!machine.hasRunner) this.#idleAt = now;
+    else if (now - this.#idleAt > MAX_LOOP_NANOS) machine.stopRunner();
     const time = Math.floor(Math.max(done * FULL_SPEED, this.#timeToEarn(done, now)));
     this.#last = { now, work, turns: this.isTooCostly ? 0 : MAX_TURNS };
-    if (turns !== this.#last.turns) this.#machine.turns = this.#last.turns;
+    if (turns !== this.#last.turns) machine.turns = this.#last.turns;
     return time;
   }
 

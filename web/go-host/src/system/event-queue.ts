@@ -1,4 +1,4 @@
-// The event queue and the random numbers, which all processes of a job share. Times are whole microseconds since the coordinator's start.
+// The event queue and the random numbers, which all processes of a run share. Times are whole microseconds since the run's start.
 
 export const MILLISECOND = 1_000;
 export const SECOND = 1_000_000;
@@ -23,15 +23,20 @@ export class EventQueue {
     this.at(this.now + delay, action);
   }
 
+  /** Lets time pass within an event. The events that are due by then happen late. */
+  advanceTo(time: number): void {
+    this.now = Math.max(this.now, time);
+  }
+
   /** Does the next event. If there is none until `limit`, moves the time there and returns false. */
-  step(limit: number): boolean {
+  step(limit?: number): boolean {
     const next = this.#planned.at(-1);
-    if (next === undefined || next.at > limit) {
-      this.now = Math.max(this.now, limit);
+    if (next === undefined || next.at > (limit ?? next.at)) {
+      this.advanceTo(limit ?? 0);
       return false;
     }
     this.#planned.pop();
-    this.now = next.at;
+    this.advanceTo(next.at);
     this.steps++;
     next.action();
     return true;

@@ -48,7 +48,7 @@ export async function adviceOnModules(recipe: Recipe, signal: AbortSignal): Prom
   const place = relative(repository ?? process.cwd(), module).replaceAll(sep, "/") || ".";
   const where = repository === undefined ? place : `${place} of the submission`;
   return [
-    `Splitbrain downloads nothing. Type this once in the folder ${where}:`,
+    `This lab needs a module that is not on this computer, and Splitbrain downloads nothing. Type this once in the folder ${where}:`,
     `  ${["go mod download", ...missing].join(" ")}`,
   ];
 }

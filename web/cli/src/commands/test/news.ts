@@ -81,12 +81,10 @@ export class News {
 }
 
 /** Says how many tests have passed: `all 28 tests passed`, `3 of 28 tests passed`. */
-export const passedText = (passed: number, tests: number): string =>
-  passed < tests
-    ? `${passed} of ${count(tests, "test")} passed`
-    : tests === 1
-      ? "the test passed"
-      : `all ${tests} tests passed`;
+export function passedText(passed: number, tests: number): string {
+  if (passed < tests) return `${passed} of ${count(tests, "test")} passed`;
+  return `${["the test", "both tests"][tests - 1] ?? `all ${tests} tests`} passed`;
+}
 
 /** Returns lines with a label in the margin of the first. */
 export const entry = (label: string, ...lines: readonly string[]): string[] =>

@@ -114,7 +114,7 @@ export const bugs = {
   },
   "mr-deadlock": {
     edits: [["coordinator.go", "c.reduces.left <= 0 {", "c.Done() {"]],
-    test: "wc",
+    test: "worst-moments",
     cause: "deadlock",
     says: /coordinator waits for a lock in coordinator\.go:81, called from coordinator\.go:57/,
   },
@@ -158,7 +158,7 @@ export const bugs = {
 
 /** Versions whose verdict depends on the year, or on a limit of the simulator. */
 export const special = {
-  "mr-pauses": { edits: [["worker.go", "new(bool))\n", "new(bool))\n\t\ttime.Sleep(5 * time.Second)\n"]] },
+  "mr-pauses": { edits: [["worker.go", "new(bool))\n", "new(bool))\n\t\ttime.Sleep(10 * time.Second)\n"]] },
   "mr-tcp": {
     edits: [
       ["coordinator.go", '"unix", socket', '"tcp", "127.0.0.1:7777"'],

@@ -27,7 +27,7 @@ export default [
   {
     claim: "lab 1: the time limit is that of the year",
     run() {
-      const verdictIn = (year) => runMapReduceTest(read("mr-pauses"), "job-count", 1, year).verdict;
+      const verdictIn = (year) => runMapReduceTest(read("mr-pauses"), "wc", 1, year).verdict;
       assert.deepEqual([2022, 2023].map(verdictIn), ["passed", "failed"]);
     },
   },

@@ -115,9 +115,11 @@ function lostTask(job: Job): Found {
   const worker = job.workers.find(({ name }) => name === lost?.worker);
   if (!lost || !worker || job.events.now - lost.to < 20 * SECOND) return undefined;
   const task = taskOf(lost.phase, lost.subjects[0]);
+  const never = `${endOf(worker).why} It had ${task}, and that task was never reassigned.`;
+  // If another task was finished twice, the coordinator does hand tasks out again, and has probably miscounted.
   const advice = blocked(job)?.why ?? "Give a task to another worker after ten seconds.";
-  const why = `${endOf(worker).why} It had ${task}, and that task was never reassigned. ${advice}`;
-  return { cause: "never hands a task out again", why };
+  const twice = finishedTwice(job, lost.phase) ?? finishedTwice(job, "map");
+  return after(never, twice ?? { cause: "never hands a task out again", why: advice });
 }
 
 function noWorkers(job: Job): Found {

@@ -17,11 +17,27 @@ export interface GoLab {
   readonly program: string;
   /** Our file for that folder, by its name in `virtual:files`; null if the tests in the folder test the lab. */
   readonly ourFile: Parameters<typeof address>[0] | null;
+  /** The lab's folder, if only the command can build the program. */
+  readonly commandFolder?: string;
   /** What happens when the program is open. */
   readonly next: string;
 }
 
 const NEXT_STEP = "Click “Look for bugs”. If a run violates a property, it opens at that step.";
+
+const RUN_FOLDER =
+  "Click “Run the tests in your folder”. They run in virtual time, and a seed that fails always fails.";
+
+/** A lab of 2026 whose tests start processes. The command links their programs into the test. */
+const withProcesses = (label: string, noun: string, program: string, commandFolder: string): GoLab => ({
+  label: `${label}, since 2026`,
+  noun,
+  source: "code",
+  program,
+  ourFile: null,
+  commandFolder,
+  next: RUN_FOLDER,
+});
 
 export const RAFT_LAB: GoLab = {
   label: "Raft",
@@ -49,7 +65,9 @@ const LABS: readonly GoLab[] = [
     ourFile: "shim-kvsrv",
     next: `Your program runs as the server and its clients. ${NEXT_STEP}`,
   },
+  withProcesses("Lock", "lock", "lock.wasm", "src/kvsrv1/lock"),
   RAFT_LAB,
+  withProcesses("Replicated state machine", "replicated state machine", "rsm.wasm", "src/kvraft1/rsm"),
   {
     label: "Key/value service on Raft",
     noun: "key/value service",
@@ -58,13 +76,14 @@ const LABS: readonly GoLab[] = [
     ourFile: "shim-kvraft",
     next: `Your program runs as the servers and their clients. ${NEXT_STEP}`,
   },
+  withProcesses("Shards", "sharded service", "shardkv.wasm", "src/shardkv1"),
   {
     label: "Shards, or any other, until 2025",
     noun: "lab",
     source: "code",
     program: "lab.wasm",
     ourFile: null,
-    next: "Click “Run the tests in your folder”. They run in virtual time, and a seed that fails always fails.",
+    next: RUN_FOLDER,
   },
 ];
 
@@ -79,7 +98,6 @@ interface Invitation {
 
 /** Draws what the place does, the ways to begin, and how to build the program of `lab`. */
 export function drawInstructions({ lab, choose, fileChoice, otherWays }: Invitation) {
-  const { posix, powerShell } = buildCommands(lab.program);
   return html`<section class="invitation">
       <h2>Test your own ${lab.noun}</h2>
       <p class="soft">Splitbrain runs your Go solution to MIT's 6.5840 labs, and finds the crash, partition or lost message that breaks it.
@@ -94,15 +112,25 @@ export function drawInstructions({ lab, choose, fileChoice, otherWays }: Invitat
     <section>
       <h2>How to build <code>${lab.program}</code></h2>
       <ol>
-        <li>${lab.ourFile ? html`Save ${until(drawDownload(lab.ourFile), "splitbrain_test.go")} beside your <code>${lab.source}</code>. ` : nothing}In
-          ${lab.ourFile ? "that folder" : "the lab's folder"}, type <code class="command">${posix}</code> or in PowerShell <code class="command">${powerShell}</code>
-          (<a href="learn/your-raft.html#year" target="_blank">labs until 2020</a>)</li>
+        ${drawBuildStep(lab)}
         <li>Drop <code>${lab.program}</code> on this page, or choose it.</li>
         <li>${lab.next}</li>
       </ol>
       <p class="soft"><a href="learn/your-raft.html" target="_blank">What it finds, what it cannot, and help</a></p>
       <p class="soft">In another language, or with only what it printed: <a href="#logs" title="Draw and check the logs of your own servers">read its logs</a>.</p>
     </section>`;
+}
+
+function drawBuildStep(lab: GoLab) {
+  if (lab.commandFolder)
+    return html`<li>The tests of this lab start each server as a process, so
+      <a href="learn/your-raft.html#terminal" target="_blank">the command</a> must build it. Type
+      <code class="command">splitbrain test ${lab.commandFolder} --seeds 1</code>
+      It runs the tests. If one fails, it leaves the program in <code>splitbrain-failures</code>.</li>`;
+  const { posix, powerShell } = buildCommands(lab.program);
+  return html`<li>${lab.ourFile ? html`Save ${until(drawDownload(lab.ourFile), "splitbrain_test.go")} beside your <code>${lab.source}</code>. ` : nothing}In
+          ${lab.ourFile ? "that folder" : "the lab's folder"}, type <code class="command">${posix}</code> or in PowerShell <code class="command">${powerShell}</code>
+          (<a href="learn/your-raft.html#year" target="_blank">labs until 2020</a>)</li>`;
 }
 
 /** Draws the link that downloads our file, or only the file's name where it is not served, as in an embedded element. */

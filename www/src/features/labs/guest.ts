@@ -3,6 +3,7 @@
 import { address } from "virtual:files";
 import type { Abilities } from "@splitbrain/go-host/guest-file.js";
 import { guestFile } from "@splitbrain/go-host/guest-file.js";
+import { existsIn, GO_TESTS_SINCE } from "@splitbrain/go-host/mapreduce/years.js";
 import { WITHOUT_SNAPSHOTS } from "@splitbrain/go-host/unsuitable.js";
 import { inYears, type Years } from "@splitbrain/shared/course-years.js";
 import { bytes, errorText } from "@splitbrain/shared/format.js";
@@ -33,6 +34,9 @@ const REPLAY_LEAD = 300_000;
 /** The year whose conditions hold, for each choice of years. */
 const LAST_YEARS: Readonly<Record<Years, number>> = { "since-2025": 2026, "in-2024": 2024, "until-2023": 2023 };
 
+/** The years that can be chosen for MapReduce, whose conditions changed within the spans of `Years`. */
+const JOB_YEARS = Array.from({ length: 7 }, (_, i) => GO_TESTS_SINCE - i);
+
 /** Says in a sentence or two how a program runs here. */
 function whatItRunsAs({ serves, service, jobs }: Abilities): string {
   const question = "Each seed tests it under different faults.";
@@ -47,8 +51,11 @@ function whatItRunsAs({ serves, service, jobs }: Abilities): string {
 /** Divides the tests of MapReduce, by their titles, into the one under the worst faults and those of the course. */
 function tasksOfJobs(
   titles: readonly string[],
+  year: number,
 ): [trials: Omit<Task, "seed" | "year">[], course: Omit<Task, "seed" | "year">[]] {
-  const tasks = titles.map((name) => ({ kind: "job", name }) as const);
+  const tasks = titles
+    .filter((title) => existsIn(title.replaceAll(" ", "-"), year))
+    .map((name) => ({ kind: "job", name }) as const);
   const isFaultTrial = ({ name }: { name: string }) => name.toLowerCase() === FAULT_TRIAL.name.toLowerCase();
   return [tasks.filter(isFaultTrial), tasks.filter((task) => !isFaultTrial(task))];
 }
@@ -65,6 +72,7 @@ export class GuestView extends LitElement {
   /** The visitor's year of the course, which names the tests. */
   @property() years: Years = "since-2025";
   @state() private seeds = 60;
+  @state() private jobYear: number | null = null;
   /** The tasks that failed with the previously opened program. */
   @state() private failedBefore: readonly Task[] = [];
   @state() private servers = 5;
@@ -246,7 +254,7 @@ export class GuestView extends LitElement {
     const tests =
       service?.tests ?? mit.tests.filter(({ suite }) => (lacksSnapshots ? /^2[A-C]$/ : /^2[A-D]$/).test(suite));
     const [trials, course] = jobs
-      ? tasksOfJobs(jobs)
+      ? tasksOfJobs(jobs, this.#year)
       : [[FAULT_TRIAL], tests.map(({ name }) => ({ kind: "test", name }) as const)];
     return html`<section>
         <h2>${name} <span class="soft">${bytes(size)}</span></h2>
@@ -277,9 +285,10 @@ export class GuestView extends LitElement {
             .value=${String(this.seeds)} @change=${(event: Event) => {
               this.seeds = Math.max(1, Math.min(10_000, Math.round(Number(textOf(event))) || 1));
             }} /></label>
+          ${jobs ? this.#yearChoice() : nothing}
         </div>
         ${lacksSnapshots ? html`<p class="soft">${WITHOUT_SNAPSHOTS}</p>` : nothing}
-        ${startsProcesses ? html`<p class="soft">The tests in your folder cannot run here: since 2026 they start each server as a process.</p>` : nothing}
+        ${startsProcesses ? html`<p class="soft">The tests in your folder start each server as a process. They run here if <code>splitbrain test --own</code> has built the program.</p>` : nothing}
         ${statusOf(guestTests, { label: "Testing", bar: "Runs done" })}
         ${this.#results(tests)}
       </section>
@@ -290,6 +299,20 @@ export class GuestView extends LitElement {
         </div>
         ${this.#fileChoice("Rebuilt it? Choose it, or drop it here")}
       </section>`;
+  }
+
+  get #year(): number {
+    return this.jobYear ?? LAST_YEARS[this.years];
+  }
+
+  #yearChoice() {
+    const choose = (event: Event) => {
+      this.jobYear = Number(textOf(event));
+    };
+    return html`<label class="row" title="The year decides which tests the course has, and their time limits">Year
+      <select aria-label="Year of the tests" @change=${choose}>${JOB_YEARS.map(
+        (year) => html`<option ?selected=${year === this.#year}>${year}</option>`,
+      )}</select></label>`;
   }
 
   /** Draws the choice of the number of servers, and the button that starts a run with the user's program on them. */
@@ -307,7 +330,7 @@ export class GuestView extends LitElement {
     // Seed by seed, so that every test has run once before any runs again. A run under faults is short; a whole suite takes a minute.
     const seeds = tests.length === 1 ? this.seeds : Math.ceil(this.seeds / 20);
     const tasks = Array.from({ length: seeds }, (_, i) =>
-      tests.map((one) => ({ ...one, seed: i + 1, year: LAST_YEARS[this.years] })),
+      tests.map((one) => ({ ...one, seed: i + 1, year: this.#year })),
     ).flat();
     this.#runTasks(tasks);
   }

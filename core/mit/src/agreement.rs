@@ -1,6 +1,7 @@
 //! Agreement on one command, like the function `one` of MIT's tester: the command is offered to the servers until a
 //! leader accepts it, and then the tester waits until enough servers deliver it.
 
+use super::cause::Cause;
 use super::harness::Try;
 use super::tester::Tester;
 use alloc::format;
@@ -71,14 +72,18 @@ impl One {
             // Fail early in a livelock, in which the leader keeps repeating a request that was refused. A leader that
             // resends at once sends more with each heartbeat, so simulating the remaining seconds would take a minute.
             if tester.watch().evidence().is_livelocked(tester.world()) {
-                return tester.fail_stalled(&format!("there was no agreement on {}", command()));
+                return tester
+                    .fail_stalled(Cause::NoAgreement, &format!("there was no agreement on {}", command()));
             }
             self.accepted = None;
         }
         if now >= self.deadline {
-            return tester.fail_stalled(&format!("there was no agreement on {} within 10 s", command()));
+            return tester.fail_stalled(
+                Cause::NoAgreement,
+                &format!("there was no agreement on {} within 10 s", command()),
+            );
         }
-        self.offer(tester, now)
+        self.offer(tester)
     }
 
     /// Fails the test because an accepted command was not delivered in time. If a later term has begun, a
@@ -87,17 +92,17 @@ impl One {
         let Accepted { index, term, .. } = accepted;
         let has_later_term =
             tester.connected().filter_map(|server| tester.term(server)).any(|other| other > term);
-        tester.fail_perhaps_unlucky(has_later_term, || {
-            let (command, servers) = (shortened(&self.command), self.servers);
-            tester.stalled(&format!(
-                "{command} was accepted at index {index} in term {term} but was not delivered by {servers} servers after 2 s"
-            ))
-        })
+        let (command, servers) = (shortened(&self.command), self.servers);
+        let mut stop = tester.stop(Cause::NoAgreement.because(tester.stalled(&format!(
+            "{command} was accepted at index {index} in term {term} but was not delivered by {servers} servers after 2 s"
+        ))));
+        stop.failure.unlucky = has_later_term;
+        Err(stop)
     }
 
     /// Offers the command to each connected server in turn, until one accepts it. Returns when to check
     /// again.
-    fn offer(&mut self, tester: &mut Tester, now: Time) -> Try<Look> {
+    fn offer(&mut self, tester: &mut Tester) -> Try<Look> {
         let servers = tester.servers();
         for _ in 0..servers {
             self.last_asked = (self.last_asked + 1) % servers;
@@ -106,11 +111,12 @@ impl One {
             }
             // `start` proposes the command, and returns none unless the server is a leader and accepts it.
             if let Some((index, term)) = tester.start(self.last_asked, &self.command)? {
+                let now = tester.now();
                 self.accepted = Some(Accepted { index, term, deadline: now + DELIVERY_TIMEOUT });
                 return Ok(Look::Again(now + Span::millis(20)));
             }
         }
-        Ok(Look::Again(now + Span::millis(50)))
+        Ok(Look::Again(tester.now() + Span::millis(50)))
     }
 }
 

@@ -1,6 +1,7 @@
 //! A user of the service with sessions: it appends to keys and reads them.
 
 use super::appends;
+use super::cause::Cause;
 use super::harness::Try;
 use super::service::ServiceTester;
 use super::user::{Next, Work, key, thought};
@@ -95,7 +96,7 @@ impl Appender {
             return Ok(());
         };
         let value = value.as_ref().map_or("", Text::as_str);
-        tester.expect(value == expected, || {
+        tester.require(Cause::WrongAnswer, value == expected, || {
             let pairs = value.bytes().zip(expected.bytes());
             let matching = pairs.take_while(|(read, wrote)| read == wrote).count();
             let excerpt = |text: &str| text.chars().skip(matching).take(20).collect::<String>();

@@ -4,18 +4,36 @@
 //! deliver different commands at the same index, and that no server skips an index. Of MIT's tests, only those with
 //! snapshots check that a server delivers every index once and in order after each boot. Here all tests check that.
 
+use super::cause::{Cause, Unmet};
 use alloc::format;
-use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
 use splitbrain::base::bytes::Bytes;
+use splitbrain::check::Property;
 use splitbrain::cluster::tester;
 use splitbrain::protocols::kv::{Command, Text};
 use splitbrain::protocols::raft::log::Index;
 use splitbrain::protocols::raft::{Output, Snapshot};
 
+/// What MIT's tester asks of the index of a delivered command.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Order {
+    /// Without snapshots: the server has delivered the index before it at some time.
+    NoGaps,
+    /// With snapshots in 2021: like `NoGaps`, but an index up to the last one since the boot is ignored.
+    IgnoresRepeats,
+    /// With snapshots since 2022: it follows the last one.
+    Consecutive,
+}
+
+const OUT_OF_ORDER: Cause = Cause::Property(Property::InOrder);
+const DISAGREEMENT: Cause = Cause::Property(Property::StateMachineSafety);
+
 #[derive(Clone, Debug)]
 pub(super) struct Deliveries {
+    order: Order,
+    /// True if only MIT's conditions decide.
+    course_only: bool,
     /// The command at each index, from index 1, as the first server delivered it.
     agreed: Vec<Text>,
     /// The highest index that each server has ever delivered.
@@ -26,54 +44,67 @@ pub(super) struct Deliveries {
 
 impl Deliveries {
     /// Creates the record for a cluster of `servers` servers that have delivered nothing.
-    pub(super) fn new(servers: u16) -> Deliveries {
+    pub(super) fn new(servers: u16, order: Order, course_only: bool) -> Deliveries {
         let zeros = vec![0; usize::from(servers)];
-        Deliveries { agreed: Vec::new(), highest: zeros.clone(), last: zeros }
+        Deliveries { order, course_only, agreed: Vec::new(), highest: zeros.clone(), last: zeros }
     }
 
     /// Checks and records a command or a snapshot that a server delivers. With `may_repeat`, a snapshot may end exactly at
-    /// the index that was delivered last. The error says what is wrong.
+    /// the index that was delivered last. Returns false if MIT's tester would ignore the output.
     pub(super) fn handed(
         &mut self,
         server: usize,
         output: &Output<Command>,
         may_repeat: bool,
-    ) -> Result<(), String> {
+    ) -> Result<bool, Unmet> {
         match output {
+            Output::Apply { index, .. } if self.course_only && self.is_ignored(server, *index) => {
+                return Ok(false);
+            }
             // The tester proposes each of its commands as the value of a key/value write.
             Output::Apply { index, command, .. } => match command.op.value() {
                 Some(value) => self.record_command(server, *index, value),
-                None => Err(format!("S{} delivered a command that the tester never submitted", server + 1)),
+                None => Err(Cause::WrongCommand
+                    .because(format!("S{} delivered a command that the tester never submitted", server + 1))),
             },
             Output::Snapshot { index, data, .. } => {
-                if *index < self.last[server] || *index == self.last[server] && !may_repeat {
-                    let last = self.last[server];
-                    return Err(format!(
-                        "S{} delivered a snapshot up to {index} after index {last}",
-                        server + 1
-                    ));
+                let last = self.last[server];
+                if !self.course_only && (*index < last || *index == last && !may_repeat) {
+                    let why =
+                        format!("S{} delivered a snapshot up to {index} after index {last}", server + 1);
+                    return Err(OUT_OF_ORDER.added(why));
                 }
                 self.record_snapshot(server, *index, data)
             }
             Output::Accepted { .. } | Output::NotLeader { .. } | Output::Members { .. } => Ok(()),
             Output::CondInstall { .. } | Output::Read { .. } | Output::ReadLost { .. } => Ok(()),
         }
+        .map(|()| true)
+    }
+
+    /// Returns true if MIT's tester takes no notice of a command at this index.
+    fn is_ignored(&self, server: usize, index: Index) -> bool {
+        match self.order {
+            Order::NoGaps => index == 0,
+            Order::IgnoresRepeats => index <= self.last[server],
+            Order::Consecutive => false,
+        }
     }
 
     /// Checks and records a command that a server delivers. The error says what is wrong with it.
-    fn record_command(&mut self, server: usize, index: Index, command: &Text) -> Result<(), String> {
+    fn record_command(&mut self, server: usize, index: Index, command: &Text) -> Result<(), Unmet> {
         let name = server + 1;
         let expected = self.last[server] + 1;
-        if index != expected {
-            return Err(format!(
-                "S{name} delivered index {index}; it should have delivered index {expected}"
-            ));
+        let is_allowed = self.order != Order::Consecutive && index <= self.highest[server] + 1;
+        if index != expected && !(is_allowed && self.course_only) {
+            let why = format!("S{name} delivered index {index}; it should have delivered index {expected}");
+            return Err(Unmet { cause: OUT_OF_ORDER, is_added: is_allowed, why });
         }
         match self.at(index) {
             Some(agreed) if agreed != command => {
-                return Err(format!(
+                return Err(DISAGREEMENT.because(format!(
                     "at index {index} S{name} delivered {command}, but another had delivered {agreed}"
-                ));
+                )));
             }
             Some(_) => {}
             None => self.agreed.push(command.clone()),
@@ -84,31 +115,32 @@ impl Deliveries {
     }
 
     /// Records that a server boots. It continues after its snapshot, or begins with the first index if it has no snapshot.
-    pub(super) fn booted(&mut self, server: usize, snapshot: Option<&Snapshot>) -> Result<(), String> {
+    pub(super) fn booted(&mut self, server: usize, snapshot: Option<&Snapshot>) -> Result<(), Unmet> {
         self.last[server] = 0;
         snapshot.map_or(Ok(()), |snapshot| self.record_snapshot(server, snapshot.index, &snapshot.data))
     }
 
     /// Checks and records a snapshot, which replaces the commands that a server delivered. It must contain every command up to
     /// its index.
-    fn record_snapshot(&mut self, server: usize, index: Index, data: &Bytes) -> Result<(), String> {
+    fn record_snapshot(&mut self, server: usize, index: Index, data: &Bytes) -> Result<(), Unmet> {
         let name = server + 1;
         // The tester's snapshots contain their last index, and then every command from index 1 on.
         let Some((upto, commands)) = tester::read(data) else {
-            return Err(format!("the snapshot of S{name} up to {index} is not one that the tester took"));
+            return Err(Cause::WrongSnapshot
+                .because(format!("the snapshot of S{name} up to {index} is not one that the tester took")));
         };
         if upto != index || commands.len() as u64 != index {
-            return Err(format!(
+            return Err(Cause::WrongSnapshot.because(format!(
                 "the snapshot of S{name} up to {index} says {upto} and holds {} commands",
                 commands.len()
-            ));
+            )));
         }
         for (index, command) in (1..).zip(commands) {
             match self.at(index) {
                 Some(agreed) if *agreed != command => {
-                    return Err(format!(
+                    return Err(DISAGREEMENT.because(format!(
                         "the snapshot of S{name} has {command} at index {index}, where {agreed} was delivered"
-                    ));
+                    )));
                 }
                 Some(_) => {}
                 None => self.agreed.push(command),

@@ -1,14 +1,15 @@
 //! The body of most tests of a replicated service. Users write while servers are partitioned and crashed, and this is repeated
 //! three times. After each round, everything that the users wrote must be there.
 
-use super::appends;
+use super::cause::Cause;
 use super::harness::Try;
 use super::primitives::RAFT_ELECTION_TIMEOUT;
 use super::putter;
 use super::service::ServiceTester;
 use super::user::{Work, Written, key};
+use super::{TEST_TIMEOUT, appends};
 use alloc::format;
-use splitbrain::base::time::Span;
+use splitbrain::base::time::{Span, Time};
 use splitbrain::protocols::kv::Service;
 
 /// The conditions of one such test.
@@ -56,6 +57,13 @@ impl Generic {
             (false, true) => Work::AnyKey(users),
             (false, false) => Work::OwnKey,
         };
+        // In 2020 only the tests with random keys checked the history.
+        if has_versions || self.random_keys || t.year > 2020 {
+            t.course_checks_history();
+        }
+        if has_versions && t.is_as_course() {
+            return self.run_as_since_2025(t, work);
+        }
         // MIT's users work for a second where keys have versions, and for five seconds in the older labs.
         let half_round = Span::millis(if has_versions { 500 } else { 2_500 });
         let mut written = Written::default();
@@ -98,6 +106,34 @@ impl Generic {
         check_sizes(t)
     }
 
+    /// Runs the three rounds in the order of MIT's tests since 2025, in which servers crash only after all users have finished.
+    fn run_as_since_2025(self, t: &mut ServiceTester, work: Work) -> Try<()> {
+        let mut written = Written::default();
+        for _ in 0..3 {
+            t.begin_users(self.users.into(), work)?;
+            t.sleep(Span::secs(1))?;
+            t.clients_stop = true;
+            if self.partitions {
+                while !t.is_idle() && t.now() < Time::ZERO + TEST_TIMEOUT {
+                    let pause = t.split_at_random()?;
+                    t.sleep(pause)?;
+                }
+                t.connect_all()?;
+                t.sleep(RAFT_ELECTION_TIMEOUT)?;
+            }
+            t.join_clients()?;
+            t.written().iter().for_each(|user| written.add(user));
+            self.check_version(t, written)?;
+            if self.restarts {
+                t.shut_down_all()?;
+                t.sleep(RAFT_ELECTION_TIMEOUT)?;
+                t.start_all()?;
+            }
+            check_limits(t)?;
+        }
+        Ok(())
+    }
+
     /// Checks that a new client reads everything that a user wrote to its own key.
     fn check_values(self, t: &mut ServiceTester) -> Try<()> {
         // The clients below this number belong to the users.
@@ -106,7 +142,8 @@ impl Generic {
             let value = t.get(reader, key(user))?;
             // Shared keys are also overwritten, so there the read only adds to the history that is checked for linearizability.
             if !self.random_keys {
-                appends::check(value.as_str(), user, count.done).or_else(|why| t.fail(|| why))?;
+                appends::check(value.as_str(), user, count.done)
+                    .or_else(|why| t.fail_at(Cause::WrongAnswer, || why))?;
             }
         }
         Ok(())
@@ -120,14 +157,19 @@ impl Generic {
         }
         let reader = t.client(u32::from(self.users));
         let version = t.version(reader, putter::key(0))?;
-        // A call of a user's clerk also fails if its answer takes long.
-        let may_repeat = self.restarts || self.partitions || !t.is_reliable() || t.has_own_service();
+        // A call of a user's clerk also fails if its answer takes long, but not in MIT's tests.
+        let times_out = t.has_own_service() && !t.is_as_course();
+        let may_repeat = self.restarts || self.partitions || !t.is_reliable() || times_out;
         let allowed_extra = if may_repeat { maybe } else { 0 };
-        t.expect((u64::from(done)..=u64::from(done + allowed_extra)).contains(&version), || {
-            format!(
-                "the key has version {version}, but {done} puts were done, and {maybe} more may have been"
-            )
-        })
+        t.require(
+            Cause::WrongAnswer,
+            (u64::from(done)..=u64::from(done + allowed_extra)).contains(&version),
+            || {
+                format!(
+                    "the key has version {version}, but {done} puts were done, and {maybe} more may have been"
+                )
+            },
+        )
     }
 }
 
@@ -136,12 +178,14 @@ impl Generic {
 fn check_limits(t: &ServiceTester) -> Try<()> {
     let Some(max_raft_state) = t.config().max_raft_state else {
         let largest = t.largest_snapshot();
-        return t.expect(largest == 0, || {
+        return t.require(Cause::NeedlessSnapshot, largest == 0, || {
             format!("a server took a snapshot of {largest} bytes; it should take none")
         });
     };
     let (size, limit) = (t.log_size(), LOG_LIMIT * max_raft_state);
-    t.expect(size <= limit, || format!("a log takes {size} bytes; it should be at most {limit}"))
+    t.require(Cause::LogTooLarge, size <= limit, || {
+        format!("a log takes {size} bytes; it should be at most {limit}")
+    })
 }
 
 /// Checks the limit on logs, and that a test with such a limit has caused a snapshot. Otherwise it has tested nothing about

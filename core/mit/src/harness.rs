@@ -4,8 +4,10 @@
 //! the simulated world takes its steps and the test's clients do their work. Everything that the tester does is recorded as an
 //! [`Act`], so a test is an ordinary run that the page can open. The parts that differ between the labs implement [`Lab`].
 
+use super::cause::{Cause, Kind, Stop, Unmet};
 use super::counts::Counts;
 use super::history::Operation;
+use super::labrpc::{self, Calls};
 use super::report::{Failure, Figures};
 use super::{Setup, TEST_TIMEOUT};
 use alloc::format;
@@ -13,19 +15,26 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use splitbrain::base::rng::KeyedRng;
 use splitbrain::base::time::{Span, Time};
+use splitbrain::check::Property;
 use splitbrain::cluster::act::MitNetwork;
 use splitbrain::cluster::evidence::guest;
 use splitbrain::cluster::member::{Content, File};
 use splitbrain::cluster::{Act, Config, Member, Watch};
-use splitbrain::node::{Message as _, NodeId};
+use splitbrain::node::{Message as _, Node as _, NodeId};
 use splitbrain::protocols::kv::guest::Guest;
 use splitbrain::protocols::kv::{Guests, Server, ServerView};
 use splitbrain::protocols::raft;
 use splitbrain::protocols::raft::view::Role;
 use splitbrain::sim::timeline::{Recorded, SavedPosition, SavedRun, Subject};
-use splitbrain::sim::{Fault, FlightAction, Status, World};
+use splitbrain::sim::{Action, Fault, FlightAction, Status, World};
 
-pub(super) type Try<T> = Result<T, Failure>;
+pub(super) type Try<T> = Result<T, Stop>;
+
+/// The most steps of a run as in MIT's tests. Its network is so fast that a clerk that never sleeps takes minutes of real time.
+const MAX_STEPS_AS_COURSE: u64 = 200_000;
+
+/// A client that has waited this long is stuck, and not merely slow.
+pub(super) const STUCK_AFTER: Span = Span::secs(20);
 
 /// The state of one lab's tester besides the simulated world: what it has observed, and the clients that run in parallel with
 /// the test.
@@ -34,7 +43,7 @@ pub(super) trait Lab: Sized {
     const REPORTS_BYTES: bool = true;
 
     /// Observes the last step. The error says what is wrong with it.
-    fn see(&mut self, world: &World<Member>) -> Result<(), String>;
+    fn see(&mut self, world: &World<Member>) -> Result<(), Unmet>;
 
     /// Returns actions that must follow immediately from what was observed.
     fn due(&mut self) -> Vec<Act> {
@@ -57,8 +66,13 @@ pub(super) trait Lab: Sized {
     fn commits(&self) -> u64;
 
     /// Checks the test as a whole at its end. The error says what is wrong.
-    fn check_at_end(&self) -> Result<(), String> {
+    fn check_at_end(&self) -> Result<(), Unmet> {
         Ok(())
+    }
+
+    /// Returns when a client was last answered.
+    fn last_answer(&self) -> Time {
+        Time::ZERO
     }
 
     /// Finds the first answer of a user's own service that is not linearizable. Returns why, and the moment at which the answer came, with the
@@ -90,7 +104,12 @@ pub(super) struct Harness<L> {
     /// The figures at the time when the actual test began.
     figures_before_test: Figures,
     /// True if only MIT's conditions decide, and violations found by `watch` are ignored.
-    course_only: bool,
+    pub(super) course_only: bool,
+    /// The year of the course whose conditions hold.
+    pub(super) year: u16,
+    /// Set if a user's program runs as in MIT's tests.
+    calls: Option<Calls>,
+    had_leader: bool,
     pub(super) lab: L,
 }
 
@@ -105,6 +124,7 @@ impl<L: Lab> Harness<L> {
         lab: L,
     ) -> Result<Harness<L>, String> {
         let rng = KeyedRng::new(seed).key(place);
+        let rng = setup.as_course.filter(|run| run.attempt > 0).map_or(rng, |run| rng.key(2 + run.attempt));
         let config = Config {
             // JSON numbers are exact up to 53 bits.
             seed: rng.draw() >> 11,
@@ -124,7 +144,15 @@ impl<L: Lab> Harness<L> {
         let (program, guests) = setup.program.cloned().unzip();
         let seating_of =
             |guests: &Guests| if guests.options().service { guests.options() } else { config.seating };
-        let seating = guests.as_ref().map(seating_of).unwrap_or_default();
+        let mut seating = guests.as_ref().map(seating_of).unwrap_or_default();
+        let (calls, guests) = match (setup.as_course, guests) {
+            (Some(run), Some(guests)) => {
+                seating.dates_apart = run.dates_apart;
+                let (calls, guests) = Calls::of(&guests, rng.key(2));
+                (Some(calls), Some(guests))
+            }
+            (_, guests) => (None, guests),
+        };
         let config = Config { program, seating, guests, ..config };
         let (watch, world) = Watch::open(&config)?;
         Ok(Harness {
@@ -141,6 +169,9 @@ impl<L: Lab> Harness<L> {
             failure_moment: None,
             figures_before_test: Figures::default(),
             course_only: setup.options.course_only,
+            year: setup.year,
+            calls,
+            had_leader: false,
             lab,
         })
     }
@@ -182,29 +213,6 @@ impl<L: Lab> Harness<L> {
         self.draw(1_000) < per_mille
     }
 
-    pub(super) fn fail<T>(&self, why: impl FnOnce() -> String) -> Try<T> {
-        self.fail_perhaps_unlucky(false, why)
-    }
-
-    /// Makes the test fail. `unlucky` is true if a correct Raft may fail in this way too.
-    pub(super) fn fail_perhaps_unlucky<T>(&self, unlucky: bool, why: impl FnOnce() -> String) -> Try<T> {
-        Err(Failure { why: why(), at: self.world.now(), step: self.world.steps(), unlucky, violation: None })
-    }
-
-    /// Returns `why`, a sentence about missing progress, and adds which server of a guest is stuck or behind.
-    pub(super) fn stalled(&self, why: &str) -> String {
-        self.watch.evidence().explain(why, &self.world, self.watch.roster())
-    }
-
-    /// Makes the test fail with `why`, a sentence about missing progress, and with what [`Harness::stalled`] adds to it.
-    pub(super) fn fail_stalled<T>(&self, why: &str) -> Try<T> {
-        self.fail(|| self.stalled(why))
-    }
-
-    pub(super) fn expect(&self, holds: bool, why: impl FnOnce() -> String) -> Try<()> {
-        if holds { Ok(()) } else { self.fail(why) }
-    }
-
     /// Marks the present moment as the one at which the page opens this test. The last call counts.
     pub(super) fn interesting(&mut self) {
         self.opening_moment = Some(self.current_moment());
@@ -214,11 +222,33 @@ impl<L: Lab> Harness<L> {
         self.config.seating.service
     }
 
-    /// Returns the failure for the first answer of a user's own service that is not linearizable, and lets the run open at that answer.
-    pub(super) fn first_wrong_answer(&mut self) -> Option<Failure> {
-        let (why, moment @ (SavedPosition { at, step }, _)) = self.lab.first_wrong_answer(&self.config)?;
+    /// Returns true if a user's program runs as in MIT's tests, without our delays and time-outs.
+    pub(super) fn is_as_course(&self) -> bool {
+        self.calls.is_some()
+    }
+
+    /// Returns true if a server has been a leader at some time of a run as in MIT's tests.
+    pub(super) fn had_leader(&self) -> bool {
+        self.had_leader
+    }
+
+    /// Returns `stop`, or in its place the first answer of a user's own service that is not linearizable. The run then opens at that answer.
+    pub(super) fn traced_to_wrong_answer(&mut self, stop: Stop) -> Stop {
+        let Some((why, moment @ (SavedPosition { at, step }, _))) = self.lab.first_wrong_answer(&self.config)
+        else {
+            return stop;
+        };
+        // A run as in MIT's tests must not fail at a history that MIT's test does not check.
+        if self.is_as_course() && stop.cause.kind() == Kind::Undecided {
+            return stop;
+        }
         self.failure_moment = Some(moment);
-        Some(Failure { why, at, step, unlucky: false, violation: None })
+        let is_added = stop.is_added || stop.cause.kind() != Kind::Wrong;
+        Stop {
+            cause: Cause::NotLinearizable,
+            is_added,
+            failure: Failure { why, at, step, unlucky: false, violation: None },
+        }
     }
 
     /// Returns the present moment, with the fingerprint of the run up to it.
@@ -290,7 +320,17 @@ impl<L: Lab> Harness<L> {
     pub(super) fn join_clients(&mut self) -> Try<()> {
         let ended = self.wait_until(Time::ZERO + TEST_TIMEOUT, |harness| harness.lab.clients_have_ended())?;
         let why = "a client was not done after 120 s";
-        self.expect(ended, || if self.has_own_service() { self.stalled(why) } else { why.into() })
+        let why = || if self.has_own_service() { self.stalled(why) } else { why.into() };
+        self.require(self.cause_of_timeout(), ended, why)
+    }
+
+    /// Returns why a client still waits when the test's time is over.
+    pub(super) fn cause_of_timeout(&self) -> Cause {
+        if self.now().since(self.lab.last_answer()) < STUCK_AFTER {
+            Cause::TestTooLong
+        } else {
+            Cause::NoAnswer
+        }
     }
 
     /// Takes all steps that are due at the present time.
@@ -300,26 +340,53 @@ impl<L: Lab> Harness<L> {
     }
 
     /// Takes the next step of the world, if there is one up to `latest`. Returns whether there was one.
-    fn step_until(&mut self, latest: Time) -> Try<bool> {
-        if self.world.step_until(latest).is_none() {
-            return Ok(false);
+    pub(super) fn step_until(&mut self, latest: Time) -> Try<bool> {
+        let call = self.calls.as_ref().and_then(Calls::next_due).filter(|&due| due <= latest);
+        if self.world.step_until(call.unwrap_or(latest)).is_none() {
+            return if call.is_some() { self.fail_next_call().map(|()| true) } else { Ok(false) };
         }
         self.observe_step()?;
         self.run_follow_up_actions()?;
         Ok(true)
     }
 
+    /// Handles the call that is due in a run as in MIT's tests, and wakes its caller if it has failed.
+    fn fail_next_call(&mut self) -> Try<()> {
+        let Some(node) = self.calls.as_mut().and_then(|calls| calls.fail_next(&self.world)) else {
+            return Ok(());
+        };
+        // A node that runs a guest has one timer.
+        let timer = self.world.timers(node).next().map(|(timer, _)| Member::timer_name(timer));
+        timer.map_or(Ok(()), |timer| self.act(Fault::Fire { node, timer }))
+    }
+
     /// Observes the last step: runs all checks, and counts what MIT's tester counts.
     fn observe_step(&mut self) -> Try<()> {
         // The second argument would collect marks for the page's timeline, which a test does not need.
         self.watch.observe(&self.world, &mut Vec::new());
-        if let Some(violation) = self.watch.verdicts().violations().first()
-            && !self.course_only
+        let seen = self.lab.see(&self.world);
+        let verdicts = self.watch.verdicts();
+        // A panic ends MIT's test too.
+        let panic = verdicts.of(Property::KeepsRunning);
+        if let Some(violation) =
+            verdicts.violations().first().filter(|_| !self.course_only).map(|first| &**first).or(panic)
         {
-            return Err(Failure::found(violation));
+            let is_added = panic.is_none() && !seen.is_err_and(|unmet| !unmet.is_added);
+            return Err(Stop {
+                cause: Cause::Property(violation.property),
+                is_added,
+                failure: Failure::found(violation),
+            });
         }
         self.counts.see(self.world.last_step());
-        self.lab.see(&self.world).or_else(|why| self.fail(|| why))
+        if let Some(calls) = &mut self.calls {
+            calls.see(&self.world);
+            self.had_leader = self.had_leader || self.leader().is_some();
+            self.require(Cause::TooManySteps, self.world.steps() <= MAX_STEPS_AS_COURSE, || {
+                format!("without the simulator's delays the test takes more than {MAX_STEPS_AS_COURSE} steps")
+            })?;
+        }
+        self.check_met(seen)
     }
 
     /// Performs the actions that the lab's tester wants right after the last step, such as taking a snapshot.
@@ -333,12 +400,12 @@ impl<L: Lab> Harness<L> {
         // One act can stand for several actions of the world. Each of those is a step of its own.
         let actions = match self.watch.translate(&act, &self.world) {
             Ok(actions) => actions,
-            Err(why) => return self.fail(|| why),
+            Err(why) => return self.fail_at(Cause::ActionRefused, || why),
         };
         self.acts.push(Recorded { at: self.world.now(), after: self.world.steps(), act });
         for action in actions {
             if let Err(why) = self.world.act(action).map(drop) {
-                return self.fail(|| format!("{why}"));
+                return self.fail_at(Cause::ActionRefused, || format!("{why}"));
             }
             self.observe_step()?;
         }
@@ -356,7 +423,12 @@ impl<L: Lab> Harness<L> {
 
     /// Changes how the network delays and loses messages.
     pub(super) fn network(&mut self, mode: MitNetwork) -> Try<()> {
-        self.act(Act::Network { mode })
+        self.act(Act::Network { mode })?;
+        if self.is_as_course() {
+            let quality = labrpc::without_our_delays(self.world.quality(id(0), id(0)));
+            self.world.act(Action::Quality(None, quality)).expect("shorter delays are valid too");
+        }
+        Ok(())
     }
 
     pub(super) fn is_up(&self, server: usize) -> bool {
@@ -391,6 +463,11 @@ impl<L: Lab> Harness<L> {
     /// Returns true if a server is running and considers itself the leader.
     pub(super) fn leads(&self, server: usize) -> bool {
         self.view(server).is_some_and(|view| matches!(view.raft.role, Role::Leader { .. }))
+    }
+
+    /// Returns the first server that considers itself the leader.
+    pub(super) fn leader(&self) -> Option<usize> {
+        (0..self.servers()).find(|&server| self.leads(server))
     }
 
     /// Returns the size of the longest log on a server's disk, in bytes. Of a guest it is the size of the state that it saved, as in the

@@ -1,5 +1,6 @@
 //! The history of all operations of a service's clients, and the check that it is linearizable.
 
+use super::cause::{Cause, Unmet};
 use super::diagnosis;
 use alloc::collections::BTreeMap;
 use alloc::format;
@@ -107,20 +108,21 @@ const MAX_STEPS: u64 = 100_000_000;
 /// Checks that the history is linearizable: a single store that handles one operation after the other could have given all
 /// these replies. MIT's tests also pass if their checker finds no answer within a second; here an unfinished check is
 /// an error.
-pub(super) fn check_history(history: &History, service: Service) -> Result<(), String> {
+pub(super) fn check_history(history: &History, service: Service) -> Result<(), Unmet> {
     let operations: Vec<linearizable::Operation> =
         history.operations.iter().filter_map(for_checker).collect();
     let checker = linearizable::check(&operations, model_of(service), MAX_STEPS);
     match (checker.is_linearizable(), checker.failed()) {
         (_, Some((_, failure))) => {
             let blamed = &operations[failure.blamed as usize];
-            Err(format!(
+            Err(Cause::NotLinearizable.because(format!(
                 "{} got the answer \"{blamed}\", which no order of operations explains",
                 NodeId(blamed.process as u16)
-            ))
+            )))
         }
         (Some(_), None) => Ok(()),
-        (None, None) => Err(format!("the linearizability check did not finish in {} steps", checker.steps())),
+        (None, None) => Err(Cause::HistoryTooHard
+            .added(format!("the linearizability check did not finish in {} steps", checker.steps()))),
     }
 }
 
@@ -178,7 +180,7 @@ mod tests {
         history.handed(CLIENT, &called(), Time(3)).unwrap();
         assert_eq!(check_history(&history, Service::Sessions), Ok(()));
         history.handed(CLIENT, &returned(), Time(5)).unwrap();
-        let why = check_history(&history, Service::Sessions).unwrap_err();
+        let why = check_history(&history, Service::Sessions).unwrap_err().why;
         assert!(why.contains("x: read → 1") && why.contains(&format!("{CLIENT}")), "{why}");
     }
 

@@ -1,5 +1,6 @@
 //! The tester of lab 1. It starts a job and its workers, records what each worker does, and checks the files.
 
+use super::cause::Unmet;
 use super::harness::{Harness, Lab, Try};
 use super::{Options, TEST_TIMEOUT, Test};
 use alloc::collections::{BTreeMap, BTreeSet};
@@ -73,7 +74,7 @@ impl Lab for Lab1 {
     const REPORTS_BYTES: bool = false;
 
     /// Records the workers' calls and the completed tasks of the last step, and checks the final files that it wrote.
-    fn see(&mut self, world: &World<Member>) -> Result<(), String> {
+    fn see(&mut self, world: &World<Member>) -> Result<(), Unmet> {
         let step = world.last_step();
         let Some(change) = &step.change else { return Ok(()) };
         let node = &change.node;
@@ -127,12 +128,12 @@ impl Lab for Lab1 {
     }
 
     /// Checks that the coordinator has counted exactly as many completions as there are tasks.
-    fn check_at_end(&self) -> Result<(), String> {
+    fn check_at_end(&self) -> Result<(), Unmet> {
         let tasks = u64::from(self.job.map_tasks() + self.job.reduce_tasks());
         if self.completed == tasks || self.course_only {
             Ok(())
         } else {
-            Err(format!("{} completions were counted for {tasks} tasks", self.completed))
+            Err(format!("{} completions were counted for {tasks} tasks", self.completed).into())
         }
     }
 }

@@ -1,6 +1,7 @@
 //! The tests of lab 2 since 2025: a key/value server whose keys have versions, and a lock that clients build on it. There is one
 //! server, which never crashes.
 
+use super::cause::Cause;
 use super::harness::Try;
 use super::service::{MAX_PUT_TRIES, ServiceTester};
 use super::user::{Work, Written};
@@ -75,7 +76,7 @@ fn expect(t: &mut ServiceTester, op: Op, expected: &Reply) -> Try<()> {
     let client = t.client(0);
     let description = format!("{op:?}");
     let reply = t.call(client, op)?;
-    t.expect(reply == *expected, || {
+    t.require(Cause::WrongAnswer, reply == *expected, || {
         format!("{description} returned {reply:?}; it should return {expected:?}")
     })
 }
@@ -94,12 +95,13 @@ fn reliable_put(t: &mut ServiceTester) -> Try<()> {
 /// Ten clients put one key for a second. The key's version must then be the number of puts that were done.
 fn race(t: &mut ServiceTester) -> Try<()> {
     const USERS: u32 = 10;
+    t.course_checks_history();
     // All users put the same key, `putter::key(0)`.
     let_users_work(t, USERS, Work::Put(1), Span::millis(500))?;
     let mut written = Written::default();
     t.written().iter().for_each(|user| written.add(user));
     let version = t.version(t.client(USERS), putter::key(0))?;
-    t.expect(version == u64::from(written.done) && version > 0, || {
+    t.require(Cause::WrongAnswer, version == u64::from(written.done) && version > 0, || {
         format!("the key has version {version} after {} puts", written.done)
     })
 }
@@ -141,6 +143,7 @@ fn memory_of_many_clients(t: &mut ServiceTester) -> Try<()> {
 /// that the put was done.
 fn unreliable_puts(t: &mut ServiceTester) -> Try<()> {
     let client = t.client(0);
+    t.course_checks_history();
     let mut maybes = 0;
     for version in 0..100 {
         if version == 50 {
@@ -152,20 +155,20 @@ fn unreliable_puts(t: &mut ServiceTester) -> Try<()> {
             if reply != Reply::Maybe {
                 // After a “maybe” the first try was done, so a later try finds another version and is refused.
                 let expected = if tries == 0 { Reply::Done } else { Reply::NotEqual };
-                t.expect(reply == expected, || {
+                t.require(Cause::WrongAnswer, reply == expected, || {
                     format!("try {tries} of the put at version {version} returned {reply:?}")
                 })?;
                 break;
             }
             tries += 1;
             maybes += 1;
-            t.expect(tries < MAX_PUT_TRIES, || {
+            t.require(Cause::WrongAnswer, tries < MAX_PUT_TRIES, || {
                 format!("{tries} puts in a row at version {version} returned “maybe”")
             })?;
         }
         expect(t, get("k"), &Reply::Versioned("0".into(), version + 1))?;
     }
-    t.expect(maybes > 0, || "no put returned “maybe”, although messages are lost".into())
+    t.require(Cause::NeverMaybe, maybes > 0, || "no put returned “maybe”, although messages are lost".into())
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]

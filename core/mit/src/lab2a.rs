@@ -1,5 +1,6 @@
 //! The tests of lab 2A, leader election.
 
+use super::cause::Cause;
 use super::harness::Try;
 use super::primitives::RAFT_ELECTION_TIMEOUT;
 use super::tester::Tester;
@@ -33,11 +34,15 @@ fn initial_election(t: &mut Tester) -> Try<()> {
     // Give all servers time to learn the result of the election.
     t.sleep(splitbrain::base::time::Span::millis(50))?;
     let first = t.check_terms()?;
-    t.expect(first >= Term(1), || format!("the term is {first}; it should be at least 1"))?;
-    // MIT's tester only prints a warning if the term changes without a failure. Here that fails the test.
+    t.require(Cause::WrongTerm, first >= Term(1), || {
+        format!("the term is {first}; it should be at least 1")
+    })?;
+    // MIT's tester only prints a warning if the term changes without a failure.
     t.sleep(RAFT_ELECTION_TIMEOUT + RAFT_ELECTION_TIMEOUT)?;
     let second = t.check_terms()?;
-    t.expect(first == second, || format!("the term went from {first} to {second} without a failure"))?;
+    t.require_too(Cause::NeedlessElection, first == second, || {
+        format!("the term went from {first} to {second} without a failure")
+    })?;
     t.check_one_leader().map(drop)
 }
 

@@ -1,6 +1,7 @@
 //! The tests of lab 2B, log replication.
 
 use super::Test;
+use super::cause::Cause;
 use super::harness::Try;
 use super::lab2a::test;
 use super::primitives::{NO_RETRY, RAFT_ELECTION_TIMEOUT, RETRY, Waited};
@@ -39,11 +40,13 @@ pub(super) const TESTS: &[Test] = &[
 fn basic_agreement(t: &mut Tester) -> Try<()> {
     for index in 1..=3 {
         let early = t.n_committed(index);
-        t.expect(early == 0, || {
+        t.require(Cause::WrongCommand, early == 0, || {
             format!("{early} servers delivered index {index} before anything was proposed")
         })?;
         let at = t.one(format!("{}", index * 100), 3, NO_RETRY)?;
-        t.expect(at == index, || format!("the command has index {at}; it should have {index}"))?;
+        t.require(Cause::WrongIndex, at == index, || {
+            format!("the command has index {at}; it should have {index}")
+        })?;
         if index == 1 {
             t.interesting();
         }
@@ -60,14 +63,18 @@ fn rpc_byte_count(t: &mut Tester) -> Try<()> {
     for index in 2..12 {
         let command = random_text(t, SIZE);
         let at = t.one(command, 3, NO_RETRY)?;
-        t.expect(at == index, || format!("the command has index {at}; it should have {index}"))?;
+        t.require(Cause::WrongIndex, at == index, || {
+            format!("the command has index {at}; it should have {index}")
+        })?;
         if index == 2 {
             t.interesting();
         }
     }
     // Ten commands for each of three servers, and 50,000 bytes for everything else.
     let (sent, limit) = (t.counts.bytes() - before, 3 * 10 * SIZE + 50_000);
-    t.expect(sent <= limit, || format!("{sent} bytes were sent; the limit is {limit}"))?;
+    t.require(Cause::TooManyBytes, sent <= limit, || {
+        format!("{sent} bytes were sent; the limit is {limit}")
+    })?;
     // The same limit as MIT's, but independent of the encoding of messages: each entry is sent at most twice to a
     // follower.
     match t.counts.most_copies() {
@@ -96,7 +103,7 @@ fn followers_fail(t: &mut Tester) -> Try<()> {
     t.disconnect(t.after(second, 2))?;
     // `must_start` proposes a command, and fails the test unless the server accepts it.
     let (index, _) = t.must_start(second, "104")?;
-    t.expect(index == 4, || format!("the command has index {index}; it should have 4"))?;
+    t.require(Cause::WrongIndex, index == 4, || format!("the command has index {index}; it should have 4"))?;
     t.sleep(RAFT_ELECTION_TIMEOUT + RAFT_ELECTION_TIMEOUT)?;
     t.interesting();
     check_not_delivered(t, index)
@@ -122,7 +129,9 @@ fn leaders_fail(t: &mut Tester) -> Try<()> {
 
 fn check_not_delivered(t: &Tester, index: u64) -> Try<()> {
     let servers = t.n_committed(index);
-    t.expect(servers == 0, || format!("{servers} servers delivered index {index} without a majority"))
+    t.require(Cause::CommitWithoutMajority, servers == 0, || {
+        format!("{servers} servers delivered index {index} without a majority")
+    })
 }
 
 /// Tests that a follower that has missed commands catches up after it reconnects.
@@ -151,7 +160,7 @@ fn too_many_followers_disconnect(t: &mut Tester) -> Try<()> {
     let followers = [1, 2, 3].map(|by| t.after(leader, by));
     t.disconnect_each(&followers)?;
     let (index, _) = t.must_start(leader, "20")?;
-    t.expect(index == 2, || format!("the command has index {index}; it should have 2"))?;
+    t.require(Cause::WrongIndex, index == 2, || format!("the command has index {index}; it should have 2"))?;
     t.sleep(RAFT_ELECTION_TIMEOUT + RAFT_ELECTION_TIMEOUT)?;
     check_not_delivered(t, index)?;
     t.connect_each(&followers)?;
@@ -159,7 +168,9 @@ fn too_many_followers_disconnect(t: &mut Tester) -> Try<()> {
     // The majority may have elected a new leader, which does not have the entry at index 2.
     let second = t.check_one_leader()?;
     let (index, _) = t.must_start(second, "30")?;
-    t.expect((2..=3).contains(&index), || format!("the command has index {index}; it should have 2 or 3"))?;
+    t.require(Cause::WrongIndex, (2..=3).contains(&index), || {
+        format!("the command has index {index}; it should have 2 or 3")
+    })?;
     t.one("1000", 5, RETRY).map(drop)
 }
 
@@ -173,7 +184,7 @@ fn repeat_until_term_stays(t: &mut Tester, attempt: fn(&mut Tester) -> Try<bool>
             return Ok(());
         }
     }
-    t.fail(|| "the term changed too often".into())
+    t.fail_at(Cause::TooManyElections, || "the term changed too often".into())
 }
 
 /// Gives a leader five commands at once. Tries up to five times, until the term stays the same.
@@ -213,7 +224,7 @@ fn try_concurrent_starts(t: &mut Tester) -> Try<bool> {
     for command in 100..105 {
         let command = format!("{command}");
         let found = delivered.iter().any(|delivered| delivered.as_str() == command);
-        t.expect(found, || format!("{command} was accepted but is missing"))?;
+        t.require(Cause::LostCommand, found, || format!("{command} was accepted but is missing"))?;
     }
     Ok(true)
 }
@@ -270,7 +281,7 @@ fn leader_backs_up(t: &mut Tester) -> Try<()> {
 fn rpc_counts(t: &mut Tester) -> Try<()> {
     t.check_one_leader()?;
     let election_rpcs = t.counts.incoming();
-    t.expect((1..=30).contains(&election_rpcs), || {
+    t.require(Cause::TooManyRpcs, (1..=30).contains(&election_rpcs), || {
         format!("{election_rpcs} RPCs were needed to elect the first leader; there should be 1 to 30")
     })?;
     repeat_until_term_stays(t, try_rpc_counts)
@@ -288,7 +299,7 @@ fn try_rpc_counts(t: &mut Tester) -> Try<bool> {
         let command = t.random_command();
         match t.start(leader, &command)? {
             Some((index, accepted_term)) if accepted_term == term => {
-                t.expect(index == first + place, || {
+                t.require(Cause::WrongIndex, index == first + place, || {
                     format!("a command has index {index}; it should have {}", first + place)
                 })?;
             }
@@ -300,7 +311,7 @@ fn try_rpc_counts(t: &mut Tester) -> Try<bool> {
     for (index, command) in (first + 1..=first + COMMANDS).zip(&commands) {
         match t.wait(index, 3, Some(term))? {
             Waited::TermChanged => return Ok(false),
-            Waited::Delivered(delivered) => t.expect(delivered == *command, || {
+            Waited::Delivered(delivered) => t.require(Cause::WrongCommand, delivered == *command, || {
                 format!("{delivered} was delivered at index {index}, where {command} was accepted")
             })?,
         }
@@ -310,11 +321,15 @@ fn try_rpc_counts(t: &mut Tester) -> Try<bool> {
     }
     // The limit is that of MIT's test.
     let (used, limit) = (t.counts.incoming() - before, (COMMANDS + 1 + 3) * 3);
-    t.expect(used <= limit, || format!("{used} RPCs for {COMMANDS} commands; the limit is {limit}"))?;
+    t.require(Cause::TooManyRpcs, used <= limit, || {
+        format!("{used} RPCs for {COMMANDS} commands; the limit is {limit}")
+    })?;
 
     let before_idle = t.counts.incoming();
     t.sleep(RAFT_ELECTION_TIMEOUT)?;
     let idle = t.counts.incoming() - before_idle;
-    t.expect(idle <= 60, || format!("{idle} RPCs in a second without commands; the limit is 60"))?;
+    t.require(Cause::TooManyRpcs, idle <= 60, || {
+        format!("{idle} RPCs in a second without commands; the limit is 60")
+    })?;
     Ok(true)
 }

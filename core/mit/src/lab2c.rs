@@ -1,5 +1,6 @@
 //! The tests of lab 2C, persistence.
 
+use super::cause::Cause;
 use super::harness::Try;
 use super::primitives::{RAFT_ELECTION_TIMEOUT, RETRY, Waited};
 use super::tester::Tester;
@@ -40,6 +41,14 @@ pub(super) const TESTS: &[Test] = &[
         .unreliable(),
 ];
 
+/// From this year on, the first two tests crash the servers that they disconnected before.
+const CRASHES_SINCE: u16 = 2025;
+
+fn take_away(t: &mut Tester, servers: &[usize]) -> Try<()> {
+    let crashes = t.year >= CRASHES_SINCE;
+    servers.iter().try_for_each(|&server| if crashes { t.crash(server) } else { t.disconnect(server) })
+}
+
 /// Tests that agreement continues after restarts of all servers, of the leader, and of a follower.
 fn basic_persistence(t: &mut Tester) -> Try<()> {
     t.one("11", 3, RETRY)?;
@@ -54,18 +63,18 @@ fn basic_persistence(t: &mut Tester) -> Try<()> {
     t.interesting();
     t.one("12", 3, RETRY)?;
     let first = t.check_one_leader()?;
-    t.disconnect(first)?;
+    take_away(t, &[first])?;
     t.restart_and_connect(&[first])?;
     t.one("13", 3, RETRY)?;
     let second = t.check_one_leader()?;
-    t.disconnect(second)?;
+    take_away(t, &[second])?;
     t.one("14", 2, RETRY)?;
     t.restart_and_connect(&[second])?;
     // The server that missed the command must have it before the next server crashes: wait until 3 servers deliver index 4.
     t.wait(4, 3, None)?;
     let leader = t.check_one_leader()?;
     let third = t.after(leader, 1);
-    t.disconnect(third)?;
+    take_away(t, &[third])?;
     t.one("15", 2, RETRY)?;
     t.restart_and_connect(&[third])?;
     t.one("16", 3, RETRY).map(drop)
@@ -82,10 +91,9 @@ fn more_persistence(t: &mut Tester) -> Try<()> {
         t.one(next(), 5, RETRY)?;
         let leader = t.check_one_leader()?;
         let others = [1, 2, 3, 4].map(|by| t.after(leader, by));
-        t.disconnect_each(&others[..2])?;
+        take_away(t, &others[..2])?;
         t.one(next(), 3, RETRY)?;
-        t.disconnect(leader)?;
-        t.disconnect_each(&others[2..])?;
+        take_away(t, &[leader, others[2], others[3]])?;
         // Two servers without the last entry reconnect, and then one that has it. Only that one may become leader.
         t.restart_and_connect(&others[..2])?;
         t.sleep(RAFT_ELECTION_TIMEOUT)?;
@@ -94,8 +102,11 @@ fn more_persistence(t: &mut Tester) -> Try<()> {
             t.interesting();
         }
         t.one(next(), 3, RETRY)?;
-        t.connect(others[3])?;
-        t.connect(leader)?;
+        if t.year >= CRASHES_SINCE {
+            t.restart_and_connect(&[others[3], leader])?;
+        } else {
+            t.connect_each(&[others[3], leader])?;
+        }
     }
     t.one("1000", 5, RETRY).map(drop)
 }
@@ -256,5 +267,7 @@ fn churn(t: &mut Tester) -> Try<()> {
         }
     }
     let lost = t.seen_by_clients().into_iter().find(|command| !log.contains(command));
-    t.expect(lost.is_none(), || format!("{} was delivered once and is gone", lost.unwrap_or_default()))
+    t.require(Cause::LostCommand, lost.is_none(), || {
+        format!("{} was delivered once and is gone", lost.unwrap_or_default())
+    })
 }

@@ -1,6 +1,7 @@
 //! The tests of lab 2D, log compaction. The tester takes a snapshot every ten entries.
 
 use super::Test;
+use super::cause::Cause;
 use super::harness::Try;
 use super::lab2a::test;
 use super::primitives::RETRY;
@@ -63,13 +64,14 @@ fn snapshots(t: &mut Tester, fault: Victim) -> Try<()> {
             t.one_random(2, RETRY)?;
         }
         // This may be enough entries for a snapshot.
-        let commands = 5 + t.draw(10);
+        let is_first_version = t.year <= 2021;
+        let commands = if is_first_version { 11 } else { 5 + t.draw(10) };
         t.start_many(sender, commands)?;
         // Let all connected servers catch up, so that the size of the log is not measured before it was compacted.
-        t.one_random(if fault == Victim::None { 3 } else { 2 }, RETRY)?;
+        t.one_random(if fault == Victim::None && !is_first_version { 3 } else { 2 }, RETRY)?;
         // The size of the longest log on any server's disk.
         let size = t.log_size();
-        t.expect(size < MAX_LOG_SIZE, || {
+        t.require(Cause::LogTooLarge, size < MAX_LOG_SIZE, || {
             format!("a log takes {size} bytes; it should be below {MAX_LOG_SIZE}")
         })?;
         match fault {
@@ -101,7 +103,9 @@ fn crash_all(t: &mut Tester) -> Try<()> {
             t.interesting();
         }
         let after = t.one_random(3, RETRY)?;
-        t.expect(after > before, || format!("the index went from {before} to {after} over a crash"))?;
+        t.require(Cause::WrongIndex, after > before, || {
+            format!("the index went from {before} to {after} over a crash")
+        })?;
     }
     Ok(())
 }

@@ -1,5 +1,6 @@
 //! The tests of lab 3A, a key/value service without snapshots.
 
+use super::cause::Cause;
 use super::generic::of;
 use super::harness::Try;
 use super::primitives::RAFT_ELECTION_TIMEOUT;
@@ -13,9 +14,13 @@ use splitbrain::protocols::kv::Op;
 
 const LAB: ServiceLab = ServiceLab::of("3A", None);
 
+/// How long MIT's tester waits for the put of a minority after the partition is healed.
+const HEAL_TIMEOUT: Span = Span::secs(3);
+
 pub(super) const TESTS: &[Test] = &[
     LAB.users("Test: one client (3A)", "TestBasic3A", of(1)).handout_without_bytes(155, 4_576, 903),
     LAB.test("Test: ops complete fast enough (3A)", "TestSpeed3A", 1, fast_enough)
+        .measures_speed()
         .handout_without_bytes(157, 3_022, 0)
         .servers(3),
     LAB.users("Test: many clients (3A)", "TestConcurrent3A", of(5)).handout_without_bytes(159, 5_884, 1_160),
@@ -41,7 +46,7 @@ pub(super) const TESTS: &[Test] = &[
     .handout_without_bytes(10, 102, 3),
     LAB.test("Test: completion after heal (3A)", "TestOnePartition3A", 4, |t| {
         no_progress_in_minority(t, minority_put())?;
-        heal(t, Span::secs(3))?;
+        heal(t, HEAL_TIMEOUT)?;
         let client = t.client(ALL);
         t.check(client, "1", "15")
     })
@@ -100,8 +105,8 @@ pub(super) fn fast_enough(t: &mut ServiceTester) -> Try<()> {
     }
     let took = t.now().since(began);
     let value = t.get(client, "x")?;
-    appends::check(value.as_str(), 0, count).or_else(|why| t.fail(|| why))?;
-    t.expect(took <= limit, || format!("{count} appends took {took}; the limit is {limit}"))
+    appends::check(value.as_str(), 0, count).or_else(|why| t.fail_at(Cause::WrongAnswer, || why))?;
+    t.require(Cause::TooSlow, took <= limit, || format!("{count} appends took {took}; the limit is {limit}"))
 }
 
 /// Tests that no append is lost, repeated or reordered when five clients each append ten times to one key.
@@ -116,7 +121,7 @@ fn append_to_one_key(t: &mut ServiceTester) -> Try<()> {
     t.join_clients()?;
     let value = t.get(reader, "k")?;
     for user in 0..USERS {
-        appends::check(value.as_str(), user, 10).or_else(|why| t.fail(|| why))?;
+        appends::check(value.as_str(), user, 10).or_else(|why| t.fail_at(Cause::WrongAnswer, || why))?;
     }
     Ok(())
 }
@@ -185,7 +190,9 @@ pub(super) fn no_progress_in_minority(t: &mut ServiceTester, write: Op) -> Try<(
     t.expect(reached_leader, || "the leader that was cut off does not let both clients wait".into())?;
     t.sleep(Span::secs(1))?;
     for client in [writer, reader] {
-        t.expect(t.answer(client).is_none(), || format!("{} was answered by a minority", t.name(client)))?;
+        t.require(Cause::AnswerFromMinority, t.answer(client).is_none(), || {
+            format!("{} was answered by a minority", t.name(client))
+        })?;
     }
     t.interesting();
     let client = t.client(MAJORITY);
@@ -205,18 +212,16 @@ pub(super) fn heal(t: &mut ServiceTester, timeout: Span) -> Try<()> {
         t.connect_client(client, &everybody)?;
     }
     t.sleep(RAFT_ELECTION_TIMEOUT)?;
-    // MIT's tester does not require that the read returns after the partition is healed. Here it must return.
-    // A user's clerk learns later than in MIT's tests that a call has failed.
+    // A user's clerk learns later than in MIT's tests that a call has failed. It gets the time to show that it is only late.
     let timeout = if t.has_own_service() { timeout.max(Span::secs(10)) } else { timeout };
-    let latest = t.now() + timeout;
-    for client in clients {
-        let returned = t.returns_by(client, latest)?;
-        t.expect(returned, || {
-            format!(
-                "{} is not answered {timeout} after a healed partition had time for an election",
-                t.name(client)
-            )
-        })?;
-    }
-    Ok(())
+    let ([writer, reader], healed) = (clients, t.now());
+    let unanswered = |t: &ServiceTester, client, span: Span| {
+        format!("{} is not answered {span} after a healed partition had time for an election", t.name(client))
+    };
+    let returned = t.returns_by(writer, healed + timeout)?;
+    t.require(Cause::NoAnswer, returned, || unanswered(t, writer, timeout))?;
+    let is_late = t.has_own_service() && t.now() > healed + HEAL_TIMEOUT;
+    let returned = t.returns_by(reader, healed + timeout)?;
+    t.require_too(Cause::NoAnswer, returned, || unanswered(t, reader, timeout))?;
+    t.require(Cause::LateAnswer, !is_late, || unanswered(t, writer, HEAL_TIMEOUT))
 }

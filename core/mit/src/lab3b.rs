@@ -1,10 +1,11 @@
 //! The tests of lab 3B, a key/value service whose servers take a snapshot when their log reaches about a thousand bytes.
 
+use super::cause::Cause;
 use super::generic::{check_sizes, of};
 use super::harness::Try;
 use super::lab3a::fast_enough;
 use super::service::ServiceTester;
-use super::{ServiceLab, Test};
+use super::{ServiceLab, TEST_TIMEOUT, Test};
 use alloc::format;
 use splitbrain::base::time::{Span, Time};
 
@@ -18,6 +19,7 @@ pub(super) const TESTS: &[Test] = &[
         .handout_without_bytes(26, 2_418, 800)
         .servers(3),
     LAB.test("Test: ops complete fast enough (3B)", "TestSpeed3B", 1, fast_enough)
+        .measures_speed()
         .handout_without_bytes(32, 3_025, 0)
         .servers(3),
     LAB.users("Test: restarts, snapshots, one client (3B)", "TestSnapshotRecover3B", of(1).restarts())
@@ -112,7 +114,12 @@ pub(super) fn snapshots_stay_small(t: &mut ServiceTester, state_bytes: u64) -> T
     let client = t.client(0);
     // A user's own service takes far more real time. A quarter of the operations still shows a snapshot that grows with each.
     let rounds = if t.has_own_service() { 50 } else { 200 };
+    let mut before = t.figures();
     for round in 0..rounds {
+        if round == 1 {
+            // The first round has waited for the election.
+            before = t.figures();
+        }
         if round == rounds / 2 {
             t.interesting();
         }
@@ -124,11 +131,18 @@ pub(super) fn snapshots_stay_small(t: &mut ServiceTester, state_bytes: u64) -> T
     check_sizes(t)?;
     let largest = t.largest_snapshot();
     let fits = |limit| {
-        t.expect(largest <= limit, || format!("a snapshot takes {largest} bytes; the limit is {limit}"))
+        t.require(Cause::SnapshotTooLarge, largest <= limit, || {
+            format!("a snapshot takes {largest} bytes; the limit is {limit}")
+        })
     };
     fits(LIMIT)?;
     if t.has_own_service() {
-        return Ok(()); // The other two limits are made for our service.
+        let measured = t.figures().since(&before);
+        let (each, operations) = (Span(measured.took.0 / measured.commits), 800);
+        // The other two limits are made for our service.
+        return t.require(Cause::TestTooLong, Span(each.0 * operations) <= TEST_TIMEOUT, || {
+            format!("an operation takes {each}, so the course's {operations} would take longer than 120 s")
+        });
     }
     fits(state_bytes)?;
     t.expect(t.now().since(Time::ZERO) < Span::secs(20), || "800 operations took twenty seconds".into())

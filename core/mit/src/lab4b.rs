@@ -1,5 +1,6 @@
 //! The tests of lab 4B since 2025: a replicated key/value service whose keys have versions, without snapshots.
 
+use super::cause::Cause;
 use super::generic::of;
 use super::harness::Try;
 use super::lab3a::{ALL, MINORITY, heal, no_progress_in_minority, progress_in_majority};
@@ -14,7 +15,7 @@ const LAB: ServiceLab = ServiceLab::of("4B", None).versions();
 pub(super) const TESTS: &[Test] = &[
     LAB.users("Test: one client (4B basic) (reliable network)", "TestBasic4B", of(1))
         .handout_without_bytes(35, 395, 122),
-    LAB.test("Test: one client (4B speed) (reliable network)", "TestSpeed4B", 1, fast_enough)
+    LAB.test("Test: one client (4B speed) (reliable network)", "TestSpeed4B", 1, fast_enough).measures_speed()
         .handout_without_bytes(334, 3_291, 1_002)
         .servers(3),
     LAB.users("Test: many clients (4B many clients) (reliable network)", "TestConcurrent4B", of(5))
@@ -122,8 +123,8 @@ pub(super) fn fast_enough(t: &mut ServiceTester) -> Try<()> {
     }
     let took = t.now().since(began);
     let reply = t.call(client, Op::Get { key: "k".into() })?;
-    t.expect(matches!(reply, Reply::Versioned(_, version) if version == puts), || {
+    t.require(Cause::WrongAnswer, matches!(reply, Reply::Versioned(_, version) if version == puts), || {
         format!("after {puts} puts the key reads {reply:?}")
     })?;
-    t.expect(took <= limit, || format!("{puts} puts took {took}; the limit is {limit}"))
+    t.require(Cause::TooSlow, took <= limit, || format!("{puts} puts took {took}; the limit is {limit}"))
 }

@@ -30,7 +30,7 @@ pub(super) const TESTS: &[Test] = &[
     )
     .handout_without_bytes(210, 2_569, 1_200)
     .servers(3),
-    LAB.test("Test: snapshots, one client (4C speed) (reliable network)", "TestSpeed4C", 1, fast_enough)
+    LAB.test("Test: snapshots, one client (4C speed) (reliable network)", "TestSpeed4C", 1, fast_enough).measures_speed()
         .handout_without_bytes(249, 3_208, 1_002)
         .servers(3),
     LAB.users(

@@ -11,6 +11,9 @@
 //! returns a [`Report`] and a saved run, which the page can open like any other: the tester uses only actions that a
 //! saved run can contain.
 //!
+//! A user's program is tested with [`Test::judge`], which also says whether MIT's test would fail too. For that it runs a failed test again
+//! without the additional checks, and without the differences in the network and the clients that are listed below.
+//!
 //! # The network
 //!
 //! The network behaves like MIT's as far as possible ([`splitbrain::cluster::act::MitNetwork`]). Requests and replies are
@@ -98,16 +101,16 @@
 //! Operations are counted when they return, in every test. MIT's tester does not count the operations of its speed tests.
 
 #![no_std]
-#![allow(
-    clippy::result_large_err,
-    reason = "a test returns one `Failure` at most, and its public fields cannot be boxed"
-)]
+#![allow(clippy::result_large_err, reason = "a test fails once at most")]
 extern crate alloc;
 
 mod report;
+mod cause;
 mod wire;
 mod counts;
+mod labrpc;
 mod harness;
+mod conditions;
 mod delivery;
 mod tester;
 mod agreement;
@@ -138,15 +141,18 @@ mod lab5;
 pub mod own_service;
 mod jobs;
 mod lab1;
+mod judgement;
 mod compat;
 #[cfg(test)]
 mod tests;
 
 pub use history::Operation;
+pub use judgement::{Candidate, Class, Finding, Judgement};
 pub use report::{Failure, Figures, Outcome, Report, Verdict};
 
 use alloc::string::String;
 use alloc::vec::Vec;
+use cause::{Cause, Stop};
 use generic::Generic;
 use harness::{Harness, Lab, Try};
 use jobs::JobTester;
@@ -167,6 +173,9 @@ const ELECTION_TIMEOUT: (Span, Span) = (Span::millis(300), Span::millis(600));
 
 /// MIT's tester stops a test after this time.
 const TEST_TIMEOUT: Span = Span::secs(120);
+
+/// The year whose conditions hold unless another is given.
+const DEFAULT_YEAR: u16 = 2023;
 
 /// The labs and parts of labs, in order. The first seven are those of the years until 2023, the others are new since 2025.
 pub const ALL_SUITES: &[&str] =
@@ -191,11 +200,32 @@ pub struct Options {
 pub(crate) struct Setup<'a> {
     options: &'a Options,
     program: Option<&'a (config::Program, Guests)>,
+    /// The year of the course whose conditions hold.
+    year: u16,
+    /// Set if a user's program runs as in MIT's tests, without our delays and time-outs.
+    as_course: Option<AsCourse>,
+}
+
+/// One run of a user's program as in MIT's tests.
+#[derive(Clone, Copy)]
+struct AsCourse {
+    /// Chooses the random numbers, together with the seed.
+    attempt: u64,
+    /// True if the dates of the nodes are hours apart, as in our other runs.
+    dates_apart: bool,
+}
+
+/// A run that has ended.
+struct Finished {
+    outcome: Outcome,
+    /// None if the test passed.
+    stop: Option<Stop>,
+    had_leader: bool,
 }
 
 impl<'a> From<&'a Options> for Setup<'a> {
     fn from(options: &'a Options) -> Setup<'a> {
-        Setup { options, program: None }
+        Setup { options, program: None, year: DEFAULT_YEAR, as_course: None }
     }
 }
 
@@ -212,6 +242,8 @@ pub struct Test {
     pub handout: Option<Figures>,
     servers: u16,
     network: MitNetwork,
+    /// True if the test measures the time of an operation.
+    measures_speed: bool,
     program: Program,
 }
 
@@ -233,7 +265,8 @@ impl Test {
     /// Returns a test with three servers, a reliable network, and no figures from a handout.
     /// `name` is the title that MIT's tester prints, and `function` is the name of the test in MIT's code.
     const fn new(suite: &'static str, name: &'static str, function: &'static str, program: Program) -> Test {
-        Test { suite, name, function, handout: None, servers: 3, network: MitNetwork::Reliable, program }
+        let network = MitNetwork::Reliable;
+        Test { suite, name, function, handout: None, servers: 3, network, measures_speed: false, program }
     }
 
     /// Like [`Test::new`], for a test whose suite is the end of its function's name, as in `TestRejoin2B`.
@@ -255,6 +288,10 @@ impl Test {
 
     const fn servers(self, servers: u16) -> Test {
         Test { servers, ..self }
+    }
+
+    const fn measures_speed(self) -> Test {
+        Test { measures_speed: true, ..self }
     }
 
     /// Makes the test begin with a network that delays and loses messages.
@@ -334,7 +371,7 @@ impl Test {
     /// # Errors
     /// If there is no rule with a name in `options.without`, or if this is a test of lab 1 and there are no chapters.
     pub fn run(&self, seed: u64, options: &Options) -> Result<Outcome, String> {
-        self.run_with(seed, options.into())
+        Ok(self.run_with(seed, options.into())?.outcome)
     }
 
     /// Runs the test with a seed and with servers that run a user's program.
@@ -347,11 +384,11 @@ impl Test {
         options: &Options,
         program: &(config::Program, Guests),
     ) -> Result<Outcome, String> {
-        self.run_with(seed, Setup { options, program: Some(program) })
+        Ok(self.run_with(seed, Setup { program: Some(program), ..options.into() })?.outcome)
     }
 
     /// Creates the tester for this kind of test, and runs the test with it.
-    fn run_with(&self, seed: u64, options: Setup<'_>) -> Result<Outcome, String> {
+    fn run_with(&self, seed: u64, options: Setup<'_>) -> Result<Finished, String> {
         // Random numbers depend on the test's position in this list. What was added later is put last here, so that each seed
         // still gives the same run for the other tests.
         let places = with_servers().chain(lab1::TESTS).chain(labs_since_2025());
@@ -387,26 +424,25 @@ impl Test {
         seed: u64,
         mut tester: Harness<L>,
         program: impl FnOnce(&mut Harness<L>) -> Try<()>,
-    ) -> Outcome {
-        let result = tester.network(self.network).and_then(|()| program(&mut tester)).and_then(|()| {
-            // The lab's final check, such as the linearizability of the clients' history.
-            tester.lab.check_at_end().or_else(|why| tester.fail(|| why))?;
-            tester.expect(tester.now().since(Time::ZERO) <= TEST_TIMEOUT, || {
+    ) -> Finished {
+        // A reliable network is slower for a user's program than the one with which a run begins, and would use up its time.
+        let keeps_network = self.measures_speed && tester.has_own_service() && !tester.is_as_course();
+        let network = if keeps_network { Ok(()) } else { tester.network(self.network) };
+        let result = network.and_then(|()| program(&mut tester)).and_then(|()| {
+            tester.check_so_far()?;
+            tester.require(Cause::TestTooLong, tester.now().since(Time::ZERO) <= TEST_TIMEOUT, || {
                 "the test took longer than 120 s".into()
             })
         });
         // A wrong answer to a client is the first cause of whatever else a user's service has failed, unless a check has found one before.
-        let result = match result {
-            Err(failure) if failure.violation.is_none() => {
-                Err(tester.first_wrong_answer().unwrap_or(failure))
-            }
-            result => result,
-        };
-        let verdict = match result {
-            Ok(()) => Verdict::Passed,
+        let stop = result.err().map(|stop| {
+            if stop.failure.violation.is_none() { tester.traced_to_wrong_answer(stop) } else { stop }
+        });
+        let verdict = match stop.clone().map(|stop| stop.failure) {
+            None => Verdict::Passed,
             // A failure is unlucky if a correct Raft may fail in that way too.
-            Err(failure) if failure.unlucky => Verdict::Unlucky(failure),
-            Err(failure) => Verdict::Failed(failure),
+            Some(failure) if failure.unlucky => Verdict::Unlucky(failure),
+            Some(failure) => Verdict::Failed(failure),
         };
         let report = Report {
             name: self.name,
@@ -421,7 +457,8 @@ impl Test {
         let watch = tester.watch();
         let trace =
             if report.passed() { Vec::new() } else { watch.evidence().trace(tester.world(), watch.roster()) };
+        let had_leader = tester.had_leader();
         let (script, history) = tester.into_run(!report.passed());
-        Outcome { report, script, history, trace }
+        Finished { outcome: Outcome { report, script, history, trace }, stop, had_leader }
     }
 }

@@ -4,6 +4,7 @@
 //! at which a service most often goes wrong. Only what can happen in MIT's tests happens: messages are lost, links are cut and servers
 //! restart, but no request arrives twice or after its caller has given up.
 
+use super::cause::Cause;
 pub use super::compat::Form;
 use super::harness::{Try, id};
 
@@ -96,7 +97,7 @@ fn worst_moments(t: &mut ServiceTester) -> Try<()> {
     }
     t.clients_stop = true;
     let are_done = t.wait_until(t.now() + PROGRESS_TIMEOUT, ServiceTester::is_idle)?;
-    t.expect(are_done, || {
+    t.require(Cause::NoAnswer, are_done, || {
         t.stalled(&format!("a client is not answered {PROGRESS_TIMEOUT} after the last fault"))
     })?;
     t.get(t.client(USERS), KEY).map(drop)
@@ -107,7 +108,7 @@ fn expect_progress(t: &mut ServiceTester) -> Try<()> {
     // The answers that are on their way already prove nothing.
     let enough = t.figures().commits + u64::from(USERS) + 2;
     let goes_on = t.wait_until(t.now() + PROGRESS_TIMEOUT, |t| t.figures().commits >= enough)?;
-    t.expect(goes_on, || {
+    t.require(Cause::NoAnswer, goes_on, || {
         t.stalled(&format!(
             "a majority is connected, but hardly any operation is answered in {PROGRESS_TIMEOUT}"
         ))

@@ -2,11 +2,13 @@
 //! Their time limits are MIT's, in virtual time.
 
 use super::agreement::{Look, One};
+use super::cause::Cause;
 use super::harness::Try;
 use super::tester::Tester;
 use alloc::format;
 use alloc::vec::Vec;
 use splitbrain::base::time::Span;
+use splitbrain::check::Property;
 use splitbrain::protocols::kv::Text;
 use splitbrain::protocols::raft::log::{Index, Term};
 
@@ -41,13 +43,15 @@ impl Tester {
             leaders.sort_unstable();
             if let Some(two) = leaders.windows(2).find(|two| two[0].0 == two[1].0) {
                 let (term, one, other) = (two[0].0, two[0].1 + 1, two[1].1 + 1);
-                return self.fail(|| format!("term {term} has two leaders: S{one} and S{other}"));
+                return self.fail_at(Cause::Property(Property::ElectionSafety), || {
+                    format!("term {term} has two leaders: S{one} and S{other}")
+                });
             }
             if let Some(&(_, leader)) = leaders.last() {
                 return Ok(leader);
             }
         }
-        self.fail_stalled("there was no leader for five seconds")
+        self.fail_stalled(Cause::NoLeader, "there was no leader for five seconds")
     }
 
     /// Checks that all connected servers are in the same term, and returns that term.
@@ -56,15 +60,15 @@ impl Tester {
         let first = terms.next().unwrap_or_default();
         match terms.find(|&term| term != first) {
             None => Ok(first),
-            Some(other) => {
-                self.fail(|| format!("servers disagree on the term: one is in {first}, one in {other}"))
-            }
+            Some(other) => self.fail_at(Cause::TermsDiffer, || {
+                format!("servers disagree on the term: one is in {first}, one in {other}")
+            }),
         }
     }
 
     pub(super) fn check_no_leader(&self) -> Try<()> {
         let leader = self.connected().find(|&server| self.leads(server));
-        self.expect(leader.is_none(), || {
+        self.require(Cause::LeaderWithoutMajority, leader.is_none(), || {
             format!("S{} leads without a majority", leader.unwrap_or_default() + 1)
         })
     }
@@ -114,9 +118,10 @@ impl Tester {
         let reached = self.n_committed(index);
         match self.delivered(index) {
             Some(command) if reached >= servers => Ok(Waited::Delivered(command.clone())),
-            _ => self.fail_stalled(&format!(
-                "only {reached} servers delivered index {index}; there should be {servers}"
-            )),
+            _ => self.fail_stalled(
+                Cause::NoAgreement,
+                &format!("only {reached} servers delivered index {index}; there should be {servers}"),
+            ),
         }
     }
 
@@ -124,7 +129,10 @@ impl Tester {
     pub(super) fn must_start(&mut self, server: usize, command: &str) -> Try<(Index, Term)> {
         match self.start(server, &command.into())? {
             Some(accepted) => Ok(accepted),
-            None => self.fail_stalled(&format!("S{} leads but did not accept a command", server + 1)),
+            None => self.fail_stalled(
+                Cause::StartRefused,
+                &format!("S{} leads but did not accept a command", server + 1),
+            ),
         }
     }
 

@@ -1,5 +1,6 @@
 //! A user of the service with versions: it puts keys that others put too, and reads them.
 
+use super::cause::Cause;
 use super::harness::Try;
 use super::service::ServiceTester;
 use super::user::{Next, Written, thought};
@@ -80,13 +81,21 @@ impl Putter {
     fn check(&mut self, tester: &ServiceTester, clerk: NodeId) -> Try<()> {
         let (me, before) = (self.me, self.versions[self.key]);
         let Some(Reply::Versioned(value, version)) = tester.answer(clerk) else {
-            return tester.fail(|| format!("client {me} has put a key, and reads nothing there"));
+            return tester.fail_at(Cause::WrongAnswer, || {
+                format!("client {me} has put a key, and reads nothing there")
+            });
         };
         // The first put at a version is the only one that takes effect.
         let is_own = self.put_reply == Some(Reply::Done) && *version == before + 1;
-        tester.expect(*version >= before && (!is_own || *value == self.text()), || {
-            format!("client {me} has put a key at version {before}, and reads {value:?} at version {version}")
-        })?;
+        tester.require(
+            Cause::WrongAnswer,
+            *version >= before && (!is_own || *value == self.text()),
+            || {
+                format!(
+                    "client {me} has put a key at version {before}, and reads {value:?} at version {version}"
+                )
+            },
+        )?;
         self.versions[self.key] = *version;
         Ok(())
     }

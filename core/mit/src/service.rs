@@ -3,6 +3,7 @@
 //! A partition separates only servers: a client reaches every server on both sides, unless the test has connected it to some
 //! servers only ([`ServiceTester::client_of`]).
 
+use super::cause::{Cause, Unmet};
 use super::harness::{Harness, Lab, Try, id};
 use super::history::{History, Operation, check_history, first_wrong_answer};
 use super::user::{User, Work, Written};
@@ -38,11 +39,12 @@ pub(super) struct Clients {
     written: Vec<Written>,
     /// When the partitioner makes the next random partition. `None` if no partitioner is running.
     partitioner: Option<Time>,
+    course_checks_history: bool,
 }
 
 impl Lab for Clients {
     /// Adds the calls and replies of the last step to the history, and wakes the users that were answered.
-    fn see(&mut self, world: &World<Member>) -> Result<(), String> {
+    fn see(&mut self, world: &World<Member>) -> Result<(), Unmet> {
         let step = world.last_step();
         // A node that has no state after the step has crashed.
         if let Some(change) = step.change.as_ref().filter(|change| change.after.is_none()) {
@@ -99,8 +101,13 @@ impl Lab for Clients {
     }
 
     /// Checks that the clients' history is linearizable. The error says why it is not.
-    fn check_at_end(&self) -> Result<(), String> {
+    fn check_at_end(&self) -> Result<(), Unmet> {
         check_history(&self.history, self.service)
+            .map_err(|unmet| Unmet { is_added: unmet.is_added || !self.course_checks_history, ..unmet })
+    }
+
+    fn last_answer(&self) -> Time {
+        self.answered.values().map(|(moment, _)| moment.at).max().unwrap_or_default()
     }
 
     /// Checks the history of a user's own service, and explains its first wrong answer.
@@ -178,9 +185,9 @@ impl ServiceTester {
         self.settle()
     }
 
-    /// Fails the test if the history so far is not linearizable.
-    pub(super) fn check_so_far(&self) -> Try<()> {
-        self.lab.check_at_end().or_else(|why| self.fail(|| why))
+    /// Records that MIT's version of this test checks that the history is linearizable.
+    pub(super) fn course_checks_history(&mut self) {
+        self.lab.course_checks_history = true;
     }
 
     /// Returns true if all users have finished, and no client waits for an answer.
@@ -214,9 +221,10 @@ impl ServiceTester {
         self.returns_by(client, Time::ZERO + TEST_TIMEOUT)?;
         match self.answer(client).cloned() {
             Some(reply) => Ok(reply),
-            None if self.has_own_service() => {
-                self.fail_stalled(&format!("{} has no answer after 120 s", self.name(client)))
-            }
+            None if self.has_own_service() => self.fail_stalled(
+                self.cause_of_timeout(),
+                &format!("{} has no answer after 120 s", self.name(client)),
+            ),
             None => self.fail(|| format!("{description} has not returned after 120 s")),
         }
     }
@@ -226,7 +234,7 @@ impl ServiceTester {
         match self.call(client, Op::Get { key: key.into() })? {
             Reply::Value(value) => Ok(value.unwrap_or_default()),
             Reply::Versioned(value, _) => Ok(value),
-            reply => self.fail(|| format!("a read returned {reply:?}")),
+            reply => self.fail_at(Cause::WrongAnswer, || format!("a read returned {reply:?}")),
         }
     }
 
@@ -238,7 +246,7 @@ impl ServiceTester {
     /// Reads `key` through this client, and fails the test unless the value equals `expected`.
     pub(super) fn check(&mut self, client: NodeId, key: &str, expected: &str) -> Try<()> {
         let value = self.get(client, key)?;
-        self.expect(value.as_str() == expected, || {
+        self.require(Cause::WrongAnswer, value.as_str() == expected, || {
             format!("key {key} reads {value:?}; it should be {expected:?}")
         })
     }
@@ -258,7 +266,7 @@ impl ServiceTester {
                 return Ok(());
             }
         }
-        self.fail(|| format!("{} has put the key {key} {MAX_PUT_TRIES} times at the version that it read, and no put took effect", self.name(client)))
+        self.fail_at(Cause::WrongAnswer, || format!("{} has put the key {key} {MAX_PUT_TRIES} times at the version that it read, and no put took effect", self.name(client)))
     }
 
     /// Returns `Some(true)` if the client holds the lock, `Some(false)` if it is still taking or releasing
@@ -271,7 +279,7 @@ impl ServiceTester {
     pub(super) fn write(&mut self, client: NodeId, op: Op) -> Try<()> {
         match self.call(client, op)? {
             Reply::Done => Ok(()),
-            reply => self.fail(|| format!("a write returned {reply:?}")),
+            reply => self.fail_at(Cause::WrongAnswer, || format!("a write returned {reply:?}")),
         }
     }
 
@@ -291,12 +299,10 @@ impl ServiceTester {
     }
 
     /// Returns how many operations a test of speed makes, and how long they may take in all. MIT allows a third of a heartbeat interval for
-    /// each of a thousand. A user's own service takes far more real time, so it makes fewer; and its links are slower, so each operation has
-    /// time for four messages more.
+    /// each of a thousand. A user's own service takes far more real time, so it makes fewer.
     pub(super) fn speed_limit(&self) -> (u32, Span) {
-        let (operations, travel) =
-            if self.has_own_service() { (200, Span::millis(4 * 8)) } else { (1_000, Span::ZERO) };
-        (operations, Span((super::HEARTBEAT.0 + 3 * travel.0) * u64::from(operations) / 3))
+        let operations = if self.has_own_service() { 200 } else { 1_000 };
+        (operations, Span(super::HEARTBEAT.0 * u64::from(operations) / 3))
     }
 
     /// Returns the number of users, including those that have finished.
@@ -339,20 +345,24 @@ impl ServiceTester {
         self.wait_until(Time::ZERO + TEST_TIMEOUT, |harness| harness.lab.partitioner.is_none()).map(drop)
     }
 
-    /// Makes a random partition: each server goes to one of two groups. All servers may go to the same group.
+    /// Takes the turn of the partitioner.
     fn partition_at_random(&mut self) -> Try<()> {
         if self.clients_stop {
             self.lab.partitioner = None;
             return Ok(());
         }
+        self.lab.partitioner = Some(self.now() + self.split_at_random()?);
+        Ok(())
+    }
+
+    /// Makes a random partition, and returns how long it is to last. Each server goes to one of two groups, and all may go to the same.
+    pub(super) fn split_at_random(&mut self) -> Try<Span> {
         let (mut one, mut other) = (Vec::new(), Vec::new());
         for server in 0..self.servers() {
             if self.happens(500) { one.push(server) } else { other.push(server) }
         }
         self.partition(&one, &other)?;
-        let pause = Span::millis(1_000 + u64::from(self.draw(200)));
-        self.lab.partitioner = Some(self.now() + pause);
-        Ok(())
+        Ok(Span::millis(1_000 + u64::from(self.draw(200))))
     }
 
     pub(super) fn shut_down_all(&mut self) -> Try<()> {
@@ -364,11 +374,6 @@ impl ServiceTester {
     /// Starts every server with the state that it has persisted.
     pub(super) fn start_all(&mut self) -> Try<()> {
         (0..self.servers()).try_for_each(|server| self.act(Fault::Restart { node: id(server) }))
-    }
-
-    /// Returns the first server that considers itself the leader.
-    pub(super) fn leader(&self) -> Option<usize> {
-        (0..self.servers()).find(|&server| self.leads(server))
     }
 
     /// Returns the size of the largest snapshot of a running server in bytes; zero if there is none.

@@ -4,10 +4,10 @@
 //! where this one takes a group that has left. The first user writes and reads the test's keys; the others work in parallel with the test.
 
 use super::TEST_TIMEOUT;
+use super::cause::Unmet;
 use super::harness::{Harness, Lab, Try};
 use super::history::{History, Operation, check_history};
 use alloc::format;
-use alloc::string::String;
 use alloc::vec::Vec;
 use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::member::{Output, View};
@@ -53,7 +53,7 @@ pub(super) struct Sharded {
 impl Lab for Sharded {
     const REPORTS_BYTES: bool = false;
 
-    fn see(&mut self, world: &World<Member>) -> Result<(), String> {
+    fn see(&mut self, world: &World<Member>) -> Result<(), Unmet> {
         for deed in &world.last_step().deeds {
             if let WorldEvent::Handed { node, output: Output::User(output) } = deed {
                 self.history.handed(*node, output, world.now())?;
@@ -75,7 +75,7 @@ impl Lab for Sharded {
         self.history.count()
     }
 
-    fn check_at_end(&self) -> Result<(), String> {
+    fn check_at_end(&self) -> Result<(), Unmet> {
         check_history(&self.history, Service::Versions)
     }
 

@@ -1,15 +1,16 @@
 //! The tester of lab 2. It controls and observes a Raft cluster, and acts as the host of its servers.
 
 use super::agreement::{Look, One};
+use super::cause::{self, Unmet};
 use super::churn::Churn;
-use super::delivery::Deliveries;
+use super::delivery::{Deliveries, Order};
 use super::harness::{Harness, Lab, Try, id};
 use super::{Setup, Test};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
-use splitbrain::base::time::Time;
+use splitbrain::base::time::{Span, Time};
 use splitbrain::cluster::member::{Output, View};
 use splitbrain::cluster::{Act, Config, Member};
 use splitbrain::node::{Effect, NodeId};
@@ -22,6 +23,9 @@ use splitbrain::sim::{Cause, Fault, World, WorldEvent};
 /// A running test of lab 2.
 pub(super) type Tester = Harness<Lab2>;
 
+/// How long the tester waits for `Start`. A server may hold its lock during a call, which takes up to seven seconds in MIT's tests.
+const START_TIMEOUT: Span = Span::secs(30);
+
 /// What the tester records besides the simulated world.
 pub(super) struct Lab2 {
     connected: Vec<bool>,
@@ -32,6 +36,9 @@ pub(super) struct Lab2 {
     snapshots: bool,
     /// The snapshots to take after this step: of which server, and up to which index.
     due: Vec<(NodeId, Index)>,
+    /// What `Start` has returned since the tester called it: the index and the term, or none from a server that does not lead.
+    #[allow(clippy::option_option, reason = "the outer option is empty while `Start` has not returned")]
+    started: Option<Option<(Index, Term)>>,
 }
 
 /// A client that runs in parallel with the test.
@@ -42,7 +49,7 @@ enum Client {
 
 impl Lab for Lab2 {
     /// Checks what servers delivered in the last step, and notes which snapshots are due.
-    fn see(&mut self, world: &World<Member>) -> Result<(), String> {
+    fn see(&mut self, world: &World<Member>) -> Result<(), Unmet> {
         let step = world.last_step();
         // A server has booted in this step.
         if let Cause::Start { node, .. } = &step.cause
@@ -50,12 +57,24 @@ impl Lab for Lab2 {
         {
             self.deliveries.booted(node.index(), view.raft.snapshot.as_deref())?;
         }
+        // The answer of `Start` leaves the server only when its write is durable, but is among the effects at once.
+        for effect in &step.effects {
+            match effect {
+                Effect::Output(Output::Server(raft::Output::Accepted { index, term })) => {
+                    self.started = Some(Some((*index, *term)))
+                }
+                Effect::Output(Output::Server(raft::Output::NotLeader { .. })) => self.started = Some(None),
+                _ => {}
+            }
+        }
         for deed in &step.deeds {
             let WorldEvent::Handed { node, output: Output::Server(output) } = deed else { continue };
             // A user's own Raft (a guest) may deliver a snapshot that ends at the last delivered index. Many
             // do so after a restart, and MIT's tester allows it.
             let may_repeat = splitbrain::cluster::evidence::guest(world, *node).is_some();
-            self.deliveries.handed(node.index(), output, may_repeat)?;
+            if !self.deliveries.handed(node.index(), output, may_repeat)? {
+                continue;
+            }
             // The tester takes its snapshots at the indexes 9, 19, 29 and so on.
             if let raft::Output::Apply { index, .. } = output
                 && self.snapshots
@@ -129,15 +148,22 @@ impl Tester {
             seating: raft::guest::GuestOptions::new(snapshots),
             ..Config::default()
         };
+        let setup = setup.into();
+        let order = match (snapshots, setup.year) {
+            (false, _) => Order::NoGaps,
+            (true, ..=2021) => Order::IgnoresRepeats,
+            (true, _) => Order::Consecutive,
+        };
         let lab = Lab2 {
             connected: vec![true; usize::from(test.servers)],
-            deliveries: Deliveries::new(test.servers),
+            deliveries: Deliveries::new(test.servers, order, setup.options.course_only),
             clients: Vec::new(),
             seen_by_clients: Vec::new(),
             snapshots,
             due: Vec::new(),
+            started: None,
         };
-        Harness::open(config, place, seed, setup.into(), lab)
+        Harness::open(config, place, seed, setup, lab)
     }
 
     pub(super) fn any_server(&mut self) -> usize {
@@ -147,7 +173,12 @@ impl Tester {
     /// Returns a random number as a command. It is different each time.
     pub(super) fn random_command(&mut self) -> Text {
         // 63 bits, as in MIT's tests.
-        format!("{}", self.next_rng().draw() >> 1).into()
+        let number = self.next_rng().draw() >> 1;
+        if !self.is_as_course() {
+            return format!("{number}").into();
+        }
+        // A guest gets its commands as texts. In gob's encoding five characters take as many bytes as MIT's number.
+        (0..5).map(|place| char::from(b'0' + (number >> (6 * place) & 63) as u8)).collect::<String>().into()
     }
 }
 
@@ -216,12 +247,18 @@ impl Tester {
         if !self.leads(server) {
             return Ok(None);
         }
+        self.lab.started = None;
         self.act(Act::Start { node: id(server), command: command.clone() })?;
-        let accepted = self.world().last_step().effects.iter().find_map(|effect| match effect {
-            Effect::Output(Output::Server(raft::Output::Accepted { index, term })) => Some((*index, *term)),
-            _ => None,
-        });
-        Ok(accepted)
+        // A guest's `Start` may have to wait for a lock.
+        let latest = self.now() + START_TIMEOUT;
+        while self.lab.started.is_none() && self.step_until(latest)? {}
+        match self.lab.started {
+            Some(answer) => Ok(answer),
+            None => self.fail_stalled(
+                cause::Cause::StartHangs,
+                &format!("S{} does not return from Start", server + 1),
+            ),
+        }
     }
 
     /// Gives a command to every running server. Returns the last server that accepted it and for which

@@ -52,7 +52,7 @@ fn agreement(tester: &mut Tester, meanwhile: impl FnOnce(&mut Tester)) -> Failur
     tester.begin_one("x".into(), 3, false);
     tester.sleep(Span::ZERO).unwrap();
     meanwhile(tester);
-    tester.join_clients().unwrap_err()
+    tester.join_clients().unwrap_err().failure
 }
 
 #[test]
@@ -79,7 +79,7 @@ fn an_agreement_that_may_be_retried_is_given_up_after_ten_seconds_and_that_is_ne
         tester.disconnect(tester.after(leader, by)).unwrap();
     }
     let began = tester.now();
-    let failure = tester.one("x", 2, true).unwrap_err();
+    let failure = tester.one("x", 2, true).unwrap_err().failure;
     assert!((Span::secs(10)..Span::secs(13)).contains(&failure.at.since(began)) && !failure.unlucky);
 }
 
@@ -92,7 +92,7 @@ fn a_cluster_without_a_majority_has_no_leader_for_as_long_as_the_tester_waits() 
     for by in 0..2 {
         tester.restart(tester.after(leader, by)).unwrap();
     }
-    let failure = tester.check_one_leader().unwrap_err();
+    let failure = tester.check_one_leader().unwrap_err().failure;
     assert_eq!(failure.why, "there was no leader for five seconds");
     assert_eq!(tester.terms().count(), 2);
 }
@@ -143,7 +143,7 @@ fn a_partition_is_between_servers_and_clients_reach_both_sides() {
 fn a_client_of_some_servers_waits_for_as_long_as_the_test_lasts_if_none_of_them_can_answer() {
     let (mut tester, leader) = served();
     let client = tester.client_of(1, &[(leader + 1) % 5]).unwrap();
-    let failure = tester.get(client, "x").unwrap_err();
+    let failure = tester.get(client, "x").unwrap_err().failure;
     assert!(
         failure.why.contains("has not returned") && failure.at == Time::ZERO + TEST_TIMEOUT,
         "{failure:?}"

@@ -6,12 +6,13 @@ use splitbrain::cluster::config;
 use splitbrain::protocols::kv::Guests;
 use splitbrain::protocols::raft::guest::machines::{Instance, Machine, Saved};
 use splitbrain::protocols::raft::guest::{GuestOptions, Program};
+use splitbrain_mit::Finding;
 use splitbrain_mit::own_service::ServiceVariant;
 use splitbrain_web::error::Code;
 use std::cell::RefCell;
 use std::rc::Rc;
-use wasm_bindgen::JsError;
 use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsError, JsValue};
 
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = r#"
@@ -23,6 +24,8 @@ export interface GuestProgram {
     restore(saved: GuestSaved): GuestInstance;
     /** Set if the program is a whole key/value service and not only a Raft. */
     readonly service?: ServiceForm | undefined;
+    /** Returns and clears the limit of the host at which a process was stopped: a short, stable phrase and a sentence. */
+    takeLimit?(): { readonly cause: string; readonly why: string } | null;
 }
 
 /** A key/value service: replicated with `Append` (until 2024), replicated with versions, or a single server with versions. */
@@ -60,6 +63,16 @@ extern "C" {
     /// Returns the variant of the key/value service that the program is; none if it is only a Raft.
     #[wasm_bindgen(method, getter)]
     fn service(this: &GuestProgram) -> Option<String>;
+
+    /// Returns and clears the limit at which the host has stopped a process. Fails if the program has no such method.
+    #[wasm_bindgen(method, catch, js_name = takeLimit)]
+    fn take_limit(this: &GuestProgram) -> Result<Option<GuestLimit>, JsValue>;
+
+    type GuestLimit;
+    #[wasm_bindgen(method, getter)]
+    fn cause(this: &GuestLimit) -> String;
+    #[wasm_bindgen(method, getter)]
+    fn why(this: &GuestLimit) -> String;
 
     #[wasm_bindgen(typescript_type = "GuestInstance")]
     type GuestInstance;
@@ -121,6 +134,12 @@ pub(crate) fn service_form() -> Option<ServiceVariant> {
         "single" => Some(ServiceVariant::Single),
         _ => None,
     }
+}
+
+/// Returns the limit at which the host has stopped a process of the registered program since the last call.
+pub(crate) fn take_limit() -> Option<Finding> {
+    let limit = PROGRAM.with_borrow(Option::clone)?.1.take_limit().ok()??;
+    Some(Finding::limit(limit.cause(), limit.why()))
 }
 
 struct JsProgram(GuestProgram);

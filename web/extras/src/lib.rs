@@ -12,6 +12,7 @@ pub mod mit;
 pub mod guest;
 pub mod protocol;
 pub mod trial;
+pub mod judgement;
 pub mod inside;
 pub mod search;
 pub mod history;

@@ -112,9 +112,7 @@ pub fn run(
     program: Option<String>,
 ) -> Result<JsValue, JsError> {
     let seed = seed_of(seed)?;
-    let test = mit::all()
-        .find(|test| test.name == name)
-        .ok_or_else(|| Code::InvalidArgument.error(format!("there is no test called {name}")))?;
+    let test = test_named(name)?;
     let options = Options { without, chapters, ..Options::default() };
     let outcome = match program {
         Some(name) => test.run_program(seed, &options, &named_guest(name)?),
@@ -123,6 +121,12 @@ pub fn run(
     let outcome = outcome.map_err(|why| Code::InvalidArgument.error(why))?;
     let script = script_of(&outcome)?;
     give(&LabOutcome { property: outcome.violated_property(), report: outcome.report, script })
+}
+
+pub(crate) fn test_named(name: &str) -> Result<&'static mit::Test, JsError> {
+    mit::all()
+        .find(|test| test.name == name)
+        .ok_or_else(|| Code::InvalidArgument.error(format!("there is no test called {name}")))
 }
 
 /// Returns the run of a test as a saved run. If a user's program failed the test, the saved run also has the reason and the trace.

@@ -1,15 +1,14 @@
 //! Runs of a user's program under faults that a seed draws, with an adversary that strikes at the worst moments.
 
-use crate::guest::{named_guest, service_form};
+use crate::guest::{named_guest, service_form, take_limit};
 use crate::mit::script_of;
 use crate::{give, seed_of};
 use serde::Serialize;
-use splitbrain::check::Violation;
-use splitbrain::cluster::config::Program;
-use splitbrain::protocols::kv::Guests;
+use splitbrain::base::time::Span;
+use splitbrain::check::{Property, Violation};
 use splitbrain::swarm::profile::{LATE_SNAPSHOTS, RAFT, VOTES};
 use splitbrain::swarm::{Kind, Plan, Profile, Run};
-use splitbrain_mit::{Failure, Options, Test, Verdict, drills};
+use splitbrain_mit::{Candidate, Failure, Judgement, Test, Verdict, drills};
 use splitbrain_web::error::Code;
 use tsify::Tsify;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -74,18 +73,29 @@ struct TrialFailure {
 
 /// A property, with the place in the paper that states it.
 #[derive(Serialize, Tsify)]
-struct BrokenRule {
+pub(crate) struct BrokenRule {
     name: &'static str,
     sentence: &'static str,
     citation: &'static str,
 }
 
+impl BrokenRule {
+    pub(crate) fn of(property: Property) -> BrokenRule {
+        BrokenRule { name: property.name(), sentence: property.sentence(), citation: property.citation() }
+    }
+}
+
 impl TrialFailure {
     fn of(violation: &Violation) -> TrialFailure {
         let Violation { property, moment, why, .. } = violation;
-        let (name, sentence, citation) = (property.name(), property.sentence(), property.citation());
-        let rule = Some(BrokenRule { name, sentence, citation });
-        TrialFailure { rule, property: Some(name), why: why.clone(), at: moment.at.0, step: moment.step }
+        let rule = Some(BrokenRule::of(*property));
+        TrialFailure {
+            rule,
+            property: Some(property.name()),
+            why: why.clone(),
+            at: moment.at.0,
+            step: moment.step,
+        }
     }
 }
 
@@ -98,39 +108,56 @@ impl TrialFailure {
 #[wasm_bindgen(unchecked_return_type = "Trial")]
 pub fn trial(seed: f64, program: String, seconds: u32) -> Result<JsValue, JsError> {
     let seed = seed_of(seed)?;
-    let (program, guests) = named_guest(program)?;
+    let trial = match run_under_faults(seed, program, seconds)? {
+        Ran::Faults { violation, took, script, .. } => {
+            Trial { seed, broken: violation.as_ref().map(TrialFailure::of), took: took.0, script }
+        }
+        Ran::Drill(Judgement { outcome, .. }) => {
+            let (script, property) = (script_of(&outcome)?, outcome.violated_property());
+            let broken = match outcome.report.verdict {
+                Verdict::Failed(Failure { violation: Some(violation), .. }) => {
+                    Some(TrialFailure::of(&violation))
+                }
+                Verdict::Failed(Failure { why, at, step, .. }) => {
+                    Some(TrialFailure { rule: None, property, why, at: at.0, step })
+                }
+                // An unlucky failure can happen to a correct Raft too, so it is not reported.
+                Verdict::Passed | Verdict::Unlucky(_) => None,
+            };
+            Trial { seed, broken, took: outcome.report.figures.took.0, script }
+        }
+    };
+    give(&trial)
+}
+
+/// A run that has ended, by its [`Source`].
+#[allow(clippy::large_enum_variant, reason = "there is one at a time")]
+pub(crate) enum Ran {
+    Faults { violation: Option<Violation>, took: Span, servers: u16, script: String },
+    Drill(Judgement),
+}
+
+/// Runs the registered program under the faults of this seed, or in the drill that the seed chooses.
+pub(crate) fn run_under_faults(seed: u64, program: String, seconds: u32) -> Result<Ran, JsError> {
+    let program = named_guest(program)?;
+    let run_drill = |test: &Test| {
+        let judgement = test.judge_as_extra(seed, &Candidate::new(&program, &take_limit));
+        judgement.map(Ran::Drill).map_err(|why| Code::InvalidArgument.error(why))
+    };
     if let Some(form) = service_form() {
-        return run_drill(&form.worst_moments(seed), seed, &(program, guests));
+        return run_drill(&form.worst_moments(seed));
     }
     let profile = match SOURCES[(seed % SOURCES.len() as u64) as usize] {
         Source::Faults(profile) => profile,
-        Source::Drill(test) => return run_drill(test, seed, &(program, guests)),
+        Source::Drill(test) => return run_drill(test),
     };
-    let plan = Plan::draw(seed, profile, seconds.clamp(1, 3_600)).with_program(program, guests);
+    let plan = Plan::draw(seed, profile, seconds.clamp(1, 3_600)).with_program(program.0, program.1);
     // `trial` stops at the first violation, and also returns the recorded run.
-    let (outcome, script) = Run::new(plan).trial();
-    let broken = outcome.violations.first().map(TrialFailure::of);
-    let script = match &broken {
-        Some(broken) => script.to_json_failed(&broken.why, &outcome.trace)?,
-        None => script.to_json()?,
+    let (outcome, run) = Run::new(plan).trial();
+    let violation = outcome.violations.first().cloned();
+    let script = match &violation {
+        Some(violation) => run.to_json_failed(&violation.why, &outcome.trace)?,
+        None => run.to_json()?,
     };
-    give(&Trial { seed, broken, took: outcome.at.0, script })
-}
-
-/// Runs a drill, a scripted test of one rare situation, on the user's program. Returns the run and its failure, if any.
-fn run_drill(test: &Test, seed: u64, program: &(Program, Guests)) -> Result<JsValue, JsError> {
-    let outcome = test
-        .run_program(seed, &Options::default(), program)
-        .map_err(|why| Code::InvalidArgument.error(why))?;
-    let script = script_of(&outcome)?;
-    let property = outcome.violated_property();
-    let broken = match outcome.report.verdict {
-        Verdict::Failed(Failure { violation: Some(violation), .. }) => Some(TrialFailure::of(&violation)),
-        Verdict::Failed(Failure { why, at, step, .. }) => {
-            Some(TrialFailure { rule: None, property, why, at: at.0, step })
-        }
-        // An unlucky failure can happen to a correct Raft too, so it is not reported.
-        Verdict::Passed | Verdict::Unlucky(_) => None,
-    };
-    give(&Trial { seed, broken, took: outcome.report.figures.took.0, script })
+    Ok(Ran::Faults { violation, took: Span(outcome.at.0), servers: run.config.servers, script })
 }

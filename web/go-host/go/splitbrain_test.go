@@ -75,6 +75,7 @@ const (
 	splitbrainEventStart
 	splitbrainEventSnapshot
 	splitbrainEventTell
+	splitbrainEventWaitForReplies = 10
 )
 
 const (
@@ -203,6 +204,13 @@ func (s *splitbrain) handle() {
 	switch event.kind {
 	case splitbrainEventReply:
 		s.replied(event)
+		return
+	case splitbrainEventWaitForReplies:
+		// From now on the page says when a call has failed, as the course's network does.
+		s.patience = 24 * time.Hour
+		for _, call := range s.calls {
+			call.expiry.Stop()
+		}
 		return
 	case splitbrainEventTell:
 		s.send(splitbrainTold, 0, 0, 0, []byte(s.describe()))

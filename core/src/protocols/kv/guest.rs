@@ -42,6 +42,10 @@ pub trait Guest: Debug {
     fn take_reply(&mut self, _op: &Op) -> Option<Reply> {
         None
     }
+    /// Switches off the time-outs of the guest's calls. A call without a reply then ends only by [`fail_call`](Guest::fail_call).
+    fn wait_for_replies(&mut self, _at: Time, _out: &mut Vec<Effect<Raft<Command>>>) {}
+    /// Lets the guest's call with this number return false.
+    fn fail_call(&mut self, _at: Time, _number: u64, _out: &mut Vec<Effect<Raft<Command>>>) {}
 }
 
 /// A guest's program, from which instances can be booted.
@@ -84,7 +88,7 @@ impl Guests {
     }
 
     /// Boots the guest of the node that `config` describes, from its saved state `durable`, if any.
-    pub(super) fn boot(&self, config: &raft::Config, durable: Option<&HardState<Command>>) -> Box<dyn Guest> {
+    pub fn boot(&self, config: &raft::Config, durable: Option<&HardState<Command>>) -> Box<dyn Guest> {
         let mut guest = self.program.boot(config, self.seed, durable);
         guest.seat(self.options);
         guest

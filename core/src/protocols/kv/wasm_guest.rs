@@ -83,6 +83,14 @@ impl Guest for WasmGuest<Command> {
         })
     }
 
+    fn wait_for_replies(&mut self, at: Time, out: &mut Vec<Effect<Raft<Command>>>) {
+        self.wait_for_replies(at, out);
+    }
+
+    fn fail_call(&mut self, at: Time, number: u64, out: &mut Vec<Effect<Raft<Command>>>) {
+        self.fail_call(at, number, out);
+    }
+
     fn copy(&self) -> Box<dyn Guest> {
         Box::new(self.clone())
     }

@@ -244,6 +244,16 @@ impl<C: Command> WasmGuest<C> {
         self.feed(at, event, out);
     }
 
+    /// Switches off the time-outs of the program's calls.
+    pub(crate) fn wait_for_replies(&mut self, at: Time, out: &mut impl Outbox<Raft<C>>) {
+        self.feed(at, encode(event::WAIT_FOR_REPLIES, [0; 3], &[]), out);
+    }
+
+    /// Lets the program's call with this number return false.
+    pub(crate) fn fail_call(&mut self, at: Time, number: u64, out: &mut impl Outbox<Raft<C>>) {
+        self.feed(at, encode(event::REPLY, [0, number as i64, 0], &[]), out);
+    }
+
     /// Runs the program on an encoded event, and carries out its answer.
     fn feed(&mut self, at: Time, event: Bytes, out: &mut impl Outbox<Raft<C>>) {
         let answer = self.process.feed(at, event);

@@ -1,0 +1,62 @@
+//! How a test states its conditions: those of MIT's test, and those that we added.
+
+use super::cause::{Cause, Stop, Unmet};
+use super::harness::{Harness, Lab, Try};
+use super::report::Failure;
+use alloc::string::String;
+
+impl<L: Lab> Harness<L> {
+    /// Makes the test fail unless a condition of MIT's test holds.
+    pub(super) fn require(&self, cause: Cause, holds: bool, why: impl FnOnce() -> String) -> Try<()> {
+        if holds { Ok(()) } else { self.fail_at(cause, why) }
+    }
+
+    /// Like [`Harness::require`], for a condition that MIT's test does not have.
+    pub(super) fn require_too(&self, cause: Cause, holds: bool, why: impl FnOnce() -> String) -> Try<()> {
+        if holds { Ok(()) } else { self.check_met(Err(cause.added(why()))) }
+    }
+
+    /// Like [`Harness::require`], for a condition that only the built-in programs can fail.
+    pub(super) fn expect(&self, holds: bool, why: impl FnOnce() -> String) -> Try<()> {
+        self.require(Cause::Unnamed, holds, why)
+    }
+
+    /// Makes the test fail at a condition of MIT's test.
+    pub(super) fn fail_at<T>(&self, cause: Cause, why: impl FnOnce() -> String) -> Try<T> {
+        Err(self.stop(cause.because(why())))
+    }
+
+    /// Like [`Harness::fail_at`], for a condition that only the built-in programs can fail.
+    pub(super) fn fail<T>(&self, why: impl FnOnce() -> String) -> Try<T> {
+        self.fail_at(Cause::Unnamed, why)
+    }
+
+    /// Makes the test fail with `why`, a sentence about missing progress, and with what [`Harness::stalled`] adds to it.
+    pub(super) fn fail_stalled<T>(&self, cause: Cause, why: &str) -> Try<T> {
+        self.fail_at(cause, || self.stalled(why))
+    }
+
+    /// Returns `why`, a sentence about missing progress, and adds which server of a guest is stuck or behind.
+    pub(super) fn stalled(&self, why: &str) -> String {
+        self.watch().evidence().explain(why, self.world(), self.watch().roster())
+    }
+
+    /// Makes the test fail if `result` is an error, unless that is of a condition that we added and only MIT's conditions decide.
+    pub(super) fn check_met(&self, result: Result<(), Unmet>) -> Try<()> {
+        match result {
+            Err(unmet) if !(unmet.is_added && self.course_only) => Err(self.stop(unmet)),
+            _ => Ok(()),
+        }
+    }
+
+    /// Runs the lab's check of the whole test so far, such as the linearizability of the clients' history.
+    pub(super) fn check_so_far(&self) -> Try<()> {
+        self.check_met(self.lab.check_at_end())
+    }
+
+    /// Returns the end of the test at the present moment.
+    pub(super) fn stop(&self, Unmet { cause, is_added, why }: Unmet) -> Stop {
+        let (at, step) = (self.now(), self.world().steps());
+        Stop { cause, is_added, failure: Failure { why, at, step, unlucky: false, violation: None } }
+    }
+}

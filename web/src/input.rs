@@ -64,10 +64,11 @@ export interface Config {
     /** The guest, a user's own Raft program, that all servers run: see `setGuestProgram`. */
     program?: { name: string; hash: string };
     /**
-     * The options with which the guest is run. Set both for a new run: the servers' dates differ by about an hour each, and `Snapshot` is called
-     * between two commands, as in MIT's tests. With `service` the program is a whole key/value service, and the clients run its `Clerk`.
+     * The options with which the guest is run. Set the first three for a new run: the servers' dates differ by about an hour each,
+     * `Snapshot` is called between two commands, as in MIT's tests, and a goroutine that waits in a loop lets the others run.
+     * With `service` the program is a whole key/value service, and the clients run its `Clerk`.
      */
-    seating?: { datesApart?: boolean; snapshotsBetween?: boolean; service?: boolean };
+    seating?: { datesApart?: boolean; snapshotsBetween?: boolean; parksBusyWaits?: boolean; service?: boolean };
     /** How long a MapReduce task may be in progress before another worker gets it. */
     taskTimeout?: Micros;
     /** How long a task must be in progress before an idle worker makes a backup attempt at it; null for none. */

@@ -4,7 +4,7 @@ import type { Abilities, GuestFile } from "@splitbrain/go-host/guest-file.js";
 import type { Config } from "splitbrain";
 
 /** How a program is run in a new run. */
-export const DEFAULT_GUEST_OPTIONS = { datesApart: true, snapshotsBetween: true };
+export const DEFAULT_GUEST_OPTIONS = { datesApart: true, snapshotsBetween: true, parksBusyWaits: true };
 
 /** Returns the settings of a new run in which a program with these abilities runs as the servers. */
 export function guestConfig({ service }: Abilities, servers: number): Partial<Config> {
@@ -12,7 +12,7 @@ export function guestConfig({ service }: Abilities, servers: number): Partial<Co
   return {
     servers: service.form === "single" ? 1 : servers,
     service: service.form === "sessions" ? "sessions" : "versions",
-    seating: { datesApart: true, service: true },
+    seating: { datesApart: true, parksBusyWaits: true, service: true },
   };
 }
 

@@ -66,6 +66,21 @@ func TestNeedsFastComputer(t *testing.T) {
 	}
 }
 
+// The slowed computer misses this deadline.
+func TestPanicsAfterDeadline(t *testing.T) {
+	count := chatter()
+	time.Sleep(200 * time.Millisecond)
+	if *count < 5000 {
+		panic("too late")
+	}
+}
+
+func TestBadAnswerAtAnySpeed(t *testing.T) {
+	chatter()
+	time.Sleep(200 * time.Millisecond)
+	panic("wrong answer")
+}
+
 func TestBadAnswer(t *testing.T) {
 	t.Log("an earlier message")
 	t.Fatal("wanted 1,\ngot 2")

@@ -3,6 +3,7 @@
 import { runMapReduceTest } from "@splitbrain/go-host/mapreduce/tests.js";
 import { GO_TESTS_SINCE } from "@splitbrain/go-host/mapreduce/years.js";
 import type { Program } from "@splitbrain/go-host/runtime/program.js";
+import type { Remarks } from "@splitbrain/go-host/runtime/remarks.js";
 import { runGoTest } from "@splitbrain/go-host/runtime/suite.js";
 import type { BugClass } from "@splitbrain/shared/failure-class.js";
 import { inWords } from "@splitbrain/shared/format.js";
@@ -52,9 +53,16 @@ export function runTest({ test, seed }: Run, program: Program, file: string, has
     faults: () => runUnderFaults(seed, file),
     own: () => runOwnTest(test.name, seed, program),
   };
-  const result = runners[test.kind]();
+  const result = withRemarks(runners[test.kind](), program.takeRemarks());
   const refusal = program.takeRefusal();
   return refusal !== null && result.failure ? { ...result, refusal } : result;
+}
+
+/** Adds the busy waits that the host has seen in the guests of a run. */
+function withRemarks(result: Result, remarks: Remarks): Result {
+  if (remarks.warnings.length === 0) return result;
+  const failure = result.failure && { ...result.failure, why: remarks.explain(result.failure.why) };
+  return { ...result, failure, warnings: [...(result.warnings ?? []), ...remarks.warnings] };
 }
 
 /** Runs our version of the MIT test `name` on the program whose file name is `file`. */
@@ -123,13 +131,14 @@ function runUnderFaults(seed: number, file: string): Result {
 
 /** Runs the Go test `name` that is compiled into the student's program. */
 function runOwnTest(name: string, seed: number, program: Program): Result {
-  const { outcome, seconds, output, reason, reachedLimit } = runGoTest(program, name, seed);
+  const result = runGoTest(program, name, seed);
+  const { outcome, seconds, output, reason, cause, warnings } = result;
   if (outcome === "skipped") {
-    const limit = reachedLimit ? ({ class: "limit", cause: "memory or work" } as const) : {};
-    return { verdict: outcome, figures: [], failure: null, whySkipped: reason, ...limit };
+    const limit = result.class === "limit" ? { class: result.class, cause } : {};
+    return { verdict: outcome, figures: [], failure: null, whySkipped: reason, warnings, ...limit };
   }
   const kept = { ending: "txt", text: `${output}\n` } as const;
   const failure: Failure | null =
-    outcome === "failed" ? { class: "course", cause: "a condition of the test", why: reason, at: seconds, kept } : null;
-  return { verdict: outcome, figures: [seconds], failure };
+    outcome === "failed" ? { class: "course", cause, why: reason, at: seconds, kept } : null;
+  return { verdict: outcome, figures: [seconds], failure, warnings };
 }

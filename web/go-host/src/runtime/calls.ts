@@ -1,6 +1,7 @@
 // The functions that a Go program calls. Those of the module `gojs` get a place on the Go stack: their arguments begin 8 bytes above it, and
 // behind them is room for the results. The functions of `lab` are those of our own file in the student's package.
 
+import { HOOK, HOOK_IMPORT } from "./loop-hooks.js";
 import type { Machine } from "./machine.js";
 import type { Process } from "./process.js";
 import { GoFunction, HostError, HostFunction, JsObject, memberOf, type Value } from "./values.js";
@@ -87,7 +88,10 @@ export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab
       const from = readInteger(stack + 16);
       process().print(machine.bytes.subarray(from, from + memory().getInt32(stack + 24, true)));
     },
-    "runtime.resetMemoryDataView": () => machine.renewViews(),
+    [HOOK_IMPORT]: (hook) => {
+      if (hook > 0 && hook <= HOOK.idle) machine.named.answer.value = process().answerHook(hook) ? 1 : 0;
+      else machine.renewViews();
+    },
     "runtime.nanotime1": (stack) => writeInteger(stack + 8, process().readClock()),
     "runtime.walltime": (stack) => {
       const { seconds, nanoseconds } = process().readDate();

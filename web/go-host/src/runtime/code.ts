@@ -3,8 +3,9 @@
 // Every way back in the code, that is every further pass of a loop, uses up work: as much as the passed code is long. Without work left, the
 // program traps. That is nearly as good as counting instructions, and costs less than 3 % of the time.
 
-import { Reader, type Writer } from "./binary.js";
+import { MalformedModule, Reader, type Writer } from "./binary.js";
 import { EMPTY, OP, skipOperands } from "./instructions.js";
+import type { Insertions } from "./loop-hooks.js";
 import { Nesting } from "./nesting.js";
 
 /** What each pass of a loop uses up besides its length, so that even an empty loop is soon stopped. */
@@ -14,6 +15,8 @@ const LOOP_PASS_COST = 10;
  * program that waits with `runtime.Gosched()` would run for half a minute.
  */
 const SCHEDULER_PASS_COST = 1000;
+/** The most local variables that browsers allow in a function. */
+const MAX_LOCALS = 50_000;
 
 /** The numbers of what the rewritten module has in addition, as they are written in the binary. */
 export interface Additions {
@@ -27,6 +30,8 @@ export interface Additions {
   readonly stops: Uint8Array;
   /** Returns the function that is called in place of `callee` in the function being rewritten; undefined if the call stays as it is. */
   readonly detour: (callee: number, functionIndex: number) => Uint8Array | undefined;
+  /** Returns the hooks of a function whose local variables have the types `locals`; undefined if it gets none. */
+  readonly insertions: (functionIndex: number, locals: readonly number[]) => Insertions | undefined;
 }
 
 /**
@@ -42,11 +47,8 @@ export function rewriteBody(code: Reader, functionIndex: number, additions: Addi
     copied = after;
   };
 
-  // Skips the declarations of local variables: each group is a count and a type.
-  for (let groups = code.number(); groups > 0; groups--) {
-    code.skipNumber();
-    code.skipNumber();
-  }
+  const hooks = additions.insertions(functionIndex, readLocals(code));
+  if (hooks) insert(code.at, hooks.atStart, code.at);
   const nesting = new Nesting();
   /** The constant that the last instruction gave; -1 if it gave none. */
   let constant = -1;
@@ -62,6 +64,8 @@ export function rewriteBody(code: Reader, functionIndex: number, additions: Addi
     // `nesting.block` is the number of the block to which the jump leads. With the function's number it names a position in the code.
     const position = ((functionIndex & 0x7fff) << 16) | nesting.block;
     insert(branch, spendInstructions(additions, cost, position), branch);
+    if (hooks?.beforeJumpBack && nesting.isJump)
+      insert(branch, hooks.beforeJumpBack(position, nesting.currentBlock), branch);
   };
   while (!code.isAtEnd) {
     const start = code.at;
@@ -103,7 +107,9 @@ export function rewriteBody(code: Reader, functionIndex: number, additions: Addi
         break;
       }
       case OP.call: {
-        const detour = additions.detour(code.number(), functionIndex);
+        const callee = code.number();
+        if (hooks?.beforeCall) insert(start, hooks.beforeCall(callee), start);
+        const detour = additions.detour(callee, functionIndex);
         if (detour) insert(start, [OP.call, ...detour], code.at);
         break;
       }
@@ -136,6 +142,17 @@ const spendInstructions = ({ work, stops }: Additions, amount: number, position:
   ...[OP.globalGet, ...work, OP.i64Const, 0, OP.i64LtS, OP.if, EMPTY],
   ...[OP.i32Const, ...signed(position), OP.call, ...stops, OP.if, EMPTY, OP.unreachable, OP.end, OP.end],
 ];
+
+/** Reads the declarations of a function's local variables, and returns the type of each. A group of them is a count and a type. */
+function readLocals(code: Reader): number[] {
+  const types: number[] = [];
+  for (let groups = code.number(); groups > 0; groups--) {
+    const [count, type] = [code.number(), code.number()];
+    if (types.length + count > MAX_LOCALS) throw new MalformedModule("a function has too many variables");
+    for (let i = 0; i < count; i++) types.push(type);
+  }
+  return types;
+}
 
 /** Encodes a number that is not negative as signed LEB128, the form of an instruction's constant. */
 export function signed(value: number): readonly number[] {

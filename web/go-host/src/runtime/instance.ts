@@ -1,10 +1,13 @@
 // A Go program as one server of the cluster. Events go in and records come out. What they mean is a matter of the engine and of our Go file.
 
+import { type BusyWaits, type SavedWaits, WITHOUT_TURNS } from "./busy-waits.js";
 import { crashOf } from "./crash.js";
 import type { Contents } from "./machine.js";
 import { Process, type SavedProcess } from "./process.js";
 import type { Program } from "./program.js";
+import { isOutOfMemory, labPlaceIn } from "./reason.js";
 import { Records } from "./records.js";
+import { longLoopAt, MEMORY_LIMIT } from "./remarks.js";
 
 /**
  * How many bytes of code a process may go through in loops during one call. Endless loops take about a second for that. The number is the same
@@ -31,6 +34,8 @@ export interface Saved {
   readonly phase: Phase;
   readonly environment: Environment;
   readonly process: SavedProcess;
+  /** Undefined in a run that does not park busy waits. */
+  readonly waits: SavedWaits | undefined;
 }
 
 export class Instance {
@@ -54,11 +59,12 @@ export class Instance {
   }
 
   /** Creates an instance that continues from a snapshot made by `save`. */
-  static restore(program: Program, { process, phase, environment }: Saved): Instance {
+  static restore(program: Program, { process, phase, environment, waits }: Saved): Instance {
     const records = new Records();
     const restored = Process.restore(program.takeMachine(), process, records);
     const instance = new Instance(program, records, restored, phase, process.contents);
     instance.#setEnvironment(environment);
+    if (waits) instance.#parkBusyWaits()?.restore(waits);
     return instance;
   }
 
@@ -106,8 +112,7 @@ export class Instance {
     // `due` is the time of the process's next time-out. The record asks the engine to wake the process then.
     if (process.due !== null) this.#records.add("timer", process.due);
     const records = this.#records.take();
-    if (process.exitCode !== null)
-      this.#program.refusal ??= REFUSAL.exec(new TextDecoder().decode(records))?.[0] ?? null;
+    if (process.exitCode !== null) this.#noteExit(new TextDecoder().decode(records));
     return records;
   }
 
@@ -115,7 +120,8 @@ export class Instance {
   save(): Saved {
     const process = this.#process.save(this.#saved);
     this.#saved = process.contents;
-    return { bytes: process.contents.image.added, phase: this.#phase, environment: this.#environment, process };
+    const waits = this.#process.busyWaits?.save();
+    return { bytes: process.contents.image.added, phase: this.#phase, environment: this.#environment, process, waits };
   }
 
   /** Frees the memory for another instance. This one must not be used any more. */
@@ -125,14 +131,26 @@ export class Instance {
   }
 
   /**
-   * Applies the options event. After its first byte it has two 64-bit numbers: the microseconds by which the process's date is ahead, and
-   * 1 if the program is to get the setting `SPLITBRAIN_SNAPSHOTS`.
+   * Applies the options event. After its first byte it has three 64-bit numbers: the microseconds by which the process's date is ahead,
+   * 1 if the program is to get the setting `SPLITBRAIN_SNAPSHOTS`, and 1 if busy waits are parked.
    */
   #applyOptions(event: Uint8Array): void {
     const numbers = new DataView(event.buffer, event.byteOffset + 1);
     this.#process.advanceDate(Number(numbers.getBigInt64(0, true)));
     // With this setting, the goroutine that reads the `applyCh` calls `Snapshot` between two commands, as in MIT's tests.
     this.#setEnvironment(numbers.getBigInt64(8, true) === 1n ? { SPLITBRAIN_SNAPSHOTS: "between" } : {});
+    if (numbers.getBigInt64(16, true) === 1n) this.#parkBusyWaits();
+  }
+
+  #parkBusyWaits(): BusyWaits | null {
+    this.#process.busyWaits = this.#program.busyWaitsOn(this.#process.machine, WITHOUT_TURNS);
+    return this.#process.busyWaits;
+  }
+
+  /** Tells the program if the last output of the process shows that the run has no verdict. */
+  #noteExit(output: string): void {
+    this.#program.refusal ??= REFUSAL.exec(output)?.[0] ?? null;
+    if (this.#process.busyWaits && isOutOfMemory(output)) this.#program.remarks.limit ??= MEMORY_LIMIT;
   }
 
   /**
@@ -160,7 +178,11 @@ export class Instance {
     this.#phase = "over";
     // `program.lines` is Go's table of source lines. An older run (no environment) lists only function names, to replay unchanged.
     const lines = this.#environment && this.#program.lines;
-    if (isOutOfWork) this.#records.add("spent", 0, lines?.trace(this.#process.machine) ?? functions.join("\n"));
-    else this.#records.add("broken", 0, [reason, ...functions].join("\n"));
+    const { machine, busyWaits } = this.#process;
+    if (isOutOfWork) {
+      const trace = (busyWaits ? lines?.trace(machine) : lines?.traceOfOlderRun(machine)) ?? functions.join("\n");
+      if (busyWaits) this.#program.remarks.limit ??= longLoopAt(labPlaceIn(trace));
+      this.#records.add("spent", 0, trace);
+    } else this.#records.add("broken", 0, [reason, ...functions].join("\n"));
   }
 }

@@ -20,29 +20,38 @@ export const OP = {
   globalGet: 0x23,
   globalSet: 0x24,
   i64Load: 0x29,
+  f32Load: 0x2a,
+  f64Load: 0x2b,
   i64Store: 0x37,
+  f32Store: 0x38,
+  f64Store: 0x39,
   memorySize: 0x3f,
   memoryGrow: 0x40,
   i32Const: 0x41,
   i64Const: 0x42,
+  i32Eqz: 0x45,
   i32Eq: 0x46,
   i32LtU: 0x49,
   i32GtU: 0x4b,
+  i32LeS: 0x4c,
   i64Eq: 0x51,
   i64Ne: 0x52,
   i64LtS: 0x53,
   i32Add: 0x6a,
   i32Sub: 0x6b,
+  i32And: 0x71,
   i32Or: 0x72,
   i64Add: 0x7c,
   i64Sub: 0x7d,
   i32WrapI64: 0xa7,
 } as const;
 
-/** The type of a block without a result, and the types of whole numbers. */
+/** The type of a block without a result, and the types of numbers. */
 export const EMPTY = 0x40;
 export const I32 = 0x7f;
 export const I64 = 0x7e;
+export const F32 = 0x7d;
+export const F64 = 0x7c;
 
 const UNKNOWN = 255;
 const BRANCH_TABLE = 254;

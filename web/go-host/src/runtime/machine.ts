@@ -37,7 +37,7 @@ export class Machine {
   readonly #memory: WebAssembly.Memory;
   readonly #globals: readonly WebAssembly.Global[];
   /** The globals that the host reads and sets. `pages` is the size of the memory as the program sees it; beyond it all bytes are zero. */
-  readonly #named: Record<keyof Rewritten["named"], WebAssembly.Global>;
+  readonly named: Record<keyof Rewritten["named"], WebAssembly.Global>;
 
   /**
    * Instantiates a rewritten module. The second argument has the numbers of its globals: those that a snapshot saves, and those that the
@@ -58,7 +58,7 @@ export class Machine {
     const globalAt = (number: number) => exported(exportName(number), isGlobal);
     this.#globals = globals.map(globalAt);
     const entries = Object.entries(named).map(([name, number]) => [name, globalAt(number)]);
-    this.#named = Object.fromEntries(entries);
+    this.named = Object.fromEntries(entries);
     this.renewViews();
   }
 
@@ -70,40 +70,40 @@ export class Machine {
 
   /** The number of bytes that the program uses. */
   get size(): number {
-    return Number(this.#named.pages.value) * PAGE;
+    return Number(this.named.pages.value) * PAGE;
   }
 
   /** How many bytes of code the program may still go through in loops until it is stopped. */
   get work(): number {
-    return Number(this.#named.work.value);
+    return Number(this.named.work.value);
   }
 
   set work(bytes: number) {
-    this.#named.work.value = BigInt(bytes);
+    this.named.work.value = BigInt(bytes);
   }
 
   /** How many times the program's work is still renewed, each time with a request to the running goroutine to give way. */
   get turns(): number {
-    return this.#named.turns.value;
+    return this.named.turns.value;
   }
 
   set turns(count: number) {
-    this.#named.turns.value = count;
+    this.named.turns.value = count;
   }
 
   /** Whether some goroutine, “the runner”, has come to the end of a turn, and has neither waited nor ended since. */
   get hasRunner(): boolean {
-    return this.#named.runner.value !== 0n;
+    return this.named.runner.value !== 0n;
   }
 
   /** Makes the program trap at the end of the runner's next turn. */
   stopRunner(): void {
-    this.#named.barred.value = this.#named.runner.value;
+    this.named.barred.value = this.named.runner.value;
   }
 
   /** Like `resume`, for an event that answers the running goroutine's call of the host. Returns as soon as the event is handled. */
   answerCaller(): void {
-    const { caller, goroutine } = this.#named;
+    const { caller, goroutine } = this.named;
     // Another goroutine may have given way in the middle of its own event.
     const outer = caller.value;
     caller.value = goroutine.value;
@@ -119,8 +119,8 @@ export class Machine {
    * the answer to a call of the host, because that call must return first.
    */
   suspend(): void {
-    if (this.#mainLoop === undefined || this.#named.caller.value !== 0n) return;
-    this.#named.pause.value = 1;
+    if (this.#mainLoop === undefined || this.named.caller.value !== 0n) return;
+    this.named.pause.value = 1;
     this.isSuspended = true;
   }
 
@@ -132,13 +132,13 @@ export class Machine {
 
   /** Sets the range of code positions in which an endless loop is stopped at once. `load` resets the range to all code. */
   stopWithin({ from, to }: { readonly from: number; readonly to: number }): void {
-    this.#named.from.value = from;
-    this.#named.positions.value = to - from;
+    this.named.from.value = from;
+    this.named.positions.value = to - from;
   }
 
   /** Where an endless loop was stopped: the function's number in the upper 16 bits, and the block's number in the lower. */
   get stoppedAt(): number {
-    return this.#named.at.value;
+    return this.named.at.value;
   }
 
   /** Copies the memory and the globals. Pages that have not changed are shared with `before`. */
@@ -153,9 +153,10 @@ export class Machine {
   load({ image, globals }: Contents): void {
     this.stopWithin({ from: 0, to: 2 ** 31 });
     this.turns = 0;
+    this.named.restores.value = 0;
     this.isSuspended = false;
-    this.#named.runner.value = 0n;
-    this.#named.barred.value = 0n;
+    this.named.runner.value = 0n;
+    this.named.barred.value = 0n;
     const used = this.size;
     const size = sizeOf(image);
     const missing = size - this.#memory.buffer.byteLength;

@@ -39,9 +39,20 @@ export class Nesting {
     return this.#jumps !== null;
   }
 
+  /** Whether the next branch is one of Go's jumps, with a known target. */
+  get isJump(): boolean {
+    return this.#jumpNumber >= 0;
+  }
+
   /** The number that was just stored in the variable of jumps, which selects the next branch's target; 0 if it is not known. */
   get block(): number {
     return Math.max(0, this.#jumpNumber);
+  }
+
+  /** The last number of a block that begins in the same place as the code here; 0 outside Go's loop of all jumps. */
+  get currentBlock(): number {
+    // The last entry of the branch table is its default.
+    return Math.max(0, this.#jumps?.blocks.lastIndexOf(this.#jumps.ends.length - 1, -2) ?? 0);
   }
 
   /** Opens a block or an `if`. */

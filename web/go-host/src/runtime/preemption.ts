@@ -13,13 +13,14 @@ import { EMPTY, OP } from "./instructions.js";
 export const TURN = 400_000;
 
 /** Go's globals with the stack pointer and with the address of the running goroutine. */
-const STACK_POINTER = 0;
+export const STACK_POINTER = 0;
 export const GOROUTINE = 2;
 /** Where a goroutine has the limit of its stack, and its thread. A thread begins with the address of the scheduler's own goroutine. */
-const STACK_LIMIT = 16;
-const THREAD = 48;
-/** The limit -1314 (`stackPreempt` in Go's runtime). It makes a goroutine give way at the next call of a function that checks its stack. */
-const GIVE_WAY = [OP.i64Const, 0, OP.i64Const, ...signed(1314), OP.i64Sub];
+export const STACK_LIMIT = 16;
+export const THREAD = 48;
+/** This limit (`stackPreempt` in Go's runtime) makes a goroutine give way at the next call of a function that checks its stack. */
+export const STACK_PREEMPT = -1314;
+const GIVE_WAY = [OP.i64Const, 0, OP.i64Const, ...signed(-STACK_PREEMPT), OP.i64Sub];
 
 /** The numbers of the globals that the rewritten module has for turns. */
 export interface TurnGlobals {
@@ -43,15 +44,15 @@ export interface Detour {
   readonly body: readonly number[];
 }
 
-const withNumber = (op: number, number: number) => [op, ...new Writer().number(number).written];
+export const withNumber = (op: number, number: number) => [op, ...new Writer().number(number).written];
 export const get = (global: number) => withNumber(OP.globalGet, global);
 export const set = (global: number) => withNumber(OP.globalSet, global);
 /** Calls a Go function from its start. */
-const call = (callee: number) => [OP.i32Const, 0, ...withNumber(OP.call, callee)];
+export const call = (callee: number) => [OP.i32Const, 0, ...withNumber(OP.call, callee)];
 /** Replaces the 64-bit address on the operand stack by the 64 bits that are `offset` bytes behind it. */
 const load = (offset: number) => [OP.i32WrapI64, OP.i64Load, 3, offset];
 /** Adds 8 to Go's stack pointer or subtracts 8, by the instruction `op`. */
-const moveStack = (op: number) => [...get(STACK_POINTER), OP.i32Const, 8, op, ...set(STACK_POINTER)];
+export const moveStack = (op: number) => [...get(STACK_POINTER), OP.i32Const, 8, op, ...set(STACK_POINTER)];
 
 /** Returns the code that starts the next turn, if there is one, and then returns 0 from the function that it is in. */
 export const nextTurn = ({ work, turns, runner, barred }: TurnGlobals): readonly number[] => [
@@ -67,9 +68,13 @@ export const nextTurn = ({ work, turns, runner, barred }: TurnGlobals): readonly
 
 /**
  * Returns the detours of a program whose functions have these names. A call takes the first one that fits. A detour that needs a function
- * without a name is left out.
+ * without a name is left out. The code `onBlock` runs when a goroutine waits or ends.
  */
-export function detoursOf(names: ReadonlyMap<number, string>, globals: TurnGlobals): Detour[] {
+export function detoursOf(
+  names: ReadonlyMap<number, string>,
+  globals: TurnGlobals,
+  onBlock: readonly number[],
+): Detour[] {
   const numbers = new Map([...names].map(([number, name]) => [name, number]));
   const detours: Detour[] = [];
   const add = (name: string, from: RegExp, body: (callee: number) => readonly number[]) => {
@@ -78,8 +83,8 @@ export function detoursOf(names: ReadonlyMap<number, string>, globals: TurnGloba
   };
   add("runtime.gopark", /^runtime\.handleEvent$/, (park) => parkUnlessCaller(park, globals));
   // To wait for the garbage collector is no pause of the program's own.
-  add("runtime.gopark", /^(?!runtime\.gcParkAssist$)/, (park) => forgetRunnerAndCall(park, globals));
-  add("runtime.goexit1", /./, (exit) => forgetRunnerAndCall(exit, globals));
+  add("runtime.gopark", /^(?!runtime\.gcParkAssist$)/, (park) => forgetRunnerAndCall(park, globals, onBlock));
+  add("runtime.goexit1", /./, (exit) => forgetRunnerAndCall(exit, globals, onBlock));
   const giveWay = numbers.get("runtime.Gosched");
   // `Mutex.Unlock` uses the first, and the labs' `killed` the second. Go uses neither where a goroutine must not give way.
   if (giveWay !== undefined)
@@ -89,10 +94,14 @@ export function detoursOf(names: ReadonlyMap<number, string>, globals: TurnGloba
 }
 
 /** Returns a function that calls `callee`, with which a goroutine waits or ends. That goroutine is then no longer the `runner`. */
-const forgetRunnerAndCall = (callee: number, { runner }: TurnGlobals): readonly number[] => [
+const forgetRunnerAndCall = (
+  callee: number,
+  { runner }: TurnGlobals,
+  onBlock: readonly number[],
+): readonly number[] => [
   // No local variables.
   ...[0, ...get(GOROUTINE), ...get(runner), OP.i64Eq, OP.if, EMPTY, OP.i64Const, 0, ...set(runner), OP.end],
-  ...[...call(callee), OP.end],
+  ...[...onBlock, ...call(callee), OP.end],
 ];
 
 /**

@@ -1,6 +1,7 @@
 // A running Go program: its machine, its clock, its random generator, and its references to host values. It runs only when it is called,
 // until all of its goroutines wait. Its clock and its random numbers depend only on the seed and the calls, so it can be repeated exactly.
 
+import type { BusyWaits } from "./busy-waits.js";
 import { type Caller, globalObject, goObject } from "./environment.js";
 import { Files } from "./files.js";
 import type { Contents, Machine } from "./machine.js";
@@ -61,6 +62,8 @@ export class Process implements Caller {
   readonly files: Files;
   /** The event that the program is to fetch. */
   inbox: Uint8Array | null = null;
+  /** Parks the goroutines that wait in a loop. Without it such a loop runs until the work is used up. `save` leaves it out. */
+  busyWaits: BusyWaits | null = null;
   readonly #state: State;
   /** Says how long work takes, and lets goroutines take turns. Without it the computer is infinitely fast. It is not saved. */
   #workClock: WorkClock | null = null;
@@ -116,8 +119,9 @@ export class Process implements Caller {
 
   /** The time at which the process wants to be woken, in microseconds; null if it waits for nothing. */
   get due(): number | null {
-    const { timer } = this.#state;
-    return timer && Math.ceil(timer.due / MICROSECOND);
+    if (this.exitCode !== null) return null;
+    const due = Math.min(this.#state.timer?.due ?? Infinity, this.busyWaits?.due ?? Infinity);
+    return due === Infinity ? null : Math.ceil(due / MICROSECOND);
   }
 
   /** The virtual time in microseconds. */
@@ -224,7 +228,14 @@ export class Process implements Caller {
     const state = this.#state;
     state.now += CLOCK_READ_NANOS;
     if (this.#workClock) state.now += this.#workClock.timeOfWork(state.now);
-    return state.now;
+    return this.busyWaits?.shownTime(state.now) ?? state.now;
+  }
+
+  /** Returns the answer to a hook of `loop-hooks.ts`. */
+  answerHook(hook: number): boolean {
+    if (this.busyWaits) return this.busyWaits.answer(hook, this.#state.now);
+    this.machine.named.passes.value = 2 ** 31 - 1;
+    return false;
   }
 
   /** Reads the clock as a date: the time since 1970. */

@@ -2,12 +2,14 @@
 
 import type { ServiceForm } from "splitbrain/extras";
 import { sectionsOf } from "./binary.js";
+import { BusyWaits, type Guessing } from "./busy-waits.js";
 import { nameSection } from "./crash.js";
 import { Instance, type Saved } from "./instance.js";
 import { LineTable } from "./lines.js";
 import { type Contents, Machine } from "./machine.js";
 import { probe } from "./probe.js";
 import { BUILD, damagedFile, refuseForeign, refuseOthers, UnsuitableProgram } from "./refusal.js";
+import { type Limit, Remarks } from "./remarks.js";
 import { importsOf, type Rewritten, rewrite } from "./rewrite.js";
 
 export { UnsuitableProgram };
@@ -46,6 +48,8 @@ export class Program {
   readonly lines: LineTable | null;
   /** Why our Go file has refused to run the user's code, since the last `takeRefusal`. The processes of the program set it. */
   refusal: string | null = null;
+  /** What the processes of the program have noticed since the last `takeRemarks`. */
+  remarks = new Remarks();
 
   /** Whether our file in it is the one for a key/value service. */
   readonly #hasClerk: boolean;
@@ -122,6 +126,25 @@ export class Program {
     const { refusal } = this;
     this.refusal = null;
     return refusal;
+  }
+
+  /** Returns and clears `remarks`. Call it after each run. */
+  takeRemarks(): Remarks {
+    const { remarks } = this;
+    this.remarks = new Remarks();
+    return remarks;
+  }
+
+  /** Returns and clears only the limit in `remarks`. The engine calls it after each run. */
+  takeLimit(): Limit | null {
+    const { limit } = this.remarks;
+    this.remarks.limit = null;
+    return limit;
+  }
+
+  /** Returns the `busyWaits` for a process on this machine; null if the program has no table of lines. */
+  busyWaitsOn(machine: Machine, guessing: Guessing): BusyWaits | null {
+    return this.lines && new BusyWaits(machine, this.lines, () => this.remarks, guessing);
   }
 
   /** Takes an idle machine, or makes a new one. Its memory may still hold an earlier process. */

@@ -13,18 +13,17 @@ const MAX_REASON_LENGTH = 300;
 
 export const isTimedOut = (output: string): boolean => /^panic: test timed out/m.test(output);
 
-export const isOutOfMemory = (output: string): boolean => /^fatal error: (runtime: )?out of memory/m.test(output);
+export const isOutOfMemory = (output: string): boolean => /fatal error: (runtime: )?out of memory/.test(output);
 
 /** Returns true if the course's check of linearizability ran out of time. The test then passes unchecked. */
 export const isUnchecked = (output: string): boolean => /linearizability check timed out/.test(output);
 
-/** Returns true if a test has crashed or has seen a wrong answer. A correct program does neither, however slow the computer is. */
-export const isWrongAtAnySpeed = (output: string, hasTrapped: boolean): boolean =>
-  !isTimedOut(output) &&
-  !isOutOfMemory(output) &&
-  (hasTrapped ||
-    CRASH.test(output) ||
-    /not linearizable|wrong (value|order)|(missing|duplicate) element|apply error|(Get|Put)\(/i.test(reasonIn(output)));
+/** Returns a short and stable phrase for the way in which a test has failed. `trap` is as for `reasonIn`. */
+export function causeIn(output: string, trap?: string): string {
+  if (isTimedOut(output)) return "time-out";
+  if (CRASH.test(output)) return "panic";
+  return trap === undefined ? "a condition of the test" : "crash";
+}
 
 /** Returns one line that says why a test has failed or has skipped itself. `trap` says why the host has stopped it, if it has. */
 export const reasonIn = (output: string, trap?: string): string =>
@@ -36,10 +35,13 @@ export function oneLine(reason: string): string {
 }
 
 /** Returns “, in function (file:line)” for the first call in a package of the labs that the traces have; empty if there is none. */
-export function labFrameIn(traces: string): string {
+export const labFrameIn = (traces: string): string => labPlaceIn(traces).replace(/^(?=.)/, ", in ");
+
+/** Like `labFrameIn`, without the words before the function. */
+export function labPlaceIn(traces: string): string {
   for (const { call, path, line } of framesIn(traces)) {
     const name = CALL_IN_LAB.exec(call)?.[1];
-    if (name) return `, in ${name} (${path.split("/").at(-1)}:${line})`;
+    if (name) return `${name} (${path.split("/").at(-1)}:${line})`;
   }
   return "";
 }

@@ -1,7 +1,7 @@
 // Rewrites a Go program's WebAssembly module, so that the host can save it, bound it and use its memory again:
 // - all its mutable globals are exported. With the memory, they are all that an idle Go program consists of;
 // - it counts its work (see `code.ts`), and the memory has an upper limit;
-// - its goroutines can be made to take turns (see `preemption.ts`);
+// - its goroutines can be made to take turns (see `preemption.ts`), and can be parked in a loop (see `loop-hooks.ts`);
 // - it sees a memory size of its own. A WebAssembly memory cannot shrink, so a memory that served another process before may be larger than a
 //   new one. The program must not notice, since Go's behaviour depends on the size.
 
@@ -9,7 +9,8 @@ import { MalformedModule, Reader, SECTION, type Section, sectionsOf, Writer } fr
 import { type Additions, rewriteBody, signed } from "./code.js";
 import { functionNames, nameSection } from "./crash.js";
 import { EMPTY, I32, I64, OP, skipOperands } from "./instructions.js";
-import { detoursOf, GOROUTINE, get, nextTurn, set } from "./preemption.js";
+import { HOOK, HOOK_GLOBALS, HOOK_IMPORT, LoopHooks } from "./loop-hooks.js";
+import { detoursOf, GOROUTINE, get, nextTurn, STACK_POINTER, set } from "./preemption.js";
 
 export const PAGE = 65_536;
 const MAX_PAGES = (256 * 1024 * 1024) / PAGE;
@@ -39,6 +40,7 @@ const ADDED = {
   caller: I64,
   runner: I64,
   barred: I64,
+  ...HOOK_GLOBALS,
 };
 
 /** The number of each added global. */
@@ -51,10 +53,10 @@ export interface Import {
 
 export interface Rewritten {
   readonly bytes: Uint8Array<ArrayBuffer>;
-  /** The numbers of the program's mutable globals, with that of the memory's size. */
+  /** The numbers of the program's mutable globals, with the added ones that a snapshot must save. */
   readonly globals: readonly number[];
-  /** The numbers of the added globals, of the one with the running goroutine, and of `PAUSE`. */
-  readonly named: Added & { readonly goroutine: number; readonly pause: number };
+  /** The numbers of the added globals, of those with the running goroutine and the stack pointer, and of `PAUSE`. */
+  readonly named: Added & { readonly goroutine: number; readonly stack: number; readonly pause: number };
 }
 
 /** The name under which a global is exported. Go has no names with a space, so it is free. */
@@ -101,7 +103,9 @@ export function rewrite(bytes: Uint8Array): Rewritten {
     return [type, 1, type === I32 ? OP.i32Const : OP.i64Const, ...initial, OP.end];
   });
   const names = functionNames(nameSection(sections) ?? new Uint8Array());
-  const detours = detoursOf(names, globals);
+  const host = importsOf(sections).findIndex(({ name }) => name === HOOK_IMPORT);
+  const hooks = LoopHooks.of(names, globals, host);
+  const detours = detoursOf(names, globals, hooks?.hook(HOOK.block) ?? []);
   // The new functions get the numbers after the existing ones, in this order.
   const added = [growFunction(leb128(pages)), stopsFunction(globals), ...detours.map(({ body }) => body)];
   const additions: Additions = {
@@ -109,6 +113,7 @@ export function rewrite(bytes: Uint8Array): Rewritten {
     pages: leb128(pages),
     grow: leb128(functionCount),
     stops: leb128(functionCount + 1),
+    insertions: (functionIndex, locals) => hooks?.insertionsFor(firstFunction + functionIndex, locals),
     detour: (called, functionIndex) => {
       const found = detours.findIndex(
         ({ callee, from }) => callee === called && from.test(names.get(firstFunction + functionIndex) ?? ""),
@@ -134,8 +139,8 @@ export function rewrite(bytes: Uint8Array): Rewritten {
   for (const { id, body } of sections) out.byte(id).sized(changed.get(id) ?? body);
   return {
     bytes: new Uint8Array(out.written),
-    globals: [...mutable, pages],
-    named: { ...globals, goroutine: GOROUTINE, pause: PAUSE },
+    globals: [...mutable, pages, globals.hooks, globals.passes, globals.polls],
+    named: { ...globals, goroutine: GOROUTINE, stack: STACK_POINTER, pause: PAUSE },
   };
 }
 

@@ -8,8 +8,8 @@ import { FULL_PACE } from "./work-clock.js";
 
 export type { TestResult };
 
-/** The virtual time after which a test has failed. The slowest of MIT's tests take about a minute. */
-const TIMEOUT = "5m";
+/** The virtual time after which a test has failed. It is the default of `go test`, so the course's test would fail too. */
+const TIMEOUT = "10m";
 
 /** Runs the program with `-test.list`, and returns the names of its tests in the order of the source code. */
 export function testsIn(program: Program): string[] {

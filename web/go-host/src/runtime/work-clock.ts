@@ -5,6 +5,7 @@
 // has an allowance of work for each virtual second, and while it is used up the computer is “slowed”: the clients get fewer requests done.
 // A test that has been slowed for long may have more servers than the allowance can feed, so then the allowance grows.
 
+import type { Guessing } from "./busy-waits.js";
 import type { Machine } from "./machine.js";
 import { TURN } from "./preemption.js";
 
@@ -25,21 +26,30 @@ const MAX_TURNS = 25_000;
 const MAX_LOOP_NANOS = 125 * SECOND;
 /** The work after which a test is given up: one or two minutes of a real processor. */
 const MAX_TEST_WORK = 400_000_000_000;
+/** The passes after which a loop that polls is taken for a busy wait. */
+const POLLING_PASSES = 2_000_000;
 
 /** How fast the computer is in one run of a test. */
 export interface Pace {
   /** Whether the computer is slowed while the test keeps it busy. */
   readonly maySlow: boolean;
+  /** Whether a loop that polls for very long is parked although it might end by itself. */
+  readonly mayGuess: boolean;
+  /** Nanoseconds that a unit of work takes while the computer is not slowed. */
+  readonly nanosPerWork: number;
+  /** The work after which the run is given up. */
+  readonly maxWork: number;
 }
 
-export const FULL_PACE: Pace = { maySlow: false };
+/** The pace that distorts nothing. */
+export const FULL_PACE: Pace = { maySlow: false, mayGuess: false, nanosPerWork: FULL_SPEED, maxWork: MAX_TEST_WORK };
 
 export class WorkClock {
   /** The virtual time in nanoseconds at which the computer was last slowed; null if it never was. */
   slowedAt: number | null = null;
   /** The machine of the process that runs. */
   #machine: Machine | null = null;
-  readonly #maySlow: boolean;
+  readonly #pace: Pace;
   /** All work so far, and what is saved of the allowance. */
   #total = 0;
   #saved = MAX_SAVED_WORK;
@@ -52,8 +62,18 @@ export class WorkClock {
   /** That time for the other machines. */
   readonly #othersIdleAt = new Map<Machine, number>();
 
-  constructor({ maySlow }: Pace) {
-    this.#maySlow = maySlow;
+  constructor(pace: Pace) {
+    this.#pace = pace;
+  }
+
+  /** When a process of the test takes a loop for a busy wait. A loop that it does not park still gets turns. */
+  get guessing(): Guessing {
+    return { pollingPasses: this.#pace.mayGuess ? POLLING_PASSES : Infinity, atLastWork: false };
+  }
+
+  /** All work so far. */
+  get total(): number {
+    return this.#total;
   }
 
   /** Gives the processor to a machine. The processes of a test share one allowance, and each goes on with the turn of the one before. */
@@ -70,7 +90,7 @@ export class WorkClock {
 
   /** Whether the test has done too much work to go on. It gets no more turns, and so traps. */
   get isTooCostly(): boolean {
-    return this.#total > MAX_TEST_WORK;
+    return this.#total > this.#pace.maxWork;
   }
 
   /** Returns the nanoseconds that the work since the last look at the clock has taken, and renews the turns. `now` is the time without them. */
@@ -82,7 +102,7 @@ export class WorkClock {
     this.#total += done;
     if (!machine.hasRunner) this.#idleAt = now;
     else if (now - this.#idleAt > MAX_LOOP_NANOS) machine.stopRunner();
-    const time = Math.floor(Math.max(done * FULL_SPEED, this.#timeToEarn(done, now)));
+    const time = Math.floor(Math.max(done * this.#pace.nanosPerWork, this.#timeToEarn(done, now)));
     this.#last = { now, work, turns: this.isTooCostly ? 0 : MAX_TURNS };
     if (turns !== this.#last.turns) machine.turns = this.#last.turns;
     return time;
@@ -90,7 +110,7 @@ export class WorkClock {
 
   /** Takes the work `done` from what is saved of the allowance. Returns the nanoseconds in which the missing part is earned. */
   #timeToEarn(done: number, now: number): number {
-    if (!this.#maySlow) return 0;
+    if (!this.#pace.maySlow) return 0;
     const perNanosecond = (ALLOWANCE / SECOND) * (1 + Math.max(0, this.#slowedFor - GROWS_AFTER) / GROWS_IN);
     this.#saved = Math.min(MAX_SAVED_WORK, this.#saved + (now - this.#last.now) * perNanosecond) - done;
     if (this.#saved >= 0) return 0;

@@ -44,6 +44,7 @@ export class TestProcess implements Listener {
     const machine = test.program.takeMachine();
     machine.load(test.program.initialMemory);
     this.process = Process.create(machine, seed, this, test.workClock);
+    this.process.busyWaits = test.program.busyWaitsOn(machine, test.workClock.guessing);
   }
 
   start(args: readonly string[], environment: Readonly<Record<string, string>>): void {

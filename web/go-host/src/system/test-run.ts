@@ -3,7 +3,8 @@
 
 import { crashOf } from "../runtime/crash.js";
 import type { Program } from "../runtime/program.js";
-import { labFrameIn } from "../runtime/reason.js";
+import { labFrameIn, labPlaceIn } from "../runtime/reason.js";
+import { longLoopAt, type Remarks } from "../runtime/remarks.js";
 import type { Attempt } from "../runtime/verdict.js";
 import { type Pace, WorkClock } from "../runtime/work-clock.js";
 import { EventQueue, MILLISECOND, Rng, SECOND } from "./event-queue.js";
@@ -40,6 +41,7 @@ export class TestRun implements Attempt, TestContext {
   readonly events = new EventQueue();
   readonly workClock: WorkClock;
   readonly lines: string[] = [];
+  readonly remarks: Remarks;
   exitCode: number | null = null;
   trap: string | undefined;
   readonly #rng: Rng;
@@ -67,6 +69,7 @@ export class TestRun implements Attempt, TestContext {
     } finally {
       for (const { process } of this.#servers.values()) process.kill();
       this.#tester.kill();
+      this.remarks = program.takeRemarks();
     }
   }
 
@@ -158,6 +161,7 @@ export class TestRun implements Attempt, TestContext {
     const { isSpent, reason, functions } = crashOf(error, process, this.program.names);
     if (isSpent && this.workClock.isTooCostly) return [];
     const trace = isSpent ? this.program.lines?.trace(process.machine, MAX_FRAMES) : undefined;
+    if (isSpent) this.program.remarks.limit ??= longLoopAt(labPlaceIn(trace ?? ""));
     if (trace) return [`stopped: a loop never waits${labFrameIn(trace)}`, ...trace.split("\n")];
     return [`stopped: ${reason}. It was in`, ...functions.map((name) => `    ${name}`)];
   }

@@ -55,6 +55,9 @@ pub struct GuestOptions {
     /// True if the program is a whole key/value service: the servers run its server, and the clients its `Clerk`.
     #[serde(skip_serializing_if = "core::ops::Not::not")]
     pub service: bool,
+    /// True if a goroutine that waits in a loop without blocking is parked. Otherwise such a loop ends the program.
+    #[serde(skip_serializing_if = "core::ops::Not::not")]
+    pub parks_busy_waits: bool,
     /// The size of Raft's state near which such a service is asked to take a snapshot. It is copied from the cluster's configuration.
     #[serde(skip)]
     pub(crate) max_raft_state: Option<u64>,
@@ -63,7 +66,12 @@ pub struct GuestOptions {
 impl GuestOptions {
     /// Returns the options for a new run. `snapshots` is true if the service takes snapshots.
     pub fn new(snapshots: bool) -> GuestOptions {
-        GuestOptions { dates_apart: true, snapshots_between: snapshots, ..GuestOptions::default() }
+        GuestOptions {
+            dates_apart: true,
+            snapshots_between: snapshots,
+            parks_busy_waits: true,
+            ..GuestOptions::default()
+        }
     }
 
     /// Returns true for the default options, which a saved run omits.
@@ -311,8 +319,9 @@ impl<C: Command> WasmGuest<C> {
             const HOUR: u64 = 3_600_000_000;
             let ahead = u64::from(self.id.0) * HOUR + fingerprint(&(self.seed, self.id)) % (HOUR / 2);
             let ahead = if self.options.dates_apart { ahead as i64 } else { 0 };
-            self.process
-                .feed(at, encode(event::OPTIONS, [ahead, self.options.snapshots_between.into(), 0], &[]));
+            let numbers =
+                [ahead, self.options.snapshots_between.into(), self.options.parks_busy_waits.into()];
+            self.process.feed(at, encode(event::OPTIONS, numbers, &[]));
         }
     }
 

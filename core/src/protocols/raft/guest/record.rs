@@ -43,7 +43,8 @@ pub(super) mod event {
     pub(crate) const ASK: u8 = 9;
     /// Calls have no time-out from now on. Programs of the first two releases ignore this.
     pub(crate) const WAIT_FOR_REPLIES: u8 = 10;
-    /// For the Go runtime, before the start: the date is `a` microseconds ahead, and snapshots come between two commands if `b` is 1.
+    /// For the Go runtime, before the start: the date is `a` microseconds ahead, snapshots come between two commands if `b` is 1,
+    /// and busy waits are parked if `c` is 1.
     pub(crate) const OPTIONS: u8 = 200;
 }
 

@@ -1,0 +1,54 @@
+// What the host has noticed in the processes of one run, beside the verdict: busy waits, and limits of the simulator.
+
+/**
+ * Why a loop is taken for a busy wait.
+ * - `repeats`: it changes nothing, so it cannot end by itself.
+ * - `polls`: it changes something, but has looked at locks, channels or the clock for very long.
+ * - `lasts`: it has used up the work of a call. It may also be a long computation.
+ */
+export type Evidence = "repeats" | "polls" | "lasts";
+
+/** A limit of the simulator that a run has reached. */
+export interface Limit {
+  /** A short and stable phrase. */
+  readonly cause: string;
+  readonly why: string;
+}
+
+export const MEMORY_LIMIT: Limit = {
+  cause: "memory",
+  why: "the test needs more memory than a program has here. Run it with “go test”.",
+};
+
+/** Returns the limit for a loop that neither ends nor is known to wait. `place` is its function and line, or empty. */
+export const longLoopAt = (place: string): Limit => ({
+  cause: "long loop",
+  why: `a loop never waits${place && `, in ${place}`}. The simulator cannot tell whether it would end. Run the test with “go test”.`,
+});
+
+export class Remarks {
+  /** If it is set, a failure of the run says nothing about the program. */
+  limit: Limit | null = null;
+  /** Whether a loop was parked that might have ended by itself. */
+  hasGuessed = false;
+  readonly #places = new Set<string>();
+
+  /** Notes a busy wait. `place` is its function and line. */
+  noteLoop(place: string, evidence: Evidence): void {
+    if (evidence !== "repeats") this.hasGuessed = true;
+    if (evidence === "lasts") this.limit ??= longLoopAt(place);
+    this.#places.add(place);
+  }
+
+  get warnings(): string[] {
+    return [...this.#places].map(
+      (place) => `A loop never waits, in ${place}. It keeps a core busy. Let it sleep, or wait for a channel.`,
+    );
+  }
+
+  /** Returns the reason of a failure with the busy waits of the run, because one of them may never have ended. */
+  explain(why: string): string {
+    if (this.#places.size === 0) return why;
+    return `${why.replace(/\.?$/, ".")} Also, a loop never waits, in ${[...this.#places].join(", and in ")}.`;
+  }
+}

@@ -31,6 +31,8 @@ export interface Setup {
   duration(rng: Rng, phase: Phase, subject: string): number;
   /** Creates the faults of one run. In a test with faults, a worker that ends is replaced after a second. */
   readonly faults?: (rng: Rng) => Faults;
+  /** Set for a failure that was saved when a busy wait still ended its process. */
+  readonly stopsBusyWaits?: boolean;
 }
 
 /** A call of map or reduce for a file or a key, from its start to its return. */

@@ -1,10 +1,12 @@
 // One process of a job: the coordinator or a worker. It exchanges events and records with mapreduce_test.go in the program. All that the
 // process does goes through one queue, so a stall holds back all of it, in order.
 
+import { WITHOUT_TURNS } from "../runtime/busy-waits.js";
 import { crashOf } from "../runtime/crash.js";
 import { MAX_CALL_WORK } from "../runtime/instance.js";
 import { Process } from "../runtime/process.js";
 import type { Program } from "../runtime/program.js";
+import { longLoopAt } from "../runtime/remarks.js";
 import { GoFunction, type JsObject } from "../runtime/values.js";
 import type { EventQueue } from "../system/event-queue.js";
 import { traceOfExit } from "../system/exit-trace.js";
@@ -34,6 +36,7 @@ export interface JobContext {
   readonly events: EventQueue;
   readonly folder: Folder;
   readonly history: JobHistory;
+  readonly setup: { readonly stopsBusyWaits?: boolean };
   onRecord(process: JobProcess, kind: string, fields: readonly Uint8Array[]): void;
   onOperation(process: JobProcess, operation: Operation): void;
   onEnd(process: JobProcess, ending: Ending): void;
@@ -69,6 +72,7 @@ export class JobProcess implements Owner {
     machine.load(job.program.initialMemory);
     if (job.program.lines) machine.stopWithin(job.program.lines.own);
     this.#process = Process.create(machine, seed, this);
+    if (!job.setup.stopsBusyWaits) this.#process.busyWaits = job.program.busyWaitsOn(machine, WITHOUT_TURNS);
     for (const [member, value] of Object.entries(new SystemCalls(job.folder, this).globals()))
       this.#globals.set(member, value);
   }
@@ -207,7 +211,12 @@ export class JobProcess implements Owner {
       const { names, lines } = this.#job.program;
       const { isSpent, reason } = crashOf(error, process, names);
       if (!isSpent) return { kind: "panicked", at, verb: "broke down", details: `(${reason})` };
-      const location = locationIn(lines?.trace(process.machine) ?? "", this.#ourFile);
+      const { machine, busyWaits } = process;
+      const location = locationIn(
+        (busyWaits ? lines?.trace(machine) : lines?.traceOfOlderRun(machine)) ?? "",
+        this.#ourFile,
+      );
+      if (busyWaits) this.#job.program.remarks.limit ??= longLoopAt(location);
       // The compiler may give a loop's jump the line of a statement beside it.
       const near = location && `, near ${location}`;
       return { kind: "looped", at, verb: "was stopped", details: `in a loop that never waits${near}` };

@@ -128,7 +128,7 @@ function runInYear(program: Program, test: Test, seed: number, wanted: number): 
 function replayUndated(program: Program, test: Test, seed: number): MapReduceResult {
   const { name } = test;
   const { workers, limit } = name === "worst-moments" ? WORST_MOMENTS : conditionsIn(2025)[name];
-  const setup = { ...test, workers, layout: SCRIPT_LAYOUT, inputs: smallInputs };
+  const setup = { ...test, workers, layout: SCRIPT_LAYOUT, inputs: smallInputs, stopsBusyWaits: true };
   const names = name === "worst-moments" || takesSocket(program) ? "exact" : "script";
   const result = runJob(program, setup, seed, (job) => checkStrictly(job, name, limit, names));
   if (result.verdict !== "failed" || name === "worst-moments") return result;
@@ -141,10 +141,13 @@ function runJob(program: Program, setup: Setup, seed: number, check: (job: Job) 
   try {
     const { failure, warnings } = check(job);
     const { trace, attempts } = job.history;
-    const run = { warnings, seconds: job.events.now / SECOND, trace, attempts };
+    const remarks = program.takeRemarks();
+    const run = { warnings: [...warnings, ...remarks.warnings], seconds: job.events.now / SECOND, trace, attempts };
     if (failure === null) return { verdict: "passed", class: null, cause: null, why: null, ...run };
-    const limit = limitReached(job);
-    return limit ? { verdict: "skipped", class: "limit", ...limit, ...run } : { verdict: "failed", ...failure, ...run };
+    const limit = remarks.limit ?? limitReached(job);
+    return limit
+      ? { verdict: "skipped", class: "limit", ...limit, ...run }
+      : { verdict: "failed", ...failure, why: remarks.explain(failure.why), ...run };
   } finally {
     job.release();
   }

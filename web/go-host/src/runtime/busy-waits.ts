@@ -204,6 +204,7 @@ export class BusyWaits {
     // A stack that differs for another reason than the time shows that the goroutine has got on.
     const isSame = woken !== null && (!repeats || watch.time !== null || hashes.includes(woken.hash));
     if (!isSame) noteChange(this.#state.parked);
+    // A restored process knows its loops, but the run in which it goes on may not.
     this.#remarks().noteLoop(subject.place, subject.evidence);
     return this.#park({ goroutine, head: subject.head, hash, since: isSame ? woken.since : now, lookedAt: now });
   }
@@ -252,6 +253,10 @@ export class BusyWaits {
   #onSchedule(now: number): boolean {
     if (!this.#isParking) noteChange(this.#state.parked);
     this.#isParking = false;
+    const watch = this.#watch;
+    // The end of a turn or a print has cut a search short.
+    const finding = watch?.subject instanceof RepetitionSearch ? watch.subject.giveUp() : null;
+    if (watch && finding) this.#conclude(watch.goroutine, finding, false);
     this.#watch = null;
     return this.#wakeNext(now, "schedule");
   }

@@ -52,7 +52,7 @@ export class RepetitionSearch {
       const repeats = areEqual(memory, this.#goroutines.copyMemory(this.#goroutine));
       return { cycle: cycleOf(this.#passes.slice(from)), repeats };
     }
-    if (index >= (this.hasCopied ? 2 : 1) * this.#maxPasses) return { cycle: cycleOf(this.#passes), repeats: false };
+    if (index >= (this.hasCopied ? 2 : 1) * this.#maxPasses) return this.giveUp();
     const first = this.#seen.get(hash);
     if (first === undefined) this.#seen.set(hash, index);
     else if (this.#candidate === null) {
@@ -60,6 +60,11 @@ export class RepetitionSearch {
       this.hasCopied = true;
     }
     return null;
+  }
+
+  /** Returns what is known without a repetition; null if no pass was seen. */
+  giveUp(): Finding | null {
+    return this.#passes.length > 0 ? { cycle: cycleOf(this.#passes), repeats: false } : null;
   }
 }
 

@@ -67,7 +67,8 @@ export function verdictOf(name: string, attempt: (pace: Pace) => Attempt): TestR
   const run = runUndistorted(attempt);
   run.lines.unshift("note: the test failed on a slowed computer, and runs again at full speed");
   const result = resultOf(name, run);
-  const warnings = [...new Set([...first.remarks.warnings, ...result.warnings])];
+  // A loop that was parked on a guess has ended by itself in a run that passes.
+  const warnings = [...new Set([...(run.exitCode === 0 ? [] : first.remarks.warnings), ...result.warnings])];
   if (result.outcome !== "failed")
     warnings.push(
       `${name} failed on a slowed computer, but ${run.exitCode === 0 ? "passed" : "could not be finished"} at full speed. ` +

@@ -143,9 +143,9 @@ async function runTask(extras: Extras, program: string, task: Task): Promise<Res
         return { finding: { task, class: result.class, why: result.why, output: result.trace.join("\n") } };
       }
       case "own": {
-        const { outcome, reason, output, reachedLimit } = await extras.runGuestTest(name, seed);
-        if (outcome === "passed") return {};
-        if (outcome === "skipped") return { skip: { why: reason, isLimit: Boolean(reachedLimit) } };
+        const { outcome, reason, output, warnings, class: kind } = await extras.runGuestTest(name, seed);
+        if (outcome === "passed") return { warnings };
+        if (outcome === "skipped") return { skip: { why: reason, isLimit: kind === "limit" }, warnings };
         return { finding: { task, class: "course", why: reason, output } };
       }
     }

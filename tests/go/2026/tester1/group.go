@@ -69,6 +69,16 @@ func (g *Group) Stop() {
 // Restart kills all servers, and starts new ones with what they have saved.
 func (g *Group) Restart() {
 	g.Stop()
+	g.StartServers()
+}
+
+// Shutdown is the course's name for Stop.
+func (g *Group) Shutdown() { g.Stop() }
+
+func (g *Group) SrvNames() []string { return g.Names }
+
+// StartServers starts stopped servers again, with what they have saved.
+func (g *Group) StartServers() {
 	for i, old := range g.servers {
 		g.servers[i] = runDaemon(g, i, old.disk)
 	}

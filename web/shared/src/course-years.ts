@@ -1,5 +1,38 @@
-// The names of MIT's labs over the years. The engine's tests of Raft and of the service with sessions have the names that they had
+// MIT's labs over the years: their names, and which tests they had.
+// The engine's tests of Raft and of the service with sessions have the names that they had
 // until 2023; those that are new since 2025 have the names of today.
+
+/** The first and the last year whose tests are known. Other years have the tests of the nearest of the two. */
+export const FIRST_YEAR = 2020;
+export const LATEST_YEAR = 2026;
+
+/** The first year of each part or test that the course did not have in 2020. A test is named by its function in the engine. */
+const FIRST_YEARS: Readonly<Record<string, number>> = {
+  "job-count": 2021,
+  "early-exit": 2021,
+  TestManyElections2A: 2021,
+  TestFollowerFailure2B: 2023,
+  TestLeaderFailure2B: 2023,
+  "2D": 2021,
+  TestSnapshotAllCrash2D: 2022,
+  TestSnapshotInit2D: 2023,
+  TestSpeed3A: 2021,
+  TestSpeed3B: 2021,
+};
+
+/** Returns the first year in which the course had the test or the suite `name`, or the suite at the end of that name. */
+export const firstYearOf = (name: string): number => FIRST_YEARS[name] ?? FIRST_YEARS[name.slice(-2)] ?? FIRST_YEAR;
+
+/** Returns true if the course of `year` had the test or the suite `name`. */
+export const existsIn = (name: string, year: number): boolean => firstYearOf(name) <= Math.max(year, FIRST_YEAR);
+
+/** Returns the year until 2023 whose course has exactly these Go tests; undefined if the names do not show one for sure. */
+export function yearOfTests(names: readonly string[]): number | undefined {
+  // These are the last tests of 2020 in Raft and in the service. A file without them is not the course's whole file.
+  if (names.includes("TestUnreliableChurn2C")) return Math.max(...names.map(firstYearOf));
+  const isService = names.includes("TestSnapshotRecoverManyClients3B");
+  return isService && !names.includes("TestSpeed3A") ? FIRST_YEAR : undefined;
+}
 
 /** The years in which the labs had the same numbers. */
 export const YEARS = {

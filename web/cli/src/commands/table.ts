@@ -58,7 +58,8 @@ const year = {
   value: "year",
   default: "2026",
   group: WHAT,
-  about: "the year of the course, which names the labs: Raft is 3A to 3D since 2024, 2A to 2D before",
+  about:
+    "the year of the course, which chooses the tests and names the labs: Raft is 3A to 3D since 2024, 2A to 2D before",
 };
 const timeout = {
   value: "s",

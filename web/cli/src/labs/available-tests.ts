@@ -5,6 +5,7 @@ import { probe } from "@splitbrain/go-host/runtime/probe.js";
 import { type Program, UnsuitableProgram } from "@splitbrain/go-host/runtime/program.js";
 import { testsIn } from "@splitbrain/go-host/runtime/suite.js";
 import { WITHOUT_SNAPSHOTS } from "@splitbrain/go-host/unsuitable.js";
+import { LATEST_YEAR, yearOfTests } from "@splitbrain/shared/course-years.js";
 import { tests as engineTests, type LabTest, serviceTests } from "splitbrain/extras";
 import { RAFT } from "./table.js";
 
@@ -15,11 +16,16 @@ export interface AvailableTests {
   readonly lacks: { readonly suite: string; readonly why: string } | null;
   /** The names of the Go tests in the program. */
   readonly own: readonly string[];
+  /** The year of the course whose Go tests are in the program, if they show one for sure. */
+  readonly year?: number | undefined;
 }
 
 /** Returns the program's own Go tests if `own` is true, and ours otherwise. Throws `UnsuitableProgram` if these cannot run. */
 export const availableTests = (program: Program, own: boolean): AvailableTests =>
-  own ? { ours: [], lacks: null, own: goTestNames(program) } : { ...ourTests(program), own: [] };
+  own ? { ours: [], lacks: null, own: goTestNames(program) } : { ...ourTests(program), own: [], year: yearOf(program) };
+
+const yearOf = (program: Program): number | undefined =>
+  program.startsProcesses ? LATEST_YEAR : program.tests && program.serves ? yearOfTests(testsIn(program)) : undefined;
 
 /** Returns the names of the Go tests in the program. Throws if it has no tests, or if they cannot run here. */
 function goTestNames(program: Program): string[] {

@@ -5,14 +5,14 @@ import { GO_TESTS_SINCE } from "@splitbrain/go-host/mapreduce/years.js";
 import type { Program } from "@splitbrain/go-host/runtime/program.js";
 import type { Remarks } from "@splitbrain/go-host/runtime/remarks.js";
 import { runGoTest } from "@splitbrain/go-host/runtime/suite.js";
+import { LATEST_YEAR } from "@splitbrain/shared/course-years.js";
 import type { BugClass } from "@splitbrain/shared/failure-class.js";
-import { inWords } from "@splitbrain/shared/format.js";
-import { run, trial } from "splitbrain/extras";
+import { type Judgement, judgeTest, judgeUnderFaults } from "splitbrain/extras";
 import type { Run, Test } from "./tests.js";
 
 export interface Failure {
   readonly class: BugClass;
-  /** A short, stable phrase by which a table can count failures, such as "Election Safety" or "lost put". */
+  /** A short, stable phrase by which a table can count failures, such as "election safety" or "lost put". */
   readonly cause: string;
   readonly why: string;
   /** The virtual time in seconds; null if it is not known. */
@@ -48,7 +48,7 @@ const SECOND = 1_000_000;
 /** Runs one test with one seed on the student's program. `file` is the program's file name, and `hash` that file's hash. */
 export function runTest({ test, seed }: Run, program: Program, file: string, hash: string): Result {
   const runners: Record<Test["kind"], () => Result> = {
-    course: () => runCourseTest(test.name, seed, file),
+    course: () => runCourseTest(test, seed, file),
     job: () => runJob(test, seed, program, { name: file, hash }),
     faults: () => runUnderFaults(seed, file),
     own: () => runOwnTest(test.name, seed, program),
@@ -65,29 +65,26 @@ function withRemarks(result: Result, remarks: Remarks): Result {
   return { ...result, failure, warnings: [...(result.warnings ?? []), ...remarks.warnings] };
 }
 
-/** Runs our version of the MIT test `name` on the program whose file name is `file`. */
-function runCourseTest(name: string, seed: number, file: string): Result {
-  // The empty lists: no rule is switched off, and no MapReduce input is needed.
-  const { report, property, script } = run(name, seed, [], [], file);
-  const { took, rpcs, bytes, commits } = report.figures;
-  const { servers } = JSON.parse(script).config;
-  const figures = [took / SECOND, servers, rpcs, bytes ?? 0, commits];
-  if (report.verdict.kind === "passed") return { verdict: "passed", figures, failure: null };
-  const { why, at } = report.verdict.failure;
-  const rule = propertyName(property);
-  const failure: Failure = {
-    class: "course",
-    cause: rule ?? "a condition of the test",
-    why,
-    rule,
-    at: at / SECOND,
-    kept: { ending: "json", text: script },
-  };
-  return { verdict: report.verdict.kind, figures, failure };
+/** Runs our version of one of MIT's tests on the program whose file name is `file`. */
+function runCourseTest({ name, year = LATEST_YEAR }: Test, seed: number, file: string): Result {
+  const judgement = judgeTest(name, seed, file, year);
+  const { took, rpcs, bytes, commits } = judgement.figures;
+  return resultOf(judgement, [took / SECOND, judgement.servers, rpcs, bytes ?? 0, commits]);
 }
 
-/** Formats the name of a property for the table of violations. */
-const propertyName = (name: string | null): string | undefined => name?.replaceAll("-", " ");
+/** Runs the program whose file name is `file` under random faults. The run fails if a check breaks. */
+function runUnderFaults(seed: number, file: string): Result {
+  const judgement = judgeUnderFaults(seed, file, UNDER_FAULTS);
+  return resultOf(judgement, [judgement.figures.took / SECOND]);
+}
+
+function resultOf({ verdict, finding, script }: Judgement, figures: readonly number[]): Result {
+  if (!finding) return { verdict, figures, failure: null };
+  const { cause, why, at } = finding;
+  if (finding.class === "limit") return { verdict, figures: [], failure: null, class: "limit", cause, whySkipped: why };
+  const kept = { ending: "json", text: script } as const;
+  return { verdict, figures, failure: { class: finding.class, cause, why, at: at / SECOND, kept, rule: cause } };
+}
 
 /** Runs a test of MapReduce. The file of a failure names the program's `file`, and lets the page run the test again. */
 function runJob(
@@ -105,28 +102,6 @@ function runJob(
   const text = JSON.stringify({ config: { program: file }, job: { name, seed, year }, failure: { why, trace } });
   const failure: Failure = { class: result.class, cause, why, at: seconds, kept: { ending: "json", text } };
   return { verdict, figures: [seconds], failure, warnings };
-}
-
-/** Runs the program whose file name is `file` under random faults. The run fails if a check breaks. */
-function runUnderFaults(seed: number, file: string): Result {
-  const { broken, took, script } = trial(seed, file, UNDER_FAULTS);
-  const figures = [took / SECOND];
-  if (broken === null) return { verdict: "passed", figures, failure: null };
-  // `rule` is the violated property, with its section of the paper, if the failure has one.
-  const { rule } = broken;
-  const why = rule ? `${inWords(rule.name)} is violated (${rule.citation}): ${broken.why}` : broken.why;
-  return {
-    verdict: "failed",
-    figures,
-    failure: {
-      class: "missed",
-      cause: rule ? inWords(rule.name) : (propertyName(broken.property) ?? "crash"),
-      why,
-      rule: rule ? inWords(rule.name) : propertyName(broken.property),
-      at: broken.at / SECOND,
-      kept: { ending: "json", text: script },
-    },
-  };
 }
 
 /** Runs the Go test `name` that is compiled into the student's program. */

@@ -1,6 +1,6 @@
 // The labs of MIT's course 6.5840. Students know a part by a name that depends on the year, such as 3A; the engine's suite for it does not.
 
-import { labsOf, type Years, yearsWith } from "@splitbrain/shared/course-years.js";
+import { existsIn, labsOf, type Years, yearsWith } from "@splitbrain/shared/course-years.js";
 import { serviceFile } from "../../../go-host/go/compose.mjs";
 import mapReduceHost from "../../../go-host/go/mapreduce_test.go?raw";
 import serviceHost from "../../../go-host/go/service.go.txt?raw";
@@ -104,4 +104,6 @@ export const partOf = (suite: string, year: number): string =>
 
 /** Returns the names of the parts of `lab` for which we have tests in `year`. */
 export const partsOf = ({ suites }: Lab, year: number): string[] =>
-  labsOf(yearsOf(year)).flatMap(({ suite, lab: part }) => (suites.includes(suite) ? [part] : []));
+  labsOf(yearsOf(year)).flatMap(({ suite, lab: part }) =>
+    suites.includes(suite) && existsIn(suite, year) ? [part] : [],
+  );

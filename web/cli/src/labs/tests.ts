@@ -1,6 +1,6 @@
 // The tests to run: the course's as the engine has them, a run under faults, or those in the student's program.
 
-import { existsIn } from "@splitbrain/go-host/mapreduce/years.js";
+import { existsIn, FIRST_YEAR, firstYearOf, LATEST_YEAR } from "@splitbrain/shared/course-years.js";
 import type { LabTest } from "splitbrain/extras";
 import type { TestSelection } from "../commands/test/options.js";
 import type { AvailableTests } from "./available-tests.js";
@@ -14,6 +14,10 @@ export interface Test {
   readonly title: string;
   /** The year whose conditions hold, in a test that is modelled on the course's. */
   readonly year?: number;
+  /** The name of the course's Go function for one of our tests, in that year. */
+  readonly goName?: string;
+  /** True for a test of ours that the course does not have. */
+  readonly isExtra?: boolean;
 }
 
 /** A test with a seed, which together decide everything. */
@@ -22,7 +26,7 @@ export interface Run {
   readonly seed: number;
 }
 
-const FAULTS: Test = { kind: "faults", name: "faults", title: "Faults at the worst moments" };
+const FAULTS: Test = { kind: "faults", name: "faults", title: "Faults at the worst moments", isExtra: true };
 
 /**
  * The suites that random faults follow. Before Raft's persistence a server cannot survive a crash, so such faults would always fail.
@@ -37,19 +41,71 @@ export function chosenTests({ ours, lacks, own }: AvailableTests, selection: Tes
 }
 
 /** Returns the chosen tests among `known`, followed by the run under random faults if that is chosen too. */
-export function courseTests(known: readonly LabTest[], { labs, run, year, adversary }: TestSelection): Test[] {
+export function courseTests(known: readonly LabTest[], selection: TestSelection): Test[] {
+  const { labs, run, adversary } = selection;
+  const year = selection.foundYear ?? selection.year;
+  const tests = ofYear(matching(known, selection), selection).map(
+    ({ name, suite, title, goName, function: code }): Test => ({
+      kind: suite === "1" ? "job" : "course",
+      name,
+      title,
+      goName,
+      isExtra: code === "worst-moments",
+      year: Math.max(year, firstYearOf(code)),
+    }),
+  );
+  const survivesCrashes = known.some(({ suite }) => labs.includes(suite) && SURVIVE_CRASHES.includes(suite));
+  return adversary && survivesCrashes && run.test(FAULTS.title) ? [...tests, FAULTS] : tests;
+}
+
+type NamedTest = LabTest & { readonly title: string; readonly goName: string };
+
+/** Returns the tests of all years that the selection names, with their names in its year. */
+function matching(known: readonly LabTest[], { labs, run, year, adversary }: TestSelection): NamedTest[] {
   // `suite` is the engine's name for a test's lab, and `function` the test's name in Go. Both names of a test contain the suite.
   const inYear = (name: string, suite: string) => name.replace(new RegExp(`${suite}\\b`), partOf(suite, year));
-  const chosen = known.filter(({ suite }) => labs.includes(suite));
-  const tests = chosen
-    .map(({ name, suite, function: code }) => ({ name, suite, title: inYear(name, suite), code: inYear(code, suite) }))
-    .filter(({ title, code }) => run.test(title) || run.test(code))
-    .filter(({ suite, code }) => suite !== "1" || existsIn(code, year))
-    // Lab 1, MapReduce, has its faults at the worst moments among its tests.
-    .filter(({ code }) => adversary || code !== "worst-moments")
-    .map(({ name, suite, title }): Test => ({ kind: suite === "1" ? "job" : "course", name, title, year }));
-  const includesFaults = adversary && chosen.some(({ suite }) => SURVIVE_CRASHES.includes(suite));
-  return includesFaults && run.test(FAULTS.title) ? [...tests, FAULTS] : tests;
+  return (
+    known
+      .filter(({ suite }) => labs.includes(suite))
+      .map((test) => ({ ...test, title: inYear(test.name, test.suite), goName: inYear(test.function, test.suite) }))
+      .filter(({ title, goName }) => run.test(title) || run.test(goName))
+      // Lab 1, MapReduce, has its faults at the worst moments among its tests.
+      .filter(({ goName }) => adversary || goName !== "worst-moments")
+  );
+}
+
+/** Leaves out the tests of later years, unless the selection asks for them: by naming their part, or by naming no other test. */
+function ofYear(tests: readonly NamedTest[], { parts, year, foundYear = year }: TestSelection): readonly NamedTest[] {
+  const yearOfPart = (suite: string) => (parts ? Math.max(foundYear, firstYearOf(suite)) : foundYear);
+  const existing = tests.filter((test) => existsIn(test.function, yearOfPart(test.suite)));
+  return existing.length > 0 ? existing : tests;
+}
+
+/**
+ * Returns the sentences that say which year's tests run, and which do not. `isGuess` is true if the year is only the default, because
+ * neither the user nor the files have named one.
+ */
+export function notesOn({ ours, lacks }: AvailableTests, selection: TestSelection, isGuess = false): string[] {
+  const year = selection.foundYear ?? selection.year;
+  const all = matching(ours, selection);
+  const chosen = ofYear(all, selection);
+  const later = (tests: readonly NamedTest[], than: number) => tests.filter((test) => !existsIn(test.function, than));
+  const names = (tests: readonly NamedTest[]) => {
+    const name = ({ suite, goName }: NamedTest) =>
+      existsIn(suite, year) ? goName : `part ${partOf(suite, selection.year)}`;
+    return [...new Set(tests.map(name))].join(", ");
+  };
+  const [left, asked] = [all.filter((test) => !chosen.includes(test)), later(chosen, year)];
+  return [
+    year < selection.year &&
+      `This lab has the course's files of ${year}, so it gets the tests of that year. With --year ${year} they have the names of that year too.`,
+    isGuess &&
+      later(chosen, FIRST_YEAR).length > 0 &&
+      `These are the tests of ${LATEST_YEAR}. Give --year if your lab is older: earlier years had fewer tests.`,
+    left.length > 0 && `Not run, because the course of ${year} did not have them: ${names(left)}.`,
+    asked.length > 0 && `Run as you asked, although the course of ${year} did not have them: ${names(asked)}.`,
+    lacks !== null && chosen.some(({ suite }) => suite === lacks.suite) && lacks.why,
+  ].filter((note) => note !== false);
 }
 
 /**

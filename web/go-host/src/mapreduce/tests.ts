@@ -1,5 +1,6 @@
 // The tests of lab 1 for a user's MapReduce in Go: the course's, with the conditions of a year, and one with worse faults. A test is one job.
 
+import { firstYearOf } from "@splitbrain/shared/course-years.js";
 import type { BugClass } from "@splitbrain/shared/failure-class.js";
 import type { Program } from "../runtime/program.js";
 import { MILLISECOND, type Rng, SECOND } from "../system/event-queue.js";
@@ -20,7 +21,7 @@ import { limitReached } from "./limits.js";
 import type { Outcome } from "./problem.js";
 import { checkStrictly } from "./strict-check.js";
 import type { Attempt } from "./trace.js";
-import { type CourseTest, conditionsIn, firstYearOf, GO_TESTS_SINCE, layoutIn, SCRIPT_LAYOUT } from "./years.js";
+import { type CourseTest, conditionsIn, GO_TESTS_SINCE, layoutIn, SCRIPT_LAYOUT } from "./years.js";
 
 export type { Attempt };
 

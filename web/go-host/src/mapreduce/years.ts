@@ -2,7 +2,6 @@
 
 import { WORKING_DIRECTORY } from "./folder.js";
 
-const FIRST_YEAR = 2020;
 /** Since this year the course's tests are Go tests, and `MakeCoordinator` and `Worker` take the name of a socket. */
 export const GO_TESTS_SINCE = 2026;
 
@@ -42,12 +41,6 @@ export type CourseTest =
   | "job-count"
   | "early-exit"
   | "crash";
-
-/** Returns the first year in which the course had a test. */
-export const firstYearOf = (test: string): number =>
-  test === "job-count" || test === "early-exit" ? 2021 : FIRST_YEAR;
-
-export const existsIn = (test: string, year: number): boolean => firstYearOf(test) <= Math.max(year, FIRST_YEAR);
 
 /** `go test` allows ten minutes for all tests together, and the tests set no limit of their own. */
 const GO_TEST_LIMIT = 600;

@@ -1,10 +1,11 @@
 // Tests the guest on many seeds: with MIT's tests, with its own tests, and under faults. The guest is also stored here, so that a reload of
 // the page does not ask for its file again.
 
-import { inYears } from "@splitbrain/shared/course-years.js";
+import { inYears, LATEST_YEAR } from "@splitbrain/shared/course-years.js";
 import type { BugClass } from "@splitbrain/shared/failure-class.js";
 import { count } from "@splitbrain/shared/format.js";
 import { del, get, set } from "idb-keyval";
+import type { Judgement } from "splitbrain/extras";
 import { guest } from "../../engine/guest.js";
 import { Search } from "../../engine/search.js";
 import { Cancelled, EngineLost, Trapped } from "../../engine/watchdog.js";
@@ -125,17 +126,10 @@ async function runTask(extras: Extras, program: string, task: Task): Promise<Res
     // `loadGuest` makes the guest the program of the simulated servers. The guest's own tests do not use those servers.
     if (kind === "test" || kind === "trial") await extras.loadGuest();
     switch (kind) {
-      case "test": {
-        // The empty lists are the rules to switch off and the input texts for MapReduce.
-        const { report, script } = await extras.run(name, seed, [], [], program);
-        // Only the verdict "failed" counts. The verdict "unlucky" can also happen to a correct program.
-        if (report.verdict.kind !== "failed") return {};
-        return { finding: { task, class: "course", why: report.verdict.failure.why, script } };
-      }
-      case "trial": {
-        const { broken, script } = await extras.trial(seed, program, TRIAL_SECONDS);
-        return broken ? { finding: { task, class: "missed", why: broken.why, rule: broken.rule, script } } : {};
-      }
+      case "test":
+        return resultOf(task, await extras.judgeTest(name, seed, program, year ?? LATEST_YEAR));
+      case "trial":
+        return resultOf(task, await extras.judgeUnderFaults(seed, program, TRIAL_SECONDS));
       case "job": {
         const result = await extras.runGuestJob(name, seed, year);
         if (result.verdict === "passed") return { warnings: result.warnings };
@@ -154,6 +148,14 @@ async function runTask(extras: Extras, program: string, task: Task): Promise<Res
     if (!(error instanceof EngineLost) || error instanceof Cancelled || error instanceof Trapped) throw error;
     return { skip: { why: `The run was stopped: ${error.message}.`, isLimit: true } };
   }
+}
+
+function resultOf(task: Task, { verdict, finding, script }: Judgement): Result {
+  // A correct program can be unlucky too.
+  if (!finding || verdict === "unlucky") return {};
+  const { why, rule } = finding;
+  if (finding.class === "limit") return { skip: { why, isLimit: true } };
+  return { finding: { task, class: finding.class, why, rule, script } };
 }
 
 export const guestTests = new GuestTests();

@@ -3,9 +3,15 @@
 import { address } from "virtual:files";
 import type { Abilities } from "@splitbrain/go-host/guest-file.js";
 import { guestFile } from "@splitbrain/go-host/guest-file.js";
-import { existsIn, GO_TESTS_SINCE } from "@splitbrain/go-host/mapreduce/years.js";
 import { WITHOUT_SNAPSHOTS } from "@splitbrain/go-host/unsuitable.js";
-import { inYears, type Years } from "@splitbrain/shared/course-years.js";
+import {
+  existsIn,
+  FIRST_YEAR,
+  inYears,
+  LATEST_YEAR,
+  type Years,
+  yearOfTests,
+} from "@splitbrain/shared/course-years.js";
 import { bytes, errorText } from "@splitbrain/shared/format.js";
 import { jobIn, raftIn } from "@splitbrain/shared/saved-run.js";
 import { html, LitElement, nothing } from "lit";
@@ -34,8 +40,8 @@ const REPLAY_LEAD = 300_000;
 /** The year whose conditions hold, for each choice of years. */
 const LAST_YEARS: Readonly<Record<Years, number>> = { "since-2025": 2026, "in-2024": 2024, "until-2023": 2023 };
 
-/** The years that can be chosen for MapReduce, whose conditions changed within the spans of `Years`. */
-const JOB_YEARS = Array.from({ length: 7 }, (_, i) => GO_TESTS_SINCE - i);
+/** The years that can be chosen. The tests changed within the spans of `Years` too. */
+const TEST_YEARS = Array.from({ length: LATEST_YEAR - FIRST_YEAR + 1 }, (_, i) => LATEST_YEAR - i);
 
 /** Says in a sentence or two how a program runs here. */
 function whatItRunsAs({ serves, service, jobs }: Abilities): string {
@@ -72,7 +78,7 @@ export class GuestView extends LitElement {
   /** The visitor's year of the course, which names the tests. */
   @property() years: Years = "since-2025";
   @state() private seeds = 60;
-  @state() private jobYear: number | null = null;
+  @state() private chosenYear: number | null = null;
   /** The tasks that failed with the previously opened program. */
   @state() private failedBefore: readonly Task[] = [];
   @state() private servers = 5;
@@ -255,7 +261,12 @@ export class GuestView extends LitElement {
       service?.tests ?? mit.tests.filter(({ suite }) => (lacksSnapshots ? /^2[A-C]$/ : /^2[A-D]$/).test(suite));
     const [trials, course] = jobs
       ? tasksOfJobs(jobs, this.#year)
-      : [[FAULT_TRIAL], tests.map(({ name }) => ({ kind: "test", name }) as const)];
+      : [
+          [FAULT_TRIAL],
+          tests
+            .filter((test) => existsIn(test.function, this.#year))
+            .map(({ name }) => ({ kind: "test", name }) as const),
+        ];
     return html`<section>
         <h2>${name} <span class="soft">${bytes(size)}</span></h2>
         <p>${whatItRunsAs(guest.can)}</p>
@@ -285,7 +296,7 @@ export class GuestView extends LitElement {
             .value=${String(this.seeds)} @change=${(event: Event) => {
               this.seeds = Math.max(1, Math.min(10_000, Math.round(Number(textOf(event))) || 1));
             }} /></label>
-          ${jobs ? this.#yearChoice() : nothing}
+          ${serves || jobs ? this.#yearChoice() : nothing}
         </div>
         ${lacksSnapshots ? html`<p class="soft">${WITHOUT_SNAPSHOTS}</p>` : nothing}
         ${startsProcesses ? html`<p class="soft">The tests in your folder start each server as a process. They run here if <code>splitbrain test --own</code> has built the program.</p>` : nothing}
@@ -302,15 +313,15 @@ export class GuestView extends LitElement {
   }
 
   get #year(): number {
-    return this.jobYear ?? LAST_YEARS[this.years];
+    return this.chosenYear ?? yearOfTests(guest.can.tests) ?? LAST_YEARS[this.years];
   }
 
   #yearChoice() {
     const choose = (event: Event) => {
-      this.jobYear = Number(textOf(event));
+      this.chosenYear = Number(textOf(event));
     };
     return html`<label class="row" title="The year decides which tests the course has, and their time limits">Year
-      <select aria-label="Year of the tests" @change=${choose}>${JOB_YEARS.map(
+      <select aria-label="Year of the tests" @change=${choose}>${TEST_YEARS.map(
         (year) => html`<option ?selected=${year === this.#year}>${year}</option>`,
       )}</select></label>`;
   }

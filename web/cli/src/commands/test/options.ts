@@ -16,7 +16,10 @@ export interface Seeds {
 export interface TestSelection {
   /** Whether to run the tests in the program instead of ours. */
   readonly own: boolean;
+  /** The year that names the parts and the tests. */
   readonly year: number;
+  /** The year that the lab's own files show, if `--year` is not given. It chooses the tests and their conditions in the place of `year`. */
+  readonly foundYear?: number | undefined;
   /** The parts that `--suite` names, in capitals; null for all. */
   readonly parts: readonly string[] | null;
   /** The suites of these parts. */
@@ -32,6 +35,7 @@ export interface Options extends TestSelection {
   readonly isFolder: boolean;
   /** The lab in that folder, if it is one of the course's. */
   readonly lab: Lab | undefined;
+  readonly isYearGiven: boolean;
   readonly watch: boolean;
   /** Whether the standard output is reserved for the JSON. */
   readonly json: boolean;
@@ -44,7 +48,7 @@ export interface Options extends TestSelection {
   readonly out: string;
 }
 
-export function optionsOf({ values, operands }: Arguments<"test">): Options {
+export function optionsOf({ values, operands, given }: Arguments<"test">): Options {
   const file = oneFile(operands, "program", "test raft.wasm");
   const isBuilt = isFolder(file);
   if (isBuilt && goFilesIn(file).length === 0) {
@@ -64,6 +68,7 @@ export function optionsOf({ values, operands }: Arguments<"test">): Options {
     file,
     isFolder: isBuilt,
     lab,
+    isYearGiven: given.includes("year"),
     watch: values.watch,
     json: values.json,
     port: portOf(values.port),

@@ -10,10 +10,11 @@ import { OutputFolder } from "../../io/output.js";
 import { isTestOutput } from "../../io/recognisers.js";
 import type { AvailableTests } from "../../labs/available-tests.js";
 import { build, type Recipe } from "../../labs/build.js";
+import { yearOfFolder } from "../../labs/course-year.js";
 import { type LoadedProgram, withLoadedProgram } from "../../labs/loaded-program.js";
 import type { Result } from "../../labs/run-test.js";
 import { Tally } from "../../labs/tally.js";
-import { chosenTests, type Run, type Test } from "../../labs/tests.js";
+import { chosenTests, notesOn, type Run, type Test } from "../../labs/tests.js";
 import { runAll } from "../../labs/worker-pool.js";
 import { Display } from "./display.js";
 import { LastFailures } from "./last-failures.js";
@@ -56,8 +57,10 @@ export async function runRound(options: Options, signal: AbortSignal, link?: Lin
     display.showProgress(() => (isFolder ? `building ${file}` : "reading the program"));
     const { program, notes: ofBuild } = await programOf(options, signal);
     return await withLoadedProgram(program, { own, timeout, signal }, async ({ available, pool }) => {
-      const tests = testsOf(available, options, folder);
-      const notes = [...ofBuild, ...(available.lacks ? [available.lacks.why] : [])];
+      const foundYear = options.isYearGiven || own ? undefined : isFolder ? yearOfFolder(file) : available.year;
+      const selection = { ...options, foundYear };
+      const tests = testsOf(available, selection, folder);
+      const notes = [...ofBuild, ...notesOn(available, selection, !options.isYearGiven && foundYear === undefined)];
       display.print(notes.flatMap((note) => entry("NOTE", note)));
       const tallies = await runTests(tests, { program, pool, folder, display, link }, options);
       return { program, path: isFolder ? join(out, program.name) : program.name, tallies, notes };

@@ -1,6 +1,7 @@
 // The programs that build.mjs can build, by name: the packages in src as they are, and versions of them.
 
 import * as raft from "./bugs.mjs";
+import * as classes from "./class-versions.mjs";
 import * as hidden from "./hidden-bugs.mjs";
 import * as mapreduce from "./mapreduce-versions.mjs";
 import * as service from "./service-bugs.mjs";
@@ -65,6 +66,7 @@ export const programs = {
   ...service.bugs,
   ...service.habits,
   ...hidden.bugs,
+  ...classes.versions,
 };
 
 /** The names of the programs that `make test` and the page need. */
@@ -75,6 +77,7 @@ export const usual = [
   "pace",
   "no-sessions",
   "no-maybe",
+  ...Object.keys(classes.versions),
   "mr",
   "mr-in-place",
   "mr-fatal",

@@ -164,3 +164,36 @@ impl Deliveries {
         &self.agreed
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use splitbrain::node::NodeId;
+    use splitbrain::protocols::kv::{Op, Session};
+    use splitbrain::protocols::raft::log::Term;
+
+    /// Lets one server deliver these indexes. Returns none if that is allowed, and else whether only a condition of ours forbids it.
+    fn is_added(order: Order, course_only: bool, indexes: &[Index]) -> Option<bool> {
+        let mut deliveries = Deliveries::new(1, order, course_only);
+        indexes.iter().find_map(|&index| {
+            let op = Op::Put { key: Text::default(), value: format!("{index}").into() };
+            let command = Command { session: Session { client: NodeId(0), incarnation: 0 }, number: 0, op };
+            let unmet = deliveries.handed(0, &Output::Apply { index, term: Term(1), command }, true).err()?;
+            Some(unmet.is_added)
+        })
+    }
+
+    #[test]
+    fn a_repeat_fails_the_courses_test_only_with_snapshots_since_2022_and_a_gap_always() {
+        for (order, is_allowed) in
+            [(Order::NoGaps, true), (Order::IgnoresRepeats, true), (Order::Consecutive, false)]
+        {
+            assert_eq!(is_added(order, false, &[1, 2, 3]), None);
+            assert_eq!(is_added(order, false, &[1, 2, 2, 3]), Some(is_allowed), "{order:?}");
+            assert_eq!(is_added(order, true, &[1, 2, 2, 3]).is_none(), is_allowed, "{order:?}");
+            for course_only in [false, true] {
+                assert_eq!(is_added(order, course_only, &[1, 3]), Some(false), "{order:?}");
+            }
+        }
+    }
+}

@@ -235,6 +235,36 @@ fn figure_8_passes_and_fails_without_the_rule_that_it_is_about() {
     }
 }
 
+/// Runs a test with the conditions of a year, and without these rules.
+fn run_in(year: u16, function: &str, seed: u64, without: &[&str]) -> Finished {
+    let options =
+        Options { without: without.iter().map(|&rule| rule.into()).collect(), ..Options::default() };
+    named(function).next().unwrap().run_with(seed, Setup { year, ..Setup::from(&options) }).unwrap()
+}
+
+#[test]
+fn the_tests_of_persistence_crash_more_servers_since_2025() {
+    let restarts = |year| {
+        let Finished { outcome, stop, .. } = run_in(year, "TestPersist22C", 1, &[]);
+        assert_eq!(stop, None);
+        outcome.script.acts.iter().filter(|one| matches!(one.act, Act::Fault(Fault::Restart { .. }))).count()
+    };
+    assert_eq!([2024, 2025].map(restarts), [15, 25]);
+}
+
+#[test]
+fn the_tests_of_snapshots_give_eleven_commands_at_once_in_2021() {
+    let Finished { outcome, stop, .. } = run_in(2021, "TestSnapshotBasic2D", 1, &[]);
+    assert_eq!((stop, outcome.report.figures.commits), (None, 1 + 30 * 12));
+}
+
+#[test]
+fn a_violation_that_the_course_does_not_see_at_that_moment_is_added() {
+    let stops = (0..).map(|seed| run_in(2023, "TestFigure82C", seed, &["current-term-commit"]).stop);
+    let stop = stops.take(20).flatten().next().unwrap();
+    assert_eq!((stop.cause.name().as_str(), stop.is_added), ("commits own term", true));
+}
+
 #[test]
 fn an_outcome_names_the_violated_property() {
     let without = Options { without: alloc::vec!["current-term-commit".into()], ..Options::default() };

@@ -14,10 +14,8 @@ export interface GuestFile {
 export interface Abilities {
   /** Whether it can be a server of the cluster, because it has our file in it. */
   readonly serves: boolean;
-  /** The names of its own tests that can run here. */
+  /** The names of its own tests. */
   readonly tests: readonly string[];
-  /** Whether its tests start processes, so that they cannot run here. */
-  readonly startsProcesses: boolean;
   /** Whether its Raft is of a year without the lab on snapshots. */
   readonly lacksSnapshots?: boolean;
   /** Set if it is a MapReduce: the titles of our tests of it. */

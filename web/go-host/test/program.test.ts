@@ -123,13 +123,13 @@ test("the tests in the program run in virtual time, and the same seed gives the 
 });
 
 // A program is compiled for it, which takes some seconds on a busy machine.
-test("a program whose tests start processes says so", { timeout: 60_000 }, () => {
+test("a program that was built without the servers of its tests says so", { timeout: 60_000 }, () => {
   const marker = Buffer.from("tester1.runDaemon");
   // A section without a meaning, whose name is that text.
   const section = Buffer.concat([Buffer.from([0, marker.length + 1, marker.length]), marker]);
   const bytes = readFileSync(new URL("../../../target/go/raft.wasm", import.meta.url));
-  expect(program.startsProcesses).toBe(false);
-  expect(Program.read(new Uint8Array(Buffer.concat([bytes, section]))).startsProcesses).toBe(true);
+  expect(program.lacksServers).toBe(false);
+  expect(Program.read(new Uint8Array(Buffer.concat([bytes, section]))).lacksServers).toBe(true);
 });
 
 test("a refusal of our Go file is reported once, as a field", { timeout: 60_000 }, () => {

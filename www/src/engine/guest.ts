@@ -19,5 +19,5 @@ export function guestConfig({ service }: Abilities, servers: number): Partial<Co
 /** The program that was opened last, and what it can do. Workers get it before their next call. */
 export const guest: { raft: GuestFile | null; can: Abilities } = {
   raft: null,
-  can: { serves: false, tests: [], startsProcesses: false },
+  can: { serves: false, tests: [] },
 };

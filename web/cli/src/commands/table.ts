@@ -114,6 +114,7 @@ To build the program yourself, type in the folder of your lab:
   ${BUILD.posix}
   splitbrain test raft.wasm
 
+The course's own tests of 2026 start servers, which only this command can build into a program: use --own --save-program for the page.
 In PowerShell, the second line is: ${BUILD.powerShell}
 The labs until 2020 have no go.mod: set GO111MODULE=off GOFLAGS=-vet=off GOPATH="$(cd ../.. && pwd)" as well. Leave out GOPATH if they import "../labrpc".`,
     options: {
@@ -129,12 +130,16 @@ The labs until 2020 have no go.mod: set GO111MODULE=off GOFLAGS=-vet=off GOPATH=
         group: WHAT,
         about: "without the faults at the worst moments, which follow 3C and need servers that survive a crash",
       },
-      own: { group: WHAT, about: "run the tests in your program instead, in simulated time (the course's until 2025)" },
+      own: { group: WHAT, about: "run the tests in your program instead, in simulated time" },
       year,
       watch: { about: "build and check the folder again whenever a Go file that it depends on is saved" },
       port: { value: "n", default: "0", about: "where --watch serves the page, on 127.0.0.1; 0 takes any free port" },
       jobs: { value: "n", about: "the number of parallel runs, each with about 300 MB (default: one per core)" },
       timeout,
+      "save-program": {
+        value: "file",
+        about: "also write the program that is built from the folder; the page opens it",
+      },
       out: { value: "folder", default: "splitbrain-failures", about: "where failed runs are saved" },
       json,
     },

@@ -13,6 +13,10 @@ import { hashOf, type Recogniser } from "./output.js";
 export const isDrawing: Recogniser = (contents) =>
   String(contents.subarray(0, 15)) === '{"Partitions":[' && String(contents.subarray(-17)) === '"Annotations":[]}';
 
+/** Recognises a program that Go has built for WebAssembly. Its source can build it again. */
+export const isGoProgram: Recogniser = (contents) =>
+  String(contents.subarray(0, 4)) === "\0asm" && contents.includes("Go build ID:");
+
 /** Adds a comment with a checksum below the title of a story. People edit stories, and an edited one must not be replaced. */
 export const withChecksum = (story: string): string =>
   story.replace("\n", `\n# Written by splitbrain check, ${hashOf(story).slice(0, 8)}\n`);

@@ -27,13 +27,9 @@ export const availableTests = (program: Program, own: boolean): AvailableTests =
 const yearOf = (program: Program): number | undefined =>
   program.startsProcesses ? LATEST_YEAR : program.tests && program.serves ? yearOfTests(testsIn(program)) : undefined;
 
-/** Returns the names of the Go tests in the program. Throws if it has no tests, or if they cannot run here. */
+/** Returns the names of the Go tests in the program. Throws if it has no tests. */
 function goTestNames(program: Program): string[] {
   if (!program.tests) throw new UnsuitableProgram("This program has no Go tests. Build it with “go test -c”.");
-  if (program.startsProcesses)
-    throw new UnsuitableProgram(
-      "The course's own tests start each server as a process since 2026, which is not possible here. Without --own, our tests check your MapReduce, Raft or key/value service.",
-    );
   return testsIn(program);
 }
 

@@ -1,9 +1,9 @@
 // Explains why the output of a job is wrong. Each function looks for one cause, and returns what was seen of it, or undefined.
 
 import { seconds } from "@splitbrain/shared/format.js";
+import type { Entry, OpenFile, PartialRead } from "../system/files.js";
 import { reduceTaskOf } from "./applications.js";
 import type { Phase } from "./faults.js";
-import type { Entry, OpenFile, PartialRead } from "./folder.js";
 import type { Job } from "./job.js";
 import { type Mismatch, quote } from "./output.js";
 import { type Cause, joined, type Problem } from "./problem.js";

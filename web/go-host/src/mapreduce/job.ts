@@ -2,18 +2,18 @@
 // The job answers each process's records (from mapreduce_test.go) and file operations.
 
 import { seconds } from "@splitbrain/shared/format.js";
-import { resolve } from "../runtime/files.js";
 import type { Program } from "../runtime/program.js";
 import { EventQueue, MILLISECOND, Rng, SECOND } from "../system/event-queue.js";
 import { textOf } from "../system/fields.js";
+import { type Disk, Files, resolve } from "../system/files.js";
+import { type Operation, USER_ID } from "../system/globals.js";
+import { shortPath } from "../system/system-calls.js";
 import { type Application, type Inputs, REDUCE_TASKS } from "./applications.js";
 import type { FaultPoint, Faults, Phase } from "./faults.js";
-import { Folder } from "./folder.js";
 import { Network } from "./network.js";
 import { type Ending, type JobContext, JobProcess } from "./process.js";
-import { type Operation, shortPath, USER_ID } from "./system-calls.js";
 import { JobHistory } from "./trace.js";
-import type { Layout } from "./years.js";
+import { type Layout, WORKING_DIRECTORY } from "./years.js";
 
 /** A job is stopped after this many file operations, messages and time-outs. An ordinary one has fewer than 20,000. */
 export const MAX_STEPS = 1_000_000;
@@ -66,13 +66,19 @@ const FAULT_POINTS: Readonly<Record<FaultPoint["kind"], string>> = {
 /** The microseconds after the removal of a file at which a process is asked whether it listens there now. */
 const PROBE_DELAY = 10;
 
+const DISK: Disk = {
+  bytes: 128 * 1024 * 1024,
+  directories: ["/tmp", "/var", "/var/tmp", "/src", "/src/main", WORKING_DIRECTORY],
+  needsParents: true,
+};
+
 const FIRST_PID = 4000;
 
 export class Job implements JobContext {
   readonly program: Program;
   readonly setup: Setup;
   readonly events = new EventQueue();
-  readonly folder = new Folder(this.events);
+  readonly folder = new Files(DISK, this.events);
   readonly history = new JobHistory(this.events);
   readonly network: Network;
   readonly inputs: Inputs;
@@ -87,8 +93,6 @@ export class Job implements JobContext {
   readonly listeners = new Set<JobProcess>();
   /** The first name that the coordinator has not found in its own directory, although the workers' directory has it. */
   strayName: string | null = null;
-  /** What the program has used although the simulator lacks it. */
-  unsupported: string | null = null;
   /** The names that the coordinator has removed. Before the workers start, it is asked again whether it listens at one of them. */
   readonly #removed = new Set<string>();
   readonly #rng: Rng;
@@ -229,7 +233,6 @@ export class Job implements JobContext {
     { name, path }: NonNullable<Operation["file"]>,
     wasMissing: boolean,
   ): void {
-    if (kind === "symlink") this.unsupported = "symbolic links";
     if (kind === "open to read") this.history.noteRead(process.name, path, wasMissing);
     if (kind === "unlink" && !wasMissing) this.history.noteRemoval(process.name, path);
     // A coordinator that fails to clean up does no harm.
@@ -239,11 +242,11 @@ export class Job implements JobContext {
 
   /** Asks a process whether the user's code listens at an address. If so, the record "listens" follows. */
   #probe(process: JobProcess, kind: string, address: string): void {
-    if (!this.network.sockets.has(address)) process.send("probe", kind, address);
+    if (!this.network.isOpen(address)) process.send("probe", kind, address);
   }
 
   #publish(process: JobProcess, kind: string, address: string): void {
-    if (this.network.sockets.has(address)) return;
+    if (this.network.isOpen(address)) return;
     this.listeners.add(process);
     process.note(`listens on ${address}`);
     this.network.publish(process, kind, address);

@@ -5,14 +5,11 @@ import { type Job, MAX_STEPS } from "./job.js";
 import type { JobProcess } from "./process.js";
 
 export interface Limit {
-  readonly cause: "work" | "memory" | "socket" | "missing system call";
+  readonly cause: "work" | "memory" | "socket";
   readonly why: string;
 }
 
-/** Go's own errors for what it lacks in WebAssembly. They never reach the simulation, so they are seen only if the program prints them. */
-const MISSING =
-  /not (implemented on|supported by) js|executable file not found|unknown time zone|\$HOME is not defined/;
-const OUT_OF_MEMORY = /^fatal error: (runtime: )?out of memory|no space left on device/i;
+const OUT_OF_MEMORY = /^fatal error: (runtime: )?out of memory/;
 
 export function limitReached(job: Job): Limit | null {
   if (job.events.steps >= MAX_STEPS)
@@ -20,14 +17,9 @@ export function limitReached(job: Job): Limit | null {
       cause: "work",
       why: `The job was stopped at ${seconds(job.events.now)}, after a million file operations, prints and messages. Put a time.Sleep in each loop that waits for something.`,
     };
-  if (job.unsupported !== null)
-    return { cause: "missing system call", why: `Your code uses ${job.unsupported}, which the simulator lacks.` };
   for (const process of job.processes) {
-    const printed = (pattern: RegExp) => process.printed.find((line) => pattern.test(line));
-    const [missing, full] = [printed(MISSING), printed(OUT_OF_MEMORY)];
-    if (missing)
-      return { cause: "missing system call", why: `Go for WebAssembly lacks what your code uses: “${missing}”.` };
-    if (full) return { cause: "memory", why: `The job needs more memory or disk than the simulator has: “${full}”.` };
+    const full = process.printed.find((line) => OUT_OF_MEMORY.test(line));
+    if (full) return { cause: "memory", why: `The job needs more memory than the simulator has: “${full}”.` };
     if (hasHiddenSocket(job, process))
       return {
         cause: "socket",

@@ -1,7 +1,7 @@
 // Compares the output files of a job with the result of a sequential run.
 
+import type { Entry } from "../system/files.js";
 import { mapSequentially } from "./applications.js";
-import type { Entry } from "./folder.js";
 import type { Job } from "./job.js";
 
 /** The first thing that is wrong with the output. */

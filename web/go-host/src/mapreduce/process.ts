@@ -7,17 +7,15 @@ import { MAX_CALL_WORK } from "../runtime/instance.js";
 import { Process } from "../runtime/process.js";
 import type { Program } from "../runtime/program.js";
 import { longLoopAt } from "../runtime/remarks.js";
-import { GoFunction, type JsObject } from "../runtime/values.js";
 import type { EventQueue } from "../system/event-queue.js";
 import { traceOfExit } from "../system/exit-trace.js";
 import { type Field, joinFields, splitFields, textOf } from "../system/fields.js";
-import type { Folder } from "./folder.js";
+import type { Files } from "../system/files.js";
+import type { Operation } from "../system/globals.js";
+import { type Identity, SystemCalls } from "../system/system-calls.js";
 import { locationIn, type Waiting, waitingIn } from "./source-lines.js";
-import { type Operation, type Owner, SystemCalls } from "./system-calls.js";
 import type { JobHistory } from "./trace.js";
 
-/** The index of the global object among a process's references, as `syscall/js` has fixed it. */
-const GLOBAL_OBJECT = 5;
 /** How many of the last printed lines are kept, to explain the end of a process. */
 const KEPT_LINES = 400;
 
@@ -34,7 +32,7 @@ export interface Ending {
 export interface JobContext {
   readonly program: Program;
   readonly events: EventQueue;
-  readonly folder: Folder;
+  readonly folder: Files;
   readonly history: JobHistory;
   readonly setup: { readonly stopsBusyWaits?: boolean };
   onRecord(process: JobProcess, kind: string, fields: readonly Uint8Array[]): void;
@@ -42,7 +40,7 @@ export interface JobContext {
   onEnd(process: JobProcess, ending: Ending): void;
 }
 
-export class JobProcess implements Owner {
+export class JobProcess implements Identity {
   readonly name: string;
   readonly pid: number;
   readonly directory: string;
@@ -71,24 +69,25 @@ export class JobProcess implements Owner {
     const machine = job.program.takeMachine();
     machine.load(job.program.initialMemory);
     if (job.program.lines) machine.stopWithin(job.program.lines.own);
-    this.#process = Process.create(machine, seed, this);
+    this.#process = Process.create(machine, seed, this, null, new SystemCalls(job.folder, this));
     if (!job.setup.stopsBusyWaits) this.#process.busyWaits = job.program.busyWaitsOn(machine, WITHOUT_TURNS);
-    for (const [member, value] of Object.entries(new SystemCalls(job.folder, this).globals()))
-      this.#globals.set(member, value);
   }
 
   /** Starts the program. It emits the record "ready" when it can be sent events. */
   start(): void {
-    this.#enter((process) => process.start(["mr", "-test.run", "^TestSplitbrain$"], { SPLITBRAIN_MAPREDUCE: "1" }));
+    this.#enter((process) =>
+      process.start(["mr", "-test.run", "^TestSplitbrain$"], {
+        ...this.#job.program.environment,
+        SPLITBRAIN_MAPREDUCE: "1",
+      }),
+    );
   }
 
   /** Sends an event. One that comes before the record "ready" is dropped. */
   send(...fields: readonly Field[]): void {
     this.#enter((process) => {
-      const wake = this.#globals.get("splitbrainWake");
-      if (!(wake instanceof GoFunction)) return;
       process.inbox = joinFields(fields);
-      process.callGo(wake, []);
+      process.announceEvent();
     });
   }
 
@@ -176,10 +175,6 @@ export class JobProcess implements Owner {
 
   // ── Running ────────────────────────────────────────────────────────────────────────────────────────────────────
 
-  get #globals(): JsObject["members"] {
-    return (this.#process.references.at(GLOBAL_OBJECT) as JsObject).members;
-  }
-
   /** Works off the queue, unless an outer call does so already. */
   #drain(): void {
     if (this.#isBusy) return;
@@ -193,6 +188,7 @@ export class JobProcess implements Owner {
     this.do(() => {
       if (this.#hasStopped) return;
       const ending = this.#run(call);
+      this.#job.program.remarks.noteLacking(this.#process.lacked);
       if (ending === null) return this.#planTimeout();
       this.#hasStopped = true;
       this.#queue.push(() => this.#end(ending));

@@ -1,6 +1,7 @@
 // How the course has tested lab 1 over the years: with main/test-mr.sh until 2025, and with mr/mr_test.go and mr/util.go since 2026.
 
-import { WORKING_DIRECTORY } from "./folder.js";
+/** The directory in which the course's script starts every process. */
+export const WORKING_DIRECTORY = "/src/main/mr-tmp";
 
 /** Since this year the course's tests are Go tests, and `MakeCoordinator` and `Worker` take the name of a socket. */
 export const GO_TESTS_SINCE = 2026;

@@ -4,7 +4,7 @@
 import { HOOK, HOOK_IMPORT } from "./loop-hooks.js";
 import type { Machine } from "./machine.js";
 import type { Process } from "./process.js";
-import { GoFunction, HostError, HostFunction, JsObject, memberOf, type Value } from "./values.js";
+import { GoFunction, HostError, HostFunction, JsObject, MissingFeature, memberOf, type Value } from "./values.js";
 
 type Calls = Readonly<Record<string, (stack: number) => void>>;
 
@@ -58,7 +58,7 @@ export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab
       result = call();
     } catch (error) {
       if (!(error instanceof HostError)) throw error;
-      result = error.value;
+      result = process().errorValue(error);
       succeeded = 0;
     }
     const stack = machine.stackPointer();
@@ -69,7 +69,7 @@ export function callsFor(machine: Machine): { readonly gojs: Calls; readonly lab
   const call = (called: Value, given: readonly Value[]): Value => {
     if (called instanceof HostFunction) return called.call(process(), given);
     if (called instanceof GoFunction) return process().callGo(called, given);
-    throw new HostError("ENOSYS", "This function does not exist here");
+    throw new MissingFeature("a function of JavaScript", "ENOSYS", "This function does not exist here");
   };
   /** Copies as many bytes as fit. Writes their count to Go's stack, and a flag that is 0 if either value is not a byte array. */
   const copyBytes = (stack: number, into: Value, from: Value): void => {

@@ -105,6 +105,7 @@ export class Instance {
       this.#recordCrash(error);
       return this.#records.take();
     }
+    this.#program.remarks.noteLacking(process.lacked);
     if (process.exitCode !== null) {
       this.#phase = "over";
       this.#records.add("exit", process.exitCode);
@@ -167,7 +168,7 @@ export class Instance {
     if (event.length > 0) this.#process.inbox = event;
     if (this.#phase === "new") {
       this.#phase = "running";
-      this.#process.start(["raft"], this.#environment ?? {});
+      this.#process.start(["raft"], { ...this.#program.environment, ...this.#environment });
     } else if (event.length > 0) this.#process.look();
     else this.#process.wake();
   }
@@ -176,6 +177,7 @@ export class Instance {
   #recordCrash(error: unknown): void {
     const { isSpent: isOutOfWork, reason, functions } = crashOf(error, this.#process, this.#program.names);
     this.#phase = "over";
+    this.#program.remarks.noteLacking(this.#process.lacked);
     // `program.lines` is Go's table of source lines. An older run (no environment) lists only function names, to replay unchanged.
     const lines = this.#environment && this.#program.lines;
     const { machine, busyWaits } = this.#process;

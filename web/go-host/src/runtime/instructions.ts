@@ -43,6 +43,7 @@ export const OP = {
   i32Or: 0x72,
   i64Add: 0x7c,
   i64Sub: 0x7d,
+  i64And: 0x83,
   i32WrapI64: 0xa7,
 } as const;
 

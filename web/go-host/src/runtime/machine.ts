@@ -141,6 +141,11 @@ export class Machine {
     return this.named.at.value;
   }
 
+  /** Which missing function of Go's library the program has called last; 0 for none. See `system/gaps.ts`. */
+  get gap(): number {
+    return this.named.gap.value;
+  }
+
   /** Copies the memory and the globals. Pages that have not changed are shared with `before`. */
   save(before: Image = EMPTY): Contents {
     return {
@@ -155,6 +160,7 @@ export class Machine {
     this.turns = 0;
     this.named.restores.value = 0;
     this.isSuspended = false;
+    this.named.gap.value = 0;
     this.named.runner.value = 0n;
     this.named.barred.value = 0n;
     const used = this.size;

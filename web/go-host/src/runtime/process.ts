@@ -1,18 +1,19 @@
 // A running Go program: its machine, its clock, its random generator, and its references to host values. It runs only when it is called,
 // until all of its goroutines wait. Its clock and its random numbers depend only on the seed and the calls, so it can be repeated exactly.
 
+import { gapOf } from "../system/gaps.js";
+import { type Caller, globalObject, goObject, type Operation } from "../system/globals.js";
+import { SystemCalls } from "../system/system-calls.js";
+import { EPOCH } from "../system/time-zones.js";
 import type { BusyWaits } from "./busy-waits.js";
-import { type Caller, globalObject, goObject } from "./environment.js";
-import { Files } from "./files.js";
 import type { Contents, Machine } from "./machine.js";
 import { References } from "./references.js";
-import { GoFunction, HostFunction, JsObject, type Value } from "./values.js";
+import { GoFunction, type HostError, JsObject, MissingFeature, type Value } from "./values.js";
 import type { WorkClock } from "./work-clock.js";
 
 /** Nanoseconds that pass with each look at the clock. A loop that waits for a time would never end if the clock stood still. */
 const CLOCK_READ_NANOS = 1_000;
-/** The date at virtual time 0, in seconds since 1970: 1 January 2026. */
-const EPOCH_SECONDS = 1_767_225_600;
+const EPOCH_SECONDS = EPOCH / 1000;
 const SECOND = 1_000_000_000;
 const MILLISECOND = 1_000_000;
 const MICROSECOND = 1_000;
@@ -25,6 +26,8 @@ const MAX_ARGUMENT_BYTES = 4096;
 export interface Listener {
   print(bytes: Uint8Array): void;
   emit(bytes: Uint8Array): void;
+  /** Takes a file operation, to perform it later. Without this, it is performed at once. */
+  request?(operation: Operation): void;
 }
 
 /** The plain part of a process, which is copied as a whole. */
@@ -38,13 +41,14 @@ interface State {
   timer: { readonly id: number; readonly due: number } | null;
   timers: number;
   exitCode: number | null;
+  lacked: string | null;
 }
 
 export interface SavedProcess {
   readonly contents: Contents;
   readonly state: Readonly<State>;
   readonly references: References;
-  readonly files: Files;
+  readonly system: SystemCalls;
 }
 
 /** The indexes of the global object and of `syscall/js`'s own object among the references. */
@@ -59,7 +63,7 @@ const DEADLOCK = new JsObject({ id: 0 }, true);
 export class Process implements Caller {
   readonly machine: Machine;
   readonly references: References;
-  readonly files: Files;
+  readonly system: SystemCalls;
   /** The event that the program is to fetch. */
   inbox: Uint8Array | null = null;
   /** Parks the goroutines that wait in a loop. Without it such a loop runs until the work is used up. `save` leaves it out. */
@@ -72,11 +76,25 @@ export class Process implements Caller {
   #announcement: JsObject | undefined;
 
   /** Creates a process on a machine that holds the program's initial memory. */
-  static create(machine: Machine, seed: number, listener: Listener, workClock: WorkClock | null = null): Process {
-    const state = { now: 0, skew: 0, randomState: seed, timer: null, timers: 0, exitCode: null };
+  static create(
+    machine: Machine,
+    seed: number,
+    listener: Listener,
+    workClock: WorkClock | null = null,
+    system = new SystemCalls(),
+  ): Process {
+    const state = { now: 0, skew: 0, randomState: seed, timer: null, timers: 0, exitCode: null, lacked: null };
     // The indexes of these values are part of `syscall/js`.
-    const references = new References([Number.NaN, 0, null, true, false, globalObject(), goObject()]);
-    const process = new Process(machine, state, references, new Files(), listener);
+    const references = new References([
+      Number.NaN,
+      0,
+      null,
+      true,
+      false,
+      globalObject(system.identity.pid),
+      goObject(),
+    ]);
+    const process = new Process(machine, state, references, system, listener);
     process.#workClock = workClock;
     // Each process's date is ahead by a random part of a millisecond, so that processes do not all read the same date.
     process.#state.skew = process.#nextRandom() % MILLISECOND;
@@ -86,15 +104,15 @@ export class Process implements Caller {
   /** Loads a snapshot made by `save` into a machine, and returns the process that continues from it. */
   static restore(machine: Machine, saved: SavedProcess, listener: Listener): Process {
     machine.load(saved.contents);
-    return new Process(machine, { ...saved.state }, saved.references.copy(), saved.files.copy(), listener);
+    return new Process(machine, { ...saved.state }, saved.references.copy(), saved.system.copy(), listener);
   }
 
   /** Makes this process the machine's user, so that the program's calls come to it. */
-  private constructor(machine: Machine, state: State, references: References, files: Files, listener: Listener) {
+  private constructor(machine: Machine, state: State, references: References, system: SystemCalls, listener: Listener) {
     this.machine = machine;
     machine.user = this;
     this.references = references;
-    this.files = files;
+    this.system = system;
     this.#state = state;
     this.#listener = listener;
   }
@@ -106,15 +124,20 @@ export class Process implements Caller {
   save(before: Contents): SavedProcess {
     return {
       contents: this.machine.save(before.image),
-      state: { ...this.#state },
+      state: { ...this.#state, lacked: this.lacked },
       references: this.references.copy(),
-      files: this.files.copy(),
+      system: this.system.copy(),
     };
   }
 
   /** The code with which the program has exited; null while it has not. */
   get exitCode(): number | null {
     return this.#state.exitCode;
+  }
+
+  /** A phrase for something that the program has used although the simulator lacks it; null if there is nothing. */
+  get lacked(): string | null {
+    return this.#state.lacked ?? gapOf(this.machine.gap);
   }
 
   /** The time at which the process wants to be woken, in microseconds; null if it waits for nothing. */
@@ -180,20 +203,12 @@ export class Process implements Caller {
     this.#sendEvent(LOOK);
   }
 
-  /** Calls the function `splitbrainWake` of our Go file, which fetches the inbox. Returns false if the program has not set it yet. */
-  announceEvent(): boolean {
+  /** Calls the function `splitbrainWake` of our Go file, which fetches the inbox. Does nothing until the program has set that function. */
+  announceEvent(): void {
     const wake = (this.references.at(GLOBAL) as JsObject).members.get("splitbrainWake");
-    if (!(wake instanceof GoFunction)) return false;
+    if (!(wake instanceof GoFunction)) return;
     this.#announcement ??= new JsObject({ id: wake.id, this: null, args: new JsObject({ length: 0 }, true) }, true);
     this.#sendEvent(this.#announcement);
-    return true;
-  }
-
-  /** Sets the process's number and its working directory. */
-  identify(pid: number, directory: string): void {
-    const { members } = this.references.at(GLOBAL) as JsObject;
-    const usual = Object.fromEntries((members.get("process") as JsObject).members);
-    members.set("process", new JsObject({ ...usual, pid, cwd: new HostFunction(() => directory) }));
   }
 
   /**
@@ -275,6 +290,16 @@ export class Process implements Caller {
 
   emit(bytes: Uint8Array): void {
     this.#listener.emit(bytes);
+  }
+
+  request(operation: Operation): void {
+    if (this.#listener.request) this.#listener.request(operation);
+    else this.callGo(operation.callback, operation.perform());
+  }
+
+  errorValue(error: HostError): Value {
+    if (error instanceof MissingFeature) this.#state.lacked ??= error.feature;
+    return error.value;
   }
 
   /** The object through which `syscall/js` receives its events. */

@@ -38,10 +38,12 @@ export class Program {
   readonly isMapReduce: boolean;
   /** Whether it has Go tests. */
   readonly tests: boolean;
-  /** Whether its tests start each server as a process of its own. They can run only if `hasServers` is true. */
-  readonly startsProcesses: boolean;
-  /** Whether the command has built it, with the servers that its tests start. */
+  /** Whether the command has built it, with the servers that its tests start as processes. */
   readonly hasServers: boolean;
+  /** Whether its tests would start such servers, but it was built without them. */
+  readonly lacksServers: boolean;
+  /** The environment variables of every process. */
+  readonly environment: Readonly<Record<string, string>>;
   /** What a new process finds in its memory. */
   readonly initialMemory: Contents;
   readonly names: Uint8Array | null;
@@ -90,7 +92,9 @@ export class Program {
     this.serves = modules.has("lab") && !this.isMapReduce && !this.hasServers;
     this.#hasClerk = this.serves && contains(bytes, OF_A_SERVICE, "F");
     this.tests = contains(bytes, RUNS_TESTS, "*");
-    this.startsProcesses = !this.hasServers && contains(bytes, STARTS_PROCESSES, "D");
+    this.lacksServers = !this.hasServers && contains(bytes, STARTS_PROCESSES, "D");
+    // A variable changes a program's memory, and with it the runs that were saved. So only a program that needs one gets it.
+    this.environment = contains(bytes, "os.UserHomeDir", "U") ? { HOME: "/tmp" } : {};
     if (!modules.has("lab") && !this.tests)
       throw new UnsuitableProgram(
         `This Go program has neither the file “splitbrain_test.go” nor tests in it. Save that file in the directory of your Raft, and build there with ${BUILD}.`,

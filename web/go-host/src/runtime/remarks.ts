@@ -26,6 +26,12 @@ export const longLoopAt = (place: string): Limit => ({
   why: `a loop never waits${place && `, in ${place}`}. The simulator cannot tell whether it would end. Run the test with “go test”.`,
 });
 
+/** Returns the limit for a run that has used something that the simulator lacks. `feature` is a phrase such as "symbolic links". */
+export const lacking = (feature: string): Limit => ({
+  cause: "missing system call",
+  why: `the run has failed after the program used ${feature}, which the simulator lacks.`,
+});
+
 export class Remarks {
   /** If it is set, a failure of the run says nothing about the program. */
   limit: Limit | null = null;
@@ -38,6 +44,11 @@ export class Remarks {
     if (evidence !== "repeats") this.hasGuessed = true;
     if (evidence === "lasts") this.limit ??= longLoopAt(place);
     this.#places.add(place);
+  }
+
+  /** Takes a process's `lacked`. */
+  noteLacking(feature: string | null): void {
+    if (feature !== null) this.limit ??= lacking(feature);
   }
 
   get warnings(): string[] {

@@ -5,6 +5,7 @@
 // - it sees a memory size of its own. A WebAssembly memory cannot shrink, so a memory that served another process before may be larger than a
 //   new one. The program must not notice, since Go's behaviour depends on the size.
 
+import { gapDetours } from "../system/gaps.js";
 import { MalformedModule, Reader, SECTION, type Section, sectionsOf, Writer } from "./binary.js";
 import { type Additions, rewriteBody, signed } from "./code.js";
 import { functionNames, nameSection } from "./crash.js";
@@ -28,7 +29,7 @@ const GLOBAL = 3;
 
 /**
  * The globals that are added to a program, with their types. `pages` is the size of the memory as the program sees it. The program is stopped at
- * once in the `positions` code positions from `from` on, and `at` says where it was stopped. `TurnGlobals` explains the others.
+ * once in the `positions` code positions from `from` on, and `at` says where it was stopped. `gaps.ts` explains `gap`, and `TurnGlobals` explains the others.
  */
 const ADDED = {
   pages: I32,
@@ -40,6 +41,7 @@ const ADDED = {
   caller: I64,
   runner: I64,
   barred: I64,
+  gap: I32,
   ...HOOK_GLOBALS,
 };
 
@@ -105,7 +107,7 @@ export function rewrite(bytes: Uint8Array): Rewritten {
   const names = functionNames(nameSection(sections) ?? new Uint8Array());
   const host = importsOf(sections).findIndex(({ name }) => name === HOOK_IMPORT);
   const hooks = LoopHooks.of(names, globals, host);
-  const detours = detoursOf(names, globals, hooks?.hook(HOOK.block) ?? []);
+  const detours = [...detoursOf(names, globals, hooks?.hook(HOOK.block) ?? []), ...gapDetours(names, globals.gap)];
   // The new functions get the numbers after the existing ones, in this order.
   const added = [growFunction(leb128(pages)), stopsFunction(globals), ...detours.map(({ body }) => body)];
   const additions: Additions = {

@@ -1,7 +1,7 @@
 // The JavaScript values that a Go program sees. Go's standard library expects a JavaScript world with files, a process and so on. We do not
 // give it the real one: a program could reach the page, the network and the clock through it, and its values could not be saved.
 
-import type { Caller } from "./environment.js";
+import type { Caller } from "../system/globals.js";
 
 /** Our stand-in for a JavaScript object: named members that a Go program can read and, unless it is fixed, set. */
 export class JsObject {
@@ -45,6 +45,17 @@ export class HostError extends Error {
   constructor(code: string, message = code) {
     super(message);
     this.value = new JsObject({ code, message });
+  }
+}
+
+/** An error that a real computer would not give. `feature` is a phrase for what the program has asked for, such as "symbolic links". */
+export class MissingFeature extends HostError {
+  constructor(
+    readonly feature: string,
+    code = "ENOSYS",
+    message = code,
+  ) {
+    super(code, message);
   }
 }
 

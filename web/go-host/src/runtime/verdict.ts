@@ -4,6 +4,7 @@
 // (`busy-waits.ts`). A deadline in correct code can pass then. So a failure counts only if it happens in a run without distortion.
 
 import type { FailureClass } from "@splitbrain/shared/failure-class.js";
+import type { Files } from "../system/files.js";
 import { causeIn, isOutOfMemory, isTimedOut, isUnchecked, oneLine, reasonIn } from "./reason.js";
 import { type Limit, MEMORY_LIMIT, type Remarks } from "./remarks.js";
 import { FULL_PACE, type Pace, type WorkClock } from "./work-clock.js";
@@ -18,6 +19,7 @@ export interface Attempt {
   readonly trap: string | undefined;
   readonly workClock: Pick<WorkClock, "slowedAt" | "isTooCostly" | "total">;
   readonly remarks: Remarks;
+  readonly files: Pick<Files, "texts">;
 }
 
 export type Outcome = "passed" | "failed" | "skipped";
@@ -35,6 +37,8 @@ export interface TestResult {
   /** The virtual time that the test took. */
   readonly seconds: number;
   readonly output: string;
+  /** The text of the files that a failed test has left, by their paths. */
+  readonly files: Readonly<Record<string, string>>;
 }
 
 const LIMITS = {
@@ -61,7 +65,7 @@ const MAX_FURTHER_WORK = 50_000_000_000;
 
 /** Returns the result of the test `name`. Each call of `attempt` runs the test from its start, with the same seed. */
 export function verdictOf(name: string, attempt: (pace: Pace) => Attempt): TestResult {
-  if (TOO_LARGE.test(name)) return { name, ...skippedAt(LIMITS.clients, []), warnings: [], seconds: 0 };
+  if (TOO_LARGE.test(name)) return { name, ...skippedAt(LIMITS.clients, []), warnings: [], seconds: 0, files: {} };
   const first = attempt({ ...FULL_PACE, maySlow: !NEEDS_FULL_SPEED.test(name), mayGuess: true });
   if (!mayDistortionExplain(first)) return resultOf(name, first);
   const run = runUndistorted(attempt);
@@ -102,12 +106,19 @@ function runUndistorted(attempt: (pace: Pace) => Attempt): Attempt {
 
 function resultOf(name: string, run: Attempt): TestResult {
   const { exitCode, lines, seconds, output, trap, remarks } = run;
-  const common = { name, warnings: remarks.warnings, seconds, output };
+  const common = { name, warnings: remarks.warnings, seconds, output, files: {} };
   const limit = limitOf(run);
   if (limit !== null) return { ...common, ...skippedAt(limit, lines) };
   if (exitCode !== 0) {
     const reason = remarks.explain(reasonIn(output, trap));
-    return { ...common, outcome: "failed", class: "course", cause: causeIn(output, trap), reason };
+    return {
+      ...common,
+      outcome: "failed",
+      class: "course",
+      cause: causeIn(output, trap),
+      reason,
+      files: run.files.texts(),
+    };
   }
   const isSkipped = lines.some((line) => line.startsWith(`--- SKIP: ${name} `));
   const reason = isSkipped ? reasonIn(output, trap) : "";

@@ -8,6 +8,7 @@ import type { Program } from "../runtime/program.js";
 import type { WorkClock } from "../runtime/work-clock.js";
 import { type EventQueue, MILLISECOND } from "./event-queue.js";
 import { type Field, joinFields, splitFields, textOf } from "./fields.js";
+import type { SystemCalls } from "./system-calls.js";
 
 /** A process that has not waited for this long is suspended at its ticks. */
 const TIME_SLICE = MILLISECOND;
@@ -39,11 +40,11 @@ export class TestProcess implements Listener {
   /** When all its goroutines last waited. */
   #awakeSince = 0;
 
-  constructor(test: TestContext, seed: number) {
+  constructor(test: TestContext, seed: number, system: SystemCalls) {
     this.#test = test;
     const machine = test.program.takeMachine();
     machine.load(test.program.initialMemory);
-    this.process = Process.create(machine, seed, this, test.workClock);
+    this.process = Process.create(machine, seed, this, test.workClock, system);
     this.process.busyWaits = test.program.busyWaitsOn(machine, test.workClock.guessing);
   }
 
@@ -102,7 +103,7 @@ export class TestProcess implements Listener {
   #enter(call: () => void): void {
     if (this.hasEnded) return;
     const { process } = this;
-    const { events, workClock } = this.#test;
+    const { program, events, workClock } = this.#test;
     process.now = events.now;
     if (!process.machine.isSuspended) this.#awakeSince = events.now;
     workClock.switchTo(process.machine);
@@ -112,6 +113,7 @@ export class TestProcess implements Listener {
       this.#end(error);
       return;
     }
+    program.remarks.noteLacking(process.lacked);
     events.advanceTo(process.now);
     if (process.exitCode !== null) this.#end();
     else if (process.machine.isSuspended) events.after(0, () => this.#enter(() => process.machine.proceed()));
@@ -139,6 +141,7 @@ export class TestProcess implements Listener {
   }
 
   #end(error?: unknown): void {
+    this.#test.program.remarks.noteLacking(this.process.lacked);
     this.#test.events.advanceTo(this.process.now);
     this.#flush();
     this.#test.onEnd(this, error);

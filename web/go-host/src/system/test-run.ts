@@ -3,14 +3,17 @@
 
 import { crashOf } from "../runtime/crash.js";
 import type { Program } from "../runtime/program.js";
-import { labFrameIn, labPlaceIn } from "../runtime/reason.js";
-import { longLoopAt, type Remarks } from "../runtime/remarks.js";
+import { isTimedOut, labFrameIn, labPlaceIn } from "../runtime/reason.js";
+import { type Limit, lacking, longLoopAt, MEMORY_LIMIT, type Remarks } from "../runtime/remarks.js";
 import type { Attempt } from "../runtime/verdict.js";
 import { type Pace, WorkClock } from "../runtime/work-clock.js";
 import { EventQueue, MILLISECOND, Rng, SECOND } from "./event-queue.js";
 import { traceOfExit } from "./exit-trace.js";
 import { splitFields, textOf } from "./fields.js";
+import { DISK_FOR_LOGS, Files } from "./files.js";
+import { OTHER_PROGRAMS } from "./gaps.js";
 import { Sockets } from "./sockets.js";
+import { SystemCalls } from "./system-calls.js";
 import { type TestContext, TestProcess } from "./test-process.js";
 
 /** How many calls of an endless loop are shown. The student's own may be far below those of Go's encoder. */
@@ -25,7 +28,14 @@ const START_DELAY = 2 * MILLISECOND;
  * after the server, unless the tester has killed it: a server may crash between its last checkpoint and its kill.
  */
 const CRASH_GRACE = SECOND;
-const FIRST_PID = 4000;
+/** The most memory that all servers of a test may have together. A sharded service has about 25 of them, with 15 MiB each. */
+const MAX_MEMORY = 1024 * 1024 * 1024;
+const WAITS_FOR_LOCK = /^goroutine \d+ \[sync\.(RW)?Mutex\.R?Lock/;
+
+const NO_SERVERS: Limit = {
+  cause: "built without servers",
+  why: "the test starts servers that are not in this program. Build it with “splitbrain test --own --save-program lab.wasm” and the folder of your lab.",
+};
 
 interface Server {
   readonly process: TestProcess;
@@ -40,6 +50,7 @@ export class TestRun implements Attempt, TestContext {
   readonly program: Program;
   readonly events = new EventQueue();
   readonly workClock: WorkClock;
+  readonly files: Files;
   readonly lines: string[] = [];
   readonly remarks: Remarks;
   exitCode: number | null = null;
@@ -51,7 +62,7 @@ export class TestRun implements Attempt, TestContext {
   readonly #servers = new Map<string, Server>();
   /** Why each of these has ended by itself, in the order of their ends. */
   readonly #crashes = new Map<Server, string>();
-  #lastPid = FIRST_PID;
+  #lastPid = 0;
   #isOver = false;
 
   /** Runs the program with the command-line arguments `args`. */
@@ -60,16 +71,21 @@ export class TestRun implements Attempt, TestContext {
     this.workClock = new WorkClock(pace);
     this.#rng = new Rng(~seed);
     this.#sockets = new Sockets(this.events, this.#rng, LATENCY);
-    this.#tester = new TestProcess(this, seed);
-    if (program.hasServers) this.#tester.process.identify(FIRST_PID, WORKING_DIRECTORY);
+    this.files = new Files({ ...DISK_FOR_LOGS, directories: ["/tmp", "/src", WORKING_DIRECTORY] }, this.events);
+    this.#tester = this.#newProcess(seed, WORKING_DIRECTORY);
+    if (program.hasServers) this.#watchMemory();
     try {
-      this.#tester.start(["raft.test", ...args], {});
-      while (!this.#isOver) if (!this.events.step()) this.#tester.reportDeadlock();
+      this.#tester.start(["raft.test", ...args], program.environment);
+      while (!this.#isOver && !this.#missesServers) if (!this.events.step()) this.#tester.reportDeadlock();
+      if (this.#missesServers) program.remarks.limit = NO_SERVERS;
       if (this.exitCode !== 0) this.trap = [...this.#crashes.values()][0] ?? this.trap;
+      this.remarks = program.takeRemarks();
+      if (this.#servers.size > 0 && isTimedOut(this.output)) this.#askForStacks();
     } finally {
       for (const { process } of this.#servers.values()) process.kill();
       this.#tester.kill();
-      this.remarks = program.takeRemarks();
+      // What the servers did after the end of the test does not count.
+      program.takeRemarks();
     }
   }
 
@@ -93,6 +109,8 @@ export class TestRun implements Attempt, TestContext {
     else if (kind === "dial") this.#dial(process, name, textOf(fields[0]));
     else if (kind === "start") this.events.after(0, () => this.#start(process, name, fields));
     else if (kind === "kill") this.#kill(name);
+    else if (kind === "missing") this.#giveUp(lacking(`the program ${textOf(fields[0])}`));
+    else if (kind === "stacks") this.#addStacks(textOf(fields[0]));
   }
 
   onEnd(process: TestProcess, error?: unknown): void {
@@ -114,6 +132,44 @@ export class TestRun implements Attempt, TestContext {
     });
   }
 
+  /** Whether the tester has tried to start a server in a program that has none. It would go on without it until its time-out. */
+  get #missesServers(): boolean {
+    return this.program.lacksServers && this.#tester.process.lacked === OTHER_PROGRAMS;
+  }
+
+  #newProcess(seed: number, directory: string): TestProcess {
+    const pid = ++this.#lastPid;
+    return new TestProcess(this, seed, new SystemCalls(this.files, { name: String(pid), pid, directory }));
+  }
+
+  #giveUp(limit: Limit): void {
+    this.program.remarks.limit ??= limit;
+    this.#isOver = true;
+  }
+
+  /** Ends the run if its servers have too much memory. Otherwise it looks again in a second. */
+  #watchMemory(): void {
+    const running = [...this.#servers.values()].filter(({ process }) => !process.hasEnded);
+    if (running.reduce((sum, { process }) => sum + process.process.machine.size, 0) > MAX_MEMORY)
+      this.#giveUp(MEMORY_LIMIT);
+    else this.events.after(SECOND, () => this.#watchMemory());
+  }
+
+  /** After a time-out Go prints only the goroutines of the tester, but a deadlock is in a server. */
+  #askForStacks(): void {
+    const { exitCode, trap } = this;
+    for (const { process } of this.#servers.values()) process.send("stacks", "");
+    // The verdict is fixed, whatever a server does now.
+    [this.exitCode, this.trap] = [exitCode, trap];
+  }
+
+  #addStacks(stacks: string): void {
+    const locked = stacks.split("\n\n").filter((trace) => WAITS_FOR_LOCK.test(trace));
+    if (locked.length === 0) return;
+    const text = ["", "These goroutines of a server wait for a lock:", ...locked].join("\n\n");
+    for (const line of text.split("\n").slice(1)) this.lines.push(line);
+  }
+
   #dial(process: TestProcess, connection: string, address: string): void {
     const isAccepted = this.#sockets.dial(process, connection, address, ["dial", address, connection]);
     this.events.after(0, () => process.send(isAccepted ? "connected" : "refused", connection));
@@ -123,8 +179,7 @@ export class TestRun implements Attempt, TestContext {
   #start(parent: TestProcess, name: string, fields: readonly Uint8Array[]): void {
     const [args = [], settings = []] = fields.slice(1).map((list) => splitFields(list).map(textOf));
     const environment = Object.fromEntries(settings.map((setting) => setting.split(/=(.*)/s, 2)));
-    const process = new TestProcess(this, this.#rng.bits());
-    process.process.identify(++this.#lastPid, WORKING_DIRECTORY);
+    const process = this.#newProcess(this.#rng.bits(), parent.process.system.path(textOf(fields[0]) || "."));
     this.#servers.set(name, { process, parent, name, title: args[0]?.split("/").at(-1) ?? "" });
     this.events.after(START_DELAY, () => process.start(args, environment));
     parent.send("started", name, String(this.#lastPid));
@@ -134,8 +189,8 @@ export class TestRun implements Attempt, TestContext {
     const server = this.#servers.get(name);
     if (server === undefined) return;
     this.#servers.delete(name);
-    if (this.#crashes.delete(server)) return;
     server.process.kill();
+    if (this.#crashes.delete(server)) return;
     this.#announceEnd(server, "signal: killed");
   }
 

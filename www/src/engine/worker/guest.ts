@@ -18,24 +18,23 @@ export async function loadGuest(): Promise<void> {
 }
 
 /**
- * Finds out whether the guest can be a server, which of its Go tests can run here, and whether it lacks snapshots. This may run the guest.
+ * Finds out whether the guest can be a server, which Go tests it has, and whether it lacks snapshots. This may run the guest.
  */
 export async function guestAbilities(): Promise<Abilities> {
   const program = await readProgram();
-  const { serves, startsProcesses } = program;
-  const tests =
-    program.tests && !startsProcesses ? (await import("@splitbrain/go-host/runtime/suite.js")).testsIn(program) : [];
+  const { serves } = program;
+  const tests = program.tests ? (await import("@splitbrain/go-host/runtime/suite.js")).testsIn(program) : [];
   if (program.isMapReduce) {
     const { MAPREDUCE_TESTS } = await import("@splitbrain/go-host/mapreduce/tests.js");
-    return { serves, tests: [], startsProcesses: false, jobs: MAPREDUCE_TESTS.map(({ title }) => title) };
+    return { serves, tests: [], jobs: MAPREDUCE_TESTS.map(({ title }) => title) };
   }
   if (program.service) {
     await loadGuest();
     const service = { form: program.service, tests: (await loadExtras()).serviceTests() };
-    return { serves, tests, startsProcesses, service };
+    return { serves, tests, service };
   }
   const lacksSnapshots = serves && !(await import("@splitbrain/go-host/runtime/probe.js")).probe(program).snapshots;
-  return { serves, tests, startsProcesses, lacksSnapshots };
+  return { serves, tests, lacksSnapshots };
 }
 
 /** Returns why our Go file has refused to run the guest in the last run; null if it has not. */

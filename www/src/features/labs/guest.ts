@@ -51,7 +51,7 @@ function whatItRunsAs({ serves, service, jobs }: Abilities): string {
   if (service)
     return `Your program runs as the ${service.form === "single" ? "server" : "servers"} and the clients of the cluster. ${question}`;
   if (serves) return `Your program runs as the servers of the cluster. ${question}`;
-  return "It cannot be a server, because the file “splitbrain_test.go” was not beside it when it was built. Its own tests can run.";
+  return "The tests in this program can run here. To run a Raft or a key/value service on the stage, build it with the file “splitbrain_test.go”.";
 }
 
 /** Divides the tests of MapReduce, by their titles, into the one under the worst faults and those of the course. */
@@ -256,7 +256,7 @@ export class GuestView extends LitElement {
   /** Draws the test buttons and the results for the open program, whose file has this name and `size` in bytes. */
   #drawOpenProgram(name: string, size: number) {
     const { isRunning } = guestTests;
-    const { serves, service, jobs, startsProcesses, lacksSnapshots, tests: ownTests } = guest.can;
+    const { serves, service, jobs, lacksSnapshots, tests: ownTests } = guest.can;
     const tests =
       service?.tests ?? mit.tests.filter(({ suite }) => (lacksSnapshots ? /^2[A-C]$/ : /^2[A-D]$/).test(suite));
     const [trials, course] = jobs
@@ -299,7 +299,6 @@ export class GuestView extends LitElement {
           ${serves || jobs ? this.#yearChoice() : nothing}
         </div>
         ${lacksSnapshots ? html`<p class="soft">${WITHOUT_SNAPSHOTS}</p>` : nothing}
-        ${startsProcesses ? html`<p class="soft">The tests in your folder start each server as a process. They run here if <code>splitbrain test --own</code> has built the program.</p>` : nothing}
         ${statusOf(guestTests, { label: "Testing", bar: "Runs done" })}
         ${this.#results(tests)}
       </section>

@@ -46,6 +46,8 @@ export interface Options extends TestSelection {
   /** The seconds that a run may take on this computer. */
   readonly timeout: number;
   readonly out: string;
+  /** Where the built program is written, if anywhere. */
+  readonly saveProgram: string | undefined;
 }
 
 export function optionsOf({ values, operands, given }: Arguments<"test">): Options {
@@ -59,6 +61,8 @@ export function optionsOf({ values, operands, given }: Arguments<"test">): Optio
   }
   if (values.watch && !isBuilt)
     throw new UsageError("--watch needs the folder of a lab, as in “splitbrain test --watch src/raft”.");
+  if (values["save-program"] !== undefined && !isBuilt)
+    throw new UsageError("--save-program needs the folder of a lab. This program is built already.");
   if (values.watch && values.json) throw new UsageError("--watch prints for people. Leave out --json, or --watch.");
   const lab = isBuilt ? labIn(file) : undefined;
   const own = values.own || (isBuilt && !lab?.suites.length);
@@ -76,6 +80,7 @@ export function optionsOf({ values, operands, given }: Arguments<"test">): Optio
     jobs: jobsOf(values.jobs),
     timeout: positiveInteger("timeout", values.timeout),
     out: values.out,
+    saveProgram: values["save-program"],
   };
 }
 

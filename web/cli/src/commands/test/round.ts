@@ -6,8 +6,8 @@ import { type GuestFile, guestFile } from "@splitbrain/go-host/guest-file.js";
 import { UnsuitableProgram } from "@splitbrain/go-host/runtime/refusal.js";
 import { UsageError } from "../../command.js";
 import { MAX_PROGRAM, readBytes, STANDARD_INPUT } from "../../io/input.js";
-import { OutputFolder } from "../../io/output.js";
-import { isTestOutput } from "../../io/recognisers.js";
+import { OutputFolder, outputFile } from "../../io/output.js";
+import { isGoProgram, isTestOutput } from "../../io/recognisers.js";
 import type { AvailableTests } from "../../labs/available-tests.js";
 import { build, type Recipe } from "../../labs/build.js";
 import { yearOfFolder } from "../../labs/course-year.js";
@@ -99,7 +99,9 @@ async function programOf(options: Options, signal: AbortSignal): Promise<Pick<Ro
     const name = file === STANDARD_INPUT ? "program.wasm" : basename(file);
     return { program: await guestFile(name, readBytes(file, MAX_PROGRAM)), notes: [] };
   }
+  const save = options.saveProgram === undefined ? null : outputFile(options.saveProgram, isGoProgram);
   const { bytes, notes } = await build(recipeOf(options), signal);
+  save?.(bytes);
   return { program: await guestFile(programName(options), bytes), notes };
 }
 

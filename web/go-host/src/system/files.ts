@@ -1,18 +1,42 @@
-// The files that all processes of a job share, with the behaviour of POSIX. Paths are absolute and have no dots in them. A failing
-// operation throws a `HostError`. The folder also notes when a process reads a file that another one has only half written.
+// The files of a simulated computer, in memory and with the behaviour of POSIX. Paths are absolute and have no dots in them. A failing
+// operation throws a `HostError`. The files also note when a process reads a file that another one has only half written.
 
-import { OPEN } from "../runtime/files.js";
-import { HostError } from "../runtime/values.js";
+import { HostError, MissingFeature } from "../runtime/values.js";
 
-/** The directory in which the course's script starts every process. */
-export const WORKING_DIRECTORY = "/src/main/mr-tmp";
-const DISK_BYTES = 256 * 1024 * 1024;
+/** The bits of the flags with which a file is opened. */
+export const OPEN = {
+  write: 1,
+  both: 2,
+  create: 64,
+  exclusive: 128,
+  empty: 512,
+  append: 1024,
+  directory: 65_536,
+} as const;
+
+export interface Disk {
+  /** The most bytes that all files may hold. */
+  readonly bytes: number;
+  /** The directories that exist at the start, besides the root. */
+  readonly directories: readonly string[];
+  /** Whether a file can be made only in a directory that exists. */
+  readonly needsParents: boolean;
+}
+
+/** A Raft has no use for files, but students write logs into directories of their own computers, and end the program if that fails. */
+export const DISK_FOR_LOGS: Disk = { bytes: 32 * 1024 * 1024, directories: ["/tmp"], needsParents: false };
+
+interface Clock {
+  readonly now: number;
+}
 
 /** A file or a directory. It lives on without a name while it is open. */
 export interface Entry {
   readonly inode: number;
   readonly isDirectory: boolean;
   bytes: Uint8Array;
+  /** Whether a copy of the file uses the same bytes, so that they must not change. */
+  isShared: boolean;
   size: number;
   /** The virtual time of the last change. */
   changedAt: number;
@@ -46,11 +70,12 @@ export interface PartialRead {
   readonly size: number;
 }
 
-export function emptyEntry(inode: number, isDirectory: boolean, changedAt: number): Entry {
+export function newEntry(inode: number, isDirectory: boolean, changedAt: number): Entry {
   return {
     inode,
     isDirectory,
     bytes: new Uint8Array(),
+    isShared: false,
     size: 0,
     maxSize: 0,
     changedAt,
@@ -63,17 +88,53 @@ export function emptyEntry(inode: number, isDirectory: boolean, changedAt: numbe
 export const writes = (flags: number): boolean => (flags & (OPEN.write | OPEN.both)) !== 0;
 const parentOf = (path: string): string => path.slice(0, path.lastIndexOf("/")) || "/";
 
-export class Folder {
+/** Returns the absolute path without dots in it. A relative path starts at the root. */
+export function resolve(path: string): string {
+  const parts: string[] = [];
+  for (const part of path.split("/")) {
+    if (part === "..") parts.pop();
+    else if (part !== "" && part !== ".") parts.push(part);
+  }
+  return `/${parts.join("/")}`;
+}
+
+export class Files {
   readonly partialReads: PartialRead[] = [];
   readonly #entries = new Map<string, Entry>();
-  readonly #clock: { readonly now: number };
+  readonly #disk: Disk;
+  readonly #clock: Clock;
   #inodes = 0;
-  #allocated = 0;
 
-  constructor(clock: { readonly now: number }) {
+  constructor(disk = DISK_FOR_LOGS, clock: Clock = { now: 0 }) {
+    this.#disk = disk;
     this.#clock = clock;
     this.#entries.set("/", this.#newEntry(true));
-    for (const path of ["/tmp", "/var", "/var/tmp", "/src", "/src/main", WORKING_DIRECTORY]) this.makeDirectory(path);
+    for (const path of disk.directories) this.makeDirectory(path);
+  }
+
+  /**
+   * Returns an independent copy. The bytes of each file are shared until one side changes them. `copyOf` copies an entry only once, so that
+   * its paths and its descriptors still lead to the same file.
+   */
+  copy(): { files: Files; copyOf: (entry: Entry) => Entry } {
+    const files = new Files({ ...this.#disk, directories: [] }, this.#clock);
+    const copies = new Map<Entry, Entry>();
+    const copyOf = (entry: Entry): Entry => {
+      entry.isShared = true;
+      const known = copies.get(entry) ?? { ...entry, writer: null };
+      copies.set(entry, known);
+      return known;
+    };
+    for (const [path, entry] of this.#entries) files.#entries.set(path, copyOf(entry));
+    files.#inodes = this.#inodes;
+    return { files, copyOf };
+  }
+
+  /** Returns the text of each file, by its path. */
+  texts(): Record<string, string> {
+    const files = [...this.#entries].filter(([, { isDirectory }]) => !isDirectory);
+    const decoder = new TextDecoder();
+    return Object.fromEntries(files.map(([path, { bytes, size }]) => [path, decoder.decode(bytes.subarray(0, size))]));
   }
 
   has(path: string): boolean {
@@ -128,15 +189,20 @@ export class Folder {
     opening.written += bytes.length;
   }
 
-  /** Sets a file's size. New bytes are zero. */
+  /** Sets a file's size. New bytes are zero. The buffer doubles, so that small writes stay cheap. */
   resize(entry: Entry, size: number): void {
-    if (size > entry.bytes.length) {
-      const more = 2 * size - entry.bytes.length;
-      if (this.#allocated + more > DISK_BYTES) throw new HostError("ENOSPC");
-      this.#allocated += more;
-      const bytes = new Uint8Array(2 * size);
-      bytes.set(entry.bytes);
+    if (size > entry.size) {
+      let others = 0;
+      for (const other of this.#entries.values()) if (other !== entry) others += other.size;
+      if (others + size > this.#disk.bytes)
+        throw new MissingFeature(`more than ${this.#disk.bytes / 2 ** 20} MiB of files`, "ENOSPC");
+    }
+    if (entry.isShared || size > entry.bytes.length) {
+      const { length } = entry.bytes;
+      const bytes = new Uint8Array(size > length ? Math.max(size, 2 * length) : length);
+      bytes.set(entry.bytes.subarray(0, entry.size));
       entry.bytes = bytes;
+      entry.isShared = false;
     }
     entry.bytes.fill(0, size, entry.size);
     entry.size = size;
@@ -147,7 +213,7 @@ export class Folder {
   /** Gives an entry a name that is still free. */
   link(entry: Entry, path: string): void {
     if (this.has(path)) throw new HostError("EEXIST");
-    if (!this.find(parentOf(path)).isDirectory) throw new HostError("ENOTDIR");
+    if (this.#disk.needsParents && !this.find(parentOf(path)).isDirectory) throw new HostError("ENOTDIR");
     this.#entries.set(path, entry);
   }
 
@@ -194,6 +260,6 @@ export class Folder {
   }
 
   #newEntry(isDirectory: boolean): Entry {
-    return emptyEntry(++this.#inodes, isDirectory, this.#clock.now);
+    return newEntry(++this.#inodes, isDirectory, this.#clock.now);
   }
 }

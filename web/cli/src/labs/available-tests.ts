@@ -25,7 +25,7 @@ export const availableTests = (program: Program, own: boolean): AvailableTests =
   own ? { ours: [], lacks: null, own: goTestNames(program) } : { ...ourTests(program), own: [], year: yearOf(program) };
 
 const yearOf = (program: Program): number | undefined =>
-  program.startsProcesses ? LATEST_YEAR : program.tests && program.serves ? yearOfTests(testsIn(program)) : undefined;
+  program.lacksServers ? LATEST_YEAR : program.tests && program.serves ? yearOfTests(testsIn(program)) : undefined;
 
 /** Returns the names of the Go tests in the program. Throws if it has no tests. */
 function goTestNames(program: Program): string[] {

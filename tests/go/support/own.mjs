@@ -3,6 +3,9 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
+import init, { History } from "../../../web/pkg/labs.node.js";
+
+await init();
 
 const contents = 'export { Program } from "./program.js"; export * from "./suite.js";';
 const resolveDir = fileURLToPath(new URL("../../../web/go-host/src/runtime", import.meta.url));
@@ -26,4 +29,4 @@ function read(name) {
 export const testsOf = (name) => testsIn(read(name));
 
 /** Runs one test of a program, and returns its result. */
-export const run = (name, test, seed = 1) => runGoTest(read(name), test, seed);
+export const run = (name, test, seed = 1) => runGoTest(read(name), test, seed, History);

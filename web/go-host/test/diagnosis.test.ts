@@ -195,11 +195,9 @@ describe("single messages", () => {
 
   test("only a known failure ends a test early", () => {
     const observer = new Observer();
-    observer.read(fatal("a student's note"), 0);
-    observer.read("Fatal: a student's note", 0);
-    expect(observer.isOverAt(100 * SECOND)).toBe(false);
-    observer.read(fatal("1: two clients acquired lock 2"), 100 * SECOND);
-    expect([observer.isOverAt(100.5 * SECOND), observer.isOverAt(102 * SECOND)]).toEqual([false, true]);
+    const failure = fatal("1: two clients acquired lock 2");
+    const lines = [fatal("a student's note"), "Fatal: a student's note", failure, failure];
+    expect(lines.map((line) => observer.read(line, 0))).toEqual([false, false, true, false]);
   });
 });
 

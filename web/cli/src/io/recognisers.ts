@@ -59,7 +59,7 @@ const reworded = (text: string): string =>
     .replace("NOT JUDGED in full", "Some tests have NO VERDICT")
     .replaceAll(/(?<=: | {2})not judged/g, "no verdict");
 
-/** Recognises a failed run, its trace, the output of a failed Go test, and the program that a failed run beside it names. */
+/** Recognises a failed run, its trace, the output and the history of a failed Go test, and the program that a failed run beside it names. */
 function isOfFailure(contents: Buffer, path: string): boolean {
   if (path.endsWith(".wasm")) {
     const hash = hashOf(contents).slice(0, 16);
@@ -67,6 +67,9 @@ function isOfFailure(contents: Buffer, path: string): boolean {
     return runs.some((name) => raftIn(readFileSync(join(dirname(path), name), "utf8"))?.hash === hash);
   }
   const text = String(contents);
+  // A history is ours only beside the output of its test.
+  if (path.endsWith(".history"))
+    return /^\[?\{"(Partitions|History)":/.test(text) && existsSync(path.replace(/history$/, "txt"));
   // The output of `go test` itself ends with a line about the package, which ours lacks.
   if (path.endsWith(".txt"))
     return /^=== RUN |^(panic|fatal error|stopped): /m.test(text) && !/^(FAIL|ok +)\t/m.test(text);

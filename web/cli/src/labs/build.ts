@@ -3,6 +3,7 @@
 import { basename, dirname, isAbsolute, join } from "node:path";
 import { list } from "@splitbrain/shared/format.js";
 import { BuildError, errorOf, filesIn, linesOf } from "./build-error.js";
+import { EXTRA_TEST_FILE } from "./extra-test.js";
 import { lacksModule, withoutAdvice, withoutUnusedModules } from "./modules.js";
 import { type Compiled, compile, listPackages, type Recipe } from "./overlay.js";
 import { goFilesIn, labIn, moduleOf } from "./repository.js";
@@ -37,7 +38,7 @@ export async function build(recipe: Recipe, signal: AbortSignal): Promise<Built>
   if (goFilesIn(folder).length === 0) throw new BuildError([`The folder ${basename(folder)} has no Go files.`]);
   const attempt = await (HOST_FILE in hostFiles
     ? forOurTests(recipe, signal)
-    : forTestsInFolder({ ...recipe, withServers: true }, signal));
+    : withExtraTest({ ...recipe, withServers: true }, signal));
   const { bytes, errors, notes } = attempt;
   if (errors !== null) {
     const { message, more, kind, cause } = await errorOf(errors, attempt.recipe, signal);
@@ -68,6 +69,17 @@ async function forOurTests(recipe: Recipe, signal: AbortSignal): Promise<Attempt
   // Under `go test`, the lab's other files can use what a test file declares.
   const whole = await forTestsInFolder(recipe, signal);
   return whole.errors === null ? whole : lean;
+}
+
+/** Builds with the folder's test files, and with our extra test if the recipe has one and the folder's tester fits it. */
+async function withExtraTest(recipe: Recipe, signal: AbortSignal): Promise<Attempt> {
+  const attempt = await forTestsInFolder(recipe, signal);
+  const { [EXTRA_TEST_FILE]: extra, ...hostFiles } = recipe.hostFiles;
+  if (extra === undefined || attempt.errors === null) return attempt;
+  const plain = await forTestsInFolder({ ...recipe, hostFiles }, signal);
+  if (plain.errors !== null) return plain;
+  const note = "Our extra test is left out, because the tester in test.go differs from the course's.";
+  return { ...plain, notes: [...plain.notes, note] };
 }
 
 /** Builds with the folder's test files. Beside the course's tests, a file that the student has added is left out if it does not build. */

@@ -7,7 +7,7 @@ import type { Remarks } from "@splitbrain/go-host/runtime/remarks.js";
 import { runGoTest } from "@splitbrain/go-host/runtime/suite.js";
 import { LATEST_YEAR } from "@splitbrain/shared/course-years.js";
 import type { BugClass } from "@splitbrain/shared/failure-class.js";
-import { type Judgement, judgeTest, judgeUnderFaults } from "splitbrain/extras";
+import { type Judgement, judgeTest, judgeUnderFaults, History } from "splitbrain/extras";
 import type { Run, Test } from "./tests.js";
 
 export interface Failure {
@@ -19,6 +19,8 @@ export interface Failure {
   readonly at: number | null;
   /** What is kept of the run, with the ending of the file's name: a run that the page opens, or the program's output. */
   readonly kept: { readonly ending: "json" | "txt"; readonly text: string } | null;
+  /** The history that a Go test has written, as JSON that `splitbrain check` and the page read. */
+  readonly history?: string | null;
   /** The violated property, in words, if it was one. */
   readonly rule?: string | undefined;
 }
@@ -106,7 +108,7 @@ function runJob(
 
 /** Runs the Go test `name` that is compiled into the student's program. */
 function runOwnTest(name: string, seed: number, program: Program): Result {
-  const result = runGoTest(program, name, seed);
+  const result = runGoTest(program, name, seed, History);
   const { outcome, seconds, output, reason, cause, warnings } = result;
   if (outcome === "skipped") {
     const limit = result.class === "limit" ? { class: result.class, cause } : {};
@@ -114,6 +116,6 @@ function runOwnTest(name: string, seed: number, program: Program): Result {
   }
   const kept = { ending: "txt", text: `${output}\n` } as const;
   const failure: Failure | null =
-    outcome === "failed" ? { class: "course", cause, why: reason, at: seconds, kept } : null;
+    outcome === "failed" ? { class: result.class === "missed" ? "missed" : "course", cause, why: reason, at: seconds, kept, history: result.history } : null;
   return { verdict: outcome, figures: [seconds], failure, warnings };
 }

@@ -1,5 +1,6 @@
 // The tests to run: the course's as the engine has them, a run under faults, or those in the student's program.
 
+import { EXTRA_TEST } from "@splitbrain/go-host/extra-test.js";
 import { existsIn, FIRST_YEAR, firstYearOf, LATEST_YEAR } from "@splitbrain/shared/course-years.js";
 import type { LabTest } from "splitbrain/extras";
 import type { TestSelection } from "../commands/test/options.js";
@@ -112,7 +113,7 @@ export function notesOn({ ours, lacks }: AvailableTests, selection: TestSelectio
  * Returns the chosen ones among the program's own Go tests. The name of a test ends in its part, such as `3A`. A test without a part runs
  * only if no part is named, or all of Raft's are.
  */
-export function ownTests(names: readonly string[], { parts, run }: TestSelection): Test[] {
+export function ownTests(names: readonly string[], { parts, run, adversary }: TestSelection): Test[] {
   // Raft's parts were 2A to 2D until 2023, and are 3A to 3D since. Either name chooses both.
   const earlier = (part: string) => part.replace(/^3(?=[A-D])/, "2");
   const wanted = parts?.map(earlier);
@@ -123,5 +124,9 @@ export function ownTests(names: readonly string[], { parts, run }: TestSelection
     if (wanted.some((number) => (part ?? name.slice(-1)).startsWith(number))) return true;
     return part === undefined ? RAFT.suites.every((suite) => wanted.includes(suite)) : wanted.includes(earlier(part));
   };
-  return names.filter((name) => isInParts(name) && run.test(name)).map((name) => ({ kind: "own", name, title: name }));
+  const testOf = (name: string): Test =>
+    name === EXTRA_TEST.name ? { kind: "own", ...EXTRA_TEST, isExtra: true } : { kind: "own", name, title: name };
+  return names
+    .map(testOf)
+    .filter(({ name, title, isExtra }) => isInParts(name) && run.test(title) && (adversary || !isExtra));
 }

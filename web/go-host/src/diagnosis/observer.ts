@@ -13,9 +13,6 @@ const FROM_TESTER = /^(?:Fatal: |[\d/]{10} [\d:.]+ (?=get wrong value))(.*)/;
 const COMPARISON_LINES = 4;
 const CRASH = /^(panic: (?!test timed out)|fatal error: )/;
 
-/** The virtual microseconds that a failed test gets to clean up and to write its history. */
-const TIME_TO_END = 1_000_000;
-
 export class Observer {
   readonly strings = new RandomStrings();
   #failure: { readonly lines: string[]; readonly at: number; readonly isIndented: boolean } | null = null;
@@ -33,27 +30,20 @@ export class Observer {
     return this.#hasCrashed;
   }
 
-  /** Takes a line that was printed at the virtual time `at`, in microseconds. */
-  read(line: string, at: number): void {
+  /** Takes a line that was printed at the virtual time `at`, in microseconds. Returns true if the first known failure begins with it. */
+  read(line: string, at: number): boolean {
     if (this.#failure) {
       const { lines, isIndented } = this.#failure;
       this.#isOpen &&= isIndented ? line.startsWith(INDENT) : lines.length < COMPARISON_LINES;
       if (this.#isOpen) lines.push(isIndented ? line.slice(INDENT.length) : line);
-      return;
+      return false;
     }
     this.#hasCrashed ||= CRASH.test(line);
     const indented = FROM_TESTING.exec(line)?.[1];
     const text = indented ?? FROM_TESTER.exec(line)?.[1];
-    if (this.#hasCrashed || text === undefined || !isKnownFailure(text)) return;
+    if (this.#hasCrashed || text === undefined || !isKnownFailure(text)) return false;
     this.#failure = { lines: [text], at, isIndented: indented !== undefined };
     this.#isOpen = indented !== undefined || text.endsWith(":");
-  }
-
-  /**
-   * Returns true if the test has failed and has had the time to end. A client that fails leaves its test waiting for it until the time-out,
-   * and the other clients would compute for minutes.
-   */
-  isOverAt(now: number): boolean {
-    return this.#failure !== null && now > this.#failure.at + TIME_TO_END;
+    return true;
   }
 }

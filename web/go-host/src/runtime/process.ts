@@ -28,6 +28,8 @@ export interface Listener {
   emit(bytes: Uint8Array): void;
   /** Takes a file operation, to perform it later. Without this, it is performed at once. */
   request?(operation: Operation): void;
+  /** Sees the random bytes that the program gets. */
+  onRandom?(bytes: Uint8Array): void;
 }
 
 /** The plain part of a process, which is copied as a whole. */
@@ -282,6 +284,7 @@ export class Process implements Caller {
       const drawn = this.#nextRandom();
       for (let j = 0; j < 4 && i + j < bytes.length; j++) bytes[i + j] = drawn >>> (8 * j);
     }
+    this.#listener.onRandom?.(bytes);
   }
 
   print(bytes: Uint8Array): void {

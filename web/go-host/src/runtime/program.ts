@@ -44,6 +44,8 @@ export class Program {
   readonly lacksServers: boolean;
   /** The environment variables of every process. */
   readonly environment: Readonly<Record<string, string>>;
+  /** The package of a sharded service, if the program has one. */
+  readonly sharded: "shardkv" | "shardkv1" | null;
   /** What a new process finds in its memory. */
   readonly initialMemory: Contents;
   readonly names: Uint8Array | null;
@@ -95,6 +97,7 @@ export class Program {
     this.lacksServers = !this.hasServers && contains(bytes, STARTS_PROCESSES, "D");
     // A variable changes a program's memory, and with it the runs that were saved. So only a program that needs one gets it.
     this.environment = contains(bytes, "os.UserHomeDir", "U") ? { HOME: "/tmp" } : {};
+    this.sharded = (["shardkv", "shardkv1"] as const).find((name) => contains(bytes, `${name}.Test`, "T")) ?? null;
     if (!modules.has("lab") && !this.tests)
       throw new UnsuitableProgram(
         `This Go program has neither the file “splitbrain_test.go” nor tests in it. Save that file in the directory of your Raft, and build there with ${BUILD}.`,

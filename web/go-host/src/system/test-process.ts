@@ -20,7 +20,8 @@ export interface TestContext {
   readonly program: Program;
   readonly events: EventQueue;
   readonly workClock: WorkClock;
-  onLine(line: string): void;
+  onLine(line: string, at: number): void;
+  onRandom(process: TestProcess, bytes: Uint8Array): void;
   onRecord(process: TestProcess, kind: string, name: string, fields: readonly Uint8Array[]): void;
   /** The process has exited, or has trapped with `error`. Its memory can be read during the call. */
   onEnd(process: TestProcess, error?: unknown): void;
@@ -86,6 +87,10 @@ export class TestProcess implements Listener {
     const kind = textOf(first);
     if (kind === "tick") this.#tick();
     else this.#test.onRecord(this, kind, textOf(name), fields);
+  }
+
+  onRandom(bytes: Uint8Array): void {
+    this.#test.onRandom(this, bytes);
   }
 
   #tick(): void {
@@ -155,6 +160,6 @@ export class TestProcess implements Listener {
 
   #printLine(text: string): void {
     this.lastLine = { text, at: this.process.now };
-    this.#test.onLine(text);
+    this.#test.onLine(text, this.process.now);
   }
 }

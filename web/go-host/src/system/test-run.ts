@@ -1,6 +1,7 @@
 // One run of a Go test, from its start to its exit: the process of the test and, since 2026, the servers that it starts. They share the
 // clock, the files and the output.
 
+import { Observer } from "../diagnosis/observer.js";
 import { crashOf } from "../runtime/crash.js";
 import type { Program } from "../runtime/program.js";
 import { isTimedOut, labFrameIn, labPlaceIn } from "../runtime/reason.js";
@@ -36,6 +37,8 @@ const NO_SERVERS: Limit = {
   cause: "built without servers",
   why: "the test starts servers that are not in this program. Build it with “splitbrain test --own --save-program lab.wasm” and the folder of your lab.",
 };
+/** The time that a test gets after a known message of failure, to clean up and to write its history. */
+const TIME_TO_END = SECOND;
 
 interface Server {
   readonly process: TestProcess;
@@ -52,6 +55,7 @@ export class TestRun implements Attempt, TestContext {
   readonly workClock: WorkClock;
   readonly files: Files;
   readonly lines: string[] = [];
+  readonly observer = new Observer();
   readonly remarks: Remarks;
   exitCode: number | null = null;
   trap: string | undefined;
@@ -97,8 +101,13 @@ export class TestRun implements Attempt, TestContext {
     return this.events.now / SECOND;
   }
 
-  onLine(line: string): void {
+  onLine(line: string, at: number): void {
     this.lines.push(line);
+    if (this.observer.read(line, at)) this.events.at(at + TIME_TO_END, () => this.#stopFailedTest());
+  }
+
+  onRandom(process: TestProcess, bytes: Uint8Array): void {
+    if (process === this.#tester) this.observer.strings.add(bytes, process.process.now);
   }
 
   onRecord(process: TestProcess, kind: string, name: string, fields: readonly Uint8Array[]): void {
@@ -168,6 +177,12 @@ export class TestRun implements Attempt, TestContext {
     if (locked.length === 0) return;
     const text = ["", "These goroutines of a server wait for a lock:", ...locked].join("\n\n");
     for (const line of text.split("\n").slice(1)) this.lines.push(line);
+  }
+
+  /** A client that fails leaves its test waiting for it until the time-out, and the other clients would compute for minutes. */
+  #stopFailedTest(): void {
+    this.lines.push("--- FAIL: the test has failed but has not ended, so it is stopped");
+    this.#isOver = true;
   }
 
   #dial(process: TestProcess, connection: string, address: string): void {

@@ -43,7 +43,7 @@ export const takeGuestRefusal = async (): Promise<string | null> => (await readP
 /** Runs the Go test named `test` that is compiled into the guest, in virtual time. Returns its result. */
 export async function runGuestTest(test: string, seed: number) {
   const { runGoTest } = await import("@splitbrain/go-host/runtime/suite.js");
-  return runGoTest(await readProgram(), test, seed);
+  return runGoTest(await readProgram(), test, seed, (await loadExtras()).History);
 }
 
 /** Runs the test of MapReduce that has this title on the guest. Returns its result. */

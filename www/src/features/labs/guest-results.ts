@@ -1,5 +1,6 @@
 // The results of the tests of a user's lab: the first failures with their classes, the limits, the warnings, and a row for each test.
 
+import { download } from "../../ui/dom/dom.js";
 import { FAILURE_CLASSES, type FailureClass } from "@splitbrain/shared/failure-class.js";
 import { count, sentence } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
@@ -77,7 +78,7 @@ function drawRow(title: string, { passed, findings, skip }: Tally, { open }: Res
 
 /** Draws one failure: its class, its reason, the broken rule, and links to the run and to help. */
 function drawFailure(finding: Finding, { title, replay }: ResultActions) {
-  const { why, rule, script, output, task } = finding;
+  const { why, rule, script, output, history, task } = finding;
   const help = rule && HELP[rule.name];
   // The sentence about a job is whole already, and may begin with the name of a file.
   return html`<div class="finding" role="group" aria-label="A failure">
@@ -93,6 +94,12 @@ function drawFailure(finding: Finding, { title, replay }: ResultActions) {
       ${
         help
           ? html`<p class="soft"><a href="learn/lost-entry.html#${help}" target="_blank">What usually causes this, and which lines to check</a></p>`
+          : nothing
+      }
+      ${
+        history
+          ? html`<p class="soft"><button class="link" title="Save the test's history, which the place Histories opens"
+            @click=${() => download(`${task.name}-${task.seed}.history`, [history])}>Save the history</button></p>`
           : nothing
       }
       ${output ? html`<details><summary>${task.kind === "job" ? "What happened, in order" : "Output"}</summary><sb-printout .text=${output}></sb-printout></details>` : nothing}

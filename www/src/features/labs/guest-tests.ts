@@ -31,6 +31,8 @@ export interface Finding {
   /** The run, which opens at the moment of the failure. A test of the program's own has its output instead. */
   readonly script?: string;
   readonly output?: string;
+  /** The history that such a test has written. */
+  readonly history?: string | null;
 }
 
 export interface Tally {
@@ -137,10 +139,10 @@ async function runTask(extras: Extras, program: string, task: Task): Promise<Res
         return { finding: { task, class: result.class, why: result.why, output: result.trace.join("\n") } };
       }
       case "own": {
-        const { outcome, reason, output, warnings, class: kind } = await extras.runGuestTest(name, seed);
+        const { outcome, reason, output, history, warnings, class: kind } = await extras.runGuestTest(name, seed);
         if (outcome === "passed") return { warnings };
         if (outcome === "skipped") return { skip: { why: reason, isLimit: kind === "limit" }, warnings };
-        return { finding: { task, class: "course", why: reason, output } };
+        return { finding: { task, class: kind === "missed" ? kind : "course", why: reason, output, history } };
       }
     }
   } catch (error) {

@@ -11,6 +11,7 @@ import { isGoProgram, isTestOutput } from "../../io/recognisers.js";
 import type { AvailableTests } from "../../labs/available-tests.js";
 import { build, type Recipe } from "../../labs/build.js";
 import { yearOfFolder } from "../../labs/course-year.js";
+import { extraTestFor } from "../../labs/extra-test.js";
 import { type LoadedProgram, withLoadedProgram } from "../../labs/loaded-program.js";
 import type { Result } from "../../labs/run-test.js";
 import { Tally } from "../../labs/tally.js";
@@ -20,7 +21,7 @@ import { Display } from "./display.js";
 import { LastFailures } from "./last-failures.js";
 import { entry, News } from "./news.js";
 import type { Options } from "./options.js";
-import { failureNamed, fileNameOf, saveFailure } from "./save-failures.js";
+import { failureNamed, fileNameOf, historyBeside, saveFailure } from "./save-failures.js";
 import { progressText, Schedule } from "./schedule.js";
 
 export interface Round {
@@ -83,13 +84,13 @@ const programName = ({ lab }: Options): string => `${lab?.name ?? "program"}.was
 const lastFailuresName = (options: Options): string => programName(options).replace(/wasm$/, "failed");
 
 /** Returns how to build the folder that the options name. A host file that the student has put there stays, since they may edit it. */
-export function recipeOf({ file, lab, own }: Options): Recipe {
+export function recipeOf({ file, lab, own, adversary }: Options): Recipe {
   const folder = realpathSync(file);
   const hosts = Object.entries(own ? {} : (lab?.hostFiles ?? {})).map(([name, ours]) => {
     const path = join(folder, name);
     return [name, existsSync(path) ? readFileSync(path, "utf8") : ours];
   });
-  return { folder, hostFiles: Object.fromEntries(hosts) };
+  return { folder, hostFiles: { ...Object.fromEntries(hosts), ...(adversary ? extraTestFor(folder) : {}) } };
 }
 
 /** Builds the folder, or reads the program. */
@@ -140,7 +141,7 @@ async function runTests(
     last.record(run, result);
     schedule.end(run, hasFailed);
     display.print(
-      news.of(run, result, () => (file ? [...(link && opensInPage ? [link(program, file)] : []), file] : [])),
+      news.of(run, result, () => (file ? [...(link && opensInPage ? [link(program, file)] : []), file, ...historyBeside(file, result.failure)] : [])),
     );
   };
 

@@ -8,7 +8,7 @@ import type { Seeds } from "./options.js";
 
 /**
  * Writes a failed run's file (`failure.kept`: a run for the page, or the program's output) into `folder`, and any trace into a .log file
- * beside it. Returns the first file's path; null if there is nothing to save.
+ * or any history into a .history file beside it. Returns the first file's path; null if there is nothing to save.
  */
 export function saveFailure({ test, seed }: Run, failure: Failure | null, folder: OutputFolder): string | null {
   if (failure?.kept == null) return null;
@@ -18,12 +18,17 @@ export function saveFailure({ test, seed }: Run, failure: Failure | null, folder
   const path = folder.write(`${name}.${ending}`, text);
   // For an editor, or for grep.
   if (trace.length > 0) folder.write(`${name}.log`, `${trace.join("\n")}\n`);
+  if (failure.history) folder.write(`${name}.history`, failure.history);
   return path;
 }
 
+/** Returns the path of the history that `saveFailure` has written beside `file`, if the failure has one. */
+export const historyBeside = (file: string, failure: Failure | null): string[] =>
+  failure?.history ? [file.replace(/txt$/, "history")] : [];
+
 /** If `saveFailure` can give this name to a file for one of these seeds, returns the test's part of the name. */
 export function failureNamed(name: string, { from, to }: Seeds): string | undefined {
-  const [, test, seed] = /^(.*)-(\d+)\.(?:json|log|txt)$/.exec(name) ?? [];
+  const [, test, seed] = /^(.*)-(\d+)\.(?:json|log|txt|history)$/.exec(name) ?? [];
   return from <= Number(seed) && Number(seed) <= to ? test : undefined;
 }
 

@@ -45,7 +45,7 @@ func NewServer(tc *tester.TesterClnt, ends []*labrpc.ClientEnd, gid tester.Tgid,
 const lock = { folder: "kvsrv1/lock", file: "kvsrv1/lock/lock.go" };
 
 /**
- * The test `test` in `folder` must fail with this `cause`, and a reason that matches `says`. programs.mjs explains the other fields.
+ * The test in `folder` whose title matches `test` must fail with this `cause`, and a reason that matches `says`. programs.mjs explains the other fields.
  * @type {Record<string, import("./programs.mjs").Version & { test: string, cause: string, says: RegExp }>}
  */
 export const bugs = {
@@ -95,6 +95,17 @@ export const bugs = {
     test: "TestTwoControllers5B",
     cause: "wrong ErrVersion",
     says: /client \d's “put key \d value \d+ at \d+” \(shard \d+\) returns ErrVersion/,
+  },
+  "unsaved-owners": {
+    what: "A snapshot has the keys, but not which shards the group serves. The course's tests miss this.",
+    folder: "shardkv1",
+    file: "shardkv1/shardgrp/server.go",
+    find: "\tkv.shards = [shardcfg.NShards]shard{}\n\tdecode(snapshot, &kv.shards)\n",
+    replace:
+      "\tvar saved [shardcfg.NShards]shard\n\tdecode(snapshot, &saved)\n\tfor i := range saved {\n\t\tkv.shards[i].Store = saved[i].Store\n\t}\n",
+    test: "worst",
+    cause: "lost put",
+    says: /^After group 2 joins and all servers restart from their snapshots, “get k\d+” \(shard \d+\) returns ErrNoKey/,
   },
   "old-configuration": {
     what: "The clerk never reads the configuration again, so it asks the wrong group for ever.",

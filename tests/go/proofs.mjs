@@ -15,6 +15,7 @@ const INPUTS = [
   "web/pkg/labs_bg.wasm",
   "tests/go",
   "web/go-host/go",
+  "web/go-host/src/diagnosis",
   "web/go-host/src/runtime",
   "web/go-host/src/mapreduce",
   "web/cli/src",

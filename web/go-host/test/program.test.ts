@@ -1,6 +1,7 @@
 // Our example Raft in Go, as three servers of a small network. These tests need target/go/raft.wasm.
 
 import { readFileSync } from "node:fs";
+import { History } from "splitbrain/extras";
 import { expect, test } from "vitest";
 import type { Instance } from "../src/runtime/instance.js";
 import { Program } from "../src/runtime/program.js";
@@ -117,7 +118,7 @@ test("the same seed gives the same bytes, although the servers are saved, replac
 test("the tests in the program run in virtual time, and the same seed gives the same output", () => {
   const tests = testsIn(program).slice(0, 1);
   expect(tests).toHaveLength(1);
-  const outputs = [1, 1].map((seed) => tests.map((name) => runGoTest(program, name, seed)));
+  const outputs = [1, 1].map((seed) => tests.map((name) => runGoTest(program, name, seed, History)));
   expect(outputs[0]).toMatchObject([{ name: tests[0], outcome: "passed" }]);
   expect(outputs[1]).toEqual(outputs[0]);
 });

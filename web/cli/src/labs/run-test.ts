@@ -7,7 +7,7 @@ import type { Remarks } from "@splitbrain/go-host/runtime/remarks.js";
 import { runGoTest } from "@splitbrain/go-host/runtime/suite.js";
 import { LATEST_YEAR } from "@splitbrain/shared/course-years.js";
 import type { BugClass } from "@splitbrain/shared/failure-class.js";
-import { type Judgement, judgeTest, judgeUnderFaults, History } from "splitbrain/extras";
+import { History, type Judgement, judgeTest, judgeUnderFaults } from "splitbrain/extras";
 import type { Run, Test } from "./tests.js";
 
 export interface Failure {
@@ -116,6 +116,15 @@ function runOwnTest(name: string, seed: number, program: Program): Result {
   }
   const kept = { ending: "txt", text: `${output}\n` } as const;
   const failure: Failure | null =
-    outcome === "failed" ? { class: result.class === "missed" ? "missed" : "course", cause, why: reason, at: seconds, kept, history: result.history } : null;
+    outcome === "failed"
+      ? {
+          class: result.class === "missed" ? "missed" : "course",
+          cause,
+          why: reason,
+          at: seconds,
+          kept,
+          history: result.history,
+        }
+      : null;
   return { verdict: outcome, figures: [seconds], failure, warnings };
 }

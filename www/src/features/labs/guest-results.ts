@@ -1,9 +1,9 @@
 // The results of the tests of a user's lab: the first failures with their classes, the limits, the warnings, and a row for each test.
 
-import { download } from "../../ui/dom/dom.js";
 import { FAILURE_CLASSES, type FailureClass } from "@splitbrain/shared/failure-class.js";
 import { count, sentence } from "@splitbrain/shared/format.js";
 import { html, nothing } from "lit";
+import { download } from "../../ui/dom/dom.js";
 import { type Finding, guestTests, type Tally } from "./guest-tests.js";
 import "./printout.js";
 

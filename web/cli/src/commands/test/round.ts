@@ -141,7 +141,11 @@ async function runTests(
     last.record(run, result);
     schedule.end(run, hasFailed);
     display.print(
-      news.of(run, result, () => (file ? [...(link && opensInPage ? [link(program, file)] : []), file, ...historyBeside(file, result.failure)] : [])),
+      news.of(run, result, () =>
+        file
+          ? [...(link && opensInPage ? [link(program, file)] : []), file, ...historyBeside(file, result.failure)]
+          : [],
+      ),
     );
   };
 

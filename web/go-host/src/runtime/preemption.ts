@@ -93,6 +93,12 @@ export function detoursOf(
   return detours;
 }
 
+/** Returns the code after which the running goroutine is not the `runner`. */
+const forgetRunner = (runner: number): readonly number[] => [
+  ...[...get(GOROUTINE), ...get(runner), OP.i64Eq, OP.if, EMPTY],
+  ...[OP.i64Const, 0, ...set(runner), OP.end],
+];
+
 /** Returns a function that calls `callee`, with which a goroutine waits or ends. That goroutine is then no longer the `runner`. */
 const forgetRunnerAndCall = (
   callee: number,
@@ -100,7 +106,7 @@ const forgetRunnerAndCall = (
   onBlock: readonly number[],
 ): readonly number[] => [
   // No local variables.
-  ...[0, ...get(GOROUTINE), ...get(runner), OP.i64Eq, OP.if, EMPTY, OP.i64Const, 0, ...set(runner), OP.end],
+  ...[0, ...forgetRunner(runner)],
   ...[...onBlock, ...call(callee), OP.end],
 ];
 
@@ -108,11 +114,11 @@ const forgetRunnerAndCall = (
  * Returns a function that parks a goroutine, unless it is the `caller`. The host answers a print or a use of a file with an event, and Go
  * parks the goroutine that has handled an event until all others wait. Among clients that never wait, a print would never return.
  */
-const parkUnlessCaller = (park: number, { caller }: TurnGlobals): readonly number[] => [
+const parkUnlessCaller = (park: number, { caller, runner }: TurnGlobals): readonly number[] => [
   // No local variables.
   ...[0, ...get(GOROUTINE), ...get(caller), OP.i64Eq, OP.if, EMPTY],
   ...[...moveStack(OP.i32Add), OP.i32Const, 0, OP.return, OP.end],
-  ...[...call(park), OP.end],
+  ...[...forgetRunner(runner), ...call(park), OP.end],
 ];
 
 /**

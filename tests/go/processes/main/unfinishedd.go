@@ -1,0 +1,4 @@
+// This server belongs to another lab, and does not compile. It must not block the build.
+package main
+
+func main() { tester.InitDaemon(later) }

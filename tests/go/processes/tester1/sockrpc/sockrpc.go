@@ -1,0 +1,2 @@
+// Package sockrpc is empty here. Splitbrain's build fills it, so these tests run only there.
+package sockrpc

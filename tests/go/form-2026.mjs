@@ -79,12 +79,12 @@ export const bugs = {
   "frozen-writes": {
     ...shardBugs["frozen-writes"],
     cause: "lost put",
-    says: /“(get|put) key \d.*” \(shard \d+\) returns .* That lacks client \d's “put key \d value \d+ at \d+”, which was confirmed at/,
+    says: /“(?:get|put) key (?:0.*” \(shard 4|1.*” \(shard 3|2.*” \(shard 2)\) returns .* lacks client \d's “put key \d value \d+ at \d+”, which was confirmed at/,
   },
   "lost-numbers": {
     ...shardBugs["lost-numbers"],
     cause: "lost put",
-    says: /returns ErrNoKey\. That lacks client 0's “put key value 29 at 29”, which was confirmed at/,
+    says: /\(shard 4\) returns ErrNoKey\. That lacks client 0's “put key value 0 at 0”, which was confirmed at/,
   },
   "no-doubt": {
     what: "The clerk returns ErrVersion for a Put that it has sent again, although the first copy took effect.",

@@ -23,7 +23,7 @@ export interface Diagnosis {
   readonly reason: string;
   /** Null if the failure is not recognised. */
   readonly cause: string | null;
-  /** The history that the test wrote, as JSON that `splitbrain check` and the page read; null if it wrote none. */
+  /** The history that the test wrote, as JSON that `splitbrain check` and the page read; null if it has no operations. */
   readonly history: string | null;
 }
 
@@ -40,7 +40,9 @@ export function diagnose(run: FailedRun, reader: HistoryReader): Diagnosis {
   const history = data === null ? null : readHistory(data, reader);
   const shardOf = (key: string) => sharded && SHARD_FUNCTIONS[sharded](new TextEncoder().encode(key));
   const finding = explain(run, { shardOf, strings: observer.strings, history });
-  return { reason: finding?.why ?? run.reason, cause: finding?.cause ?? null, history: data };
+  // The testers since 2025 write a page at every failure, also one with notes only, which gives nothing to check.
+  const kept = history?.operations.length ? data : null;
+  return { reason: finding?.why ?? run.reason, cause: finding?.cause ?? null, history: kept };
 }
 
 function explain({ output, reason, observer }: FailedRun, evidence: Evidence): Finding | null {

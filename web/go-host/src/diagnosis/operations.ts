@@ -60,9 +60,8 @@ function refusedButDone(blamed: Operation, others: readonly Operation[]): Return
     (put) => put.outcome === "ErrVersion" && shown.has(effectOf(put)) && !allowed.has(effectOf(put)),
   );
   if (!put) return null;
-  const subject =
-    put === blamed ? "A get shows that it" : `A get shows that ${nameOf(put)}, called at ${seconds(put.called)},`;
-  const why = `${subject} took effect but returned ErrVersion. A put that was sent again must return ErrMaybe`;
+  const subject = put === blamed ? "it" : `${nameOf(put)}, called at ${seconds(put.called)} and refused,`;
+  const why = `But a get shows that ${subject} took effect. A put that was sent again must return ErrMaybe`;
   return { cause: "wrong ErrVersion", why };
 }
 

@@ -97,7 +97,8 @@ export class Program {
     this.lacksServers = !this.hasServers && contains(bytes, STARTS_PROCESSES, "D");
     // A variable changes a program's memory, and with it the runs that were saved. So only a program that needs one gets it.
     this.environment = contains(bytes, "os.UserHomeDir", "U") ? { HOME: "/tmp" } : {};
-    this.sharded = (["shardkv", "shardkv1"] as const).find((name) => contains(bytes, `${name}.Test`, "T")) ?? null;
+    // The package in the folder shardkv1 is called shardkv, so its program has both texts.
+    this.sharded = (["shardkv1", "shardkv"] as const).find((name) => contains(bytes, `${name}.Test`, "T")) ?? null;
     if (!modules.has("lab") && !this.tests)
       throw new UnsuitableProgram(
         `This Go program has neither the file “splitbrain_test.go” nor tests in it. Save that file in the directory of your Raft, and build there with ${BUILD}.`,

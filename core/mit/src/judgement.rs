@@ -7,6 +7,8 @@
 //! | --- | --- | --- |
 //! | a limit on time, messages or bytes | [`Class::Course`] | the test has passed |
 //! | any other condition | [`Class::Course`] | [`Class::Missed`] |
+//!
+//! If the second run reaches a limit of the simulator, the first row gives [`Class::Limit`], and the second [`Class::Missed`].
 
 use super::cause::{Cause, Kind, Stop};
 use super::report::Outcome;
@@ -134,7 +136,15 @@ impl Test {
                 return Ok(Judgement { outcome: Outcome { report, ..outcome }, finding: None });
             }
             Second::Undecided(limit) if is_budget => limit,
-            Second::Passes(_) | Second::Undecided(_) => Finding::of(&stop, Class::Missed),
+            Second::Undecided(limit) => {
+                let first = stop.failure.why.trim_end_matches('.');
+                let why = format!(
+                    "{first}. A run with the course's conditions alone had no verdict: {}",
+                    limit.why
+                );
+                Finding { why, ..Finding::of(&stop, Class::Missed) }
+            }
+            Second::Passes(_) => Finding::of(&stop, Class::Missed),
         };
         Ok(Judgement { outcome, finding: Some(finding) })
     }

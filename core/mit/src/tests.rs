@@ -255,7 +255,8 @@ fn the_tests_of_persistence_crash_more_servers_since_2025() {
 #[test]
 fn the_tests_of_snapshots_give_eleven_commands_at_once_in_2021() {
     let Finished { outcome, stop, .. } = run_in(2021, "TestSnapshotBasic2D", 1, &[]);
-    assert_eq!((stop, outcome.report.figures.commits), (None, 1 + 30 * 12));
+    // In ten of the thirty rounds they go to a follower, which refuses them.
+    assert_eq!((stop, outcome.report.figures.commits), (None, 1 + 30 + 20 * 11));
 }
 
 #[test]
